@@ -1,4 +1,4 @@
-// Every claim of the page about the three algorithms, checked in random scenarios by oracles that
+// The claims of the page about the built-in algorithms, checked in random scenarios by oracles that
 // know only the record of the run. CONTRIBUTING.md explains how to add an oracle.
 //
 // SCENARIO='v=2&alg=om&n=4&t=1' checks only that scenario, and RUNS=500 sets how many are drawn.
@@ -7,7 +7,10 @@ import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { createChecker } from './claims/check.js';
+import { isOnlyNarrated } from './claims/observe.js';
+import * as benOr from './claims/oracles/ben_or/index.js';
 import * as generals from './claims/oracles/generals/index.js';
+import * as gossip from './claims/oracles/gossip/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
 import * as shared from './claims/oracles/shared/index.js';
@@ -15,8 +18,10 @@ import { parse } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 
-const ALGORITHMS = { om: generals, neighbours, lottery };
+const ALGORITHMS = { om: generals, neighbours, lottery, gossip, 'ben-or': benOr };
 const { SCENARIO, RUNS = LONG ? 2000 : 60 } = process.env;
+/** An oracle that fewer scenarios of a long run reach may be missed with other seeds. */
+const RARE = 15;
 
 /**
  * Random scenarios. Those that the core does not accept are drawn again.
@@ -39,8 +44,9 @@ const checker = createChecker();
 for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
   if (SCENARIO && !SCENARIO.replace('=majority', '=neighbours').includes(`alg=${name}`)) continue;
   test(`${name}: every claim has an oracle, and is true`, () => {
+    const common = isOnlyNarrated({ algorithm: name }) ? shared.narration : shared.oracles;
     for (const scenario of SCENARIO ? [SCENARIO] : scenariosOf(randomScenario))
-      checker.check(scenario, [...oracles, ...shared.oracles]);
+      checker.check(scenario, [...oracles, ...common]);
     const failures = checker.takeFailures();
     assert.ok(failures.length === 0, `\n${failures.join('\n')}`);
   });
@@ -52,6 +58,26 @@ test('a node that only crashes is not called a liar when one of its messages is 
   assert.deepEqual(checker.takeFailures(), []);
 });
 
+test('nodes that lack a payment are not said to have the same version, or to agree', () => {
+  const scenario = 'v=2&alg=gossip&n=10&graph=ring&gossip=push&ttl=2&fanout=2';
+  checker.check(scenario, [...gossip.oracles, ...shared.narration]);
+  assert.deepEqual(checker.takeFailures(), []);
+});
+
+test('an injected message of a late round does not bring Ben-Or to its limit of rounds', () => {
+  const schedule = 'crash-2-at-0ms,inject-0-to-1-round-9-says-a-at-1ms';
+  const scenario = `v=2&alg=ben-or&n=3&rounds=5&schedule=${schedule}`;
+  checker.check(scenario, [...benOr.oracles, ...shared.narration]);
+  assert.deepEqual(checker.takeFailures(), []);
+});
+
+test('Ben-Or for crashes names the lie of a node that should only crash', () => {
+  const faults = 'faulty=2&strategy=crash&schedule=inject-2-to-0-round-1-says-b-at-0ms';
+  const scenario = `v=2&alg=ben-or&n=3&variant=crash&inputs=a,b,b&rounds=1&${faults}`;
+  checker.check(scenario, [...benOr.oracles, ...shared.narration]);
+  assert.deepEqual(checker.takeFailures(), []);
+});
+
 test('the random scenarios reach the oracles: all of them in a long run, and most otherwise', (context) => {
   if (SCENARIO) return;
   const oracles = [...Object.values(ALGORITHMS), shared]
@@ -59,6 +85,8 @@ test('the random scenarios reach the oracles: all of them in a long run, and mos
     .filter((oracle) => 'check' in oracle || oracle.isTrue);
   const unreached = oracles.filter((one) => !checker.reached.has(one)).map(({ name }) => name);
   context.diagnostic(`${oracles.length} oracles, ${unreached.length} not reached`);
+  for (const [{ name }, { size }] of LONG ? checker.reached : [])
+    if (size < RARE) context.diagnostic(`reached by only ${size} scenarios: ${name}`);
   assert.ok(unreached.length <= (LONG ? 0 : oracles.length / 5), `\n${unreached.join('\n')}`);
 });
 

@@ -237,19 +237,19 @@ check-meaning-problem =
         entscheiden sie sich für diese.
     .nonuniform-consensus = Wie Konsens, aber ein Knoten, der abstürzt, darf anders entschieden
         haben.
-    .agreement = Alle korrekten Knoten entscheiden gleich. Jeder Wert aus me.values ist erlaubt.
-    .broadcast = Alle korrekten Knoten entscheiden gleich. Ist Knoten 0 korrekt, entscheiden sie sich
-        für seine Eingabe.
+    .agreement = Wie Konsens, aber jeder Wert aus me.values ist erlaubt.
+    .broadcast = Wie Konsens, aber die Entscheidung muss die Eingabe von Knoten 0 sein, wenn dieser nie
+        versagt.
     .generals = Wie Broadcast, aber nur Knoten 0 hat eine Eingabe, und nur die anderen müssen
         entscheiden.
-    .reliable-broadcast = Wie Broadcast, aber wenn Knoten 0 fehlerhaft ist, entscheiden alle korrekten
+    .reliable-broadcast = Wie Broadcast, aber wenn Knoten 0 versagt, entscheiden alle korrekten
         Knoten oder keiner.
-    .commit = Alle korrekten Knoten entscheiden gleich: a heißt Commit und ist nur erlaubt, wenn alle mit
+    .commit = Wie Konsens, aber a heißt Commit und ist nur erlaubt, wenn alle ehrlichen Knoten mit
         a beginnen. Ohne Fehler ist der Commit dann Pflicht.
-    .election = Alle korrekten Knoten entscheiden sich für dieselbe Eingabe. Kein korrekter Knoten hat
+    .election = Wie Konsens, aber die Entscheidung ist eine Eingabe, und kein korrekter Knoten hat
         eine größere.
     .log = Alle korrekten Knoten schreiben jeden Befehl eines Clients fest. Festgeschriebene Einträge
-        unterscheiden sich nie.
+        ehrlicher Knoten unterscheiden sich nie und wurden angefragt.
     .store = Jeder Befehl eines Clients wird beantwortet, und die Ergebnisse sind linearisierbar.
     .custom = Deine Funktionen invariant_NAME und eventually_NAME sagen, was gelten muss.
 check-meaning-channels =

@@ -237,14 +237,15 @@ check-meaning-problem =
     .consensus = All correct nodes decide. No two honest nodes decide differently, even if one crashes
         later. If all honest nodes have one input, they decide it.
     .nonuniform-consensus = Like consensus, but a node that crashes may have decided differently.
-    .agreement = All correct nodes decide the same. It may be any of me.values.
-    .broadcast = All correct nodes decide the same. If node 0 is correct, they decide its input.
+    .agreement = Like consensus, but the decision may be any of me.values.
+    .broadcast = Like consensus, but the decision must be the input of node 0, if that node never fails.
     .generals = Like broadcast, but only node 0 has an input, and only the others must decide.
-    .reliable-broadcast = Like broadcast, but if node 0 is faulty, all correct nodes decide or none does.
-    .commit = All correct nodes decide the same: a commits, and only if all start with a. Without a
+    .reliable-broadcast = Like broadcast, but if node 0 fails, all correct nodes decide or none does.
+    .commit = Like consensus, but a commits, and only if all honest nodes start with a. Without a
         fault, they then must commit.
-    .election = All correct nodes decide the same input. No correct node has a larger one.
-    .log = All correct nodes commit every command of a client. Their committed entries never differ.
+    .election = Like consensus, but the decision is an input, and no correct node has a larger one.
+    .log = All correct nodes commit every command of a client. The committed entries of honest nodes
+        never differ, and were requested.
     .store = Every command of a client is answered, and the results are linearizable.
     .custom = Your functions invariant_NAME and eventually_NAME state what must hold.
 check-meaning-channels =

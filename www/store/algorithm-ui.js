@@ -47,6 +47,8 @@
  *   has changed since the last Story entry
  * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
  *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
+ * @property {boolean} [hasOwnRounds] true if each node counts rounds at its own pace. The Story then
+ *   labels an event with the round that the trace records, and anything else with its time
  * @property {(property: string, run: Run) => boolean} [hasBadge] returns false to hide the verdict
  *   of a property that is irrelevant to this run
  * @property {Details} details the content of the tab "Details" for a node and for a message

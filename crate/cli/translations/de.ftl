@@ -752,7 +752,7 @@ core-violation =
         ihnen häufiger.
     .undecided = Die Nummern der korrekten Knoten, die sich nicht entschieden haben: { $nodes }.
     .different = Knoten { $first } hält { $one }, und Knoten { $last } hält { $other }.
-    .missing = Die Nummern der korrekten Knoten, denen eine Zahlung fehlt: { $nodes }.
+    .missing = Eine der Zahlungen fehlt bei diesen korrekten Knoten: { $nodes }.
     .fork = Die Ketten der Knoten { $first } und { $last } unterscheiden sich in einem bestätigten
         Block.
     .reversed = Knoten { $first } hat einen bestätigten Block ersetzt.
@@ -789,7 +789,7 @@ core-end =
             [true] {" "}Er nutzt Zufall, also ist das kein Beweis für eine spätere Frist.
            *[false] {""}
         }
-    .stop = Der Algorithmus hält bei { $ms } ms an.
+    .stop = Der Lauf endet bei { $ms } ms.
 
 core-limit =
     .rounds = Der Lauf endet an seiner Grenze von { $rounds ->

@@ -706,7 +706,7 @@ core-violation =
         the start.
     .undecided = The ids of the correct nodes that have not decided: { $nodes }.
     .different = Node { $first } holds { $one }, and node { $last } holds { $other }.
-    .missing = The ids of the correct nodes that lack a payment: { $nodes }.
+    .missing = One of the payments is missing at these correct nodes: { $nodes }.
     .fork = The chains of nodes { $first } and { $last } differ in a confirmed block.
     .reversed = Node { $first } has replaced a confirmed block.
     .merchant = The merchant has shipped the goods, but its chain has the other version of the
@@ -741,7 +741,7 @@ core-end =
             [true] {" "}It uses chance, so this is no proof for a later deadline.
            *[false] {""}
         }
-    .stop = The algorithm stops at { $ms } ms.
+    .stop = The run ends at { $ms } ms.
 
 # The limit at which a run has ended.
 core-limit =

@@ -21,6 +21,8 @@ pub enum Assumption {
     EnoughNodes { f: u32, needed: u32 },
     /// Faulty nodes only crash.
     NoLiars,
+    /// The numbers of votes that a node needs follow from `n` and `f`.
+    DerivedThresholds,
     /// The graph is connected, and no link is cut.
     Connected,
     /// No honest node goes offline, or crashes and restarts.
@@ -69,7 +71,9 @@ impl RunFaults {
             _ if self.byzantine.get(node) == Some(&true) => return,
             EventKind::OFFLINE | EventKind::RESTART => Assumption::Online,
             EventKind::DROP => Assumption::NoLoss,
-            EventKind::LOSE if scenario.network.loss > 0 => Assumption::NoLoss,
+            EventKind::LOSE if scenario.network.loss > 0 || scenario.network.miss > 0 => {
+                Assumption::NoLoss
+            }
             EventKind::ALTER | EventKind::INJECT => Assumption::Authentic,
             _ => return,
         };

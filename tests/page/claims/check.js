@@ -91,8 +91,11 @@ function longestMatch(oracles, text, start) {
 
 /** Collects the false claims of many scenarios, and the oracles that they have reached. */
 export function createChecker() {
-  /** @type {Set<Oracle>} */
-  const reached = new Set();
+  /** @type {Map<Oracle, Set<string>>} with the scenarios that have reached each */
+  const reached = new Map();
+  /** @type {(oracle: Oracle, run: RunRecord) => unknown} */
+  const reach = (oracle, { scenario }) =>
+    reached.set(oracle, (reached.get(oracle) ?? new Set()).add(scenario));
   /** @type {Map<string, { count: number, example: string }>} by oracle */
   const failures = new Map();
 
@@ -115,7 +118,7 @@ export function createChecker() {
       const { oracle, match } = found;
       start += match[0].length + 1;
       if (!oracle.isTrue) continue;
-      reached.add(oracle);
+      reach(oracle, run);
       const values = oracle.parsers.map((parse, i) => match[i + 1] && parse(match[i + 1]));
       if (oracle.isTrue(context, ...values)) continue;
       const about = inspect({ ...passage, text: undefined, mark: undefined }, { breakLength: 200 });
@@ -132,7 +135,7 @@ export function createChecker() {
   function checkMoment(oracles, moment, run, fail) {
     for (const oracle of oracles.filter((one) => 'check' in one)) {
       oracle.check(moment, run, (actual, expected, what = '') => {
-        reached.add(oracle);
+        reach(oracle, run);
         if (isDeepStrictEqual(actual, expected)) return;
         fail(oracle.name, `${what} shows ${inspect(actual)}, but is ${inspect(expected)}`);
       });

@@ -74,6 +74,13 @@ const STAGE_SIZES = [
   { width: 390, height: 420 },
 ];
 const PANEL = { width: 700, height: 720 };
+const NO_PICTURES = { pictures: {}, tables: {}, toggles: [], summary: {}, nodes: [] };
+
+/**
+ * Whether only the headline, the Story and the badges of an algorithm have oracles.
+ * @param {{ algorithm: string }} run
+ */
+export const isOnlyNarrated = ({ algorithm }) => ['gossip', 'ben-or'].includes(algorithm);
 
 /**
  * @param {(pen: Pen) => void} draw
@@ -292,10 +299,19 @@ export function open(scenario) {
   return ({ tick, selection, size, nodes, messages, rows }) => {
     const state = { ...opened.state(), now: tick, selection, playing: false };
     const store = { ...opened, state: () => state };
-    const scene = sceneOf(run, state);
-    const frame = frameOf(scene, layOut(scene, STAGE_SIZES[size % STAGE_SIZES.length]));
     /** @type {(view: string, text: string, about?: Partial<Passage>) => Passage} */
     const passage = (view, text, about) => ({ view, text: normalized(text), tick, ...about });
+    const narration = [
+      headlineIn(store),
+      passage('story', messagesText(run)),
+      ...badges(run, tick).map(({ label, help, verdict }) =>
+        passage('badge', `${label}: ${help}`, { verdict }),
+      ),
+    ];
+    if (isOnlyNarrated(run.trace.header))
+      return { ...NO_PICTURES, tick, selection, story, passages: narration };
+    const scene = sceneOf(run, state);
+    const frame = frameOf(scene, layOut(scene, STAGE_SIZES[size % STAGE_SIZES.length]));
     /** @type {(kind: 'node' | 'message', id: number) => Passage} */
     const details = (kind, id) =>
       passage('details', textIn(inspect(store, { kind, id })), { [kind]: id });
@@ -306,14 +322,10 @@ export function open(scenario) {
     const comparison = { scenario, valid: state.preview?.valid ?? undefined, runs: [run, run] };
     const side = sideOf({ ...state, comparison }, 1);
     const passages = [
-      headlineIn(store),
+      ...narration,
       passage('comparison', side.name),
       passage('headline', plainText(side.text ?? '')),
-      passage('story', messagesText(run)),
       passage('title', titleOf(state)),
-      ...badges(run, tick).map(({ label, help, verdict }) =>
-        passage('badge', `${label}: ${help}`, { verdict }),
-      ),
       ...rows.map((row) =>
         passage('event', plainText(eventText(run, row)), { row, tick: run.trace.events.time[row] }),
       ),

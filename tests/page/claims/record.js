@@ -182,8 +182,8 @@ function messagesOf(events, isByzantine) {
 export function recordOf(scenario) {
   const header = headerOf(scenario);
   const events = eventsOf(scenario, header.schedule);
-  // In a lottery, only a single payment can be altered. Other messages stay what they were.
-  if (header.algorithm === 'lottery')
+  // Of the messages of gossip and the lottery, only a single payment can be altered.
+  if (header.family === 'payments')
     for (const event of events) if (event.messageKind !== 'item') event.held = event.value;
   const changes = changesOf(scenario);
   const nodes = [...Array(header.n - header.clients).keys()];

@@ -2,7 +2,6 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { countPayments, shareHeld } from '../../../www/algorithms/gossip/counts.js';
 import { has, suffixesOf, t } from '../../../www/i18n/index.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { endingOf } from '../support/store.js';
@@ -28,25 +27,17 @@ test('the sentence about the end has the numbers of the run', () => {
     0,
   );
   const all = 25 * crashes.net.list.length;
-  const unanimous = countPayments(crashes, crashes.trace.header.ticks, 'convergence');
-  assert.ok(cells < all && unanimous < crashes.net.list.length);
+  assert.ok(cells < all);
   const share = ((100 * cells) / all).toFixed(1);
   assert.match(endingOf(crashes), new RegExp(`received ${share}\\s%`));
   assert.match(endingOf(realIndex(IDEAL)), /They agreed on 3 of 3 payments\./);
 });
 
-test('coverage never falls, and delivery is violated only at the end', () => {
+test('delivery is violated only at the end', () => {
   const run = realIndex(CRASHES);
-  const shares = [1_500_000, 2_500_000, 5_200_000].map(
-    (tick) => shareHeld(run, tick) * run.net.madeBy(tick),
-  );
   assert.deepEqual(
     [2_500_000, Infinity].map((tick) => rowAt(run, tick).delivery),
     ['open', 'violated'],
-  );
-  assert.deepEqual(
-    [...shares].sort((a, b) => a - b),
-    shares,
   );
 });
 

@@ -36,10 +36,10 @@ about-ben-or = { core-algorithms.ben-or }
     .summary = Wenn Nachrichten beliebig lange brauchen dürfen, kann kein Algorithmus ohne Zufall
         immer entscheiden (der Satz [flp:FLP]). Darum werfen die Knoten [coin:Münzen], wenn die
         Stimmen nichts entscheiden.
-    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Knoten entscheiden gleich.
+    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Wenn alle ehrlichen Knoten mit demselben Wert beginnen,
         entscheiden sie sich für diesen Wert. Das dauert eine Runde.
-    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Knoten entscheidet sich. Das geschieht
+    .guarantee-3 = [termination:Terminierung]: Jeder korrekte Knoten entscheidet sich. Das geschieht
         mit Wahrscheinlichkeit 1. Wie viele Runden es dauert, entscheidet der Zufall.
     .assumption-1 = Protokoll B wird mit f Knoten fertig, die lügen, wenn n > 5f ist. Protokoll A
         wird mit f Knoten fertig, die ausfallen, wenn n > 2f ist.

@@ -31,10 +31,10 @@ param-miss = Messages that never arrive
 about-ben-or = { core-algorithms.ben-or }
     .summary = If messages may take any time, no algorithm without chance can always decide
         (the [flp:FLP] theorem). So the nodes toss [coin:coins] when the votes decide nothing.
-    .guarantee-1 = [agreement:Agreement]: All honest nodes decide the same.
+    .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: If all honest nodes start with the same value, they decide
         this value. This takes one round.
-    .guarantee-3 = [termination:Termination]: Every honest node decides. This happens with
+    .guarantee-3 = [termination:Termination]: Every correct node decides. This happens with
         probability 1. Chance decides how many rounds it takes.
     .assumption-1 = Protocol B tolerates f nodes that lie, if n > 5f. Protocol A tolerates f nodes
         that crash, if n > 2f.

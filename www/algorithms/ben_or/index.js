@@ -33,6 +33,7 @@ export default {
     'Rabin: Randomized Byzantine Generals. FOCS 1983 (a common coin).',
   ],
   guaranteesNothing: false,
+  hasOwnRounds: true,
   controls: (valid) =>
     withFewRounds(valid, [
       ...sizeControls(valid, { most: NODES_MAX }),

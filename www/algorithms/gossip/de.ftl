@@ -213,15 +213,12 @@ reason-gossip =
     behält die erste Version, die er bekommt.
     .missing = Er hat Zahlung { $payment } noch nicht bekommen.
     .none = Er hat noch keine Zahlung bekommen.
-story-gossip = Jeder behält die Version einer Zahlung, die er zuerst bekommt, und gibt sie weiter.
-    .status = Die { story-honest }en Knoten haben { $share } der Zahlungen.
+story-gossip = Jeder behält die erste Version einer Zahlung, die er annimmt.
+    .status = Die korrekten Knoten haben { $share } der Zahlungen.
+    .none = Es gab keine Zahlungen.
     .end =
-        { $count ->
-            [0] Es gab keine Zahlungen.
-           *[other]
-                Die { story-honest }en Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei
-                { $agreed } von { event-payments } einig.
-        }
+        Die korrekten Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei { $agreed }
+        von { event-payments } einig.
 story-spread = Zahlung { $payment } hatte { $count } von { $n } Knoten erreicht: { $counts }.
 
 ## The names of settings and of their values

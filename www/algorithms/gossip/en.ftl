@@ -223,15 +223,12 @@ reason-gossip =
     the first version that it gets.
     .missing = It has not got payment { $payment } yet.
     .none = It has not got any payment yet.
-story-gossip = Each keeps the version of a payment that it gets first, and passes it on.
-    .status = The { story-honest } nodes have { $share } of the payments.
+story-gossip = Each keeps the first version of a payment that it accepts.
+    .status = The correct nodes have { $share } of the payments.
+    .none = There were no payments.
     .end =
-        { $count ->
-            [0] There were no payments.
-           *[other]
-                The { story-honest } nodes received { $share } of the payments. They agreed on { $agreed } of
-                { event-payments }.
-        }
+        The correct nodes received { $share } of the payments. They agreed on { $agreed } of
+        { event-payments }.
 story-spread = Payment { $payment } had reached { $count } of { $n } nodes: { $counts }.
 
 ## The names of settings and of their values

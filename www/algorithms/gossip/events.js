@@ -2,7 +2,6 @@
 
 import { t } from '../../i18n/index.js';
 import { kindOf } from '../../trace/fields.js';
-import { neighboursOf } from '../../trace/run.js';
 import { timeText } from '../../ui/names.js';
 import { markedValue } from '../../ui/values.js';
 import { paymentsIn } from './messages.js';
@@ -22,19 +21,16 @@ const WAIT_TICKS_MIN = 100;
  * algorithms name a message's value, gossip names the version of a payment.
  * @type {NonNullable<AlgorithmUi['event']>}
  */
-export function event(run, { kind, tick, node, message, about, letter, held }) {
+export function event(run, { kind, tick, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;
   const type = message === null ? '' : kindOf(trace, message);
   const payment = queriesOf(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
-  // Describe a new payment as sent in two conflicting versions only if the client has several
-  // links, because the client sends just one version over each link.
-  const hasSeveralLinks = kind === 'produce' && neighboursOf(header, node).length > 1;
   const waited = message === null ? 0 : tick - messages.arrived[message];
   return {
-    variants: [type, payment?.versions.length === 2 && hasSeveralLinks && 'conflict'],
+    variants: [type, payment?.versions.length === 2 && 'conflict'],
     args: {
       payment: name,
       value: t('event-version', {

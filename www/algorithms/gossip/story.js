@@ -1,6 +1,7 @@
 // The Story of a gossip run, and the buttons below the Story that open a consensus algorithm to
 // decide between two conflicting versions of a payment.
 
+import { sum } from 'd3-array';
 import { html } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
 import { formatPercent, suffixesOf, t } from '../../i18n/index.js';
@@ -9,8 +10,8 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
+import { silenceEntries } from '../../views/story/decisions.js';
 import { firstEvent, participantsText, defineStory } from '../../views/story/entries.js';
-import { countPayments, shareHeld } from './counts.js';
 import { paymentName } from './names.js';
 import { queriesOf } from './queries.js';
 
@@ -42,14 +43,43 @@ export function paymentEntries(run) {
 /** The story of a gossip run; cached per run. */
 export const story = defineStory((run) => ({
   start: sentences(participantsText(run), t('story-gossip')),
-  events: [...paymentEntries(run), ...spreadEntries(run)],
+  events: [...paymentEntries(run), ...firstLie(run), ...silenceEntries(run), ...spreadEntries(run)],
   end: gossipEndText(run),
 }));
 
 /** @type {NonNullable<AlgorithmUi['status']>} */
 export function status(run, tick) {
-  const { hasCrash } = run.index.faults;
-  return t('story-gossip.status', { hasCrash, share: formatPercent(shareHeld(run, tick)) });
+  const share = shareText(run, tick);
+  return share && t('story-gossip.status', { share });
+}
+
+/** @param {Run} run */
+function gossipEndText(run) {
+  const count = queriesOf(run).payments.list.length;
+  if (count === 0) return t('story-gossip.none');
+  const share = shareText(run, run.trace.header.ticks);
+  return share && t('story-gossip.end', { count, share, agreed: run.report.measures.settled });
+}
+
+/**
+ * The percentage of the payments made so far that an average correct node holds.
+ * @param {Run} run
+ * @param {number} tick
+ * @returns {string} empty without a payment or a correct node
+ */
+function shareText(run, tick) {
+  const { payments, network } = queriesOf(run);
+  const held = sum(network.correct, (node) => payments.holds(tick, node).count);
+  const all = payments.madeBy(tick) * network.correct.length;
+  return all > 0 ? formatPercent(held / all) : '';
+}
+
+/** @param {Run} run */
+function firstLie(run) {
+  const lies = byKind(run.trace)
+    .events('send')
+    .filter((event) => run.index.isLie(run.trace.events.message[event]));
+  return firstEvent(run, lies, ['first-lie']);
 }
 
 /**
@@ -73,17 +103,6 @@ function spreadEntries(run) {
       counts: countsText(run.trace.header, values),
     });
     return { tick, text };
-  });
-}
-
-/** @param {Run} run */
-function gossipEndText(run) {
-  const { ticks } = run.trace.header;
-  return t('story-gossip.end', {
-    hasCrash: run.index.faults.hasCrash,
-    count: queriesOf(run).payments.list.length,
-    share: formatPercent(shareHeld(run, ticks)),
-    agreed: countPayments(run, ticks, 'convergence'),
   });
 }
 

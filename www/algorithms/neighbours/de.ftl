@@ -136,12 +136,13 @@ story-round =
         [one] hat 1 ehrlicher Knoten seinen Wert geändert.
        *[other] haben { $changed } ehrliche Knoten ihren Wert geändert.
     } Danach hielten { story-running } { $counts }.
-story-votes =
-    In Runde { $round } halten { story-running } { $counts }.{ $decided ->
-        [0] { "" }
-        [one] { " " }1 von ihnen hat sich entschieden.
-       *[other] { " " }{ $decided } von ihnen haben sich entschieden.
-    }
+story-votes = In Runde { $round } halten { story-running } { $counts }.
+    .decided =
+        { $decided ->
+            [one] 1 von ihnen hat sich entschieden.
+           *[other] { $decided } von ihnen haben sich entschieden.
+        }
+ben-or-story-votes = Jetzt halten { story-running } { $counts }.
 votes-event-unanimous =
     Nach Runde { $round } sah ein Beobachter Einigkeit über { $value }. Er sagte es keinem Knoten.
 neighbours-story-faulty =

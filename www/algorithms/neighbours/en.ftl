@@ -146,12 +146,13 @@ story-round =
         [one] 1 honest node changed its value.
        *[other] { $changed } honest nodes changed their value.
     } After it, { story-running } held { $counts }.
-story-votes =
-    In round { $round }, { story-running } hold { $counts }.{ $decided ->
-        [0] { "" }
-        [one] { " " }1 of them has decided.
-       *[other] { " " }{ $decided } of them have decided.
-    }
+story-votes = In round { $round }, { story-running } hold { $counts }.
+    .decided =
+        { $decided ->
+            [one] 1 of them has decided.
+           *[other] { $decided } of them have decided.
+        }
+ben-or-story-votes = Now { story-running } hold { $counts }.
 votes-event-unanimous =
     After round { $round }, an observer saw agreement on { $value }. It told no node.
 neighbours-story-faulty =

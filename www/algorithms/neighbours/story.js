@@ -1,6 +1,6 @@
 // The story of a vote, its status line, and the wording of its events.
 
-import { t } from '../../i18n/index.js';
+import { t, tFor } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
@@ -43,7 +43,7 @@ export const story = defineStory((run) => {
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
       ...firstEvent(run, kinds.events('toss')),
-      ...roundEntries(run),
+      ...(run.ui.hasOwnRounds ? [] : roundEntries(run)),
       // The observer notices unanimity one tick after the round ends, so move the entry back to
       // that end.
       ...firstEvent(run, unanimous, names).map((entry) => ({
@@ -76,7 +76,11 @@ function censusOf({ trace, index: { votes, faults } }, tick, nodes) {
 export function status(run, tick) {
   const nodes = runningHonest(run, tick);
   const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
-  return nodes.length > 0 ? t('story-votes', { ...censusOf(run, tick, nodes), decided }) : '';
+  if (nodes.length === 0) return '';
+  return sentences(
+    tFor(run.trace.header, 'story-votes', censusOf(run, tick, nodes)),
+    decided > 0 && t('story-votes.decided', { decided }),
+  );
 }
 
 /**

@@ -5,8 +5,7 @@ glossary-intro = Die Wörter des Fachs, wie diese Seite sie gebraucht.
 glossary-link = Was „{ $term }“ bedeutet
 
 term-general = General
-    .text = Jemand, der sich mit den anderen einigen soll. In einem Netz ist das ein Knoten oder ein
-        Knoten.
+    .text = Jemand, der sich mit den anderen einigen soll. In einem Netz ist das ein Knoten.
 term-commander = Befehlshaber
     .text = Der General, der den Befehl gibt. Die anderen entscheiden, ob sie gehorchen. Bei Lamport
         heißen sie Leutnants (lieutenants).
@@ -14,8 +13,9 @@ term-traitor = Verräter
     .text = Ein General, der alles tun darf: lügen, jedem etwas anderes sagen oder schweigen. Alle
         anderen Generäle sind loyal.
 term-node = Knoten
-    .text = Ein Rechner in einem Netz, auch Peer genannt. Er stimmt ab und gibt Nachrichten weiter. Er ist ehrlich oder
-        fehlerhaft. Clients machen nur Zahlungen.
+    .text = Ein Rechner in einem Netz, auch Peer genannt. Er stimmt ab und gibt Nachrichten weiter. Er
+        ist ehrlich, wenn er nicht lügt, und korrekt, wenn er außerdem nicht für immer ausfällt.
+        Clients machen nur Zahlungen.
 term-round = Runde
     .text = Ein Teil des Laufs, in dem jeder seine Nachrichten einmal sendet. Bei den Generälen ist
         Runde 1 der Befehl. In jeder späteren Runde werden die Nachrichten weitergegeben.
@@ -38,14 +38,14 @@ term-silence = fehlende Nachricht
     .text = Eine Nachricht, die kommen sollte, aber nicht kommt. Der Empfänger bemerkt das und zählt
         sie als Rückzug.
 term-agreement = Übereinstimmung
-    .text = Alle loyalen Generäle entscheiden gleich. In einem Netz: Alle ehrlichen Knoten
-        entscheiden gleich. Bei Lamport heißt das IC1: „All loyal lieutenants obey the same order.“
+    .text = Alle loyalen Generäle entscheiden gleich. In einem Netz: Keine zwei ehrlichen Knoten
+        entscheiden verschieden. Bei Lamport heißt das IC1: „All loyal lieutenants obey the same order.“
 term-validity = Gültigkeit
     .text = Die loyalen Generäle gehorchen einem loyalen Befehlshaber. Bei Lamport heißt das IC2. In
         einem Netz gibt es keinen Befehlshaber. Dort muss die Entscheidung zu den Werten am Anfang
         passen.
 term-termination = Terminierung
-    .text = Jeder loyale General entscheidet sich. In einem Netz: Jeder ehrliche Knoten entscheidet
+    .text = Jeder loyale General entscheidet sich. In einem Netz: Jeder korrekte Knoten entscheidet
         sich.
 term-oracle = Beobachter
     .text = Jemand außerhalb des Netzes, der alle Knoten zugleich sieht. Kein Knoten kann das.

@@ -15,10 +15,10 @@ algorithm-page = So geht es
 about-program = { core-algorithms.program }
     .summary = Jeder Knoten führt das Programm aus, das du schreibst. Die Nachrichten, die
         fehlerhaften Knoten und das Netz sind die der anderen Algorithmen.
-    .guarantee-1 = [agreement:Übereinstimmung]: Alle ehrlichen Knoten entscheiden gleich.
+    .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Die ehrlichen Knoten entscheiden sich für einen erlaubten
         Wert. Das Urteil unter der Animation erklärt die Regel dieses Laufs.
-    .guarantee-3 = [termination:Terminierung]: Jeder ehrliche Knoten entscheidet sich.
+    .guarantee-3 = [termination:Terminierung]: Jeder korrekte Knoten entscheidet sich.
     .guarantee-4 = Diese Seite beurteilt, ob ein Lauf das einhält. Sie kann nicht beweisen, dass es
         jeder Lauf tut.
     .assumption-1 = Auch ein fehlerhafter Knoten führt das Programm aus. Aber er kann einen anderen

@@ -56,6 +56,7 @@ story-assumption = Der Lauf erfüllt die Annahmen des Algorithmus nicht.
     .crash = Ein ausgefallener General zählt als Verräter.
     .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber dieser Lauf hat { $faulty }.
     .enough_nodes = f = { $f } braucht mindestens { $needed } Knoten.
+    .derived_thresholds = Die Schwellen müssen aus n und f folgen, statt feste Zahlen zu sein.
     .no_liars = Diese Variante verträgt nur Abstürze.
     .honest_majority = Ehrliche Miner müssen mehr als die Hälfte der Rechenleistung haben.
     .rare_forks =

@@ -5,7 +5,7 @@ glossary-intro = The words of the field, as this page uses them.
 glossary-link = What “{ $term }” means
 
 term-general = general
-    .text = Someone who takes part in the agreement. In a network this is a node or a node.
+    .text = Someone who takes part in the agreement. In a network this is a node.
 term-commander = commander
     .text = The general who gives the order. The others decide whether to obey. Lamport calls them
         lieutenants.
@@ -13,7 +13,8 @@ term-traitor = traitor
     .text = A general who may do anything: lie, tell everyone something else, or stay silent. All
         other generals are loyal.
 term-node = node
-    .text = A computer in a network, also called a peer. It votes and passes messages on. It is honest or faulty. Clients
+    .text = A computer in a network, also called a peer. It votes and passes messages on. It is
+        honest if it does not lie, and correct if it also does not crash for good. Clients
         only make payments.
 term-round = round
     .text = A part of the run in which everyone sends its messages once. Among generals, round 1 is
@@ -35,13 +36,13 @@ term-silence = missing message
     .text = A message that should come, but does not. The receiver notices this and counts it as
         retreat.
 term-agreement = agreement
-    .text = All loyal generals decide the same. In a network: all honest nodes decide the same.
+    .text = All loyal generals decide the same. In a network: no two honest nodes decide differently.
         Lamport calls this IC1: “All loyal lieutenants obey the same order.”
 term-validity = validity
     .text = The loyal generals obey a loyal commander. Lamport calls this IC2. In a network there is
         no commander. There the decision must fit the values at the start.
 term-termination = termination
-    .text = Every loyal general decides. In a network: every honest node decides.
+    .text = Every loyal general decides. In a network: every correct node decides.
 term-oracle = observer
     .text = Someone outside the network who sees all nodes at once. No node can do this.
 term-flp = FLP

@@ -15,10 +15,10 @@ algorithm-page = How it works
 about-program = { core-algorithms.program }
     .summary = Every node runs the program that you write. The messages, the faulty nodes and the
         network are those of the other algorithms.
-    .guarantee-1 = [agreement:Agreement]: All honest nodes decide the same.
+    .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: The honest nodes decide a value that is allowed. The verdict
         below the animation explains the rule of this run.
-    .guarantee-3 = [termination:Termination]: Every honest node decides.
+    .guarantee-3 = [termination:Termination]: Every correct node decides.
     .guarantee-4 = This page judges whether a run keeps these promises. It cannot prove that every
         run does.
     .assumption-1 = A faulty node runs the program, too. But it can send another value than the

@@ -63,6 +63,7 @@ story-assumption = The run does not meet the algorithm’s assumptions.
     .crash = A crashed general counts as a traitor.
     .few_faulty = At most f = { $f } nodes may be faulty, but this run has { $faulty }.
     .enough_nodes = f = { $f } needs at least { $needed } nodes.
+    .derived_thresholds = The thresholds must follow from n and f, not be fixed numbers.
     .no_liars = This variant tolerates only crashes.
     .honest_majority = Honest miners must have more than half of the computing power.
     .rare_forks =

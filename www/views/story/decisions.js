@@ -58,6 +58,7 @@ export function lieEntries(run, lies) {
       }),
       header.outcomes[messages.outcome[id]] !== 'delivered' && t('story-lie.undelivered'),
     ),
+    round: run.ui.hasOwnRounds ? messages.round[id] : undefined,
     names: ['first-lie'],
     message: id,
   }));

@@ -82,7 +82,7 @@ function completed(run, { start, events, end }) {
     ),
     ...firstOfMany(run, 'offline', ['first-crash']),
     ...events,
-    ...(Number(settings.loss) > 0 ? firstOfMany(run, 'lose') : []),
+    ...(Number(settings.loss) > 0 || Number(settings.miss) > 0 ? firstOfMany(run, 'lose') : []),
     ...faultEntries(run, faults.filter(isLate)),
   ];
   const entries = joined(all.map((entry) => ({ ...entry, tick: Math.min(entry.tick, ticks) })));
@@ -255,7 +255,7 @@ function firstOfMany(run, kind, names) {
  */
 export const eventEntry = (run, event, text = eventText(run, event)) => ({
   tick: run.trace.events.time[event],
-  round: run.ui.roundOf?.(run, event),
+  round: (run.ui.hasOwnRounds && run.trace.events.round[event]) || run.ui.roundOf?.(run, event),
   text,
 });
 

@@ -25,7 +25,7 @@ export const entryText = ({ text, wrong }) =>
  */
 function momentText(run, { tick, round }) {
   if (round !== undefined) return t('story-moment', { round });
-  if (!run?.index.votes.hasRounds) return timeText(tick);
+  if (!run?.index.votes.hasRounds || run.ui.hasOwnRounds) return timeText(tick);
   return t('story-moment', { round: run.index.votes.roundOf(tick) });
 }
 

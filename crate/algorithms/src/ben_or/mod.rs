@@ -105,17 +105,23 @@ impl Protocol for BenOr {
     fn broken_assumptions(
         &self,
         scenario: &Scenario,
-        _: &Trace,
+        trace: &Trace,
         faults: &RunFaults,
     ) -> Vec<Extension> {
         let &BenOrConfig { f, variant, .. } = scenario.config();
         let enough = self.conditions(scenario)[0];
         let count = faults.count();
-        let has_liars = faults.byzantine.contains(&true) && scenario.strategy != Strategy::Crash;
+        let has_liars = if scenario.strategy == Strategy::Crash {
+            let mut forged = trace.events_of(&[EventKind::ALTER, EventKind::INJECT]);
+            forged.any(|(_, event)| faults.byzantine[trace.events().node[event] as usize])
+        } else {
+            faults.byzantine.contains(&true)
+        };
         faults.broken(&[
             (Assumption::EnoughNodes { f, needed: enough.right as u32 }, enough.holds),
             (Assumption::FewFaulty { f, faulty: count }, count <= f),
             (Assumption::NoLiars, variant != Variant::Crash || !has_liars),
+            (Assumption::DerivedThresholds, variant != Variant::Course),
         ])
     }
 
@@ -136,11 +142,12 @@ fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
     let name = |value| Alphabet::Letters.name(value).into();
     let inputs = scenario.inputs.clone();
     let variant = scenario.config::<BenOrConfig>().variant;
+    let validity = if variant == Variant::Crash { "all-unanimous" } else { "unanimous" };
     vec![
         Property::always("agreement", "agreement", move |nodes: &Decisions, is_over| {
             nodes.agreement(is_over, &name)
         }),
-        Property::always("validity", "unanimous", move |nodes: &Decisions, is_over| {
+        Property::always("validity", validity, move |nodes: &Decisions, is_over| {
             if variant == Variant::Crash {
                 return nodes.keeps_unanimous(inputs.iter().copied(), is_over, &name);
             }
@@ -153,10 +160,16 @@ fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
     ]
 }
 
+/// Whether the limit `rounds` has stopped a node. The rounds of the messages do not show that: one
+/// may be injected, or the nodes may be stuck within the last round.
+fn is_out_of_rounds(engine: &Engine) -> bool {
+    engine.nodes().iter().any(BenOrNode::is_out_of_rounds)
+}
+
 fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
     let rounds = scenario.config::<BenOrConfig>().rounds;
-    let is_last = trace.tally().rounds >= rounds;
+    let is_last = is_out_of_rounds(engine);
     let end = if is_last { RunEnd::Rounds { rounds, chance: true } } else { RunEnd::Rest };
     let is_over = engine.is_open() && Limit::of(scenario, engine).is_none();
     let replay = Replay::new(scenario, trace, is_over.then_some(end));
@@ -171,7 +184,7 @@ fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport
     report.measures.insert("tosses".into(), tosses);
     let rounds = scenario.config::<BenOrConfig>().rounds;
     let is_undecided = scenario.correct_nodes().any(|it| report.decisions[it as usize].is_none());
-    if is_undecided && engine.trace().tally().rounds >= rounds {
+    if is_undecided && is_out_of_rounds(engine) {
         report.limit = Some(Limit::Rounds { rounds });
     }
     report

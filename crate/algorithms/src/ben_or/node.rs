@@ -94,7 +94,7 @@ impl Node for BenOrNode {
     fn receive(&mut self, from: NodeId, vote: Vote, cx: &mut Context<Vote>) {
         let key = vote.key();
         let index = (key.round(), key.phase());
-        if index < (self.round, self.phase) || self.round > self.config.rounds {
+        if index < (self.round, self.phase) || self.is_out_of_rounds() {
             return;
         }
         let n = self.n as usize;
@@ -123,6 +123,11 @@ impl Node for BenOrNode {
 }
 
 impl BenOrNode {
+    /// Whether the node has finished the last round that the scenario allows.
+    pub(super) fn is_out_of_rounds(&self) -> bool {
+        self.round > self.config.rounds
+    }
+
     /// Broadcasts `value` for the current round and phase to all nodes, including this one.
     fn send(&self, value: Value, cx: &mut Context<Vote>) {
         let step = StepKey { round: self.round, phase: self.phase, from: self.me };

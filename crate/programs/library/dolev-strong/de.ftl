@@ -3,9 +3,9 @@ about-dolev-strong = Dolev-Strong
         an, signiert ihn und gibt ihn weiter. Er gibt höchstens zwei Werte weiter.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
-    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 ehrlich, entscheiden sich die ehrlichen
+    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten
         Knoten für seine Eingabe.
-    .guarantee-3 = [termination:Terminierung]: Alle ehrlichen Knoten entscheiden sich nach f + 1
+    .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich nach f + 1
         Runden.
     .assumption-1 = Höchstens f Knoten sind byzantinisch. Niemand kann die Signatur eines ehrlichen
         Knotens fälschen.

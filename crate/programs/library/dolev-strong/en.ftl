@@ -2,8 +2,8 @@ about-dolev-strong = Dolev-Strong
     .summary = Node 0 signs a value. In round r a node accepts a value with r signatures, signs it
         and passes it on. It passes on at most two values.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
-    .guarantee-2 = [validity:Validity]: If node 0 is honest, the honest nodes decide its input.
-    .guarantee-3 = [termination:Termination]: All honest nodes decide after f + 1 rounds.
+    .guarantee-2 = [validity:Validity]: If node 0 is correct, the correct nodes decide its input.
+    .guarantee-3 = [termination:Termination]: All correct nodes decide after f + 1 rounds.
     .assumption-1 = At most f nodes are Byzantine. Nobody can forge the signature of an honest node.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 

@@ -4,7 +4,7 @@ about-floodset = FloodSet
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Die Entscheidung ist die Eingabe eines Knotens.
-    .guarantee-3 = [termination:Terminierung]: Alle ehrlichen Knoten entscheiden sich nach f + 1
+    .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich nach f + 1
         Runden.
     .assumption-1 = Höchstens f Knoten fallen aus, und keiner ist byzantinisch.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.

@@ -3,7 +3,7 @@ about-floodset = FloodSet
         decides the smallest one.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: The decision is the input of some node.
-    .guarantee-3 = [termination:Termination]: All honest nodes decide after f + 1 rounds.
+    .guarantee-3 = [termination:Termination]: All correct nodes decide after f + 1 rounds.
     .assumption-1 = At most f nodes crash, and none is Byzantine.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 

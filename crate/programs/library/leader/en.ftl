@@ -1,7 +1,7 @@
 about-leader = A leader who is never faulty
     .summary = Node 0 sends its input to all nodes, and they decide it.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
-    .guarantee-2 = [validity:Validity]: If node 0 is honest, the honest nodes decide its input.
+    .guarantee-2 = [validity:Validity]: If node 0 is correct, the correct nodes decide its input.
     .assumption-1 = Node 0 is honest.
     .assumption-2 = Every message arrives, after any delay.
 

@@ -3,7 +3,7 @@ about-missing-line = Übung: Eine Zeile fehlt
         byzantinischen tolerieren.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
-    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 ehrlich, entscheiden sich die ehrlichen
+    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten
         Knoten für seine Eingabe.
     .assumption-1 = Bis du die Zeile schreibst, muss Knoten 0 ehrlich sein.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.

@@ -2,7 +2,7 @@ about-missing-line = Exercise: one line is missing
     .summary = Node 0 sends an order. Write the missing line, so that four nodes tolerate one
         Byzantine node.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
-    .guarantee-2 = [validity:Validity]: If node 0 is honest, the honest nodes decide its input.
+    .guarantee-2 = [validity:Validity]: If node 0 is correct, the correct nodes decide its input.
     .assumption-1 = Until you write the line, node 0 must be honest.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 

@@ -5,7 +5,7 @@ about-phase-king = Phase King
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Haben alle ehrlichen Knoten dieselbe Eingabe, entscheiden
         sie sich dafür.
-    .guarantee-3 = [termination:Terminierung]: Alle ehrlichen Knoten entscheiden sich nach 2(f + 1)
+    .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich nach 2(f + 1)
         Runden.
     .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 4f.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.

@@ -3,7 +3,7 @@ about-phase-king = Phase King
         the value of the king of this phase. One of the f + 1 kings is honest.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: If all honest nodes have the same input, they decide it.
-    .guarantee-3 = [termination:Termination]: All honest nodes decide after 2(f + 1) rounds.
+    .guarantee-3 = [termination:Termination]: All correct nodes decide after 2(f + 1) rounds.
     .assumption-1 = At most f nodes are Byzantine, and n > 4f.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 

@@ -3,7 +3,7 @@ about-reliable-broadcast = Zuverlässiger Broadcast
         ein Knoten „ready“. Er nimmt den Wert an, wenn 2f + 1 Knoten bereit sind.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
-    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 ehrlich, entscheiden sich die ehrlichen
+    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten
         Knoten für seine Eingabe.
     .guarantee-3 = Totalität: Entscheidet sich ein ehrlicher Knoten, dann tun es alle ehrlichen.
     .assumption-1 = Höchstens f Knoten sind byzantinisch, und es gilt n > 3f.

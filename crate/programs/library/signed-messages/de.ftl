@@ -3,7 +3,7 @@ about-signed-messages = Signierte Nachrichten SM(m)
         weiter. Zwei verschiedene Befehle beweisen, dass Knoten 0 fehlerhaft ist.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
-    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 ehrlich, entscheiden sich die ehrlichen
+    .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten
         Knoten für seine Eingabe.
     .assumption-1 = Höchstens f Knoten sind byzantinisch. Niemand kann die Signatur eines ehrlichen
         Knotens fälschen.

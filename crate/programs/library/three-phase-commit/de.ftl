@@ -6,7 +6,7 @@ about-three-phase-commit = Drei-Phasen-Commit
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Es gibt nur dann ein Commit, wenn alle dafür gestimmt
         haben.
-    .guarantee-3 = [termination:Terminierung]: Alle ehrlichen Knoten entscheiden sich, auch wenn
+    .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich, auch wenn
         Koordinatoren ausfallen.
     .assumption-1 = Knoten dürfen ausfallen, aber keiner ist byzantinisch.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.

@@ -4,7 +4,7 @@ about-three-phase-commit = Three-phase commit
         collects the states of the others and finishes its work.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: The nodes commit only if all have voted for it.
-    .guarantee-3 = [termination:Termination]: All honest nodes decide, even if coordinators crash.
+    .guarantee-3 = [termination:Termination]: All correct nodes decide, even if coordinators crash.
     .assumption-1 = Nodes may crash, but none is Byzantine.
     .assumption-2 = The network is synchronous: every message arrives within its [round].
 

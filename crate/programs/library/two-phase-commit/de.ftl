@@ -5,7 +5,7 @@ about-two-phase-commit = Zwei-Phasen-Commit
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Es gibt nur dann ein Commit, wenn alle dafür gestimmt
         haben.
-    .guarantee-3 = [termination:Terminierung]: Alle ehrlichen Knoten entscheiden sich, außer der
+    .guarantee-3 = [termination:Terminierung]: Alle korrekten Knoten entscheiden sich, außer der
         Koordinator fällt aus.
     .assumption-1 = Knoten dürfen ausfallen, aber keiner ist byzantinisch.
     .assumption-2 = Das Netz ist synchron: Jede Nachricht kommt innerhalb ihrer [round:Runde] an.

@@ -3,7 +3,7 @@ about-two-phase-commit = Two-phase commit
         coordinator sends the result to all.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: The nodes commit only if all have voted for it.
-    .guarantee-3 = [termination:Termination]: All honest nodes decide, unless the coordinator
+    .guarantee-3 = [termination:Termination]: All correct nodes decide, unless the coordinator
         crashes.
     .assumption-1 = Nodes may crash, but none is Byzantine.
     .assumption-2 = The network is synchronous: every message arrives within its [round].

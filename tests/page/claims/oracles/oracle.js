@@ -49,6 +49,8 @@ const PLACEHOLDERS = {
     String.raw`(?:\d+ ${NOUN}s|(?:the commander and )?(?:${NOUN}s ${LIST}|${NODE}))`,
     (text) => (/^\d/.test(text) ? { length: numbersIn(text)[0] } : idsIn(text)),
   ],
+  /** "0, 2, 5", which ends with "…" if it is shortened. Compare with `areIds`. */
+  ids: [String.raw`\d+(?:, \d+)*(?:, …)?`, (text) => text],
   /** The lower-case letter of the CSV. */
   value: [VALUE, valueIn],
   /** "A ×3 · B ×2" becomes `{ a: 3, b: 2 }`. Compare with `areCounts`. */
@@ -147,6 +149,13 @@ export function areNodes(said, ids) {
     (!Array.isArray(said) || unique.every((id) => said.includes(id)))
   );
 }
+
+/**
+ * @param {string} said the value of `{ids}`
+ * @param {number[]} ids
+ */
+export const areIds = (said, ids) =>
+  said.endsWith('…') ? ids.join(', ').startsWith(said.slice(0, -1)) : ids.join(', ') === said;
 
 /**
  * @param {Record<string, number>} said the value of `{counts}`

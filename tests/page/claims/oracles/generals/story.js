@@ -293,12 +293,12 @@ const assumptions = [
 
 /** A badge that is green at the end must be true by its own definition. */
 const definitions = [
-  sentence('All loyal lieutenants decide the same.', ({ run, tick, verdict }) => {
+  sentence('No two loyal lieutenants decide differently.', ({ run, tick, verdict }) => {
     const decisions = correctLieutenants(run).flatMap((node) => decisionOf(run, tick, node) ?? []);
     return verdict !== 'held' || new Set(decisions).size <= 1;
   }),
   sentence(
-    'The loyal lieutenants obey a loyal commander.',
+    'No loyal lieutenant decides against a loyal commander’s order.',
     ({ run, tick, verdict }) =>
       verdict !== 'held' ||
       correctLieutenants(run).every((node) =>
@@ -306,7 +306,7 @@ const definitions = [
       ),
   ),
   sentence(
-    'Every loyal lieutenant decides.',
+    'Every loyal lieutenant decides, unless it crashes for good.',
     ({ run, tick, verdict }) =>
       verdict !== 'held' ||
       loyalLieutenants(run, tick).every(

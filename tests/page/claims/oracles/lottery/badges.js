@@ -47,7 +47,7 @@ const isSpentTwice = (run, tick) =>
 
 export const oracles = [
   claim(
-    'In the end all honest miners that still run have the same confirmed blocks.',
+    'In the end all correct miners have the confirmed blocks of their longest chain, except perhaps its newest block.',
     ({ run, lottery, tick, verdict }) => {
       const heads = faultless(run).map((node) => lottery.head(tick, node));
       // The newest block does not count, because it may still be on its way.
@@ -69,12 +69,13 @@ export const oracles = [
     },
   ),
   claim(
-    'No chain has both versions of a payment, and the merchant’s chain never gets the other version after it has shipped.',
+    'After an honest merchant has shipped, its chain never gets the other version of the payment.',
     ({ run, lottery, tick, verdict }) =>
-      verdict !== 'held' ||
-      (chainsOf(run, tick, run.nodes).every(isValid) &&
-        !(faultless(run).includes(lottery.merchant) && isSpentTwice(run, tick))),
+      verdict !== 'held' || !(faultless(run).includes(lottery.merchant) && isSpentTwice(run, tick)),
   ),
+  fact('no chain has both versions of a payment', ({ tick }, run, expect) => {
+    expect(chainsOf(run, tick, run.nodes).every(isValid), true);
+  }),
   claim(
     '{node} and {node} did not confirm the same blocks.',
     ({ run, lottery, tick }, ...nodes) => {

@@ -105,6 +105,9 @@ const amountOf = (run, { subject }, column) =>
 /** @type {(event: Event, run: RunRecord, number: number) => boolean} */
 const isPayment = ({ subject }, run, number) => lotteryOf(run).payments[number - 1] === subject;
 
+/** @param {Event} event of the kind `produce`, which has the last version that the client has made */
+const hasTwoVersions = ({ value }) => value === 'b';
+
 const messages = [
   message('send', '{from} sent {content} to {to}.'),
   message('arrive', '{content} from {from} arrived at {to}.'),
@@ -134,19 +137,16 @@ const payments = [
     'produce',
     '{node} made payment {number}[ and paid {number}|].',
     (one, run, number, amount = 0) =>
-      isPayment(one, run, number) && amountOf(run, one, 'amount_a') === amount,
+      isPayment(one, run, number) &&
+      !hasTwoVersions(one) &&
+      amountOf(run, one, 'amount_a') === amount,
   ),
   event(
     'produce',
     '{node} cheated: it made payment {number} in two versions. Version A pays {number}, version B pays {number}.',
     (one, run, number, ...amounts) =>
       isPayment(one, run, number) &&
-      run
-        .all('send')
-        .some(
-          ({ node, subject, held }) =>
-            node === one.node && subject === one.subject && held !== one.value,
-        ) &&
+      hasTwoVersions(one) &&
       ['amount_a', 'amount_b'].every((column, i) => amountOf(run, one, column) === amounts[i]),
   ),
   event('skip', '{node} did not pay, because it had too little money.'),

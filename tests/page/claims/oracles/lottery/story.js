@@ -253,7 +253,7 @@ const end = [
     );
   }),
   claim(
-    'The algorithm stops at {number} ms.',
+    'The run ends at {number} ms.',
     ({ run, tick }, ms) =>
       tick === run.end && ticksIn(ms) >= run.end && run.report.limit?.code !== 'until',
   ),

@@ -2,6 +2,7 @@
 
 import { ticksIn } from '../../record.js';
 import { areCounts, areNodes, countOf, fact, labels, sentence } from '../oracle.js';
+import { correctSoFar, fitsVerdict } from '../shared/verdicts.js';
 import {
   decisionAt,
   endOf,
@@ -19,14 +20,14 @@ import {
 /** @import { RunRecord } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
 
-const GROUP = '{honest nodes that still run|honest nodes|correct nodes}';
+export const GROUP = '{honest nodes that still run|honest nodes|correct nodes}';
 
 /**
  * @param {RunRecord} run
  * @param {number} tick
  * @param {string} words of `GROUP`
  */
-function groupAt(run, tick, words) {
+export function groupAt(run, tick, words) {
   if (words.includes('correct')) return run.correct;
   return words.includes('still run') ? runningAt(run, tick) : honestAt(run, tick);
 }
@@ -50,6 +51,27 @@ const isViolated = ({ run, tick }, property) =>
   run.verdicts.findLast((one) => one.property === property && Math.min(one.tick, run.end) <= tick)
     ?.verdict === 'violated';
 
+/** The sentences that Ben-Or has, too. */
+export const ofAllVotes = [
+  sentence(`The ${GROUP} started with {counts}.`, ({ run }, group, counts) => {
+    const started = run.all('hold').filter(({ round }) => round === 0);
+    const nodes = groupAt(run, -1, group);
+    const inputs = started.filter(({ node }) => nodes.includes(node)).map(({ value }) => value);
+    return areCounts(counts, inputs);
+  }),
+  sentence('{number} of them [has|have] decided.', ({ run, tick, group }, count) => {
+    /** @type {number[]} */
+    const nodes = group;
+    return count === nodes.filter((node) => decisionAt(run, tick, node)).length;
+  }),
+  sentence('{node} has decided {value}, and {node} has decided {value}.', (context, ...said) => {
+    const { run, tick } = context;
+    const [one, value, other, otherValue] = said;
+    const decisions = [one, other].map((node) => decisionAt(run, tick, node));
+    return value !== otherValue && String(decisions) === String([value, otherValue]);
+  }),
+];
+
 const start = [
   sentence('{nodes} may crash.', ({ run }, nodes) => {
     return run.settings.strategy === 'crash' && areNodes(nodes, run.faultyAtStart);
@@ -60,13 +82,6 @@ const start = [
   }),
   sentence('{nodes} [is|are] silent.', ({ run }, nodes) => {
     return run.settings.strategy === 'silent' && areNodes(nodes, run.faultyAtStart);
-  }),
-  sentence('{nodes} [is|are] faulty.', ({ run }, nodes) => areNodes(nodes, run.faultyAtStart)),
-  sentence(`The ${GROUP} started with {counts}.`, ({ run }, group, counts) => {
-    const started = run.all('hold').filter(({ round }) => round === 0);
-    const nodes = groupAt(run, -1, group);
-    const inputs = started.filter(({ node }) => nodes.includes(node)).map(({ value }) => value);
-    return areCounts(counts, inputs);
   }),
   sentence(
     `In each round, every node hears {all others|only its neighbours}, and takes the value with ${ENOUGH}.`,
@@ -99,11 +114,6 @@ const rounds = [
     context.group = groupAt(run, tick, group);
     const values = valuesAt(run, tick, context.group);
     return round === roundAt(run, tick) && values.length > 0 && areCounts(counts, values);
-  }),
-  sentence('{number} of them [has|have] decided.', ({ run, tick, group }, count) => {
-    /** @type {number[]} */
-    const nodes = group;
-    return count === nodes.filter((node) => decisionAt(run, tick, node)).length;
   }),
   fact('an entry of the Story has the round of the observer', ({ story, tick }, run, expect) => {
     for (const entry of tick === run.end ? story : []) {
@@ -140,9 +150,6 @@ const events = [
   sentence('{node} became {a liar|faulty}.', ({ run, tick }, node, role) => {
     const isCorrupted = run.at(tick, 'corrupt').some((one) => one.node === node);
     return isCorrupted && (role === 'faulty' || run.settings.strategy !== 'crash');
-  }),
-  sentence('{node} became honest, but still counts as faulty.', ({ run, tick }, node) => {
-    return run.at(tick, 'restore').some((one) => one.node === node) && run.faulty.includes(node);
   }),
   sentence(
     'After round {number}, an observer saw agreement on {value}. It told no node.',
@@ -196,18 +203,12 @@ const ending = [
     const values = valuesAt(run, tick, [one, other]);
     return areCorrect && value !== otherValue && String(values) === String([value, otherValue]);
   }),
-  sentence('{node} has decided {value}, and {node} has decided {value}.', (context, ...said) => {
-    const { run, tick } = context;
-    const [one, value, other, otherValue] = said;
-    const decisions = [one, other].map((node) => decisionAt(run, tick, node));
-    return value !== otherValue && String(decisions) === String([value, otherValue]);
-  }),
   sentence('The run uses chance, so this is no proof for more rounds.', ({ run }) => {
     const { tie, loss, churn, strategy } = run.settings;
     const liesAtRandom = run.faulty.length > 0 && /random|equivocate|crash/.test(strategy);
     return tie === 'random' || Number(loss) > 0 || Number(churn) > 0 || liesAtRandom;
   }),
-  sentence('The algorithm stops at {number} ms.', ({ run }, ms) => {
+  sentence('The run ends at {number} ms.', ({ run }, ms) => {
     const haveDecided = run.correct.every((node) => decisionAt(run, run.end, node));
     return ticksIn(ms) === run.end && (haveDecided || run.settings.stop === 'agreed');
   }),
@@ -220,10 +221,26 @@ const ending = [
   }),
 ];
 
-const definitions = labels(
-  'In the end all honest nodes that still run hold the same value.',
-  'The honest nodes that still run converge on a value that was most common among them at the start.',
-  'No two honest nodes decide differently, even if one of them crashes later.',
-);
+const definitions = [
+  sentence('In the end all correct nodes hold the same value.', (context) => {
+    const { run, tick } = context;
+    const values = new Set(correctSoFar(run, tick).map((node) => valueAt(run, tick, node)));
+    return fitsVerdict(context, { holds: values.size <= 1, applies: values.size > 0 });
+  }),
+  sentence(
+    'If the correct nodes converge, then on a value that was most common among them at the start.',
+    (context) => {
+      const { run, tick } = context;
+      const nodes = correctSoFar(run, tick);
+      const values = valuesAt(run, tick, nodes);
+      const applies = areAll(values, values[0]);
+      const holds =
+        !applies || leadersOf(nodes.map((node) => run.inputs[node])).includes(values[0]);
+      // The badge "The rarer value won" has a neutral colour.
+      return isViolated(context, 'validity') ? !holds : fitsVerdict(context, { holds, applies });
+    },
+  ),
+  ...labels('No two honest nodes decide differently, even if one of them crashes later.'),
+];
 
-export const oracles = [...start, ...rounds, ...events, ...ending, ...definitions];
+export const oracles = [...ofAllVotes, ...start, ...rounds, ...events, ...ending, ...definitions];

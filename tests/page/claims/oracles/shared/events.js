@@ -68,6 +68,7 @@ export const isSent = (context, node, peer, value) =>
 export const oracles = [
   ofNode('{node} crashed.', 'crash'),
   ofNode('{node} restarted.', 'restart'),
+  ofNode('{node} became faulty.', 'corrupt'),
   ofNode('{node} went offline.', 'offline'),
   ofNode('{node} came back online.', 'online'),
   ofNode('A timer of {node} fired early[ ({text})|].', 'fire_early'),

@@ -8,12 +8,7 @@ import { oracles as stage } from './stage.js';
 import { oracles as story } from './story.js';
 import { oracles as verdicts } from './verdicts.js';
 
-export const oracles = [
-  ...story,
-  ...events,
-  ...verdicts,
-  ...details,
-  ...stage,
-  ...spacetime,
-  ...freePlay,
-];
+/** The oracles for the headline, the Story and the badges. */
+export const narration = [...story, ...events, ...verdicts];
+
+export const oracles = [...narration, ...details, ...stage, ...spacetime, ...freePlay];

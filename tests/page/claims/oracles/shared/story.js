@@ -2,7 +2,7 @@
 // and what the Story must not leave out.
 
 import { ticksIn } from '../../record.js';
-import { fact, labels, sentence } from '../oracle.js';
+import { areNodes, fact, labels, sentence } from '../oracle.js';
 
 /** @import { Event, Message, RunRecord } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
@@ -41,6 +41,9 @@ const ofHonest = (run, ...kinds) =>
     );
 
 /** @param {RunRecord} run */
+const losesAtRandom = ({ settings }) => Number(settings.loss) > 0 || Number(settings.miss) > 0;
+
+/** @param {RunRecord} run */
 function isConnected({ edges, nodes }) {
   const reached = new Set([0]);
   for (const node of reached)
@@ -59,7 +62,7 @@ const NETWORK_ASSUMPTIONS = {
     !isConnected(run) || run.all('partition', 'cut_link').length > 0,
   'Nobody may be offline for a while.': (run) => ofHonest(run, 'offline', 'restart').length > 0,
   'No message may be lost.': (run) =>
-    ofHonest(run, 'drop', ...(Number(run.settings.loss) > 0 ? ['lose'] : [])).length > 0,
+    ofHonest(run, 'drop', ...(losesAtRandom(run) ? ['lose'] : [])).length > 0,
   'No message may be changed or forged on its way.': (run) =>
     ofHonest(run, 'alter', 'inject').length > 0,
 };
@@ -126,6 +129,10 @@ export const oracles = [
     'There [is|are] {number} [general|node|miner][s|].',
     ({ run }, count) => count === run.nodes.length,
   ),
+  sentence('{nodes} [is|are] faulty.', ({ run }, nodes) => areNodes(nodes, run.faultyAtStart)),
+  sentence('{node} became honest, but still counts as faulty.', ({ run, tick }, node) => {
+    return run.at(tick, 'restore').some((one) => one.node === node) && run.faulty.includes(node);
+  }),
   sentence('{node} lied: it told {node} {value} instead of {value}.', (context, ...said) =>
     isLieReported(context, said),
   ),
@@ -155,10 +162,7 @@ export const oracles = [
     'the Story does not give the first of many random faults as the only one',
     ({ story }, run, expect) => {
       const text = story.map((entry) => entry.text).join(' ');
-      expect(
-        /messages are lost/.test(text),
-        Number(run.settings.loss) > 0 && run.all('lose').length > 1,
-      );
+      expect(/messages are lost/.test(text), losesAtRandom(run) && run.all('lose').length > 1);
       expect(/nodes go offline/.test(text), run.all('offline').length > 1);
     },
   ),
@@ -181,7 +185,7 @@ export const oracles = [
   ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
   ...labels('The run does not meet the algorithm’s assumptions.'),
-  ...assumptionOracles(['om', 'lottery'], NETWORK_ASSUMPTIONS),
+  ...assumptionOracles(['om', 'lottery', 'ben-or'], NETWORK_ASSUMPTIONS),
 
   fact('the Story is in the order of time, from the start to the end', ({ story }, run, expect) => {
     const ticks = story.map(({ tick }) => tick);
@@ -207,7 +211,7 @@ export const oracles = [
   }),
   fact('the Story reports the first lie', ({ story }, run, expect) => {
     const lies = run.messages.filter((one) => one.isLie && one.departed < Infinity);
-    if (lies.length === 0 || run.algorithm === 'lottery') return;
+    if (lies.length === 0 || ['lottery', 'gossip'].includes(run.algorithm)) return;
     const [first] = lies.sort((a, b) => a.departed - b.departed);
     const report = story.find(
       ({ text }) =>

@@ -4,7 +4,9 @@
 import { ticksIn } from '../../record.js';
 import { fact, labels, sentence } from '../oracle.js';
 
+/** @import { Moment } from '../../observe.js' */
 /** @import { RunRecord } from '../../record.js' */
+/** @import { Context } from '../oracle.js' */
 
 /** For each property, its label, and its label when it is violated. */
 const PROPERTIES = {
@@ -12,6 +14,7 @@ const PROPERTIES = {
   validity: ['Validity', 'Validity is violated'],
   termination: ['Termination', 'Termination is violated'],
   convergence: ['Convergence', 'The nodes do not converge'],
+  delivery: ['Delivery', 'A payment did not arrive'],
   same_chain: ['Same chain', 'The chains differ'],
   finality: ['Finality', 'A confirmed block was not final'],
   no_double_spend: ['No double spend', 'A coin was spent twice'],
@@ -37,6 +40,38 @@ export const verdictAt = (run, tick, property) =>
     (one) =>
       one.property === property && one.subject === null && Math.min(one.tick, run.end) <= tick,
   )?.verdict ?? 'open';
+
+/**
+ * The properties that have a badge.
+ * @param {Moment} moment
+ */
+export const propertiesIn = ({ passages }) =>
+  passages
+    .filter(({ view }) => view === 'badge')
+    .map(({ text }) => text.split(/:| does not apply/)[0])
+    .map((label) => propertyOf(label, 0) ?? propertyOf(label, 1));
+
+/**
+ * The nodes that would be correct if the run ended at a tick.
+ * @type {(run: RunRecord, tick: number) => number[]}
+ */
+export const correctSoFar = (run, tick) =>
+  run.nodes
+    .filter((node) => !run.faultyAtStart.includes(node) && !run.isCrashed(tick, node))
+    .filter((node) => !run.upTo(tick, 'corrupt').some((one) => one.node === node));
+
+/**
+ * Whether the colour of a badge fits its definition. Only a limit may leave it open at the end.
+ * @param {Context} context
+ * @param {object} definition
+ * @param {boolean} definition.holds whether it is true of the run so far
+ * @param {boolean} definition.applies whether it demands anything of the run so far
+ */
+export function fitsVerdict({ run, tick, verdict }, { holds, applies }) {
+  if (verdict === 'open') return tick < run.end || Boolean(run.report.limit);
+  if (verdict === 'vacuous') return holds && !applies;
+  return holds === (verdict === 'held');
+}
 
 export const oracles = [
   sentence(`${choiceOf(0)}{ does not apply|}:`, (context, label, isVacuous) => {

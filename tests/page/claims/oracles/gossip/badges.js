@@ -1,0 +1,44 @@
+// The badges of gossip: the definitions of its properties, and the reasons of their violations.
+
+import { ticksIn } from '../../record.js';
+import { areIds, fact, sentence } from '../oracle.js';
+import { correctSoFar, fitsVerdict, propertiesIn } from '../shared/verdicts.js';
+import { letterOf, versionsAt } from './payments.js';
+
+export const oracles = [
+  sentence('In the end every correct node has every payment.', (context) => {
+    const nodes = correctSoFar(context.run, context.tick);
+    const versions = versionsAt(context.run, context.tick, nodes);
+    return fitsVerdict(context, {
+      holds: versions.every(({ length }) => length === nodes.length),
+      applies: versions.length > 0 && nodes.length > 0,
+    });
+  }),
+  sentence('In the end no two correct nodes have different versions of a payment.', (context) => {
+    const { run, tick } = context;
+    const versions = versionsAt(run, tick, correctSoFar(run, tick));
+    return fitsVerdict(context, {
+      holds: versions.every((held) => new Set(held).size <= 1),
+      applies: versions.flat().length > 0,
+    });
+  }),
+  sentence('One of the payments is missing at these correct nodes: {ids}.', ({ run, tick }, ids) =>
+    run.all('produce').some((_, payment) => {
+      const lacking = run.correct.filter((node) => !versionsAt(run, tick, [node])[payment][0]);
+      return areIds(ids, lacking);
+    }),
+  ),
+  sentence('{node} holds {word}, and {node} holds {word}.', ({ run, tick }, ...said) => {
+    const [one, word, other, otherWord] = said;
+    const [own, others] = [one, other].map((node) => versionsAt(run, tick, [node]));
+    return (
+      [one, other].every((node) => run.correct.includes(node)) &&
+      word !== otherWord &&
+      own.some(([held], i) => held === letterOf(word) && others[i][0] === letterOf(otherWord))
+    );
+  }),
+  sentence('The run ends at {number} ms.', ({ run }, ms) => ticksIn(ms) === run.end),
+  fact('gossip has two badges', (moment, _, expect) => {
+    expect(propertiesIn(moment), ['delivery', 'convergence']);
+  }),
+];
