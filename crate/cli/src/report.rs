@@ -11,7 +11,7 @@ use bivouac::trace::{CHANGE_NAMES, Changes, EventKind, NO_VALUE, NONE};
 use bivouac::{
     FaultReport, NodeReport, Preview, REGISTRY, Report, Run, Value, Verdict, milliseconds,
 };
-use serde_json::Value as Json;
+use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
 use std::io::{self, Write};
 
@@ -58,6 +58,11 @@ pub(crate) fn text(
     }
     if let Some(limit) = report.limit {
         writeln!(out, "{}", paint(OPEN, texts::limit(limit)))?;
+    }
+    if let Some(Output { timeouts, .. }) = Output::of(report)
+        && !timeouts.is_empty()
+    {
+        writeln!(out, "{}", texts::filled("hint", "timeouts", &json!({ "timeouts": timeouts })))?;
     }
     writeln!(out, "{}", paint(DIM, totals(report, run)))
 }

@@ -804,3 +804,6 @@ core-limit =
     .race = Der Lauf endet an seiner Grenze für die Zahl der Blöcke. Der Angreifer hat noch
         eine eigene Kette.
     .draws = Der Lauf endet an der Grenze dafür, wie oft ein Miner an der Lotterie teilnehmen darf.
+
+core-hint =
+    .timeouts = Die Einstellung „Konstanten“ kann die Timeouts des Programms ändern: { $timeouts }.

@@ -756,3 +756,7 @@ core-limit =
     .blocks = The run ends at its limit of blocks.
     .race = The run ends at its limit of blocks. The attacker still has a chain of its own.
     .draws = The run ends at the limit of how often a miner may take part in the lottery.
+
+# After a run that has not reached its goal.
+core-hint =
+    .timeouts = The setting “constants” can change the program’s timeouts: { $timeouts }.

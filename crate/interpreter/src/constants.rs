@@ -20,19 +20,22 @@ fn is_number(expression: &Expression) -> bool {
     }
 }
 
-/// The name of the constant that `statement` defines, if it defines one.
-fn defined_by(statement: &StatementKind) -> Option<&str> {
+/// The name and the value of the constant that `statement` defines, if it defines one.
+fn defined_by(statement: &StatementKind) -> Option<(&str, &Expression)> {
     let StatementKind::Assign(targets, value) = statement else { return None };
     let [Expression { kind: ExpressionKind::Name(name, _), .. }] = &targets[..] else {
         return None;
     };
-    (is_constant_name(name) && is_number(value)).then_some(name)
+    (is_constant_name(name) && is_number(value)).then_some((name, value))
 }
 
 impl Program {
-    /// The names of the program's constants, in source order.
-    pub fn constant_names(&self) -> impl Iterator<Item = &str> {
-        self.functions[0].body.iter().filter_map(|statement| defined_by(&statement.kind))
+    /// The names and values of the program's constants, in source order.
+    pub fn named_constants(&self) -> impl Iterator<Item = (&str, Data)> {
+        self.functions[0].body.iter().filter_map(|statement| {
+            let (name, value) = defined_by(&statement.kind)?;
+            Some((name, self.literal(value)?))
+        })
     }
 
     /// Replaces the value of the constant `name` with `number`. Returns `false` if there is no such
@@ -45,7 +48,7 @@ impl Program {
         };
         let mut is_set = false;
         for statement in &mut self.functions[0].body {
-            if defined_by(&statement.kind) == Some(name)
+            if defined_by(&statement.kind).is_some_and(|(own, _)| own == name)
                 && let StatementKind::Assign(_, literal) = &mut statement.kind
             {
                 literal.kind = ExpressionKind::Value(value);

@@ -50,7 +50,7 @@ impl Program {
         items.iter().map(|item| self.literal(item)).collect()
     }
 
-    fn literal(&self, expression: &Expression) -> Option<Data> {
+    pub(crate) fn literal(&self, expression: &Expression) -> Option<Data> {
         Some(match &expression.kind {
             ExpressionKind::Value(Value::None) => Data::None,
             ExpressionKind::Value(Value::False) => Data::Bool(false),

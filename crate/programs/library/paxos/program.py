@@ -5,6 +5,10 @@
 # The scenario chooses who proposes: a request makes a node propose its command at once. A node that
 # hears of no proposal for a while proposes its input.
 
+# Node 0 waits TIMEOUT ms before it proposes, and each further node TIMEOUT_STEP ms longer.
+TIMEOUT = 100
+TIMEOUT_STEP = 30
+
 def start(me):
     me.disk = (0, 0, 0, None)
     recover(me)
@@ -23,7 +27,7 @@ def persist(me):
 def reset_timer(me):
     # Nodes wait for different times. Else two proposers could interrupt each other for ever.
     me.cancel('propose')
-    me.wake_in(100 + 30 * me.id, 'propose')
+    me.wake_in(TIMEOUT + TIMEOUT_STEP * me.id, 'propose')
 
 def wake(me, name):
     if not me.chosen:

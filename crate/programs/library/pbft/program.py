@@ -4,6 +4,9 @@
 # replica v mod n. Its input stands for the request of a client. Here it also sends a prepare.
 # A message inside another one counts as signed by its sender.
 
+# The time for view 0, in ms.
+TIMEOUT = 100
+
 def start(me):
     # Any two quorums have an honest replica in common. If n = 3f + 1, a quorum is 2f + 1 replicas.
     me.quorum = (me.n + me.f) // 2 + 1
@@ -64,7 +67,7 @@ def decide_if_committed(me, view):
 
 def start_timer(me):
     # Each view has twice the time of the one before it.
-    me.wake_in(100 * 2 ** me.view, 'view-change')
+    me.wake_in(TIMEOUT * 2 ** me.view, 'view-change')
 
 def wake(me, name):
     send_view_change(me)

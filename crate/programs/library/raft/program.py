@@ -6,6 +6,11 @@
 
 import random
 
+# In ms. An election needs time for a message and its answer.
+ELECTION_TIMEOUT_MIN = 150
+ELECTION_TIMEOUT_MAX = 300
+HEARTBEAT_TIMEOUT = 75
+
 def start(me):
     me.disk = (0, None, ())
     recover(me)
@@ -57,7 +62,7 @@ def enter_term(me, term):
 def reset_election_timer(me):
     # Timeouts are random, so two servers seldom become candidates at once.
     me.cancel('election')
-    me.wake_in(random.uniform(150, 300), 'election')
+    me.wake_in(random.uniform(ELECTION_TIMEOUT_MIN, ELECTION_TIMEOUT_MAX), 'election')
 
 def start_election(me):
     enter_term(me, me.term + 1)
@@ -113,7 +118,7 @@ def append_entry(me, entry):
 def send_heartbeats(me):
     for server in me.neighbours:
         send_append_entries(me, server)
-    me.wake_in(75, 'heartbeat')
+    me.wake_in(HEARTBEAT_TIMEOUT, 'heartbeat')
 
 def send_append_entries(me, server):
     # A message has at most one entry.

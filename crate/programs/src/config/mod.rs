@@ -105,6 +105,12 @@ impl ProgramConfig {
         unused.filter(|name| !is_handler(name) && !is_property(name)).map(String::from).collect()
     }
 
+    /// The constants whose names contain `TIMEOUT`, as entries of the key `constants`.
+    pub(crate) fn timeouts(&self) -> Vec<String> {
+        let timeouts = self.program.named_constants().filter(|(name, _)| name.contains("TIMEOUT"));
+        timeouts.map(|(name, value)| format!("{name}:{value}")).collect()
+    }
+
     /// Whether the scenario has clients whose operations come from the Python function `operation`.
     fn has_custom_clients(&self) -> bool {
         self.workload.as_ref().is_some_and(|workload| workload.operations.is_none())

@@ -292,7 +292,7 @@ fn set_constants(reader: &mut ParamReader, program: &mut Program) {
         *program = changed;
         return;
     };
-    let names: Vec<String> = program.constant_names().map(String::from).collect();
+    let names: Vec<String> = program.named_constants().map(|(name, _)| name.into()).collect();
     let allowed =
         if names.is_empty() { Allowed::NoConstants } else { Allowed::Constants { names } };
     reader.refuse_value(CONSTANTS_KEY, wrong, allowed);

@@ -32,6 +32,11 @@ pub struct Output {
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<String>>"))]
     pub fields: Vec<String>,
+    /// If the run ended without reaching its goal: the program's constants whose names contain
+    /// `TIMEOUT`, such as `TIMEOUT:100`. They need not be the cause.
+    #[serde(skip_serializing_if = "Vec::is_empty")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<String>>"))]
+    pub timeouts: Vec<String>,
 }
 
 /// A line that a node's program printed.

@@ -119,6 +119,14 @@ impl Judge {
             || self.monitor.verdicts(PropertyKind::Always).any(|it| it == Verdict::Violated)
     }
 
+    /// Whether the run has neither failed nor reached its goal. A replicated log without requests
+    /// has no liveness property, so its goal is to commit any entry.
+    pub(crate) fn is_unfinished(&self) -> bool {
+        let has_empty_logs = self.config.problem == ProblemKind::Log
+            && self.state.shared.borrow().logs.iter().all(|log| log.committed().is_empty());
+        !self.has_failed() && (!self.monitor.judgement.terminated || has_empty_logs)
+    }
+
     /// Whether the search for a linearization has run out of steps.
     pub(crate) fn is_linearizability_unknown(&self) -> bool {
         self.state.linearizability == Linearizability::Unknown

@@ -117,7 +117,10 @@ impl TracedRun for ProgramRun {
         let engine = self.engine();
         let fields = &engine.trace().descriptions().fields;
         let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
-        let output = Output { fields, ..self.shared.borrow().output.clone() };
+        let mut output = Output { fields, ..self.shared.borrow().output.clone() };
+        if self.judge.borrow().is_unfinished() {
+            output.timeouts = scenario.config::<ProgramConfig>().timeouts();
+        }
         let agreed = engine.observation().and_then(|seen| seen.reached);
         let report = match agreed.filter(|_| output.error.is_none()) {
             // For a node that has not decided, the value that it holds counts as its decision.
