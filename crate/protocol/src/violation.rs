@@ -117,7 +117,7 @@ pub enum RunEnd {
         /// The number of rounds.
         rounds: Round,
         /// True if the run uses randomness. Reaching the round limit then does not prove that the
-        /// algorithm would never terminate.
+        /// algorithm would never terminate. Majority votes never set it.
         chance: bool,
     },
     /// The run reached its time limit, by which this algorithm is required to have met its liveness

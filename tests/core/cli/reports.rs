@@ -141,10 +141,23 @@ fn a_violation_of_liveness_says_by_when() {
     for (words, said) in [
         ("ben-or n=4 inputs=a,a,b,b rounds=1", "Not within 1 round. The run uses chance, so this"),
         ("neighbours n=2 graph=ring inputs=a,b update=sync", "The values repeat every 2 rounds."),
+        (
+            "neighbours n=9 t=1 strategy=crash update=sync tie=own inputs=a,a,a,b,b,b,b,b,b",
+            "Not within 100 rounds.\n",
+        ),
     ] {
         let out = call(&format!("run {words}").split(' ').collect::<Vec<_>>(), "").out;
         assert!(out.contains(said), "{out}");
     }
+}
+
+#[test]
+fn a_run_that_does_not_finish_names_the_timeouts_of_its_program() {
+    let printed = |setting| call(&["run", "paxos", "n=3", "delay=100ms", setting], "").out;
+    assert!(printed("seed=1").contains(": TIMEOUT:100, TIMEOUT_STEP:30.\n"));
+    assert!(printed("deadline=1s").contains(": TIMEOUT:100, TIMEOUT_STEP:30.\n"));
+    assert!(printed("TIMEOUT=50.5").contains(": TIMEOUT:50.5, TIMEOUT_STEP:30.\n"));
+    assert!(!printed("TIMEOUT=1000").contains("timeouts"));
 }
 
 #[test]

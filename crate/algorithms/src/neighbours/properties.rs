@@ -3,7 +3,6 @@
 
 use super::fast_evaluation::VoteEvaluation;
 use super::params::{Stop, VotingConfig};
-use super::ties::Tie;
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, listed};
@@ -11,7 +10,6 @@ use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
-use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::{Engine, Observation};
 use bivouac_sim::trace::{EventKind, Trace};
 
@@ -69,16 +67,6 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
     )
 }
 
-/// Whether later rounds depend on random numbers, so that a vote that has not converged still
-/// might.
-fn uses_chance(scenario: &Scenario) -> bool {
-    let random = [Strategy::Random, Strategy::Equivocate, Strategy::Crash];
-    scenario.config::<VotingConfig>().tie == Tie::Random
-        || scenario.network.loss > 0
-        || scenario.network.churn.is_some()
-        || (random.contains(&scenario.strategy) && !scenario.faulty.is_empty())
-}
-
 /// How the vote ended: in a cycle, by reaching its goal, or after its last round. Returns `None` if
 /// another limit, such as the time limit, stopped it first.
 fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
@@ -87,7 +75,8 @@ fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
         Some((period, _)) => Some(RunEnd::Cycle { period }),
         None if seen.reached.is_some() => Some(RunEnd::Stop),
         None if seen.rounds < voting.rounds => None,
-        None => Some(RunEnd::Rounds { rounds: seen.rounds, chance: uses_chance(scenario) }),
+        // A vote can freeze for good although it draws random numbers, so chance is not claimed.
+        None => Some(RunEnd::Rounds { rounds: seen.rounds, chance: false }),
     }
 }
 

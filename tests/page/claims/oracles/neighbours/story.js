@@ -203,11 +203,6 @@ const ending = [
     const values = valuesAt(run, tick, [one, other]);
     return areCorrect && value !== otherValue && String(values) === String([value, otherValue]);
   }),
-  sentence('The run uses chance, so this is no proof for more rounds.', ({ run }) => {
-    const { tie, loss, churn, strategy } = run.settings;
-    const liesAtRandom = run.faulty.length > 0 && /random|equivocate|crash/.test(strategy);
-    return tie === 'random' || Number(loss) > 0 || Number(churn) > 0 || liesAtRandom;
-  }),
   sentence('The run ends at {number} ms.', ({ run }, ms) => {
     const haveDecided = run.correct.every((node) => decisionAt(run, run.end, node));
     return ticksIn(ms) === run.end && (haveDecided || run.settings.stop === 'agreed');
