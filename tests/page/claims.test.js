@@ -78,6 +78,28 @@ test('Ben-Or for crashes names the lie of a node that should only crash', () => 
   assert.deepEqual(checker.takeFailures(), []);
 });
 
+for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
+  [
+    'a round that is cut short',
+    neighbours,
+    'neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b&update=sync&until=30ms&own_vote=on',
+  ],
+  [
+    'a vote that freezes after a crash',
+    neighbours,
+    'neighbours&n=9&t=1&strategy=crash&update=sync&tie=own&inputs=a,a,a,b,b,b,b,b,b',
+  ],
+  ['offline generals', generals, 'om&n=6&faulty=4&strategy=equivocate&churn=0.3&seed=8', 55_000],
+  ['late orders', generals, 'om&n=3&m=1&schedule=crash-0-at-0ms,restart-0-at-50ms', 55_000],
+  ['a second traitor', generals, 'om&n=4&t=1&schedule=corrupt-0-at-1ms'],
+  ['a run that begins with a pause', lottery, 'lottery&n=2&blocks=2'],
+])) {
+  test(`the claims about ${name} are true`, () => {
+    checker.check(`v=2&alg=${scenario}`, [...oracles, ...shared.oracles], ticks);
+    assert.deepEqual(checker.takeFailures(), []);
+  });
+}
+
 test('the random scenarios reach the oracles: all of them in a long run, and most otherwise', (context) => {
   if (SCENARIO) return;
   const oracles = [...Object.values(ALGORITHMS), shared]

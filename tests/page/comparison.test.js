@@ -8,10 +8,13 @@ import { setInputs, toggleCrashed, toggleFaulty } from '../../www/store/fault-sc
 import { linkText, withComparison } from '../../www/store/address.js';
 import { worldRuns } from '../../www/store/state.js';
 import { sideOf } from '../../www/views/comparison.js';
+import { storyList } from '../../www/views/story/list.js';
+import { storyOf } from '../../www/views/story/shown.js';
 import { pageWith, quickClient, stepControl } from './support/commands.js';
 import { run } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser } from './support/random.js';
+import { markupOf } from './support/template.js';
 
 /** @import { Page } from './support/commands.js' */
 
@@ -50,6 +53,17 @@ test('the run before a change stands beside the run after it, on the longer time
   page.store.dispatch({ type: 'seek', now: second });
   const names = [0, 1].map((side) => sideOf(page.store.state(), side).name);
   assert.match(String(names), /^Before,After · ended at/);
+});
+
+test('the Story of two runs has times, because their rounds differ', async () => {
+  const page = await pageWith('v=2&alg=neighbours&n=9&seed=2');
+  await page.openRun('v=2&alg=neighbours&n=4&seed=2', { from: 'settings' });
+  await page.toggleComparison();
+  const { store } = page;
+  const markup = markupOf(storyList(store, storyOf(store.state(), store.run())));
+  const labels = Array.from(markup.matchAll(/"story-time">(.*?)</g), ([, label]) => label);
+  const end = worldRuns(store.state())[0].trace.header.ticks;
+  assert.deepEqual(labels, ['0 ms', `${Math.round(end / 1000)} ms`]);
 });
 
 test('further changes and undo replace the second run, and the first stays', async () => {

@@ -124,3 +124,10 @@ export const rect = (pen, { x, y, width, height }) => pen.rect(x, y, width, heig
  */
 export const textAt = (pen, text, { x, y }, style, size = TEXT_MIN) =>
   pen.text(text, x, y + 0.36 * size, style, { size });
+
+/**
+ * Adds a diagonal stroke through the origin to the pen's path. It marks an offline node.
+ * @param {Pen} pen
+ * @param {number} r half of its width, in px
+ */
+export const slash = (pen, r) => pen.move(-r, r).line(r, -r);

@@ -107,7 +107,6 @@ const TABLE = {
   'link-closed': { stroke: 'line-2', dash: [1, 5] },
   'link-cut': { stroke: 'violated', width: 1.2, dash: [5, 5], opacity: 0.6 },
   'cut-bar': { stroke: 'violated', width: 2.6 },
-  'disc-off': { fill: 'paper', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
   strike: { stroke: 'violated', width: 2.4 },
   ripple: { stroke: 'value', width: 3 },
   'route-faint': { stroke: 'ink-2', width: 0.8, opacity: 0.22 },

@@ -6,7 +6,9 @@
 
 import { bisectRight } from 'd3-array';
 import { absent } from './decode.js';
+import { byKind } from './events-by-kind.js';
 import { hasValues } from './fields.js';
+import { memoizeWeak } from './memoize.js';
 import { intervals, bisectRightBy, groupItems } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
@@ -166,3 +168,28 @@ function provenance({ header, messages, hops, signatures }, departures, injected
           ),
   };
 }
+
+/**
+ * The messages that arrived after their receiver had stopped waiting for their round, which only
+ * the generals of OM(m) do. Maps the id of each to the event of its arrival, the earliest first.
+ */
+export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { node, round, message } = trace.events;
+  const keyOf = (/** @type {number} */ event) => round[event] * trace.header.n + node[event];
+  const silences = new Map(
+    Array.from(byKind(trace).events('silence'), (event) => [keyOf(event), event]),
+  );
+  const late = byKind(trace)
+    .events('arrive')
+    .filter((event) => event > (silences.get(keyOf(event)) ?? Infinity));
+  return new Map(Array.from(late, (event) => [message[event], event]));
+});
+
+/**
+ * How a message ended: its outcome in the trace, such as `delivered` or `lost`, or `late` if it is
+ * one of the `lateArrivals`.
+ * @param {Trace} trace
+ * @param {number} id
+ */
+export const fateOf = (trace, id) =>
+  lateArrivals(trace).has(id) ? 'late' : trace.header.outcomes[trace.messages.outcome[id]];

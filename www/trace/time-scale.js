@@ -47,11 +47,12 @@ export const timeScaleOf = ({ trace, index }, by) => (known(trace)[by] ??= make(
 function make(trace, index, by) {
   const { ticks } = trace.header;
   if (by === 'rounds') return byRounds(index.roundBands(), ticks);
-  const times =
-    by === 'events' ? trace.events.time.filter((tick, event, all) => tick !== all[event - 1]) : [];
-  return times.length > 1
-    ? linear(times, [...times.keys()])
-    : linear([0, Math.max(ticks, 1)], [0, 1]);
+  const eventTicks = by === 'events' ? trace.events.time : [];
+  // The run starts at tick 0 even if its first event is later.
+  const times = [0, ...eventTicks, Math.max(ticks, 1)].filter(
+    (tick, i, all) => tick !== all[i - 1],
+  );
+  return linear(times, [...times.keys()]);
 }
 
 /**

@@ -9,6 +9,7 @@ import { groupBy } from '../trace/binary-search.js';
 import { present } from '../trace/decode.js';
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
+import { fateOf } from '../trace/messages.js';
 import { valueName } from '../trace/votes.js';
 import { nodeNamer, nodeText, nodesText, timeText } from './names.js';
 import { markedValue } from './values.js';
@@ -164,6 +165,7 @@ export function eventText(run, at) {
   return sentences(
     sentence,
     lie && t('event-lie', args),
+    kind === 'arrive' && fateOf(run.trace, message) === 'late' && t('details-outcome.late'),
     signersText(run, message),
     fields && fields !== args.kind && t('event-fields', { fields }),
   );

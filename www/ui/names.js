@@ -81,7 +81,8 @@ export function titleOf(state) {
   return tFor(valid, 'name-run', {
     algorithm: algorithmTitle(algorithm),
     n,
-    faulty: faulty.length,
+    // The title stays for the whole run, so it omits a count that the schedule can raise.
+    faulty: valid.values.schedule?.includes('corrupt-') ? 0 : faulty.length,
   });
 }
 

@@ -23,9 +23,10 @@ const LINE_MAX = 17;
  * kinds are as likely to be chosen as those of common ones.
  * @param {RunRecord} run
  * @param {Pick} pick
+ * @param {number[]} more further ticks to visit
  * @returns {Visit[]}
  */
-function visitsOf(run, pick) {
+function visitsOf(run, pick, more) {
   /** @type {<T>(all: T[]) => T} */
   const oneOf = (all) =>
     all[
@@ -38,7 +39,7 @@ function visitsOf(run, pick) {
     [...new Set(Array.from({ length: count }, make))].flatMap((one) => one ?? []);
   const [one, other, third] = [0, 1, 2].map(() => someEvent()?.tick ?? 0);
   const next = run.events.find(({ tick }) => tick > third)?.tick ?? run.end;
-  return [0, one, other, Math.floor((third + next) / 2), run.end].map((tick) => {
+  return [0, one, other, Math.floor((third + next) / 2), run.end, ...more].map((tick) => {
     const nodes = some(SAMPLE.nodes, () =>
       oneOf([...Array(run.nodes.length + run.clients).keys()]),
     );
@@ -160,12 +161,14 @@ export function createChecker() {
     /**
      * @param {string} scenario
      * @param {Oracle[]} oracles
+     * @param {number[]} [ticks] to visit besides the random moments
      */
-    check(scenario, oracles) {
+    check(scenario, oracles, ticks = []) {
       const run = recordOf(scenario);
       const visit = open(scenario);
       // The digest chooses the moments, so a scenario that is checked by itself gets the same ones.
-      for (const one of visitsOf(run, chooser(parseInt(run.report.digest.slice(0, 7), 16)))) {
+      const pick = chooser(parseInt(run.report.digest.slice(0, 7), 16));
+      for (const one of visitsOf(run, pick, ticks)) {
         const where = `${scenario}&at=${one.tick}us ${JSON.stringify(one.selection)}`;
         try {
           checkMoment(oracles, visit(one), run, (oracle, claim) => {

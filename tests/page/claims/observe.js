@@ -13,6 +13,7 @@ import { titleOf } from '../../../www/ui/names.js';
 import { plainText } from '../../../www/ui/values.js';
 import { sideOf } from '../../../www/views/comparison.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
+import { spacetimeFigure } from '../../../www/views/spacetime/figure.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
 import { describeNode, drawFrame, frameOf, layOut } from '../../../www/views/stage/frame.js';
@@ -62,6 +63,7 @@ import { markupOf } from '../support/template.js';
  * @property {Passage[]} passages all that are new at this moment
  * @property {Record<string, Mark[]>} pictures `stage` and `spacetime`, and perhaps `diagram` and `tree`
  * @property {Record<string, string[][]>} tables the cells of the table of payments, in each of its forms
+ * @property {Mark[]} figure the exported space-time diagram; empty before the end of the run
  * @property {Toggle[]} toggles in the Details of the nodes
  * @property {{ verdict?: string, label?: string }} summary the one verdict of a side of a comparison
  * @property {Point[]} nodes their positions on the stage
@@ -74,7 +76,7 @@ const STAGE_SIZES = [
   { width: 390, height: 420 },
 ];
 const PANEL = { width: 700, height: 720 };
-const NO_PICTURES = { pictures: {}, tables: {}, toggles: [], summary: {}, nodes: [] };
+const NO_PICTURES = { pictures: {}, tables: {}, figure: [], toggles: [], summary: {}, nodes: [] };
 
 /**
  * Whether only the headline, the Story and the badges of an algorithm have oracles.
@@ -347,6 +349,7 @@ export function open(scenario) {
     const stage = marksOf((pen) => drawFrame(pen, frame));
     const pictures = { stage, ...diagramsIn(store, run), ...(tree && { tree }) };
     const toggles = nodes.flatMap((id) => togglesIn(store, id));
+    const hasFigure = tick === state.ticks && run.trace.header.has_messages;
     const positions = frame.layout.nodes;
     return {
       tick,
@@ -355,6 +358,7 @@ export function open(scenario) {
       passages,
       pictures,
       tables,
+      figure: hasFigure ? marksOf(spacetimeFigure(scene).draw) : [],
       toggles,
       summary: side,
       nodes: positions,

@@ -41,6 +41,7 @@ import { built } from '../../browser/support/site.js';
  * @property {string} outcome the kind of its last event, such as `arrive`, `lose` or `withhold`
  * @property {string[]} faults the kinds of the schedule's entries that changed it
  * @property {boolean} isLie a Byzantine node sent it, and it differs from `held`
+ * @property {boolean} isLate it arrived after its receiver had stopped waiting for its round
  */
 /** @typedef {{ tick: number, node: number, kind: string, name: string, value: any }} Change */
 /** @typedef {ReturnType<typeof recordOf>} RunRecord */
@@ -150,6 +151,7 @@ function messagesOf(events, isByzantine) {
   for (const event of events)
     if (event.message !== null) (byMessage[event.message] ??= []).push(event);
   const hasMessengers = events.some(({ kind }) => kind === 'depart');
+  const silences = events.filter(({ kind }) => kind === 'silence');
   return byMessage.map((own, id) => {
     const [first] = own;
     const { value, held } = own.findLast(({ kind }) => kind === 'alter') ?? first;
@@ -170,6 +172,11 @@ function messagesOf(events, isByzantine) {
       outcome: others[others.length - 1].kind,
       faults: own.map(({ kind }) => kind).filter((kind) => MESSAGE_FAULTS.includes(kind)),
       isLie: first.kind === 'send' && value !== held && isByzantine(first),
+      isLate: own.some(
+        ({ kind, node, round, row }) =>
+          kind === 'arrive' &&
+          silences.some((one) => one.node === node && one.round === round && one.row < row),
+      ),
     };
   });
 }

@@ -93,9 +93,9 @@ generals-name-run =
     { $n } { $n ->
         [one] General
        *[other] Generäle
-    }, { $faulty ->
-        [0] kein Verräter
-       *[other] { $faulty } Verräter
+    }{ $faulty ->
+        [0] { "" }
+       *[other] , { $faulty } Verräter
     }
 generals-violation =
     .disagreement =
@@ -186,7 +186,7 @@ graph-column =
     .votes = Stimmen
     .decision = Entschluss
     .legend = Stimmen: der Befehl und eine Mehrheit zu jedem anderen General
-graph-lost = kam nicht an
+graph-lost = kam nicht rechtzeitig an
 graph-some = nur { $count } von { $n } Generälen
 graph-message =
     .honest = { $path }: { $value }

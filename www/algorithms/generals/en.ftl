@@ -93,10 +93,10 @@ generals-name-run =
     { $n } { $n ->
         [one] general
        *[other] generals
-    }, { $faulty ->
-        [0] no traitor
-        [one] 1 traitor
-       *[other] { $faulty } traitors
+    }{ $faulty ->
+        [0] { "" }
+        [one] , 1 traitor
+       *[other] , { $faulty } traitors
     }
 generals-violation =
     .disagreement = { CAPITALIZE($first) } decided to { $one }, but { $last } decided to { $other }.
@@ -187,7 +187,7 @@ graph-column =
     .votes = votes
     .decision = decides
     .legend = votes: the order, and what most reports say of each other general
-graph-lost = did not arrive
+graph-lost = did not arrive in time
 graph-some = only { $count } of { $n } generals
 graph-message =
     .honest = { $path }: { $value }

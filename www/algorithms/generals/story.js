@@ -4,6 +4,7 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { present } from '../../trace/decode.js';
+import { lateArrivals } from '../../trace/messages.js';
 import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { nodeNamer, nodeText, nodesText } from '../../ui/names.js';
@@ -69,6 +70,7 @@ function oralEntries(run) {
       round: messages.round[falseRelays[i]],
     })),
     ...silenceEntries(run),
+    ...[...lateArrivals(run.trace).values()].slice(0, 1).map((event) => eventEntry(run, event)),
     ...decisionEntries(run, generalsDecisions(run), (event) => voteText(run, event)),
   ];
 }

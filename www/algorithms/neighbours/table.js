@@ -120,6 +120,9 @@ function roundOf({ run, index, now }, node) {
 export const currentRound = (scene, nodes = range(scene.trace.header.n)) =>
   Math.max(...nodes.map((node) => roundOf(scene, node)));
 
+/** @param {Scene} scene */
+const atEnd = (scene) => ({ ...scene, now: scene.trace.header.ticks });
+
 /**
  * Returns the numbers of the rounds that have a row in the table, and the latest round that a node
  * has finished.
@@ -129,8 +132,8 @@ export const currentRound = (scene, nodes = range(scene.trace.header.n)) =>
 function roundsIn(scene, { nodes, rows, showsLater }) {
   const current = currentRound(scene, nodes);
   // Later rounds are shown a page at a time, so that a row stays where it was clicked.
-  const pageEnd = Math.min((Math.floor(current / rows) + 1) * rows - 1, scene.index.votes.rounds);
-  const last = showsLater ? Math.max(current, pageEnd) : current;
+  const pageEnd = (Math.floor(current / rows) + 1) * rows - 1;
+  const last = showsLater ? Math.min(pageEnd, currentRound(atEnd(scene), nodes)) : current;
   const first = Math.max(0, last - rows + 1);
   return { current, rounds: range(first, last + 1) };
 }
@@ -170,6 +173,8 @@ export function drawTable(pen, scene, table, marked) {
   const gap = cell.width > NARROW_CELL_MAX ? 1.5 : 0.5;
   const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
   const finished = nodes.map((node) => roundOf(scene, node));
+  // A limit can end the run within a round, which some nodes then never finish.
+  const finishedAtEnd = nodes.map((node) => roundOf(atEnd(scene), node));
   const cells = rounds.flatMap((round, row) =>
     nodes.map((node, column) => {
       const box = {
@@ -179,11 +184,12 @@ export function drawTable(pen, scene, table, marked) {
       };
       const isOver = round <= finished[column];
       const tick = Math.min(isOver ? scene.now : Infinity, scene.index.votes.endOf(round));
-      return { ...stateAfter(scene, node, round, tick), round, box, isOver };
+      const isLater = !isOver && round <= finishedAtEnd[column];
+      return { ...stateAfter(scene, node, round, tick), round, box, isOver, isLater };
     }),
   );
   const over = cells.filter(({ isOver }) => isOver);
-  const later = cells.filter(({ isOver }) => !isOver);
+  const later = cells.filter(({ isLater }) => isLater);
   drawCells(pen, scene, over);
   if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
   rounds.forEach((round, row) => {

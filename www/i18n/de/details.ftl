@@ -38,6 +38,7 @@ details-outcome =
     .unsent = Sie ist noch nicht unterwegs.
     .in-transit = Sie ist unterwegs { INFLECT($to, "zu") }.
     .unread = Sie ist angekommen. { CAPITALIZE($to) } hat sie noch nicht gelesen.
+    .late = Diese Nachricht kam zu spät und zählte nicht.
     .delivered = Sie wurde zugestellt.
     .lost = Sie ging verloren.
     .withheld = Sie wurde nie gesendet: Ihr Absender schweigt.

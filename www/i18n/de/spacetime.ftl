@@ -14,7 +14,9 @@ spacetime-each =
     { $seen } von { $all } { $all ->
         [one] Nachricht
        *[other] Nachrichten
-    } gezeigt
+    } gezeigt.
+spacetime-uneven = Die Zeit ist nicht maßstabsgetreu.
+spacetime-late = verloren oder zu spät
 spacetime-too-many =
     Etwa { $seen } { $seen ->
         [one] Nachricht
@@ -29,6 +31,7 @@ spacetime-lanes =
 spacetime-failures =
     .lost = verloren
     .cut = zu spät
+    .late = { stage-late }
     .refused = ignoriert
     .missed = verpasst, Empfänger offline
     .rejected = nicht gültig

@@ -20,6 +20,7 @@ stage-node =
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
 stage-lost = verloren
+stage-late = zu spät
 stage-byzantine = byzantinisch
 stage-crashed = ausgefallen
 stage-may-crash = kann ausfallen

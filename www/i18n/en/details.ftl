@@ -42,6 +42,7 @@ details-outcome =
     .unsent = It has not set out yet.
     .in-transit = It is on its way to { $to }.
     .unread = It has arrived. { CAPITALIZE($to) } has not read it yet.
+    .late = That message came too late, and did not count.
     .delivered = It was delivered.
     .lost = It was lost.
     .withheld = It was never sent: its sender is silent.

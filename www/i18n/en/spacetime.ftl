@@ -14,7 +14,9 @@ spacetime-each =
     { $seen } of { $all } { $all ->
         [one] message
        *[other] messages
-    } shown
+    } shown.
+spacetime-uneven = Time is not to scale.
+spacetime-late = lost or too late
 spacetime-too-many =
     About { $seen } { $seen ->
         [one] message
@@ -29,6 +31,7 @@ spacetime-lanes =
 spacetime-failures =
     .lost = lost
     .cut = too late
+    .late = { stage-late }
     .refused = ignored
     .missed = missed, its receiver is offline
     .rejected = not valid

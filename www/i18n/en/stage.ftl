@@ -16,6 +16,7 @@ stage-node =
 ## Names in the picture and entries of the legend. A narrow stage takes .short.
 
 stage-lost = lost
+stage-late = too late
 stage-byzantine = Byzantine
 stage-crashed = crashed
 stage-may-crash = may crash

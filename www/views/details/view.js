@@ -6,6 +6,7 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
+import { fateOf } from '../../trace/messages.js';
 import { isClient } from '../../trace/clients.js';
 import {
   clipped,
@@ -255,7 +256,7 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
       ),
   );
   /** @type {string} */
-  let status = outcome;
+  let status = fateOf(run.trace, id);
   if (REACHED.includes(outcome) && now < handled[id]) status = 'unread';
   if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : 'in-transit';
   const to = nodeText(header, messages.to[id]);

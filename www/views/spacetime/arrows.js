@@ -11,6 +11,7 @@ import { messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { isClient } from '../../trace/clients.js';
 import { programKindOf } from '../../trace/fields.js';
+import { fateOf } from '../../trace/messages.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { halfThickness } from './history.js';
@@ -139,14 +140,14 @@ export const isUnfinished = ({ header, messages }, id) =>
   header.outcomes[messages.outcome[id]] === 'cut' && messages.arrived[id] >= header.ticks;
 
 /**
- * Why a message was not delivered, such as `lost`. Null if it was delivered or withheld, or is
+ * Why a message was not delivered in time, such as `lost`. Null if it was delivered or withheld, or is
  * still in flight when the run ends.
  * @param {Trace} trace
  * @param {number} id
  * @returns {string | null}
  */
 export function failureOf(trace, id) {
-  const outcome = trace.header.outcomes[trace.messages.outcome[id]];
+  const outcome = fateOf(trace, id);
   if (isUnfinished(trace, id)) return null;
   return ['delivered', 'pending', 'withheld'].includes(outcome) ? null : outcome;
 }
@@ -343,6 +344,7 @@ export function drawLabels(pen, scene, layout, ids) {
     const middle = pointOn(line, drawn / 2);
     if (!overlap(area, boxAround(middle, 1)) && !isSelected(scene, id)) continue;
     const text = labelOf(scene, id, isSelected(scene, id));
+    if (!text) continue;
     const box = labelBox(text, middle, layout, 1);
     const repeats = taken.some((one) => one.text === text && Math.abs(one.y - box.y) < REPEAT_MIN);
     if ((repeats && around.includes(id)) || !placeLabel([{ ...box, text }], taken)) continue;
@@ -425,11 +427,14 @@ function drawLabel(pen, text, { x, y, width, height }, style) {
  */
 function labelOf({ trace, index }, id, isWhole) {
   const { messages } = trace;
-  const value = messageLabel(trace, id);
+  // Blocks and control messages carry no value.
+  const hasLabel = trace.header.program || valueName(trace.header, messages.value[id]) !== null;
+  const value = hasLabel ? messageLabel(trace, id) : '';
   if (!isWhole) return value;
   const path = [...index.path(id), messages.to[id]].join(' › ');
+  const content = hasLabel ? `${path}: ${value}` : path;
   const failure = failureOf(trace, id);
-  if (failure !== null) return `${path}: ${value}, ${t(`spacetime-failures.${failure}`)}`;
+  if (failure !== null) return `${content}, ${t(`spacetime-failures.${failure}`)}`;
   const held = messageLabel(trace, id, messages.held[id]);
-  return `${path}: ${index.isLie(id) ? t('spacetime-lie', { held, value }) : value}`;
+  return index.isLie(id) ? `${path}: ${t('spacetime-lie', { held, value })}` : content;
 }

@@ -7,9 +7,14 @@ import { cross, crown, mask, rect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, fitted, placeLabel, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
+import { groupItems, itemsUpTo } from '../../trace/binary-search.js';
 import { isClient } from '../../trace/clients.js';
+import { byKind } from '../../trace/events-by-kind.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { fateOf } from '../../trace/messages.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
+import { sentences } from '../../ui/events.js';
 import { timeText } from '../../ui/names.js';
 import {
   countIn,
@@ -56,7 +61,9 @@ const REACH = 7;
 export function drawSpacetime(pen, scene, layout) {
   const ids = messagesIn(scene, layout);
   // If there are too many messages, only those of the selection are drawn.
-  const shown = ids ?? focused(scene, 'message').filter((id) => id < scene.trace.messages.length);
+  const isSent = (/** @type {number} */ id) =>
+    id < scene.trace.messages.length && fateOf(scene.trace, id) !== 'withheld';
+  const shown = ids ?? focused(scene, 'message').filter(isSent);
   const notes = ids && scene.hasAnswers ? placeNotes(scene, layout) : { tallies: [], captions: [] };
   const tallyBoxes = notes.tallies.map(({ box }) => box);
   drawBands(pen, scene, layout);
@@ -169,6 +176,12 @@ function drawLifelines(pen, scene, layout) {
   for (let node = 0; node < n; node++) drawLifeline(pen, scene, layout, node, { start, end });
 }
 
+/** The events in which a node goes down or comes back, by node. */
+const outagesOf = memoizeWeak((/** @type {SpacetimeScene['trace']} */ trace) => {
+  const events = byKind(trace).events('crash', 'restart', 'offline', 'online');
+  return groupItems(events, trace.events.node, trace.header.n);
+});
+
 /**
  * A lifeline is dotted while its node is down, and has a cross at each crash.
  * @param {Pen} pen
@@ -180,21 +193,22 @@ function drawLifelines(pen, scene, layout) {
 function drawLifeline(pen, scene, layout, node, { start, end }) {
   const { faults } = scene.index;
   const at = (/** @type {number} */ along) => pointAt(layout, along, layout.across(node));
-  const changes = faults.all.filter(
-    (fault) =>
-      fault.node === node &&
-      ['crash', 'restart'].includes(fault.kind) &&
-      fault.tick <= lastDrawn(scene, layout),
-  );
+  const { header, events } = scene.trace;
   let from = start;
   let style = 'lifeline';
-  for (const { tick, kind } of changes) {
+  for (const event of itemsUpTo(
+    outagesOf(scene.trace),
+    node,
+    events.time,
+    lastDrawn(scene, layout),
+  )) {
+    const tick = events.time[event];
     const along = clamp(layout.along(tick), start, end);
-    segment(pen, at(from), at(along)).paint(style);
-    if (kind === 'crash' && tick >= layout.from)
+    if (along > from) segment(pen, at(from), at(along)).paint(style);
+    if (header.kinds[events.kind[event]] === 'crash' && tick >= layout.from)
       pen.group(at(along), () => cross(pen, 6 * layout.scale).paint('crashed'));
     from = along;
-    style = kind === 'crash' ? 'link-closed' : 'lifeline';
+    style = faults.offline(tick, node) ? 'link-closed' : 'lifeline';
   }
   segment(pen, at(from), at(end)).paint(style);
 }
@@ -304,9 +318,13 @@ function drawFoot(pen, scene, layout, ids) {
   const top = height - layout.foot;
   pen.rect(0, top, width, layout.foot).paint('ground-plain');
   const advice = layout.lane < LANE_MIN ? '' : t('spacetime-zoom-advice');
+  const all = scene.index.counts(Infinity).departed;
   const text = ids
-    ? t('spacetime-each', { seen: ids.length, all: scene.index.counts(Infinity).departed })
-    : `${undrawnText(scene, layout)} ${advice}`.trim();
+    ? sentences(
+        t('spacetime-each', { seen: ids.length, all }),
+        !layout.isToScale && t('spacetime-uneven'),
+      )
+    : sentences(undrawnText(scene, layout), advice);
   const lines = wrapText(text, width - 16, 12);
   const baseline = top + layout.foot / 2 + 5 - 7.5 * (lines.length - 1);
   lines.forEach((line, i) => pen.text(line, width / 2, baseline + 15 * i, 'graph-caption'));

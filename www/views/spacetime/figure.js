@@ -39,13 +39,17 @@ function drawAxis(pen, { index, now }, layout) {
   const across = isSideways ? size.height : size.width;
   /** @type {Box[]} */
   const taken = [];
+  // Ticks that are close in time can be far apart on the axis, but are rounded to the same label.
+  const written = new Set();
   /** @param {number} tick */
   function drawTick(tick) {
     const text = timeText(tick);
     const half = textWidth(text, TEXT_MIN) / 2;
     const along = layout.along(tick);
     const at = pointAt(layout, along, across + 8 + (isSideways ? TEXT_MIN / 2 : half));
-    if (!placeLabel([boxAround(at, half + LABEL_GAP, LABEL_GAP)], taken)) return;
+    if (written.has(text) || !placeLabel([boxAround(at, half + LABEL_GAP, LABEL_GAP)], taken))
+      return;
+    written.add(text);
     const [from, to] = [across, across + 5].map((side) => pointAt(layout, along, side));
     segment(pen, from, to).paint('route-strong');
     pen.text(text, at.x, at.y + 4, 'axis-text');
@@ -81,7 +85,7 @@ export function spacetimeFigure(scene) {
     drawAxis(pen, scene, layout.start);
   }
   return withLegend({ size: { ...FIGURE_SIZE, height: layout.size.height + AXIS.height }, draw }, [
-    { text: `${t('spacetime-title')}.` },
+    { text: `${t('spacetime-title')}. ${t('spacetime-uneven')}` },
     ...values.map((value) => entry(plainText(markedValue(header, value)), arrowSymbol(value))),
     ...(hasBlocks ? [entry(t('spacetime-block'), (pen) => drawBlockName(pen, '1'))] : []),
     ...legendOf(frame),

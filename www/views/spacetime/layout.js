@@ -124,6 +124,8 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
     size,
     foot,
     isSideways,
+    /** Whether distances along the time axis are proportional to time. */
+    isToScale: by === 'time' && !hasSteps,
     /**
      * The width in px of the strip that each node gets, which is also the distance between two
      * lifelines.

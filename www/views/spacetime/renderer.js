@@ -8,6 +8,7 @@ import { boxAround } from '../../draw/text-layout.js';
 import { idFor, t } from '../../i18n/index.js';
 import { historyOf } from '../../trace/clients.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { lateArrivals } from '../../trace/messages.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
 import { entry, falseKeyOf, lineSymbol, maskSymbol, namedEntry } from '../stage/legend.js';
 import { straightRoute } from '../stage/route.js';
@@ -168,6 +169,7 @@ function legend(frame) {
   const epochSymbol = (/** @type {Pen} */ pen) => pen.text('… 1', 0, 4, 'label-strong');
   const bar = (/** @type {'answered' | 'violated'} */ state) => (/** @type {Pen} */ pen) =>
     drawBar(pen, boxAround(ORIGIN, 12, 6), state);
+  const lostKey = lateArrivals(trace).size > 0 ? 'spacetime-late' : 'stage-lost';
   const history = historyOf(run);
   const entries = [
     history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
@@ -176,7 +178,7 @@ function legend(frame) {
       symbol('spacetime-violating', bar('violated'), 26),
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
-    losses && symbol('stage-lost', (pen) => cross(pen, 4).paint('undelivered')),
+    losses && symbol(lostKey, (pen) => cross(pen, 4).paint('undelivered')),
     run.index.faults.hasCrash && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
     run.index.falseMessages.length > 0 &&
       symbol(falseKeyOf(run.index), lineSymbol('ride-lie.u'), 26),

@@ -2,7 +2,7 @@
 // nodes for screen readers. To draw a frame, call `sceneOf` (scene.js), `layOut`, `frameOf` and
 // `drawFrame`.
 
-import { cross } from '../../draw/figures.js';
+import { cross, slash } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { nodeText, nodesText } from '../../ui/names.js';
 import { wordOf } from '../../ui/values.js';
@@ -11,7 +11,7 @@ import { drawLabels } from './labels.js';
 import { drawCuts, drawLinks, drawRelayPath } from './links.js';
 import { drawGroupMarks, drawGroupTints, groupsOf } from './partition.js';
 import { drawDots, locateMessages } from './messages.js';
-import { faultOf, isCrashed } from './scene.js';
+import { faultOf, isCrashed, isOffline } from './scene.js';
 import { centerOf } from '../../draw/text-layout.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
@@ -84,7 +84,7 @@ export function drawFrame(pen, frame) {
   // nodes.
   if (!renderer.detailed) (renderer.drawDots ?? drawDots)(pen, frame);
   renderer.drawNodes(pen, frame);
-  if (!renderer.showsCrashes) drawCrashes(pen, frame);
+  drawOutages(pen, frame);
   drawGroupMarks(pen, frame);
   if (renderer.detailed) drawDots(pen, frame);
   for (const message of frame.messages) {
@@ -107,17 +107,24 @@ function drawFollowed(pen, { followedNode, layout: { nodes, outline } }) {
 }
 
 /**
+ * Draws a stroke through each offline node, and a cross on each crashed one.
  * @param {Pen} pen
  * @param {Frame} frame
  */
-function drawCrashes(pen, frame) {
+function drawOutages(pen, frame) {
   const { nodes, outline } = frame.layout;
   const size = Math.min(0.9 * outline.rx, 30);
+  const width = Math.min(3, size / 2);
   nodes.forEach(({ x, y }, id) => {
-    if (!isCrashed(frame, id)) return;
-    pen.group({ x: x + outline.x, y: y + outline.y, data: { crashed: id } }, () =>
-      cross(pen, size).paint('crashed', { width: Math.min(3, size / 2) }),
-    );
+    const at = { x: x + outline.x, y: y + outline.y };
+    if (isOffline(frame, id))
+      pen.group({ ...at, data: { offline: id } }, () =>
+        slash(pen, size).paint('strike', { width }),
+      );
+    else if (isCrashed(frame, id) && !frame.renderer.showsCrashes)
+      pen.group({ ...at, data: { crashed: id } }, () =>
+        cross(pen, size).paint('crashed', { width }),
+      );
   });
 }
 
@@ -187,6 +194,7 @@ export function describeNode(scene, id) {
     capitalize(nodeText(header, id)),
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
+    isOffline(scene, id) && t('stage-offline'),
     ...scene.run.ui.describe(scene, id),
     count > 0 && t('stage-node.queued', { count }),
     group && t('stage-node.group', { count: group.length, nodes: nodesText(header, group) }),

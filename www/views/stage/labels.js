@@ -6,6 +6,7 @@ import { textWidth } from '../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { messageLabel } from '../../draw/values.js';
 import { has, idFor, t } from '../../i18n/index.js';
+import { fateOf } from '../../trace/messages.js';
 import { nodeName } from '../../ui/names.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -98,6 +99,7 @@ function pathText({ trace, index, names }, id) {
  */
 function faultTexts({ trace, index, hasAnswers }, id, isFalse) {
   if (!hasAnswers) return [];
+  if (fateOf(trace, id) === 'late') return [t('stage-late')];
   const applied = index.faults
     .to(id)
     .map(({ kind }) => `stage-fault.${kind}`)

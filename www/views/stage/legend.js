@@ -2,11 +2,12 @@
 // captions for anything that is too numerous to draw individually.
 
 import { sort, sum } from 'd3-array';
-import { cross, mask } from '../../draw/figures.js';
+import { cross, mask, slash } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { has, t, tFor } from '../../i18n/index.js';
 import { withoutClients } from '../../trace/clients.js';
+import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
 import { drawGroupMark, groupsOf } from './partition.js';
@@ -235,6 +236,8 @@ function faultEntries({ run, index, trace, renderer, layout, now }) {
     crashes &&
       !renderer.showsCrashes &&
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
+    byKind(trace).events('offline').length > 0 &&
+      fault('stage-offline', (pen) => slash(pen, 6).paint('strike'), 14),
     hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
     hasLines && index.falseMessages.length > 0 && fault(falseKeyOf(index), lineSymbol('lie')),
     hasLines && withheld && fault('stage-missing', lineSymbol('silence')),

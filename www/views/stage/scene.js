@@ -168,11 +168,19 @@ export function faultOf(scene, id) {
 export const isCrashed = ({ index, now }, id) => index.faults.crashed(now, id);
 
 /**
- * The opacity of a node: crashed nodes are faded.
+ * Whether a node is temporarily offline at the playhead, but not crashed.
  * @param {Scene} scene
  * @param {number} id
  */
-export const nodeOpacity = (scene, id) => (isCrashed(scene, id) ? 0.4 : 1);
+export const isOffline = (scene, id) =>
+  scene.index.faults.offline(scene.now, id) && !isCrashed(scene, id);
+
+/**
+ * The opacity of a node: crashed and offline nodes are faded.
+ * @param {Scene} scene
+ * @param {number} id
+ */
+export const nodeOpacity = (scene, id) => (scene.index.faults.offline(scene.now, id) ? 0.4 : 1);
 
 /**
  * Whether a node is Byzantine at the scene's tick.

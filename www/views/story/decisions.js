@@ -8,7 +8,7 @@ import { runningHonest } from '../../trace/votes.js';
 import { eventText, sentences } from '../../ui/events.js';
 import { nodeNamer } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
-import { eventEntry, firstEvent, participantsText } from './entries.js';
+import { eventEntry, firstEvent, participantsText, recordedRound } from './entries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './entries.js' */
@@ -49,6 +49,7 @@ export function lieEntries(run, lies) {
   return Array.from(lies.subarray(0, count), (id) => ({
     // A message that departs at tick 0 is not visible yet, so show it halfway.
     tick: messages.departed[id] || Math.min(messages.arrived[id], header.ticks) >> 1,
+    round: recordedRound(run, messages.round[id]),
     text: sentences(
       tFor(header, 'story-lie', {
         node: name(messages.from[id]),
@@ -58,7 +59,6 @@ export function lieEntries(run, lies) {
       }),
       header.outcomes[messages.outcome[id]] !== 'delivered' && t('story-lie.undelivered'),
     ),
-    round: run.ui.hasOwnRounds ? messages.round[id] : undefined,
     names: ['first-lie'],
     message: id,
   }));

@@ -178,6 +178,8 @@ function lastEntry(run, end, violations) {
     end,
     assumptionsText(run.trace.header),
     report.limit && !isLimitTold && limitText(report.limit),
+    report.output?.timeouts &&
+      t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
   );
   return { tick: ticks, text: text || t('story-over'), wrongBefore, wrong };
 }
@@ -248,6 +250,17 @@ function firstOfMany(run, kind, names) {
 }
 
 /**
+ * The recorded round of an event or a message, where the tick does not determine it: nodes may count
+ * their own rounds, and a program's round begins at the tick at which the previous one ends.
+ * @param {Run} run
+ * @param {number} round 0 if none was recorded
+ */
+export const recordedRound = ({ trace, index, ui }, round) =>
+  (ui.hasOwnRounds || trace.header.program) && index.votes.hasRounds && round > 0
+    ? round
+    : undefined;
+
+/**
  * A story entry for an event of the trace.
  * @param {Run} run
  * @param {number} event
@@ -255,7 +268,7 @@ function firstOfMany(run, kind, names) {
  */
 export const eventEntry = (run, event, text = eventText(run, event)) => ({
   tick: run.trace.events.time[event],
-  round: (run.ui.hasOwnRounds && run.trace.events.round[event]) || run.ui.roundOf?.(run, event),
+  round: run.ui.roundOf?.(run, event) ?? recordedRound(run, run.trace.events.round[event]),
   text,
 });
 

@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
+import { worldRuns } from '../../store/state.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
@@ -19,14 +20,19 @@ export const entryText = ({ text, wrong }) =>
   html`${coloredText(text)} ${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing}`;
 
 /**
- * The round of an entry, or its time if it has no round.
- * @param {import('../../trace/run.js').Run | null} run
+ * The round of an entry, or its time if it has no round. Runs that are shown side by side share
+ * their time, but not their rounds.
+ * @param {Store} store
  * @param {Entry} entry
+ * @param {Entry[]} earlier an entry with the same tick may already belong to the next round
  */
-function momentText(run, { tick, round }) {
+function momentText(store, { tick, round }, earlier) {
   if (round !== undefined) return t('story-moment', { round });
-  if (!run?.index.votes.hasRounds || run.ui.hasOwnRounds) return timeText(tick);
-  return t('story-moment', { round: run.index.votes.roundOf(tick) });
+  const run = store.run();
+  if (!run?.index.votes.hasRounds || run.ui.hasOwnRounds || worldRuns(store.state()).length > 0)
+    return timeText(tick);
+  const begun = earlier.findLast((one) => one.tick === tick && one.round)?.round ?? 0;
+  return t('story-moment', { round: Math.max(begun, run.index.votes.roundOf(tick)) });
 }
 
 /**
@@ -54,7 +60,7 @@ export function storyList(store, story, gapBefore = () => 0) {
       <button aria-current=${index === current ? 'step' : 'false'} @click=${show}>
         <b class="story-number" ?data-wrong=${wrong}>${position + 1}</b>
         <span class="story-text">${entryText(entry)}</span>
-        <span class="story-time">${momentText(store.run(), entry)}</span></button></li>`;
+        <span class="story-time">${momentText(store, entry, story.slice(0, index))}</span></button></li>`;
   }
   return html`<ol class="story" aria-label=${t('view-story')}>${listedEntries(story).map(item)}</ol>`;
 }

@@ -8,6 +8,7 @@ import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatNumber, t, tFor } from '../../../i18n/index.js';
+import { lateArrivals } from '../../../trace/messages.js';
 import {
   drawLegend,
   entry,
@@ -343,11 +344,13 @@ function legendOf({ run, trace: { header, messages }, index, layout }) {
     ? symbol(lieText, (pen) => corner(pen, square, square.width).paint('lie-corner'))
     : entry(lieText, lineSymbol('lie-strong', 10));
   const delivered = header.outcomes.indexOf('delivered');
+  const hasLost =
+    lateArrivals(run.trace).size > 0 || messages.outcome.some((one) => one !== delivered);
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
     ...ORDERS.map((order) => symbol(t(`value-${order}.inline`), sample(order))),
     index.falseMessages.length > 0 && lie,
-    messages.outcome.some((one) => one !== delivered) && symbol(t('graph-lost'), sample('lost')),
+    hasLost && symbol(t('graph-lost'), sample('lost')),
     header.faulty.some(index.faults.everFaulty) &&
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
     index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),

@@ -5,6 +5,7 @@ import { range, sort, union } from 'd3-array';
 import { t } from '../../../i18n/index.js';
 import { groupBy, bisectRightBy } from '../../../trace/binary-search.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
+import { fateOf } from '../../../trace/messages.js';
 import { COMMANDER, isOral } from '../orders.js';
 
 /** @import { Run } from '../../../trace/run.js' */
@@ -88,11 +89,11 @@ export const endedIn = ({ run, now }, { ids }) =>
  * Says how a message ended, which determines its colour and letter in the diagram of rounds.
  * @param {Pick<Run, 'trace'>} run
  * @param {number} id a message
- * @returns {string} the order in the message (`a` or `r`), or `lost` if it was not delivered
+ * @returns {string} the order in the message (`a` or `r`), or `lost` if it did not arrive in time
  */
-export function outcomeOf({ trace: { header, messages } }, id) {
-  if (header.outcomes[messages.outcome[id]] !== 'delivered') return 'lost';
-  return header.values[messages.value[id]] === 'a' ? 'a' : 'r';
+export function outcomeOf({ trace }, id) {
+  if (fateOf(trace, id) !== 'delivered') return 'lost';
+  return trace.header.values[trace.messages.value[id]] === 'a' ? 'a' : 'r';
 }
 
 /**

@@ -12,6 +12,7 @@ import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
+import { fateOf } from '../../../trace/messages.js';
 import { reachOf } from '../../../views/stage/messages.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { highlightOf, isMessageShown } from '../../../views/stage/scene.js';
@@ -26,7 +27,8 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
  * @property {Route} route
  * @property {{ arrow: string }} data the sender and receiver, for a `data-arrow` attribute
  * @property {(string | null)[]} values the order in each message, in the order of sending; null for
- *   a message that did not arrive
+ *   a message that did not arrive in time
+ * @property {boolean} isLate whether the first message arrived too late to count
  * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
  * @property {boolean} isFaint true if the arrow is dimmed, because a lesson shows the viewpoint of
@@ -116,7 +118,8 @@ export const arrowsOf = memoizeWeak((frame) => {
   return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: wayOf(frame, ids),
     data: { arrow: `${from[ids[0]]}-${to[ids[0]]}` },
-    values: ids.map((id) => (outcomes[outcome[id]] === 'delivered' ? values[value[id]] : null)),
+    values: ids.map((id) => (fateOf(trace, id) === 'delivered' ? values[value[id]] : null)),
+    isLate: fateOf(trace, ids[0]) === 'late',
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
     hasFalse: ids.some(index.isFalse),
@@ -207,13 +210,15 @@ export const textSize = (scale) => clamp(14 * scale, TEXT_MIN, 14);
 export function placeTags(arrows, scale, obstacles, hasLetters) {
   const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
   const size = textSize(scale);
-  return arrows.flatMap(({ route, values, isFaint, data }) => {
+  return arrows.flatMap(({ route, values, isFaint, isLate, data }) => {
     if (isFaint || values.length > 1) return [];
     const lines = arrows
       .filter((other) => other.route !== route && !other.isFaint)
       .flatMap((other) => range(41).map((i) => boxAround(other.route.at(i / 40), 1)));
     const options = (hasLetters || scale < WORDS_FROM ? [false] : [true, false])
-      .map((isWhole) => wordOf(values[0], isWhole))
+      .map((isWhole) =>
+        isLate ? { value: null, text: t('stage-late') } : wordOf(values[0], isWhole),
+      )
       .flatMap((word) => LABEL_POSITIONS.map((share) => ({ word, at: route.at(share) })))
       .map(({ word, at }) => ({ ...tagBox(at, word, size), word, at, size, data }));
     const offLines = placeLabel(options, [...taken, ...lines]);

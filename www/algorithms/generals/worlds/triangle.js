@@ -10,6 +10,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
+import { fateOf } from '../../../trace/messages.js';
 import { orderHeld, roleName } from '../orders.js';
 import { drawTag, drawTrail, textSize, wordOf } from '../stage/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
@@ -148,13 +149,12 @@ export function drawTriangle(pen, moment, size) {
  * @param {number} to like `from`, a corner of the triangle
  */
 export function firstMessage({ run, tick, groupSize }, from, to) {
-  const { messages, header } = run.trace;
+  const { messages } = run.trace;
   const cornerOf = (/** @type {number} */ node) => Math.floor(node / groupSize);
   const id = messages.from.findIndex(
     (sender, i) => cornerOf(sender) === from && cornerOf(messages.to[i]) === to,
   );
-  const isThere =
-    messages.arrived[id] <= tick && header.outcomes[messages.outcome[id]] === 'delivered';
+  const isThere = messages.arrived[id] <= tick && fateOf(run.trace, id) === 'delivered';
   return isThere ? { value: orderOf(run, messages.value[id]), isLie: run.index.isLie(id) } : null;
 }
 

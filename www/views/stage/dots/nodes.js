@@ -77,13 +77,11 @@ function drawDiscs(pen, frame, look) {
   nodes.forEach(({ x, y }, id) => {
     const highlight = highlightOf(frame, 'node', id);
     const fault = faultOf(frame, id);
-    const body = () => (fault === 'byzantine' ? drawByzantine(pen, r) : look.disc(pen, frame, id));
     const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
       if (highlight) pen.ellipse(0, 0, r * 1.5 + 2).paint(highlight);
-      if (isUp && frame.index.faults.offline(frame.now, id))
-        pen.group({ data: { offline: id } }, () => drawOffline(pen, r, body));
-      else body();
+      if (fault === 'byzantine') drawByzantine(pen, r);
+      else look.disc(pen, frame, id);
       if (isUp && fault === 'crash') pen.ellipse(0, 0, r * RING).paint('may-crash');
       look.marks(pen, frame, id);
     });
@@ -150,19 +148,6 @@ function drawByzantine(pen, r) {
 export function drawMasked(pen, r) {
   pen.ellipse(0, 0, r).paint('disc-faulty');
   pen.group({ scale: r / 17 }, () => mask(pen));
-}
-
-/**
- * Draws an offline node: a dashed, struck-out disc.
- * @param {Pen} pen
- * @param {number} r
- * @param {() => void} [body] draws the node's normal content, which is shown faded
- */
-export function drawOffline(pen, r, body) {
-  pen.ellipse(0, 0, r).paint('disc-off');
-  if (body) pen.group({ opacity: 0.34 }, body);
-  pen.move(-r * 1.05, r * 1.05).line(r * 1.05, -r * 1.05);
-  pen.paint('strike', { width: Math.max(2, r / 5) });
 }
 
 /**

@@ -8,11 +8,10 @@ import { messageLabel } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
 import { literalOf, runningHonest } from '../../../trace/votes.js';
-import { byKind } from '../../../trace/events-by-kind.js';
 import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
 import { layOut } from './layout.js';
-import { drawCheck, drawNodes, drawOffline, heldBy } from './nodes.js';
+import { drawCheck, drawNodes, heldBy } from './nodes.js';
 import { countValues, drawTally, segmentsOf } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -111,8 +110,6 @@ function legend(frame) {
     pen.group({ scale: 0.5 }, () => mask(pen));
   };
   const entries = [
-    byKind(trace).events('offline').length > 0 &&
-      entry(t('stage-offline'), (pen) => drawOffline(pen, 8)),
     faults.includes('byzantine') && entry(tFor(trace.header, 'stage-byzantine'), byzantine),
     faults.includes('crash') &&
       !layout.nodesOnly &&

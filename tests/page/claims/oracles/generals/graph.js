@@ -3,7 +3,7 @@
 import { colourOf, countOf, fact, labels, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
 import { isFalse, stopsOf } from '../shared/stage.js';
-import { arrowStyleOf, nearest } from './stage.js';
+import { arrowStyleOf, isInTime, nearest } from './stage.js';
 import { arrivalsAt, COMMANDER, decisionOf, isFlat, reportsOf } from './votes.js';
 
 /** @import { Mark } from '../../observe.js' */
@@ -14,7 +14,7 @@ import { arrivalsAt, COMMANDER, decisionOf, isFlat, reportsOf } from './votes.js
 const idOf = ({ text = '' }) => Number(text.match(/\d+/) ?? COMMANDER);
 
 /** @param {Message} message */
-const outcomeOf = ({ outcome, value }) => (outcome === 'arrive' ? value : 'lost');
+const outcomeOf = (message) => (isInTime(message) ? message.value : 'lost');
 
 /**
  * Checks each panel of a round with the messages of that round that have ended.
@@ -208,7 +208,7 @@ export const oracles = [
     },
   ),
   aboutMessage(
-    '{C(?: › \\d+)+}: [did not arrive|{value}{, a lie|, changed|}]',
+    '{C(?: › \\d+)+}: [did not arrive in time|{value}{, a lie|, changed|}]',
     (message, _, path, value, remark) =>
       path.replace('C', COMMANDER) === stopsOf(message).join(' › ') &&
       (value ?? 'lost') === outcomeOf(message) &&
@@ -225,6 +225,6 @@ export const oracles = [
     'decides',
     'C: commander',
     'votes: the order, and what most reports say of each other general',
-    'did not arrive',
+    'did not arrive in time',
   ),
 ];

@@ -21,14 +21,15 @@ export function nearest(points, at) {
   return distances.indexOf(Math.min(...distances));
 }
 
+/** @param {Message} message */
+export const isInTime = ({ outcome, isLate }) => outcome === 'arrive' && !isLate;
+
 /**
  * The style of the arrow that stands for some messages that have ended.
  * @param {Message[]} messages
  */
 export function arrowStyleOf(messages) {
-  const values = new Set(
-    messages.filter(({ outcome }) => outcome === 'arrive').map(({ value }) => value),
-  );
+  const values = new Set(messages.filter(isInTime).map(({ value }) => value));
   if (values.size === 0) return 'silence';
   if (messages.some(isFalse)) return 'lie-strong';
   return `trail.${values.size > 1 ? 'u' : [...values][0]}`;
@@ -134,8 +135,8 @@ export const oracles = [
         expect(line.style, arrowStyleOf(messages), ends);
         for (const { text } of others.filter((mark) => mark.text))
           expect(
-            [text?.[0].toLowerCase()],
-            messages.map(({ outcome, value }) => (outcome === 'arrive' ? value : 'l')),
+            [text?.replace(/^(a|r).*/i, '$1').toLowerCase()],
+            messages.map((one) => (isInTime(one) ? one.value : one.isLate ? 'too late' : 'lost')),
             ends,
           );
       }

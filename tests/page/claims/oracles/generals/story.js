@@ -269,6 +269,17 @@ const assumptions = [
     ({ run }, m, tolerated = 0, traitors) =>
       m === depthOf(run) && tolerated === m && traitors === traitorsOf(run) && traitors > m,
   ),
+  sentence('That message came too late, and did not count.', ({ run, tick, row, message }) => {
+    const id = row === undefined ? message : run.events[row].message;
+    if (id === undefined) return run.messages.some(({ isLate, ended }) => isLate && ended === tick);
+    return run.messages[id].isLate && run.messages[id].ended <= tick;
+  }),
+  fact('the Story reports a late message', ({ story }, run, expect) =>
+    expect(
+      story.some(({ text }) => text.includes('too late, and')),
+      run.messages.some(({ isLate }) => isLate),
+    ),
+  ),
   sentence(
     'A crashed general counts as a traitor.',
     ({ run }) => traitorsOf(run) > run.everChosen.length,

@@ -33,8 +33,6 @@ const discs = fact('a disc has the state of its node', (moment, run, expect) => 
     const isUp = !run.isCrashed(tick, node);
     const mayCrash = isUp && !isLiar && run.followsStrategy(tick, node);
     expect(own(/^may-crash/).length > 0, mayCrash, `the ring of node ${node}`);
-    const isOffline = isUp && run.isDown(tick, node);
-    expect(own(/^disc-off/).length > 0, isOffline, `the stroke through node ${node}`);
   }
   for (const { text, x, y } of take(pictures.stage, /^disc-name/)) {
     // The name of the selected node is drawn even if there is no room for it.
@@ -113,7 +111,6 @@ export const oracles = [
   tally,
   messages,
   sentence('decided', ({ run, view }) => view === 'legend' && run.all('decide').length > 0),
-  sentence('offline', ({ run }) => run.all('offline').length > 0),
   sentence('Byzantine', ({ run, tick }) => run.nodes.some((node) => run.isByzantine(tick, node))),
   ...labels('what a liar last said; ≠ if not the same to all'),
   sentence('values of the {number} honest node[s|][ still running|]', ({ run, tick }, count) => {

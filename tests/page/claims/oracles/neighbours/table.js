@@ -74,6 +74,7 @@ const cells = fact('a cell of the table has the state after its round', (moment,
     for (const { round, label, cells, counts } of rowsIn(moment.pictures[view] ?? [])) {
       const where = `${view}, round ${round}`;
       expect(round <= Math.max(1, roundAt(run, run.end)), true, `${where} exists`);
+      expect(cells.size > 0, true, `${where} has cells`);
       const shown = Math.min(moment.tick, endOf(run, round));
       const values = valuesAt(run, shown, runningAt(run, shown));
       for (const [node, marks] of cells) {
@@ -81,8 +82,7 @@ const cells = fact('a cell of the table has the state after its round', (moment,
         const isLater = marks[0].opacity < 1;
         const tick = isLater ? endOf(run, round) : shown;
         checkCell(marks, { run, tick, node }, expect, `${where}, node ${node}`);
-        if (isLater) continue;
-        if (endOf(run, round) <= moment.tick && isFinished(run, round)) continue;
+        if (endOf(run, round) <= tick && isFinished(run, round)) continue;
         const turn = lastTurn(run, tick, node);
         expect(turn && Math.max(1, roundAt(run, turn.tick)), round, `${where}, turn of ${node}`);
       }

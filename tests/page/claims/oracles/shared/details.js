@@ -110,8 +110,8 @@ export const oracles = [
   ),
   aboutMessage(
     'It was delivered.',
-    ({ outcome, events }, { tick }) =>
-      ['arrive', 'handle'].includes(outcome) && events[events.length - 1].tick <= tick,
+    ({ outcome, events, isLate }, { tick }) =>
+      !isLate && ['arrive', 'handle'].includes(outcome) && events[events.length - 1].tick <= tick,
   ),
   outcome('It was lost.', 'lose'),
   outcome('It was never sent: its sender is silent.', 'withhold'),

@@ -30,7 +30,54 @@ const inDiagram = (name, check) =>
     if (moment.pictures.spacetime) check(moment.pictures.spacetime, moment, run, expect);
   });
 
+/** The exported figure has a time axis, which runs downward or to the right. */
+export const timeAxis = fact(
+  'space-time: the axis has the times of the arrows',
+  ({ figure }, run, expect) => {
+    const labels = figure.filter(({ style }) => style === 'axis-text');
+    if (labels.length === 0) return;
+    expect(
+      new Set(labels.map(({ text }) => text)).size,
+      labels.length,
+      'the number of distinct labels',
+    );
+    expect(
+      figure.some(({ text }) => text?.includes('not to scale')),
+      true,
+      'the note on the scale',
+    );
+    const arrows = figure.filter(
+      ({ style, data }) => style.startsWith('ride') && 'message' in data,
+    );
+    for (const label of labels) {
+      const { text = '' } = label;
+      const [from, to] = figure[figure.indexOf(label) - 1].points;
+      const along = from.x === to.x ? 'x' : 'y';
+      const time = parseFloat(text.replaceAll(',', '')) * (text.endsWith('ms') ? 1e3 : 1e6);
+      for (const { data, points } of arrows) {
+        const { departed } = run.messages[data.message];
+        if (isTime(text, departed)) continue;
+        expect(
+          Math.sign(points[0][along] - from[along]),
+          Math.sign(departed - time),
+          `message ${data.message} beside ${text}`,
+        );
+      }
+    }
+  },
+);
+
 export const oracles = [
+  timeAxis,
+  inDiagram('a lifeline is dotted while its node is down', (marks, { tick }, run, expect) => {
+    const nodeAt = lanesIn(marks);
+    const playhead = marks.find(({ style }) => style === 'playhead')?.y ?? NaN;
+    for (const { style, x, points } of take(marks, /^(lifeline|link-closed)$/)) {
+      const node = Math.abs(Math.round(nodeAt(x)));
+      if (points[0].y <= playhead && playhead < points[1].y)
+        expect(style === 'link-closed', run.isDown(tick, node), `the lifeline of node ${node}`);
+    }
+  }),
   inDiagram('an arrow leads from sender to receiver, with its value', (marks, _, run, expect) => {
     const nodeAt = lanesIn(marks);
     for (const mark of take(marks, /^ride/)) {
@@ -48,7 +95,7 @@ export const oracles = [
       if (outcome !== 'cut')
         expect(
           hasCross,
-          !['arrive', 'handle', 'send', 'depart'].includes(outcome),
+          message.isLate || !['arrive', 'handle', 'send', 'depart'].includes(outcome),
           `the cross of message ${id}`,
         );
     }
@@ -118,8 +165,9 @@ export const oracles = [
     for (const { text = '' } of take(marks, /^now-text$/)) expect(isTime(text, tick), true, text);
   }),
   inDiagram('the caption counts the arrows', (marks, _, run, expect) => {
-    const [caption] = take(marks, /^graph-caption$/, ({ text = '' }) => text.endsWith('shown'));
+    const [caption] = take(marks, /^graph-caption$/, ({ text = '' }) => text.includes('shown'));
     if (!caption) return;
+    expect(caption.text?.endsWith('Time is not to scale.'), true, caption.text);
     const counts = String(caption.text).replaceAll(',', '').match(/\d+/g)?.map(Number);
     const arrows = marks.filter(({ style }) => style.startsWith('ride'));
     expect(counts, [
@@ -138,19 +186,22 @@ export const oracles = [
  * @param {import('../../record.js').Message} message
  */
 function labelsOf(message) {
-  const [value, held] = [message.value, message.held].map((one) => one?.toUpperCase() ?? '?');
+  const [value, held] = [message.value, message.held].map((one) =>
+    one?.toUpperCase().replace('U', '?'),
+  );
   const failure = {
     lose: 'lost',
     cut: 'too late',
     refuse: 'ignored',
     miss: 'missed, its receiver is offline',
     reject: 'not valid',
-  }[message.outcome];
+  }[message.isLate ? 'cut' : message.outcome];
   const path = stopsOf(message).join(' › ');
+  const content = value ? `${path}: ${value}` : path;
   return [
     value,
-    `${path}: ${value}`,
-    `${path}: ${value}, ${failure}`,
+    ...(message.isLate ? [] : [content]),
+    `${content}, ${failure}`,
     ...(value === held ? [] : [`${path}: should say ${held}, says ${value}`]),
   ];
 }

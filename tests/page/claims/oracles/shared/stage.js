@@ -92,6 +92,27 @@ export const oracles = [
       [...Array(run.nodes.length + run.clients).keys()].filter((node) => run.isCrashed(tick, node)),
     );
   }),
+  fact(
+    'a stroke and the description mark exactly the offline nodes',
+    ({ pictures, passages, tick }, run, expect) => {
+      const offline = [...Array(run.nodes.length + run.clients).keys()].filter(
+        (node) => run.isDown(tick, node) && !run.isCrashed(tick, node),
+      );
+      expect([...new Set(pictures.stage.flatMap(({ data }) => data.offline ?? []))], offline);
+      for (const { text, node = -1 } of passages.filter(({ view }) => view === 'description'))
+        expect(text.includes(', offline'), offline.includes(node), text);
+      if (offline.length > 0)
+        expect(
+          passages.some(({ view, text }) => view === 'legend' && text === 'offline'),
+          true,
+          'the legend',
+        );
+    },
+  ),
+  sentence('offline[,|]', ({ run, tick, node }) =>
+    node === undefined ? run.all('offline').length > 0 : run.isDown(tick, node),
+  ),
+  sentence('too late', (context) => isLabelled(context, ({ isLate }) => isLate)),
   sentence('{\\w+(?: › \\d+)+}{:|}', (context, text, hasMore) => {
     const stops = String(stopsIn(text, context.run));
     const fitting = isLabelled(context, (message) => String(stopsOf(message)) === stops);

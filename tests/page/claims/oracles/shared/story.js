@@ -115,11 +115,14 @@ export function isLieReported(context, said, fits = () => true) {
 }
 
 /** @type {(context: Context, count: number, faulty?: number) => boolean} */
-const isTitle = ({ run }, count, faulty = 0) =>
-  count === run.nodes.length && faulty === run.faultyAtStart.length;
+function isTitle({ run }, count, faulty) {
+  // A title is shown throughout the run, so it must count the nodes that become faulty later, too.
+  const mayOmit = run.everChosen.length === 0 || run.scenario.includes('corrupt-');
+  return count === run.nodes.length && (faulty ? faulty === run.everChosen.length : mayOmit);
+}
 
 export const oracles = [
-  sentence('{number} generals, [no|{number}] traitor[s|]', isTitle),
+  sentence('{number} generals[, {number} traitor[s|]|]', isTitle),
   sentence('Majority of [all nodes|neighbours]: {number} node[s|][, {number} faulty|]', isTitle),
   sentence(
     'Blockchain: {number} miner[s|][, with {an} attacker|, with {number} attackers|]',
