@@ -179,9 +179,8 @@ export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
   const silences = new Map(
     Array.from(byKind(trace).events('silence'), (event) => [keyOf(event), event]),
   );
-  const late = byKind(trace)
-    .events('arrive')
-    .filter((event) => event > (silences.get(keyOf(event)) ?? Infinity));
+  const arrivals = silences.size > 0 ? byKind(trace).events('arrive') : [];
+  const late = arrivals.filter((event) => event > (silences.get(keyOf(event)) ?? Infinity));
   return new Map(Array.from(late, (event) => [message[event], event]));
 });
 

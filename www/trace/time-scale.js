@@ -47,11 +47,13 @@ export const timeScaleOf = ({ trace, index }, by) => (known(trace)[by] ??= make(
 function make(trace, index, by) {
   const { ticks } = trace.header;
   if (by === 'rounds') return byRounds(index.roundBands(), ticks);
-  const eventTicks = by === 'events' ? trace.events.time : [];
+  const end = Math.max(ticks, 1);
+  const between =
+    by === 'events'
+      ? trace.events.time.filter((tick, event, all) => tick > (all[event - 1] ?? 0) && tick < end)
+      : [];
   // The run starts at tick 0 even if its first event is later.
-  const times = [0, ...eventTicks, Math.max(ticks, 1)].filter(
-    (tick, i, all) => tick !== all[i - 1],
-  );
+  const times = [0, ...between, end];
   return linear(times, [...times.keys()]);
 }
 

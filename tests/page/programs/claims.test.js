@@ -1,87 +1,122 @@
-// The claims that the page makes about any program of the library: the rounds of the Story, the
-// time axis, and the pointer to timeouts. They are compared with what the CLI records of the run.
+// What the page says about a reader's program. It must not say more than a run shows.
 
 import assert from 'node:assert/strict';
-import { readdirSync, readFileSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { randomFaults } from '../claims/faults.js';
-import { open } from '../claims/observe.js';
-import { timeAxis } from '../claims/oracles/shared/spacetime.js';
-import { recordOf } from '../claims/record.js';
-import { parse, run as simulate } from '../support/core.js';
-import { LONG } from '../support/long.js';
-import { chooser } from '../support/random.js';
+import { LIGHT } from '../../../www/draw/palette.js';
+import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { errorText } from '../../../www/i18n/core.js';
+import { plainText } from '../../../www/ui/values.js';
+import { eventWithOutput } from '../../../www/ui/events.js';
+import { algorithmPage } from '../../../www/views/how-it-works/view.js';
+import { verdicts } from '../../../www/views/verdicts.js';
+import { parse } from '../support/core.js';
+import { endingOf, storeAt, inspect, stagePicture } from '../support/store.js';
+import { markupOf } from '../support/template.js';
 
-const LIBRARY = new URL('../../../crate/programs/library/', import.meta.url);
-const PROGRAMS = readdirSync(LIBRARY).map((name) => ({
-  name,
-  source: readFileSync(new URL(`${name}/program.py`, LIBRARY), 'utf8'),
-}));
+/** @import { Run } from '../../../www/trace/run.js' */
+/** @import { ViewServices } from '../../../www/views/index.js' */
 
-/** @param {string} scenario */
-function atEnd(scenario) {
-  const run = recordOf(scenario);
-  const visit = { tick: run.end, selection: null, size: 0, nodes: [], messages: [], rows: [] };
-  return { run, moment: open(scenario)(visit) };
-}
+const SERVICES = /** @type {ViewServices} */ (/** @type {unknown} */ ({}));
 
-/** @param {string} scenario */
-function checkRounds(scenario) {
-  const { run, moment } = atEnd(scenario);
-  for (const { text, label, tick } of moment.story) {
-    const where = `${scenario}: ${text}`;
-    for (const [, node, round] of text.matchAll(/Node (\d+) decided [^.]* in round (\d+)/g)) {
-      const decision = run.at(tick, 'decide').find((one) => one.node === Number(node));
-      assert.equal(Number(round), decision?.round, where);
-      assert.equal(label, `round ${round}`, where);
-    }
-    for (const [, node] of label?.endsWith('ms') ? [] : text.matchAll(/Node (\d+) lied/g)) {
-      const lies = run.messages.filter(
-        ({ from, departed }) => from === Number(node) && departed === tick,
-      );
-      assert.ok(lies.length === 0 || lies.some(({ round }) => label === `round ${round}`), where);
-    }
+/**
+ * @param {string} lines of the function `start`
+ * @param {string} settings
+ */
+const scenario = (lines, settings) =>
+  `v=2&alg=program&${settings}&py=${encodeURIComponent(`def start(me):\n    ${lines}\n`)}`;
+
+/**
+ * @param {Run} run
+ * @returns {string[]} the sentences of the log
+ */
+const log = (run) =>
+  Array.from({ length: run.trace.events.length }, (_, event) =>
+    plainText(eventWithOutput(run, event)),
+  );
+
+test('how many faulty nodes a program tolerates is an aim, not a fact', () => {
+  const store = storeAt('v=2&alg=program&n=4&t=2', 1);
+  const text = markupOf(algorithmPage(store.state(), store, SERVICES));
+  assert.match(text, /should tolerate 2 faulty nodes \(f\)\. In this run 2 nodes are faulty\./);
+  assert.match(text, /What it should guarantee/);
+  assert.doesNotMatch(text, /condition-holds|<h3>Questions/);
+});
+
+test('a lie is another value than the one to send, whatever the node holds', () => {
+  const store = storeAt(
+    scenario("me.broadcast('b')", 'n=4&t=1&strategy=flip&inputs=a,a,a,a'),
+    0.5,
+    {
+      selection: { kind: 'node', id: 3 },
+    },
+  );
+  const run = /** @type {Run} */ (store.run());
+  assert.ok(log(run).some((text) => text.includes('This is a lie: it should say B.')));
+  const drawn = stagePicture(store, { width: 900, height: 700 });
+  assert.ok(drawn);
+  const { pen, tree } = svgPen(drawn.size, LIGHT);
+  drawn.draw(pen);
+  assert.match(serialize(tree), /should say B, says A/);
+});
+
+test('a decision that is not valid stands beside what the nodes started with', () => {
+  const said = (/** @type {string} */ settings) => {
+    const store = storeAt(scenario("me.decide('a')", `n=3&t=0&${settings}`), 1);
+    const run = /** @type {Run} */ (store.run());
+    return [markupOf(verdicts(store.state(), run)), endingOf(run)];
+  };
+  for (const text of said('inputs=b,b,b'))
+    assert.match(text, /decided A, but all honest nodes have started with B/);
+  for (const text of said('inputs=b,a,a&problem=broadcast')) {
+    assert.match(text, /decided A, but node 0 is correct and has ordered B/);
   }
-}
-
-test('a decision or a lie in the Story is labelled with its own round', () => {
-  checkRounds('v=2&alg=three-phase-commit&n=4&inputs=a,a,a,a&schedule=isolate-0-1-at-15ms');
-  const inRounds = PROGRAMS.filter(({ source }) => source.includes('def end_round'));
-  for (let seed = 1; seed <= (LONG ? 600 : 40); seed++) {
-    const pick = chooser(seed);
-    const faults = randomFaults(pick, { n: 4, ms: 30, values: ['a'] });
-    const scenario = `v=2&alg=${pick(...inRounds).name}&n=4&t=${pick(0, 1)}${faults}&seed=${seed}`;
-    // A program may fail under faults that its model excludes.
-    if (parse(scenario).errors.length === 0 && !simulate(scenario).report.output?.error)
-      checkRounds(scenario);
+  for (const text of said('inputs=a,b,a&problem=commit')) {
+    assert.match(text, /decided A, which commits, but node 1 has started with B/);
   }
 });
 
-test('the time axis of the space-time figure is true for programs that begin with a timer', () => {
-  for (const name of ['paxos', 'raft', 'abd']) {
-    const { run, moment } = atEnd(`v=2&alg=${name}&n=3`);
-    timeAxis.check(moment, run, assert.deepEqual);
-  }
+test('an error of a program names its line, and ends like a sentence', () => {
+  const [error] = parse(scenario('me.broadcast(', 'n=4')).errors;
+  assert.match(errorText(error), /^Program, line \d+, column \d+: .*[^?.]\.$/);
+  const { report } = /** @type {Run} */ (storeAt(scenario('while True: pass', 'n=4')).run());
+  assert.match(errorText(/** @type {any} */ (report.output).error.error), /[^?.]\.$/);
 });
 
-test('every timer of the library is set from a constant', () => {
-  for (const { name, source } of PROGRAMS)
-    for (const [call] of source.matchAll(/wake_in\(.*/g)) {
-      assert.match(call, /TIMEOUT/, name);
-      assert.doesNotMatch(call, /\d\d/, name);
-    }
+test('a faulty node is not called a traitor', () => {
+  const store = storeAt('v=2&alg=program&n=4&t=1', 0);
+  const card = inspect(store, { kind: 'node', id: 3 });
+  assert.match(card, /Faulty/);
+  assert.doesNotMatch(card, /loyal|traitor/i);
 });
 
-test('a run that does not finish names the timeouts, and longer ones let it finish', () => {
-  const raft = 'ELECTION_TIMEOUT_MIN:150, ELECTION_TIMEOUT_MAX:300, HEARTBEAT_TIMEOUT:75';
-  for (const [settings, timeouts, longer] of [
-    ['paxos&n=3&delay=100ms', 'TIMEOUT:100, TIMEOUT_STEP:30', 'TIMEOUT:1000'],
-    ['pbft&n=4&delay=5s', 'TIMEOUT:100', 'TIMEOUT:30000'],
-    ['raft&n=3&delay=200ms', raft, 'ELECTION_TIMEOUT_MIN:1000,ELECTION_TIMEOUT_MAX:2000'],
-  ]) {
-    const endingOf = (more = '') =>
-      atEnd(`v=2&alg=${settings}${more}`).moment.story.at(-1)?.text ?? '';
-    assert.ok(endingOf().endsWith(`${timeouts}.`), endingOf());
-    assert.doesNotMatch(endingOf(`&constants=${longer}`), /TIMEOUT/);
-  }
+test('a commander need not decide, and the others hold no value before they do', () => {
+  const program = readFileSync(
+    new URL('../../data/program/oral-messages.py', import.meta.url),
+    'utf8',
+  );
+  const settings = 'n=4&faulty=3&problem=generals&inputs=b,a,a,a';
+  const store = storeAt(`v=2&alg=program&${settings}&py=${encodeURIComponent(program)}`, 1);
+  const run = /** @type {Run} */ (store.run());
+  const heldAfter = (/** @type {number} */ round) =>
+    [0, 1, 2].map((node) => run.index.votes.heldAfter(round, node));
+  assert.deepEqual(
+    [heldAfter(1), heldAfter(2)],
+    [
+      [1, null, null],
+      [1, 1, 1],
+    ],
+  );
+  assert.ok(log(run).includes('Node 1 decided B in round 2.'));
+  assert.match(endingOf(run), /^All honest nodes agreed on B/);
+});
+
+test('the log has each printed line once, also if nothing else happens at its moment', () => {
+  const lines = "print('early')\n    me.wake_in(5)\ndef wake(me, name):\n    print('late')";
+  const run = /** @type {Run} */ (storeAt(scenario(lines, 'n=2&inputs=a,b'), 1).run());
+  assert.deepEqual(log(run), [
+    'Node 0 started with value A. Node 0 printed “early”.',
+    'Node 1 started with value B. Node 1 printed “early”. Node 0 printed “late”. ' +
+      'Node 1 printed “late”.',
+  ]);
 });
