@@ -49,6 +49,7 @@
  *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
  * @property {(property: string, run: Run) => boolean} [hasBadge] returns false to hide the verdict
  *   of a property that is irrelevant to this run
+ * @property {string} [mainProperty] the property that a summary of several violations names first
  * @property {Details} details the content of the tab "Details" for a node and for a message
  * @property {(run: Run) => View | null} diagram the algorithm's own diagram; null if the run has
  *   only the space-time diagram

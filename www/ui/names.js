@@ -41,13 +41,20 @@ export const nodeNamer = (header) => (node) => nodeText(header, node);
 export const LISTED_MAX = 7;
 
 /**
- * Names a set of nodes for a sentence, such as "node 1", "nodes 1 and 2" or "20 nodes".
+ * Names a set of nodes for a sentence, such as "node 1", "nodes 1 and 2" or "20 nodes". Clients
+ * are named separately, as in "client 5 and nodes 1 and 2".
  * @param {Header} header
  * @param {number[]} nodes
  * @returns {string}
  */
 export function nodesText(header, nodes) {
   if (nodes.length === 1) return nodeText(header, nodes[0]);
+  const clients = nodes.filter((node) => isClient(header, node));
+  if (clients.length > 0) {
+    const rest = nodes.filter((node) => !isClient(header, node));
+    const names = clients.map(nodeNamer(header));
+    return formatList(rest.length > 0 ? [...names, nodesText(header, rest)] : names);
+  }
   if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
   const [first, ...others] = sort(nodes);
   if (first === 0 && has(`${idFor(header, 'node-name')}.first`))

@@ -1,5 +1,6 @@
 // The badges that show each property's verdict at the playhead.
 
+import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { titleOfProperty, violationText, withEnd } from '../i18n/core.js';
 import { textWidth } from '../draw/pen.js';
@@ -16,7 +17,7 @@ import { knownResult } from './placeholder.js';
 /** @import { Header, PropertyInfo, Verdict, Violation } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
-/** @typedef {{ name: string, verdict: Verdict, label: string, help: string }} Badge */
+/** @typedef {{ name: string, verdict: Verdict, label: string, help: string, isMain?: boolean }} Badge */
 
 /** A badge's font size, and its width apart from the text (icon, padding and gap), in px. */
 const BADGE = { size: 13, frame: 40 };
@@ -91,14 +92,15 @@ function badgeOf(property, verdict, reason = '') {
 }
 
 /**
- * Summarizes several badges in one. A violated property takes precedence.
+ * Summarizes several badges in one. If properties are violated, it names them all. The main one
+ * comes first, because a narrow screen cuts the text off.
  * @param {Badge[]} all
  * @returns {Pick<Badge, 'verdict' | 'label'>}
  */
 export function summaryOf(all) {
   const having = (/** @type {Verdict} */ verdict) => all.filter((one) => one.verdict === verdict);
-  const [violated] = having('violated');
-  if (violated) return violated;
+  const violated = sort(having('violated'), ({ isMain }) => !isMain).map(({ label }) => label);
+  if (violated.length > 0) return { verdict: 'violated', label: violated.join(' · ') };
   const verdict = having('open').length > 0 ? 'open' : 'held';
   const counted = verdict === 'open' ? all : having('held');
   if (counted.length < 2) return counted[0] ?? all[0];
@@ -124,6 +126,7 @@ export function badges(run, tick) {
       verdict,
       violation ? plainText(reasonText(header, violation)) : soFar,
     );
+    badge.isMain = property.name === run.ui.mainProperty;
     const label = violation && neutralLabel(header, violation);
     return label ? { ...badge, label, verdict: /** @type {const} */ ('vacuous') } : badge;
   });

@@ -137,9 +137,10 @@ test('the miners of a lottery receive different versions, and confirm the same',
 }) => {
   await open(page, LOTTERY, 'diagram');
   await page.locator('.track[aria-disabled=false]').press('End');
-  await expect.poll(() => summed(page)).toEqual(counted(LOTTERY, Infinity));
-  await page.locator('[data-choice="after"]').click();
+  await expect(page.locator('.table-section')).toContainText('each miner has confirmed');
   await expect.poll(async () => new Set(await summed(page)).size).toBe(1);
+  await page.locator('[data-choice="before"]').click();
+  await expect.poll(() => summed(page)).toEqual(counted(LOTTERY, Infinity));
 });
 
 test('one click lets an algorithm decide a contested payment, and there is a way back', async ({

@@ -117,7 +117,8 @@ export function controls(valid) {
     { ...miners, positions: MINERS, label: t('control-miners') },
     attackerControl(valid),
     ...(hasAttacker && valid.values.draw !== 'normal' ? [power] : []),
+    ...(hasAttacker && valid.values.strategy === 'private' ? [confirmations] : []),
     blockTime,
-    hasAttacker && valid.values.strategy === 'private' ? confirmations : delayControl(valid),
+    delayControl(valid),
   ];
 }

@@ -206,6 +206,7 @@ story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die l�
     .pool =
         { CAPITALIZE($nodes) } sind ein einziger Angreifer: ein Pool, in dem { $node } für alle
         schürft. { story-lottery.power }
+    .never = Ein solcher Angreifer veröffentlicht nie einen Block.
 story-status =
     Die längste öffentliche Kette hat { $height ->
         [one] 1 Block
@@ -263,7 +264,7 @@ story-payment =
                *[other] { $unpaid } von { $shipped } Lieferungen
             } kein Geld.
         }
-    .back = Der Händler wechselte zu einer Kette, in der er { story-payment } wieder bekam.
+    .back = Die Kette des Händlers enthielt wieder { story-payment } an ihn.
     .settled =
         Es dauerte { $count ->
             [one] 1 geschürften Block

@@ -212,6 +212,7 @@ story-lottery = Chance decides who mines the next block. The longest chain count
     .pool =
         { CAPITALIZE($nodes) } are one attacker: a pool, in which { $node } mines for all.
         { story-lottery.power }
+    .never = This kind of attacker never publishes a block.
 story-status =
     The longest public chain has { $height ->
         [one] 1 block
@@ -265,7 +266,7 @@ story-payment =
                *[other] { $unpaid } of { $shipped } shipments.
             }
         }
-    .back = The merchant changed to a chain in which it got { story-payment } again.
+    .back = The merchant’s chain had { story-payment } to the merchant again.
     .settled =
         It took { $count ->
             [one] 1 mined block

@@ -37,6 +37,7 @@ export default {
   story,
   status,
   hasBadge: (property, run) => property !== 'no_double_spend' || hasPayments(run),
+  mainProperty: 'no_double_spend',
   event,
   details,
   diagram: (run) => (hasPayments(run) ? table : null),

@@ -49,6 +49,11 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     const published = trace.messages.queued[table.message[row]] ?? Infinity;
     secrets.set(Number(positionOf(id)), { published, isInvalid: table.invalid[row] === 1 });
   });
+  // An attacker that becomes honest mines on its secret chain, and its new blocks are part of it.
+  for (const { position, parent, tick } of chain.blocks) {
+    const secret = secrets.get(parent);
+    if (secret && tick <= secret.published && !secrets.has(position)) secrets.set(position, secret);
+  }
   /** @type {Miners['share']} */
   function share(tick, node) {
     const row = lastUpTo(powerRows, node, powers.tick, tick);

@@ -56,8 +56,16 @@ function minersText(run) {
       share: formatPercent(sum(attackers, (node) => share(0, node))),
       strategy: header.settings.strategy,
     }),
+    neverPublishesText(run),
   );
 }
+
+/**
+ * Explains why some attackers do no harm, however much power they have; false for the others.
+ * @param {Run} run
+ */
+const neverPublishesText = ({ trace }) =>
+  ['withhold', 'silent'].includes(trace.header.settings.strategy) && t('story-lottery.never');
 
 /**
  * @param {Run} run
@@ -123,7 +131,7 @@ function publicationEntries(run, chain, secret) {
   const { secrets, publicTip } = minersOf(run);
   const byTick = groupBy(secret, ({ position }) => secrets.get(position)?.published ?? Infinity);
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
-    .filter(({ tick }) => tick < Infinity)
+    .filter(({ tick, blocks }) => blocks[0].tick < tick && tick < Infinity)
     .sort(earlierFirst);
   return firstAfterEachFault(run, publications, REPORTED_MAX, ({ tick, blocks }) => {
     const { miner, position } = blocks[blocks.length - 1];
@@ -295,8 +303,8 @@ function chainsText(run) {
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return sentences(
     t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
+    count > 0 && sentences(t('story-chains.secret', { count }), neverPublishesText(run)),
     share && `${share}.`,
-    count > 0 && t('story-chains.secret', { count }),
     shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
   );
 }

@@ -40,7 +40,11 @@ story-more = Dasselbe geschieht zwischen ihnen noch { $count }-mal.
     .omitted = Von dieser Art fehlen hier noch { $count }.
     .lose = Im ganzen Lauf gehen { $count } Nachrichten verloren.
     .offline = Im ganzen Lauf geht { $count }-mal ein Knoten offline.
-story-assumption = Der Lauf erfüllt die Annahmen des Algorithmus nicht.
+story-assumption =
+    { $count ->
+        [one] Nicht erfüllte Annahme:
+       *[other] Nicht erfüllte Annahmen:
+    }
     .recursive_rule = Die Generäle müssen nach der Regel von OM entscheiden, statt jede Nachricht zu zählen.
     .few_traitors =
         OM({ $m }) verträgt { $m ->
@@ -59,8 +63,10 @@ story-assumption = Der Lauf erfüllt die Annahmen des Algorithmus nicht.
     .no_liars = Diese Variante verträgt nur Abstürze.
     .honest_majority = Ehrliche Miner müssen mehr als die Hälfte der Rechenleistung haben.
     .rare_forks =
-        Forks müssen selten sein: nur ein Gewinner zugleich, und im Mittel zehn Laufzeiten einer
+        Forks müssen selten sein, mit nur einem Gewinner zugleich und im Mittel zehn Laufzeiten einer
         Nachricht zwischen zwei Blöcken.
+    .timely_blocks =
+        Jeder öffentliche Block muss alle ehrlichen Miner innerhalb der Zeit für einen Block erreichen.
     .connected = Keine Verbindung darf fehlen oder getrennt sein.
     .online = Niemand darf zeitweise offline sein.
     .no_loss = Keine Nachricht darf verloren gehen.

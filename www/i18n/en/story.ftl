@@ -46,7 +46,12 @@ story-more = The same happens to { $count } more between them.
     .omitted = The Story leaves out { $count } more of this kind.
     .lose = In the whole run, { $count } messages are lost.
     .offline = In the whole run, nodes go offline { $count } times.
-story-assumption = The run does not meet the algorithm’s assumptions.
+# Ends with a colon, because the headline drops whole sentences and must not show this part alone.
+story-assumption =
+    { $count ->
+        [one] Unmet assumption:
+       *[other] Unmet assumptions:
+    }
     .recursive_rule = The generals must decide by the rule of OM, not count every message.
     .few_traitors =
         OM({ $m }) tolerates { $m ->
@@ -66,7 +71,8 @@ story-assumption = The run does not meet the algorithm’s assumptions.
     .no_liars = This variant tolerates only crashes.
     .honest_majority = Honest miners must have more than half of the computing power.
     .rare_forks =
-        Forks must be rare: one winner at a time, and on average ten message delays between blocks.
+        Forks must be rare, with one winner at a time and on average ten message delays between blocks.
+    .timely_blocks = Each public block must reach all honest miners within the time for a block.
     .connected = No connection may be missing or cut.
     .online = Nobody may be offline for a while.
     .no_loss = No message may be lost.

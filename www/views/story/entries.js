@@ -5,6 +5,7 @@
 // The sentence above the stage, the tab "Story", the marks on the timeline and the playback speed
 // are all derived from the Story. views/story/shown.js decides which Story is displayed.
 
+import { sort } from 'd3-array';
 import { errorText, limitText, violationText } from '../../i18n/core.js';
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -121,7 +122,7 @@ function joined(entries) {
 
 /**
  * @param {Run} run
- * @returns {{ tick: number, wrong: string, labels: string[] }[]} the violations grouped by tick.
+ * @returns {{ tick: number, wrong: string, all: Violation[] }[]} the violations grouped by tick.
  *   The text `wrong` names every property that is violated at that tick, but explains only the
  *   first violation
  */
@@ -130,14 +131,13 @@ function violationsOf(run) {
   const violations = run.report.violations.filter((one) => !neutralLabel(header, one));
   const byTick = groupBy(violations, (one) => Math.min(tickOf(one), header.ticks));
   return Array.from(byTick, ([tick, all]) => {
-    const labels = all.map(({ property }) => `${labelOf(header, property, 'violated')}.`);
-    return {
-      tick,
-      labels,
-      wrong: sentences(...labels.with(0, wrongText(header, all[0]))),
-    };
+    const labels = all.slice(1).map((one) => labelText(header, one));
+    return { tick, all, wrong: sentences(wrongText(header, all[0]), ...labels) };
   });
 }
+
+/** @type {(header: Header, violation: Violation) => string} */
+const labelText = (header, { property }) => `${labelOf(header, property, 'violated')}.`;
 
 /**
  * Returns the sentences that say which property a violation breaks, and why.
@@ -145,8 +145,8 @@ function violationsOf(run) {
  * @param {Violation} violation
  */
 export function wrongText(header, violation) {
-  const { property, reason, error, end } = violation;
-  const label = `${labelOf(header, property, 'violated')}.`;
+  const { reason, error, end } = violation;
+  const label = labelText(header, violation);
   // For a Python property that returned false, the reason would only repeat the label.
   if (reason === 'false') return sentences(label, error && errorText(error));
   // Omit "the run is over" as a reason, since that is obvious in the last entry.
@@ -164,9 +164,14 @@ export function wrongText(header, violation) {
  */
 function lastEntry(run, end, violations) {
   const { report } = run;
-  const { ticks } = run.trace.header;
+  const { header } = run.trace;
+  const { ticks } = header;
+  // The main property comes first, because the headline may have room for only one violation.
+  const earlier = violations.flatMap((one) => (one.tick < ticks ? one.all : []));
   const wrongBefore = sentences(
-    ...violations.flatMap((one) => (one.tick < ticks ? one.labels : [])),
+    ...sort(earlier, ({ property }) => property !== run.ui.mainProperty).map((one) =>
+      labelText(header, one),
+    ),
   );
   const wrong = violations.find((one) => one.tick === ticks)?.wrong;
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
@@ -176,7 +181,7 @@ function lastEntry(run, end, violations) {
   const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
   const text = sentences(
     end,
-    assumptionsText(run.trace.header),
+    assumptionsText(header),
     report.limit && !isLimitTold && limitText(report.limit),
   );
   return { tick: ticks, text: text || t('story-over'), wrongBefore, wrong };
@@ -189,7 +194,7 @@ function lastEntry(run, end, violations) {
  */
 const assumptionsText = ({ broken_assumptions: broken }) =>
   sentences(
-    broken.length > 0 && t('story-assumption'),
+    broken.length > 0 && t('story-assumption', { count: broken.length }),
     ...broken.map((one) => t(`story-assumption.${one.name}`, one)),
     broken.some((one) => 'has_crash' in one && one.has_crash) && t('story-assumption.crash'),
   );

@@ -1,19 +1,22 @@
 //! The conditions under which a lottery is safe (Nakamoto 2008, section 11).
 
 use super::params::{LotteryConfig, Mining};
+use crate::gossip::ledger::{self, BlockId};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::assumptions::RunFaults;
 use bivouac_protocol::conditions::Condition;
 use bivouac_scenario::Extension;
-use bivouac_sim::NodeId;
+use bivouac_sim::trace::{EventKind, Trace};
+use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
+use std::collections::btree_map::Entry;
+use std::collections::{BTreeMap, BTreeSet};
 
 /// The block time should be at least this many message delays. At that ratio, about one height in
 /// ten has a fork.
 const SAFE_DELAYS_PER_BLOCK: u64 = 10;
 
-/// The assumptions of the lottery, other than a reliable network. A variant is reported if a run
-/// breaks it.
+/// The assumptions of the lottery. A variant is reported if a run breaks it.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(tag = "name", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -22,6 +25,9 @@ pub enum LotteryAssumption {
     HonestMajority,
     /// A block usually reaches all miners before the next one is mined.
     RareForks,
+    /// Once a correct miner has a block, all correct miners learn of it within `block_time`. Lost
+    /// messages, outages and partitions matter only if they prevent that.
+    TimelyBlocks,
 }
 
 /// The conditions under which Nakamoto consensus is safe: honest miners have most of the mining
@@ -34,19 +40,52 @@ pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
 }
 
 /// The assumptions that a run with these faults has broken. A crashed honest miner has no power.
-pub(crate) fn broken_assumptions(scenario: &Scenario, faults: &RunFaults) -> Vec<Extension> {
-    let lottery = scenario.config();
+pub(crate) fn broken_assumptions(
+    scenario: &Scenario,
+    trace: &Trace,
+    faults: &RunFaults,
+) -> Vec<Extension> {
+    let lottery: &LotteryConfig = scenario.config();
     let is_attacker = |node: NodeId| faults.byzantine[node as usize];
     let miners =
         (0..scenario.n).filter(|&node| is_attacker(node) || !faults.crashed[node as usize]);
     let has_attacker = (0..scenario.n).any(is_attacker);
-    faults.broken(&[
+    let correct = miners.clone().filter(|&node| !is_attacker(node)).collect();
+    let assumptions = [
         (
             LotteryAssumption::HonestMajority,
             !has_attacker || honest_majority(lottery, miners, is_attacker).holds,
         ),
         (LotteryAssumption::RareForks, block_gap(scenario, lottery).holds),
-    ])
+        (LotteryAssumption::TimelyBlocks, longest_spread(trace, &correct) <= lottery.block_time),
+    ];
+    let broken = assumptions.into_iter().filter(|(_, holds)| !holds);
+    broken.map(|(assumption, _)| Extension::new(assumption)).collect()
+}
+
+/// The longest time for which some of `miners` knew of a block and others did not. A miner that
+/// receives a block also learns of its ancestors, because it can then request them.
+fn longest_spread(trace: &Trace, miners: &BTreeSet<NodeId>) -> Tick {
+    let parents: BTreeMap<_, _> =
+        ledger::blocks(trace).into_iter().map(|(_, block)| (block.id, block.parent)).collect();
+    let events = trace.events();
+    let mut learned = BTreeMap::<BlockId, BTreeMap<NodeId, Tick>>::new();
+    for (_, event) in trace.events_of(&[ledger::MINE, EventKind::ARRIVE]) {
+        let (node, mut block) = (events.node[event], events.subject_id[event]);
+        while miners.contains(&node)
+            && let Some(&parent) = parents.get(&block)
+            && let Entry::Vacant(entry) = learned.entry(block).or_default().entry(node)
+        {
+            entry.insert(events.time.at(event));
+            block = parent;
+        }
+    }
+    let spread = |ticks: &BTreeMap<NodeId, Tick>| {
+        let last =
+            if ticks.len() < miners.len() { trace.ticks() } else { *ticks.values().max()? };
+        Some(last - ticks.values().min()?)
+    };
+    learned.values().filter_map(spread).max().unwrap_or(0)
 }
 
 fn honest_majority(

@@ -132,10 +132,10 @@ impl Protocol for Lottery {
     fn broken_assumptions(
         &self,
         scenario: &Scenario,
-        _: &Trace,
+        trace: &Trace,
         faults: &RunFaults,
     ) -> Vec<Extension> {
-        conditions::broken_assumptions(scenario, faults)
+        conditions::broken_assumptions(scenario, trace, faults)
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {

@@ -44,10 +44,13 @@ const numberIn = (text) => Number(text.replaceAll(',', ''));
 const PLACEHOLDERS = {
   number: [String.raw`\d+(?:,\d{3})*(?:\.\d+)?`, numberIn],
   node: [NODE, (text) => idsIn(text)[0]],
-  /** Ids, or `{ length }` for "12 nodes". Compare with `areNodes`. */
+  /** Ids, or `{ length }` for "12 nodes" and "client 20 and 12 nodes". Compare with `areNodes`. */
   nodes: [
-    String.raw`(?:\d+ ${NOUN}s|(?:the commander and )?(?:${NOUN}s ${LIST}|${NODE}))`,
-    (text) => (/^\d/.test(text) ? { length: numbersIn(text)[0] } : idsIn(text)),
+    String.raw`(?:(?:the commander|client \d+) and )?(?:\d+ ${NOUN}s|${NOUN}s ${LIST}|${NODE})`,
+    (text) => {
+      const ids = idsIn(text);
+      return text.endsWith('s') ? { length: Number(ids.pop()) + ids.length } : ids;
+    },
   ],
   /** The lower-case letter of the CSV. */
   value: [VALUE, valueIn],
@@ -116,6 +119,15 @@ export const labels = (...patterns) => patterns.map((pattern) => compile(pattern
  * @returns {MomentOracle}
  */
 export const fact = (name, check) => ({ name, check });
+
+/**
+ * The nodes that a text calls by a noun, such as 0 and 5 for `miner` in "miners 0 and 5". The
+ * placeholders pass only ids, so the nouns need a check of their own.
+ * @param {string} noun
+ * @param {string} text
+ */
+export const idsCalled = (noun, text) =>
+  (text.match(new RegExp(String.raw`\b${noun}(?:s ${LIST}| \d+)`, 'gi')) ?? []).flatMap(numbersIn);
 
 /**
  * Finds the marks of a picture that an oracle is going to check. Any text or coloured mark that no

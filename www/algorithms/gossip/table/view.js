@@ -81,11 +81,12 @@ function pages({ change }, { columns, nodes }) {
 function keysOf({ record, rows, heads }) {
   const recorded = record[0]?.letter ?? 'a';
   const other = recorded === 'b' ? 'a' : 'b';
-  const tampered = rows.some(({ cells }) => cells.some(({ truth }) => truth === 'tampered'));
-  const two = heads.some(({ payment }) => payment.versions.length > 1);
+  const truths = new Set(rows.flatMap(({ cells }) => cells.map(({ truth }) => truth)));
+  const two = truths.has('false') || heads.some(({ payment }) => payment.versions.length > 1);
   const keys = [[`cell-true cell-${recorded}`, valueStyle(recorded).letter, t('table-true')]];
   if (two) keys.push([`cell-false cell-${other}`, valueStyle(other).letter, t('table-false')]);
-  if (tampered) keys.push(['cell-tampered cell-t', valueStyle('t').letter, t('table-tampered')]);
+  if (truths.has('tampered'))
+    keys.push(['cell-tampered cell-t', valueStyle('t').letter, t('table-tampered')]);
   return [...keys, ['cell-none', '', t('table-empty-key')]];
 }
 
@@ -230,7 +231,9 @@ function nodeAt({ target }) {
 export const paymentTable = (confirms) =>
   defineView((host) => {
     const { store, update } = host;
-    let table = DEFAULT_TABLE;
+    /** @type {TableSettings} */
+    const initial = { ...DEFAULT_TABLE, stage: confirms ? 'after' : 'before' };
+    let table = initial;
     /** @type {Run | null} */
     let shown = null;
     /** @type {State['change']} */
@@ -268,7 +271,7 @@ export const paymentTable = (confirms) =>
       render(state) {
         const run = store.run();
         if (!run) return null;
-        if (run !== shown) [table, shown] = [{ ...DEFAULT_TABLE, show: table.show }, run];
+        if (run !== shown) [table, shown] = [{ ...initial, show: table.show }, run];
         const own = { ...state, table, change, confirms, names: namesIn(run.trace.header) };
         return html`<div @click=${onClick}>${view(own, run)}</div>`;
       },

@@ -1,9 +1,9 @@
-// The assumptions of a lottery about computing power and forks. A run with a violation
-// states one if and only if it does not meet it.
+// The assumptions of a lottery about computing power, forks and the spread of blocks. A run with a
+// violation states one if and only if it does not meet it.
 
 import { ticksIn } from '../../record.js';
 import { assumptionOracles } from '../shared/story.js';
-import { lotteryOf, sum } from './lottery.js';
+import { isIn, lotteryOf, sum } from './lottery.js';
 
 /** @import { RunRecord } from '../../record.js' */
 
@@ -15,7 +15,7 @@ const ticksOf = (time) => ticksIn(parseFloat(time) * (time.endsWith('ms') ? 1 : 
 
 /**
  * As in the theorem, a miner that attacks at any time counts as an attacker for the whole run. One
- * that stays crashed has no power. One that restarts violates another assumption.
+ * that stays crashed has no power.
  * @param {RunRecord} run
  */
 function lacksMajority(run) {
@@ -32,8 +32,26 @@ function hasFrequentForks({ settings, nodes }) {
   return gap < 10 * ticksOf(settings.network === 'ideal' ? settings.delay : P2PSIMPY_DELAY);
 }
 
+/**
+ * Whether some correct miner still knew nothing of a block one block time after another had it. A
+ * block also brings news of its ancestors.
+ * @param {RunRecord} run
+ */
+function hasLateBlock(run) {
+  const { blocks, block } = lotteryOf(run);
+  const news = run
+    .all('mine', 'arrive')
+    .filter((one) => one.kind === 'mine' || one.messageKind === 'block');
+  return blocks.slice(1).some((wanted) => {
+    const about = news.filter(({ subject }) => isIn(wanted, block(subject)));
+    const ticks = run.correct.map((id) => about.find(({ node }) => node === id)?.tick ?? run.end);
+    return Math.max(...ticks) - Math.min(...ticks) > ticksOf(run.settings.block_time);
+  });
+}
+
 export const oracles = assumptionOracles(['lottery'], {
   'Honest miners must have more than half of the computing power.': lacksMajority,
-  'Forks must be rare: one winner at a time, and on average ten message delays between blocks.':
+  'Forks must be rare, with one winner at a time and on average ten message delays between blocks.':
     hasFrequentForks,
+  'Each public block must reach all honest miners within the time for a block.': hasLateBlock,
 });

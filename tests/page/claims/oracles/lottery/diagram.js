@@ -84,6 +84,9 @@ export const oracles = [
           ],
         ];
         expected.forEach((row, i) => expect(table[i].filter(Boolean), row, `row ${i} of ${form}`));
+        const legend = moment.passages.find(({ view }) => view === form)?.text;
+        for (const cell of cells.flat().filter((one) => /^[AB] /.test(one)))
+          expect(legend?.includes(cell), true, `${cell} in the legend`);
       }
     },
   ),

@@ -164,8 +164,9 @@ function read(run) {
       run.events[row + 1]?.kind === 'head' &&
       run.events[row + 1].node === miner &&
       headBefore(row, miner) === chain.at(-2));
-  /** @type {(tick: number, one: Block) => boolean} */
-  const isSecret = (tick, one) => tick < one.sent && isOfAttacker(one) && !isMinedOpenly(one);
+  /** @type {(tick: number, end: Block) => boolean} whether a chain has a block that is held back */
+  const isSecret = (tick, { chain }) =>
+    chain.some((one) => tick < one.sent && isOfAttacker(one) && !isMinedOpenly(one));
   /** @type {(tick: number, node: number) => number} the share with which a miner mines */
   function share(tick, node) {
     const pool = poolAt(run, tick);
@@ -200,8 +201,8 @@ function read(run) {
     /** @param {number} tick the miners that have power and have not crashed */
     mining: (tick) => run.nodes.filter((node) => !run.isCrashed(tick, node) && share(tick, node)),
     /** The ends of the longest valid chains that are not secret. */
-    longest(/** @type {number} */ tick, secretAt = tick) {
-      const open = mined(tick).filter((one) => !isSecret(secretAt, one) && isValid(one));
+    longest(/** @type {number} */ tick) {
+      const open = mined(tick).filter((one) => !isSecret(tick, one) && isValid(one));
       const height = Math.max(...open.map((one) => one.height));
       return open.filter((one) => one.height === height);
     },

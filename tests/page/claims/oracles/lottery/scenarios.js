@@ -53,7 +53,14 @@ export function randomScenario(pick) {
   const time = isLong ? 600 : network.includes('p2psimpy') ? 300 : blockTime;
   const ms = Math.min(blocks * time, 6000);
   const faults = randomFaults(pick, { n, ms, values: ['a', 'b'] });
-  const ofClient = pick('', '', '', `request-${n}-at-${ms / 2}ms`, `crash-${n}-at-${ms / 10}ms`);
+  const ofClient = pick(
+    '',
+    '',
+    '',
+    `request-${n}-at-${ms / 2}ms`,
+    `crash-${n}-at-${ms / 10}ms`,
+    `isolate-0-${n}-at-0ms,heal-at-${ms / 2}ms`,
+  );
   const own = client !== 'none' && ofClient;
   return [
     `v=2&alg=lottery&n=${n}&strategy=${strategy}&block_time=${time}ms&blocks=${blocks}`,

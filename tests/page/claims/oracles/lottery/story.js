@@ -8,6 +8,10 @@ import { claim, forkOf, isIn, isShare, isValid, lotteryOf, placeOf, sum } from '
 /** @import { Block, Lottery } from './lottery.js' */
 
 const PAYMENT = '[the payment|payment {number}]';
+const NEVER_PUBLISHES = 'This kind of attacker never publishes a block.';
+
+/** @param {RunRecord} run */
+const keepsBlocks = ({ settings }) => ['withhold', 'silent'].includes(settings.strategy);
 
 /**
  * "The payment" presupposes that there is only one.
@@ -62,6 +66,16 @@ const start = [
     'Together they have {percent} of the computing power, but each mines for itself.',
     ({ run, lottery }, share) => isAttackersShare(run, share) && lottery.pool(0).length === 0,
   ),
+  claim(NEVER_PUBLISHES, ({ run, lottery }) => {
+    const isSentInAttack = (/** @type {Block} */ { sent, miner }) =>
+      sent < Infinity && [sent - 1, sent].every((tick) => run.followsStrategy(tick, miner));
+    return keepsBlocks(run) && !lottery.blocks.filter(lottery.isOfAttacker).some(isSentInAttack);
+  }),
+  fact('the Story says so if the attackers never publish', ({ story }, run, expect) => {
+    const [first, last] = [story[0].text, story[story.length - 1].text];
+    expect(first.includes(NEVER_PUBLISHES), keepsBlocks(run) && attackersAtStart(run).length > 0);
+    expect(last.includes(NEVER_PUBLISHES), keepsBlocks(run) && last.includes('stayed secret'));
+  }),
 ];
 
 const blocks = [
@@ -98,18 +112,22 @@ const blocks = [
   ),
   claim('{node} published its secret chain up to block {block}.', (context, node, block) => {
     const { lottery, tick } = context;
-    const published = lottery.blocks.filter((one) => one.miner === node && one.sent === tick);
+    const sent = lottery.blocks.filter((one) => one.miner === node && one.sent === tick);
     context.block = block;
     return (
-      published.includes(block) &&
-      lottery.isSecret(tick - 1, block) &&
-      !published.some((one) => one.height > block.height && lottery.isSecret(tick - 1, one))
+      sent.includes(block) &&
+      sent.every(({ height }) => height <= block.height) &&
+      block.chain.some((one) => one.tick < tick && lottery.isSecret(tick - 1, one))
     );
   }),
-  claim(
-    'The public chain had {number} block[s|].',
-    ({ lottery, tick }, count) => lottery.longest(tick, tick - 1)[0].height === count,
-  ),
+  claim('The public chain had {number} block[s|].', ({ lottery, tick, block }, count) => {
+    const isPublishedNow = (/** @type {Block} */ one) => one.sent === tick && isIn(one, block);
+    const others = lottery
+      .mined(tick)
+      .filter((end) => isValid(end) && !end.chain.slice(1).some(isPublishedNow))
+      .filter((end) => !lottery.isSecret(tick - 1, end));
+    return Math.max(...others.map(({ height }) => height)) === count;
+  }),
   claim('That is not valid: it has a payment twice.', ({ block }) => !isValid(block)),
   claim(
     '{nodes} changed to {a longer|an equally long} chain, and gave up [block {block}|{number} blocks].',
@@ -158,10 +176,13 @@ const merchant = [
     (context, number) => {
       const { lottery, tick } = context;
       const id = paymentOf(lottery, number);
-      return lottery.isUnpaid(tick, id) && !lottery.isUnpaid(tick - 1, id);
+      const isNew = lottery.switches.some(
+        (one) => one.node === lottery.merchant && one.tick === tick,
+      );
+      return isNew && lottery.isUnpaid(tick, id) && !lottery.isUnpaid(tick - 1, id);
     },
   ),
-  claim(`The merchant changed to a chain in which it got ${PAYMENT} again.`, (context, number) => {
+  claim(`The merchant’s chain had ${PAYMENT} to the merchant again.`, (context, number) => {
     const { lottery, tick } = context;
     const id = paymentOf(lottery, number);
     return !lottery.isUnpaid(tick, id) && lottery.isUnpaid(tick - 1, id);
@@ -171,7 +192,8 @@ const merchant = [
     ({ run, lottery: { payments, isUnpaid, switches } }, how) =>
       run.all('ship').length > 0 &&
       !payments.some((id) => isUnpaid(run.end, id)) &&
-      (how === 'is paid' || switches.some(({ tick }) => payments.some((id) => isUnpaid(tick, id)))),
+      (how !== 'is paid') ===
+        switches.some(({ tick }) => payments.some((id) => isUnpaid(tick, id))),
   ),
   claim(
     'The merchant is not paid for [its goods|{number} of {number} shipments].',

@@ -1,6 +1,6 @@
 // The sentences about single events, in the Story, above the stage and in the list of events.
 
-import { areNodes, sentence } from '../oracle.js';
+import { areNodes, fact, idsCalled, sentence } from '../oracle.js';
 
 /** @import { Event } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
@@ -65,6 +65,13 @@ export const valueSent = ({ run }, { message, value }) =>
 export const isSent = (context, node, peer, value) =>
   happened(context, 'send', { node, peer }, (event) => valueSent(context, event) === value);
 
+/**
+ * A count such as "9 miners" must not include a client.
+ * @type {(context: Context, ids: number[]) => boolean}
+ */
+const namesClients = ({ run, text }, ids) =>
+  ids.every((id) => id in run.nodes || idsCalled('client', text).includes(id));
+
 export const oracles = [
   ofNode('{node} crashed.', 'crash'),
   ofNode('{node} restarted.', 'restart'),
@@ -72,8 +79,19 @@ export const oracles = [
   ofNode('{node} came back online.', 'online'),
   ofNode('A timer of {node} fired early[ ({text})|].', 'fire_early'),
   sentence('A partition separated {nodes} from all others.', (context, side) =>
-    happened(context, 'partition', {}, (event) => areNodes(side, event.side)),
+    happened(
+      context,
+      'partition',
+      {},
+      (event) => areNodes(side, event.side) && namesClients(context, event.side),
+    ),
   ),
+  fact('a client is called a client, and no other node is', (moment, run, expect) => {
+    const marks = Object.values(moment.pictures).flat();
+    for (const { text = '' } of [...moment.story, ...moment.passages, ...marks])
+      for (const noun of ['general', 'node', 'miner', 'client'])
+        for (const id of idsCalled(noun, text)) expect(noun === 'client', !(id in run.nodes), text);
+  }),
   sentence('The connections that were cut were repaired.', (context) =>
     happened(context, 'heal', {}, ({ row }) =>
       context.run.all('partition', 'cut_link').some((cut) => cut.row < row),

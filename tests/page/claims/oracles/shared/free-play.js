@@ -69,6 +69,7 @@ export const oracles = [
       held: `${more.length + 1} properties hold`,
     }[worst];
     const isSeveral = worst === 'open' ? badges.length > 1 : more.length > 0;
-    expect(summary.label, (isSeveral && several) || first);
+    if (worst === 'violated') expect(summary.label?.split(' · ').sort(), [first, ...more].sort());
+    else expect(summary.label, (isSeveral && several) || first);
   }),
 ];

@@ -180,8 +180,8 @@ export const oracles = [
     ({ run }, count) => run.all('send').length === count,
   ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
-  ...labels('The run does not meet the algorithm’s assumptions.'),
-  ...assumptionOracles(['om', 'lottery'], NETWORK_ASSUMPTIONS),
+  ...labels('Unmet assumption[s|]:'),
+  ...assumptionOracles(['om'], NETWORK_ASSUMPTIONS),
 
   fact('the Story is in the order of time, from the start to the end', ({ story }, run, expect) => {
     const ticks = story.map(({ tick }) => tick);

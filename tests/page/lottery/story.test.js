@@ -1,0 +1,68 @@
+// What the page says about lotteries that random scenarios rarely produce. The oracles of claims/
+// read each run, and a pattern makes sure that the run still shows its case.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { controls } from '../../../www/algorithms/lottery/controls.js';
+import { SENTENCE_END } from '../../../www/views/story/sentence.js';
+import { badges, summaryOf } from '../../../www/views/verdicts.js';
+import { createChecker } from '../claims/check.js';
+import * as lottery from '../claims/oracles/lottery/index.js';
+import * as shared from '../claims/oracles/shared/index.js';
+import { parse } from '../support/core.js';
+import { endingOf, load, storyTexts } from '../support/store.js';
+
+const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
+
+/** @type {Record<string, [string, RegExp]>} */
+const CASES = {
+  'a former attacker publishes its secret chain with its next block': [
+    'n=4&t=1&strategy=selfish&power=0.6&blocks=20&confirmations=2&client=honest&seed=5&schedule=restore-3-at-10s',
+    /up to block 7\. The public chain had 2 blocks/,
+  ],
+  'the merchant mines its lost payment again': [
+    'n=6&t=1&strategy=private&power=0.3&confirmations=2&blocks=12&seed=2&schedule=isolate-0-5-6-at-0ms,heal-at-15s',
+    /client 6 and miners 0 and 5 .* chain had the payment to the merchant again/,
+  ],
+  'a count of miners leaves out the client': [
+    'n=20&client=honest&blocks=2&schedule=isolate-0-1-2-3-4-5-6-7-20-at-0ms',
+    /client 20 and 8 miners/,
+  ],
+  'a majority that withholds its blocks does no harm': [
+    'n=4&t=1&strategy=withhold&power=0.8&blocks=7',
+    /stayed secret\. This kind of attacker never publishes/,
+  ],
+  'delayed blocks break an assumption, although none is lost': [
+    'n=2&confirmations=1&blocks=8&schedule=delay-0-to-1-by-5s',
+    /Unmet assumption: Each public block must reach/,
+  ],
+};
+
+for (const [name, [keys, pattern]] of Object.entries(CASES)) {
+  test(name, () => {
+    const scenario = `v=2&alg=lottery&${keys}`;
+    const checker = createChecker();
+    checker.check(scenario, [...lottery.oracles, ...shared.oracles]);
+    assert.equal(checker.takeFailures().join('\n'), '');
+    assert.match(storyTexts(load(scenario)).join(' '), pattern);
+  });
+}
+
+test('a shortened headline cannot mention an assumption without naming it', () => {
+  const sentences = endingOf(load(`${DOUBLE_SPEND}&power=0.45&delay=250ms`)).split(SENTENCE_END);
+  assert.match(String(sentences.find((one) => one.includes('assumption'))), /message delays/);
+});
+
+test('the delay has a control with every strategy', () => {
+  for (const strategy of ['private', 'selfish', 'withhold']) {
+    const { valid } = parse(`v=2&alg=lottery&n=4&t=1&strategy=${strategy}`);
+    assert.ok(valid && controls(valid).some(({ name }) => name === 'delay'), strategy);
+  }
+});
+
+test('the summary of the badges and the last headline name the double spend first', () => {
+  const run = load(`${DOUBLE_SPEND}&power=0.4`);
+  const labels = ['A coin was spent twice', 'A confirmed block was not final'];
+  assert.equal(summaryOf(badges(run, Infinity)).label, labels.join(' · '));
+  assert.equal(run.ui.story(run).at(-1)?.wrongBefore, `${labels.join('. ')}.`);
+});
