@@ -24,6 +24,14 @@ const CASES = {
     'n=6&t=1&strategy=private&power=0.3&confirmations=2&blocks=12&seed=2&schedule=isolate-0-5-6-at-0ms,heal-at-15s',
     /client 6 and miners 0 and 5 .* chain had the payment to the merchant again/,
   ],
+  'the double spender publishes in the tick of the shipment': [
+    'n=8&t=1&strategy=private&power=0.4&confirmations=2&graph=ring',
+    /shipped the goods\. Miner 7 published/,
+  ],
+  'the merchant does not ship for version B': [
+    'n=4&client=conflicting&payments=1&confirmations=2&blocks=4&seed=3',
+    /kept version B .* nothing for 1 payment that went to somebody else/,
+  ],
   'a count of miners leaves out the client': [
     'n=20&client=honest&blocks=2&schedule=isolate-0-1-2-3-4-5-6-7-20-at-0ms',
     /client 20 and 8 miners/,

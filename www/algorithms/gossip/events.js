@@ -2,11 +2,11 @@
 
 import { t } from '../../i18n/index.js';
 import { kindOf } from '../../trace/fields.js';
-import { neighboursOf } from '../../trace/run.js';
 import { timeText } from '../../ui/names.js';
 import { markedValue } from '../../ui/values.js';
 import { paymentsIn } from './messages.js';
 import { paymentName } from './names.js';
+import { VERSION } from './payments.js';
 import { queriesOf } from './queries.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
@@ -29,12 +29,15 @@ export function event(run, { kind, tick, node, message, about, letter, held }) {
   const payment = queriesOf(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
-  // Describe a new payment as sent in two conflicting versions only if the client has several
-  // links, because the client sends just one version over each link.
-  const hasSeveralLinks = kind === 'produce' && neighboursOf(header, node).length > 1;
+  // A client sends one version over each link, so it cannot cheat while it has only one open link.
+  const sends = (/** @type {number} */ value) =>
+    messages.about.some(
+      (id, row) => id === about && messages.from[row] === node && messages.held[row] === value,
+    );
+  const isConflict = kind === 'produce' && sends(VERSION.a) && sends(VERSION.b);
   const waited = message === null ? 0 : tick - messages.arrived[message];
   return {
-    variants: [type, payment?.versions.length === 2 && hasSeveralLinks && 'conflict'],
+    variants: [type, isConflict && 'conflict'],
     args: {
       payment: name,
       value: t('event-version', {

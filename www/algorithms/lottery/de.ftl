@@ -101,6 +101,8 @@ blocks-merchant-shipped = Der Händler hat nach { blocks-confirmations } geliefe
     .short = Der Händler hat geliefert
 blocks-merchant-down = Der Händler ist ausgefallen
     .short = { blocks-merchant-down }
+blocks-merchant-diverted = Version B geht an jemand anderen: Der Händler liefert nicht
+    .short = Der Händler liefert nicht
 blocks-merchant-lost = Die Zahlung ist rückgängig gemacht: Der Händler verliert
     .short = Der Händler verliert
 
@@ -113,7 +115,8 @@ lottery-table-versions =
     Die Version, die jeder Miner { $stage ->
         [after] bestätigt
        *[before] zuerst erhalten
-    } hat. Wahr: Der Client hat sich diese Version notiert, gleich welche er gesendet hat.
+    } hat. A geht an den Händler, B an jemand anderen. Wahr: Der Client hat sich diese Version
+    notiert, gleich welche er gesendet hat.
 lottery-table-node-head = Miner
 lottery-node-name = Miner { $name }
 lottery-node-list = die Miner { $list }
@@ -184,7 +187,7 @@ reason-payment =
 reason-merchant =
     Als Händler lieferte er die Ware bei { $time }, als { $version } genug Bestätigungen hatte.
     .waits =
-        Als Händler liefert er die Ware, sobald die Zahlung mit { $count ->
+        Als Händler liefert er die Ware nur, wenn Version A, die an ihn geht, mit { $count ->
             [one] 1 Bestätigung
            *[other] { $count } Bestätigungen
         } in seiner Kette steht.
@@ -221,12 +224,10 @@ story-fork =
        *[false] {" "}neben Block { $first } von { $rival }.
     } Die Kette gabelte sich.
 story-publication =
-    { CAPITALIZE($node) } veröffentlichte seine geheime Kette bis Block { $name }. { $isInvalid ->
-        [true] Sie ist ungültig: Sie enthält eine Zahlung zweimal.
-       *[false] Die öffentliche Kette hatte { $height ->
-            [one] 1 Block.
-           *[other] { $height } Blöcke.
-        }
+    { CAPITALIZE($node) } veröffentlichte seine geheime Kette bis Block { $name }. Die öffentliche Kette
+    hatte { $height ->
+        [one] 1 Block.
+       *[other] { $height } Blöcke.
     }
 story-switch =
     { CAPITALIZE($nodes) } { $count ->
@@ -264,6 +265,11 @@ story-payment =
                *[other] { $unpaid } von { $shipped } Lieferungen
             } kein Geld.
         }
+    .diverted =
+        Für { $count ->
+            [one] 1 Zahlung, die an jemand anderen ging,
+           *[other] { $count } Zahlungen, die an jemand anderen gingen,
+        } lieferte der Händler nichts; das ist keine Verletzung.
     .back = Die Kette des Händlers enthielt wieder { story-payment } an ihn.
     .settled =
         Es dauerte { $count ->
@@ -323,7 +329,9 @@ about-lottery = { core-algorithms.lottery }
         eine Reorganisation.
     .step-pay = Wenn ein Client zahlt, verbreiten sich seine Zahlungen durch [gossip:Gossip].
     .step-confirm = Nach einigen [confirmation:Bestätigungen] gilt eine Zahlung als endgültig. Dann
-        liefert der Händler die Ware.
+        liefert der Händler die Ware, aber nur für Version A, denn Version B geht an jemand anderen.
+        Ein Angreifer, der doppelt ausgibt, schürft B im Geheimen und veröffentlicht sie erst nach
+        der Lieferung.
     .step-link = Nur mit network=p2psimpy: Die Knoten verbinden sich mit Hello-Nachrichten und prüfen
         ihre Verbindungen mit Pings. Solange keine Antwort kommt, bleibt eine Verbindung beendet.
 

@@ -100,6 +100,8 @@ blocks-merchant-shipped = The merchant has shipped after { blocks-confirmations 
     .short = The merchant has shipped
 blocks-merchant-down = The merchant is down
     .short = { blocks-merchant-down }
+blocks-merchant-diverted = Version B pays somebody else: the merchant does not ship
+    .short = The merchant does not ship
 blocks-merchant-lost = The payment was reversed: the merchant loses
     .short = The merchant loses
 
@@ -112,7 +114,8 @@ lottery-table-versions =
     The version that each miner has { $stage ->
         [after] confirmed
        *[before] received first
-    }. True: the client keeps this version in its own record, whichever it has sent.
+    }. A pays the merchant, and B somebody else. True: the client keeps this version in its own
+    record, whichever it has sent.
 lottery-table-node-head = Miner
 lottery-node-name = miner { $name }
 lottery-node-list = miners { $list }
@@ -190,7 +193,8 @@ reason-merchant =
     As the merchant, it shipped the goods at { $time }, when { $version } had enough
     confirmations.
     .waits =
-        As the merchant, it ships the goods when the payment is in its chain with { $count ->
+        As the merchant, it ships the goods only when version A, which pays it, is in its chain with
+        { $count ->
             [one] 1 confirmation
            *[other] { $count } confirmations
         }.
@@ -227,12 +231,10 @@ story-fork =
        *[false] beside
     } block { $first } of { $rival }. The chain forked.
 story-publication =
-    { CAPITALIZE($node) } published its secret chain up to block { $name }. { $isInvalid ->
-        [true] That is not valid: it has a payment twice.
-       *[false] The public chain had { $height ->
-            [one] 1 block.
-           *[other] { $height } blocks.
-        }
+    { CAPITALIZE($node) } published its secret chain up to block { $name }. The public chain had
+    { $height ->
+        [one] 1 block.
+       *[other] { $height } blocks.
     }
 story-switch = { CAPITALIZE($nodes) } { story-switch.change }.
     .change =
@@ -266,6 +268,11 @@ story-payment =
                *[other] { $unpaid } of { $shipped } shipments.
             }
         }
+    .diverted =
+        The merchant shipped nothing for { $count ->
+            [one] 1 payment
+           *[other] { $count } payments
+        } that went to somebody else, which is no violation.
     .back = The merchant’s chain had { story-payment } to the merchant again.
     .settled =
         It took { $count ->
@@ -323,7 +330,8 @@ about-lottery = { core-algorithms.lottery }
         time, there is a [fork]. If a node changes to a longer chain, this is a reorganisation.
     .step-pay = If a client pays, its payments spread by [gossip].
     .step-confirm = A payment counts as final after some [confirmation:confirmations]. Then the
-        merchant ships the goods.
+        merchant ships the goods, but only for version A, because version B pays somebody else. An
+        attacker that spends twice mines B in secret, and publishes it only after the shipment.
     .step-link = Only with network=p2psimpy: the nodes connect with hello messages and check their
         connections with pings. A node ends a connection while no answer comes.
 

@@ -1,26 +1,27 @@
-// The merchant's ledger: for every payment, which version the merchant saw first, how many
-// confirmations it has, and whether goods were shipped and are still paid for. The core records the
-// sales in the trace.
+// The merchant's ledger: for every payment, how many confirmations it has, and whether goods were
+// shipped and are still paid for. Only version A of a payment pays the merchant. The core records
+// the sales in the trace.
 
 import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
+import { VERSION } from '../gossip/payments.js';
 import { queriesOf } from '../gossip/queries.js';
 import { chainOf } from './chain.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Payment } from '../gossip/payments.js' */
 
-/** @typedef {{tick: number, value: number}} Moment a tick, and the version of a payment */
 /**
  * A change in one sale: the merchant shipped the goods, or a reorganisation removed the payment
  * from the merchant's chain or brought it back. `head` is the tip of the merchant's last chain that
  * contained the payment.
- * @typedef {Moment & {payment: number, isPaid: boolean, head: number}} Sale
+ * @typedef {{tick: number, payment: number, isPaid: boolean, head: number}} Sale
  */
 /**
  * @typedef {Object} Entry one payment in the merchant's ledger at a tick
  * @property {Payment} payment
- * @property {number} [seen] the version of the payment that the merchant received first
+ * @property {boolean} isDiverted true if nothing was shipped, and the merchant's chain contains
+ *   version B, which pays somebody else
  * @property {number} depth the payment's current number of confirmations; 0 if the merchant's chain
  *   does not contain it
  * @property {Sale | null} shipped
@@ -56,7 +57,6 @@ const buildLedger = memoizeWeak((trace) => {
   const sales = Array.from(table.tick, (tick, row) => ({
     tick,
     payment: table.payment[row],
-    value: table.value[row],
     isPaid: table.paid[row] === 1,
     head: Number(chain.positionOf(table.head[row])),
   }));
@@ -65,12 +65,13 @@ const buildLedger = memoizeWeak((trace) => {
   const entry = (tick, payment) => {
     const head = chain.head(tick, shop);
     const past = byPayment.get(payment.id)?.filter((sale) => sale.tick <= tick) ?? [];
+    const found = chain.depthIn(payment.id, head);
     const last = past.at(-1);
     const unpaid = last?.isPaid === false;
     return {
       payment,
-      seen: payments.held(tick, shop, payment.position)?.value,
-      depth: chain.depthIn(payment.id, head)?.depth ?? 0,
+      isDiverted: !last && found?.value === VERSION.b,
+      depth: found?.depth ?? 0,
       shipped: past[0] ?? null,
       head: unpaid ? last.head : head,
       unpaid,

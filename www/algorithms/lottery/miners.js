@@ -10,11 +10,6 @@ import { chainOf, GENESIS } from './chain.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * A block that was mined in secret. `published` is the tick of its publication, or Infinity if it
- * stays secret.
- * @typedef {{ published: number, isInvalid: boolean }} Secret
- */
-/**
  * @typedef {object} Miners
  * @property {number[]} ids
  * @property {(tick: number, node: number) => number} share a miner's share of the hash power, from
@@ -24,13 +19,14 @@ import { chainOf, GENESIS } from './chain.js';
  *   has not crashed
  * @property {(tick: number, node: number) => boolean} isRelay whether another member of the miner's
  *   pool mines on its behalf
- * @property {Map<number, Secret>} secrets the secretly mined blocks, by position
+ * @property {Map<number, number>} secrets for the position of each secretly mined block, the tick
+ *   of its publication, or Infinity if it stays secret
  * @property {(tick: number, position: number) => boolean} isSecret
  * @property {(block: Block) => boolean} isOfAttacker whether the block's miner was an attacker when
  *   mining it
  * @property {(block: Block) => boolean} isHeadStart whether this is the free block that a
  *   double-spending attacker gets when it starts
- * @property {(tick: number, secretAt?: number) => number} publicTip the tip of the longest valid
+ * @property {(tick: number, secretAt?: number) => number} publicTip the tip of the longest
  *   public chain; on a tie, the newest
  */
 
@@ -47,12 +43,12 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const secrets = new Map();
   table.block.forEach((id, row) => {
     const published = trace.messages.queued[table.message[row]] ?? Infinity;
-    secrets.set(Number(positionOf(id)), { published, isInvalid: table.invalid[row] === 1 });
+    secrets.set(Number(positionOf(id)), published);
   });
   // An attacker that becomes honest mines on its secret chain, and its new blocks are part of it.
   for (const { position, parent, tick } of chain.blocks) {
-    const secret = secrets.get(parent);
-    if (secret && tick <= secret.published && !secrets.has(position)) secrets.set(position, secret);
+    const published = secrets.get(parent) ?? -Infinity;
+    if (tick <= published && !secrets.has(position)) secrets.set(position, published);
   }
   /** @type {Miners['share']} */
   function share(tick, node) {
@@ -60,10 +56,8 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     return row === undefined ? 0 : powers.millionths[row] / MILLION;
   }
   /** @type {Miners['isSecret']} */
-  const isSecret = (tick, position) => tick < (secrets.get(position)?.published ?? -Infinity);
-  const candidates = chain.blocks
-    .filter(({ position }) => !secrets.get(position)?.isInvalid)
-    .sort((one, other) => one.height - other.height);
+  const isSecret = (tick, position) => tick < (secrets.get(position) ?? -Infinity);
+  const candidates = chain.blocks.toSorted((one, other) => one.height - other.height);
   return {
     ids: range(n - clients),
     share,

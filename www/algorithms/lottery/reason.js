@@ -6,6 +6,7 @@ import { nodeText, timeText } from '../../ui/names.js';
 import { switchArguments } from './story.js';
 import { paymentName, versionText } from '../gossip/names.js';
 import { minersOf } from './miners.js';
+import { VERSION } from '../gossip/payments.js';
 import { chosenIn } from '../gossip/queries.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
@@ -63,7 +64,7 @@ function paymentText(run, chain, tick, node, followed) {
       isUp && t('reason-merchant.waits', { count: ledger.confirmations }),
     );
   }
-  const version = versionText(payment, shipped.value);
+  const version = versionText(payment, VERSION.a);
   return sentences(
     placement,
     t('reason-merchant', { version, time: timeText(shipped.tick) }),

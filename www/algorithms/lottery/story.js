@@ -90,9 +90,10 @@ function chainEntries(run, chain) {
       .map((one) => mined(one, isHeadStart(one) ? 'story-block.given' : 'story-block.secret')),
     ...open.slice(0, 1).map((one) => mined(one, 'story-block')),
     ...forkEntries(run, chain, open),
-    ...publicationEntries(run, chain, secret),
     ...switchEntries(run, chain),
     ...merchantEntries(run, chain),
+    // A double spender may publish in the tick of the shipment, and in response to it.
+    ...publicationEntries(run, chain, secret),
     ...settlementEntries(run),
   ];
 }
@@ -129,7 +130,7 @@ function forkEntries(run, chain, open) {
  */
 function publicationEntries(run, chain, secret) {
   const { secrets, publicTip } = minersOf(run);
-  const byTick = groupBy(secret, ({ position }) => secrets.get(position)?.published ?? Infinity);
+  const byTick = groupBy(secret, ({ position }) => secrets.get(position) ?? Infinity);
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick, blocks }) => blocks[0].tick < tick && tick < Infinity)
     .sort(earlierFirst);
@@ -139,7 +140,6 @@ function publicationEntries(run, chain, secret) {
       node: nodeText(run.trace.header, miner),
       name: chain.nameOf(position),
       height: chain.heightOf(publicTip(tick, tick - 1)),
-      isInvalid: Boolean(secrets.get(position)?.isInvalid),
     });
     return { tick, text };
   });
@@ -298,7 +298,9 @@ function chainsText(run) {
   const { secrets, isSecret } = minersOf(run);
   const count = [...secrets.keys()].filter((position) => isSecret(ticks, position)).length;
   const share = byzantine.length > 0 && !ledger && attackersShareText(run, chain, ticks);
-  const shipped = ledger?.entries(ticks).filter((entry) => entry.shipped) ?? [];
+  const entries = ledger?.entries(ticks) ?? [];
+  const diverted = entries.filter((entry) => entry.isDiverted).length;
+  const shipped = entries.filter((entry) => entry.shipped);
   const unpaid = shipped.filter((entry) => entry.unpaid).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return sentences(
@@ -306,5 +308,6 @@ function chainsText(run) {
     count > 0 && sentences(t('story-chains.secret', { count }), neverPublishesText(run)),
     share && `${share}.`,
     shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
+    diverted > 0 && t('story-payment.diverted', { count: diverted }),
   );
 }

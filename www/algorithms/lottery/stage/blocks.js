@@ -11,6 +11,7 @@ import { nodeText } from '../../../ui/names.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { versionLetter } from '../../gossip/names.js';
+import { VERSION } from '../../gossip/payments.js';
 import { shop } from './figures.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
@@ -206,7 +207,7 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
   roundedRect(pen, box, 4).paint('ground-plain');
   if (watched && isDoubleSpend(scene) && payments.length === 1) {
     const scale = Math.min(1, box.height / 24);
-    return pen.group({ y: middle, scale }, () => drawPayee(pen, watched.value === purchase?.value));
+    return pen.group({ y: middle, scale }, () => drawPayee(pen, watched.value === VERSION.a));
   }
   if (payments.length === 1) {
     const value = versionLetter(payments[0].value) ?? 'u';

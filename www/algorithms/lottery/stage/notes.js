@@ -5,6 +5,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { formatPercent, t } from '../../../i18n/index.js';
 import { paymentName } from '../../gossip/names.js';
+import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
 import { queriesOf } from '../../gossip/queries.js';
 import { shop } from './figures.js';
@@ -139,11 +140,12 @@ export function drawConfirmation(pen, count) {
  * @param {Write} write
  */
 function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
-  const { payment, shipped, unpaid, depth } = entry;
+  const { payment, shipped, unpaid, isDiverted, depth } = entry;
   const { payments } = queriesOf(scene);
   const ledger = ledgerOf(scene);
   const isDown = scene.index.faults.offline(scene.now, Number(ledger?.shop));
-  const state = unpaid ? 'lost' : shipped ? 'shipped' : isDown ? 'down' : 'waits';
+  const unshipped = isDown ? 'down' : isDiverted ? 'diverted' : 'waits';
+  const state = unpaid ? 'lost' : shipped ? 'shipped' : unshipped;
   const name =
     payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
   // Use the actual depth at shipment, because a merchant that catches up may get more confirmations
@@ -168,10 +170,10 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
  * @param {Purchase} purchase
  * @param {Write} write
  */
-function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block, value }, write) {
+function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, write) {
   const rival = chain
     .placements(entry.payment.id)
-    .find((one) => one.value !== value && lanes.of(one.block) === -1);
+    .find((one) => one.value === VERSION.b && lanes.of(one.block) === -1);
   if (
     !rival ||
     block === null ||

@@ -20,9 +20,9 @@ import { playbackSpeedAt } from '../../../trace/playback-speed.js';
 
 /** @typedef {{tip: number, share: number}} Team the miners that extend the same block */
 /**
- * The merchant's payment that the tree highlights. `block` contains it, and `end` is the tip of the
- * branch that confirms it.
- * @typedef {{entry: Entry, value: number, block: number | null, end: number}} Purchase
+ * The merchant's payment that the tree highlights. `block` contains its version A, and `end` is the
+ * tip of the branch that confirms it.
+ * @typedef {{entry: Entry, block: number | null, end: number}} Purchase
  */
 /** @typedef {ReturnType<typeof treeOf>} Tree */
 
@@ -150,8 +150,8 @@ function teamsOf(scene) {
 
 /**
  * Chooses the payment to the merchant that the block tree highlights: the one that the user chose,
- * or else one that was reversed after the goods were shipped, or else the first whose goods are not
- * shipped yet, or else the last.
+ * or else one that was reversed after the goods were shipped, or else the first for which the
+ * merchant still waits, or else the last.
  * @param {Scene} scene
  * @returns {Purchase | null}
  */
@@ -164,13 +164,12 @@ function purchaseOf(scene) {
   const entry =
     entries.find(({ payment }) => payment.id === followed?.id) ??
     entries.find(({ unpaid }) => unpaid) ??
-    entries.find(({ shipped }) => !shipped) ??
+    entries.find(({ shipped, isDiverted }) => !shipped && !isDiverted) ??
     entries.at(-1);
   if (!entry) return null;
   const end = entry.head;
   const found = chain.depthIn(entry.payment.id, end);
-  const value = entry.shipped?.value ?? found?.value ?? entry.seen ?? VERSION.a;
-  return { entry, value, block: found?.block ?? null, end };
+  return { entry, block: found?.value === VERSION.a ? found.block : null, end };
 }
 
 /**
@@ -184,7 +183,7 @@ function pinnedBlocks(scene, purchase) {
   const { reorganisations, placements } = chainOf(scene);
   const deep = reorganisations.findLast(({ tick, depth }) => tick <= scene.now && depth >= DEEP);
   const rival =
-    purchase && placements(purchase.entry.payment.id).find(({ value }) => value !== purchase.value);
+    purchase && placements(purchase.entry.payment.id).find(({ value }) => value === VERSION.b);
   const winner = reorganisations.find(({ old }) => old === purchase?.end);
   const blocks = [purchase?.block, rival?.block, purchase?.end, winner?.head, deep?.old];
   return blocks.flatMap((one) => one ?? []);

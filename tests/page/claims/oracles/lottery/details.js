@@ -137,7 +137,7 @@ const payment = [
     },
   ),
   ofNode(
-    'As the merchant, it ships the goods when the payment is in its chain with {number} confirmation[s|].',
+    'As the merchant, it ships the goods only when version A, which pays it, is in its chain with {number} confirmation[s|].',
     ({ run, lottery, tick, node, payment: id }, count) =>
       node === lottery.merchant &&
       count === lottery.needed &&

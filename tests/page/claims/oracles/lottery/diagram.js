@@ -104,6 +104,9 @@ export const oracles = [
   claim('The version that each miner has {received first|confirmed}.', ({ view }, what) =>
     what.startsWith(view),
   ),
+  claim('A pays the merchant, and B somebody else.', ({ run }) =>
+    run.all('ship').every(({ value }) => value === 'a'),
+  ),
   ...labels(
     'Which miner has which version?',
     'Received first Confirmed',

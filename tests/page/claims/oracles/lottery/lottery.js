@@ -221,11 +221,12 @@ function read(run) {
         )
       );
     },
-    /** Whether the merchant has shipped for a version that its chain does not have. */
-    isUnpaid(/** @type {number} */ tick, /** @type {string} */ payment) {
-      const version = shipment(tick, payment)?.value;
-      return version !== undefined && placeOf(head(tick, merchant), payment)?.version !== version;
-    },
+    /** Whether the merchant has shipped, and its chain lacks version A, which alone pays it. */
+    isUnpaid: (/** @type {number} */ tick, /** @type {string} */ payment) =>
+      Boolean(shipment(tick, payment)) && placeOf(head(tick, merchant), payment)?.version !== 'a',
+    /** Whether the merchant has not shipped, and its chain has a version that pays somebody else. */
+    isDiverted: (/** @type {number} */ tick, /** @type {string} */ payment) =>
+      !shipment(tick, payment) && (placeOf(head(tick, merchant), payment)?.version ?? 'a') !== 'a',
     /** The changes of a miner to another branch, each with the chains before and after it. */
     switches: run.all('reorganise').map(({ tick, row, node, subject }) => {
       const [old, next] = [headBefore(row, node), block(subject)];

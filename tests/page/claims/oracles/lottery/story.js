@@ -128,7 +128,6 @@ const blocks = [
       .filter((end) => !lottery.isSecret(tick - 1, end));
     return Math.max(...others.map(({ height }) => height)) === count;
   }),
-  claim('That is not valid: it has a payment twice.', ({ block }) => !isValid(block)),
   claim(
     '{nodes} changed to {a longer|an equally long} chain, and gave up [block {block}|{number} blocks].',
     ({ lottery, tick }, nodes, kind, block, count = 1) => {
@@ -160,7 +159,7 @@ const merchant = [
         node === lottery.merchant &&
         block.tick <= tick &&
         found?.block === block &&
-        found?.version === lottery.shipment(Infinity, id)?.value
+        found?.version === 'a'
       );
     },
   ),
@@ -200,6 +199,33 @@ const merchant = [
     ({ run, lottery }, unpaid = 1, shipped = 1) =>
       run.all('ship').length === shipped &&
       lottery.payments.filter((id) => lottery.isUnpaid(run.end, id)).length === unpaid,
+  ),
+  claim(
+    'The merchant shipped nothing for {number} payment[s|] that went to somebody else, which is no violation.',
+    ({ run, lottery }, count) =>
+      lottery.payments.filter((id) => lottery.isDiverted(run.end, id)).length === count,
+  ),
+  fact(
+    'the Story says why the merchant has not shipped for version B',
+    ({ story }, run, expect) => {
+      const { payments, isDiverted } = lotteryOf(run);
+      if (run.correct.length === 0) return;
+      expect(
+        story[story.length - 1].text.includes('somebody else'),
+        payments.some((id) => isDiverted(run.end, id)),
+      );
+    },
+  ),
+  fact(
+    'the Story has the shipment before the double spender publishes',
+    ({ story }, run, expect) => {
+      if (run.settings.strategy !== 'private' || lotteryOf(run).payments.length !== 1) return;
+      const [before, after] = story
+        .map(({ text }) => text)
+        .join(' ')
+        .split('published its secret chain');
+      if (after) expect(before.includes('shipped the goods'), true);
+    },
   ),
   claim(
     `It took {number} mined block[s|] until all {honest|correct} miners kept version {value} of ${PAYMENT}.`,

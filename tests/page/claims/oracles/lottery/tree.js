@@ -79,20 +79,6 @@ function purchasesIn({ pictures, tick }, run) {
   return made.filter((id) => !line || line.includes('shipped') === Boolean(shipment(tick, id)));
 }
 
-/**
- * The version of a payment that goes to the merchant.
- * @param {RunRecord} run
- * @param {number} tick
- * @param {string} id
- */
-function merchantsVersion(run, tick, id) {
-  const { shipment, head, merchant } = lotteryOf(run);
-  const kept = run.upTo(tick, 'store').find((one) => one.node === merchant && one.subject === id);
-  return (
-    shipment(tick, id)?.value ?? placeOf(head(tick, merchant), id)?.version ?? kept?.value ?? 'a'
-  );
-}
-
 const blocks = [
   fact('a block has been mined, and has its name and its miner', (moment, run, expect) => {
     for (const { block, marks } of drawnBlocks(moment, run)) {
@@ -124,14 +110,12 @@ const blocks = [
         const versions = block.payments.map(([, version]) => version);
         const payee = marks.find(({ style }) => style === 'mask' || style === 'awning');
         if (payee) {
-          const isMerchants =
-            merchantsVersion(run, moment.tick, block.payments[0][0]) === versions[0];
           expect(
             [run.settings.strategy, versions.length],
             ['private', 1],
             `a payee in ${block.name}`,
           );
-          expect(payee.style === 'awning', isMerchants, `the shop in ${block.name}`);
+          expect(payee.style === 'awning', versions[0] === 'a', `the shop in ${block.name}`);
           continue;
         }
         const signs = marks.filter(({ style }) => /^(dot|title-miner)\./.test(style));
@@ -233,7 +217,7 @@ const blocks = [
 
 const payments = [
   fact('the numbers on blocks count the confirmations of a payment', (moment, run, expect) => {
-    const { head, merchant, needed, isUnpaid, shipment } = lotteryOf(run);
+    const { head, merchant, needed, isUnpaid } = lotteryOf(run);
     const { tick } = moment;
     const drawn = drawnBlocks(moment, run);
     for (const number of take(moment.pictures.stage, /^title-merchant$/)) {
@@ -243,9 +227,7 @@ const payments = [
       const [{ block }] = below.sort((one, other) => one.y - other.y);
       const fits = purchasesIn(moment, run).some((id) => {
         const { depth, version } = placeOf(block, id) ?? {};
-        const counts = isUnpaid(tick, id)
-          ? version === shipment(tick, id)?.value
-          : isIn(block, head(tick, merchant));
+        const counts = version === 'a' && (isUnpaid(tick, id) || isIn(block, head(tick, merchant)));
         return counts && depth === Number(number.text) && depth <= needed;
       });
       expect(fits, true, `${number.text} on ${block.name}`);
@@ -276,8 +258,13 @@ const payments = [
     ({ run, lottery, tick }, id, needed, depth, shortDepth, shortNeeded) =>
       !run.isDown(tick, lottery.merchant) &&
       !lottery.shipment(tick, id) &&
+      !lottery.isDiverted(tick, id) &&
       (needed ?? shortNeeded) === lottery.needed &&
       (depth ?? shortDepth) === (placeOf(lottery.head(tick, lottery.merchant), id)?.depth ?? 0),
+  ),
+  ofPurchase(
+    '[Version B pays somebody else: |]the merchant does not ship',
+    ({ lottery, tick }, id) => lottery.isDiverted(tick, id),
   ),
   ofPurchase('The merchant is down', ({ run, lottery, tick }) =>
     run.isDown(tick, lottery.merchant),
