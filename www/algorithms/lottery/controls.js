@@ -117,8 +117,8 @@ export function controls(valid) {
     { ...miners, positions: MINERS, label: t('control-miners') },
     attackerControl(valid),
     ...(hasAttacker && valid.values.draw !== 'normal' ? [power] : []),
-    ...(hasAttacker && valid.values.strategy === 'private' ? [confirmations] : []),
-    blockTime,
+    // The row is full, and the delay alone can set the ratio of the two times, which is what matters.
+    hasAttacker && valid.values.strategy === 'private' ? confirmations : blockTime,
     delayControl(valid),
   ];
 }
