@@ -155,15 +155,21 @@ function read(run) {
   }
   /**
    * After its publication, an attacker that spends twice adds each block to its public chain at
-   * once. Such a block is no secret, even if the miner is offline and cannot send it.
+   * once. Such a block is no secret, even if the miner is offline and cannot send it. With
+   * `draw=normal`, the first of them builds on an older block of the published chain.
    * @param {Block} one
    */
-  const isMinedOpenly = ({ row, miner, chain }) =>
-    run.settings.strategy === 'honest' ||
-    (run.settings.strategy === 'private' &&
-      run.events[row + 1]?.kind === 'head' &&
-      run.events[row + 1].node === miner &&
-      headBefore(row, miner) === chain.at(-2));
+  function isMinedOpenly({ row, miner, chain }) {
+    const { strategy, draw } = run.settings;
+    if (strategy !== 'private') return strategy === 'honest';
+    const [old, parent, next] = [
+      headBefore(row, miner),
+      chain[chain.length - 2],
+      run.events[row + 1],
+    ];
+    if (old === parent) return next?.kind === 'head' && next.node === miner;
+    return draw === 'normal' && old.miner === miner && isIn(parent, old);
+  }
   /** @type {(tick: number, end: Block) => boolean} whether a chain has a block that is held back */
   const isSecret = (tick, { chain }) =>
     chain.some((one) => tick < one.sent && isOfAttacker(one) && !isMinedOpenly(one));

@@ -117,7 +117,9 @@ const blocks = [
     return (
       sent.includes(block) &&
       sent.every(({ height }) => height <= block.height) &&
-      block.chain.some((one) => one.tick < tick && lottery.isSecret(tick - 1, one))
+      block.chain.some(
+        (/** @type {Block} */ one) => one.tick < tick && lottery.isSecret(tick - 1, one),
+      )
     );
   }),
   claim('The public chain had {number} block[s|].', ({ lottery, tick, block }, count) => {

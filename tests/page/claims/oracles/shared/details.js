@@ -117,4 +117,5 @@ export const oracles = [
   outcome('It was never sent: its sender is silent.', 'withhold'),
   outcome('The run ended before it was delivered.', 'cut'),
   outcome('{node} was offline and missed it.', 'miss'),
+  outcome('{node} rejected it, because it is not valid.', 'reject'),
 ];
