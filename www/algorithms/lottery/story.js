@@ -56,8 +56,16 @@ function minersText(run) {
       share: formatPercent(sum(attackers, (node) => share(0, node))),
       strategy: header.settings.strategy,
     }),
+    neverPublishesText(run),
   );
 }
+
+/**
+ * Explains why some attackers do no harm, however much power they have; false for the others.
+ * @param {Run} run
+ */
+const neverPublishesText = ({ trace }) =>
+  ['withhold', 'silent'].includes(trace.header.settings.strategy) && t('story-lottery.never');
 
 /**
  * @param {Run} run
@@ -82,9 +90,10 @@ function chainEntries(run, chain) {
       .map((one) => mined(one, isHeadStart(one) ? 'story-block.given' : 'story-block.secret')),
     ...open.slice(0, 1).map((one) => mined(one, 'story-block')),
     ...forkEntries(run, chain, open),
-    ...publicationEntries(run, chain, secret),
     ...switchEntries(run, chain),
     ...merchantEntries(run, chain),
+    // A double spender may publish in the tick of the shipment, and in response to it.
+    ...publicationEntries(run, chain, secret),
     ...settlementEntries(run),
   ];
 }
@@ -121,9 +130,9 @@ function forkEntries(run, chain, open) {
  */
 function publicationEntries(run, chain, secret) {
   const { secrets, publicTip } = minersOf(run);
-  const byTick = groupBy(secret, ({ position }) => secrets.get(position)?.published ?? Infinity);
+  const byTick = groupBy(secret, ({ position }) => secrets.get(position) ?? Infinity);
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
-    .filter(({ tick }) => tick < Infinity)
+    .filter(({ tick, blocks }) => blocks[0].tick < tick && tick < Infinity)
     .sort(earlierFirst);
   return firstAfterEachFault(run, publications, REPORTED_MAX, ({ tick, blocks }) => {
     const { miner, position } = blocks[blocks.length - 1];
@@ -131,7 +140,6 @@ function publicationEntries(run, chain, secret) {
       node: nodeText(run.trace.header, miner),
       name: chain.nameOf(position),
       height: chain.heightOf(publicTip(tick, tick - 1)),
-      isInvalid: Boolean(secrets.get(position)?.isInvalid),
     });
     return { tick, text };
   });
@@ -290,13 +298,16 @@ function chainsText(run) {
   const { secrets, isSecret } = minersOf(run);
   const count = [...secrets.keys()].filter((position) => isSecret(ticks, position)).length;
   const share = byzantine.length > 0 && !ledger && attackersShareText(run, chain, ticks);
-  const shipped = ledger?.entries(ticks).filter((entry) => entry.shipped) ?? [];
+  const entries = ledger?.entries(ticks) ?? [];
+  const diverted = entries.filter((entry) => entry.isDiverted).length;
+  const shipped = entries.filter((entry) => entry.shipped);
   const unpaid = shipped.filter((entry) => entry.unpaid).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return sentences(
     t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
+    count > 0 && sentences(t('story-chains.secret', { count }), neverPublishesText(run)),
     share && `${share}.`,
-    count > 0 && t('story-chains.secret', { count }),
     shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
+    diverted > 0 && t('story-payment.diverted', { count: diverted }),
   );
 }

@@ -1,10 +1,11 @@
 // Random runs of Ben-Or: each variant, coin, strategy and kind of fault, within and beyond its bounds.
 
 import { randomFaults } from '../../faults.js';
+import { strategiesOf } from '../../strategies.js';
 
 /** @import { Pick } from '../../../support/random.js' */
 
-const STRATEGIES = 'honest same random equivocate flip split course crash crash silent';
+const STRATEGIES = [...strategiesOf('ben-or'), 'crash'];
 
 /** Settings for outcomes that independent choices seldom give. */
 const SPECIAL = [
@@ -32,7 +33,7 @@ export function randomScenario(pick) {
     `inject-${from}-to-${to}-round-${pick(1, 2, 5)}-says-${pick(...values)}`;
   return [
     `v=2&alg=ben-or&n=${n}&variant=${variant}&coin=${pick('local', 'common')}`,
-    `&t=${t}${t > 0 ? pick('', '&faulty=random') : ''}&strategy=${pick(...STRATEGIES.split(' '))}`,
+    `&t=${t}${t > 0 ? pick('', '&faulty=random') : ''}&strategy=${pick(...STRATEGIES)}`,
     pick('', `&f=${Math.min(n - 1, pick(0, 1, 1, 2))}`),
     `&rounds=${n > 7 ? pick(1, 3) : pick(1, 2, 5, 8, 12)}`,
     pick(inputs, ''),

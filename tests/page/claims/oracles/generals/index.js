@@ -1,6 +1,7 @@
 // The oracles for OM(m), and its random scenarios.
 
 import { randomFaults } from '../../faults.js';
+import { strategiesOf } from '../../strategies.js';
 import { oracles as details } from './details.js';
 import { oracles as graph } from './graph.js';
 import { oracles as stage } from './stage.js';
@@ -8,17 +9,7 @@ import { oracles as story } from './story.js';
 
 export const oracles = [...story, ...details, ...stage, ...graph];
 
-const STRATEGIES = [
-  'retreat',
-  'attack',
-  'flip',
-  'alternate',
-  'split',
-  'equivocate',
-  'random',
-  'silent',
-  'honest',
-];
+const STRATEGIES = strategiesOf('om');
 
 /** @param {import('../../../support/random.js').Pick} pick */
 export function randomScenario(pick) {

@@ -1,6 +1,7 @@
 // Random runs of gossip: each way to spread payments, client, strategy, network and kind of fault.
 
 import { randomFaults } from '../../faults.js';
+import { strategiesOf } from '../../strategies.js';
 
 /** @import { Pick } from '../../../support/random.js' */
 
@@ -23,7 +24,7 @@ export function randomScenario(pick) {
   const mayRequest = client !== 'none' && !faults.includes('schedule');
   return [
     `v=2&alg=gossip&n=${n}&gossip=${service}&client=${client}&signatures=${pick('on', 'off')}`,
-    `&strategy=${pick('tamper', 'tamper', 'silent', 'honest')}`,
+    `&strategy=${pick('tamper', ...strategiesOf('gossip'))}`,
     `&t=${t}${t > 0 ? pick('', '&faulty=random') : ''}`,
     `&graph=${pick('complete', 'ring', 'grid', 'random', 'regular')}`,
     client === 'none' ? '' : `&payments=${pick(1, 1, 2, 3, pick(0, 5))}`,

@@ -84,6 +84,9 @@ export const oracles = [
           ],
         ];
         expected.forEach((row, i) => expect(table[i].filter(Boolean), row, `row ${i} of ${form}`));
+        const legend = moment.passages.find(({ view }) => view === form)?.text;
+        for (const cell of cells.flat().filter((one) => /^[AB] /.test(one)))
+          expect(legend?.includes(cell), true, `${cell} in the legend`);
       }
     },
   ),
@@ -100,6 +103,9 @@ export const oracles = [
   ),
   claim('The version that each miner has {received first|confirmed}.', ({ view }, what) =>
     what.startsWith(view),
+  ),
+  claim('A pays the merchant, and B somebody else.', ({ run }) =>
+    run.all('ship').every(({ value }) => value === 'a'),
   ),
   ...labels(
     'Which miner has which version?',

@@ -155,17 +155,24 @@ function read(run) {
   }
   /**
    * After its publication, an attacker that spends twice adds each block to its public chain at
-   * once. Such a block is no secret, even if the miner is offline and cannot send it.
+   * once. Such a block is no secret, even if the miner is offline and cannot send it. With
+   * `draw=normal`, the first of them builds on an older block of the published chain.
    * @param {Block} one
    */
-  const isMinedOpenly = ({ row, miner, chain }) =>
-    run.settings.strategy === 'honest' ||
-    (run.settings.strategy === 'private' &&
-      run.events[row + 1]?.kind === 'head' &&
-      run.events[row + 1].node === miner &&
-      headBefore(row, miner) === chain.at(-2));
-  /** @type {(tick: number, one: Block) => boolean} */
-  const isSecret = (tick, one) => tick < one.sent && isOfAttacker(one) && !isMinedOpenly(one);
+  function isMinedOpenly({ row, miner, chain }) {
+    const { strategy, draw } = run.settings;
+    if (strategy !== 'private') return strategy === 'honest';
+    const [old, parent, next] = [
+      headBefore(row, miner),
+      chain[chain.length - 2],
+      run.events[row + 1],
+    ];
+    if (old === parent) return next?.kind === 'head' && next.node === miner;
+    return draw === 'normal' && old.miner === miner && isIn(parent, old);
+  }
+  /** @type {(tick: number, end: Block) => boolean} whether a chain has a block that is held back */
+  const isSecret = (tick, { chain }) =>
+    chain.some((one) => tick < one.sent && isOfAttacker(one) && !isMinedOpenly(one));
   /** @type {(tick: number, node: number) => number} the share with which a miner mines */
   function share(tick, node) {
     const pool = poolAt(run, tick);
@@ -200,8 +207,8 @@ function read(run) {
     /** @param {number} tick the miners that have power and have not crashed */
     mining: (tick) => run.nodes.filter((node) => !run.isCrashed(tick, node) && share(tick, node)),
     /** The ends of the longest valid chains that are not secret. */
-    longest(/** @type {number} */ tick, secretAt = tick) {
-      const open = mined(tick).filter((one) => !isSecret(secretAt, one) && isValid(one));
+    longest(/** @type {number} */ tick) {
+      const open = mined(tick).filter((one) => !isSecret(tick, one) && isValid(one));
       const height = Math.max(...open.map((one) => one.height));
       return open.filter((one) => one.height === height);
     },
@@ -220,11 +227,12 @@ function read(run) {
         )
       );
     },
-    /** Whether the merchant has shipped for a version that its chain does not have. */
-    isUnpaid(/** @type {number} */ tick, /** @type {string} */ payment) {
-      const version = shipment(tick, payment)?.value;
-      return version !== undefined && placeOf(head(tick, merchant), payment)?.version !== version;
-    },
+    /** Whether the merchant has shipped, and its chain lacks version A, which alone pays it. */
+    isUnpaid: (/** @type {number} */ tick, /** @type {string} */ payment) =>
+      Boolean(shipment(tick, payment)) && placeOf(head(tick, merchant), payment)?.version !== 'a',
+    /** Whether the merchant has not shipped, and its chain has a version that pays somebody else. */
+    isDiverted: (/** @type {number} */ tick, /** @type {string} */ payment) =>
+      !shipment(tick, payment) && (placeOf(head(tick, merchant), payment)?.version ?? 'a') !== 'a',
     /** The changes of a miner to another branch, each with the chains before and after it. */
     switches: run.all('reorganise').map(({ tick, row, node, subject }) => {
       const [old, next] = [headBefore(row, node), block(subject)];

@@ -1,10 +1,11 @@
 // Random lotteries: each strategy, draw, kind of gossip and network, with few or many miners.
 
 import { randomFaults } from '../../faults.js';
+import { strategiesOf } from '../../strategies.js';
 
 /** @import { Pick } from '../../../support/random.js' */
 
-const STRATEGIES = ['private', 'private', 'private', 'selfish', 'withhold', 'silent', 'honest'];
+const STRATEGIES = [...strategiesOf('lottery'), 'private', 'private'];
 const SERVICES = ['push&ttl=1', 'pull', 'ranged', 'push_pull&ttl=1', 'direct', 'uniform_push'];
 
 /**
@@ -53,7 +54,14 @@ export function randomScenario(pick) {
   const time = isLong ? 600 : network.includes('p2psimpy') ? 300 : blockTime;
   const ms = Math.min(blocks * time, 6000);
   const faults = randomFaults(pick, { n, ms, values: ['a', 'b'] });
-  const ofClient = pick('', '', '', `request-${n}-at-${ms / 2}ms`, `crash-${n}-at-${ms / 10}ms`);
+  const ofClient = pick(
+    '',
+    '',
+    '',
+    `request-${n}-at-${ms / 2}ms`,
+    `crash-${n}-at-${ms / 10}ms`,
+    `isolate-0-${n}-at-0ms,heal-at-${ms / 2}ms`,
+  );
   const own = client !== 'none' && ofClient;
   return [
     `v=2&alg=lottery&n=${n}&strategy=${strategy}&block_time=${time}ms&blocks=${blocks}`,

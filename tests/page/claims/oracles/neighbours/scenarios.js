@@ -1,10 +1,11 @@
 // Random majority votes: every rule, graph, strategy and kind of fault, in each form of the stage.
 
 import { randomFaults } from '../../faults.js';
+import { strategiesOf } from '../../strategies.js';
 
 /** @import { Pick } from '../../../support/random.js' */
 
-const STRATEGIES = 'honest same random equivocate flip alternate split crash crash silent stubborn';
+const STRATEGIES = [...strategiesOf('neighbours'), 'crash'];
 /** The time between two turns, in ms. */
 const SLOT = 20;
 
@@ -52,7 +53,7 @@ export function randomScenario(pick) {
     pick('&rule=strict', '&rule=two_thirds', '', '&tie=own', '&tie=random', '&tie=lowest'),
     pick('', '', '', '&stable=3', '&stable=3', `&stop=decided&stable=${pick(0, 1, 2)}`),
     t > 0 ? `&t=${t}${pick('', '&faulty=random')}` : '',
-    t > 0 || faults.includes('corrupt') ? `&strategy=${pick(...STRATEGIES.split(' '))}` : '',
+    t > 0 || faults.includes('corrupt') ? `&strategy=${pick(...STRATEGIES)}` : '',
     // A vote of more than 256 nodes has messages only if it has faults.
     n > 256 && !faults.startsWith('&until') && (n > 300 || pick(true, true, false)) ? '' : faults,
   ].join('');

@@ -187,8 +187,8 @@ export const oracles = [
     ({ run }, count) => run.all('send').length === count,
   ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
-  ...labels('The run does not meet the algorithm’s assumptions.'),
-  ...assumptionOracles(['om', 'lottery', 'ben-or'], NETWORK_ASSUMPTIONS),
+  ...labels('Unmet assumption[s|]:'),
+  ...assumptionOracles(['om', 'ben-or'], NETWORK_ASSUMPTIONS),
 
   fact('the Story is in the order of time, from the start to the end', ({ story }, run, expect) => {
     const ticks = story.map(({ tick }) => tick);
