@@ -64,19 +64,20 @@ test('nodes that lack a payment are not said to have the same version, or to agr
   assert.deepEqual(checker.takeFailures(), []);
 });
 
-test('an injected message of a late round does not bring Ben-Or to its limit of rounds', () => {
-  const schedule = 'crash-2-at-0ms,inject-0-to-1-round-9-says-a-at-1ms';
-  const scenario = `v=2&alg=ben-or&n=3&rounds=5&schedule=${schedule}`;
-  checker.check(scenario, [...benOr.oracles, ...shared.narration]);
-  assert.deepEqual(checker.takeFailures(), []);
-});
-
-test('Ben-Or for crashes names the lie of a node that should only crash', () => {
-  const faults = 'faulty=2&strategy=crash&schedule=inject-2-to-0-round-1-says-b-at-0ms';
-  const scenario = `v=2&alg=ben-or&n=3&variant=crash&inputs=a,b,b&rounds=1&${faults}`;
-  checker.check(scenario, [...benOr.oracles, ...shared.narration]);
-  assert.deepEqual(checker.takeFailures(), []);
-});
+for (const [name, keys] of Object.entries({
+  'an injected message of a late round does not reach the limit of rounds':
+    'n=3&rounds=5&schedule=crash-2-at-0ms,inject-0-to-1-round-9-says-a-at-1ms',
+  'a forgery by a node that should only crash is against the assumptions':
+    'n=3&variant=crash&inputs=a,b,b&rounds=1&faulty=2&strategy=crash&schedule=inject-2-to-0-round-1-says-b-at-0ms',
+  'nodes that miss only their own messages are against the assumptions':
+    'n=2&rounds=1&inputs=a,b&miss=1&seed=7700700',
+  'a message that is altered before its sender is corrupted is no lie':
+    'n=2&rounds=2&schedule=timeout-1-at-0ms,alter-0-to-1-says-b,corrupt-0-at-0ms',
+}))
+  test(`ben-or: ${name}`, () => {
+    checker.check(`v=2&alg=ben-or&${keys}`, [...benOr.oracles, ...shared.narration]);
+    assert.deepEqual(checker.takeFailures(), []);
+  });
 
 for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
   [

@@ -135,7 +135,7 @@ function isReturning(tick, departed, arrived, never) {
  * @param {Faults} faults
  * @returns {Provenance}
  */
-function provenance({ header, messages, hops, signatures }, departures, injected, { faulty, to }) {
+function provenance({ header, messages, hops, signatures }, departures, injected, faults) {
   const { value, held, outcome, path, round, from, queued } = messages;
   const silent = header.outcomes.indexOf('withheld');
   // A message that carries a block has no value, so altering its value has no effect.
@@ -144,11 +144,20 @@ function provenance({ header, messages, hops, signatures }, departures, injected
   const differs = (/** @type {number} */ id) =>
     outcome[id] !== silent && value[id] !== held[id] && canDiffer(id);
   const isFalse = (/** @type {number} */ id) => differs(id) || injected.has(id);
+  // Within a tick, a node turns faulty or honest after all other events. Only at tick 0 may that
+  // come first, depending on the order of the schedule.
+  function hadFaultySender(/** @type {number} */ id) {
+    if (queued[id] > 0) return faults.faulty(queued[id] - 1, from[id]);
+    const first = faults.all.find(
+      ({ kind, node, message }) =>
+        message === id || (node === from[id] && ['corrupt', 'restore'].includes(kind)),
+    );
+    return faults.faulty(first?.message === id ? -1 : 0, from[id]);
+  }
   // A message is a lie if it differs from the honest one and either its sender was faulty or no
-  // fault altered it in transit. Look at the sender one tick earlier, because within a tick (except
-  // tick 0) a node turns faulty or honest after all other events.
+  // fault altered it in transit.
   const isLie = (/** @type {number} */ id) =>
-    differs(id) && (faulty(Math.max(queued[id] - 1, 0), from[id]) || to(id).length === 0);
+    differs(id) && (hadFaultySender(id) || faults.to(id).length === 0);
   const falseMessages = departures.filter(isFalse);
   return {
     isFalse,

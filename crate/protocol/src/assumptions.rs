@@ -53,6 +53,8 @@ impl RunFaults {
             crashed: vec![false; scenario.nodes() as usize],
             network: is_split.then_some(Assumption::Connected).into_iter().collect(),
         };
+        // A node may miss its own message, which leaves no event.
+        faults.network.extend((scenario.network.miss > 0).then_some(Assumption::NoLoss));
         let events = trace.events();
         for (&kind, &node) in events.kind.iter().zip(&events.node) {
             faults.add(scenario, EventKind(kind), node as usize);
@@ -71,9 +73,7 @@ impl RunFaults {
             _ if self.byzantine.get(node) == Some(&true) => return,
             EventKind::OFFLINE | EventKind::RESTART => Assumption::Online,
             EventKind::DROP => Assumption::NoLoss,
-            EventKind::LOSE if scenario.network.loss > 0 || scenario.network.miss > 0 => {
-                Assumption::NoLoss
-            }
+            EventKind::LOSE if scenario.network.loss > 0 => Assumption::NoLoss,
             EventKind::ALTER | EventKind::INJECT => Assumption::Authentic,
             _ => return,
         };

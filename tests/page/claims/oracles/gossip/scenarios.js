@@ -21,16 +21,18 @@ export function randomScenario(pick) {
   // The client has the id n, and faults may hit it, too.
   const withClient = client === 'none' ? n : n + pick(0, 0, 1);
   const faults = randomFaults(pick, { n: withClient, ms, values: ['a', 'b'] });
-  const mayRequest = client !== 'none' && !faults.includes('schedule');
+  const mayAffectClient = client !== 'none' && !faults.includes('schedule');
   return [
-    `v=2&alg=gossip&n=${n}&gossip=${service}&client=${client}&signatures=${pick('on', 'off')}`,
+    `v=2&alg=gossip&n=${n}&gossip=${service}&client=${client}&signatures=${pick('on', 'off', 'off')}`,
     `&strategy=${pick('tamper', ...strategiesOf('gossip'))}`,
     `&t=${t}${t > 0 ? pick('', '&faulty=random') : ''}`,
     `&graph=${pick('complete', 'ring', 'grid', 'random', 'regular')}`,
     client === 'none' ? '' : `&payments=${pick(1, 1, 2, 3, pick(0, 5))}`,
     service.startsWith('push') ? `&ttl=${pick(0, 1, 2)}&fanout=${pick(1, 2, 3)}` : '',
     isP2psimpy ? '&network=p2psimpy' : '',
-    mayRequest ? pick('', `&schedule=request-${n}-at-${ms / 2}ms`) : '',
+    mayAffectClient
+      ? pick('', `&schedule=request-${n}-at-${ms / 2}ms`, `&schedule=alter-${n}-to-0-says-b`)
+      : '',
     faults,
     // Without a limit, a payment that cannot reach a node keeps the run going for 200 intervals.
     faults.includes('until') || (n < 5 && pick(true, false)) ? '' : `&until=${2 * ms}ms`,

@@ -93,7 +93,10 @@ const shares = fact('the chart has the shares after the last round', (moment, ru
   };
   for (const mark of take(stage, /^field-share/)) {
     const error = Number(mark.text?.match(/[\d.]+/)) - 100 * shareOf(colourOf(mark), round);
-    expect(Math.abs(error) < 0.51, true, mark.text);
+    // "<1 %" and ">99 %" stand for the shares between these bounds and the ends of the scale.
+    const bound = mark.text?.match(/[<>]/)?.[0];
+    const beyond = bound === '<' ? error : -error;
+    expect(bound ? beyond > 0 && beyond < 1 : Math.abs(error) < 0.51, true, mark.text);
   }
   // The bands are stacked, and the highest one is drawn first.
   const bands = take(stage, /^cell\./, (mark) => !mark.isTaken).reverse();

@@ -62,7 +62,8 @@ const NETWORK_ASSUMPTIONS = {
     !isConnected(run) || run.all('partition', 'cut_link').length > 0,
   'Nobody may be offline for a while.': (run) => ofHonest(run, 'offline', 'restart').length > 0,
   'No message may be lost.': (run) =>
-    ofHonest(run, 'drop', ...(losesAtRandom(run) ? ['lose'] : [])).length > 0,
+    Number(run.settings.miss) > 0 ||
+    ofHonest(run, 'drop', ...(Number(run.settings.loss) > 0 ? ['lose'] : [])).length > 0,
   'No message may be changed or forged on its way.': (run) =>
     ofHonest(run, 'alter', 'inject').length > 0,
 };
