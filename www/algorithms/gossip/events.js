@@ -6,7 +6,6 @@ import { timeText } from '../../ui/names.js';
 import { markedValue } from '../../ui/values.js';
 import { paymentsIn } from './messages.js';
 import { paymentName } from './names.js';
-import { VERSION } from './payments.js';
 import { queriesOf } from './queries.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
@@ -22,22 +21,16 @@ const WAIT_TICKS_MIN = 100;
  * algorithms name a message's value, gossip names the version of a payment.
  * @type {NonNullable<AlgorithmUi['event']>}
  */
-export function event(run, { kind, tick, node, message, about, letter, held }) {
+export function event(run, { kind, tick, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;
   const type = message === null ? '' : kindOf(trace, message);
   const payment = queriesOf(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
-  // A client sends one version over each link, so it cannot cheat while it has only one open link.
-  const sends = (/** @type {number} */ value) =>
-    messages.about.some(
-      (id, row) => id === about && messages.from[row] === node && messages.held[row] === value,
-    );
-  const isConflict = kind === 'produce' && sends(VERSION.a) && sends(VERSION.b);
   const waited = message === null ? 0 : tick - messages.arrived[message];
   return {
-    variants: [type, isConflict && 'conflict'],
+    variants: [type, payment?.versions.length === 2 && 'conflict'],
     args: {
       payment: name,
       value: t('event-version', {
