@@ -124,7 +124,7 @@ test('a value that does not fit the others moves them', async () => {
   assert.equal(await after('alg=om&n=4', ['commander', 'traitor']), 'alg=om&n=4&faulty=0');
   assert.equal(
     await after('alg=majority&n=3&inputs=a,b,a', ['n', '4']),
-    'alg=majority&n=4&rounds=40&inputs=a,b,a,a',
+    'alg=majority&n=4&inputs=a,b,a,a',
   );
 });
 

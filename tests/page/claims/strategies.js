@@ -2,11 +2,10 @@
 
 import { describe } from '../support/core.js';
 
-/** @type {{ key: string, algorithms: string[], kind: { values: string[] } }[]} */
 const PARAMS = describe().params;
 
 /** @param {string} algorithm */
 export const strategiesOf = (algorithm) =>
   PARAMS.filter(
     ({ key, algorithms }) => key === 'strategy' && algorithms.includes(algorithm),
-  ).flatMap(({ kind }) => kind.values);
+  ).flatMap(({ kind }) => (kind.type === 'choice' ? kind.values : []));
