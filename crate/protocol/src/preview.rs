@@ -7,6 +7,7 @@ use crate::monitor::PropertyInfo;
 use crate::run::refusal;
 use crate::{Family, Registry, Scenario};
 use bivouac_scenario::{Extension, InputError, Notice, ParamValue, Source};
+use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -191,6 +192,11 @@ fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
             return Some(Notice::Unused { key: param.key, needs: vec!["t".into()] });
         }
         if param.key == "power" && excludes_miners(scenario) {
+            return None;
+        }
+        // A miner that becomes honest publishes its blocks, whatever its strategy was.
+        let restores = |it: &ScheduleEntry| matches!(it, ScheduleEntry::At(_, Action::Restore(_)));
+        if param.key == "gamma" && scenario.schedule.iter().any(restores) {
             return None;
         }
         let (key, choices) = param.needs.iter().find(|(key, choices)| !chosen(key, choices))?;

@@ -15,7 +15,6 @@ const KEYS_ABOUT_FAULTY: [&str; 2] = ["leader", "gamma"];
 pub(super) fn notices(scenario: &Scenario) -> Vec<Notice> {
     let obstacle = attack_obstacle(scenario);
     unused_keys(scenario)
-        .chain(unused_gamma(scenario))
         .chain(unused_interval(scenario))
         .chain(obstacle.map(|obstacle| Notice::AttackObstacle { obstacle }))
         .collect()
@@ -25,15 +24,6 @@ fn unused_keys(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let is_unused = |key: &&str| !scenario.may_have_faulty() && scenario.settings.has(key);
     let notice = |key| Notice::Unused { key, needs: vec!["t>0".into(), "faulty".into()] };
     KEYS_ABOUT_FAULTY.into_iter().filter(is_unused).map(notice)
-}
-
-/// `gamma` needs a faulty miner that publishes blocks, by its strategy or because it is restored.
-fn unused_gamma(scenario: &Scenario) -> Option<Notice> {
-    let LotteryConfig { strategy, .. } = scenario.config();
-    let is_restored = ticks_of(scenario, |it| matches!(it, Action::Restore(_))).next().is_some();
-    let publishes = is_restored || !matches!(strategy, Policy::Withhold | Policy::Silent);
-    let needs = ["selfish", "private", "honest"].map(|name| format!("strategy={name}")).into();
-    (!publishes && scenario.settings.has("gamma")).then_some(Notice::Unused { key: "gamma", needs })
 }
 
 /// The rounds of uniform push spread only payments. A schedule could request a payment, or fire the

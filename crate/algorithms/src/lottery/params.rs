@@ -118,7 +118,8 @@ pub(super) const PARAMS: &[Param] = &[
     param("leader", Algorithm, choice(Leader::NAMES), Value("any")),
     param("confirmations", Algorithm, ParamType::Int { min: 1, max: 1_000 }, Value("6"))
         .unit("blocks").prominent(),
-    param("gamma", Algorithm, SHARE, Value("0")),
+    param("gamma", Algorithm, SHARE, Value("0"))
+        .needs(&[("strategy", &["selfish", "private", "honest"])]),
     param("client", Algorithm, choice(Client::NAMES), Value("none"))
         .defaults_with(&[("strategy", "private", "honest")]).prominent(),
     param("gossip", Algorithm, choice(Service::NAMES), Value("flood")),
