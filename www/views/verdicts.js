@@ -1,6 +1,5 @@
 // The badges that show each property's verdict at the playhead.
 
-import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { titleOfProperty, violationText, withEnd } from '../i18n/core.js';
 import { textWidth } from '../draw/pen.js';
@@ -92,15 +91,14 @@ function badgeOf(property, verdict, reason = '') {
 }
 
 /**
- * Summarizes several badges in one. If properties are violated, it names them all. The main one
- * comes first, because a narrow screen cuts the text off.
+ * Summarizes several badges in one. A violated property takes precedence, above all the main one.
  * @param {Badge[]} all
  * @returns {Pick<Badge, 'verdict' | 'label'>}
  */
 export function summaryOf(all) {
   const having = (/** @type {Verdict} */ verdict) => all.filter((one) => one.verdict === verdict);
-  const violated = sort(having('violated'), ({ isMain }) => !isMain).map(({ label }) => label);
-  if (violated.length > 0) return { verdict: 'violated', label: violated.join(' · ') };
+  const violated = having('violated');
+  if (violated.length > 0) return violated.find(({ isMain }) => isMain) ?? violated[0];
   const verdict = having('open').length > 0 ? 'open' : 'held';
   const counted = verdict === 'open' ? all : having('held');
   if (counted.length < 2) return counted[0] ?? all[0];

@@ -269,7 +269,7 @@ fn the_story_ends_with_the_handler_that_violates_the_property() {
         );
         let story = story(&program, &TWO_NODES.replace("n=2", "n=4"), "seed=1");
         let ended = story.iter().filter(|step| step.code == "end_round").map(|step| step.node);
-        assert_eq!(Vec::from_iter(ended), Vec::from_iter(0..=culprit), "{program}");
+        assert!(ended.eq(0..=culprit), "{program}\n{story:#?}");
     }
     let told = call(&["check", "consistency", "n=3"], "").out;
     assert!(told.contains("Node 2 then has input='b', vector=None"), "{told}");

@@ -85,8 +85,8 @@ fn assert_all_keys_matter(algorithm: &str, base: &str) {
     let described: Value = serde_json::from_str(&call(&["describe"], "").out).expect("JSON");
     let params = described["params"].as_array().expect("a list").iter().filter(|param| {
         let owners = param["algorithms"].as_array().expect("a list");
-        let describes = EXEMPT_ROLES.iter().any(|it| param["role"] == *it);
-        let is_exempt = param["key"] == "alg" || (describes && param["key"] != "signatures");
+        let has_exempt_role = EXEMPT_ROLES.iter().any(|it| param["role"] == *it);
+        let is_exempt = param["key"] == "alg" || (has_exempt_role && param["key"] != "signatures");
         !is_exempt && (owners.is_empty() || owners.contains(&json!(algorithm)))
     });
     let keys: Vec<Vec<String>> = params.map(settings_of).collect();

@@ -24,8 +24,7 @@ fn of_start(lines: &str, settings: &str) -> Report {
     report(&scenario(&format!("def start(me):\n    {lines}\n"), settings))
 }
 
-/// Strategies against programs that tolerate liars, and against those that only tolerate crashes.
-
+/// The strategies against programs that only tolerate crashes.
 const CRASHES: [&str; 2] = ["crash", "silent"];
 
 /// The scenario with a seed, and with another fault of the same kind for each seed.

@@ -71,6 +71,6 @@ test('the delay has a control with every strategy', () => {
 test('the summary of the badges and the last headline name the double spend first', () => {
   const run = load(`${DOUBLE_SPEND}&power=0.4`);
   const labels = ['A coin was spent twice', 'A confirmed block was not final'];
-  assert.equal(summaryOf(badges(run, Infinity)).label, labels.join(' · '));
+  assert.equal(summaryOf(badges(run, Infinity)).label, labels[0]);
   assert.equal(run.ui.story(run).at(-1)?.wrongBefore, `${labels.join('. ')}.`);
 });

@@ -69,7 +69,7 @@ export const oracles = [
       held: `${more.length + 1} properties hold`,
     }[worst];
     const isSeveral = worst === 'open' ? badges.length > 1 : more.length > 0;
-    if (worst === 'violated') expect(summary.label?.split(' · ').sort(), [first, ...more].sort());
-    else expect(summary.label, (isSeveral && several) || first);
+    const doubleSpend = more.find((label) => label === 'A coin was spent twice');
+    expect(summary.label, doubleSpend ?? ((isSeveral && several) || first));
   }),
 ];
