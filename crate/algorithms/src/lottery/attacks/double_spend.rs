@@ -3,7 +3,7 @@
 //! version B, which pays somebody else. It publishes that chain once the merchant has shipped and
 //! the secret chain is the longer one.
 
-use super::Policy;
+use super::{Attack, Policy};
 use crate::gossip::ledger::{B, Block, BlockId, Payment, PaymentId};
 use crate::gossip::{GossipMessage, GossipNode, SHIPMENT};
 use crate::lottery::miner::{Miner, SharedLottery};
@@ -42,14 +42,23 @@ pub(crate) fn inform_customer(lottery: &SharedLottery, engine: &mut Engine, node
     }
 }
 
+impl Attack {
+    /// Appends `block` to the secret chain of a double spender.
+    fn keep_secret(&mut self, block: Rc<Block>) {
+        if !block.payments.is_empty() {
+            self.with_payments.push(Rc::clone(&block));
+        }
+        self.private.push(block);
+    }
+}
+
 impl Miner {
     /// Version B of the payments that the chain on which this double spender mines does not contain
     /// yet, as many as fit into a block.
     pub(crate) fn conflicting_payments(&self) -> Vec<Payment> {
-        let secret = &self.attack.private;
-        let fork = secret.first().map_or(self.tip(), |first| first.parent);
+        let fork = self.attack.private.first().map_or(self.tip(), |first| first.parent);
         let spent: BTreeSet<_> =
-            secret.iter().flat_map(|it| &it.payments).map(|it| it.id).collect();
+            self.attack.with_payments.iter().flat_map(|it| &it.payments).map(|it| it.id).collect();
         let is_open = |it: &&Payment| !spent.contains(&it.id) && !self.chain.has_up_to(fork, it);
         let purchases = self.lottery.purchases.borrow();
         purchases.payments.iter().filter(is_open).take(PAYMENTS_PER_BLOCK_MAX).copied().collect()
@@ -60,7 +69,7 @@ impl Miner {
     pub(crate) fn has_payment_to_replace(&self) -> bool {
         let made = self.lottery.purchases.borrow().payments.len();
         made < self.lottery.config.gossip.client.count as usize
-            || self.attack.private.iter().any(|block| !block.payments.is_empty())
+            || !self.attack.with_payments.is_empty()
             || !self.conflicting_payments().is_empty()
     }
 
@@ -73,7 +82,7 @@ impl Miner {
         let parent = self.attack.tip();
         let height = self.attack.private_height().max(self.chain.height_of(parent)) + 1;
         let block = self.make_block(parent, height, payments, cx);
-        self.attack.private.push(block);
+        self.attack.keep_secret(block);
     }
 
     /// The first secret block that takes back a payment for which the merchant has shipped,
@@ -88,7 +97,11 @@ impl Miner {
         let takes_back = |payment: &Payment| {
             payment.version == B && shipments.get(&payment.id).is_some_and(|&then| height > then)
         };
-        self.attack.private.iter().find(|block| block.payments.iter().any(takes_back)).cloned()
+        self.attack
+            .with_payments
+            .iter()
+            .find(|block| block.payments.iter().any(takes_back))
+            .cloned()
     }
 
     /// Publishes the secret chain if that cheats the merchant.
@@ -100,6 +113,7 @@ impl Miner {
         let Some(double_spend) = self.winning_double_spend() else { return };
         self.policy = Policy::Publish;
         let blocks = std::mem::take(&mut self.attack.private);
+        self.attack.with_payments.clear();
         self.publish(node, &blocks, cx);
         self.attack.double_spend = Some(double_spend);
     }
@@ -111,8 +125,9 @@ impl Miner {
         let is_overtaken = |block: &Block| !self.chain.is_on_main_chain(block);
         if self.attack.double_spend.take_if(|block| is_overtaken(block)).is_some() {
             let branch = self.chain.ancestors(old_head).take_while(|block| is_overtaken(block));
-            self.attack.private = branch.cloned().collect();
-            self.attack.private.reverse();
+            for block in branch.cloned().collect::<Vec<_>>().into_iter().rev() {
+                self.attack.keep_secret(block);
+            }
             self.policy = Policy::Private;
         }
     }

@@ -47,6 +47,9 @@ pub(super) enum Policy {
 pub(super) struct Attack {
     /// The blocks that the miner has not published yet, the oldest first.
     private: Vec<Rc<Block>>,
+    /// The few blocks of a double spender's `private` chain that contain payments. Searching the
+    /// whole chain after each block would take quadratic time.
+    with_payments: Vec<Rc<Block>>,
     /// The public block on which the private chain of a double spend is built.
     base: BlockId,
     /// The published block that contains the double spend, as long as it is in the miner's main
