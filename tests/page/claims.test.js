@@ -94,6 +94,19 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
   ['late orders', generals, 'om&n=3&m=1&schedule=crash-0-at-0ms,restart-0-at-50ms', 55_000],
   ['a second traitor', generals, 'om&n=4&t=1&schedule=corrupt-0-at-1ms'],
   ['a run that begins with a pause', lottery, 'lottery&n=2&blocks=2'],
+  [
+    'a pool without power whose miner leaves',
+    lottery,
+    'lottery&n=4&t=2&strategy=selfish&leader=honest&blocks=3&schedule=restore-2-at-900ms',
+    900_000,
+  ],
+  [
+    'a payment that waits in an inbox and is rejected',
+    lottery,
+    'lottery&n=2&client=conflicting&payments=30&network=p2psimpy&graph=complete&until=7s&seed=2',
+    4877983,
+    4884180,
+  ],
 ])) {
   test(`the claims about ${name} are true`, () => {
     checker.check(`v=2&alg=${scenario}`, [...oracles, ...shared.oracles], ticks);

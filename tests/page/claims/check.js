@@ -23,7 +23,7 @@ const LINE_MAX = 17;
  * kinds are as likely to be chosen as those of common ones.
  * @param {RunRecord} run
  * @param {Pick} pick
- * @param {number[]} more further ticks to visit
+ * @param {number[]} more further ticks to visit, at which the messages of all events are read
  * @returns {Visit[]}
  */
 function visitsOf(run, pick, more) {
@@ -45,6 +45,10 @@ function visitsOf(run, pick, more) {
     );
     const flying = oneOf(run.inFlight(tick))?.id;
     const messages = [flying ?? [], some(SAMPLE.messages - 1, () => someEvent()?.message)].flat();
+    if (more.includes(tick))
+      messages.push(
+        ...run.events.flatMap((event) => (event.tick === tick ? (event.message ?? []) : [])),
+      );
     /** @type {Visit['selection'][]} */
     const selections = [null, { kind: 'node', id: nodes[0] }];
     if (messages.length > 0) selections.push({ kind: 'message', id: messages[0] });

@@ -50,11 +50,10 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     const published = secrets.get(parent) ?? -Infinity;
     if (tick <= published && !secrets.has(position)) secrets.set(position, published);
   }
+  /** @type {(tick: number, node: number) => number} -1 for a miner that has had no power so far */
+  const powerRow = (tick, node) => lastUpTo(powerRows, node, powers.tick, tick) ?? -1;
   /** @type {Miners['share']} */
-  function share(tick, node) {
-    const row = lastUpTo(powerRows, node, powers.tick, tick);
-    return row === undefined ? 0 : powers.millionths[row] / MILLION;
-  }
+  const share = (tick, node) => (powers.millionths[powerRow(tick, node)] ?? 0) / MILLION;
   /** @type {Miners['isSecret']} */
   const isSecret = (tick, position) => tick < (secrets.get(position) ?? -Infinity);
   const candidates = chain.blocks.toSorted((one, other) => one.height - other.height);
@@ -63,7 +62,7 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     share,
     tip: (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS,
     isMining: (tick, node) => share(tick, node) > 0 && !faults.crashed(tick, node),
-    isRelay: (tick, node) => tips.relay[tipRow(tick, node)] === 1 && share(tick, node) === 0,
+    isRelay: (tick, node) => powers.relay[powerRow(tick, node)] === 1,
     secrets,
     isSecret,
     // Check the previous tick, because within a tick mining happens before scheduled faults (except

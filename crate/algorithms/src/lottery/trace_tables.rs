@@ -2,7 +2,6 @@
 //! on, the secret blocks, and the merchant's sales. Each row is valid from its tick on. The row of
 //! a secret block refers to the message that published it.
 
-use super::attacks::Policy;
 use super::ending::Miners;
 use super::miner::Miner;
 use crate::gossip::ledger::{self, BlockId, GENESIS, PaymentId};
@@ -23,16 +22,13 @@ pub(super) struct Tip {
     /// The block on which the miner is mining. It can differ from `head` during a double spend, and
     /// with `draw=normal`.
     pub(super) mines_on: BlockId,
-    /// True if this attacker does not mine, because another attacker mines with their combined
-    /// power.
-    pub(super) is_relay: bool,
     /// The number of blocks of its previous chain that the miner abandoned with this change.
     pub(super) replaced: u32,
 }
 
 impl Miner {
-    /// Appends a record to `tips` if the miner's head, the block that it mines on, or its role
-    /// among the attackers has changed. Does nothing unless the full trace is recorded.
+    /// Appends a record to `tips` if the miner's head or the block that it mines on has changed.
+    /// Does nothing unless the full trace is recorded.
     pub(super) fn record_tip(&mut self, tick: Tick) {
         if !self.lottery.is_recorded {
             return;
@@ -40,14 +36,7 @@ impl Miner {
         let head = self.chain.head();
         let old_head = self.tips.last().map_or(GENESIS, |last| last.head);
         let replaced = self.chain.reorg_depth(old_head);
-        let new = Tip {
-            tick,
-            node: self.me,
-            head,
-            mines_on: self.tip(),
-            is_relay: self.policy == Policy::Relay,
-            replaced,
-        };
+        let new = Tip { tick, node: self.me, head, mines_on: self.tip(), replaced };
         if self.tips.last().is_none_or(|last| new.differs_from(last)) {
             self.tips.push(new);
         }
@@ -56,7 +45,7 @@ impl Miner {
 
 impl Tip {
     fn differs_from(&self, old: &Self) -> bool {
-        let state = |tip: &Self| (tip.head, tip.mines_on, tip.is_relay);
+        let state = |tip: &Self| (tip.head, tip.mines_on);
         state(self) != state(old)
     }
 }
@@ -86,11 +75,11 @@ pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
         ("powers", "tick", Cells::of_ticks(powers.iter().map(|it| it.tick), trace)),
         ("powers", "node", Cells::Nodes(each(powers, |it| it.node))),
         ("powers", "millionths", Cells::Numbers(each(powers, |it| share(it.power)))),
+        ("powers", "relay", Cells::Bytes(each(powers, |it| it.is_relay.into()))),
         ("tips", "tick", Cells::of_ticks(tips.iter().map(|tip| tip.tick), trace)),
         ("tips", "node", Cells::Nodes(each(&tips, |tip| tip.node))),
         ("tips", "head", Cells::Numbers(each(&tips, |tip| tip.head))),
         ("tips", "mines_on", Cells::Numbers(each(&tips, |tip| tip.mines_on))),
-        ("tips", "relay", Cells::Bytes(each(&tips, |tip| tip.is_relay.into()))),
         ("tips", "replaced", Cells::Numbers(each(&tips, |tip| tip.replaced))),
         ("sales", "tick", Cells::of_ticks(sales.iter().map(|sale| sale.tick), trace)),
         ("sales", "payment", Cells::Numbers(each(sales, |sale| sale.payment))),

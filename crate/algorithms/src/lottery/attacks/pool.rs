@@ -14,6 +14,8 @@ pub(crate) struct PowerChange {
     pub(crate) tick: Tick,
     pub(crate) node: NodeId,
     pub(crate) power: u64,
+    /// Whether another member of the pool mines in place of `node`.
+    pub(crate) is_relay: bool,
 }
 
 /// The attackers' mining pool, and the resulting power of each miner.
@@ -28,7 +30,9 @@ pub(crate) struct Pool {
     own_power: Vec<u64>,
     /// The power with which each node mines now, after pooling.
     pub(crate) power: Vec<u64>,
-    /// The history of `power`, by time. A node without an entry has no power.
+    /// For each node, whether another member mines in its place now.
+    relays: Vec<bool>,
+    /// The history of `power` and `relays`, by time. A node without an entry has no power.
     pub(crate) changes: Vec<PowerChange>,
     /// The nodes that belong to the attackers' pool at any time of the run, in ascending order.
     /// Empty if there is only one such node.
@@ -50,6 +54,7 @@ impl Pool {
             members: if exists { scenario.faulty.clone() } else { Vec::new() },
             own_power: config.power.clone(),
             power: vec![0; config.power.len()],
+            relays: vec![false; config.power.len()],
             changes: Vec::new(),
             candidates: if exists && attackers.len() > 1 { attackers } else { Vec::new() },
             change_ticks: change_ticks.collect(),
@@ -91,16 +96,20 @@ impl Pool {
 
     fn update_power(&mut self, tick: Tick) {
         let mut powers = self.own_power.clone();
+        let mut relays = vec![false; powers.len()];
         if let [first, others @ ..] = &self.members[..] {
             for &member in others {
+                relays[member as usize] = true;
                 powers[*first as usize] += std::mem::take(&mut powers[member as usize]);
             }
         }
         for (node, &power) in (0..).zip(&powers) {
-            if power != self.power[node as usize] {
-                self.changes.push(PowerChange { tick, node, power });
+            let is_relay = relays[node as usize];
+            if power != self.power[node as usize] || is_relay != self.relays[node as usize] {
+                self.changes.push(PowerChange { tick, node, power, is_relay });
             }
         }
         self.power = powers;
+        self.relays = relays;
     }
 }
