@@ -207,6 +207,18 @@ fn schedule(pick: &mut Pick, algorithm: &str, has_lies: bool) -> String {
 const CHANGED_IN_LOTTERIES: &[&str] =
     &["blocks=", "do=", "loss", "gossip=direct", "adv=selfish", "mine=normal"];
 
+/// Whether a vote with a schedule ended undecided in version 1, and now runs longer. That version
+/// could take such a vote for stuck too early.
+fn is_longer_vote(link: &str, now: &str, then: &str) -> bool {
+    let is_vote = link.contains("alg=majority") || link.contains("alg=neighbours");
+    let last_tick = |summary: &str| summary.split(' ').nth(3)?.parse::<u64>().ok();
+    let mut decisions = then.split(' ').skip(4).flat_map(str::chars);
+    is_vote
+        && link.contains("do=")
+        && decisions.all(|it| it == '-')
+        && last_tick(now) > last_tick(then)
+}
+
 #[test]
 fn random_links_have_the_runs_that_they_had() {
     for algorithm in ALGORITHMS {
@@ -220,7 +232,11 @@ fn random_links_have_the_runs_that_they_had() {
             let has_changed = is_lottery && CHANGED_IN_LOTTERIES.iter().any(|it| link.contains(it));
             let scenario = Scenario::read(&REGISTRY, link, Source::Link).scenario.expect("valid");
             let has_pool = link.contains("adv=private") && scenario.faulty.len() > 1;
-            if !has_changed && !has_pool && !has_random_ties {
+            if !has_changed
+                && !has_pool
+                && !has_random_ties
+                && !is_longer_vote(link, &summary, &expected)
+            {
                 assert_eq!(summary, expected, "{link}");
             }
         });
