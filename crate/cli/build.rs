@@ -30,7 +30,8 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 /// Concatenates the Fluent files with the core's English UI texts: the shared ones, and those of
 /// each algorithm.
 fn english() -> String {
-    let paths = ["translations", "../algorithms/src"].map(Path::new).into_iter().flat_map(files);
+    let paths =
+        ["../core/translations", "../algorithms/src"].map(Path::new).into_iter().flat_map(files);
     paths.filter(|path| path.ends_with("en.ftl")).map(|path| read(&path)).collect()
 }
 
@@ -44,7 +45,9 @@ fn examples() -> String {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let mut sentences = String::new();
     let mut texts = BTreeMap::new();
-    for path in ["examples", "../programs/library"].map(Path::new).into_iter().flat_map(files) {
+    for path in
+        ["../core/examples", "../programs/library"].map(Path::new).into_iter().flat_map(files)
+    {
         if path.extension().is_some_and(|end| end == "bivouac") {
             texts.insert(stem(&path), read(&path).trim().to_owned());
         } else if path.ends_with("en.ftl") {

@@ -5,7 +5,7 @@
 
 use crate::support::repository;
 use crate::support::scenarios::buffer;
-use bivouac::generals::OmReport;
+use bivouac::generals::GeneralsExtension;
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, Scenario, Source, Verdict, preview};
 use std::collections::BTreeMap;
@@ -14,7 +14,7 @@ use std::fs;
 
 /// The examples and the further scenarios by name.
 fn scenarios() -> BTreeMap<String, String> {
-    ["crate/cli/examples", "tests/data/scenarios"]
+    ["crate/core/examples", "tests/data/scenarios"]
         .into_iter()
         .flat_map(|folder| fs::read_dir(repository::path(folder)).expect("a folder of scenarios"))
         .map(|file| file.expect("a file").path())
@@ -67,7 +67,7 @@ fn the_texts_of_the_scenarios_are_canonical() {
 fn scenarios_of_the_generals_end_as_the_theory_says() {
     let said = |name: &str| {
         let run = Run::begin(&REGISTRY, &scenarios()[name]).expect("a run").finish();
-        OmReport::of(&run.report()).expect("generals").clone()
+        GeneralsExtension::of(&run.report()).expect("generals").clone()
     };
     let (held, violated) = (Verdict::Held, Verdict::Violated);
     assert_eq!(said("three-m").recursive.agreement, violated);

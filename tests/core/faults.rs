@@ -2,11 +2,11 @@
 //! the trace. Random schedules check what must hold for all of them.
 
 use crate::support::repository;
-use bivouac::generals::{GeneralsPreview, OmReport};
+use bivouac::generals::{GeneralsExtension, GeneralsPreview};
 use bivouac::programs::Output;
 use bivouac::scenario::Allowed;
 use bivouac::trace::{EventKind, Events, Missed, OUTCOME_NAMES, Record, Trace};
-use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, Source, Verdict, preview};
 
 use crate::support::command::{call, reports};
 use crate::support::scenarios::{Pick, buffer, finish};
@@ -29,7 +29,7 @@ const SCENARIOS: [&str; 14] = [
     "alg=lottery&n=6&t=1&strategy=private&block_time=500ms&blocks=12",
 ];
 
-fn report(text: &str) -> Report {
+fn report(text: &str) -> RunReport {
     finish(text).report()
 }
 
@@ -592,7 +592,7 @@ fn a_changed_message_does_not_make_its_sender_a_traitor() {
 #[test]
 fn a_general_who_becomes_a_traitor_lies_from_then_on() {
     let plain = finish(FOUR).report();
-    assert_eq!(OmReport::of(&plain).expect("generals").recursive.validity, Verdict::Held);
+    assert_eq!(GeneralsExtension::of(&plain).expect("generals").recursive.validity, Verdict::Held);
     let attacks = |list: &str| {
         let report = report(&format!("{FOUR}&schedule={list}&strategy=flip"));
         assert!(!report.nodes[1].correct);

@@ -4,20 +4,20 @@
 //! The scenarios are drawn from fixed seeds, so a failure can be repeated. Its message contains the
 //! text of the scenario, which can be pasted into the page.
 
-use bivouac::generals::{Forecast, GeneralsPreview, OmReport, RuleOutcome};
+use bivouac::generals::{Forecast, GeneralsExtension, GeneralsPreview, RuleOutcome};
 use bivouac::trace::Record;
-use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, Source, Verdict, preview};
 
 use crate::support::scenarios::{
     self, Pick, buffer, exhaustive_tables, finish, random_scenario, random_script,
 };
 
-fn report(text: &str) -> Report {
+fn report(text: &str) -> RunReport {
     finish(text).report()
 }
 
-fn generals(text: &str) -> OmReport {
-    OmReport::of(&report(text)).expect("a scenario of generals").clone()
+fn generals(text: &str) -> GeneralsExtension {
+    GeneralsExtension::of(&report(text)).expect("a scenario of generals").clone()
 }
 
 fn forecast(text: &str) -> Forecast {
@@ -144,7 +144,7 @@ fn the_closed_form_equals_the_run() {
         );
         let forecast = forecast(&text);
         let report = report(&text);
-        let said = OmReport::of(&report).expect("generals");
+        let said = GeneralsExtension::of(&report).expect("generals");
         assert_eq!(forecast.flat.decisions, said.flat.decisions, "{text}");
         assert_eq!(forecast.recursive.decisions, said.recursive.decisions, "{text}");
         for (heard, node) in forecast.heard.iter().zip(&report.nodes) {
@@ -232,7 +232,7 @@ fn a_second_traitor_does_not_change_the_lies_of_the_first() {
 #[test]
 fn with_a_silent_commander_everybody_retreats() {
     let report = report("alg=om&n=5&m=1&faulty=0&strategy=silent");
-    let said = OmReport::of(&report).expect("generals");
+    let said = GeneralsExtension::of(&report).expect("generals");
     assert_eq!(said.recursive.decisions[1..], [Some("r"); 4]);
     assert_eq!(report.messages.sent, 12, "they relay the default to each other");
     assert!(report.nodes.iter().skip(1).all(|node| node.heard["r"] == 3));

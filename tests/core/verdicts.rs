@@ -2,7 +2,7 @@
 //! must follow from the decisions in the report, which reads the state of the nodes.
 
 use bivouac::Verdict::{self, Held, Open, Vacuous, Violated};
-use bivouac::generals::OmReport;
+use bivouac::generals::GeneralsExtension;
 use bivouac::gossip::ledger;
 use bivouac::trace::{EventKind, Record};
 use bivouac::{REGISTRY, Run, RunEnd, Scenario, ViolationReason};
@@ -225,7 +225,7 @@ fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
                     .nodes
                     .iter()
                     .filter(|it| it.correct)
-                    .skip_while(|it| it.id == 0 && OmReport::of(&report).is_some());
+                    .skip_while(|it| it.id == 0 && GeneralsExtension::of(&report).is_some());
                 let all_decided = loyal.clone().all(|it| it.decision.is_some());
                 assert_eq!(
                     all_decided,

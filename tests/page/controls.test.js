@@ -13,7 +13,7 @@ import { pageWith as opened } from './support/commands.js';
 import { describe } from './support/core.js';
 import { LONG } from './support/long.js';
 
-/** @import { Valid } from '../../www/pkg/types.js' */
+/** @import { ParsedScenario } from '../../www/pkg/types.js' */
 
 /**
  * A page that shows a scenario.
@@ -22,11 +22,11 @@ import { LONG } from './support/long.js';
 async function pageWith(text) {
   const store = createStore(reduce, INITIAL_STATE, (notify) => notify());
   const { changeControl, undo } = await opened(text, { store });
-  const valid = () => /** @type {Valid} */ (store.state().preview?.valid);
+  const valid = () => /** @type {ParsedScenario} */ (store.state().preview?.valid);
   const controls = (of = valid()) => store.state().ui?.controls(of) ?? [];
   /**
    * @param {string} name
-   * @param {Valid} [of]
+   * @param {ParsedScenario} [of]
    */
   const control = (name, of) => controls(of).find((one) => one.name === name) ?? assert.fail(name);
   return {

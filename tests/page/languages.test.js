@@ -185,7 +185,7 @@ test('every error and warning of the core has a sentence', () => {
 });
 
 test('every example has a title and says what to look for', () => {
-  const files = readdirSync(new URL('../../crate/cli/examples/', import.meta.url));
+  const files = readdirSync(new URL('../../crate/core/examples/', import.meta.url));
   const names = EXAMPLES.map(({ name }) => name);
   assert.deepEqual(names, suffixesOf('example-'), 'each title has a scenario');
   for (const file of files.filter((name) => name.endsWith('.bivouac'))) {

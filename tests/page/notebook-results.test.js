@@ -13,7 +13,7 @@ import { endingOf, storeAt, stagePicture } from './support/store.js';
 import { paramsOf, withParams } from '../../www/trace/scenario.js';
 import { queriesOf } from '../../www/algorithms/gossip/queries.js';
 
-/** @import { OmReport, Report } from '../../www/pkg/types.js' */
+/** @import { GeneralsExtension, RunReport } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { VoteHistory } from '../../www/trace/votes.js' */
@@ -28,9 +28,9 @@ const reportOf = (text) => run(text).report;
 const margin = (runs) => 4 * Math.sqrt(0.25 / runs);
 /**
  * @param {string} text
- * @returns {Report & OmReport}
+ * @returns {RunReport & GeneralsExtension}
  */
-const generals = (text) => /** @type {Report & OmReport} */ (reportOf(text));
+const generals = (text) => /** @type {RunReport & GeneralsExtension} */ (reportOf(text));
 /** @param {string} text */
 const traceOf = (text) => decode(run(text).buffer);
 

@@ -14,7 +14,7 @@ const HOST = '127.0.0.1';
  * Matches the sources of www/pkg. The page depends on that folder, so a change triggers a build
  * immediately.
  */
-const PKG_SOURCES = /\.rs$|\.toml$|^crate\/(programs\/library|cli\/examples)\/|^www\/worker\//;
+const PKG_SOURCES = /\.rs$|\.toml$|^crate\/(programs\/library|core\/examples)\/|^www\/worker\//;
 /**
  * Matches the URLs that exist only in the built site. The site is rebuilt when a browser requests
  * one.

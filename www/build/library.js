@@ -7,7 +7,7 @@ import { call, initSync } from '../pkg/bivouac_wasm.js';
 
 const WWW = new URL('../', import.meta.url);
 const LIBRARY = new URL('../crate/programs/library/', WWW);
-const EXAMPLES = new URL('../crate/cli/examples/', WWW);
+const EXAMPLES = new URL('../crate/core/examples/', WWW);
 
 /**
  * Reads one algorithm of the library.
@@ -61,7 +61,7 @@ function tables() {
 }
 
 /**
- * Collects the example scenarios from crate/cli/examples and from the library of Python programs.
+ * Collects the example scenarios from crate/core/examples and from the library of Python programs.
  * Each gets its algorithm and its `family`, the group of algorithms by which the page chooses a UI.
  * @param {ReturnType<typeof algorithm>[]} library
  */

@@ -31,9 +31,12 @@ const FEATURES = [
   ...['../algorithms', '../../crate/algorithms/src', '../../crate/programs/library'].flatMap(
     (folder) => pathsIn(join(I18N, folder)),
   ),
-  ...['../programs', '../lessons', '../../crate/cli/examples', '../../crate/cli/translations'].map(
-    (folder) => join(I18N, folder),
-  ),
+  ...[
+    '../programs',
+    '../lessons',
+    '../../crate/core/examples',
+    '../../crate/core/translations',
+  ].map((folder) => join(I18N, folder)),
 ];
 
 /**

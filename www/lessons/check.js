@@ -21,7 +21,7 @@ import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from '.
  * @property {(question: string, text: string) => QuestionAnswer | Promise<QuestionAnswer>} ask
  */
 
-/** @typedef {(line: number, ...problems: string[]) => void} Report records the problems of a line */
+/** @typedef {(line: number, ...problems: string[]) => void} ReportProblem records the problems of a line */
 
 /**
  * The core sorts scenarios into bands by their estimated cost. The page computes runs in these
@@ -67,7 +67,7 @@ export async function problemsOfRuns({ steps }, { preview }) {
   const runs = new Map(steps.map(({ runLine, scenario }) => [runLine, scenario]));
   /** @type {Problem[]} */
   const problems = [];
-  /** @type {Report} */
+  /** @type {ReportProblem} */
   const report = (line, ...found) => problems.push(...found.map((problem) => ({ line, problem })));
   for (const [line, scenario] of runs) {
     const found = await preview(withoutMoment(scenario).plain);
@@ -92,7 +92,7 @@ export async function problemsOfRuns({ steps }, { preview }) {
  * that the comment names must exist.
  * @param {Step} step
  * @param {Core['preview']} preview
- * @param {Report} report
+ * @param {ReportProblem} report
  */
 async function checkRemarks({ scenario, remarks }, preview, report) {
   for (const { node, changes, line } of remarks) {
@@ -108,7 +108,7 @@ async function checkRemarks({ scenario, remarks }, preview, report) {
  * exist, and the side-by-side runs must be valid and small enough.
  * @param {Step} step
  * @param {Core['preview']} preview
- * @param {Report} report
+ * @param {ReportProblem} report
  */
 async function checkShow({ scenario, show, trial }, preview, report) {
   const { follow, worlds, line } = show;
@@ -135,7 +135,7 @@ async function checkShow({ scenario, show, trial }, preview, report) {
  * solution, are known scenario keys.
  * @param {Step} step
  * @param {Core['preview']} preview
- * @param {Report} report
+ * @param {ReportProblem} report
  */
 async function checkSettings({ scenario, goal }, preview, report) {
   if (!goal) return;

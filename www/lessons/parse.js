@@ -12,7 +12,7 @@ import { numberIn, stepsOf } from './tasks.js';
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
 /** @import { Problem, Remark, Show } from '../store/lesson-state.js' */
-/** @import { Formula, Positioned, Report } from '../markdown/parse.js' */
+/** @import { Formula, Positioned, ReportProblem } from '../markdown/parse.js' */
 
 /**
  * @typedef {object} Lesson
@@ -154,7 +154,7 @@ const TASKS = ['question', 'goal', 'lies', 'try'];
 /**
  * @param {Step} step
  * @param {RootContent} node
- * @param {Report} report
+ * @param {ReportProblem} report
  */
 function addToStep(step, node, report) {
   if (node.type !== 'leafDirective' && node.type !== 'containerDirective') {
@@ -189,7 +189,7 @@ function addToStep(step, node, report) {
 /**
  * @param {Directives} node
  * @param {string} name
- * @param {Report} report
+ * @param {ReportProblem} report
  */
 function attribute(node, name, report) {
   const value = node.attributes?.[name];
@@ -199,7 +199,7 @@ function attribute(node, name, report) {
 
 /**
  * @param {Directives} node
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {Question}
  */
 function questionOf(node, report) {
@@ -238,7 +238,7 @@ function questionOf(node, report) {
 /**
  * @param {Directives} node
  * @param {string} name
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {number} 0 if the attribute is missing
  */
 function numberAttribute(node, name, report) {
@@ -252,7 +252,7 @@ function numberAttribute(node, name, report) {
  * Parses the choices of a question whose answer the lesson's author gives. In the Markdown list,
  * `[x]` marks the right choice and `[ ]` the others.
  * @param {Directives} node
- * @param {Report} report
+ * @param {ReportProblem} report
  */
 function markedChoicesIn(node, report) {
   const items = (listOf(node)?.children ?? []).map((item, index) => {
@@ -272,7 +272,7 @@ function markedChoicesIn(node, report) {
 /**
  * @param {Directives} node
  * @param {Show} show
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {Goal}
  */
 function goalOf(node, show, report) {
@@ -294,7 +294,7 @@ function goalOf(node, show, report) {
 
 /**
  * @param {Directives} node
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {Goal}
  */
 function liesOf(node, report) {
@@ -345,7 +345,7 @@ function beforeList(node) {
 /**
  * Parses a task's choices. Each list item begins with its value in backticks.
  * @param {Directives} node
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {Choice[]}
  */
 const choicesIn = (node, report) =>
@@ -353,7 +353,7 @@ const choicesIn = (node, report) =>
 
 /**
  * @param {ListItem} item
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {Choice[]}
  */
 function choiceOf(item, report) {

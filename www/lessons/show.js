@@ -11,7 +11,7 @@ import { withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
-/** @import { Report } from '../markdown/parse.js' */
+/** @import { ReportProblem } from '../markdown/parse.js' */
 /** @import { Remark, Show, World } from '../store/lesson-state.js' */
 /** @import { Step } from './parse.js' */
 
@@ -31,7 +31,7 @@ const ATTRIBUTES = {
 /**
  * The attributes of a directive, and functions that check their values.
  * @param {Directives} node
- * @param {Report} report
+ * @param {ReportProblem} report
  */
 function attributesOf(node, report) {
   /**
@@ -64,7 +64,7 @@ function attributesOf(node, report) {
  * Parses an attribute that holds a time.
  * @param {Directives} node
  * @param {string} name
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {number | null} a tick; null if the attribute is missing or invalid
  */
 export function timeAttribute(node, name, report) {
@@ -79,7 +79,7 @@ export function timeAttribute(node, name, report) {
 /**
  * Parses a `::remark` directive.
  * @param {Directives} node
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {Remark}
  */
 export function remarkOf(node, report) {
@@ -102,7 +102,7 @@ export function remarkOf(node, report) {
  * display options inherited from the previous step.
  * @param {Step} step
  * @param {Directives} node
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {Show}
  */
 export function withDirective(step, node, report) {

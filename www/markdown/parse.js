@@ -25,7 +25,7 @@ import { withRetry } from '../platform/loading.js';
  * @property {import('./formulas.js').MathElement} [mathml] the formula as MathML; set by `typeset`
  */
 /** @typedef {{ position?: import('unist').Position }} Positioned */
-/** @typedef {(node: Positioned, problem: string) => void} Report */
+/** @typedef {(node: Positioned, problem: string) => void} ReportProblem */
 
 /**
  * Options for the Markdown parser that disable HTML, indented code blocks (indentation is used only
@@ -67,7 +67,7 @@ const definitionsIn = (node) =>
  * with each formula as a `Formula`.
  * @param {string} markdown
  * @param {Map<string, string>} pictures the data URLs that `readSource` replaced with placeholders
- * @param {Report} report
+ * @param {ReportProblem} report
  * @returns {{ tree: Root, formulas: Formula[] }}
  */
 export function readMarkdown(markdown, pictures, report) {

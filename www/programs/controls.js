@@ -9,7 +9,7 @@ import {
   wholeNumbers,
 } from '../store/controls.js';
 
-/** @import { Valid } from '../pkg/types.js' */
+/** @import { ParsedScenario } from '../pkg/types.js' */
 
 /**
  * The control offers at most this many nodes. With more, a program that sends exponentially many
@@ -19,7 +19,7 @@ const NODES_MAX = 7;
 const FAULTY_MAX = 3;
 const CLIENTS_MAX = 8;
 
-/** @param {Valid} valid */
+/** @param {ParsedScenario} valid */
 const clientsControl = (valid) =>
   setting(valid, 'clients', {
     form: 'stepper',
@@ -29,7 +29,7 @@ const clientsControl = (valid) =>
 
 /**
  * Returns the controls that are shown above the stage for a Python program.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  */
 export const controls = (valid) => [
   ...sizeControls(valid, { most: NODES_MAX, faultyMost: FAULTY_MAX }),

@@ -4,7 +4,7 @@
 import { t } from '../i18n/index.js';
 import { axis, lossAxis } from '../store/controls.js';
 
-/** @import { Valid } from '../pkg/types.js' */
+/** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { ManyRuns } from '../store/algorithm-ui.js' */
 
 /**
@@ -17,7 +17,7 @@ const HARDER = { crash: 'silent', random: 'equivocate' };
 
 /**
  * Returns the charts that the tab "Many runs" offers for a Python program.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {ManyRuns}
  */
 export function manyRuns({ properties, values, given }) {

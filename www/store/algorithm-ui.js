@@ -29,10 +29,10 @@
  * the core, and a tick is a microsecond of simulated time.
  * @typedef {object} AlgorithmUi
  * @property {string} name the UI's name, which is part of the keys of some UI texts in lessons
- * @property {(valid: import('../pkg/types.js').Valid) => import('./controls.js').Control[]}
+ * @property {(valid: import('../pkg/types.js').ParsedScenario) => import('./controls.js').Control[]}
  *   controls the controls above the stage: at most seven, not counting switches and the seed
- * @property {(valid: import('../pkg/types.js').Valid) => ManyRuns} manyRuns
- * @property {(valid: import('../pkg/types.js').Valid) => string | false} [firstStrategy] the
+ * @property {(valid: import('../pkg/types.js').ParsedScenario) => ManyRuns} manyRuns
+ * @property {(valid: import('../pkg/types.js').ParsedScenario) => string | false} [firstStrategy] the
  *   strategy to set when the user makes a node faulty on the stage and no other node is faulty;
  *   false keeps the default strategy
  * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
@@ -76,7 +76,7 @@
  *   appear below the Story once playback has reached the end
  * @property {(state: State) => View | null} [beside] returns the view that a lesson shows beside
  *   the stage, if any
- * @property {(valid: import('../pkg/types.js').Valid) => ShownResult | null} [resultWithoutRun] the
+ * @property {(valid: import('../pkg/types.js').ParsedScenario) => ShownResult | null} [resultWithoutRun] the
  *   result of a scenario that has too many messages to simulate, if the core can compute it
  *   directly
  * @property {WorldParts} [world] how a lesson shows runs side by side

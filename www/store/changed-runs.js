@@ -4,7 +4,7 @@
 
 import { paramsOf } from '../trace/scenario.js';
 
-/** @import { Report, Valid } from '../pkg/types.js' */
+/** @import { RunReport, ParsedScenario } from '../pkg/types.js' */
 
 /**
  * Above this number of nodes, version 3 no longer simulates the messages of a vote among
@@ -16,7 +16,7 @@ const SIMULATED_MAX = 256;
  * Whether a link may be older than version 3.0. Such a link has no digest, and has either `v=1` or
  * the checksum that the dialog "Share" adds.
  * @param {string} text
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  */
 export function mayBeOld(text, { digest }) {
   const { v, c } = paramsOf(text);
@@ -25,8 +25,8 @@ export function mayBeOld(text, { digest }) {
 
 /**
  * Whether version 3.0 or a later one may have changed the run of this scenario.
- * @param {Valid} valid
- * @param {Report} report
+ * @param {ParsedScenario} valid
+ * @param {RunReport} report
  */
 export function mayHaveChanged({ algorithm, n, values }, { limit }) {
   if (algorithm === 'lottery' || values.requests === 'on') return true;

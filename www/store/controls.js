@@ -7,7 +7,7 @@ import { formatNumber, formatPercent, t } from '../i18n/index.js';
 import { amountOf } from '../trace/scenario.js';
 import { MS, SECOND } from '../trace/time.js';
 
-/** @import { Valid } from '../pkg/types.js' */
+/** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Changes } from '../trace/scenario.js' */
 /** @import { Axis } from './algorithm-ui.js' */
 
@@ -62,7 +62,7 @@ export const percentText = (share) => formatPercent(amountOf(share));
 
 /**
  * A control that sets one key of the scenario and nothing else.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {string} key
  * @param {Omit<Control, 'name' | 'value' | 'change'>} looks
  * @returns {Control}
@@ -77,7 +77,7 @@ export const setting = ({ values }, key, looks) => ({
 /**
  * The changes that make `count` of `n` nodes faulty. Nodes that the user made faulty individually
  * stay faulty where possible, and further ones are taken from the highest ids.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {number} n
  * @param {number} count
  * @returns {Changes}
@@ -93,7 +93,7 @@ export function faultyChanges({ faulty, given, values }, n, count) {
 
 /**
  * The steppers for the number of nodes and of faulty nodes. At least one node stays correct.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {{ most: number, faultyMost?: number }} range the maximum numbers of nodes and of faulty
  *   nodes
  * @returns {Control[]}
@@ -125,7 +125,7 @@ export const sizeControls = (valid, { most, faultyMost = most - 1 }) => [
 
 /**
  * The slider for the probability that a message is lost.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  */
 export const lossControl = (valid) =>
   setting(valid, 'loss', {
@@ -137,7 +137,7 @@ export const lossControl = (valid) =>
 
 /**
  * The slider for the message delay. Moving it replaces any delays by region.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control}
  */
 export const delayControl = ({ values }) => ({
@@ -152,7 +152,7 @@ export const delayControl = ({ values }) => ({
 
 /**
  * The change that increments the scenario's seed.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Changes}
  */
 export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });

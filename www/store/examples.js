@@ -1,5 +1,5 @@
 // The examples: ready-made scenarios that each show one idea. The build collects them from
-// crate/cli/examples and the program library. A scenario is listed only if there is a UI text with
+// crate/core/examples and the program library. A scenario is listed only if there is a UI text with
 // the key `example-<name>`, and the order of those keys in the English file is the order of the
 // list.
 

@@ -13,11 +13,11 @@ import { listOf, paramsOf, withParams } from '../trace/scenario.js';
 import { parseTime, tickOf, writeTime } from '../trace/time.js';
 import { literalOf, valueCode, valueName } from '../trace/votes.js';
 
-/** @import { Valid } from '../pkg/types.js' */
+/** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Changes } from '../trace/scenario.js' */
 
-/** @typedef {{ run: Run, scenario: string, valid: Valid, now: number }} RunMoment */
+/** @typedef {{ run: Run, scenario: string, valid: ParsedScenario, now: number }} RunMoment */
 /**
  * A fault to add to the schedule. `message` is a message id in the trace. `value` is a delay in
  * ticks, the name of a new value, or the command of a request, depending on `kind`.

@@ -68,7 +68,7 @@ import { clamp } from '../trace/clamp.js';
  * An earlier run that is shown beside the run on the page.
  * @typedef {object} Comparison
  * @property {string} scenario the scenario of the earlier run
- * @property {import('../pkg/types.js').Valid} [valid] the earlier run's settings, once the core has
+ * @property {import('../pkg/types.js').ParsedScenario} [valid] the earlier run's settings, once the core has
  *   parsed them
  * @property {import('../trace/run.js').Run[]} runs the earlier run and the run on the page, as far
  *   as they are computed

@@ -3,12 +3,12 @@
 
 import { range } from 'd3-array';
 
-/** @import { Report } from '../pkg/types.js' */
+/** @import { RunReport } from '../pkg/types.js' */
 /** @import { AlgorithmUi } from '../store/algorithm-ui.js' */
 /** @import { Trace } from './decode.js' */
 /** @import { Index } from './trace-index.js' */
 
-/** @typedef {{ trace: Trace, index: Index, report: Report, ui: AlgorithmUi }} Run */
+/** @typedef {{ trace: Trace, index: Index, report: RunReport, ui: AlgorithmUi }} Run */
 
 /**
  * Lists the nodes to which a node has a link in the network graph.

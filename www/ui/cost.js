@@ -8,7 +8,7 @@ import * as icons from './icons.js';
 import { formatNumber, t } from '../i18n/index.js';
 import { MS } from '../trace/time.js';
 
-/** @import { Valid, Condition, Preview } from '../pkg/types.js' */
+/** @import { ParsedScenario, Condition, Preview } from '../pkg/types.js' */
 
 /**
  * For each precondition of an algorithm, as the core names it, the end of the key of its UI text
@@ -58,14 +58,14 @@ const aim = ({ left, right }) =>
 
 /**
  * Renders the algorithm's preconditions, such as n >= 3f + 1, and whether the scenario meets each.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  */
 export const conditionList = ({ conditions, has_program }) =>
   html`<ul class="conditions">${conditions.map(has_program ? aim : condition)}</ul>`;
 
 /**
  * A sentence that says how many messages a run sends, exactly or as an estimate.
- * @param {Valid['cost']} cost
+ * @param {ParsedScenario['cost']} cost
  */
 export const messageCount = ({ exact, messages }) =>
   t(exact ? 'cost-exact' : 'cost-estimate', countArgs(messages));
@@ -87,7 +87,7 @@ export function refusalOf(preview) {
 /**
  * Renders a warning for an expensive scenario, with buttons for similar scenarios that are cheap
  * enough. Returns null if the cost is low.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {(changes: Record<string, string | null>) => void} change
  */
 export function costCard(valid, change) {

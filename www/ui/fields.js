@@ -6,13 +6,13 @@ import { has, t } from '../i18n/index.js';
 import { setting } from '../store/controls.js';
 import { onValue } from './view.js';
 
-/** @import { Valid } from '../pkg/types.js' */
-/** @typedef {{ family?: string }} Named the scenario or algorithm whose wording is used */
+/** @import { ParsedScenario } from '../pkg/types.js' */
+/** @typedef {{ family?: string }} Subject the scenario or algorithm whose wording is used */
 
 /**
  * Returns the label of a setting or of one of its values. It tries three keys of UI texts in turn:
  * the one for this group of algorithms, the general one, and the one for the checker's settings.
- * @param {Named} named
+ * @param {Subject} subject
  * @param {string} name `key` or `key.option`
  */
 function wordFor({ family }, name) {
@@ -23,19 +23,19 @@ function wordFor({ family }, name) {
 /**
  * Returns a setting's label in the user's language, or the setting's key if there is no UI text for
  * it.
- * @param {Named} named
+ * @param {Subject} subject
  * @param {string} key
  */
-export const labelOf = (named, key) => wordFor(named, key) ?? key;
+export const labelOf = (subject, key) => wordFor(subject, key) ?? key;
 
 /**
  * Returns the label of a setting's value in the user's language, or the value itself if there is no
  * UI text for it.
- * @param {Named} named
+ * @param {Subject} subject
  * @param {string} key
  * @param {string} option
  */
-export const optionName = (named, key, option) => wordFor(named, `${key}.${option}`) ?? option;
+export const optionName = (subject, key, option) => wordFor(subject, `${key}.${option}`) ?? option;
 
 /**
  * Renders the `<option>` elements of a `<select>`.
@@ -63,7 +63,7 @@ export const dropDown = (name, label, items, choose, look = '') =>
 
 /**
  * A drop-down control that offers the given values of a setting, with their translated labels.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {string} key
  * @param {string[]} positions
  */

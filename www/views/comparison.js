@@ -15,11 +15,11 @@ import { markedValue, plainText } from '../ui/values.js';
 import { SENTENCE_END } from './story/sentence.js';
 import { badges, summaryOf } from './verdicts.js';
 
-/** @import { Valid } from '../pkg/types.js' */
+/** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 
-/** @typedef {{ valid: Valid, run: Run }} Side */
+/** @typedef {{ valid: ParsedScenario, run: Run }} Side */
 
 /**
  * The title above a compared run names the settings that differ. It lists at most `ITEMS_MAX` items
@@ -103,8 +103,8 @@ function settingText(key, own, other) {
 
 /**
  * The keys of the settings that differ between two scenarios and that at least one sets explicitly.
- * @param {Valid} one
- * @param {Valid} other
+ * @param {ParsedScenario} one
+ * @param {ParsedScenario} other
  */
 function differingKeys(one, other) {
   const given = [...new Set([...one.given, ...other.given])];
@@ -121,7 +121,7 @@ function differingKeys(one, other) {
 const titlesOf = memoizeLast(
   /**
    * @param {readonly Run[]} runs
-   * @param {...Valid} settings
+   * @param {...ParsedScenario} settings
    */
   (runs, ...settings) => {
     const sides = runs.map((run, i) => ({ run, valid: settings[i] }));
@@ -146,7 +146,7 @@ export function sideOf(state, side) {
   const { comparison, preview, now } = state;
   const runs = worldRuns(state);
   const run = runs[side];
-  const settings = /** @type {Valid[]} */ ([comparison?.valid, preview?.valid]);
+  const settings = /** @type {ParsedScenario[]} */ ([comparison?.valid, preview?.valid]);
   const { ticks } = run.trace.header;
   const name = t(side === 0 ? 'comparison-side.before' : 'comparison-side.after');
   const { verdict, label } = summaryOf(badges(run, now));

@@ -5,7 +5,7 @@
 //! This example shows that three generals cannot tolerate one traitor:
 //!
 //! ```
-//! use bivouac_algorithms::generals::{OmReport, OralMessages};
+//! use bivouac_algorithms::generals::{GeneralsExtension, OralMessages};
 //! use bivouac_protocol::monitor::Verdict;
 //! use bivouac_protocol::{Registry, run::Run};
 //! use std::sync::LazyLock;
@@ -15,7 +15,7 @@
 //!
 //! let report = Run::begin(&REGISTRY, "alg=om&n=3&t=1").unwrap().finish().report();
 //! assert_eq!(report.verdict["validity"], Verdict::Violated);
-//! assert_eq!(OmReport::of(&report).unwrap().plan, Some("r"));
+//! assert_eq!(GeneralsExtension::of(&report).unwrap().plan, Some("r"));
 //! ```
 
 pub mod ben_or;

@@ -89,7 +89,7 @@ impl QuestionAnswer {
 /// stopped. Whenever evaluating the question needs the checker, that check is run, and the question
 /// is evaluated again with its result.
 #[derive(Debug)]
-pub struct Inquiry {
+pub struct QuestionJob {
     registry: &'static Registry,
     question: String,
     scenario: String,
@@ -129,7 +129,7 @@ impl Checks<'_> {
     }
 }
 
-impl Inquiry {
+impl QuestionJob {
     /// Begins to answer `question` about the scenario with the text `scenario`.
     pub fn new(registry: &'static Registry, question: &str, scenario: &str) -> Self {
         let question = question.into();
@@ -169,9 +169,9 @@ pub fn answer(
     question: &str,
     scenario: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
-    let mut inquiry = Inquiry::new(registry, question, scenario);
+    let mut job = QuestionJob::new(registry, question, scenario);
     loop {
-        if let Some(answer) = inquiry.advance(u32::MAX) {
+        if let Some(answer) = job.advance(u32::MAX) {
             return answer;
         }
     }

@@ -4,12 +4,12 @@ use crate::input::for_shell;
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
 use crate::texts::{self, visible};
 use bivouac::Family;
-use bivouac::generals::{GeneralsPreview, OmReport, RuleOutcome};
+use bivouac::generals::{GeneralsExtension, GeneralsPreview, RuleOutcome};
 use bivouac::gossip::{PaymentReport, ledger};
 use bivouac::programs::{Command, Output, Printed};
 use bivouac::trace::{CHANGE_NAMES, Changes, EventKind, NO_VALUE, NONE};
 use bivouac::{
-    FaultReport, NodeReport, Preview, REGISTRY, Report, Run, Value, Verdict, milliseconds,
+    FaultReport, NodeReport, Preview, REGISTRY, Run, RunReport, Value, Verdict, milliseconds,
 };
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,7 +21,7 @@ const VALUE_MAX: usize = 200;
 /// Prints a finished run below a heading. If its program failed, there are no tables.
 pub(crate) fn text(
     heading: &str,
-    report: &Report,
+    report: &RunReport,
     run: &Run,
     out: &mut dyn Write,
 ) -> io::Result<()> {
@@ -39,7 +39,7 @@ pub(crate) fn text(
     if !report.verdict.0.is_empty() {
         writeln!(out, "{}", verdicts(all))?;
     }
-    if let Some(OmReport { recursive, flat, .. }) = OmReport::of(report)
+    if let Some(GeneralsExtension { recursive, flat, .. }) = GeneralsExtension::of(report)
         && recursive.decisions != flat.decisions
     {
         answer("by OM(m)", recursive, out)?;
@@ -67,9 +67,9 @@ pub(crate) fn text(
     writeln!(out, "{}", paint(DIM, totals(report, run)))
 }
 
-fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+fn tables(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     faults(report, out)?;
-    match OmReport::of(report) {
+    match GeneralsExtension::of(report) {
         Some(_) => return generals(report, out),
         None if run.scenario().family() == Family::Payments => payments(report, out)?,
         None if run.trace().has_messages() => nodes(report, run, out)?,
@@ -87,7 +87,7 @@ fn tables(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Prints the table of client commands, with their times and results.
-fn history(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+fn history(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let time = |tick| format!("{} ms", milliseconds(tick));
     let row = |command: &Command| {
         let result = command.answered.map(|_| command.result.to_string());
@@ -104,7 +104,7 @@ fn history(report: &Report, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Formats the summary line of a run: rounds, messages, duration and digest.
-fn totals(report: &Report, run: &Run) -> String {
+fn totals(report: &RunReport, run: &Run) -> String {
     // For a Python program, show the number of rounds only if the run really has rounds. For a
     // built-in algorithm, rely on the report, because OM(m) counts rounds but has no time spans for
     // them.
@@ -156,14 +156,14 @@ fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> Strin
 }
 
 /// Prints the table of the schedule entries that had an effect.
-fn faults(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+fn faults(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let done = report.schedule.iter().filter(|it| it.missed.is_none());
     let time = |entry: &FaultReport| format!("{} ms", milliseconds(entry.tick.unwrap_or(0)));
     let rows = done.map(|it| vec![time(it), visible(&it.text)]);
     style::table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)
 }
 
-fn generals(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+fn generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let row = |node: &NodeReport| {
         let role = match (node.id, node.correct) {
             (0, true) => "commander".into(),
@@ -183,7 +183,7 @@ fn generals(report: &Report, out: &mut dyn Write) -> io::Result<()> {
     style::table(&heading, &report.nodes.iter().map(row).collect::<Vec<_>>(), out)
 }
 
-fn nodes(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+fn nodes(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let row = |(node, state): (&NodeReport, String)| {
         let heard = node.heard.iter().map(|(value, &count)| (&**value, count));
         let decision = node.decision.as_deref().unwrap_or_default();
@@ -201,7 +201,7 @@ fn nodes(report: &Report, run: &Run, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Prints how many correct nodes hold each value, for a run that is too large for a table of nodes.
-fn holders(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+fn holders(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let mut holders = BTreeMap::<&str, u32>::new();
     for value in report.nodes.iter().filter(|node| node.correct).flat_map(|node| &node.holds) {
         *holders.entry(value).or_default() += 1;
@@ -267,7 +267,7 @@ fn python(value: &Json) -> String {
 }
 
 /// Prints how many honest nodes end with each version of each payment.
-fn payments(report: &Report, out: &mut dyn Write) -> io::Result<()> {
+fn payments(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let honest: BTreeSet<usize> =
         report.nodes.iter().filter(|node| node.correct).map(|node| node.id as usize).collect();
     let row = |payment: &PaymentReport| {

@@ -4,7 +4,7 @@ use crate::error::{EXIT_COST, EXIT_INPUT, EXIT_PROGRAM, Error, Result};
 use crate::input::{self, InputArguments};
 use crate::output::Output;
 use crate::{report, texts};
-use bivouac::{InputError, REGISTRY, Report, Run, Source, preview};
+use bivouac::{InputError, REGISTRY, Run, RunReport, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, Write};
 use std::path::PathBuf;
@@ -163,7 +163,7 @@ fn errors_json(errors: impl IntoIterator<Item = serde_json::Value>) -> serde_jso
 }
 
 /// A warning if the run's digest differs from the one that the scenario's key `d` expects.
-fn digest_mismatch(run: &Run, report: &Report) -> Option<String> {
+fn digest_mismatch(run: &Run, report: &RunReport) -> Option<String> {
     let expected = run.scenario().expected_digest.as_ref()?;
     let digest = &report.digest;
     (!digest.starts_with(expected))
@@ -172,7 +172,7 @@ fn digest_mismatch(run: &Run, report: &Report) -> Option<String> {
 
 fn write_run(
     run: &Run,
-    report: &Report,
+    report: &RunReport,
     arguments: &RunArguments,
     out: &mut Output,
 ) -> io::Result<()> {

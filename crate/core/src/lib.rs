@@ -28,7 +28,7 @@ pub use bivouac_analysis::{assignment, check, plain_text, sweep, with_constants}
 pub use bivouac_protocol::limit::Limit;
 pub use bivouac_protocol::monitor::Verdict;
 pub use bivouac_protocol::preview::{Preview, preview};
-pub use bivouac_protocol::report::{FaultReport, Measure, NodeReport, Report};
+pub use bivouac_protocol::report::{FaultReport, Measure, NodeReport, RunReport};
 pub use bivouac_protocol::run::Run;
 pub use bivouac_protocol::violation::{NodeFields, RunEnd, Violation, ViolationReason};
 pub use bivouac_protocol::{Family, MAJOR_VERSION, Registry, Scenario};

@@ -26,16 +26,16 @@ impl TypeVisitor for Declarations {
 /// automatically.
 type Roots = (
     (crate::Request, crate::describe::Description, preview::Preview, encode::Header),
-    (protocol::report::Report, protocol::run::Progress, programs::ProgramCall),
-    (generals::OmReport, generals::ReportTree, check::CheckProgress, check::CheckReport),
+    (protocol::report::RunReport, protocol::run::Progress, programs::ProgramCall),
+    (generals::GeneralsExtension, generals::ReportTree, check::CheckProgress, check::CheckReport),
     (assignment::Assignment, assignment::AssignmentError, assignment::Grade),
     (bivouac_analysis::questions::QuestionAnswer, bivouac_interpreter::Problem),
     (bivouac_interpreter::TracebackEntry, protocol::assumptions::Assumption),
-    (preview::Valid, check::exhaustive::Progress),
+    (preview::ParsedScenario, check::exhaustive::Progress),
     Extensions,
 );
 
-/// The types of the extra fields that algorithms add to shared types such as `Report`. `EXTENDED`
+/// The types of the extra fields that algorithms add to shared types such as `RunReport`. `EXTENDED`
 /// declares which shared type each one extends.
 type Extensions = (
     (generals::GeneralsPreview, lottery::LotteryPreview, programs::ProgramPreview),
@@ -45,8 +45,8 @@ type Extensions = (
 );
 
 const EXTENDED: [&str; 4] = [
-    "export type Valid = SharedValid & Partial<GeneralsPreview & LotteryPreview & ProgramPreview>;",
-    "export type Report = SharedReport & Partial<PaymentsExtension & ProgramExtension>;",
+    "export type ParsedScenario = SharedParsedScenario & Partial<GeneralsPreview & LotteryPreview & ProgramPreview>;",
+    "export type RunReport = SharedRunReport & Partial<PaymentsExtension & ProgramExtension>;",
     "export type Header = SharedHeader & Partial<PaymentsHeader & ProgramHeader>;",
     "export type Assumption = SharedAssumption | GeneralsAssumption | LotteryAssumption;",
 ];

@@ -1,5 +1,5 @@
 //! What can be wrong with a program, as codes with parameters. Their translations are in
-//! `crate/cli/translations`.
+//! `crate/core/translations`.
 
 use crate::value::Value;
 use serde::Serialize;

@@ -3,7 +3,7 @@
 //! [`Registry`], and each protocol adds its own [`Extension`] to a report.
 //!
 //! A run goes through these steps: [`Scenario::parse`] validates a text, [`run::Run`] simulates it
-//! in slices, and the finished run yields a [`report::Report`] and an [encoded trace](encode) for
+//! in slices, and the finished run yields a [`report::RunReport`] and an [encoded trace](encode) for
 //! the page. A limit can end a run early, but changes nothing that happens before it; see
 //! [`limit`].
 //!

@@ -25,14 +25,14 @@ pub struct Preview {
     pub notices: Vec<Notice>,
     /// The scenario that remains after invalid keys are dropped, or `None` if not even the
     /// algorithm is known.
-    #[cfg_attr(feature = "types", ts(type = "Valid | null"))]
-    pub valid: Option<Valid>,
+    #[cfg_attr(feature = "types", ts(type = "ParsedScenario | null"))]
+    pub valid: Option<ParsedScenario>,
 }
 
 /// The description of the scenario that remains after invalid keys are dropped.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedValid"))]
-pub struct Valid {
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedParsedScenario"))]
+pub struct ParsedScenario {
     /// The text of the scenario in its standard form, with keys in a fixed order and defaults
     /// omitted.
     pub scenario: String,
@@ -136,8 +136,8 @@ pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Previ
     }
 }
 
-fn valid(scenario: &Scenario) -> Valid {
-    Valid {
+fn valid(scenario: &Scenario) -> ParsedScenario {
+    ParsedScenario {
         scenario: scenario.text(),
         values: scenario.values_by_key(),
         given: scenario.settings.keys(),

@@ -12,12 +12,12 @@ use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 
 /// The display name of a value, such as `a`, or `None` where a node has no value.
-pub type Named = Option<&'static str>;
+pub type ValueLabel = Option<&'static str>;
 
 /// The report on a finished run.
 #[derive(Clone, Debug, Serialize)]
-#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedReport"))]
-pub struct Report {
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "SharedRunReport"))]
+pub struct RunReport {
     /// The text of the scenario in its standard form, with keys in a fixed order and defaults
     /// omitted.
     pub scenario: String,
@@ -124,7 +124,7 @@ pub struct NodeReport {
 
 /// Reports on a finished run. A node that was Byzantine at any time, or is crashed at the end,
 /// counts as faulty.
-pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
+pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> RunReport {
     let trace = run.trace();
     let faults = run.faults();
     let mut judgement = run.judge(scenario);
@@ -142,7 +142,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> Report {
         measures.clear();
     }
     let nodes = nodes(scenario, trace, &decisions, &held, &run.value_names(scenario));
-    Report {
+    RunReport {
         scenario: scenario.text(),
         engine: crate::MAJOR_VERSION,
         digest: trace.digest(),
@@ -188,7 +188,7 @@ pub fn as_optional_milliseconds<S: Serializer>(
 
 /// Converts numeric `values` to the names that `scenario` shows for them, such as `a` and `b`. An
 /// entry that is `None` stays `None`.
-pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<Named> {
+pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<ValueLabel> {
     values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
 }
 
@@ -251,7 +251,7 @@ fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
     given.filter_map(|entry| outcomes.find(|(one, _)| *one == entry)).map(report).collect()
 }
 
-/// The protocol-specific part of the report on a run. [`report`] completes it into a [`Report`].
+/// The protocol-specific part of the report on a run. [`report`] completes it into a [`RunReport`].
 #[derive(Clone, Debug)]
 pub struct ProtocolReport {
     /// What each node decided, by id.

@@ -5,7 +5,7 @@ use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::encode::NamedColumn;
 use crate::limit::Limit;
 use crate::monitor::Judgement;
-use crate::report::{Report, report};
+use crate::report::{RunReport, report};
 use crate::{ProtocolReport, Registry, Scenario};
 use bivouac_scenario::{Allowed, InputError, Reason, ValueName};
 use bivouac_sim::Tick;
@@ -125,7 +125,7 @@ impl Run {
     }
 
     /// The report on the run.
-    pub fn report(&self) -> Report {
+    pub fn report(&self) -> RunReport {
         report(&self.scenario, &*self.running)
     }
 }

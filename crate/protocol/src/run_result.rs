@@ -5,7 +5,7 @@
 use crate::Scenario;
 use crate::limit::Limit;
 use crate::monitor::{Judgement, Verdicts};
-use crate::report::{Measures, Report, RunError};
+use crate::report::{Measures, RunError, RunReport};
 use crate::run::{Run, refusal};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{Round, Tick};
@@ -72,7 +72,7 @@ impl RunResult {
         Some(Self::of_report(Run::of(scenario, Record::SumsOnly).ok()?.finish().report()))
     }
 
-    fn of_report(report: Report) -> Self {
+    fn of_report(report: RunReport) -> Self {
         let of_property = report.property_error.as_ref().and_then(|violation| {
             Some(RunError { node: 0, tick: violation.tick, error: violation.error.clone()? })
         });

@@ -1,5 +1,5 @@
 //! Errors and warnings (notices) about a scenario's text, as codes with parameters. The UI texts
-//! that explain them to users are in `crate/cli/translations`.
+//! that explain them to users are in `crate/core/translations`.
 
 use crate::allowed::Allowed;
 use crate::{labels, unescape};

@@ -20,7 +20,7 @@ pub(crate) struct PageMessage {
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
 import type { Description, InputError, Preview, ProgramCall, Progress, QuestionAnswer,
-  Report, ReportTree, Request, Series, CheckReport, CheckProgress } from './types.js';
+  RunReport, ReportTree, Request, Series, CheckReport, CheckProgress } from './types.js';
 
 import type { Assignment, AssignmentError, Grade, RunSet } from './types.js';
 
@@ -51,7 +51,7 @@ export interface Answers {
 export type AnswerTo<R> = R extends unknown ? Answers[keyof R & keyof Answers] : never;
 
 /** The trace, see www/trace/decode.js, and the report. */
-export type RunAnswer = { buffer: ArrayBuffer, report: Report };
+export type RunAnswer = { buffer: ArrayBuffer, report: RunReport };
 
 /** `errors` says what is wrong with a scenario's text, if that is the reason. */
 export type EngineFailure = { code: string, message: string, errors: InputError[] };

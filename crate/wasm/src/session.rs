@@ -9,7 +9,7 @@ use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::{self, Checker, Job, Series};
 use bivouac::generals;
 use bivouac::programs;
-use bivouac::questions::Inquiry;
+use bivouac::questions::QuestionJob;
 use bivouac::trace::{Record, encode::encode};
 use bivouac::{REGISTRY, REGISTRY_WITHOUT_PROGRAMS, Registry, Run, Scenario, Source, sweep};
 use std::cell::RefCell;
@@ -47,7 +47,7 @@ enum Work {
     Grade(Box<Grader>),
     Series { checker: Box<Checker>, series: Series },
     Check(Box<Job>),
-    Question(Box<Inquiry>),
+    Question(Box<QuestionJob>),
 }
 
 /// The result of doing a limited amount of work on the job in progress.
@@ -117,8 +117,8 @@ impl Session {
                 to_js(&sweep::RunSet::new(&REGISTRY, &text, &fact, marked, runs))
             }
             Request::Question { question, text } => {
-                let inquiry = Inquiry::new(&REGISTRY, &question, &text);
-                self.work = Some(Work::Question(Box::new(inquiry)));
+                let job = QuestionJob::new(&REGISTRY, &question, &text);
+                self.work = Some(Work::Question(Box::new(job)));
                 return Ok(None);
             }
         }))
@@ -181,8 +181,8 @@ impl Session {
                 let report = job.advance(slices).then(|| job.finish());
                 (to_js(&job.progress()), report.map(|report| report.map(|it| to_js(&it))))
             }
-            Some(Work::Question(inquiry)) => {
-                (JsValue::NULL, inquiry.advance(slices).map(|answer| answer.map(|it| to_js(&it))))
+            Some(Work::Question(job)) => {
+                (JsValue::NULL, job.advance(slices).map(|answer| answer.map(|it| to_js(&it))))
             }
             Some(Work::Grade(grader)) => {
                 let answer = grader.advance(slices).then(|| Ok(to_js(&grader.grade())));

@@ -4,14 +4,14 @@
 //! A failure prints the text of its scenario, which can be pasted into the page.
 
 use bivouac::generals::fast_evaluation::{Evaluator, decisions, evaluate};
-use bivouac::generals::{self, OmConfig, OmReport};
+use bivouac::generals::{self, GeneralsExtension, OmConfig};
 use bivouac::sweep::RunResult;
-use bivouac::{REGISTRY, Report, Run, Scenario, Value};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, Value};
 
 use crate::support::long;
 use crate::support::scenarios::{Pick, choices, parse, random_scenario};
 
-fn report(text: &str) -> Report {
+fn report(text: &str) -> RunReport {
     Run::begin(&REGISTRY, text)
         .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
         .finish()
@@ -56,7 +56,7 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
         let scenario = parse(&text);
         let evaluation = evaluate(&scenario).unwrap_or_else(|| panic!("not accepted: {text}"));
         let run = report(&text);
-        let generals = OmReport::of(&run).expect("generals");
+        let generals = GeneralsExtension::of(&run).expect("generals");
         assert_eq!(named(&scenario, &evaluation.recursive), generals.recursive.decisions, "{text}");
         assert_eq!(named(&scenario, &evaluation.flat), generals.flat.decisions, "{text}");
         let rule = scenario.config::<OmConfig>().rule;

@@ -5,10 +5,10 @@
 //! Most tests call `bivouac sweep` with fixed seeds. The message of a failure contains the call.
 
 use crate::support::repository;
-use bivouac::generals::OmReport;
+use bivouac::generals::GeneralsExtension;
 use bivouac::gossip::{PaymentReport, ledger};
 use bivouac::sweep::RunResult;
-use bivouac::{REGISTRY, Report, Run, Scenario, Verdict};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, Verdict};
 use rayon::prelude::*;
 use serde_json::Value;
 
@@ -124,7 +124,7 @@ fn every_service_spreads_payments_as_in_p2psimpy() {
     }
 }
 
-fn report(text: &str) -> Report {
+fn report(text: &str) -> RunReport {
     Run::begin(&REGISTRY, text)
         .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
         .finish()
@@ -134,7 +134,11 @@ fn report(text: &str) -> Report {
 /// The runs in which an algorithm decides the contested payments of the conflicts notebook's
 /// experiment, where `t` nodes are faulty and then follow a strategy. Each comes with the versions
 /// that nodes held.
-fn decisions(algorithm: &str, t: u32, strategy: &str) -> Vec<(Vec<Option<&'static str>>, Report)> {
+fn decisions(
+    algorithm: &str,
+    t: u32,
+    strategy: &str,
+) -> Vec<(Vec<Option<&'static str>>, RunReport)> {
     let of_seed = |seed| {
         let faulty = format!("t={t}&faulty=random&strategy=honest");
         let gossip = report(&format!("{CRASH_GOSSIP}&payments=3&{faulty}&seed={seed}"));
@@ -163,7 +167,8 @@ fn all_honest_nodes_decide_on_one_version_of_a_contested_payment() {
             let first = honest.next().expect("an honest node");
             assert!(first.is_some() && honest.all(|other| other == first), "{text}");
             let scenario = Scenario::parse(&REGISTRY, text).expect("a valid scenario");
-            let order = OmReport::of(&run).map(|it| if it.order == "a" { "a" } else { "b" });
+            let order =
+                GeneralsExtension::of(&run).map(|it| if it.order == "a" { "a" } else { "b" });
             let inputs =
                 scenario.inputs.iter().map(|&it| scenario.alphabet().name(it)).chain(order);
             assert!(
@@ -201,7 +206,7 @@ fn neighbours_mostly_agree_on_a_contested_payment_in_the_graph_of_gossip() {
 
 #[test]
 fn majority_takes_one_round_and_random_agreement_takes_more() {
-    let most = |runs: Vec<(_, Report)>| runs.iter().map(|(_, run)| run.rounds).max();
+    let most = |runs: Vec<(_, RunReport)>| runs.iter().map(|(_, run)| run.rounds).max();
     assert_eq!(most(decisions("majority", 5, "same")), Some(1));
     assert!(most(decisions("ben-or", 3, "random")) > Some(1));
 }

@@ -155,7 +155,7 @@ fn attacks_that_work_have_no_notice() {
 
 #[test]
 fn the_lotteries_of_examples_and_lessons_have_no_notice() {
-    let folders = ["crate/cli/examples", "www/lessons/content/en", "www/lessons/content/de"];
+    let folders = ["crate/core/examples", "www/lessons/content/en", "www/lessons/content/de"];
     let files = folders.iter().flat_map(|it| fs::read_dir(path(it)).unwrap());
     let mut count = 0;
     for content in files.map(|file| fs::read_to_string(file.unwrap().path()).unwrap()) {

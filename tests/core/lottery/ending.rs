@@ -3,7 +3,7 @@
 
 use bivouac::Verdict::{Held, Open, Vacuous, Violated};
 use bivouac::gossip::ledger::{self, Block, BlockId};
-use bivouac::{Limit, NodeId, REGISTRY, Report, Run, Tick};
+use bivouac::{Limit, NodeId, REGISTRY, Run, RunReport, Tick};
 use std::collections::BTreeMap;
 
 use crate::support::long;
@@ -16,7 +16,7 @@ fn finish(keys: &str) -> Run {
     run.unwrap_or_else(|errors| panic!("{keys}: {errors:?}")).finish()
 }
 
-fn report(keys: &str) -> Report {
+fn report(keys: &str) -> RunReport {
     finish(keys).report()
 }
 

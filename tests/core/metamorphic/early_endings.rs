@@ -2,7 +2,7 @@
 //! on.
 
 use bivouac::trace::{EventKind, Record};
-use bivouac::{Report, Run, Verdict};
+use bivouac::{Run, RunReport, Verdict};
 
 use super::random_scenarios::{Generator, SCENARIOS};
 use crate::support::long;
@@ -22,7 +22,7 @@ fn check_if_stuck(text: &str) -> bool {
     let Some(&period) = short.measures.get("stuck_period") else { return false };
     let run = without_cycle_detection(text, short.rounds + 40);
     let long = run.report();
-    let values = |report: &Report| -> Vec<_> {
+    let values = |report: &RunReport| -> Vec<_> {
         report.nodes.iter().map(|node| node.holds.clone().filter(|_| node.correct)).collect()
     };
     assert_eq!(short.verdict, long.verdict, "{text}");

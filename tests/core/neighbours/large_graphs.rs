@@ -1,14 +1,14 @@
 //! Majority among neighbours on large graphs, its end in a frozen state, and who wins.
 
 use bivouac::sweep::RunResult;
-use bivouac::{Limit, REGISTRY, Report, Run, RunEnd, Scenario, Verdict};
+use bivouac::{Limit, REGISTRY, Run, RunEnd, RunReport, Scenario, Verdict};
 use serde_json::json;
 
 use crate::support::command;
 use crate::support::statistics::{histogram, mean};
 use crate::support::sweeps::cell;
 
-fn report(text: &str) -> Report {
+fn report(text: &str) -> RunReport {
     Run::begin(&REGISTRY, text)
         .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
         .finish()

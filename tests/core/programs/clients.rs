@@ -7,7 +7,7 @@ use bivouac::check::{CheckReport, Checker, Origin};
 use bivouac::programs::Command;
 use bivouac::scenario::escape;
 use bivouac::trace::Outcome;
-use bivouac::{REGISTRY, Report, Run, Scenario, Verdict, ViolationReason};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, Verdict, ViolationReason};
 use bivouac_interpreter::Data;
 use std::collections::BTreeSet;
 
@@ -42,7 +42,7 @@ fn run(text: &str) -> Run {
     Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{errors:?}")).finish()
 }
 
-fn report(text: &str) -> Report {
+fn report(text: &str) -> RunReport {
     run(text).report()
 }
 

@@ -8,7 +8,7 @@ use bivouac::check::exhaustive::{Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::programs::Output;
 use bivouac::scenario::escape;
-use bivouac::{REGISTRY, Report, Run, Scenario, ViolationReason};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, ViolationReason};
 use serde_json::json;
 
 use crate::support::program::scenario;
@@ -16,7 +16,7 @@ use crate::support::search;
 
 const MODEL: &str = "f=1&faults=crash&timing=async";
 
-fn report(program: &str, settings: &str) -> Report {
+fn report(program: &str, settings: &str) -> RunReport {
     let run = Run::begin(&REGISTRY, &scenario(program, settings));
     run.unwrap_or_else(|errors| panic!("{settings}: {errors:?}\n{program}")).finish().report()
 }

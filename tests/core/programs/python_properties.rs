@@ -5,7 +5,7 @@ use bivouac::Verdict::{Held, Violated};
 use bivouac::check::exhaustive::Options;
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
-use bivouac::{REGISTRY, Report, Run, Scenario, ViolationReason};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, ViolationReason};
 use serde_json::json;
 
 use crate::support::program::scenario;
@@ -13,7 +13,7 @@ use crate::support::search;
 
 const MODEL: &str = "n=2&f=0&faults=crash&timing=async&problem=custom";
 
-fn report(program: &str, settings: &str) -> Report {
+fn report(program: &str, settings: &str) -> RunReport {
     let run = Run::begin(&REGISTRY, &scenario(program, settings));
     run.unwrap_or_else(|errors| panic!("{errors:?}\n{program}")).finish().report()
 }
@@ -39,7 +39,7 @@ def invariant_x(nodes):
 }
 
 /// The verdict of the run, or the code of the error in its property.
-fn outcome(report: &Report) -> String {
+fn outcome(report: &RunReport) -> String {
     assert_eq!(report.error, None);
     let Some(violation) = &report.property_error else {
         return report.verdict["invariant_x"].name().into();

@@ -5,14 +5,14 @@ use crate::support::repository::{path, read};
 use crate::support::scenarios::choices;
 use bivouac::gossip::PaymentReport;
 use bivouac::programs::{Output, last_call};
-use bivouac::{REGISTRY, Report, Run, Scenario, Source, Verdict, describe, preview};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, Source, Verdict, describe, preview};
 use serde_json::Value;
 use std::collections::BTreeMap;
 
 use crate::support::long;
 use crate::support::program::scenario;
 
-fn report(text: &str) -> Report {
+fn report(text: &str) -> RunReport {
     Run::begin(&REGISTRY, text)
         .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
         .finish()
@@ -20,7 +20,7 @@ fn report(text: &str) -> Report {
 }
 
 /// The report of a program with these lines in its function `start`.
-fn of_start(lines: &str, settings: &str) -> Report {
+fn of_start(lines: &str, settings: &str) -> RunReport {
     report(&scenario(&format!("def start(me):\n    {lines}\n"), settings))
 }
 
@@ -64,7 +64,7 @@ fn scenarios_of_the_library_have_their_stored_digests() {
         let file = format!("crate/programs/library/{name}/algorithm.json");
         let mut json = read(&file);
         for (key, (text, entry)) in scenarios_of(name) {
-            let Report { digest, scenario, .. } = report(&text);
+            let RunReport { digest, scenario, .. } = report(&text);
             let settings = scenario.splitn(3, '&').last().expect("settings");
             let mut rest = json.split_off(json.find(&format!("\"{key}\": {{")).expect("its key"));
             for (field, value) in [("settings", settings), ("digest", &digest)] {
@@ -110,7 +110,7 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
         let ((holds, _), (fails, entry)) = (get("holds"), get("fails"));
         for seed in 1..=long::cases(2_000) {
             let settings = with_faults(holds, seed);
-            let Report { verdict, error, .. } = report(&settings);
+            let RunReport { verdict, error, .. } = report(&settings);
             let mut all = verdict.0.iter().map(|(_, verdict)| verdict);
             let kept = all.all(|it| matches!(it, Verdict::Held | Verdict::Vacuous));
             assert!(kept, "{settings}: {verdict:?} {error:?}");
@@ -349,7 +349,7 @@ fn pbft_replaces_a_faulty_primary() {
         for seed in 1..=long::cases(300) {
             let settings = format!("alg=pbft&n={n}&faulty={faulty}&strategy=equivocate");
             let settings = with_faults(&settings, seed);
-            let Report { verdict, error, .. } = report(&settings);
+            let RunReport { verdict, error, .. } = report(&settings);
             assert_eq!(error, None, "{settings}");
             assert_eq!(verdict["agreement"], Verdict::Held, "{settings}");
         }

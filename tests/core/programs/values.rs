@@ -4,7 +4,7 @@ use bivouac::check::{Checker, complete};
 use bivouac::gossip::PaymentReport;
 use bivouac::programs::Output;
 use bivouac::scenario::escape;
-use bivouac::{REGISTRY, Report, Run, Scenario, Verdict};
+use bivouac::{REGISTRY, Run, RunReport, Scenario, Verdict};
 
 use crate::support::program::scenario;
 use crate::support::search;
@@ -14,7 +14,7 @@ fn run(text: &str) -> Run {
 }
 
 /// The report of a program that runs this line at the start, and prints what others send.
-fn report(line: &str, settings: &str) -> Report {
+fn report(line: &str, settings: &str) -> RunReport {
     let receive = "def receive(me, m):\n if m.sender != me.id: print(repr(m.value))";
     run(&scenario(
         &format!(
@@ -28,12 +28,12 @@ def start(me):
     .report()
 }
 
-fn printed(report: &Report) -> Vec<String> {
+fn printed(report: &RunReport) -> Vec<String> {
     assert_eq!(report.error, None);
     Output::of(report).unwrap().printed.iter().map(|line| line.text.clone()).collect()
 }
 
-fn decisions(report: &Report) -> Vec<&str> {
+fn decisions(report: &RunReport) -> Vec<&str> {
     report.decisions.iter().map(|name| name.as_deref().unwrap_or("-")).collect()
 }
 

@@ -3,7 +3,7 @@
 use bivouac::gossip::PaymentReport;
 use bivouac::scenario::params::Role;
 use bivouac::scenario::{Allowed, ParamType, checksum, escape};
-use bivouac::{InputError, Notice, REGISTRY, Report, Run, Scenario, Source, Verdict, preview};
+use bivouac::{InputError, Notice, REGISTRY, Run, RunReport, Scenario, Source, Verdict, preview};
 use std::collections::BTreeSet;
 
 use crate::support::sweeps::cell;
@@ -12,7 +12,7 @@ fn canonical(text: &str) -> String {
     Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).text()
 }
 
-fn report(text: &str) -> Report {
+fn report(text: &str) -> RunReport {
     let opened = preview(&REGISTRY, text, Source::File);
     assert_eq!((opened.errors, opened.notices), (vec![], vec![]), "{text}");
     Run::begin(&REGISTRY, text).expect("a valid scenario").finish().report()

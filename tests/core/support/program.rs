@@ -12,6 +12,6 @@ pub(crate) fn scenario(program: &str, settings: &str) -> String {
 }
 
 /// The interpreter's problem that has ended a run, as `Debug` prints it.
-pub(crate) fn problem(report: &bivouac::Report) -> String {
+pub(crate) fn problem(report: &bivouac::RunReport) -> String {
     format!("{:?}", report.error.as_ref().and_then(|it| bivouac::programs::problem_of(&it.error)))
 }

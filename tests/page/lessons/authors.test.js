@@ -165,7 +165,7 @@ test('two logs that differ violate log agreement', () => {
 });
 
 test('a question can be about the properties of a built-in algorithm', () => {
-  const file = new URL('../../../crate/cli/examples/double-spend.bivouac', import.meta.url);
+  const file = new URL('../../../crate/core/examples/double-spend.bivouac', import.meta.url);
   const attack = withParams(readFileSync(file, 'utf8').trim(), { confirmations: 1 });
   assert.equal(ask('termination', 'v=2&alg=om&n=4&t=1').answer, 'held');
   // The attacker's longer chain replaces a payment that was final after one block.

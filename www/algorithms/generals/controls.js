@@ -11,7 +11,7 @@ import {
 } from '../../store/controls.js';
 import { COMMANDER } from './orders.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
 
@@ -26,7 +26,7 @@ const LOYAL_MIN = 2;
 const STRATEGIES = ['retreat', 'attack', 'flip', 'split', 'equivocate', 'silent'];
 const MESSENGERS_MAX = 12;
 
-/** @typedef {{ n: number, traitors: number, m: number, valid: Valid }} Army */
+/** @typedef {{ n: number, traitors: number, m: number, valid: ParsedScenario }} Army */
 
 /**
  * Returns the changes to the scenario's settings that give `n` generals, `traitors` traitors and
@@ -89,7 +89,7 @@ const armyControls = (army) => [
 
 /**
  * @param {Army} army
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control[]}
  */
 const treasonControls = (army, { values, order, faulty }) => [
@@ -125,7 +125,7 @@ const treasonControls = (army, { values, order, faulty }) => [
 
 /**
  * @param {Army} army
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control}
  */
 const ruleControl = ({ n, m }, { values }) => ({
@@ -143,7 +143,7 @@ const ruleControl = ({ n, m }, { values }) => ({
 /**
  * The controls for the two generals problem, which is implemented as a Python program that sends
  * one message per round.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  */
 const messengerControls = (valid) => [
   setting(valid, 'rounds', {
@@ -157,7 +157,7 @@ const messengerControls = (valid) => [
 
 /**
  * The controls for OM(m), or for the two generals problem.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control[]}
  */
 export function controls(valid) {

@@ -9,7 +9,7 @@ import * as icons from '../../ui/icons.js';
 import { namesIn, nodeName } from '../../ui/names.js';
 import { COMMANDER, reportOf } from './orders.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /**
@@ -77,7 +77,7 @@ export function countsAt(run, tick) {
 /**
  * Renders the table of the lieutenants' received orders and decisions for a scenario that has too
  * many messages to run. Renders nothing unless the core has computed the outcome.
- * @param {Valid | null} [valid]
+ * @param {ParsedScenario | null} [valid]
  */
 export function forecast(valid) {
   if (valid?.forecast) {

@@ -4,12 +4,12 @@
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis } from '../../store/controls.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
  * Returns the charts that the tab "Many runs" offers for OM(m) or the two generals problem.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {ManyRuns}
  */
 export function manyRuns({ n, m, faulty }) {

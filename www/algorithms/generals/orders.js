@@ -5,7 +5,7 @@ import { present } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { byKind } from '../../trace/events-by-kind.js';
 
-/** @import { OmReport, Report } from '../../pkg/types.js' */
+/** @import { GeneralsExtension, RunReport } from '../../pkg/types.js' */
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
 
@@ -29,7 +29,7 @@ export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
 /**
  * Returns the report of a run. The function exists only to give the report a more specific type.
  * @param {Run} run
- * @returns {Report & Partial<OmReport>} the run's report, typed with the additional fields that
+ * @returns {RunReport & Partial<GeneralsExtension>} the run's report, typed with the additional fields that
  *   runs of OM(m) have
  */
 export const reportOf = ({ report }) => report;

@@ -15,8 +15,8 @@ import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 /** @import { Scene } from '../../views/stage/scene.js' */
 
 /**
- * @typedef {Point & { level: Level, i: number, parent: Report | null, branch: number,
- *   isMajority: boolean, isLast: boolean, message: number | null }} Report a circle of the tree.
+ * @typedef {Point & { level: Level, i: number, parent: TreeNode | null, branch: number,
+ *   isMajority: boolean, isLast: boolean, message: number | null }} TreeNode a circle of the tree.
  *   `branch` is the lieutenant whose relayed order it concerns, and `isLast` marks a circle without
  *   visible children. A majority has no `message`
  */
@@ -64,16 +64,16 @@ export const shownLevels = ({ levels }, height) =>
  * @param {Size} step the distance between levels (width) and between rows (height)
  * @param {boolean} hasMajorities
  * @param {number | null} traced if set, only this general's branch is expanded
- * @returns {Report[]}
+ * @returns {TreeNode[]}
  */
 function layOut(levels, step, hasMajorities, traced) {
-  /** @type {Report[]} */
+  /** @type {TreeNode[]} */
   const reports = [];
   let y = MARGIN.y - step.height / 2;
   /**
    * @param {number} depth
    * @param {number} i
-   * @param {Report | null} parent
+   * @param {TreeNode | null} parent
    */
   function add(depth, i, parent) {
     const level = levels[depth];
@@ -106,7 +106,7 @@ function layOut(levels, step, hasMajorities, traced) {
 
 /**
  * The `data` of a circle's group, which lets the user select its message.
- * @param {Report} report
+ * @param {TreeNode} report
  * @returns {Record<string, number>}
  */
 const dataOf = ({ message }) => (message === null ? {} : { message });
@@ -171,7 +171,7 @@ export function treePicture(scene, tree, most) {
 /**
  * @param {Pen} pen
  * @param {Scene} scene
- * @param {Report} report
+ * @param {TreeNode} report
  */
 function drawEdge(pen, { index }, { level, i, parent, x, y, isMajority, message }) {
   if (!parent) return;
@@ -187,7 +187,7 @@ function drawEdge(pen, { index }, { level, i, parent, x, y, isMajority, message 
  * SVG element under the pointer, and a click that began on that element would be lost.
  * @param {Pen} pen
  * @param {Scene} scene
- * @param {Report} report
+ * @param {TreeNode} report
  * @param {number} r
  */
 function drawHighlight(pen, scene, { x, y, message }, r) {
@@ -211,7 +211,7 @@ export function drawOrder(pen, value, { x, y, r }) {
  * majority, a missing message counts as retreat.
  * @param {Pen} pen
  * @param {Scene} scene
- * @param {Report} report
+ * @param {TreeNode} report
  * @param {number} r
  */
 function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, r) {

@@ -12,7 +12,7 @@ import {
 } from '../../store/controls.js';
 import { listOf } from '../../trace/scenario.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
 
 const MINERS = [...wholeNumbers(2, 16), '20', '25', '30', '40', '50', '75', '100'];
@@ -26,7 +26,7 @@ const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 /**
  * The faulty miners' combined share of the mining power. A scenario gives this directly, or lists
  * each miner's power, or gives all miners equal power.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {string}
  */
 export function attackerPower({ n, faulty, values }) {
@@ -38,7 +38,7 @@ export function attackerPower({ n, faulty, values }) {
 
 /**
  * Whether a scenario lists the power of each miner.
- * @param {Valid['values']} values
+ * @param {ParsedScenario['values']} values
  */
 const listsPowers = ({ power }) => listOf(power).length > 1;
 
@@ -46,7 +46,7 @@ const listsPowers = ({ power }) => listOf(power).length > 1;
  * Returns the value of the setting `power` that gives the attackers together `share` of the mining
  * power. If the scenario lists each miner's power, the list is rescaled to percentages, keeping the
  * proportions among the attackers and among the honest miners.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {number} share
  */
 function powerWith({ faulty, values }, share) {
@@ -60,7 +60,7 @@ function powerWith({ faulty, values }, share) {
 }
 
 /**
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control}
  */
 const attackerControl = ({ faulty, values }) => ({
@@ -86,7 +86,7 @@ const attackerControl = ({ faulty, values }) => ({
 
 /**
  * The controls for a lottery. Which ones appear depends on the attacker's strategy.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control[]}
  */
 export function controls(valid) {

@@ -6,7 +6,7 @@ import { formatPercent, t } from '../../i18n/index.js';
 import { axis } from '../../store/controls.js';
 import { attackerPower } from './controls.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
@@ -44,7 +44,7 @@ function confirmationsAxis(power, safe, blocksFor) {
 
 /**
  * Returns the charts that the tab "Many runs" offers for a lottery, depending on its attacker.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {ManyRuns}
  */
 export function manyRuns(valid) {

@@ -4,7 +4,7 @@ import { t } from '../../i18n/index.js';
 import { sizeControls, wholeNumbers } from '../../store/controls.js';
 import { choiceControl, labelOf } from '../../ui/fields.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
 
 const NODES_MAX = 36;
@@ -26,7 +26,7 @@ const STRATEGIES = ['stubborn', 'same', 'random', 'equivocate', 'split', 'crash'
  * The control for the number of values to vote on. Changing it clears the setting `inputs`, because
  * otherwise no node would start with an added value. A vote among neighbours keeps `inputs`,
  * because there the user can edit each node's input.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control}
  */
 const valuesControl = (valid) => ({
@@ -43,7 +43,7 @@ const valuesControl = (valid) => ({
 });
 
 /**
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control}
  */
 const graphControl = ({ n, values, faulty }) => ({
@@ -71,7 +71,7 @@ const graphControl = ({ n, values, faulty }) => ({
 
 /**
  * The control for the faulty nodes' strategy. Choosing one adds a faulty node if there is none.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control}
  */
 export const strategyControl = (valid, strategies = STRATEGIES) => ({
@@ -81,7 +81,7 @@ export const strategyControl = (valid, strategies = STRATEGIES) => ({
 });
 
 /**
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Control[]}
  */
 function controlsAmongNeighbours(valid) {
@@ -120,7 +120,7 @@ function controlsAmongNeighbours(valid) {
 /**
  * Wraps controls so that changing any of them also limits the scenario's setting `rounds` to
  * `ROUNDS_MAX`.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {Control[]} controls
  * @returns {Control[]}
  */
@@ -134,7 +134,7 @@ export function withFewRounds(valid, controls) {
 
 /**
  * The controls for a vote among neighbours or among all nodes.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  */
 export const controls = (valid) =>
   valid.algorithm === 'neighbours'

@@ -7,7 +7,7 @@ import { axis, lossAxis } from '../../store/controls.js';
 import { amountOf, listOf } from '../../trace/scenario.js';
 import { LETTERS } from '../../trace/votes.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
@@ -42,7 +42,7 @@ export const faultyCounts = (n) =>
 /**
  * The sweep axis for the probability that a node starts with A. The other values share the rest
  * equally.
- * @param {Valid['values']} values
+ * @param {ParsedScenario['values']} values
  * @returns {Axis}
  */
 function shareAxis({ values, shares }) {
@@ -59,7 +59,7 @@ function shareAxis({ values, shares }) {
 
 /**
  * Returns the charts that the tab "Many runs" offers for a majority vote.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {ManyRuns}
  */
 export function manyRuns({ algorithm, n, given, values, faulty }) {

@@ -16,14 +16,14 @@ import { labelOf, optionName, options } from '../../ui/fields.js';
 import { withKeyAsCode } from '../../ui/values.js';
 import { onValue } from '../../ui/view.js';
 
-/** @import { Description, InputError, Param, Preview, Valid } from '../../pkg/types.js' */
+/** @import { Description, InputError, Param, Preview, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
 
 /**
- * @typedef {{ given: Record<string, string>, valid: Valid, errors: InputError[], change: (changes:
+ * @typedef {{ given: Record<string, string>, valid: ParsedScenario, errors: InputError[], change: (changes:
  *   Changes) => void }} Form the data for rendering the dialog's fields. `given` has the values
  *   that are written in the scenario being edited, without defaults
  */
@@ -46,7 +46,7 @@ function isOffered({ key, role, kind, prominent, algorithms, default: usual }, i
  * The parameters to show for a scenario: those that have an effect given its other settings, and
  * those that it sets explicitly.
  * @param {Description} description
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {Record<string, string>} given
  * @returns {Param[]}
  */
@@ -152,7 +152,7 @@ export function settingsDialog(store, { commands }, redraw) {
   let preview = null;
   /**
    * The settings from the last parse in which the algorithm was recognized.
-   * @type {Valid | null}
+   * @type {ParsedScenario | null}
    */
   let valid = null;
 

@@ -10,7 +10,7 @@ import { baseScenario } from '../counterexample.js';
 import { withoutLies } from '../fault-schedule.js';
 import { newestScenario, withoutStaleLabels } from '../history.js';
 
-/** @import { Preview, Valid } from '../../pkg/types.js' */
+/** @import { Preview, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Notice } from '../state.js' */
@@ -18,7 +18,7 @@ import { newestScenario, withoutStaleLabels } from '../history.js';
 /** @import { EditQueue } from './edit-queue.js' */
 
 /**
- * @typedef {(valid: Valid) => Changes | null} ChangesOf computes the changes from the latest
+ * @typedef {(valid: ParsedScenario) => Changes | null} ChangesOf computes the changes from the latest
  *   settings; null means that nothing changes
  */
 
@@ -38,7 +38,7 @@ const REPAIRS_MAX = 2 * SEEDS_MAX;
 /**
  * Adapts the per-node lists and the edges of a scenario to a new number of nodes. Added nodes
  * repeat the items of the first nodes, and each gets an edge to the node before it.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {number} n
  * @returns {Changes}
  */
@@ -81,7 +81,7 @@ function removalNotice(before, after) {
 
 /**
  * The next change to try when a scenario's random graph is not connected.
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {number} tries the number of attempts so far
  * @returns {Changes}
  */

@@ -13,7 +13,7 @@ import {
 } from '../../trace/scenario.js';
 import { MS } from '../../trace/time.js';
 
-/** @import { Valid } from '../../pkg/types.js' */
+/** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns, ManyRunsChoice } from '../../store/algorithm-ui.js' */
 
 /** @typedef {ReturnType<typeof planOf>} Plan */
@@ -33,7 +33,7 @@ const UNSHARED = ['c', 'seed', ...keysOf('label')];
  * The quantities that the chart can show. `name=value` means the fraction of runs with that value,
  * and a plain name means the mean.
  * @param {ManyRuns} offer
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  */
 export function factsOf({ measures }, { properties }) {
   const names = ['all', ...properties.map(({ name }) => name)];
@@ -44,7 +44,7 @@ export function factsOf({ measures }, { properties }) {
  * The chart to show: the user's choice if it is still valid for the scenario, or else the
  * algorithm's default chart.
  * @param {ManyRuns} offer
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {ManyRunsChoice | null} chosen
  */
 export function choiceOf(offer, valid, chosen) {
@@ -58,7 +58,7 @@ export function choiceOf(offer, valid, chosen) {
 /**
  * Returns the value that the displayed scenario has for the setting that a chart axis varies.
  * @param {Axis} axis
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {number} NaN if the scenario has none
  */
 function currentValue({ key, unit, current }, { values, faulty }) {
@@ -69,7 +69,7 @@ function currentValue({ key, unit, current }, { values, faulty }) {
 
 /**
  * @param {Axis} axis
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {Axis} the axis with the scenario's current value added
  */
 function withCurrentValue(axis, valid) {
@@ -88,7 +88,7 @@ const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values
  * the settings that fit only one size. If the number of faulty nodes varies, each run picks them at
  * random, unless the scenario's faulty nodes are simply those with the highest ids.
  * @param {string} scenario
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {string[]} keys the keys that the sweep varies
  */
 function resizable(scenario, { n, faulty }, keys) {
@@ -119,7 +119,7 @@ function axisText(axis) {
  * Builds the sweep for a scenario and the user's choice of chart, together with the data for the
  * chart's caption.
  * @param {string} scenario
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {ManyRuns} offer
  * @param {ManyRunsChoice} choice
  */
@@ -172,7 +172,7 @@ export function positionsOf([across, up]) {
 /**
  * Finds the combination of settings in a sweep that matches the displayed scenario.
  * @param {Axis[]} axes
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @returns {number} an index into `positionsOf(axes)`. On an axis that lacks the scenario's value,
  *   the first value is used
  */

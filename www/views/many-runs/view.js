@@ -14,7 +14,7 @@ import { choiceOf, currentCell, factsOf, planOf, positionsOf } from './plan.js';
 import { runsPart } from './runs.js';
 import { cellName, settingsText, shownName } from './texts.js';
 
-/** @import { RunSet, Valid } from '../../pkg/types.js' */
+/** @import { RunSet, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { ManyRuns, ManyRunsChoice } from '../../store/algorithm-ui.js' */
 /** @import { State } from '../../store/state.js' */
@@ -55,7 +55,7 @@ const kept = {
 
 /**
  * @param {ManyRuns} offer
- * @param {Valid} valid
+ * @param {ParsedScenario} valid
  * @param {ManyRunsChoice} choice
  * @param {(choice: ManyRunsChoice) => void} choose
  */
@@ -158,7 +158,7 @@ export const mount = defineView(({ update }, { commands }) => {
 
   /**
    * @param {State} state
-   * @param {Valid} valid
+   * @param {ParsedScenario} valid
    * @param {Plan} plan
    * @param {Work} work
    */

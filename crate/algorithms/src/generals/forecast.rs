@@ -9,7 +9,7 @@ use super::report::RuleOutcome;
 use super::ties::{RECURSIVE_TIE, majority};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Verdict, Verdicts};
-use bivouac_protocol::report::{Named, names};
+use bivouac_protocol::report::{ValueLabel, names};
 use bivouac_protocol::run::refusal;
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::byzantine_strategies::Strategy;
@@ -44,15 +44,15 @@ pub struct GeneralsPreview {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct ResultWithoutRun {
     /// The decision of each loyal lieutenant, by id.
-    pub decisions: Vec<Named>,
+    pub decisions: Vec<ValueLabel>,
     /// The verdict on each property, by name.
     #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<String, Verdict>"))]
     pub verdict: Verdicts,
 }
 
 impl ResultWithoutRun {
-    fn new(scenario: &Scenario, decisions: &[Named]) -> Self {
-        let value = |(&name, node): (&Named, NodeId)| {
+    fn new(scenario: &Scenario, decisions: &[ValueLabel]) -> Self {
+        let value = |(&name, node): (&ValueLabel, NodeId)| {
             let is_named = |&value: &Value| name == Some(scenario.alphabet().name(value));
             [ATTACK, RETREAT].into_iter().find(is_named).filter(|_| scenario.is_honest(node))
         };
@@ -109,7 +109,7 @@ pub struct HeardCounts {
     /// The number of received messages that say retreat, as a string because it may be huge.
     pub r: String,
     /// The general's decision under `rule=flat`, where every received message is one vote.
-    pub decision: Named,
+    pub decision: ValueLabel,
 }
 
 /// The decisions of the loyal lieutenants under OM(m), computed without simulating the messages.
@@ -117,7 +117,7 @@ pub struct HeardCounts {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct LoyalDecisions {
     /// The decision of each node; `None` for the commander and for traitors.
-    pub decisions: Vec<Named>,
+    pub decisions: Vec<ValueLabel>,
     /// The verdict on agreement (IC1): all loyal lieutenants decide the same.
     pub agreement: Verdict,
     /// The verdict on validity (IC2): the loyal lieutenants obey a loyal commander.

@@ -27,7 +27,7 @@ pub use conditions::GeneralsAssumption;
 pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
 pub use general::{General, OralMessage, generals, rounds};
 pub use params::{OmConfig, Order, Rule};
-pub use report::{OmReport, RuleOutcome};
+pub use report::{GeneralsExtension, RuleOutcome};
 pub use report_tree::{Level, ReportTree, report_tree};
 pub use ties::Tie;
 

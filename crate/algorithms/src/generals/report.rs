@@ -7,7 +7,7 @@ use super::params::OmConfig;
 use super::properties::{answer, judge_decisions};
 use super::report_tree::{VotesByRule, answers};
 use bivouac_protocol::monitor::{Judgement, Verdict};
-use bivouac_protocol::report::{Measures, Named, Report};
+use bivouac_protocol::report::{Measures, RunReport, ValueLabel};
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{ProtocolReport, Scenario};
 use bivouac_scenario::{ATTACK, Extension, RETREAT};
@@ -20,13 +20,13 @@ use serde::Serialize;
 /// and the flat rule.
 #[derive(Clone, Debug, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub struct OmReport {
+pub struct GeneralsExtension {
     /// The depth of OM(m).
     pub m: u32,
     /// The commander's order before any lie.
     pub order: &'static str,
     /// The common decision of the loyal lieutenants, or `None` if they disagree.
-    pub plan: Named,
+    pub plan: ValueLabel,
     /// The decisions and verdicts under `rule=flat`, where every received message is one vote.
     pub flat: RuleOutcome,
     /// The outcome under the recursive majorities of OM(m).
@@ -38,17 +38,17 @@ pub struct OmReport {
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct RuleOutcome {
     /// The decision of each node.
-    pub decisions: Vec<Named>,
+    pub decisions: Vec<ValueLabel>,
     /// The verdict on agreement (IC1): all loyal lieutenants decide the same.
     pub agreement: Verdict,
     /// The verdict on validity (IC2): the loyal lieutenants obey a loyal commander.
     pub validity: Verdict,
 }
 
-impl OmReport {
+impl GeneralsExtension {
     /// Extracts the OM(m) fields from `report`. Returns `None` if the report is about another
     /// algorithm.
-    pub fn of(report: &Report) -> Option<&Self> {
+    pub fn of(report: &RunReport) -> Option<&Self> {
         report.extension.get()
     }
 }
@@ -68,7 +68,7 @@ fn measures(heard_attack: u64, heard_retreat: u64) -> Measures {
     Measures::from([("heard_attack".into(), heard_attack), ("heard_retreat".into(), heard_retreat)])
 }
 
-fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> OmReport {
+fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> GeneralsExtension {
     let om: &OmConfig = scenario.config();
     let answers = answers(scenario, trace, trace.ticks());
     let name = |value| scenario.alphabet().name(value);
@@ -79,7 +79,7 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
         values[COMMANDER as usize] = None;
         answer(scenario, &values)
     };
-    OmReport {
+    GeneralsExtension {
         m: om.m,
         order: name(om.order),
         plan: plan(scenario, decisions).map(name),

@@ -5,7 +5,7 @@ use super::ledger::{self, PaymentId, PaymentVersions, creator, sequence_of};
 use super::measures::measures;
 use super::{GossipConfig, GossipNode, follow_up};
 use bivouac_protocol::monitor::{Judgement, Verdicts};
-use bivouac_protocol::report::{Named, Report, as_milliseconds, names};
+use bivouac_protocol::report::{RunReport, ValueLabel, as_milliseconds, names};
 use bivouac_protocol::{ProtocolReport, Scenario};
 use bivouac_scenario::Extension;
 use bivouac_sim::engine::Engine;
@@ -32,9 +32,9 @@ pub struct PaymentReport {
     /// The payment's id, as it appears in the trace's `subject_id` columns.
     pub subject: PaymentId,
     /// The version that each node received first.
-    pub inputs: Vec<Named>,
+    pub inputs: Vec<ValueLabel>,
     /// The version that each node ends with: in gossip its first, in a lottery the confirmed one.
-    pub decisions: Vec<Named>,
+    pub decisions: Vec<ValueLabel>,
     /// The verdicts on this payment, by property name. A lottery only has them if the full trace is
     /// kept.
     #[cfg_attr(feature = "types", ts(as = "BTreeMap<String, bivouac_protocol::monitor::Verdict>"))]
@@ -71,7 +71,7 @@ pub struct Settlement {
 impl PaymentReport {
     /// Extracts the payments from `report`. Empty if the report is about an algorithm without
     /// payments.
-    pub fn all(report: &Report) -> &[Self] {
+    pub fn all(report: &RunReport) -> &[Self] {
         report.extension.get::<PaymentsExtension>().map_or(&[], |fields| &fields.payments)
     }
 }

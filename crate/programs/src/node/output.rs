@@ -2,7 +2,7 @@
 //! messages, and the history of its clients.
 
 use crate::commands::history::Command;
-use bivouac_protocol::report::{Report, RunError, as_milliseconds};
+use bivouac_protocol::report::{RunError, RunReport, as_milliseconds};
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 
@@ -56,14 +56,14 @@ pub struct Printed {
 impl Output {
     /// Extracts the output from `report`, or returns `None` if the report is not about a Python
     /// program.
-    pub fn of(report: &Report) -> Option<&Self> {
+    pub fn of(report: &RunReport) -> Option<&Self> {
         report.extension.get::<ProgramExtension>().map(|fields| &fields.output)
     }
 }
 
 impl Command {
     /// The history in a report, in the order of the requests; empty if the run has no clients.
-    pub fn all_of(report: &Report) -> &[Self] {
+    pub fn all_of(report: &RunReport) -> &[Self] {
         report.extension.get::<ProgramExtension>().map_or(&[], |fields| &fields.history)
     }
 }
