@@ -63,6 +63,35 @@ fn the_built_in_algorithms_do_not_depend_on_the_interpreter() {
     assert!(!crates.contains("bivouac-interpreter"), "{crates}");
 }
 
+/// Nearly all files of an algorithm import these, so anything else that they import makes a cycle.
+#[test]
+fn parameters_and_records_import_nothing_from_nodes_attacks_or_evaluations() {
+    let basics = [
+        ("generals", &["ties", "params"][..]),
+        ("neighbours", &["ties", "params", "vote_counts", "records"]),
+        ("lottery", &["params", "records"]),
+    ];
+    for (algorithm, order) in basics {
+        for (rank, module) in order.iter().enumerate() {
+            let file = format!("crate/algorithms/src/{algorithm}/{module}.rs");
+            let source = fs::read_to_string(repository::path(&file)).expect("a source file");
+            let source = source.replace(&format!("crate::{algorithm}::"), "super::");
+            for path in source.lines().filter_map(|line| line.strip_prefix("use super::")) {
+                assert!(order[..rank].iter().any(|it| path.starts_with(it)), "{file} has {path}");
+            }
+        }
+    }
+}
+
+#[test]
+fn the_page_reads_nothing_from_the_cli() {
+    let files = files_below(&repository::path("www"));
+    for file in files.iter().filter(|file| file.extension().is_some_and(|it| it == "js")) {
+        let source = fs::read_to_string(file).expect("a source file");
+        assert!(!source.contains("crate/cli"), "{}", file.display());
+    }
+}
+
 /// The page's build reads the crates, never the reverse. The CLI embeds only a built site, whose
 /// folder it gets from the variable `BIVOUAC_SITE`. `xtask` is the build driver, not a product.
 #[test]

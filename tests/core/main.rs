@@ -11,6 +11,7 @@ mod generals;
 mod gossip;
 mod lottery;
 mod metamorphic;
+mod minimal_protocol;
 mod model_checking;
 mod neighbours;
 mod programs;

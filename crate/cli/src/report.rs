@@ -49,8 +49,7 @@ pub(crate) fn text(
         let head = format!("Violated: {}.", texts::property(&violation.property));
         writeln!(out, "{} {}", paint(BAD, head), texts::violation(violation))?;
     }
-    let scenario = run.scenario().with_faulty(&run.faults().made_faulty());
-    let conditions = scenario.protocol.conditions(&scenario);
+    let conditions = bivouac::conditions(run.scenario(), &run.faults().made_faulty());
     if let Some(broken) = conditions.iter().find(|it| it.name == "f>=faulty" && !it.holds) {
         let sentence =
             format!("Faulty nodes: {}. That is more than f={}.", broken.right, broken.left);

@@ -30,7 +30,7 @@ type Roots = (
     (generals::GeneralsExtension, generals::ReportTree, check::CheckProgress, check::CheckReport),
     (assignment::Assignment, assignment::AssignmentError, assignment::Grade),
     (bivouac_analysis::questions::QuestionAnswer, bivouac_interpreter::Problem),
-    (bivouac_interpreter::TracebackEntry, protocol::assumptions::Assumption),
+    (bivouac_interpreter::TracebackEntry, protocol::theorem::Assumption),
     (preview::ParsedScenario, check::exhaustive::Progress),
     Extensions,
 );

@@ -75,13 +75,12 @@ pub use run::{LastHandler, last_handler};
 pub use steps::intern_table::InternTable;
 pub use value_table::{SHUFFLED, ValueTable};
 
-use bivouac_protocol::assumptions::{Assumption, RunFaults};
-use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
+use bivouac_protocol::theorem::{Assumption, Condition, RunFaults, Theorem};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Clients, Config, Family, Members, OF_A_MESSAGE, Protocol,
-    ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, Family, Members, OF_A_MESSAGE, Protocol, ProtocolHeader,
+    ProtocolPreview, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
@@ -214,11 +213,6 @@ impl Protocol for InPython {
         params::configure(reader, members, self.text)
     }
 
-    fn clients(&self, config: &Config) -> Clients {
-        let workload = config.get::<ProgramConfig>().and_then(|it| it.workload.as_ref());
-        Clients { count: workload.map_or(0, |workload| workload.clients), links: 0 }
-    }
-
     fn literals(&self, config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
         let (table, inputs) = config.get::<ProgramConfig>()?.values.as_deref()?;
         Some((table.names(), inputs.clone()))
@@ -240,46 +234,24 @@ impl Protocol for InPython {
         Box::new(run::ProgramRun::begin(scenario, record))
     }
 
-    fn rounds(&self, scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
-        if scenario.config::<ProgramConfig>().stop != Stop::Agreed && !trace.has_rounds() {
-            Vec::new()
-        } else if self.algorithm.family == Family::Generals {
-            trace.rounds_of_relays()
-        } else {
-            trace.rounds_of_nodes(scenario.derived("problem").is_none_or(|it| it != "generals"))
-        }
+    fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
+        let uncalled = scenario.config::<ProgramConfig>().uncalled();
+        let extension = Extension::new(ProgramPreview { uncalled });
+        ProtocolPreview { extension, ..Default::default() }
     }
 
-    fn preview_extension(&self, scenario: &Scenario) -> Extension {
-        Extension::new(ProgramPreview { uncalled: scenario.config::<ProgramConfig>().uncalled() })
-    }
-
-    fn header_extension(&self, scenario: &Scenario) -> Extension {
+    fn header(&self, scenario: &Scenario, trace: &Trace) -> ProtocolHeader {
         let program = &scenario.config::<ProgramConfig>().program;
         let handlers =
             Handlers { wake: program.defines("wake"), request: program.defines("request") };
-        Extension::new(ProgramHeader { program: handlers })
+        ProtocolHeader {
+            rounds: rounds(scenario, trace),
+            extension: Extension::new(ProgramHeader { program: handlers }),
+        }
     }
 
-    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
-        let f = u64::from(scenario.config::<ProgramConfig>().f);
-        vec![Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
-    }
-
-    /// The only known assumption of a program is that at most `f` nodes are faulty, and only if it
-    /// reads `me.f`.
-    fn broken_assumptions(
-        &self,
-        scenario: &Scenario,
-        _: &Trace,
-        faults: &RunFaults,
-    ) -> Vec<Extension> {
-        let config: &ProgramConfig = scenario.config();
-        let (f, count) = (config.f, faults.count());
-        let is_broken = count > f && config.program.attributes().contains("f");
-        Vec::from_iter(
-            is_broken.then(|| Extension::new(Assumption::FewFaulty { f, faulty: count })),
-        )
+    fn theorem(&self) -> Option<Theorem> {
+        Some(Theorem { conditions, broken_assumptions })
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -300,5 +272,30 @@ impl Protocol for InPython {
             PROGRAM_KEY => Some(escape(&config.text)),
             _ => None,
         }
+    }
+}
+
+fn conditions(scenario: &Scenario) -> Vec<Condition> {
+    let f = u64::from(scenario.config::<ProgramConfig>().f);
+    vec![Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
+}
+
+/// The only known assumption of a program is that at most `f` nodes are faulty, and only if it
+/// reads `me.f`.
+fn broken_assumptions(scenario: &Scenario, _: &Trace, faults: &RunFaults) -> Vec<Extension> {
+    let config: &ProgramConfig = scenario.config();
+    let (f, count) = (config.f, faults.count());
+    let is_broken = count > f && config.program.attributes().contains("f");
+    Vec::from_iter(is_broken.then(|| Extension::new(Assumption::FewFaulty { f, faulty: count })))
+}
+
+/// The time span of each round. Empty for a program that does not use rounds.
+fn rounds(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+    if scenario.config::<ProgramConfig>().stop != Stop::Agreed && !trace.has_rounds() {
+        Vec::new()
+    } else if scenario.family() == Family::Generals {
+        trace.rounds_of_relays()
+    } else {
+        trace.rounds_of_nodes(scenario.derived("problem").is_none_or(|it| it != "generals"))
     }
 }

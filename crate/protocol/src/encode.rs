@@ -13,9 +13,9 @@
 //! The page's build finds out which columns exist by running each algorithm with its default
 //! settings. An algorithm must therefore write all its columns in that run, even empty ones.
 
-use crate::assumptions::RunFaults;
 use crate::monitor::{PropertyInfo, VerdictEvent};
 use crate::run::Run;
+use crate::theorem::broken_assumptions;
 use crate::{Family, Scenario};
 use bivouac_scenario::{Extension, ValueName};
 use bivouac_sim::fields::MessageKind;
@@ -151,6 +151,15 @@ pub struct Column {
     pub offset: usize,
 }
 
+/// The protocol-specific part of a [`Header`].
+#[derive(Debug, Default)]
+pub struct ProtocolHeader {
+    /// The time span of each round. Empty if the algorithm has no rounds, or if they overlap in time.
+    pub rounds: Vec<RoundSpan>,
+    /// The protocol's own fields of the header.
+    pub extension: Extension,
+}
+
 /// Encodes `run` and streams the buffer to `out` in pieces, because the page's WebAssembly memory
 /// cannot hold both a long trace and its whole buffer.
 ///
@@ -232,8 +241,8 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
     let trace = run.trace();
     let regions = scenario.network.regions.as_ref();
     let judgement = run.judgement();
-    let faults = judgement.violations().last().map(|_| RunFaults::new(scenario, trace));
-    let broken = faults.map(|it| scenario.protocol.broken_assumptions(scenario, trace, &it));
+    let broken = judgement.violations().last().map(|_| broken_assumptions(scenario, trace));
+    let ProtocolHeader { rounds, extension } = scenario.protocol.header(scenario, trace);
     Header {
         version: VERSION,
         scenario: scenario.text(),
@@ -253,7 +262,7 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         edges: edges(scenario),
         ticks: trace.ticks(),
         rounds: trace.tally().rounds.into(),
-        round_spans: run.rounds(),
+        round_spans: rounds,
         properties: scenario.properties(),
         verdicts: judgement.events,
         broken_assumptions: broken.unwrap_or_default(),
@@ -267,7 +276,7 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         changes_truncated: trace.changes().truncated,
         regions: regions.map(|it| it.names.clone()).unwrap_or_default(),
         region_of: regions.map(|it| it.of.clone()).unwrap_or_default(),
-        extension: scenario.protocol.header_extension(scenario),
+        extension,
         tables,
     }
 }

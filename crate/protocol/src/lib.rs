@@ -1,6 +1,6 @@
 //! What all algorithms share: the trait [`Protocol`], the [`Scenario`], properties and their
 //! monitor, runs and reports. This crate imports no algorithm. The caller lists its protocols in a
-//! [`Registry`], and each protocol adds its own [`Extension`] to a report.
+//! [`Registry`], and each protocol adds its own [`Extension`](bivouac_scenario::Extension) to a report.
 //!
 //! A run goes through these steps: [`Scenario::parse`] validates a text, [`run::Run`] simulates it
 //! in slices, and the finished run yields a [`report::RunReport`] and an [encoded trace](encode) for
@@ -34,8 +34,6 @@
 //! ```
 
 mod algorithm;
-pub mod assumptions;
-pub mod conditions;
 pub mod cost;
 pub mod encode;
 pub mod limit;
@@ -49,23 +47,25 @@ pub mod rounding;
 pub mod run;
 pub mod run_result;
 pub mod scenario;
+pub mod theorem;
 pub mod violation;
 
 pub use algorithm::{Algorithm, AlgorithmStep, Family, OF_A_MESSAGE, STEP, Speed};
+pub use encode::ProtocolHeader;
+pub use preview::ProtocolPreview;
 pub use registry::Registry;
 pub use report::ProtocolReport;
 pub use run::{EngineRun, ProtocolRun, TracedRun};
 pub use scenario::Scenario;
+pub use theorem::Theorem;
 
-use crate::assumptions::RunFaults;
-use crate::conditions::Condition;
 use crate::cost::Cost;
 use crate::monitor::PropertyInfo;
 use crate::run_result::RunResult;
 use bivouac_scenario::params::Param;
-use bivouac_scenario::{Allowed, Extension, Notice, ParamReader, ValueName};
+use bivouac_scenario::{Allowed, ParamReader, ValueName};
 use bivouac_sim::message_key::MessageKey;
-use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Value};
 use std::any::Any;
 use std::fmt;
@@ -88,7 +88,8 @@ pub struct Clients {
 }
 
 /// The interface that every algorithm implements: its parameters, nodes, properties and cost. The
-/// methods are only ever called with scenarios that name this protocol.
+/// first six methods suffice to run and sweep an algorithm, as `tests/core/minimal_protocol.rs`
+/// shows. The methods are only ever called with scenarios that name this protocol.
 pub trait Protocol: Sync {
     /// The static description of the algorithm, such as its name, which is the same for every
     /// scenario.
@@ -114,17 +115,12 @@ pub trait Protocol: Sync {
     /// Creates the nodes and the engine for `scenario`, and runs the nodes' start handlers.
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>;
 
-    // The remaining methods of this trait have default implementations.
+    // Optional: parsing a scenario.
 
     /// Rewrites the settings before they are validated, so that equivalent scenarios get the same
     /// text. This may change the algorithm: for example, a library algorithm whose Python code was
     /// edited becomes the user's own program, while an unedited copy of that code is dropped.
     fn normalize(&self, _reader: &mut ParamReader) {}
-
-    /// The clients of a run; by default none.
-    fn clients(&self, _config: &Config) -> Clients {
-        Clients::default()
-    }
 
     /// For protocols whose values are Python literals: the name of each value, and each node's
     /// input.
@@ -136,24 +132,6 @@ pub trait Protocol: Sync {
     /// default time limit. The result must not depend on the seed, because sweeps reseed without
     /// calling this.
     fn adjust(&self, _scenario: &mut Scenario) {}
-
-    /// The conditions, such as `n >= 3m + 1`, under which a theorem guarantees the protocol's
-    /// properties.
-    fn conditions(&self, _scenario: &Scenario) -> Vec<Condition> {
-        Vec::new()
-    }
-
-    /// Algorithm-specific warnings about a valid scenario, such as an attack that cannot work. They
-    /// are shown before the run starts, after the warnings that all algorithms share.
-    fn notices(&self, _scenario: &Scenario) -> Vec<Notice> {
-        Vec::new()
-    }
-
-    /// Every assumption of the algorithm that a run does not meet. An algorithm without a theorem has
-    /// none.
-    fn broken_assumptions(&self, _: &Scenario, _: &Trace, _: &RunFaults) -> Vec<Extension> {
-        Vec::new()
-    }
 
     /// The default of the protocol's parameter `key` as text, if it is computed from other keys.
     /// For example, `m` in OM(m) depends on the number of traitors.
@@ -167,10 +145,24 @@ pub trait Protocol: Sync {
         matches!(key, MessageKey::Path(_)).then_some(Allowed::NoPath)
     }
 
-    /// The time span of each round of a recorded run.
-    fn rounds(&self, _scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
-        trace.rounds_of_nodes(true)
+    // Optional: explaining a scenario and its run.
+
+    /// The theorem that guarantees the algorithm's properties, if there is one.
+    fn theorem(&self) -> Option<Theorem> {
+        None
     }
+
+    /// What the protocol knows about a scenario without running it.
+    fn preview(&self, _scenario: &Scenario) -> ProtocolPreview {
+        ProtocolPreview::default()
+    }
+
+    /// What the protocol adds to the header of an encoded trace. `trace` has all events.
+    fn header(&self, _scenario: &Scenario, _trace: &Trace) -> ProtocolHeader {
+        ProtocolHeader::default()
+    }
+
+    // Optional: shortcuts that avoid the engine.
 
     /// Starts a run that is computed without the engine, if the scenario is too large to record
     /// every message. The trace of such a run contains only the changes of the nodes' values.
@@ -183,17 +175,6 @@ pub trait Protocol: Sync {
     /// engine.
     fn evaluate(&self, _scenario: &Scenario) -> Option<RunResult> {
         None
-    }
-
-    /// Protocol-specific fields to add to the `Preview`, which describes a scenario before it is
-    /// run.
-    fn preview_extension(&self, _scenario: &Scenario) -> Extension {
-        Extension::default()
-    }
-
-    /// Protocol-specific fields to add to the header of an encoded trace.
-    fn header_extension(&self, _scenario: &Scenario) -> Extension {
-        Extension::default()
     }
 }
 
@@ -232,7 +213,11 @@ impl Eq for dyn Protocol {}
 
 /// The parameters of one protocol, with their type erased. [`Scenario::config`] gets them back.
 #[derive(Clone)]
-pub struct Config(Arc<dyn AnyConfig>);
+pub struct Config {
+    parameters: Arc<dyn AnyConfig>,
+    /// The clients that the parameters call for.
+    pub clients: Clients,
+}
 
 trait AnyConfig: Any + Send + Sync {
     fn equals(&self, other: &dyn AnyConfig) -> bool;
@@ -245,14 +230,19 @@ impl<T: Any + Send + Sync + PartialEq> AnyConfig for T {
 }
 
 impl Config {
-    /// Wraps a protocol's own parameter struct, erasing its type.
+    /// Wraps a protocol's own parameter struct, erasing its type. The run has no clients.
     pub fn new<T: Any + Send + Sync + PartialEq>(parameters: T) -> Self {
-        Self(Arc::new(parameters))
+        Self::with_clients(Clients::default(), parameters)
+    }
+
+    /// Like [`Self::new`], for a run that has `clients`.
+    pub fn with_clients<T: Any + Send + Sync + PartialEq>(clients: Clients, parameters: T) -> Self {
+        Self { parameters: Arc::new(parameters), clients }
     }
 
     /// The parameters, if they are of this type.
     pub fn get<T: Any>(&self) -> Option<&T> {
-        (&*self.0 as &dyn Any).downcast_ref()
+        (&*self.parameters as &dyn Any).downcast_ref()
     }
 }
 
@@ -265,7 +255,7 @@ impl fmt::Debug for Config {
 
 impl PartialEq for Config {
     fn eq(&self, other: &Self) -> bool {
-        self.0.equals(&*other.0)
+        self.parameters.equals(&*other.parameters)
     }
 }
 

@@ -1,10 +1,11 @@
 //! The preview: everything that is known about a scenario without running it, such as its errors,
 //! its settings, its cost, and which conditions of the algorithm's theorem hold.
 
-use crate::conditions::{Condition, conditions};
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::monitor::PropertyInfo;
 use crate::run::refusal;
+use crate::scenario::Reading;
+use crate::theorem::{Condition, conditions};
 use crate::{Family, Registry, Scenario};
 use bivouac_scenario::{Extension, InputError, Notice, ParamValue, Source};
 use bivouac_sim::schedule::{Action, ScheduleEntry};
@@ -23,6 +24,8 @@ pub struct Preview {
     pub errors: Vec<InputError>,
     /// Warnings that do not prevent the run, such as a setting that has no effect.
     pub notices: Vec<Notice>,
+    /// Whether no notice says that the run may differ from the one that the text's author saw.
+    pub notices_are_harmless: bool,
     /// The scenario that remains after invalid keys are dropped, or `None` if not even the
     /// algorithm is known.
     #[cfg_attr(feature = "types", ts(type = "ParsedScenario | null"))]
@@ -57,6 +60,8 @@ pub struct ParsedScenario {
     pub clients: u32,
     /// The ids of the faulty nodes, in ascending order.
     pub faulty: Vec<NodeId>,
+    /// The values that the key `strategy` may have, in the order of their declaration.
+    pub strategies: &'static [&'static str],
     /// The seed as a string, because it may exceed JavaScript's integers.
     pub seed: String,
     /// The tick at which the page should position the playback when it opens the run, if any.
@@ -75,6 +80,15 @@ pub struct ParsedScenario {
     /// Protocol-specific fields, which are flattened into the JSON.
     #[serde(flatten)]
     #[cfg_attr(feature = "types", ts(skip))]
+    pub extension: Extension,
+}
+
+/// The protocol-specific part of a [`Preview`].
+#[derive(Debug, Default)]
+pub struct ProtocolPreview {
+    /// Warnings such as that an attack cannot work. They follow those that all algorithms share.
+    pub notices: Vec<Notice>,
+    /// The protocol's own fields of the [`ParsedScenario`].
     pub extension: Extension,
 }
 
@@ -118,25 +132,22 @@ fn separate(scenario: &Scenario) -> Option<Notice> {
 
 /// Parses and validates a scenario's text, and describes the scenario without running it.
 pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Preview {
-    let reading = Scenario::read(registry, text, source);
-    let mut errors = reading.errors;
-    let valid_text = errors.is_empty();
-    errors.extend(
-        reading.scenario.as_ref().and_then(|scenario| refusal(scenario, Record::Everything)),
-    );
-    let mut notices = reading.notices;
-    // Skip the warnings about the run if the text had an error, because the scenario that remains
-    // without the invalid keys is not what the user meant.
-    notices.extend(reading.scenario.iter().filter(|_| valid_text).flat_map(about_run));
-    Preview {
-        ok: valid_text && errors.is_empty(),
-        errors,
-        notices,
-        valid: reading.scenario.as_ref().map(valid),
-    }
+    let Reading { scenario, mut errors, mut notices } = Scenario::read(registry, text, source);
+    let valid = scenario.map(|scenario| {
+        let own = scenario.protocol.preview(&scenario);
+        // Skip the warnings about the run if the text had an error, because the scenario that
+        // remains without the invalid keys is not what the user meant.
+        if errors.is_empty() {
+            notices.extend(shared_notices(&scenario).chain(own.notices));
+        }
+        errors.extend(refusal(&scenario, Record::Everything));
+        parsed(&scenario, own.extension)
+    });
+    let notices_are_harmless = notices.iter().all(Notice::is_harmless);
+    Preview { ok: errors.is_empty(), errors, notices, notices_are_harmless, valid }
 }
 
-fn valid(scenario: &Scenario) -> ParsedScenario {
+fn parsed(scenario: &Scenario, extension: Extension) -> ParsedScenario {
     ParsedScenario {
         scenario: scenario.text(),
         values: scenario.values_by_key(),
@@ -149,14 +160,15 @@ fn valid(scenario: &Scenario) -> ParsedScenario {
         n: scenario.n,
         clients: scenario.clients(),
         faulty: scenario.faulty.clone(),
+        strategies: scenario.settings.choices("strategy"),
         seed: scenario.seed.to_string(),
         at: scenario.at,
         title: scenario.title.clone(),
         names: scenario.names.clone(),
         digest: scenario.expected_digest.clone(),
         cost: cost(scenario),
-        conditions: conditions(scenario),
-        extension: scenario.protocol.preview_extension(scenario),
+        conditions: conditions(scenario, &scenario.made_faulty()),
+        extension,
     }
 }
 
@@ -172,11 +184,9 @@ fn cost(scenario: &Scenario) -> CostPreview {
     }
 }
 
-/// The warnings about a valid scenario: a disconnected network graph, settings that have no effect,
-/// and any warnings that the algorithm adds.
-fn about_run(scenario: &Scenario) -> Vec<Notice> {
-    let shared = separate(scenario).into_iter().chain(unused(scenario)).chain(overridden(scenario));
-    shared.chain(scenario.protocol.notices(scenario)).collect()
+/// The warnings that all algorithms share: a disconnected graph, and settings that have no effect.
+fn shared_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+    separate(scenario).into_iter().chain(unused(scenario)).chain(overridden(scenario))
 }
 
 /// A notice for each given setting that has no effect, because another setting that it needs is

@@ -116,7 +116,11 @@ impl Run {
     /// The time span of each round of a recorded run. Empty for gossip, lotteries, and programs
     /// that do not use rounds.
     pub fn rounds(&self) -> Vec<RoundSpan> {
-        if self.trace().keeps_all() { self.running.rounds(&self.scenario) } else { Vec::new() }
+        if self.trace().keeps_all() {
+            self.scenario.protocol.header(&self.scenario, self.trace()).rounds
+        } else {
+            Vec::new()
+        }
     }
 
     /// The columns that the protocol adds to the encoded trace.
@@ -174,10 +178,6 @@ pub trait TracedRun {
     /// the algorithm's rules, such as the votes that a node counted, and do not affect the digest.
     fn columns(&self, _scenario: &Scenario) -> Vec<NamedColumn<'static>> {
         Vec::new()
-    }
-    /// The time span of each round. Requires a trace that keeps all events.
-    fn rounds(&self, scenario: &Scenario) -> Vec<RoundSpan> {
-        scenario.protocol.rounds(scenario, self.trace())
     }
 }
 

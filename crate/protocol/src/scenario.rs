@@ -310,7 +310,7 @@ impl Scenario {
 
     /// How many clients there are. Their ids begin at `n`.
     pub fn clients(&self) -> u32 {
-        self.protocol.clients(&self.config).count
+        self.config.clients.count
     }
 
     /// How many nodes there are, with clients.
@@ -381,7 +381,7 @@ pub fn scenario(
     let letters = reader.settings.int("values").unwrap_or(2) as u8;
     let values = literals.as_ref().map_or(letters, |names| names.len() as u8);
     let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
-    let clients = protocol.clients(&config);
+    let clients = config.clients;
     let nodes = n + clients.count;
     // A client that is not a node of the network graph can reach every node, and the schedule may
     // not crash it or cut it off.

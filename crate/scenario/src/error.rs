@@ -172,3 +172,11 @@ pub enum Notice {
         obstacle: &'static str,
     },
 }
+
+impl Notice {
+    /// Whether the notice is only advice. Otherwise, the run may differ from the one that the text's
+    /// author saw, and the page warns whoever opens the link.
+    pub fn is_harmless(&self) -> bool {
+        !matches!(self, Self::Cut | Self::Converted { .. })
+    }
+}

@@ -261,6 +261,14 @@ impl Settings {
         }
     }
 
+    /// The names that `key` may have as its value. Empty if the algorithm has no such choice.
+    pub fn choices(&self, key: &str) -> &'static [&'static str] {
+        match self.table.find(key, self.algorithm).map(|param| param.kind) {
+            Some(ParamType::Choice { values }) => values,
+            _ => &[],
+        }
+    }
+
     /// Looks up the name chosen for `key` in the table `choices`, and returns its meaning. Returns
     /// `None` if the name is not listed.
     pub fn chosen<T: Copy>(&self, key: &str, choices: &[(&str, T)]) -> Option<T> {

@@ -16,17 +16,16 @@ mod params;
 pub use node::{BenOrNode, nodes};
 pub use params::{BenOrConfig, Coin, Variant};
 
-use bivouac_protocol::assumptions::{Assumption, RunFaults};
-use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, listed};
 use bivouac_protocol::properties::{Nodes, Replay, changes};
 use bivouac_protocol::report::measure;
+use bivouac_protocol::theorem::{Assumption, Condition, RunFaults, Theorem};
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
-    ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
+    ProtocolHeader, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Alphabet, Extension, ParamReader};
@@ -91,38 +90,12 @@ impl Protocol for BenOr {
         Box::new(EngineRun { engine, judge, report, columns: |_, _| Vec::new() })
     }
 
-    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
-        let ben_or: &BenOrConfig = scenario.config();
-        let n = u64::from(scenario.n);
-        let f = u64::from(ben_or.f);
-        let enough = match ben_or.variant {
-            Variant::Crash => Condition::at_least("n>=2f+1", n, 2 * f + 1),
-            Variant::Byzantine | Variant::Course => Condition::at_least("n>=5f+1", n, 5 * f + 1),
-        };
-        vec![enough, Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
+    fn theorem(&self) -> Option<Theorem> {
+        Some(Theorem { conditions, broken_assumptions })
     }
 
-    fn broken_assumptions(
-        &self,
-        scenario: &Scenario,
-        trace: &Trace,
-        faults: &RunFaults,
-    ) -> Vec<Extension> {
-        let &BenOrConfig { f, variant, .. } = scenario.config();
-        let enough = self.conditions(scenario)[0];
-        let count = faults.count();
-        let has_liars = if scenario.strategy == Strategy::Crash {
-            let mut forged = trace.events_of(&[EventKind::ALTER, EventKind::INJECT]);
-            forged.any(|(_, event)| faults.byzantine[trace.events().node[event] as usize])
-        } else {
-            faults.byzantine.contains(&true)
-        };
-        faults.broken(&[
-            (Assumption::EnoughNodes { f, needed: enough.right as u32 }, enough.holds),
-            (Assumption::FewFaulty { f, faulty: count }, count <= f),
-            (Assumption::NoLiars, variant != Variant::Crash || !has_liars),
-            (Assumption::DerivedThresholds, variant != Variant::Course),
-        ])
+    fn header(&self, _: &Scenario, trace: &Trace) -> ProtocolHeader {
+        ProtocolHeader { rounds: trace.rounds_of_nodes(true), ..Default::default() }
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -188,4 +161,33 @@ fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport
         report.limit = Some(Limit::Rounds { rounds });
     }
     report
+}
+
+fn conditions(scenario: &Scenario) -> Vec<Condition> {
+    let ben_or: &BenOrConfig = scenario.config();
+    let n = u64::from(scenario.n);
+    let f = u64::from(ben_or.f);
+    let enough = match ben_or.variant {
+        Variant::Crash => Condition::at_least("n>=2f+1", n, 2 * f + 1),
+        Variant::Byzantine | Variant::Course => Condition::at_least("n>=5f+1", n, 5 * f + 1),
+    };
+    vec![enough, Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
+}
+
+fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
+    let &BenOrConfig { f, variant, .. } = scenario.config();
+    let enough = conditions(scenario)[0];
+    let count = faults.count();
+    let has_liars = if scenario.strategy == Strategy::Crash {
+        let mut forged = trace.events_of(&[EventKind::ALTER, EventKind::INJECT]);
+        forged.any(|(_, event)| faults.byzantine[trace.events().node[event] as usize])
+    } else {
+        faults.byzantine.contains(&true)
+    };
+    faults.broken(&[
+        (Assumption::EnoughNodes { f, needed: enough.right as u32 }, enough.holds),
+        (Assumption::FewFaulty { f, faulty: count }, count <= f),
+        (Assumption::NoLiars, variant != Variant::Crash || !has_liars),
+        (Assumption::DerivedThresholds, variant != Variant::Course),
+    ])
 }

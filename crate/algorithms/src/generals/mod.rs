@@ -11,7 +11,6 @@
 //! A decision is valid if the lieutenants obey a loyal commander. `params.rs` lists what traitors
 //! can do. Sweeps and huge runs use [`fast_evaluation`] in place of the engine.
 
-mod conditions;
 mod eig_tree;
 pub mod fast_evaluation;
 mod forecast;
@@ -20,33 +19,32 @@ mod params;
 mod properties;
 mod report;
 mod report_tree;
+mod theorem;
 mod ties;
 mod trace_tables;
 
-pub use conditions::GeneralsAssumption;
 pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
 pub use general::{General, OralMessage, generals, rounds};
 pub use params::{OmConfig, Order, Rule};
 pub use report::{GeneralsExtension, RuleOutcome};
 pub use report_tree::{Level, ReportTree, report_tree};
+pub use theorem::GeneralsAssumption;
 pub use ties::Tie;
 
-use bivouac_protocol::assumptions::RunFaults;
-use bivouac_protocol::conditions::Condition;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, listed};
 use bivouac_protocol::report::measure;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
-    ProtocolRun, STEP, Scenario, Speed,
+    ProtocolPreview, ProtocolRun, STEP, Scenario, Speed, Theorem,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::COMPLETE_GRAPH;
 use bivouac_scenario::{Allowed, Alphabet, Extension, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
 use bivouac_sim::message_key::MessageKey;
-use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Round};
 
 /// The commander's id.
@@ -124,17 +122,8 @@ impl Protocol for OralMessages {
         })
     }
 
-    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
-        conditions::conditions(scenario)
-    }
-
-    fn broken_assumptions(
-        &self,
-        scenario: &Scenario,
-        trace: &Trace,
-        faults: &RunFaults,
-    ) -> Vec<Extension> {
-        conditions::broken_assumptions(scenario, trace, faults)
+    fn theorem(&self) -> Option<Theorem> {
+        Some(theorem::THEOREM)
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -151,14 +140,9 @@ impl Protocol for OralMessages {
         params::path_error(key.hops(), to, n, config.get::<OmConfig>().map_or(0, |om| om.m))
     }
 
-    /// Returns no spans, because the rounds of OM(m) overlap in time. Each message still records
-    /// its own round.
-    fn rounds(&self, _: &Scenario, _: &Trace) -> Vec<RoundSpan> {
-        Vec::new()
-    }
-
-    fn preview_extension(&self, scenario: &Scenario) -> Extension {
-        Extension::new(GeneralsPreview::new(scenario))
+    fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
+        let extension = Extension::new(GeneralsPreview::new(scenario));
+        ProtocolPreview { extension, ..Default::default() }
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {

@@ -35,15 +35,15 @@ pub(crate) use store::{Store, StoredPayment};
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Clients, Config, EngineRun, Family, Members, Protocol, ProtocolRun,
-    STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, Protocol, ProtocolHeader,
+    ProtocolPreview, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
-use bivouac_scenario::{Alphabet, Extension, Notice, ParamReader, units};
+use bivouac_scenario::{Alphabet, Extension, ParamReader, units};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
-use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::trace::{Record, Trace};
 use serde::Serialize;
 
 /// The [`Protocol`] for gossip (`alg=gossip`).
@@ -91,7 +91,8 @@ impl Protocol for Gossip {
     }
 
     fn configure(&self, reader: &mut ParamReader, _: &Members) -> Config {
-        Config::new(configure(reader))
+        let gossip = configure(reader);
+        Config::with_clients(gossip.clients(), gossip)
     }
 
     fn properties(&self, _: &Scenario) -> Vec<PropertyInfo> {
@@ -116,30 +117,23 @@ impl Protocol for Gossip {
         })
     }
 
-    fn clients(&self, config: &Config) -> Clients {
-        config.get().map(GossipConfig::clients).unwrap_or_default()
-    }
-
     fn adjust(&self, scenario: &mut Scenario) {
         let gossip: &GossipConfig = scenario.config();
         adjust(scenario, gossip.validation, gossip.time_limit());
     }
 
-    fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
-        notices::notices(scenario)
+    fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
+        ProtocolPreview { notices: notices::notices(scenario), ..Default::default() }
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
         (key == "until").then(|| units::time_text(until(scenario)))
     }
 
-    fn rounds(&self, _: &Scenario, _: &Trace) -> Vec<RoundSpan> {
-        Vec::new()
-    }
-
-    fn header_extension(&self, _: &Scenario) -> Extension {
+    fn header(&self, _: &Scenario, _: &Trace) -> ProtocolHeader {
         let payments = PaymentTerms { balance: BALANCE, merchant: None, confirmations: 0 };
-        Extension::new(PaymentsHeader { payments })
+        let extension = Extension::new(PaymentsHeader { payments });
+        ProtocolHeader { extension, ..Default::default() }
     }
 }
 

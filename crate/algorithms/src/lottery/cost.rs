@@ -1,7 +1,6 @@
 //! An estimate of the messages of a lottery: those of gossip, and the copies of blocks.
 
-use super::attacks::Policy;
-use super::params::{LotteryConfig, Mining};
+use super::params::{LotteryConfig, Mining, Policy};
 use crate::gossip::cost::{passed_on, payment_messages};
 use crate::gossip::{self, GossipConfig, Service};
 use bivouac_protocol::Scenario;

@@ -5,10 +5,9 @@
 //! If there were faults, each chain must also be `confirmations` blocks longer than the longest
 //! chain that its node could reach at the last fault. That gives the nodes time to recover.
 
-use super::attacks::Policy;
 use super::chain::Chain;
 use super::miner::Miner;
-use super::params::LotteryConfig;
+use super::params::{LotteryConfig, Policy};
 use crate::gossip::ledger::{self, creator};
 use crate::gossip::{GossipNode, Service};
 use bivouac_sim::NodeId;

@@ -1,8 +1,7 @@
 //! Closed formulas from the literature for the mean result of many lottery runs. A formula is only
 //! offered if the scenario meets its assumptions, so that it can be compared with the simulation.
 
-use super::attacks::Policy;
-use super::params::{Leader, LotteryConfig, Mining};
+use super::params::{Leader, LotteryConfig, Mining, Policy};
 use crate::gossip::{Client, Service, until};
 use bivouac_protocol::Scenario;
 use bivouac_sim::MILLION;

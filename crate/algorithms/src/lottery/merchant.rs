@@ -3,7 +3,7 @@
 
 use super::chain::Chain;
 use super::params::LotteryConfig;
-use super::trace_tables::Sale;
+use super::records::Sale;
 use crate::gossip::GossipMessage;
 use crate::gossip::ledger::{self, A, BlockId, PaymentId};
 use bivouac_sim::node::{Context, NodeEvent};

@@ -4,13 +4,13 @@
 //!
 //! A Byzantine miner runs the same code, except where this file calls into `attacks/`.
 
+use super::attacks::Attack;
 use super::attacks::double_spend::Purchases;
 use super::attacks::pool::Pool;
-use super::attacks::{Attack, Policy};
 use super::chain::{Added, Chain};
 use super::merchant::Merchant;
-use super::params::{LotteryConfig, Mining, PAYMENTS_PER_BLOCK_MAX};
-use super::trace_tables::Tip;
+use super::params::{LotteryConfig, Mining, PAYMENTS_PER_BLOCK_MAX, Policy};
+use super::records::Tip;
 use super::winners::Ticket;
 use crate::gossip::ledger::{self, Block, BlockId, GENESIS, Payment, number};
 use crate::gossip::{BlockProducer, Content, GossipMessage, GossipNode, Service, Store};
@@ -241,6 +241,21 @@ impl Miner {
         }
         self.release_secret_blocks(node, cx);
         self.record_tip(cx.now);
+    }
+
+    /// Appends a record to `tips` if the miner's head or the block that it mines on has changed.
+    /// Does nothing unless the full trace is recorded.
+    pub(super) fn record_tip(&mut self, tick: Tick) {
+        if !self.lottery.is_recorded {
+            return;
+        }
+        let head = self.chain.head();
+        let old_head = self.tips.last().map_or(GENESIS, |last| last.head);
+        let replaced = self.chain.reorg_depth(old_head);
+        let new = Tip { tick, node: self.me, head, mines_on: self.tip(), replaced };
+        if self.tips.last().is_none_or(|last| new.differs_from(last)) {
+            self.tips.push(new);
+        }
     }
 }
 

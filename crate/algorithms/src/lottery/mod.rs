@@ -11,7 +11,6 @@
 
 mod attacks;
 mod chain;
-mod conditions;
 mod cost;
 mod ending;
 pub mod formulas;
@@ -20,33 +19,33 @@ mod miner;
 mod notices;
 mod params;
 mod properties;
+mod records;
 mod report;
+mod theorem;
 mod ties;
 mod trace_tables;
 mod winners;
 
-pub use conditions::LotteryAssumption;
+pub use theorem::LotteryAssumption;
 
 use crate::gossip::{self, PaymentTerms, PaymentsHeader};
-use attacks::{Policy, double_spend};
-use bivouac_protocol::assumptions::RunFaults;
-use bivouac_protocol::conditions::Condition;
+use attacks::double_spend;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Clients, Config, EngineRun, Members, Protocol, ProtocolRun, STEP,
-    Scenario,
+    Algorithm, AlgorithmStep, Config, EngineRun, Members, Protocol, ProtocolHeader,
+    ProtocolPreview, ProtocolRun, STEP, Scenario, Theorem,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
-use bivouac_scenario::{Extension, Notice, ParamReader};
+use bivouac_scenario::{Extension, ParamReader};
 use bivouac_sim::NodeId;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::{Engine, Setup, Supervisor};
-use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::trace::{Record, Trace};
 use ending::Ending;
 use miner::{Miner, SharedLottery};
-use params::LotteryConfig;
+use params::{LotteryConfig, Policy};
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -56,7 +55,7 @@ pub struct Lottery;
 static ALGORITHM: Algorithm = Algorithm {
     name: "lottery",
     // The engine only has to withhold the messages of `silent` miners. The miners' own code carries
-    // out all other strategies; see `attacks::STRATEGIES`.
+    // out all other strategies; see `params::STRATEGIES`.
     strategies: &[("silent", Strategy::Silent)],
     steps: STEPS,
     measures: &[gossip::measures::OF_PAYMENTS, report::OF_CHAINS],
@@ -84,7 +83,8 @@ impl Protocol for Lottery {
     }
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
-        Config::new(params::configure(reader, members))
+        let lottery = params::configure(reader, members);
+        Config::with_clients(lottery.gossip.clients(), lottery)
     }
 
     fn properties(&self, _: &Scenario) -> Vec<PropertyInfo> {
@@ -112,30 +112,13 @@ impl Protocol for Lottery {
         Box::new(EngineRun { engine, judge: properties::judge, report: report::report, columns })
     }
 
-    fn clients(&self, config: &Config) -> Clients {
-        config.get().map(|it: &LotteryConfig| it.gossip.clients()).unwrap_or_default()
-    }
-
     fn adjust(&self, scenario: &mut Scenario) {
         let lottery: &LotteryConfig = scenario.config();
         gossip::adjust(scenario, lottery.gossip.validation, lottery.time_limit(&scenario.schedule));
     }
 
-    fn conditions(&self, scenario: &Scenario) -> Vec<Condition> {
-        conditions::conditions(scenario)
-    }
-
-    fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
-        notices::notices(scenario)
-    }
-
-    fn broken_assumptions(
-        &self,
-        scenario: &Scenario,
-        trace: &Trace,
-        faults: &RunFaults,
-    ) -> Vec<Extension> {
-        conditions::broken_assumptions(scenario, trace, faults)
+    fn theorem(&self) -> Option<Theorem> {
+        Some(theorem::THEOREM)
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -145,21 +128,20 @@ impl Protocol for Lottery {
         }
     }
 
-    fn rounds(&self, _: &Scenario, _: &Trace) -> Vec<RoundSpan> {
-        Vec::new()
+    fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
+        let safe_confirmations = formulas::safe_confirmations(scenario);
+        ProtocolPreview {
+            notices: notices::notices(scenario),
+            extension: Extension::new(LotteryPreview { safe_confirmations }),
+        }
     }
 
-    fn preview_extension(&self, scenario: &Scenario) -> Extension {
-        Extension::new(LotteryPreview {
-            safe_confirmations: formulas::safe_confirmations(scenario),
-        })
-    }
-
-    fn header_extension(&self, scenario: &Scenario) -> Extension {
+    fn header(&self, scenario: &Scenario, _: &Trace) -> ProtocolHeader {
         let &LotteryConfig { merchant, confirmations, .. } = scenario.config();
         let payments =
             PaymentTerms { balance: gossip::BALANCE, merchant: Some(merchant), confirmations };
-        Extension::new(PaymentsHeader { payments })
+        let extension = Extension::new(PaymentsHeader { payments });
+        ProtocolHeader { extension, ..Default::default() }
     }
 }
 

@@ -1,7 +1,6 @@
 //! Notices about settings of a lottery that will not do what the user probably expects.
 
-use super::attacks::Policy;
-use super::params::LotteryConfig;
+use super::params::{LotteryConfig, Policy};
 use crate::gossip::{GossipConfig, PAY_EVERY, Service};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Notice;

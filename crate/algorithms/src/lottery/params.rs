@@ -1,6 +1,5 @@
 //! The parameters of a lottery.
 
-use super::attacks::{Policy, STRATEGIES};
 use crate::gossip::{self, Client, GossipConfig, Service};
 use bivouac_protocol::Members;
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
@@ -18,6 +17,35 @@ pub(super) const BLOCKS_MAX: u64 = 60_000;
 /// If `until` is not set, the time limit is this many times the expected mining time, counted from
 /// the last fault.
 const SLOWNESS_MAX: Tick = 100;
+
+/// The strategies of Byzantine miners, by their names in links.
+const STRATEGIES: [(&str, Policy); 5] = [
+    ("withhold", Policy::Withhold),
+    ("private", Policy::Private),
+    ("selfish", Policy::Selfish),
+    ("silent", Policy::Silent),
+    ("honest", Policy::Publish),
+];
+
+/// What a miner does with the blocks that it wins.
+#[derive(Clone, Copy, PartialEq, Eq, Debug)]
+pub(super) enum Policy {
+    /// Honest mining: the miner publishes each block at once.
+    Publish,
+    /// The miner acts honestly, but the adversary withholds all its messages.
+    Silent,
+    /// The miner makes blocks and never publishes them.
+    Withhold,
+    /// Double spend: the miner builds a private chain with version B of each payment.
+    /// It publishes the chain once the merchant has shipped and the private chain is longer than
+    /// the public one. If that chain is overtaken later, the miner resumes it in secret.
+    Private,
+    /// Selfish mining: the miner keeps its blocks secret until others find a block.
+    Selfish,
+    /// The miner only forwards blocks, because another attacker mines with the combined power of
+    /// all attackers (their pool).
+    Relay,
+}
 
 /// The parameters of a lottery.
 #[derive(Clone, Debug, PartialEq)]

@@ -2,8 +2,8 @@
 //! stays with the branch that it saw first. The key `gamma` makes a share of the honest miners
 //! change to an attacker's branch instead (Eyal, Sirer, "Majority is not enough", 2014).
 
-use super::attacks::Policy;
 use super::miner::Miner;
+use super::params::Policy;
 use super::winners::LOTTERY_DRAWS;
 use crate::gossip::GossipMessage;
 use crate::gossip::ledger::{Block, creator};

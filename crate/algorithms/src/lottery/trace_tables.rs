@@ -4,63 +4,13 @@
 
 use super::ending::Miners;
 use super::miner::Miner;
-use crate::gossip::ledger::{self, BlockId, GENESIS, PaymentId};
+use super::records::Tip;
+use crate::gossip::ledger::{self, BlockId};
 use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_sim::MILLION;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{NONE, Outcome, Trace};
-use bivouac_sim::{MILLION, NodeId, Tick};
 use std::collections::BTreeMap;
-
-/// A record of which chain a miner follows and which block it mines on, valid from `tick` until the
-/// miner's next record.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Tip {
-    pub(super) tick: Tick,
-    pub(super) node: NodeId,
-    /// The last block of the miner's main chain.
-    pub(super) head: BlockId,
-    /// The block on which the miner is mining. It can differ from `head` during a double spend, and
-    /// with `draw=normal`.
-    pub(super) mines_on: BlockId,
-    /// The number of blocks of its previous chain that the miner abandoned with this change.
-    pub(super) replaced: u32,
-}
-
-impl Miner {
-    /// Appends a record to `tips` if the miner's head or the block that it mines on has changed.
-    /// Does nothing unless the full trace is recorded.
-    pub(super) fn record_tip(&mut self, tick: Tick) {
-        if !self.lottery.is_recorded {
-            return;
-        }
-        let head = self.chain.head();
-        let old_head = self.tips.last().map_or(GENESIS, |last| last.head);
-        let replaced = self.chain.reorg_depth(old_head);
-        let new = Tip { tick, node: self.me, head, mines_on: self.tip(), replaced };
-        if self.tips.last().is_none_or(|last| new.differs_from(last)) {
-            self.tips.push(new);
-        }
-    }
-}
-
-impl Tip {
-    fn differs_from(&self, old: &Self) -> bool {
-        let state = |tip: &Self| (tip.head, tip.mines_on);
-        state(self) != state(old)
-    }
-}
-
-/// The state of a payment for which the merchant has shipped, from a tick on.
-#[derive(Clone, Copy, Debug)]
-pub(super) struct Sale {
-    pub(super) tick: Tick,
-    pub(super) payment: PaymentId,
-    /// Whether version A, which pays the merchant, is in the merchant's chain.
-    pub(super) is_paid: bool,
-    /// The most recent head of the merchant's chain, up to `tick`, at which that chain contained
-    /// version A of the payment.
-    pub(super) head: BlockId,
-}
 
 /// Builds the columns of the lottery's tables. Empty if the run has no miners.
 pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {

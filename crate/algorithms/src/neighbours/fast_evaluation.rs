@@ -7,7 +7,7 @@
 //! heard a different value, it broke a tie at random, or it has yet to decide.
 
 use super::params::{Stop, Update, VotingConfig};
-use super::trace_tables::{Count, Turn};
+use super::records::{Count, Turn};
 use super::vote_counts::VoteCounts;
 use super::voter::{TIE_BREAK_DRAWS, observer, turn_order};
 use bivouac_protocol::Scenario;

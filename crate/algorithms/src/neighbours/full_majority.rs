@@ -4,24 +4,17 @@
 //! It is the vote of [`super`] in a complete graph, with two differences: all vote at
 //! the same time, and a node's own value counts as a vote.
 
-use super::{MajorityVote, NEIGHBOURS, Stop, Tie, Update, VoteRule, VotingConfig};
-use bivouac_protocol::{Algorithm, Scenario};
+use super::params::{Stop, Update, VoteRule, VotingConfig};
+use super::ties::Tie;
+use bivouac_protocol::Scenario;
 use bivouac_scenario::params::Fallback::Value;
-use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS};
 use bivouac_scenario::params::{Param, Role, choice, param};
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::network::Normal;
 use bivouac_sim::network::topology::Graph;
 
-/// The protocol `alg=majority`, in which each node adopts the majority value of all nodes.
-pub static MAJORITY: MajorityVote = MajorityVote {
-    algorithm: &Algorithm { name: "majority", ..*NEIGHBOURS.algorithm },
-    params: &[SIZE_AND_LIMITS, INPUTS, PARAMS, COMPLETE_GRAPH],
-    among_all: true,
-};
-
 #[rustfmt::skip]
-const PARAMS: &[Param] = &[
+pub(super) const PARAMS: &[Param] = &[
     param("rule", Role::Algorithm, choice(VoteRule::NAMES), Value("plurality")).prominent(),
     param("tie", Role::Algorithm, choice(Tie::NAMES), Value("lowest"))
         .needs(&[("rule", &["plurality"])]).prominent(),

@@ -2,17 +2,12 @@
 //! round by round instead, and the trace records the changes of values but no messages.
 
 use super::fast_evaluation::VoteEvaluation;
-use super::{properties, report, trace_tables, voter};
+use super::{properties, report, trace_tables};
 use bivouac_protocol::encode::NamedColumn;
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
 use bivouac_sim::engine::Faults;
-use bivouac_sim::trace::{RoundSpan, Trace};
-
-/// The largest number of nodes for which a vote is simulated message by message; larger votes are
-/// computed round by round. On a grid network of this size, a million messages last a thousand
-/// rounds.
-pub(super) const SIMULATED_NODES_MAX: u32 = 256;
+use bivouac_sim::trace::Trace;
 
 /// A large vote in progress, which is computed round by round without the engine.
 pub(super) struct LargeRun {
@@ -55,9 +50,5 @@ impl TracedRun for LargeRun {
 
     fn columns(&self, _scenario: &Scenario) -> Vec<NamedColumn<'static>> {
         trace_tables::turn_columns(&Vec::from_iter(&self.vote.turns), self.trace())
-    }
-
-    fn rounds(&self, scenario: &Scenario) -> Vec<RoundSpan> {
-        voter::round_spans(scenario, self.trace())
     }
 }

@@ -15,13 +15,13 @@ mod full_majority;
 mod large_run;
 mod params;
 mod properties;
+mod records;
 mod report;
 mod ties;
 mod trace_tables;
 mod vote_counts;
 mod voter;
 
-pub use full_majority::MAJORITY;
 pub use params::{Stop, Update, VoteRule, VotingConfig};
 use report::MEASURES;
 pub use ties::Tie;
@@ -33,15 +33,16 @@ use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
-    ProtocolRun, STEP, Scenario, Speed, TracedRun,
+    ProtocolHeader, ProtocolPreview, ProtocolRun, STEP, Scenario, Speed, TracedRun,
 };
 use bivouac_scenario::params::Param;
-use bivouac_scenario::params::groups::{GRAPH_DETAILS, INPUTS};
-use bivouac_scenario::{Alphabet, Notice, ParamReader};
+use bivouac_scenario::params::groups::{COMPLETE_GRAPH, GRAPH_DETAILS, INPUTS, SIZE_AND_LIMITS};
+use bivouac_scenario::{Alphabet, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
-use bivouac_sim::trace::{Record, RoundSpan, Trace};
+use bivouac_sim::trace::{Record, Trace};
 use fast_evaluation::VoteEvaluation;
-use large_run::{LargeRun, SIMULATED_NODES_MAX};
+use large_run::LargeRun;
+use params::SIMULATED_NODES_MAX;
 
 /// The [`Protocol`] for both majority votes: among all nodes (`alg=majority`) and among neighbours
 /// (`alg=neighbours`).
@@ -71,6 +72,13 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
     },
     params: &[params::ROUNDS_OF_NEIGHBOURS, INPUTS, params::PARAMS, GRAPH_DETAILS],
     among_all: false,
+};
+
+/// The protocol `alg=majority`, in which each node adopts the majority value of all nodes.
+pub static MAJORITY: MajorityVote = MajorityVote {
+    algorithm: &Algorithm { name: "majority", ..*NEIGHBOURS.algorithm },
+    params: &[SIZE_AND_LIMITS, INPUTS, full_majority::PARAMS, COMPLETE_GRAPH],
+    among_all: true,
 };
 
 /// The steps of a majority vote.
@@ -124,20 +132,20 @@ impl Protocol for MajorityVote {
         self.is_large(scenario).then(|| Box::new(LargeRun::new(scenario)) as _)
     }
 
-    fn notices(&self, scenario: &Scenario) -> Vec<Notice> {
+    fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
+        let mut preview = ProtocolPreview::default();
         if full_majority::ends_in_one_round(scenario) {
-            scenario.ineffective(&["rounds", "churn"], "one_round")
-        } else {
-            Vec::new()
+            preview.notices = scenario.ineffective(&["rounds", "churn"], "one_round");
         }
+        preview
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
         (key == "rounds").then(|| scenario.config::<VotingConfig>().rounds.to_string())
     }
 
-    fn rounds(&self, scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
-        voter::round_spans(scenario, trace)
+    fn header(&self, scenario: &Scenario, trace: &Trace) -> ProtocolHeader {
+        ProtocolHeader { rounds: voter::round_spans(scenario, trace), ..Default::default() }
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {

@@ -1,6 +1,5 @@
 //! The parameters of votes.
 
-use super::large_run::SIMULATED_NODES_MAX;
 use super::ties::Tie;
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
@@ -10,6 +9,11 @@ use bivouac_scenario::params::{Param, ROUNDS, SWITCH, choice, names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::Round;
 use bivouac_sim::byzantine_strategies::Strategy;
+
+/// The largest number of nodes for which a vote is simulated message by message; larger votes are
+/// computed round by round. On a grid network of this size, a million messages last a thousand
+/// rounds.
+pub(super) const SIMULATED_NODES_MAX: u32 = 256;
 
 /// The strategies that liars can follow, by their names in links. What each one sends is defined in
 /// `crate/sim/src/byzantine_strategies.rs`.

@@ -1,7 +1,7 @@
 //! The nodes of a majority vote, the order in which they vote, and the observer that ends the run.
 
 use super::params::{Stop, Update, VotingConfig};
-use super::trace_tables::{Count, Turn, TurnLog};
+use super::records::{Count, Turn, TurnLog};
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Alphabet;

@@ -12,7 +12,7 @@ use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::Model;
 use bivouac_scenario::params::{Role, TICKS_MAX};
 use bivouac_scenario::{
-    Allowed, InputError, Pairs, ParamType, ParamValue, Settings, Source, escape, unescape,
+    Allowed, InputError, Pairs, ParamValue, Settings, Source, escape, unescape,
 };
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
@@ -84,12 +84,12 @@ fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Erro
 /// mine blocks.
 fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
     let settings = &given.settings;
-    let kind = settings.params().find(|param| param.key == "strategy").map(|param| param.kind);
-    match (given.has_program(), settings.has("strategy"), kind) {
-        (true, true, _) => refuse(settings, "strategy", Allowed::Unchosen),
-        (false, true, _) => Ok(settings.word("strategy").into_iter().collect()),
-        (false, false, Some(ParamType::Choice { values })) => {
-            Ok(values.iter().flat_map(|&name| [name, "honest"]).collect())
+    let declared = settings.choices("strategy");
+    match (given.has_program(), settings.has("strategy")) {
+        (true, true) => refuse(settings, "strategy", Allowed::Unchosen),
+        (false, true) => Ok(settings.word("strategy").into_iter().collect()),
+        (false, false) if !declared.is_empty() => {
+            Ok(declared.iter().flat_map(|&name| [name, "honest"]).collect())
         }
         _ => Ok(vec!["honest"]),
     }

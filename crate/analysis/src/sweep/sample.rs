@@ -7,9 +7,9 @@ use super::table::Share;
 use bivouac_algorithms::lottery::formulas::{Formula, formula};
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::conditions::conditions;
 use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::run_result::RunResult;
+use bivouac_protocol::theorem::conditions;
 use serde::Serialize;
 use std::ops::Range;
 
@@ -67,7 +67,10 @@ impl RunSet {
             marked.as_ref().is_none_or(|marked| formula.name == "rosenfeld" && marked == "1")
         };
         let share = marked.as_ref().filter(|_| judged > 0);
-        let unmet = scenario.iter().flat_map(conditions).find(|condition| !condition.holds);
+        let unmet = scenario
+            .iter()
+            .flat_map(|it| conditions(it, &it.made_faulty()))
+            .find(|condition| !condition.holds);
         Self {
             scenario: cell_of(registry, text).cells()[0].text().into(),
             fact: fact.into(),

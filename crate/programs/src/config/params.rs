@@ -6,7 +6,7 @@ use crate::parser::{Parser, program_error};
 use crate::python_properties::module::{PROGRAM_KEY, PropertyModule};
 use crate::value_table::program_values;
 use bivouac_interpreter::{Arguments, Data, MILLION_STEPS, Program};
-use bivouac_protocol::{Config, Members};
+use bivouac_protocol::{Clients, Config, Members};
 use bivouac_scenario::PROPERTIES_KEY;
 use bivouac_scenario::Pairs;
 use bivouac_scenario::model::{self, ProblemKind};
@@ -134,7 +134,8 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
     }
     let is_fifo = is_fifo(reader, &text);
     let switch = |key| reader.settings.word(key).map(|word| word == "on");
-    Config::new(ProgramConfig {
+    let clients = Clients { count: workload.as_ref().map_or(0, |it| it.clients), links: 0 };
+    let config = ProgramConfig {
         problem,
         workload,
         is_fifo,
@@ -152,7 +153,8 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         program,
         text,
         values: program_values(reader, n, members.seed).map(Arc::new),
-    })
+    };
+    Config::with_clients(clients, config)
 }
 
 /// The value of `key` in the `# bivouac:` line of `program`. That line is ignored if the scenario

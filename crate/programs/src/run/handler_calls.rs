@@ -18,7 +18,8 @@ const EVENTS_A_SLICE: u32 = 64;
 fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dyn ProtocolRun>> {
     let mut scenario = scenario.clone();
     let program = scenario.config.get::<ProgramConfig>()?.clone();
-    scenario.config = Config::new(ProgramConfig { watched: Some(watched), ..program });
+    let program = ProgramConfig { watched: Some(watched), ..program };
+    scenario.config = Config::with_clients(scenario.config.clients, program);
     Some(scenario.protocol.start(&scenario, record))
 }
 

@@ -3,11 +3,11 @@
 //! version B, which pays somebody else. It publishes that chain once the merchant has shipped and
 //! the secret chain is the longer one.
 
-use super::{Attack, Policy};
+use super::Attack;
 use crate::gossip::ledger::{B, Block, BlockId, Payment, PaymentId};
 use crate::gossip::{GossipMessage, GossipNode, SHIPMENT};
 use crate::lottery::miner::{Miner, SharedLottery};
-use crate::lottery::params::PAYMENTS_PER_BLOCK_MAX;
+use crate::lottery::params::{PAYMENTS_PER_BLOCK_MAX, Policy};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::node::Context;

@@ -7,40 +7,12 @@ pub(super) mod pool;
 mod selfish_mining;
 
 use super::miner::Miner;
+use super::params::Policy;
 use crate::gossip::ledger::{Block, BlockId};
 use crate::gossip::{Content, GossipMessage, GossipNode, Store};
 use bivouac_sim::Tick;
 use bivouac_sim::node::Context;
 use std::rc::Rc;
-
-/// The strategies of Byzantine miners, by their names in links.
-pub(super) const STRATEGIES: [(&str, Policy); 5] = [
-    ("withhold", Policy::Withhold),
-    ("private", Policy::Private),
-    ("selfish", Policy::Selfish),
-    ("silent", Policy::Silent),
-    ("honest", Policy::Publish),
-];
-
-/// What a miner does with the blocks that it wins.
-#[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Policy {
-    /// Honest mining: the miner publishes each block at once.
-    Publish,
-    /// The miner acts honestly, but the adversary withholds all its messages.
-    Silent,
-    /// The miner makes blocks and never publishes them.
-    Withhold,
-    /// Double spend: the miner builds a private chain with version B of each payment.
-    /// It publishes the chain once the merchant has shipped and the private chain is longer than
-    /// the public one. If that chain is overtaken later, the miner resumes it in secret.
-    Private,
-    /// Selfish mining: the miner keeps its blocks secret until others find a block.
-    Selfish,
-    /// The miner only forwards blocks, because another attacker mines with the combined power of
-    /// all attackers (their pool).
-    Relay,
-}
 
 /// The state of a miner's attack.
 #[derive(Debug, Default)]

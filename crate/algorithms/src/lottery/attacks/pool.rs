@@ -2,8 +2,7 @@
 //! miners form one pool, as in the papers: the first member mines with the power of all, and the
 //! others only forward blocks.
 
-use super::Policy;
-use crate::lottery::params::LotteryConfig;
+use crate::lottery::params::{LotteryConfig, Policy};
 use bivouac_protocol::Scenario;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};

@@ -1,11 +1,57 @@
-//! Finds the assumptions of an algorithm that a run does not meet, such as "no message is lost".
-//! When a property is violated, they explain why the algorithm's theorem did not apply. They do not
-//! necessarily name the cause of the violation.
+//! Whether an algorithm's theorem applies. Its conditions, such as `n >= 3m + 1`, can be checked
+//! before a run. Its assumptions, such as "no message is lost", are checked after a run that violated
+//! a property. They explain why there was no guarantee, but need not be the cause of the violation.
 
 use crate::Scenario;
 use bivouac_scenario::Extension;
+use bivouac_sim::NodeId;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
+
+/// The premises of the theorem that guarantees an algorithm's properties.
+#[derive(Clone, Copy, Debug)]
+pub struct Theorem {
+    /// Evaluates each condition for a scenario.
+    pub conditions: fn(&Scenario) -> Vec<Condition>,
+    /// Lists every assumption that a finished run did not meet.
+    pub broken_assumptions: fn(&Scenario, &Trace, &RunFaults) -> Vec<Extension>,
+}
+
+/// One condition of a theorem: `left` must be at least `right`.
+#[derive(Clone, Copy, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Condition {
+    /// The inequality as text, such as `n>=3m+1`. The page uses it to select the explanation.
+    pub name: &'static str,
+    /// The value of the left side in this scenario, such as `n`.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub left: u64,
+    /// The value of the right side in this scenario, such as `3m + 1`.
+    #[cfg_attr(feature = "types", ts(type = "number"))]
+    pub right: u64,
+    /// Whether `left >= right`.
+    pub holds: bool,
+}
+
+impl Condition {
+    /// The condition that `left` is at least `right`.
+    pub fn at_least(name: &'static str, left: u64, right: u64) -> Self {
+        Self { name, left, right, holds: left >= right }
+    }
+}
+
+/// The conditions of the algorithm's theorem, evaluated for `scenario`. The nodes `made_faulty`,
+/// which the schedule crashes or corrupts, count as faulty too. Empty if there is no theorem.
+pub fn conditions(scenario: &Scenario, made_faulty: &[NodeId]) -> Vec<Condition> {
+    let Some(theorem) = scenario.protocol.theorem() else { return Vec::new() };
+    (theorem.conditions)(&scenario.with_faulty(made_faulty))
+}
+
+/// The assumptions of the algorithm's theorem that the run of `trace` did not meet.
+pub(crate) fn broken_assumptions(scenario: &Scenario, trace: &Trace) -> Vec<Extension> {
+    let Some(theorem) = scenario.protocol.theorem() else { return Vec::new() };
+    (theorem.broken_assumptions)(scenario, trace, &RunFaults::new(scenario, trace))
+}
 
 /// An assumption that several algorithms make. A variant is reported if a run breaks it, and its
 /// fields are the numbers that the page needs to explain that. An algorithm declares further
@@ -46,7 +92,7 @@ pub struct RunFaults {
 }
 
 impl RunFaults {
-    pub(crate) fn new(scenario: &Scenario, trace: &Trace) -> Self {
+    fn new(scenario: &Scenario, trace: &Trace) -> Self {
         let is_split = scenario.groups().is_some_and(|groups| groups.len() > 1);
         let mut faults = Self {
             byzantine: (0..scenario.nodes()).map(|node| !scenario.is_honest(node)).collect(),

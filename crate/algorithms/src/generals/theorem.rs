@@ -3,11 +3,12 @@
 
 use super::params::{OmConfig, Rule};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::assumptions::RunFaults;
-use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::theorem::{Condition, RunFaults, Theorem};
 use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
+
+pub(super) const THEOREM: Theorem = Theorem { conditions, broken_assumptions };
 
 /// The assumptions of OM(m), other than a reliable network. A variant is reported if a run breaks
 /// it.
@@ -31,7 +32,7 @@ pub enum GeneralsAssumption {
 }
 
 /// The conditions of the theorem, which can be checked before a run.
-pub(super) fn conditions(scenario: &Scenario) -> Vec<Condition> {
+fn conditions(scenario: &Scenario) -> Vec<Condition> {
     let &OmConfig { m, rule, .. } = scenario.config();
     match rule {
         Rule::Recursive => vec![
@@ -43,11 +44,7 @@ pub(super) fn conditions(scenario: &Scenario) -> Vec<Condition> {
 }
 
 /// The assumptions that a finished run has broken. Crashed generals count as traitors.
-pub(super) fn broken_assumptions(
-    scenario: &Scenario,
-    trace: &Trace,
-    faults: &RunFaults,
-) -> Vec<Extension> {
+fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
     let &OmConfig { m, rule, .. } = scenario.config();
     let traitors = faults.count();
     let has_crash = traitors as usize > faults.byzantine.iter().filter(|&&it| it).count();

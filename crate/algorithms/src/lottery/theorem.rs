@@ -3,14 +3,15 @@
 use super::params::{LotteryConfig, Mining};
 use crate::gossip::ledger::{self, BlockId};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::assumptions::RunFaults;
-use bivouac_protocol::conditions::Condition;
+use bivouac_protocol::theorem::{Condition, RunFaults, Theorem};
 use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
+
+pub(super) const THEOREM: Theorem = Theorem { conditions, broken_assumptions };
 
 /// The block time should be at least this many message delays. At that ratio, about one height in
 /// ten has a fork.
@@ -32,7 +33,7 @@ pub enum LotteryAssumption {
 
 /// The conditions under which Nakamoto consensus is safe: honest miners have most of the mining
 /// power, and the time between blocks is long compared with the message delay.
-pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
+fn conditions(scenario: &Scenario) -> Vec<Condition> {
     let lottery: &LotteryConfig = scenario.config();
     let attackers = lottery.attackers(&scenario.schedule);
     let is_attacker = |node| attackers.binary_search(&node).is_ok();
@@ -40,11 +41,7 @@ pub(crate) fn conditions(scenario: &Scenario) -> Vec<Condition> {
 }
 
 /// The assumptions that a run with these faults has broken. A crashed honest miner has no power.
-pub(crate) fn broken_assumptions(
-    scenario: &Scenario,
-    trace: &Trace,
-    faults: &RunFaults,
-) -> Vec<Extension> {
+fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
     let lottery: &LotteryConfig = scenario.config();
     let is_attacker = |node: NodeId| faults.byzantine[node as usize];
     let miners =
@@ -71,7 +68,8 @@ fn longest_spread(trace: &Trace, miners: &BTreeSet<NodeId>) -> Tick {
     let events = trace.events();
     let mut learned = BTreeMap::<BlockId, BTreeMap<NodeId, Tick>>::new();
     for (_, event) in trace.events_of(&[ledger::MINE, EventKind::ARRIVE]) {
-        let (node, mut block) = (events.node[event], events.subject_id[event]);
+        let node = events.node[event];
+        let mut block = events.subject_id[event];
         while miners.contains(&node)
             && let Some(&parent) = parents.get(&block)
             && let Entry::Vacant(entry) = learned.entry(block).or_default().entry(node)
