@@ -9,6 +9,7 @@ import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
+import { strategiesOf } from './claims/strategies.js';
 import { pageWith as opened } from './support/commands.js';
 import { describe } from './support/core.js';
 import { LONG } from './support/long.js';
@@ -109,6 +110,23 @@ test('the attacker’s power is the chosen one, also with a long list of small p
     assert.equal(control().value, position);
   }
 });
+
+for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or', 'lottery'])
+  test(`a control of ${algorithm} offers each strategy that the core declares`, async () => {
+    const page = await pageWith(`v=2&alg=${algorithm}&n=6&t=1`);
+    for (const strategy of strategiesOf(algorithm).filter((name) => name !== 'honest')) {
+      const name = algorithm === 'lottery' ? 'attacker' : 'strategy';
+      const control = page.controls().find((one) => one.name === name);
+      assert.ok(control?.positions.includes(strategy), strategy);
+      await page.move(name, strategy);
+      const { phase, notices, scenario } = page.store.state();
+      assert.deepEqual(
+        [page.valid().values.strategy, phase, notices],
+        [strategy, 'ready', []],
+        scenario,
+      );
+    }
+  });
 
 test('each algorithm has one to six examples', () => {
   for (const { name } of describe().algorithms) {

@@ -8,6 +8,7 @@ import { toggleFaulty } from '../../www/store/fault-schedule.js';
 import { paramsOf } from '../../www/trace/scenario.js';
 import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
 import { labelOf } from '../../www/ui/fields.js';
+import { strategiesOf } from './claims/strategies.js';
 import { describe, parse } from './support/core.js';
 import { load } from './support/store.js';
 import { markupOf } from './support/template.js';
@@ -35,15 +36,22 @@ function allFields(algorithm) {
 test('every setting has a name and a group, and every choice has a name', () => {
   for (const { name, family } of description.algorithms) {
     for (const { key, kind, role } of allFields(name)) {
-      assert.notEqual(labelOf({ family }, key), key);
+      assert.notEqual(labelOf({ algorithm: name, family }, key), key);
       assert.ok(has(`settings-group.${role}`), role);
-      const scopes = ['param', 'check-model', `param-${family}`];
+      const scopes = ['param', 'check-model', `param-${family}`, `param-${name}`];
       for (const option of kind.type === 'choice' ? kind.values : []) {
         const isNamed = scopes.some((scope) => has(`${scope}-${key}.${option}`));
         assert.ok(isNamed, `${key}=${option}`);
       }
     }
   }
+});
+
+test('an algorithm that has its own words for strategies has them for each strategy', () => {
+  // A general label such as "say another value" would not continue "Traitors say".
+  for (const { name } of description.algorithms.filter((one) => has(`param-${one.name}-strategy`)))
+    for (const strategy of strategiesOf(name))
+      assert.ok(has(`param-${name}-strategy.${strategy}`), `param-${name}-strategy.${strategy}`);
 });
 
 test('there is one field for everything that a scenario can say', () => {

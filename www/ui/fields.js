@@ -7,16 +7,17 @@ import { setting } from '../store/controls.js';
 import { onValue } from './view.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
-/** @typedef {{ family?: string }} Subject the scenario or algorithm whose wording is used */
+/** @typedef {{ algorithm?: string, family?: string }} Subject selects the wording */
 
 /**
- * Returns the label of a setting or of one of its values. It tries three keys of UI texts in turn:
- * the one for this group of algorithms, the general one, and the one for the checker's settings.
+ * Returns the label of a setting or of one of its values. It takes the first translation that
+ * exists: the algorithm's, its family's, the general one, or that of the checker's settings.
  * @param {Subject} subject
  * @param {string} name `key` or `key.option`
  */
-function wordFor({ family }, name) {
-  const id = [`param-${family}-${name}`, `param-${name}`, `check-model-${name}`].find(has);
+function wordFor({ algorithm, family }, name) {
+  const own = [`param-${algorithm}-${name}`, `param-${family}-${name}`];
+  const id = [...own, `param-${name}`, `check-model-${name}`].find(has);
   return id && t(id);
 }
 
@@ -74,6 +75,18 @@ export const choiceControl = (valid, key, positions) =>
     positions,
     textOf: (option) => optionName(valid, key, option),
   });
+
+/**
+ * A drop-down control for the strategies that the algorithm declares in the core. It does not offer
+ * `honest`, which has an effect only together with lies that the user chooses on the stage.
+ * @param {ParsedScenario} valid
+ */
+export const strategyChoice = (valid) =>
+  choiceControl(
+    valid,
+    'strategy',
+    valid.strategies.filter((name) => name !== 'honest'),
+  );
 
 /**
  * A row of buttons, of which one is pressed.

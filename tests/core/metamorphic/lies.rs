@@ -1,12 +1,13 @@
-//! Each row of the table "Lying about values" in `docs/scenarios.md`, as an invariant of the trace.
+//! Tests the table "Lying about values" in `docs/scenarios.md`. The examples are read from the table,
+//! so they cover each new strategy. `follows` adds what an example cannot show, such as later rounds.
 
 use bivouac::trace::{EventKind, Outcome};
 use bivouac::{NodeId, Run, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::random_scenarios::{Generator, SCENARIOS};
-use crate::support::long;
-use crate::support::scenarios::finish;
+use crate::support::scenarios::{choices, finish};
+use crate::support::{long, repository};
 
 /// A message, with its values as the letters of the CSV.
 struct Sent {
@@ -92,7 +93,7 @@ fn follows(strategy: &str, run: &Run, node: NodeId) -> bool {
                 && forged.iter().all(|it| it.said == Some("t"))
                 && last.iter().all(|it| it.said.is_none())
         }),
-        _ => panic!("state here what the guide says about the strategy {strategy}"),
+        _ => messages.all(|it| is_true(it) || is_any(it) || it.said.is_none()),
     }
 }
 
@@ -130,4 +131,37 @@ fn each_node_sends_what_the_guide_says_about_its_strategy() {
     }
     assert!(varies_by_receiver.contains("equivocate"));
     assert!(varies_by_broadcast.is_superset(&["random", "course"].into()));
+}
+
+/// What node 0 first sends to the nodes 1 to 4 in `scenario`, as the guide writes it.
+fn example(scenario: &str) -> String {
+    let mut said = BTreeMap::new();
+    for seed in 1..=30 {
+        let broadcasts = broadcasts(&finish(&format!("{scenario}&seed={seed}")), 0);
+        for sent in broadcasts.iter().take(1).flatten() {
+            let value = sent.said.unwrap_or("-");
+            if *said.entry(sent.to).or_insert(value) != value {
+                said.insert(sent.to, "?");
+            }
+        }
+    }
+    said.into_values().collect::<String>().replace('r', "b")
+}
+
+#[test]
+fn each_strategy_sends_what_its_examples_in_the_guide_show() {
+    let guide = std::fs::read_to_string(repository::path("docs/scenarios.md")).expect("the guide");
+    let (_, table) = guide.split_once("### Lying about values").expect("the heading");
+    let inputs = ["rounds=2&inputs=a,a,b,a,b", "rounds=2&inputs=b,a,b,a,b"];
+    let orders = ["order=attack", "order=retreat"];
+    for (algorithm, true_values) in [("om", orders), ("majority", inputs), ("ben-or", inputs)] {
+        for strategy in choices(algorithm, "strategy") {
+            let row = table.lines().find(|line| line.starts_with(&format!("| `{strategy}` |")));
+            let row = row.unwrap_or_else(|| panic!("docs/scenarios.md has no row for {strategy}"));
+            let scenario = format!("v=2&alg={algorithm}&n=5&faulty=0&strategy={strategy}");
+            let [a, b] = true_values.map(|keys| example(&format!("{scenario}&{keys}")));
+            let sent = format!("| `{a}` | `{b}` |");
+            assert!(row.ends_with(&sent), "{scenario} sends {sent}, but the guide has {row}");
+        }
+    }
 }

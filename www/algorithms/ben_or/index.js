@@ -11,7 +11,6 @@ import { faultyCounts, SIZES } from '../neighbours/many-runs.js';
 import { reasonOf } from './reason.js';
 
 const NODES_MAX = 25;
-const STRATEGIES = ['same', 'random', 'equivocate', 'split', 'crash', 'silent'];
 /**
  * Runs that the tab "Many runs" starts are allowed at least this many rounds, even if the scenario
  * sets a lower limit.
@@ -37,7 +36,7 @@ export default {
   controls: (valid) =>
     withFewRounds(valid, [
       ...sizeControls(valid, { most: NODES_MAX }),
-      strategyControl(valid, STRATEGIES),
+      strategyControl(valid),
       choiceControl(valid, 'variant', ['byzantine', 'crash']),
       choiceControl(valid, 'coin', ['local', 'common']),
     ]),

@@ -9,6 +9,7 @@ import {
   setting,
   wholeNumbers,
 } from '../../store/controls.js';
+import { strategyChoice } from '../../ui/fields.js';
 import { COMMANDER } from './orders.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -23,7 +24,6 @@ const GENERALS_MAX = 13;
 const DEPTH_MAX = 4;
 /** At least this many generals stay loyal, so that agreement means something. */
 const LOYAL_MIN = 2;
-const STRATEGIES = ['retreat', 'attack', 'flip', 'split', 'equivocate', 'silent'];
 const MESSENGERS_MAX = 12;
 
 /** @typedef {{ n: number, traitors: number, m: number, valid: ParsedScenario }} Army */
@@ -92,14 +92,9 @@ const armyControls = (army) => [
  * @param {ParsedScenario} valid
  * @returns {Control[]}
  */
-const treasonControls = (army, { values, order, faulty }) => [
+const treasonControls = (army, { order, faulty }) => [
   {
-    name: 'strategy',
-    form: 'select',
-    label: t('control-traitors-say'),
-    value: values.strategy,
-    positions: STRATEGIES,
-    textOf: (strategy) => t(`control-traitors-say.${strategy}`),
+    ...strategyChoice(army.valid),
     change: (strategy) => ({
       strategy,
       ...(army.traitors === 0 && changesFor(withTraitors(army, 1))),

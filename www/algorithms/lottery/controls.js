@@ -11,6 +11,7 @@ import {
   wholeNumbers,
 } from '../../store/controls.js';
 import { listOf } from '../../trace/scenario.js';
+import { strategyChoice } from '../../ui/fields.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -63,26 +64,28 @@ function powerWith({ faulty, values }, share) {
  * @param {ParsedScenario} valid
  * @returns {Control}
  */
-const attackerControl = ({ faulty, values }) => ({
-  name: 'attacker',
-  form: 'select',
-  label: t('control-attacker'),
-  value: faulty.length > 0 ? values.strategy : 'none',
-  positions: ['none', 'selfish', 'private'],
-  textOf: (strategy) => t(`control-attacker.${strategy}`),
-  // Reset the settings whose defaults depend on the strategy, such as the merchant and the number
-  // of blocks.
-  change: (strategy) => ({
-    client: null,
-    blocks: null,
-    until: null,
-    leader: null,
-    ...(strategy === 'none'
-      ? { strategy: null, t: null, faulty: null, power: null }
-      : { strategy, ...(faulty.length === 0 && { t: 1, faulty: null, power: USUAL_POWER }) }),
-    ...(listsPowers(values) && { power: values.power }),
-  }),
-});
+function attackerControl(valid) {
+  const { faulty, values } = valid;
+  const choice = strategyChoice(valid);
+  return {
+    ...choice,
+    name: 'attacker',
+    value: faulty.length > 0 ? values.strategy : 'none',
+    positions: ['none', ...choice.positions],
+    // Reset the settings whose defaults depend on the strategy, such as the merchant and the number
+    // of blocks.
+    change: (strategy) => ({
+      client: null,
+      blocks: null,
+      until: null,
+      leader: null,
+      ...(strategy === 'none'
+        ? { strategy: null, t: null, faulty: null, power: null }
+        : { strategy, ...(faulty.length === 0 && { t: 1, faulty: null, power: USUAL_POWER }) }),
+      ...(listsPowers(values) && { power: values.power }),
+    }),
+  };
+}
 
 /**
  * The controls for a lottery. Which ones appear depends on the attacker's strategy.

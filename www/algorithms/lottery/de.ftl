@@ -40,7 +40,7 @@ runs-formula-power = sein Anteil an der Rechenleistung
 ## The controls above the stage
 
 control-miners = Miner
-control-attacker = Angreifer
+param-lottery-strategy = Angreifer
     .none = keiner
     .selfish = eigennütziger Miner
     .private = gibt doppelt aus

@@ -39,7 +39,7 @@ runs-formula-power = its share of the power
 ## The controls above the stage
 
 control-miners = Miners
-control-attacker = Attacker
+param-lottery-strategy = Attacker
     .none = none
     .selfish = selfish miner
     .private = spends twice

@@ -2,7 +2,7 @@
 
 import { t } from '../../i18n/index.js';
 import { sizeControls, wholeNumbers } from '../../store/controls.js';
-import { choiceControl, labelOf } from '../../ui/fields.js';
+import { choiceControl, labelOf, strategyChoice } from '../../ui/fields.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -20,7 +20,6 @@ const FIELD_GRAPHS = ['grid', 'ring'];
  */
 const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
-const STRATEGIES = ['stubborn', 'same', 'random', 'equivocate', 'split', 'crash', 'silent'];
 
 /**
  * The control for the number of values to vote on. Changing it clears the setting `inputs`, because
@@ -74,8 +73,8 @@ const graphControl = ({ n, values, faulty }) => ({
  * @param {ParsedScenario} valid
  * @returns {Control}
  */
-export const strategyControl = (valid, strategies = STRATEGIES) => ({
-  ...choiceControl(valid, 'strategy', strategies),
+export const strategyControl = (valid) => ({
+  ...strategyChoice(valid),
   label: t('control-strategy'),
   change: (strategy) => ({ strategy, ...(valid.faulty.length === 0 && { t: 1, faulty: null }) }),
 });

@@ -142,6 +142,7 @@ export function planOf(scenario, valid, offer, choice) {
   const placement = keys.includes('t') ? (own.faulty ?? 'last') : '';
   const unlisted = [...keys, ...UNSHARED, ...(placement ? ['strategy', 'faulty'] : [])];
   return {
+    algorithm: valid.algorithm,
     family: valid.family,
     axes,
     sweep: { text, axes: axes.map(axisText).reverse(), fact, marked, runs: offer.runs },
