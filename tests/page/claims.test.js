@@ -14,6 +14,7 @@ import * as gossip from './claims/oracles/gossip/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
 import * as shared from './claims/oracles/shared/index.js';
+import { AREA, isInArea } from './support/area.js';
 import { parse } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser, FIRST_SEED } from './support/random.js';
@@ -42,6 +43,7 @@ function* scenariosOf(randomScenario) {
 const checker = createChecker();
 
 for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
+  if (!isInArea(name)) continue;
   if (SCENARIO && !SCENARIO.replace('=majority', '=neighbours').includes(`alg=${name}`)) continue;
   test(`${name}: every claim has an oracle, and is true`, () => {
     const common = isOnlyNarrated({ algorithm: name }) ? shared.narration : shared.oracles;
@@ -115,7 +117,7 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
 }
 
 test('the random scenarios reach the oracles: all of them in a long run, and most otherwise', (context) => {
-  if (SCENARIO) return;
+  if (SCENARIO || AREA) return;
   const oracles = [...Object.values(ALGORITHMS), shared]
     .flatMap((one) => one.oracles)
     .filter((oracle) => 'check' in oracle || oracle.isTrue);

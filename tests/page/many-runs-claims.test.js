@@ -10,6 +10,7 @@ import { scaleOf } from '../../www/views/many-runs/chart.js';
 import { planOf, positionsOf } from '../../www/views/many-runs/plan.js';
 import { figureOf, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
+import { isInArea } from './support/area.js';
 import { call, parse, run } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser } from './support/random.js';
@@ -150,6 +151,7 @@ function assertTrueScale(axis) {
 }
 
 for (const [alg, generate] of Object.entries(GENERATORS)) {
+  if (!isInArea(alg)) continue;
   test(`the charts of ${alg} name their settings, and have true numbers and scales`, async () => {
     const scenarios = SCENARIOS[alg] * (LONG ? 10 : 1);
     let checked = 0;

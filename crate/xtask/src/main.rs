@@ -1,6 +1,7 @@
 //! `cargo xtask`: the project's task runner. It calls other tools to build, serve, test and release
 //! Bivouac.
 
+mod areas;
 mod bench;
 mod bindings;
 mod build;
@@ -29,6 +30,7 @@ cargo xtask dev [--port N]       serves the page on this machine, and reloads it
 cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
 cargo xtask test                 tests the core, the command, the package and the page, in one browser
+                 [AREA]          only generals, neighbours, lottery or programs
                  [--all]         adds lints, the slower tests, Firefox and WebKit; a skip is a failure
                  [--long]        tests the optimised site, a release, and all cases instead of a sample
 cargo xtask release              packs the site, the command and the wheel for Python into

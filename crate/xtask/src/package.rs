@@ -51,9 +51,15 @@ pub(crate) fn from_sources() -> Result<Command> {
 }
 
 /// Runs the package's tests. `python` creates a command for a Python that can import the package.
-pub(crate) fn test(tally: &mut Tally, python: impl Fn() -> Result<Command>) {
+/// Unless `words` is empty, a test runs only if its name has one of them, or `every_algorithm`.
+pub(crate) fn test(tally: &mut Tally, words: &[&str], python: impl Fn() -> Result<Command>) {
     tally.count("the Python package", || {
-        tally::printed(python()?.arg("test_package.py"), tally::unittest)
+        let mut command = python()?;
+        command.arg("test_package.py");
+        if !words.is_empty() {
+            command.args(words.iter().chain(&["every_algorithm"]).flat_map(|word| ["-k", word]));
+        }
+        tally::printed(&mut command, tally::unittest)
     });
 }
 

@@ -13,7 +13,7 @@ use crate::{notices, package, setup};
 /// Makes a release of the site in `dist/`, and tests it.
 pub(crate) fn make(tally: &mut Tally) {
     tally.check("the files of a release", pack);
-    package::test(tally, || package::installed(&folder()?));
+    package::test(tally, &[], || package::installed(&folder()?));
     package::test_figures(tally, || package::installed(&folder()?));
     let name = "the release as people use it";
     match setup::browser("chromium") {

@@ -5,6 +5,7 @@ use std::process::Command;
 
 use anyhow::{Result, bail};
 
+use crate::areas::{AREAS, Area};
 use crate::bindings::{self, Profile};
 use crate::tally::{self, Counts, Tally};
 use crate::{build, package, python, release, setup, shell, style};
@@ -29,6 +30,8 @@ pub(crate) struct Options {
     all: bool,
     /// Tests all cases instead of a sample, the optimised site, and a release.
     long: bool,
+    /// Runs only the tests of this area.
+    area: Option<&'static Area>,
 }
 
 impl Options {
@@ -36,35 +39,49 @@ impl Options {
     pub(crate) fn parse(flags: &[&str]) -> Result<Self> {
         let mut options = Self::default();
         for &flag in flags {
+            let area = AREAS.iter().find(|area| area.name == flag);
             match flag {
                 "--all" => options.all = true,
                 "--long" => options.long = true,
-                _ => bail!("test has no option \"{flag}\". Allowed: --all, --long"),
+                _ if area.is_some() && options.area.is_none() => options.area = area,
+                _ => {
+                    let areas = AREAS.iter().map(|area| area.name).collect::<Vec<_>>().join(", ");
+                    bail!(
+                        "test does not take \"{flag}\". Allowed: --all, --long, and one of {areas}"
+                    )
+                }
             }
         }
         Ok(options)
+    }
+
+    /// The words that select tests by their names. Empty if all tests run.
+    fn words(self) -> &'static [&'static str] {
+        self.area.map_or(&[], |area| area.words)
     }
 }
 
 /// Runs every step, also after a failure. Two sequences of steps run at a time, because many steps
 /// use only one core.
 pub(crate) fn run(tally: &mut Tally, options: Options) {
-    let Options { all, long } = options;
+    let Options { all, long, area } = options;
     tally.parallel(|tally| build_native(tally, long), |tally| build_page(tally, options));
     tally.parallel(
         |tally| {
             in_python(tally, options);
             native(tally, options);
         },
-        |tally| tally.count("tests under Node", || under_node(long)),
+        |tally| tally.count("tests under Node", || under_node(options)),
     );
     let projects: &[&str] = if all { &["chromium", "extended"] } else { &["chromium"] };
-    in_browser(tally, "chromium", projects, long);
-    if all {
+    in_browser(tally, "chromium", projects, options);
+    if all && area.is_none() {
         tally.parallel(lints, |tally| {
             in_webkit(tally, long);
-            in_browser(tally, "firefox", &["firefox"], long);
+            in_browser(tally, "firefox", &["firefox"], options);
         });
+    }
+    if all {
         tally.fail_skipped();
     }
 }
@@ -79,7 +96,7 @@ fn build_native(tally: &mut Tally, long: bool) {
     tally.check("the types of the core", bindings::types);
 }
 
-fn build_page(tally: &mut Tally, Options { all, long }: Options) {
+fn build_page(tally: &mut Tally, Options { all, long, .. }: Options) {
     let profile = if long { Profile::Full } else { Profile::Preview };
     tally.check("the site builds", || build::site(profile, None));
     if all {
@@ -93,9 +110,10 @@ fn lints(tally: &mut Tally) {
     tally.check("types of the page", || shell::run(&["npm", "run", "typecheck"]));
 }
 
-fn native(tally: &mut Tally, Options { all, long }: Options) {
+fn native(tally: &mut Tally, options: Options) {
+    let Options { all, long, area } = options;
     let mut command = cargo_test(long);
-    command.arg("--");
+    command.arg("--").args(options.words());
     if !all && !long {
         command.args(EXTENDED_CORE_TESTS.map(|name| format!("--skip={name}")));
     }
@@ -107,6 +125,9 @@ fn native(tally: &mut Tally, Options { all, long }: Options) {
         }
     };
     tally.count("tests of the core and the command", || tally::printed(&mut command, tally::cargo));
+    if area.is_some() {
+        return;
+    }
     tally.count("tests of the build driver", || {
         let words = ["cargo", "test", "--package=xtask", "--profile=dev"];
         tally::printed(&mut shell::command(&words), tally::cargo)
@@ -118,34 +139,41 @@ fn cargo_test(long: bool) -> Command {
     runner(&["cargo", "test", "--no-fail-fast", "--profile", profile], long)
 }
 
-fn in_python(tally: &mut Tally, Options { all, long }: Options) {
+fn in_python(tally: &mut Tally, options: Options) {
+    let Options { all, long, area } = options;
     match python::find() {
         Err(reason) => tally.skip("the Python package", &reason),
-        Ok(_) if long => release::make(tally),
+        Ok(_) if long && area.is_none() => release::make(tally),
         Ok(_) => {
-            package::test(tally, package::from_sources);
-            if all {
+            package::test(tally, options.words(), package::from_sources);
+            if all && area.is_none() {
                 package::test_figures(tally, package::from_sources);
             }
         }
     }
 }
 
-fn under_node(long: bool) -> Result<Counts> {
+fn under_node(Options { long, area, .. }: Options) -> Result<Counts> {
     let mut command = runner(&NODE_TEST, long);
     // By itself, Node leaves one core unused.
     let cores = std::thread::available_parallelism()?;
     command.arg(format!("--test-concurrency={cores}"));
-    for folder in shell::scripts("tests/page", "")?.into_iter().chain(["tests/page".into()]) {
-        if shell::root().join(&folder).is_dir() {
-            command.args(shell::scripts(&folder, ".test.js")?);
-        }
+    let folders = if let Some(Area { name, shared_files, .. }) = area {
+        command.env("AREA", name);
+        command.args(shared_files.iter().map(|file| format!("tests/page/{file}.test.js")));
+        vec![format!("tests/page/{name}")]
+    } else {
+        command.env_remove("AREA");
+        [shell::scripts("tests/page", "")?, vec!["tests/page".into()]].concat()
+    };
+    for folder in folders.iter().filter(|folder| shell::root().join(folder).is_dir()) {
+        command.args(shell::scripts(folder, ".test.js")?);
     }
     tally::printed(&mut command, tally::node)
 }
 
 /// Runs some projects of Playwright, which need this browser.
-fn in_browser(tally: &mut Tally, browser: &str, projects: &[&str], long: bool) {
+fn in_browser(tally: &mut Tally, browser: &str, projects: &[&str], options: Options) {
     let name = format!("tests in {browser}");
     if let Err(reason) = setup::browser(browser) {
         return tally.skip(&name, &reason);
@@ -154,8 +182,11 @@ fn in_browser(tally: &mut Tally, browser: &str, projects: &[&str], long: bool) {
         let report = shell::target_dir()?.join("playwright/report.json");
         // Without this, the report of an earlier run could be read for this one.
         let _ = std::fs::remove_file(&report);
-        let mut command = runner(&["npm", "run", "test:browser", "--", "--project"], long);
+        let mut command = runner(&["npm", "run", "test:browser", "--", "--project"], options.long);
         command.args(projects).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
+        if let Some(area) = options.area {
+            command.arg("--grep").arg(area.words.join("|"));
+        }
         tally::reported(english(&mut command), &report)
     });
 }
@@ -184,4 +215,28 @@ fn runner(words: &[&str], long: bool) -> Command {
 /// Under the locale C one browser reports a language that its own number formats refuse.
 fn english(command: &mut Command) -> &mut Command {
     command.env("LANG", "en_US.UTF-8")
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn an_unknown_or_a_second_area_is_refused_with_the_list_of_areas() {
+        for flags in [&["lotery"][..], &["lottery", "generals"]] {
+            let error = Options::parse(flags).err().expect("an error").to_string();
+            assert!(error.contains("one of generals, neighbours, lottery, programs"), "{error}");
+        }
+    }
+
+    #[test]
+    fn each_area_selects_its_own_folders_and_names_files_that_exist() {
+        for Area { name, words, shared_files } in AREAS {
+            assert!(words.iter().any(|word| name.contains(word)), "{name}");
+            let files = shared_files.iter().map(|file| format!("page/{file}.test.js"));
+            for path in files.chain([format!("core/{name}"), format!("page/{name}")]) {
+                assert!(shell::root().join("tests").join(&path).exists(), "{path}");
+            }
+        }
+    }
 }
