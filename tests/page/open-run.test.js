@@ -10,7 +10,8 @@ import { reduce } from '../../www/store/reducer.js';
 import { shareText } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
-import { describe, parse, run } from './support/core.js';
+import { pageWith } from './support/commands.js';
+import { parse, run } from './support/core.js';
 
 /** @import { Opened } from '../../www/store/state.js' */
 
@@ -19,7 +20,6 @@ const { digest } = run(TEXT).report;
 
 /** An engine that answers at once. */
 const engine = /** @type {any} */ ({
-  describe: async () => describe(),
   parse: async (/** @type {string} */ text) => parse(text),
   run: async (/** @type {string} */ text) => run(text),
 });
@@ -185,4 +185,21 @@ test('no other program runs in place of one with a syntax error', async () => {
   await openRun(TEXT);
   await openRun('v=2&alg=program&n=3&py=def%20start(', { from: 'link' });
   assert.deepEqual([store.state().phase, store.run()], ['invalid', null]);
+});
+
+test('a lesson plays on after the generals’ run, and its last decision is that end', async () => {
+  const { store, openRun } = page();
+  await openRun(TEXT);
+  const end = Math.round(store.state().ticks * 1.25);
+  store.dispatch({ type: 'lesson', change: { phase: 'done' } });
+  await openRun(TEXT, { from: 'lesson' });
+  assert.deepEqual([store.state().now, store.state().ticks], [0, end]);
+  await openRun(`${TEXT}&at=last-decision`, { from: 'lesson' });
+  assert.deepEqual([store.state().now, store.state().ticks], [end, end]);
+});
+
+test('the description of the settings is prefetched once a run is shown', async () => {
+  const { store } = await pageWith(TEXT);
+  await new Promise(setImmediate);
+  assert.ok(store.state().description);
 });

@@ -1,6 +1,6 @@
 // Turns the codes that the core returns (errors, notices, violations, help for settings) into text
-// in the user's language. The UI texts are in crate/core/translations. A text's variables are filled
-// from the other fields of the object that holds the code.
+// in the user's language. The UI texts are in crate/core/translations. A text's variables are
+// filled from the other fields of the object that holds the code.
 
 import { has, inEnglish, suffixesOf, t } from './index.js';
 

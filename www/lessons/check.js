@@ -21,7 +21,10 @@ import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from '.
  * @property {(question: string, text: string) => QuestionAnswer | Promise<QuestionAnswer>} ask
  */
 
-/** @typedef {(line: number, ...problems: string[]) => void} ReportProblem records the problems of a line */
+/**
+ * Records the problems of a line.
+ * @typedef {(line: number, ...problems: string[]) => void} ReportProblem
+ */
 
 /**
  * The core sorts scenarios into bands by their estimated cost. The page computes runs in these

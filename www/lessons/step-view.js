@@ -28,13 +28,13 @@ function chosenView(state) {
   const { view, worlds: all } = lesson.show;
   if (all.length > 0) return '';
   if (!ON_STAGE.includes(view) && lesson.phase !== 'asking') return view;
-  return ui?.beside?.(state) ? 'beside' : '';
+  return ui?.lesson?.beside?.(state) ? 'beside' : '';
 }
 
 /** @type {View} */
 const content = switchView((state) => {
   const name = chosenView(state);
-  if (name === 'beside') return state.ui?.beside?.(state);
+  if (name === 'beside') return state.ui?.lesson?.beside?.(state);
   return VIEWS[name]?.mount;
 });
 
@@ -43,9 +43,9 @@ const content = switchView((state) => {
  * @returns {string[]} the names of a step's pictures, if it has several
  */
 function pictureNames(state) {
-  const { lesson, ui } = state;
+  const { lesson, preview } = state;
   if (chosenView(state) === 'beside')
-    return [t('lesson-picture.stage'), t(`lesson-picture-${ui?.name}`)];
+    return [t('lesson-picture.stage'), t(`lesson-picture-${preview?.valid?.family}`)];
   // On a narrow screen, two side-by-side runs still fit above each other. Only three runs need
   // buttons to switch between them.
   const worlds = lesson?.show.worlds ?? [];

@@ -21,7 +21,6 @@ import './pen-styles.js';
 
 /** @type {import('../store/algorithm-ui.js').AlgorithmUi} */
 export default {
-  name: 'programs',
   sources: [
     'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty ' +
       'Process. JACM 32(2), 1985.',
@@ -51,5 +50,7 @@ export default {
     message: messageRound,
   },
   diagram: ({ trace }) => (formatOf(trace).hasLog ? logTable.mount : null),
-  beside: ({ lesson }) => (lesson?.show.parts.includes('diagram') ? logTable.mount : null),
+  lesson: {
+    beside: ({ lesson }) => (lesson?.show.parts.includes('diagram') ? logTable.mount : null),
+  },
 };

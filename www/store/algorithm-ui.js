@@ -5,15 +5,18 @@
 // imports one. Views call it through `run.ui` without checking which algorithm it belongs to.
 
 /** @import { Size } from '../draw/pen.js' */
+/** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { EventWords, RunEvent } from '../ui/events.js' */
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Details } from '../views/details/parts.js' */
+/** @import { Figure } from '../views/figures.js' */
 /** @import { Entry } from '../views/story/entries.js' */
 /** @import { Scene, Renderer } from '../views/stage/scene.js' */
 /** @import { WorldParts } from '../views/worlds.js' */
 /** @import { Commands } from './commands/index.js' */
+/** @import { Control } from './controls.js' */
 /** @import { State } from './state.js' */
 
 /**
@@ -27,61 +30,80 @@
 /**
  * Everything that the page needs to present one algorithm. `valid` is the validated scenario from
  * the core, and a tick is a microsecond of simulated time.
- * @typedef {object} AlgorithmUi
- * @property {string} name the UI's name, which is part of the keys of some UI texts in lessons
- * @property {(valid: import('../pkg/types.js').ParsedScenario) => import('./controls.js').Control[]}
- *   controls the controls above the stage: at most seven, not counting switches and the seed
- * @property {(valid: import('../pkg/types.js').ParsedScenario) => ManyRuns} manyRuns
- * @property {(valid: import('../pkg/types.js').ParsedScenario) => string | false} [firstStrategy] the
- *   strategy to set when the user makes a node faulty on the stage and no other node is faulty;
- *   false keeps the default strategy
- * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
- *   the page offers no search for a failing run
+ * @typedef {RequiredParts & OptionalParts} AlgorithmUi
+ */
+
+/**
+ * These members suffice for a working page. tests/page/algorithm-ui.test.js has a minimal example.
+ * @typedef {object} RequiredParts
+ * @property {(valid: ParsedScenario) => Control[]} controls the controls above the stage: at most
+ *   seven, not counting switches and the seed
  * @property {(scene: Scene) => Renderer<any>} renderer draws the stage of a run
- * @property {(scene: Scene, node: number) => (string | false)[]} describe describes a node on the
- *   stage for screen readers
  * @property {(run: Run) => Entry[]} story the main events of a run, sorted by time. Must return the
  *   same array for the same run
- * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
- *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it
- *   has changed since the last Story entry
- * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
- *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
- * @property {boolean} [hasOwnRounds] true if each node counts rounds at its own pace. The Story then
- *   labels an event with the round that the trace records, and anything else with its time
- * @property {(property: string, run: Run) => boolean} [hasBadge] returns false to hide the verdict
- *   of a property that is irrelevant to this run
- * @property {string} [mainProperty] the property that a summary of several violations names first
- * @property {Details} details the content of the tab "Details" for a node and for a message
- * @property {(run: Run) => View | null} diagram the algorithm's own diagram; null if the run has
- *   only the space-time diagram
- * @property {(run: Run) => Record<string, import('../views/figures.js').Figure>} [figures]
- *   additional printable figures, by name
- * @property {boolean} [showsOnlyResults] true if every value that the stage shows after tick 0 is
- *   the result of a vote. A figure for an exam then shows the stage at tick 0, so as not to give
- *   away answers
- * @property {(run: Run, event: number) => string} [blockName] the name of the block that an event
- *   mines
+ * @property {(valid: ParsedScenario) => ManyRuns} manyRuns the charts of the tab "Many runs"
  * @property {string[]} sources the papers about the algorithm
- * @property {Question[]} [questions] the questions that the tab "How it works" lists and answers
+ */
+
+/**
+ * Additions to the stage, the Story, the verdicts and the other tabs, in this order.
+ * @typedef {object} OptionalParts
+ * @property {(scene: Scene, node: number) => (string | false)[]} [describe] describes a node on the
+ *   stage for screen readers; by default, with the value that it holds or has decided
  * @property {View} [toolbar] a view that is shown next to the legend of the stage
  * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
  *   [actions] renders additional buttons for a selected node. In a lesson they replace the standard
  *   buttons, such as the one that crashes the node
- * @property {import('../views/spacetime/scene.js').SpacetimeParts} [spacetime] additions to the
- *   space-time diagram
+ * @property {(valid: ParsedScenario) => string | false} [firstStrategy] the strategy to set when
+ *   the user makes a node faulty on the stage and no other node is faulty; false keeps the default
+ *   strategy
+ * @property {(valid: ParsedScenario) => ShownResult | null} [resultWithoutRun] the result of a
+ *   scenario that has too many messages to simulate, if the core can compute it directly
+ * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
+ *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it
+ *   has changed since the last Story entry
  * @property {(run: Run, event: RunEvent) => EventWords} [event] algorithm-specific wording for the
  *   description of an event
+ * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
+ *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
+ * @property {boolean} [hasOwnRounds] true if each node counts rounds at its own pace. The Story
+ *   then labels an event with the round that the trace records, and anything else with its time
  * @property {(run: Run, state: State, commands: Commands) => unknown} [next] renders buttons that
  *   appear below the Story once playback has reached the end
- * @property {(state: State) => View | null} [beside] returns the view that a lesson shows beside
- *   the stage, if any
- * @property {(valid: import('../pkg/types.js').ParsedScenario) => ShownResult | null} [resultWithoutRun] the
- *   result of a scenario that has too many messages to simulate, if the core can compute it
- *   directly
+ * @property {(run: Run) => Record<string, 'main' | 'none'>} [relevance] the properties that matter
+ *   more or less than usual in a run, by name. A summary of several violations names the `main`
+ *   property first, and a property with the relevance `none` has no badge
+ * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
+ *   the page offers no search for a failing run
+ * @property {Details} [details] additions to the tab "Details" for a node and for a message
+ * @property {(run: Run) => View | null} [diagram] the algorithm's own diagram; null if the run has
+ *   only the space-time diagram
+ * @property {import('../views/spacetime/scene.js').SpacetimeParts} [spacetime] additions to the
+ *   space-time diagram
+ * @property {(run: Run, block: number) => string} [blockName] the label of a mined block in the
+ *   space-time diagram
+ * @property {Question[]} [questions] the questions that the tab "How it works" lists and answers
+ * @property {FigureParts} [figures]
+ * @property {LessonParts} [lesson]
+ */
+
+/**
+ * What only printable figures need.
+ * @typedef {object} FigureParts
+ * @property {(run: Run) => Record<string, Figure>} own the algorithm's own figures, by name
+ * @property {boolean} [showsOnlyResults] true if every value that the stage shows after tick 0 is
+ *   the result of a vote. A figure for an exam then shows the stage at tick 0, so as not to give
+ *   away answers
+ */
+
+/**
+ * What only lessons need.
+ * @typedef {object} LessonParts
+ * @property {(state: State) => View | null} [beside] returns the view that a step shows beside the
+ *   stage, if any. Its title has the key `lesson-picture-<family>`
  * @property {WorldParts} [world] how a lesson shows runs side by side
- * @property {number} [epilogue] how long a lesson keeps playing after the run ends, as a fraction
- *   of the run's duration
+ * @property {number} [extraPlayTime] how long a lesson keeps playing after the run ends, as a
+ *   fraction of the run's duration
  */
 
 /**

@@ -155,6 +155,19 @@ export function nextActionTick({ lesson, scenario, now }) {
 }
 
 /**
+ * The length of a new run's timeline, and the playhead on it. A lesson step with a single run plays
+ * on for the algorithm's `extraPlayTime`. If such a step opens at the last decision, it opens at
+ * the end of that time, where the outcome is visible.
+ * @param {State} state
+ * @param {Extract<Action, { type: 'ready' }>} ready
+ */
+export function timelineOf({ lesson, ui }, { ticks, at, moment }) {
+  const extra = lesson?.show.worlds.length === 0 && ui?.lesson?.extraPlayTime;
+  const end = extra ? Math.round(ticks * (1 + extra)) : ticks;
+  return { ticks: end, now: extra && moment === 'last-decision' ? end : Math.min(at, end) };
+}
+
+/**
  * Returns the node named by the lesson's most recent comment on the run (`::remark`), or null. It
  * reads the comments directly rather than from the Story, because the Story omits them while a
  * question is open and after the user has acted.

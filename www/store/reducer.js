@@ -9,6 +9,7 @@ import {
   invitesActions,
   isBlockedByLesson,
   nextActionTick,
+  timelineOf,
 } from './lesson-state.js';
 
 /** @import { Action, State } from './state.js' */
@@ -76,19 +77,19 @@ const CHANGES = {
   phase: (_, { phase }) => ({ phase, progress: null }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
-  ready: (state, { ticks, n, at, messages = 0, comparison = null }) => {
+  ready: (state, action) => {
+    const { n, messages = 0, comparison = null } = action;
     // Keep the selection only if the new run has that node or message.
     const count = state.selection?.kind === 'node' ? n : messages;
     const selection = state.selection && state.selection.id < count ? state.selection : null;
     return {
       phase: 'ready',
       isOpening: false,
-      ticks,
       comparison,
       progress: null,
       selection,
       picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,
-      now: Math.min(at, ticks),
+      ...timelineOf(state, action),
       playing: state.opened?.play === true,
     };
   },

@@ -9,7 +9,7 @@ import { decodeValue } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
 
 /** @import { CheckReport, InputError, Preview, Progress, Description } from '../pkg/types.js' */
-/** @import { Assignment, Grade } from '../pkg/types.js' */
+/** @import { Assignment, Grade, ParsedScenario } from '../pkg/types.js' */
 /** @import { FaultEdit } from './fault-schedule.js' */
 /** @import { LessonState } from './lesson-state.js' */
 /** @import { History } from './history.js' */
@@ -68,8 +68,7 @@ import { clamp } from '../trace/clamp.js';
  * An earlier run that is shown beside the run on the page.
  * @typedef {object} Comparison
  * @property {string} scenario the scenario of the earlier run
- * @property {import('../pkg/types.js').ParsedScenario} [valid] the earlier run's settings, once the core has
- *   parsed them
+ * @property {ParsedScenario} [valid] the earlier run's settings, once the core has parsed them
  * @property {import('../trace/run.js').Run[]} runs the earlier run and the run on the page, as far
  *   as they are computed
  */
@@ -151,7 +150,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number,
- *       comparison?: State['comparison'] }
+ *       moment?: string | null, comparison?: State['comparison'] }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'programsLoaded', programs: State['programs'] }

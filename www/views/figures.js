@@ -68,7 +68,7 @@ function figureScene(run, state, hasAnswers) {
  */
 const stageAt = (scene, size) =>
   stageFigure(
-    scene.hasAnswers || !scene.run.ui.showsOnlyResults ? scene : { ...scene, now: 0 },
+    scene.hasAnswers || !scene.run.ui.figures?.showsOnlyResults ? scene : { ...scene, now: 0 },
     size,
   );
 
@@ -118,7 +118,7 @@ export function figuresOf(run, state, commands) {
   /** @type {Record<string, Figure>} */
   const figures = {
     stage: (scene) => (scene.isSpacetime ? spacetimeFigure(scene) : stageAt(scene, FIGURE_SIZE)),
-    ...run.ui.figures?.(run),
+    ...run.ui.figures?.own(run),
   };
   if (run.trace.header.has_messages) figures.spacetime = spacetimeFigure;
   if (worldRuns(state).length > 0)

@@ -58,7 +58,7 @@ export const worlds = switchView(({ lesson, comparison }) =>
  */
 export function ownDiagram(store) {
   const run = store.run();
-  return run && run.ui.diagram(run);
+  return run?.ui.diagram?.(run) ?? null;
 }
 
 /**

@@ -115,7 +115,8 @@ export function summaryOf(all) {
 export function badges(run, tick) {
   const { header } = run.trace;
   const { output, property_error: error } = run.report;
-  const shown = header.properties.filter(({ name }) => run.ui.hasBadge?.(name, run) ?? true);
+  const relevance = run.ui.relevance?.(run) ?? {};
+  const shown = header.properties.filter(({ name }) => relevance[name] !== 'none');
   const all = shown.map((property) => {
     const { verdict, violation } = run.index.verdict(tick, property.name);
     const soFar = verdict === 'held' && tick < header.ticks ? t('verdict-here.so-far') : '';
@@ -124,7 +125,7 @@ export function badges(run, tick) {
       verdict,
       violation ? plainText(reasonText(header, violation)) : soFar,
     );
-    badge.isMain = property.name === run.ui.mainProperty;
+    badge.isMain = relevance[property.name] === 'main';
     const label = violation && neutralLabel(header, violation);
     return label ? { ...badge, label, verdict: /** @type {const} */ ('vacuous') } : badge;
   });

@@ -31,12 +31,14 @@ import { definitionText, reasonText } from './verdicts.js';
 /**
  * What an algorithm's UI adds to the side-by-side runs of a lesson.
  * @typedef {object} WorldParts
- * @property {(world: World, size: Size) => Picture['draw'] | null} [draw] a drawing that replaces
+ * @property {(world: World, size: Size) => Picture['draw'] | null} draw a drawing that replaces
  *   the stage
- * @property {(world: World) => string | null} [property] the name of the property whose verdict is
+ * @property {(world: World) => string | null} property the name of the property whose verdict is
  *   shown above a run in which no property is violated
- * @property {(world: World) => unknown} [below] content below one run's picture
- * @property {(worlds: World[], show: Show) => unknown} [footer] content below all runs
+ * @property {string} verdictKey the translation whose attributes explain the verdict of each
+ *   property. A property without an attribute gets the standard explanation
+ * @property {(world: World) => unknown} below content below one run's picture
+ * @property {(worlds: World[], show: Show) => unknown} footer content below all runs
  */
 
 /** At most this many nodes of each run are described to screen readers. */
@@ -83,12 +85,12 @@ function lessonCaption(show, world, i) {
   const { run, tick } = world;
   const { header } = run.trace;
   const heading = { name: t('worlds-number', { world: i + 1 }), title: show.worlds[i]?.label };
-  const name =
-    violationIn(run, tick) ?? run.ui.world?.property?.(world) ?? header.properties[0]?.name;
+  const parts = run.ui.lesson?.world;
+  const name = violationIn(run, tick) ?? parts?.property(world) ?? header.properties[0]?.name;
   const property = header.properties.find((one) => one.name === name);
   const { verdict, violation } = run.index.verdict(tick, name);
   if (!property || (verdict !== 'held' && !violation)) return heading;
-  const own = `${run.ui.name}-world.${name}`;
+  const own = parts ? `${parts.verdictKey}.${name}` : '';
   const why = violation ? reasonText(header, violation) : definitionText(property);
   const label = t('worlds-verdict', { name, property: titleOfProperty(name), verdict });
   return { ...heading, verdict, label, text: has(own) ? t(own, { verdict }) : why };
@@ -119,7 +121,7 @@ function card(state, world, i) {
     <p class="world-title"><span class="kicker">${name}</span> <b title=${title}>${title}</b></p>
     <div class="world-verdict">${words}</div>
     <canvas role="img" aria-label=${nodes.join('; ')} data-world=${i}></canvas>
-    ${lesson && run.ui.world?.below?.(world)}</li>`;
+    ${lesson && run.ui.lesson?.world?.below(world)}</li>`;
 }
 
 /** @type {import('../store/algorithm-ui.js').View} */
@@ -152,14 +154,14 @@ export const mount = defineView(({ el, store, update, signal }) => {
       return html`<div class="worlds" data-count=${worlds.length} ?data-comparison=${!show}
           @click=${choose}>
         <ol>${worlds.map((world, i) => card(state, world, i))}</ol>
-        ${show && worlds[0]?.run.ui.world?.footer?.(worlds, show)}</div>`;
+        ${show && worlds[0]?.run.ui.lesson?.world?.footer(worlds, show)}</div>`;
     },
     updated(state) {
       const worlds = worldsOf(state);
       el.querySelectorAll('canvas').forEach((canvas, i) => {
         if (canvas.clientWidth === 0 || canvas.clientHeight === 0) return;
         const size = roomOf(canvas);
-        const own = state.lesson && worlds[i].run.ui.world?.draw?.(worlds[i], size);
+        const own = state.lesson && worlds[i].run.ui.lesson?.world?.draw(worlds[i], size);
         paintCanvas(canvas, {
           size,
           draw: own ?? ((pen) => drawFrame(pen, stageOf(worlds[i], size))),

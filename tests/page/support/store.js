@@ -139,7 +139,7 @@ export const momentOf = (known, name) =>
  */
 export function reasonAt(run, now, node) {
   const context = /** @type {any} */ ({ state: { ...INITIAL_STATE, now }, run });
-  return plainText(run.ui.details.node(context, node).reason ?? '');
+  return plainText(run.ui.details?.node(context, node).reason ?? '');
 }
 
 /**

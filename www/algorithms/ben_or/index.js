@@ -20,7 +20,6 @@ const ROUNDS_MIN = 100;
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
   ...neighbours,
-  name: 'ben-or',
   questions: [
     { id: 'rounds', file: 'neighbours-cell' },
     { id: 'coins', file: 'benor-cell' },

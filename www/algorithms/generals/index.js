@@ -17,7 +17,6 @@ import './pen-styles.js';
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
-  name: 'generals',
   questions: [
     { id: 'three-m', file: 'three-m' },
     { id: 'counting', file: 'seven-generals', change: { rule: 'flat' } },
@@ -39,15 +38,18 @@ export default {
   event,
   details,
   diagram: () => graph.mount,
-  figures: (run) => ({
-    diagram: graph.figure,
-    ...(isOral(run) && run.trace.header.n > 1 && { tree: reports.figure }),
-  }),
-  beside: ({ lesson, preview }) =>
-    lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
-  world,
+  figures: {
+    own: (run) => ({
+      diagram: graph.figure,
+      ...(isOral(run) && run.trace.header.n > 1 && { tree: reports.figure }),
+    }),
+  },
   resultWithoutRun,
-  // In a lesson, playback continues after the last event for this fraction of the run's duration,
-  // to show the armies marching.
-  epilogue: 0.25,
+  lesson: {
+    beside: ({ lesson, preview }) =>
+      lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
+    world,
+    // The armies march after the last event.
+    extraPlayTime: 0.25,
+  },
 };

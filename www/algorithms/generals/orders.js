@@ -29,8 +29,8 @@ export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
 /**
  * Returns the report of a run. The function exists only to give the report a more specific type.
  * @param {Run} run
- * @returns {RunReport & Partial<GeneralsExtension>} the run's report, typed with the additional fields that
- *   runs of OM(m) have
+ * @returns {RunReport & Partial<GeneralsExtension>} the run's report, typed with the additional
+ *   fields that runs of OM(m) have
  */
 export const reportOf = ({ report }) => report;
 

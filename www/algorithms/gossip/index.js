@@ -19,7 +19,6 @@ const table = paymentTable(false);
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
-  name: 'gossip',
   questions: [
     { id: 'versions', file: 'crash-gossip' },
     { id: 'order', file: 'blockchain' },

@@ -20,7 +20,6 @@ const hasPayments = (run) => queriesOf(run).payments.list.length > 0;
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
-  name: 'lottery',
   questions: [
     { id: 'order', file: 'blockchain' },
     { id: 'confirmations', file: 'double-spend' },
@@ -36,11 +35,10 @@ export default {
   describe: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
   story,
   status,
-  hasBadge: (property, run) => property !== 'no_double_spend' || hasPayments(run),
-  mainProperty: 'no_double_spend',
+  relevance: (run) => ({ no_double_spend: hasPayments(run) ? 'main' : 'none' }),
   event,
   details,
   diagram: (run) => (hasPayments(run) ? table : null),
-  blockName: (run, event) => blockName(run, run.trace.events.about[event]),
+  blockName,
   toolbar: toolbar.mount,
 };

@@ -33,7 +33,6 @@ export const describeVoter = (scene, node, explain) => [
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
-  name: 'neighbours',
   questions: [
     { id: 'rounds', file: 'neighbours-cell' },
     { id: 'stopping', file: 'neighbours-cell', change: { stop: 'decided' } },
@@ -63,11 +62,9 @@ export default {
       sections: note(!run.trace.header.has_messages && t('details-no-messages')),
     }),
     // Messages get no round subtitle: in a majority vote only an outside observer counts rounds.
-    message: () => ({}),
   },
   diagram: () => diagram.mount,
-  figures: () => ({ diagram: diagram.figure }),
-  showsOnlyResults: true,
+  figures: { own: () => ({ diagram: diagram.figure }), showsOnlyResults: true },
   toolbar: dragging.mount,
   actions,
 };

@@ -23,9 +23,13 @@ import { onValue } from '../../ui/view.js';
 /** @import { Changes } from '../../trace/scenario.js' */
 
 /**
- * @typedef {{ given: Record<string, string>, valid: ParsedScenario, errors: InputError[], change: (changes:
- *   Changes) => void }} Form the data for rendering the dialog's fields. `given` has the values
- *   that are written in the scenario being edited, without defaults
+ * The data for rendering the dialog's fields.
+ * @typedef {object} Form
+ * @property {Record<string, string>} given the values that are written in the scenario being
+ *   edited, without defaults
+ * @property {ParsedScenario} valid
+ * @property {InputError[]} errors
+ * @property {(changes: Changes) => void} change
  */
 
 /**

@@ -51,15 +51,19 @@ export async function readComparison(client, comparison, second) {
 }
 
 /**
- * Computes the earlier of two runs that are compared side by side, unless it is cached. Adds a
- * notice if that run does not match the digest in its link.
- * @param {Comparison | null} comparison
+ * Computes the run of a scenario, and the earlier run that it is compared with, unless that one is
+ * cached. Adds a notice if the earlier run does not match the digest in its link.
+ * @param {{ scenario: string, comparison?: Comparison | null }} parsed
  * @param {(scenario: string) => Promise<Run>} compute
- * @returns {Promise<Result>}
+ * @returns {Promise<Result & { run: Run }>}
  */
-export async function withFirstRun(comparison, compute) {
-  if (!comparison || comparison.runs.length > 0) return resultOf(comparison);
-  const run = await compute(comparison.scenario);
-  const isShared = run.report.digest.startsWith(comparison.valid?.digest ?? '');
-  return resultOf({ ...comparison, runs: [run] }, isShared ? '' : t('comparison-not-shared'));
+export async function computeWithComparison({ scenario, comparison }, compute) {
+  if (!comparison) return { run: await compute(scenario), ...resultOf(null) };
+  const [cached] = comparison.runs;
+  // The worker answers later queries about the run that it computed last, so the order matters.
+  const earlier = cached ?? (await compute(comparison.scenario));
+  const run = await compute(scenario);
+  const differs = !cached && !earlier.report.digest.startsWith(comparison.valid?.digest ?? '');
+  const message = differs ? t('comparison-not-shared') : '';
+  return { run, ...resultOf({ ...comparison, runs: [earlier, run] }, message) };
 }

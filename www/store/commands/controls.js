@@ -18,8 +18,8 @@ import { newestScenario, withoutStaleLabels } from '../history.js';
 /** @import { EditQueue } from './edit-queue.js' */
 
 /**
- * @typedef {(valid: ParsedScenario) => Changes | null} ChangesOf computes the changes from the latest
- *   settings; null means that nothing changes
+ * @typedef {(valid: ParsedScenario) => Changes | null} ChangesOf computes the changes from the
+ *   latest settings; null means that nothing changes
  */
 
 /** Changing one of these settings discards the lies that the user chose for individual messages. */

@@ -3,6 +3,7 @@
 // dispatch their results to the store. A new run, check or query cancels the previous one.
 
 import { createChangeControl } from './controls.js';
+import { createDescribe } from './description.js';
 import { createEditQueue } from './edit-queue.js';
 import { createEdits } from './edits.js';
 import { createOpenRun } from './open-run.js';
@@ -62,7 +63,7 @@ export function createCommands(parts) {
       return kind === 'python' ? openProgramText(text).then(showEditor) : openAssignmentFile(text);
     },
     stopRun: runs.stopRun,
-    describe: runs.describe,
+    describe: createDescribe(store, client),
     changeControl: createChangeControl(store, client, queue),
     ...createEdits(store, client, queue),
     ...createQueries(store, client, sleep),

@@ -1,43 +1,51 @@
 // Opens a scenario and shows its run. Opening another scenario cancels the work in progress.
 //
-// The steps of `openRun`:
-// - The core parses the text and returns a `Preview` with errors, all settings and the cost.
-// - The algorithm's UI is loaded. An expensive run then waits for the user's confirmation.
-// - `computeRun` simulates the scenario in the worker, and decodes and indexes its trace.
-// - `store.setRun` stores the run, and the action `ready` sets the playhead.
+// `openRun` has four steps:
+// 1. `parse` gets a `Preview` with errors, settings and cost from the core, and loads the UI.
+// 2. `phaseOf` decides whether the scenario runs now. An expensive one needs the user's consent.
+// 3. `compute` simulates the scenario in the worker, and decodes and indexes its trace.
+// 4. `show` puts the run into the store, and sets the playhead.
 //
 // store/sources.js defines how these steps depend on where the scenario came from.
 
-import { EngineError } from '../../worker/supervised-worker.js';
-import { lastTickOf } from '../../trace/run.js';
-import { decodeValue, paramsOf, withoutMoment, withParams } from '../../trace/scenario.js';
-import { errorText, missedText, noticeText } from '../../i18n/core.js';
-import { indexInSlices } from '../../trace/trace-index.js';
-import { decode } from '../../trace/decode.js';
-import { mayBeOld, mayHaveChanged } from '../changed-runs.js';
-import { readComparison, withFirstRun } from './comparison.js';
-import { EXAMPLES } from '../examples.js';
-import { splitComparison } from '../address.js';
-import { SOURCES } from '../sources.js';
-import { unlessAborted } from './task.js';
-import { has, loadTranslations, t } from '../../i18n/index.js';
-import { withRetry } from '../../platform/loading.js';
 import { sleep } from '../../platform/browser.js';
+import { decode } from '../../trace/decode.js';
+import { lastTickOf } from '../../trace/run.js';
+import { paramsOf, withoutMoment, withParams } from '../../trace/scenario.js';
+import { indexInSlices } from '../../trace/trace-index.js';
+import { splitComparison } from '../address.js';
+import { EXAMPLES } from '../examples.js';
+import {
+  failureNotice,
+  missingMomentNotice,
+  noticesAfterParsing,
+  noticesAfterRun,
+} from '../notices.js';
+import { SOURCES } from '../sources.js';
+import { computeWithComparison, readComparison } from './comparison.js';
+import { unlessAborted } from './task.js';
 
 /** @import { Store } from '../store.js' */
 /** @import { Action, Notice, Opened, OpenRequest } from '../state.js' */
 /** @import { Preview, Progress } from '../../pkg/types.js' */
 /** @import { Client, WorkOptions } from '../../worker/client.js' */
-/** @import { RunAnswer } from '../../pkg/bivouac_wasm.js' */
 /** @import { Run } from '../../trace/run.js' */
 
 /**
  * @typedef {object} Options
  * @property {boolean} [confirmed] run even an expensive scenario without asking the user
  * @property {Notice | null} [notice] a problem that was found before the text was parsed
- * @property {string | null} [moment] a named moment to open the run at, such as `first-lie`
  */
-/** @typedef {Opened & Options} Request */
+/**
+ * @typedef {object} Derived what `openRun` derives from its arguments
+ * @property {string | null} moment a named moment to open the run at, such as `first-lie`
+ * @property {string} plain the scenario without that moment, which the core would reject
+ * @property {boolean} isEdited true if the user may have changed the scenario since it was shared.
+ *   The digest in its parameter `d` then no longer describes its run, and is not checked
+ * @property {AbortSignal} signal aborted when the run is stopped, closed or replaced
+ */
+/** @typedef {Opened & Options & Derived} Request */
+/** @typedef {Extract<Action, { type: 'parsed' }>} Parsed */
 /**
  * @typedef {(subject: { algorithm: string, family: string }) =>
  *   Promise<import('../algorithm-ui.js').AlgorithmUi>} LoadUi
@@ -49,99 +57,12 @@ import { sleep } from '../../platform/browser.js';
  * a progress indicator replaces it.
  */
 const SEAMLESS_MS = 300;
-/**
- * The codes of the parser's notices that are only advice. Any other notice about a link makes the
- * page warn that the run may differ from the one that was shared.
- */
-const HARMLESS = [
-  'UNKNOWN',
-  'MISSPELT',
-  'REPAIRED',
-  'APART',
-  'GROUPS',
-  'NO_BLOCKS',
-  'MOSTLY_CHECKS',
-  'UNUSED',
-  'OVERRIDDEN',
-  'INEFFECTIVE',
-  'NO_PAYMENT',
-  'ATTACK_OBSTACLE',
-  'REMOVED',
-];
-
-/** @returns {Notice} */
-const mismatch = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
-
-/**
- * Returns a sentence that tells the user which value is used instead of an invalid setting. The
- * sentence is wrapped in an array, which is empty if there is nothing to say.
- * @param {string} key
- * @param {Preview['valid']} valid
- */
-function fallbackText(key, valid) {
-  if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario', 'py'].includes(key))
-    return [];
-  const used = Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
-  return [
-    used === undefined ? t('notice-ignored') : t('notice-fallback', { value: decodeValue(used) }),
-  ];
-}
-
-/**
- * @param {Preview} preview
- * @returns {Notice[]} the parser's errors and warnings, as notices for the user
- */
-function noticesOf({ errors, notices, valid }) {
-  const wrong = errors
-    .filter(({ code }) => code !== 'E_COST')
-    .map((error) => ({
-      code: error.code,
-      key: error.key,
-      message: [errorText(error), ...fallbackText(error.key, valid)].join(' '),
-    }));
-  const warnings = notices.map((notice) => ({
-    code: notice.code,
-    key: 'key' in notice ? notice.key : null,
-    message: noticeText(notice),
-  }));
-  return [...wrong, ...warnings];
-}
-
-/**
- * Returns true if the user may have changed the scenario since it was shared. The digest in its
- * parameter `d` then no longer describes its run, and is not checked.
- * @param {Request} request
- */
-const isEdited = ({ from, confirmed }) => !SOURCES[from].isExternal && !confirmed;
-
-/**
- * @param {Request} request
- * @param {Preview} preview
- * @returns {Extract<Action, { type: 'parsed' }>}
- */
-function parsedAction(request, preview) {
-  const notices = [...(request.notice ? [request.notice] : []), ...noticesOf(preview)];
-  // An error in the Python program (`py`) does not trigger the warning that the run differs from
-  // the shared one, because there is no run at all in that case.
-  const isIntact = notices.every(({ code, key }) => HARMLESS.includes(code) || key === 'py');
-  const matchesLink = isIntact || (!SOURCES[request.from].isExternal && !request.notice);
-  const scenario = withParams(preview.valid?.scenario ?? '', {
-    at: null,
-    ...(isEdited(request) ? { d: null } : {}),
-  });
-  return {
-    type: 'parsed',
-    preview,
-    scenario,
-    notices: matchesLink ? notices : [mismatch(), ...notices],
-  };
-}
 
 /**
  * Decides whether a parsed scenario runs now, needs confirmation, or cannot run. A scenario with a
  * broken program must not run, because the core would substitute the default program.
  * @param {Request} request
- * @param {Extract<Action, { type: 'parsed' }>} parsed
+ * @param {Parsed} parsed
  */
 function phaseOf({ confirmed }, { preview: { valid, errors }, comparison }) {
   if (valid?.has_program && errors.some(({ key }) => key === 'py')) return 'invalid';
@@ -153,63 +74,11 @@ function phaseOf({ confirmed }, { preview: { valid, errors }, comparison }) {
 }
 
 /**
- * Converts an exception during a run into an action that stops the run or shows an error notice.
- * @param {unknown} cause
- * @returns {Action}
- */
-function failureOf(cause) {
-  const code = cause instanceof EngineError ? cause.code : 'FAILED';
-  if (code === 'STOPPED') return { type: 'stop' };
-  const detail = cause instanceof Error ? cause.message : String(cause);
-  const message = t(`notice-failure.${has(`notice-failure.${code}`) ? code : 'other'}`, { detail });
-  return { type: 'failed', notice: { code, detail, message } };
-}
-
-/**
- * The notices to show after a run: its digest differs from the link's, the link is so old that the
- * run may have changed, or a scheduled fault had no effect.
+ * The tick at which the playhead starts, unless the scenario names a moment.
  * @param {Request} request
  * @param {Preview} preview
- * @param {RunAnswer['report']} report
- * @returns {Notice[]}
  */
-function noticesAfterRun(request, { valid }, report) {
-  const { digest, schedule = [] } = report;
-  /** @type {Notice[]} */
-  const found = [];
-  const expected = isEdited(request) ? '' : (valid?.digest ?? '');
-  if (!digest.startsWith(expected)) {
-    const message = t('notice-other-digest', { expected, digest });
-    found.push(mismatch(), { code: 'E_DIGEST', message });
-  }
-  const isOld = valid && !isEdited(request) && mayBeOld(request.text, valid);
-  if (isOld && mayHaveChanged(valid, report))
-    found.push({ code: 'CHANGED', message: t('notice-changed-run') });
-  const noOp = schedule.find(({ missed }) => missed !== null);
-  // After changing a control, users do not expect every earlier fault to apply, so do not warn.
-  if (noOp?.missed && request.from !== 'controls')
-    found.push({ code: 'E_MISSED', key: 'schedule', message: missedText(noOp) });
-  return found;
-}
-
-/**
- * The tick at which the playhead starts. Resolves a named moment such as `first-lie`, and shows a
- * notice if the run has no such moment.
- * @param {Store} store
- * @param {Preview} preview
- * @param {Request} request
- */
-function firstTick(store, preview, { at, moment }) {
-  const run = store.run();
-  if (!run || !moment) return at ?? preview.valid?.at ?? 0;
-  const story = run.ui.story(run);
-  const found = story.find(({ names }) => names?.includes(moment));
-  if (found) return found.tick;
-  const allowed = [...new Set(story.flatMap(({ names = [] }) => names))].join(', ');
-  const message = t('notice-no-moment', { moment, allowed });
-  store.dispatch({ type: 'notice', notice: { code: 'E_VALUE', key: 'at', message } });
-  return 0;
-}
+const startTick = ({ at }, { valid }) => at ?? valid?.at ?? 0;
 
 /**
  * Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
@@ -235,22 +104,79 @@ export async function computeRun(client, scenario, options) {
  * @param {{ wait?: (ms: number) => Promise<unknown>, reducesMotion?: () => boolean }} [browser]
  */
 export function createOpenRun(store, client, { loadUi, programs }, browser = {}) {
-  const { wait = sleep, reducesMotion = () => false } = browser;
+  const { wait = sleep, reducesMotion } = browser;
   const { dispatch } = store;
 
   /**
-   * Loads the core's description of all scenario settings, and the UI texts for them, which the
-   * dialog "All settings" needs. A broken worker is ignored here, because computing the run reports
-   * it.
+   * The work on the most recently opened scenario.
+   * @type {{ controller: AbortController, recorded?: Promise<boolean>,
+   *   timeouts: Promise<boolean>[], shown?: Promise<void> }}
    */
-  async function describe({ isAwaited = true } = {}) {
-    const load = () => loadTranslations('later');
-    await (isAwaited ? withRetry(load) : load());
-    const description = await client.describe().catch(() => null);
-    if (description) dispatch({ type: 'descriptionLoaded', description });
+  let newest = { controller: new AbortController(), timeouts: [] };
+
+  /**
+   * Parses a scenario, runs it and shows the run. Failures are shown as notices.
+   * @param {string} whole the scenario, which may include a `compare` parameter
+   * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & Options} [options]
+   * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
+   */
+  async function openRun(whole, { confirmed, notice, ...options } = {}) {
+    newest.controller.abort();
+    const { text, compare } = splitComparison(whole);
+    dispatch({
+      type: 'open',
+      from: 'example',
+      compare,
+      ...options,
+      text,
+      reducesMotion: reducesMotion?.(),
+    });
+    const opened = /** @type {Opened} */ (store.state().opened);
+    const controller = new AbortController();
+    const { signal } = controller;
+    const { isExternal, isEdit } = SOURCES[opened.from];
+    const isEdited = !isExternal && !confirmed;
+    const request = { ...opened, ...withoutMoment(text), confirmed, notice, isEdited, signal };
+
+    const parsing = parse(request);
+    const shown = parsing
+      .then(async (parsed) => {
+        const phase = phaseOf(request, parsed);
+        if (phase !== 'running') return showWithoutRun(parsed, phase);
+        const computed = await compute(request, parsed);
+        show(request, parsed, computed);
+      })
+      .catch((cause) => void (signal.aborted || fail(cause)));
+
+    const recorded = parsing.then(Boolean, () => false);
+    const timeouts = isEdit ? [] : [wait(SEAMLESS_MS).then(() => false)];
+    newest = { controller, recorded, timeouts, shown };
+    await shown;
+    return store.state().opened === opened;
   }
 
-  const prefetchDescription = () => void describe({ isAwaited: false }).catch(() => {});
+  /**
+   * Has the core parse a scenario, loads the UI of its algorithm, and adds the scenario to the undo
+   * history. The page still shows the previous scenario afterwards.
+   * @param {Request} request
+   * @returns {Promise<Parsed>} the action that replaces the previous scenario
+   */
+  async function parse(request) {
+    const { plain, from, isEdited, signal } = request;
+    preloadUi(plain);
+    const preview = await unlessAborted(client.parse(plain, from !== 'link'), signal);
+    const { valid, errors } = preview;
+    const needsEditor = valid?.has_program || errors.some(({ key }) => key === 'py');
+    const loading = Promise.all([valid && loadUi(valid), needsEditor && programs()]);
+    const [ui] = await unlessAborted(loading, signal);
+    const reading = readComparison(client, store.state().comparison, preview);
+    const { comparison, notices } = await unlessAborted(reading, signal);
+    signal.throwIfAborted();
+    const scenario = withParams(valid?.scenario ?? '', { at: null, ...(isEdited && { d: null }) });
+    dispatch({ type: 'record', scenario, at: startTick(request, preview) });
+    notices.unshift(...noticesAfterParsing(request, preview));
+    return { type: 'parsed', preview, scenario, ui, comparison, notices };
+  }
 
   /**
    * Starts loading the UI that the scenario probably needs, while the core is still downloading.
@@ -264,143 +190,88 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   }
 
   /**
-   * Has the core parse a scenario, loads the UI of its algorithm, and adds the scenario to the undo
-   * history.
-   * @param {Request} request
-   * @param {string} text the scenario. A named moment such as `at=first-lie` must already be
-   *   removed, because the core rejects it
-   * @param {AbortSignal} signal
+   * Removes the old run, and shows the controls and notices of the new scenario.
+   * @param {Parsed} parsed
+   * @param {ReturnType<typeof phaseOf>} phase
    */
-  async function record(request, text, signal) {
-    const preview = await unlessAborted(client.parse(text, request.from !== 'link'), signal);
-    const { valid, errors } = preview;
-    const needsEditor = valid?.has_program || errors.some(({ key }) => key === 'py');
-    const loading = Promise.all([valid && loadUi(valid), needsEditor && programs()]);
-    const [ui] = await unlessAborted(loading, signal);
-    const reading = readComparison(client, store.state().comparison, preview);
-    const { comparison, notices } = await unlessAborted(reading, signal);
-    signal.throwIfAborted();
-    const parsed = { ...parsedAction(request, preview), ui, comparison };
-    parsed.notices.push(...notices);
-    const at = request.at ?? preview.valid?.at ?? 0;
-    dispatch({ type: 'record', scenario: parsed.scenario, at });
-    return parsed;
+  function showWithoutRun(parsed, phase) {
+    store.setRun(null);
+    dispatch(parsed);
+    dispatch({ type: 'phase', phase });
   }
 
   /**
+   * Computes the run, and meanwhile shows either the old run or the progress.
    * @param {Request} request
-   * @param {Awaited<ReturnType<typeof record>>} parsed
-   * @param {AbortSignal} signal
+   * @param {Parsed} parsed
    */
-  async function run(request, parsed, signal) {
-    const { preview, ui } = parsed;
-    const phase = phaseOf(request, parsed);
-    const waits = phase !== 'running';
-    let replaces = true;
-    const begin = () => {
-      replaces = false;
-      store.setRun(null);
-      dispatch(parsed);
-      dispatch({ type: 'phase', phase });
-    };
-    if (waits || !SOURCES[request.from].isSeamless || store.state().phase !== 'ready') begin();
-    if (waits) return;
-    /** @param {string} scenario */
-    async function compute(scenario) {
-      const onProgress = (/** @type {Progress} */ progress) =>
-        dispatch({ type: 'progress', progress });
-      const result = await computeRun(client, scenario, { signal, onProgress });
-      return /** @type {Run} */ ({ ...result, ui });
-    }
-    // The worker answers later queries about the run that it computed last. So if two runs are
-    // compared, compute the earlier run first and the current run second.
-    const computing = withFirstRun(parsed.comparison, compute).then(async (first) => ({
-      ...first,
-      result: await compute(parsed.scenario),
+  async function compute({ from, signal }, parsed) {
+    /** @param {Progress} progress */
+    const onProgress = (progress) => dispatch({ type: 'progress', progress });
+    const computing = computeWithComparison(parsed, async (scenario) => ({
+      ...(await computeRun(client, scenario, { signal, onProgress })),
+      ui: /** @type {Run['ui']} */ (parsed.ui),
     }));
     // Keep showing the old run for up to `SEAMLESS_MS`. A run that fails also replaces the old one,
     // so that the button "Run again" and the controls refer to the failed scenario.
-    const isDone = () => Promise.race([computing.catch(() => null), wait(SEAMLESS_MS)]);
-    if (replaces && !(await isDone()) && !signal.aborted) begin();
-    const { result, comparison, notices } = await computing;
-    signal.throwIfAborted();
-    const { trace, report } = result;
-    store.setRun(result);
-    if (replaces) dispatch(parsed);
-    for (const notice of [...noticesAfterRun(request, preview, report), ...notices])
-      dispatch({ type: 'notice', notice });
-    const { n } = trace.header;
-    const runs = [...(comparison?.runs ?? []), result];
-    const ticks = lastTickOf(runs);
-    const epilogue = store.state().lesson?.show.worlds.length === 0 ? (ui?.epilogue ?? 0) : 0;
-    const end = Math.round(ticks * (1 + epilogue));
-    const isAtEnd = epilogue > 0 && request.moment === 'last-decision';
-    const at = isAtEnd ? end : firstTick(store, preview, request);
-    dispatch({
-      type: 'ready',
-      n,
-      ticks: end,
-      messages: trace.messages.length,
-      at,
-      comparison: comparison && { ...comparison, runs },
-    });
-  }
-
-  /** The abort controller and the progress promises of the most recently opened scenario. */
-  let newest = {
-    controller: new AbortController(),
-    recorded: Promise.resolve(false),
-    timeouts: /** @type {Promise<boolean>[]} */ ([]),
-    shown: Promise.resolve(),
-  };
-
-  /** @param {unknown} cause */
-  function fail(cause) {
-    const action = failureOf(cause);
-    // After a failure, remove the previous run from the page.
-    if (action.type === 'failed') store.setRun(null);
-    dispatch(action);
+    const keepsOldRun =
+      SOURCES[from].isSeamless &&
+      store.state().phase === 'ready' &&
+      (await Promise.race([computing.catch(() => null), wait(SEAMLESS_MS)]));
+    if (!keepsOldRun && !signal.aborted) showWithoutRun(parsed, 'running');
+    return computing;
   }
 
   /**
-   * Parses a scenario, runs it and shows the run. Failures are shown as notices.
-   * @param {string} whole the scenario, which may include a `compare` parameter
-   * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & Options} [options]
-   * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
+   * Puts a computed run on the page, unless the request was cancelled in the meantime.
+   * @param {Request} request
+   * @param {Parsed} parsed
+   * @param {Awaited<ReturnType<typeof compute>>} computed
    */
-  async function openRun(whole, { confirmed, notice, ...options } = {}) {
-    newest.controller.abort();
-    const { text, compare } = splitComparison(whole);
-    preloadUi(text);
+  function show(request, parsed, { run, comparison, notices }) {
+    const { moment, signal } = request;
+    signal.throwIfAborted();
+    // If the old run is still on the page, then so is its scenario.
+    if (store.run()) dispatch(parsed);
+    store.setRun(run);
+    for (const notice of [...noticesAfterRun(request, parsed.preview, run.report), ...notices])
+      dispatch({ type: 'notice', notice });
     dispatch({
-      type: 'open',
-      from: 'example',
-      compare,
-      ...options,
-      text,
-      reducesMotion: reducesMotion(),
+      type: 'ready',
+      n: run.trace.header.n,
+      ticks: lastTickOf(comparison?.runs ?? [run]),
+      messages: run.trace.messages.length,
+      at: moment ? findMoment(run, moment) : startTick(request, parsed.preview),
+      moment,
+      comparison,
     });
-    const opened = /** @type {Opened} */ (store.state().opened);
-    const { plain, moment } = withoutMoment(text);
-    const request = { ...opened, confirmed, notice, moment };
-    const controller = new AbortController();
-    const { signal } = controller;
-    const recording = record(request, plain, signal);
-    const shown = recording
-      .then((parsed) => run(request, parsed, signal).finally(prefetchDescription))
-      .catch((cause) => void (signal.aborted || fail(cause)));
-    const recorded = recording.then(Boolean, () => false);
-    const timeouts = SOURCES[opened.from].isEdit ? [] : [wait(SEAMLESS_MS).then(() => false)];
-    newest = { controller, recorded, timeouts, shown };
-    await shown;
-    return store.state().opened === opened;
+  }
+
+  /**
+   * Returns the tick of a named moment. If the run lacks it, shows a notice and returns 0.
+   * @param {Run} run
+   * @param {string} moment
+   */
+  function findMoment(run, moment) {
+    const story = run.ui.story(run);
+    const found = story.find(({ names }) => names?.includes(moment));
+    if (!found) dispatch({ type: 'notice', notice: missingMomentNotice(moment, story) });
+    return found?.tick ?? 0;
+  }
+
+  /** @param {unknown} cause */
+  function fail(cause) {
+    const notice = failureNotice(cause);
+    if (notice.code === 'STOPPED') return dispatch({ type: 'stop' });
+    store.setRun(null);
+    dispatch({ type: 'failed', notice });
   }
 
   /**
    * Waits until the most recently opened scenario is parsed and in the undo history. An edit is
    * awaited indefinitely. Any other scenario is awaited for at most `SEAMLESS_MS`, because it may
    * need a long download during which the old run must stay usable.
-   * @returns {Promise<boolean>} whether the history has the scenario
+   * @returns {Promise<boolean | undefined>} whether the history has the scenario
    */
   const whenRecorded = () => Promise.race([newest.recorded, ...newest.timeouts]);
 
@@ -420,5 +291,5 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     store.setRun(null);
     dispatch({ type: 'phase', phase: 'starting' });
   }
-  return { openRun, stopRun, closeRun, describe, whenRecorded, whenShown };
+  return { openRun, stopRun, closeRun, whenRecorded, whenShown };
 }

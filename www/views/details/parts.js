@@ -23,7 +23,7 @@ import { listenerOf } from '../../trace/run.js';
 /**
  * @typedef {object} Details
  * @property {(context: Context, node: number) => Additions} node
- * @property {(context: Context, id: number) => Additions} message
+ * @property {(context: Context, id: number) => Additions} [message]
  * @property {import('../../store/algorithm-ui.js').View} [view] a view that is shown above the list
  *   of facts in the tab "Details", even while the scenario has no run
  */

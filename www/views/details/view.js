@@ -119,7 +119,7 @@ function reason({ state: { now }, run: { trace, index } }, node, text) {
 function nodeCard(context, node, algorithmView, picked) {
   const { store, run, commands } = context;
   const menu = !context.state.lesson && menuOf(store, commands);
-  const own = run.ui.details.node(context, node);
+  const own = run.ui.details?.node(context, node) ?? {};
   return html`<header data-node=${node}>${nodeChoice(context, node)}
       <p class="role">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
     ${menu ? liesSection(menu, node, picked) : nothing}
@@ -192,7 +192,7 @@ function nodeState({ state, run: { trace } }, node) {
 function messageCard(context, id, algorithmView) {
   const { store, run, commands } = context;
   const { trace } = run;
-  const own = run.ui.details.message(context, id);
+  const own = run.ui.details?.message?.(context, id) ?? {};
   const kind = kindOf(trace, id);
   const fields = [
     kind && fact(t('details-message.kind'), html`<code>${clipped(kind, VALUE_MAX)}</code>`),
@@ -292,7 +292,7 @@ export function card(
 }
 
 /** @type {View} */
-const algorithmView = switchView(({ ui }) => ui?.details.view);
+const algorithmView = switchView(({ ui }) => ui?.details?.view);
 
 /** @type {View} */
 export const mount = defineView(({ store, update }, { commands }) => {

@@ -55,7 +55,7 @@ export function drawMarks(pen, scene, layout) {
       const value = valueName(header, events.value[event]);
       const opacity = tick > scene.now ? FUTURE_OPACITY : 1;
       if (kind === 'mine') {
-        const name = scene.run.ui.blockName?.(scene.run, event) ?? '';
+        const name = scene.run.ui.blockName?.(scene.run, events.about[event]) ?? '';
         const at = pointAt(layout, layout.along(tick), layout.across(node));
         pen.group({ ...at, opacity }, () => drawBlockName(pen, name));
       }

@@ -195,7 +195,7 @@ export function describeNode(scene, id) {
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
     isOffline(scene, id) && t('stage-offline'),
-    ...scene.run.ui.describe(scene, id),
+    ...(scene.run.ui.describe ?? describeValues)(scene, id),
     count > 0 && t('stage-node.queued', { count }),
     group && t('stage-node.group', { count: group.length, nodes: nodesText(header, group) }),
   ]

@@ -169,7 +169,7 @@ function lastEntry(run, end, violations) {
   // The main property comes first, because the headline may have room for only one violation.
   const earlier = violations.flatMap((one) => (one.tick < ticks ? one.all : []));
   const wrongBefore = sentences(
-    ...sort(earlier, ({ property }) => property !== run.ui.mainProperty).map((one) =>
+    ...sort(earlier, ({ property }) => run.ui.relevance?.(run)[property] !== 'main').map((one) =>
       labelText(header, one),
     ),
   );

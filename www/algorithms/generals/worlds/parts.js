@@ -28,6 +28,7 @@ export const world = {
     (isTriangle(one) || isOral(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
       ? 'validity'
       : null,
+  verdictKey: 'generals-world',
   below(one) {
     const { run, tick, scene } = one;
     if (isTriangle(one))

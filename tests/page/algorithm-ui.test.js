@@ -1,0 +1,63 @@
+// The required members of `AlgorithmUi` suffice: a run of Ben-Or is opened with a UI that has no
+// others, and the shared views present it.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { LIGHT } from '../../www/draw/palette.js';
+import { axis, sizeControls } from '../../www/store/controls.js';
+import { figuresOf } from '../../www/views/figures.js';
+import { algorithmPage } from '../../www/views/how-it-works/view.js';
+import { ownDiagram } from '../../www/views/index.js';
+import { dots } from '../../www/views/stage/dots/renderer.js';
+import { describeNode } from '../../www/views/stage/frame.js';
+import { sceneOf } from '../../www/views/stage/scene.js';
+import { decisionEntries, decisionsOf, inputsText } from '../../www/views/story/decisions.js';
+import { defineStory } from '../../www/views/story/entries.js';
+import { badges } from '../../www/views/verdicts.js';
+import { pageWith, stepControl } from './support/commands.js';
+import { svgOf } from './support/pictures.js';
+import { inspect, sentenceIn } from './support/store.js';
+import { markupOf } from './support/template.js';
+
+/** @type {import('../../www/store/algorithm-ui.js').AlgorithmUi} */
+const MINIMAL = {
+  controls: (valid) => sizeControls(valid, { most: 10 }),
+  renderer: () => dots,
+  story: defineStory((run) => ({
+    start: inputsText(run),
+    events: decisionEntries(run, decisionsOf(run)),
+    end: 'The vote is over.',
+  })),
+  manyRuns: () => ({
+    question: 'How many rounds does it take?',
+    first: { show: 'rounds', keys: ['n'] },
+    measures: ['rounds'],
+    axes: [axis('n', [6, 8, 10])],
+    runs: 10,
+  }),
+  sources: ['Ben-Or: Another Advantage of Free Choice.'],
+};
+
+test('a UI with only the required members presents a run', async () => {
+  const page = await pageWith('v=2&alg=ben-or&n=6&t=0', { loadUi: async () => MINIMAL });
+  const { store } = page;
+  await stepControl(page, 'n', 1);
+  store.dispatch({ type: 'seek', now: Infinity });
+  const [run, state] = [store.run(), store.state()];
+  assert.ok(run);
+  assert.equal(run.trace.header.n, 7);
+
+  assert.match(sentenceIn(store), /The vote is over/);
+  assert.match(describeNode(sceneOf(run, state), 0), /decided/);
+  assert.equal(badges(run, state.now).length, run.trace.header.properties.length);
+  assert.match(inspect(store, { kind: 'node', id: 0 }), /data-node/);
+  assert.match(inspect(store, { kind: 'message', id: 0 }), /data-message/);
+  assert.match(markupOf(algorithmPage(state, store, { commands: page })), /Free Choice/);
+  assert.equal(ownDiagram(store), null);
+
+  const figures = figuresOf(run, state, page);
+  assert.deepEqual(Object.keys(figures), ['stage', 'spacetime']);
+  for (const figure of Object.values(figures))
+    for (const hasAnswers of [true, false])
+      assert.match(svgOf(await figure(hasAnswers), LIGHT), /<text/);
+});

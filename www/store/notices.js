@@ -1,0 +1,127 @@
+// The notices that the page shows when it opens a scenario: what is wrong with the text, whether
+// the run is the one that was shared, and why a run failed. All functions here are pure.
+
+import { errorText, missedText, noticeText } from '../i18n/core.js';
+import { has, t } from '../i18n/index.js';
+import { decodeValue } from '../trace/scenario.js';
+import { EngineError } from '../worker/supervised-worker.js';
+import { mayBeOld, mayHaveChanged } from './changed-runs.js';
+import { SOURCES } from './sources.js';
+
+/** @import { Preview, RunReport } from '../pkg/types.js' */
+/** @import { Request } from './commands/open-run.js' */
+/** @import { Notice } from './state.js' */
+
+/**
+ * The codes of the parser's notices that are only advice. Any other notice about a link makes the
+ * page warn that the run may differ from the one that was shared.
+ */
+const HARMLESS = [
+  'UNKNOWN',
+  'MISSPELT',
+  'REPAIRED',
+  'APART',
+  'GROUPS',
+  'NO_BLOCKS',
+  'MOSTLY_CHECKS',
+  'UNUSED',
+  'OVERRIDDEN',
+  'INEFFECTIVE',
+  'NO_PAYMENT',
+  'ATTACK_OBSTACLE',
+];
+
+/** @returns {Notice} */
+const mismatch = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
+
+/**
+ * Returns a sentence that tells the user which value is used instead of an invalid setting. The
+ * sentence is wrapped in an array, which is empty if there is nothing to say.
+ * @param {string} key
+ * @param {Preview['valid']} valid
+ */
+function fallbackText(key, valid) {
+  if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario', 'py'].includes(key))
+    return [];
+  const used = Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
+  return [
+    used === undefined ? t('notice-ignored') : t('notice-fallback', { value: decodeValue(used) }),
+  ];
+}
+
+/**
+ * The parser's errors and warnings. If they may change the run of a link or a file, they are
+ * preceded by a warning that this is not the run that was shared.
+ * @param {Pick<Request, 'from' | 'notice'>} request
+ * @param {Preview} preview
+ * @returns {Notice[]}
+ */
+export function noticesAfterParsing(request, { errors, notices, valid }) {
+  const wrong = errors
+    .filter(({ code }) => code !== 'E_COST')
+    .map((error) => ({
+      code: error.code,
+      key: error.key,
+      message: [errorText(error), ...fallbackText(error.key, valid)].join(' '),
+    }));
+  const warnings = notices.map((notice) => ({
+    code: notice.code,
+    key: 'key' in notice ? notice.key : null,
+    message: noticeText(notice),
+  }));
+  const all = [...(request.notice ? [request.notice] : []), ...wrong, ...warnings];
+  // An error in the Python program (`py`) does not trigger the warning, because there is no run at
+  // all in that case.
+  const isIntact = all.every(({ code, key }) => HARMLESS.includes(code) || key === 'py');
+  return isIntact || !SOURCES[request.from].isExternal ? all : [mismatch(), ...all];
+}
+
+/**
+ * The notices to show after a run: its digest differs from the link's, the link is so old that the
+ * run may have changed, or a scheduled fault had no effect.
+ * @param {Pick<Request, 'text' | 'from' | 'isEdited'>} request
+ * @param {Preview} preview
+ * @param {RunReport} report
+ * @returns {Notice[]}
+ */
+export function noticesAfterRun({ text, from, isEdited }, { valid }, report) {
+  const { digest, schedule = [] } = report;
+  /** @type {Notice[]} */
+  const found = [];
+  const expected = isEdited ? '' : (valid?.digest ?? '');
+  if (!digest.startsWith(expected)) {
+    const message = t('notice-other-digest', { expected, digest });
+    found.push(mismatch(), { code: 'E_DIGEST', message });
+  }
+  const isOld = valid && !isEdited && mayBeOld(text, valid);
+  if (isOld && mayHaveChanged(valid, report))
+    found.push({ code: 'CHANGED', message: t('notice-changed-run') });
+  const noOp = schedule.find(({ missed }) => missed !== null);
+  // After changing a control, users do not expect every earlier fault to apply, so do not warn.
+  if (noOp?.missed && from !== 'controls')
+    found.push({ code: 'E_MISSED', key: 'schedule', message: missedText(noOp) });
+  return found;
+}
+
+/**
+ * The notice that a run does not have the named moment at which its link opens it.
+ * @param {string} moment such as `first-lie`
+ * @param {{ names?: string[] }[]} story the entries of the run's Story
+ * @returns {Notice}
+ */
+export function missingMomentNotice(moment, story) {
+  const allowed = [...new Set(story.flatMap(({ names = [] }) => names))].join(', ');
+  return { code: 'E_VALUE', key: 'at', message: t('notice-no-moment', { moment, allowed }) };
+}
+
+/**
+ * The notice for an exception that was thrown while a scenario was parsed or run.
+ * @param {unknown} cause
+ * @returns {Notice}
+ */
+export function failureNotice(cause) {
+  const code = cause instanceof EngineError ? cause.code : 'FAILED';
+  const detail = cause instanceof Error ? cause.message : String(cause);
+  const message = t(`notice-failure.${has(`notice-failure.${code}`) ? code : 'other'}`, { detail });
+  return { code, detail, message };
+}
