@@ -37,6 +37,14 @@ test('advice and errors in a program do not warn of a different run', () => {
   assert.equal(afterParsing('v=2&alg=program&n=3&py=def%20start(', 'link').length, 1);
 });
 
+test('a wrong checksum and a conversion that changes the run warn of a different run', () => {
+  assert.deepEqual(afterParsing('v=2&c=0000&alg=om&n=4', 'link'), ['MISMATCH', 'E_CUT']);
+  assert.deepEqual(afterParsing('v=1&alg=gossip&n=4&hello=on', 'link').slice(0, 2), [
+    'MISMATCH',
+    'CONVERTED',
+  ]);
+});
+
 test('a notice from before parsing warns of a different run for a link, but not for an edit', () => {
   const notice = { code: 'E_LONG', message: '' };
   const notices = noticesAfterParsing({ from: 'link', notice }, parse(TEXT));

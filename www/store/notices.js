@@ -12,25 +12,6 @@ import { SOURCES } from './sources.js';
 /** @import { Request } from './commands/open-run.js' */
 /** @import { Notice } from './state.js' */
 
-/**
- * The codes of the parser's notices that are only advice. Any other notice about a link makes the
- * page warn that the run may differ from the one that was shared.
- */
-const HARMLESS = [
-  'UNKNOWN',
-  'MISSPELT',
-  'REPAIRED',
-  'APART',
-  'GROUPS',
-  'NO_BLOCKS',
-  'MOSTLY_CHECKS',
-  'UNUSED',
-  'OVERRIDDEN',
-  'INEFFECTIVE',
-  'NO_PAYMENT',
-  'ATTACK_OBSTACLE',
-];
-
 /** @returns {Notice} */
 const mismatch = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
 
@@ -56,7 +37,8 @@ function fallbackText(key, valid) {
  * @param {Preview} preview
  * @returns {Notice[]}
  */
-export function noticesAfterParsing(request, { errors, notices, valid }) {
+export function noticesAfterParsing(request, preview) {
+  const { errors, notices, valid } = preview;
   const wrong = errors
     .filter(({ code }) => code !== 'E_COST')
     .map((error) => ({
@@ -72,7 +54,8 @@ export function noticesAfterParsing(request, { errors, notices, valid }) {
   const all = [...(request.notice ? [request.notice] : []), ...wrong, ...warnings];
   // An error in the Python program (`py`) does not trigger the warning, because there is no run at
   // all in that case.
-  const isIntact = all.every(({ code, key }) => HARMLESS.includes(code) || key === 'py');
+  const isIntact =
+    !request.notice && preview.notices_are_harmless && wrong.every(({ key }) => key === 'py');
   return isIntact || !SOURCES[request.from].isExternal ? all : [mismatch(), ...all];
 }
 
