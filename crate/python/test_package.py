@@ -56,12 +56,16 @@ class Check(unittest.TestCase):
         self.assertRegex(repr(found), "^Violated: validity")
         nothing = bivouac.check(scenario, runs=50, problem="agreement")
         self.assertEqual(nothing.result, "not_found")
-        holds = bivouac.check(scenario, exhaustive=True, memory=10, problem="agreement")
-        self.assertEqual(holds.result, "holds")
+        self.assertIn("No violation was found. Runs: 50. That is no proof.", repr(nothing))
         with self.assertRaisesRegex(ValueError, "nothing was found"):
             bivouac.run(nothing, n=3)
         with self.assertRaisesRegex(bivouac.BivouacError, "first line"):
             bivouac.check(scenario)
+
+    def test_a_removed_option_says_what_to_use_instead(self):
+        for name, value in {"exhaustive": True, "timers": 3, "repeats": 2, "memory": 10}.items():
+            with self.assertRaisesRegex(TypeError, f"^{name} was removed.*set runs"):
+                bivouac.check("floodset", **{name: value})
 
     def test_the_first_line_counts_after_a_byte_order_mark_and_with_a_tab(self):
         rest = "bivouac: n=3 faults=crash timing=sync problem=consensus\ndef start(me): pass"

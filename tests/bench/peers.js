@@ -90,10 +90,6 @@ for (const [work, name, script] of [
   );
 }
 
-for (const [bench, peer] of Object.entries({
-  grid: 'a plain loop in Rust',
-  stateright: 'stateright',
-})) {
-  const lines = execFileSync('cargo', ['bench', '--quiet', '--bench', bench], { encoding: 'utf8' });
-  for (const line of lines.trim().split('\n')) add({ table: 'peers', peer, ...JSON.parse(line) });
-}
+const lines = execFileSync('cargo', ['bench', '--quiet', '--bench', 'grid'], { encoding: 'utf8' });
+for (const line of lines.trim().split('\n'))
+  add({ table: 'peers', peer: 'a plain loop in Rust', ...JSON.parse(line) });

@@ -15,7 +15,7 @@ const ON_DEMAND = ['programs', 'lessons'];
  * title or label), without its Fluent attributes.
  */
 const LATER =
-  /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|exhaustive|unfinished|grade|story)$)/;
+  /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story)$)/;
 
 /**
  * The source code of one dynamic import for each language and each separately downloaded group of

@@ -207,7 +207,6 @@ check-searched = Was gesucht wurde
 check-go-on = Weiter prüfen
 check-progress =
     .random = Läufe: { $tried }
-    .exhaustive = Jeder Lauf wird probiert. Zustände: { $states }
     .shrinking = Verletzung gefunden. Fehler, die dafür nicht nötig sind, werden entfernt.
 check-searching = Eine Verletzung wird gesucht.
 check-failed = Der Algorithmus konnte nicht geprüft werden. { $reason }

@@ -208,7 +208,6 @@ check-searched = What was searched
 check-go-on = Check further
 check-progress =
     .random = Runs: { $tried }
-    .exhaustive = Trying every run. States: { $states }
     .shrinking = Found a violation. Removing the faults that it does not need.
 check-searching = Searching for a violation.
 check-failed = The algorithm could not be checked. { $reason }

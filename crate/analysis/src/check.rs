@@ -2,8 +2,8 @@
 //! It makes no verdicts itself, but reads those of each run. It adds faults only as entries of the
 //! schedule, so a counterexample is an ordinary scenario that replays without the checker.
 //!
-//! A [`Job`] is a whole check: a random search, then the [`exhaustive`] search, then shrinking. A
-//! [`Checker`] holds what these stages share: the fault model, and the means to run one case.
+//! A [`Job`] is a whole check: a random search, and then shrinking. A [`Checker`] holds what both
+//! share: the fault model, and the means to run one case. A check that finds nothing is no proof.
 //!
 //! The parts of the random search are:
 //!
@@ -18,7 +18,6 @@
 //! * `story.rs`: explains which handlers led to the violation.
 
 mod cuts;
-pub mod exhaustive;
 mod job;
 mod late;
 mod lies;
@@ -34,7 +33,7 @@ mod swarm;
 mod unjudged;
 mod vocabulary;
 
-pub use job::{CheckProgress, EXHAUSTIVE, Job, RUNS};
+pub use job::{Job, RUNS};
 pub use report::{CheckReport, CheckResult, ModelReport};
 pub use series::{SERIES_RUNS, SERIES_WORK, Series};
 pub use setup::complete;
@@ -121,7 +120,7 @@ pub struct Case {
     pub schedule: Vec<ScheduleEntry>,
 }
 
-/// An algorithm together with its fault model, from which the searches create and execute runs.
+/// An algorithm together with its fault model, from which a search creates and executes runs.
 #[derive(Clone, Debug)]
 pub struct Checker {
     /// The scenario without faults.

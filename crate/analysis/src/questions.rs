@@ -12,7 +12,6 @@
 //!          | "greatest " number " in " n " runs" | "mean " number " in " n " runs"
 //!          | "breaks in " n " tries"    yes if the checker finds a counterexample in `n` runs,
 //!                                      with as many faulty nodes; no proves nothing
-//!          | "holds in every run"      a whole check says yes, no or unknown
 //!          | "same messages to " node  yes if the node hears the same with the changes as without
 //!          | "smallest " key " where " question        the least value that makes the answer yes
 //! changes  = key=value{&key=value}     settings that replace those of the scenario; an empty value
@@ -26,7 +25,6 @@
 mod expected;
 mod facts;
 
-use crate::check::exhaustive::{ExhaustiveReport, Options};
 use crate::check::{self, CheckReport, CheckResult, Checker, Job, Series};
 use crate::plain_text;
 use crate::sweep::{ERROR, RunSet};
@@ -57,7 +55,6 @@ const SUBJECTS: &[&str] = &[
     "greatest",
     "mean",
     "breaks in",
-    "holds in every run",
     "same messages to",
     "smallest",
 ];
@@ -107,15 +104,14 @@ struct Checks<'a> {
 }
 
 impl Checks<'_> {
-    /// Returns the result of checking the scenario `text` with `runs` random runs and the
-    /// exhaustive search `options`. If that check has not been run yet, this stores it in `missing`
-    /// and returns `Err` with an empty list, which aborts the evaluation.
+    /// Returns the result of checking the scenario `text` with `runs` random runs. If that check
+    /// has not been run yet, this stores it in `missing` and returns `Err` with an empty list,
+    /// which aborts the evaluation.
     fn report(
         &mut self,
         registry: &'static Registry,
         text: &str,
         runs: u32,
-        options: Option<Options>,
     ) -> Result<CheckReport, Vec<InputError>> {
         if let Some(report) = self.known.next() {
             return report.clone();
@@ -123,7 +119,7 @@ impl Checks<'_> {
         self.missing.get_or_insert_with(|| {
             let checker =
                 Checker::new(registry, &check::of_run(&Scenario::parse(registry, text)?))?;
-            Ok(Job::new(checker, Series::all(0..runs), options))
+            Ok(Job::new(checker, Series::all(0..runs)))
         });
         Err(Vec::new())
     }
@@ -216,8 +212,10 @@ fn evaluate(
     if let Some(tries) = subject.strip_prefix("breaks in ") {
         return breaks(registry, checks, tries, &text);
     }
+    // Lessons for version 4 may ask this, but the checker cannot prove it.
     if subject == "holds in every run" {
-        return holds(registry, checks, &text);
+        let values = vec![format!("breaks in {} tries is no", check::RUNS)];
+        return Err(vec![InputError::value("question", subject, Allowed::OneOf { values })]);
     }
     let Some(node) = subject.strip_prefix("decision of ") else {
         return facts::of_run(registry, subject, &text);
@@ -374,7 +372,7 @@ fn smallest(
                 let scenario = failing.or(reply.scenario);
                 return Ok(QuestionAnswer::showing(value.to_string(), scenario));
             }
-            Ok(reply) if ["no", "unknown", ERROR].contains(&&*reply.answer) => {
+            Ok(reply) if ["no", ERROR].contains(&&*reply.answer) => {
                 failing = reply.scenario;
                 found = Ok(QuestionAnswer::showing(NONE, None));
             }
@@ -400,27 +398,8 @@ fn breaks(
     let runs = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
     let runs = runs.filter(|runs| (1..=check::RUNS).contains(runs));
     let runs = runs.ok_or_else(|| no_question(tries))?;
-    let report = checks.report(registry, text, runs, None)?;
+    let report = checks.report(registry, text, runs)?;
     let answer = if has_error(&report) { ERROR } else { yes_or_no(report.property.is_some()) };
-    Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
-}
-
-/// Answers `holds in every run` with a default check: `yes`, `no` with a counterexample, or
-/// `unknown` if the exhaustive search was incomplete.
-fn holds(
-    registry: &'static Registry,
-    checks: &mut Checks,
-    text: &str,
-) -> Result<QuestionAnswer, Vec<InputError>> {
-    let report = checks.report(registry, text, check::RUNS, Some(check::EXHAUSTIVE))?;
-    let is_whole = |it: &ExhaustiveReport| !it.is_safety_only && it.rounds.or(it.timers).is_none();
-    let is_whole = report.exhaustive.as_ref().is_some_and(is_whole);
-    let answer = match report.result {
-        _ if has_error(&report) => ERROR,
-        CheckResult::Holds if is_whole => "yes",
-        CheckResult::Violated => "no",
-        _ => "unknown",
-    };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }
 
@@ -548,6 +527,17 @@ mod tests {
             let error = InputError::value("question", got, Allowed::OneOf { values });
             assert_eq!(answer(&REGISTRY, question, THREE), Err(vec![error]), "{question}");
         }
+    }
+
+    #[test]
+    fn the_removed_question_about_every_run_is_refused_with_its_replacement() {
+        let (removed, replacement) = ("holds in every run", "breaks in 20000 tries is no");
+        for question in ["Q", "Q is yes with n=4", "smallest n where Q"] {
+            let allowed = Allowed::OneOf { values: vec![replacement.into()] };
+            let error = InputError::value("question", removed, allowed);
+            assert_eq!(answer(&REGISTRY, &question.replace('Q', removed), THREE), Err(vec![error]));
+        }
+        assert_eq!(ask(replacement, THREE), "no");
     }
 
     #[test]

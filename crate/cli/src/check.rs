@@ -7,13 +7,9 @@ use crate::progress;
 use crate::style::{BAD, BOLD, paint};
 use crate::texts::{self, filled, visible};
 use crate::threads::Threads;
-use bivouac::check::exhaustive::{ExhaustiveReport, Options};
-use bivouac::check::{
-    self, CheckProgress, CheckReport, CheckResult, Checker, Job, ModelReport, Series,
-};
+use bivouac::check::{self, CheckReport, Checker, Job, ModelReport, Series};
 use bivouac::{InputError, NodeFields, Notice, REGISTRY, Source, milliseconds, preview};
 use clap::{ValueEnum, value_parser};
-use indicatif::ProgressBar;
 use rayon::prelude::*;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -22,47 +18,27 @@ use std::sync::atomic::{AtomicUsize, Ordering::Relaxed};
 
 /// The meaning of the exit codes, for the help.
 pub(crate) const EXIT_CODES: &str = "\
-A check tries 20000 random runs, or fewer if they take long. If none fails, it
-tries every run of a program within bounds, with 150 MB, as the page does.
+A check tries 20000 random runs, or fewer if they take long. If none fails, that
+is no proof: a run that was not tried may still fail.
 Several programs can be checked at once. seed=N chooses other random runs.
 
 Exit codes: 0 no violation was found, 1 a property is violated or has an error,
 2 wrong input, or a file could not be read. With several files, the highest code
 counts. Ctrl+C prints the result so far, and the exit code is then 130.";
 
-/// The codes of the UI texts about an exhaustive search that are printed only with `--verbose`.
-const DETAILS: [&str; 4] = ["properties", "covered", "unused_lines", "states"];
-
 /// What to check.
 #[derive(clap::Args)]
 pub(crate) struct CheckArguments {
     #[command(flatten)]
     input: InputArguments,
-    /// Try at most this many random runs, and skip the exhaustive search unless --exhaustive is
-    /// given.
-    #[arg(long, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
-    runs: Option<u32>,
+    /// Try at most this many random runs.
+    #[arg(long, default_value_t = check::RUNS, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
+    runs: u32,
     /// The number of the first random run. Use it to continue where an earlier check stopped.
     #[arg(long, default_value_t = 0, value_parser = value_parser!(u32).range(..=2_000_000_000))]
     from: u32,
     #[command(flatten)]
     threads: Threads,
-    /// Give the exhaustive search more memory, and allow --timers, --repeats and --memory to set
-    /// its limits. The exhaustive search is then done even if --runs is given.
-    #[arg(long)]
-    exhaustive: bool,
-    /// The maximum number of timers that fire in one run of the exhaustive search, counted over all
-    /// nodes.
-    #[arg(long, requires = "exhaustive", default_value_t = Options::DEFAULT.timers, value_parser = value_parser!(u16).range(..=1_000))]
-    timers: u16,
-    /// In the exhaustive search, how many messages a Byzantine node may send to one node per round,
-    /// and how many copies of a message may arrive on a lossy channel. By default there is no
-    /// limit.
-    #[arg(long, requires = "exhaustive", value_parser = value_parser!(u8).range(1..=15))]
-    repeats: Option<u8>,
-    /// The memory limit of the exhaustive search, in megabytes.
-    #[arg(long, requires = "exhaustive", default_value_t = Options::DEFAULT.megabytes, value_parser = value_parser!(u32).range(1..=32_000))]
-    memory: u32,
     /// Also print what was searched, and the less important steps of a long counterexample.
     #[arg(long)]
     verbose: bool,
@@ -164,28 +140,16 @@ fn check_one(
 }
 
 fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, Vec<InputError>> {
-    let CheckArguments { from, runs, timers, repeats, memory: megabytes, .. } = *arguments;
-    let options = if arguments.exhaustive {
-        Some(Options { timers, repeats, megabytes, ..Options::DEFAULT })
-    } else {
-        runs.is_none().then_some(check::EXHAUSTIVE)
-    };
-    let series = search(&checker, from..from + runs.unwrap_or(check::RUNS));
-    let mut job = Job::new(checker, series, options);
-    let bar = ProgressBar::new_spinner();
+    let series = search(&checker, arguments.from..arguments.from + arguments.runs);
+    let mut job = Job::new(checker, series);
     loop {
         if is_interrupted() {
             job.stop();
         }
         if job.advance(1) {
-            break;
-        }
-        if let CheckProgress::Exhaustive { states } = job.progress() {
-            bar.set_message(format!("Trying every run. States: {states}"));
+            return job.finish();
         }
     }
-    bar.finish_and_clear();
-    job.finish()
 }
 
 /// Searches the random `runs` in batches, in parallel on all cores. Once a batch finds a violation,
@@ -213,31 +177,21 @@ fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
 }
 
 /// Formats a check's report: the result, the model, and the numbered steps of the counterexample.
-/// For an exhaustive search, it always names the bounds or says why the search did not finish.
 pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
-    let mut given = report.exhaustive.as_ref().map_or_else(|| json!({}), parameters);
-    given["runs"] = report.runs.into();
-    given["unjudged"] = report.unjudged.into();
-    given["judged"] = (report.runs - report.unjudged).into();
-    given["system"] = filled("check", "system", &json!(report.model)).into();
-    given["property"] = report.heading.as_deref().map(texts::property).into();
-    let is_exhaustive = report.exhaustive.is_some() && report.result != CheckResult::NotFound;
-    let section = if is_exhaustive { "exhaustive" } else { "check" };
+    let given = json!({
+        "runs": report.runs,
+        "unjudged": report.unjudged,
+        "judged": report.runs - report.unjudged,
+        "property": report.heading.as_deref().map(texts::property),
+    });
     let result = json!(report.result);
-    let mut head = vec![filled(section, result.as_str().expect("a result is a word"), &given)];
+    let mut head = vec![filled("check", result.as_str().expect("a result is a word"), &given)];
     head.push(model(&report.model, verbose));
     let warnings = [("no_faulty", report.model.t == 0), ("unjudged", report.unjudged > 0)];
     let warnings =
         warnings.into_iter().filter(|&(_, applies)| applies && report.violation.is_none());
     head.extend(warnings.map(|(code, _)| filled("check", code, &given)));
     head.extend(report.early_end.map(|code| filled("check", code, &given)));
-    if let Some(exhaustive) = &report.exhaustive {
-        let reason = &given["reason"];
-        head.extend(reason["code"].as_str().map(|code| filled("unfinished", code, reason)));
-        let codes = exhaustive.sentences.iter().chain(&["states"]);
-        let codes = codes.filter(|code| verbose || !DETAILS.contains(code));
-        head.extend(codes.map(|code| filled("exhaustive", code, &given)));
-    }
     let Some(violation) = &report.violation else { return head.join("\n") };
     let mut steps: Vec<_> = report.story.iter().collect();
     if verbose {
@@ -254,13 +208,6 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
         format!("     {}", filled("violation", "state", &given))
     });
     head.into_iter().chain(story).chain(states).collect::<Vec<_>>().join("\n")
-}
-
-/// The values for the placeholders in the UI texts that describe an exhaustive search.
-fn parameters(report: &ExhaustiveReport) -> Value {
-    let mut given = json!(report);
-    given["properties"] = report.properties.iter().map(|it| texts::property(it)).collect();
-    given
 }
 
 fn model(model: &ModelReport, verbose: bool) -> String {

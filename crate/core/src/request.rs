@@ -25,7 +25,7 @@ pub enum Request {
     CheckSeries { text: String, series: Series },
     /// Completes a check from the batches in `series`, which have already been searched, and
     /// returns the report. If `is_stopped` is true, the user has cancelled, so it does as little
-    /// further work as possible.
+    /// further work as possible. Its progress says whether a counterexample is being shrunk.
     Check { text: String, series: Vec<Series>, is_stopped: bool },
     /// The assignments that come with Bivouac, each with its name.
     Assignments {},

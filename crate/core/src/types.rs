@@ -27,11 +27,11 @@ impl TypeVisitor for Declarations {
 type Roots = (
     (crate::Request, crate::describe::Description, preview::Preview, encode::Header),
     (protocol::report::RunReport, protocol::run::Progress, programs::ProgramCall),
-    (generals::GeneralsExtension, generals::ReportTree, check::CheckProgress, check::CheckReport),
+    (generals::GeneralsExtension, generals::ReportTree, check::CheckReport),
     (assignment::Assignment, assignment::AssignmentError, assignment::Grade),
     (bivouac_analysis::questions::QuestionAnswer, bivouac_interpreter::Problem),
     (bivouac_interpreter::TracebackEntry, protocol::theorem::Assumption),
-    (preview::ParsedScenario, check::exhaustive::Progress),
+    preview::ParsedScenario,
     Extensions,
 );
 

@@ -527,7 +527,7 @@ core-sweep =
 
 core-check =
     .not_found = { $judged ->
-            [0] Kein Lauf wurde beurteilt.
+            [0] Kein Lauf wurde beurteilt. Läufe: { $runs }. Das ist kein Beweis.
            *[other] Keine Verletzung gefunden. Läufe: { $runs }. Das ist kein Beweis.
         }
     .violated = Verletzt: { $property }. Läufe: { $runs }.
@@ -556,76 +556,9 @@ core-check =
     .rounds = Ein Lauf hat höchstens { $rounds } Runden.
     .chance = Der Algorithmus nutzt Zufall. Die Frist ist daher nur eine Schranke: Er könnte später
         terminieren.
-    .system = { $n } { $n ->
-            [1] Knoten
-           *[other] Knoten
-        }, { $t ->
-            [0] keiner davon fehlerhaft
-           *[other] bis zu { $t } davon fehlerhaft
-        }, die Werte { $values } und { $graph ->
-            [complete] einen vollständigen Graphen
-           *[other] { $graph }
-        }
     .no_faulty = In keinem Lauf war ein Knoten fehlerhaft. Setze f, um Fehler zu probieren.
     .unjudged = Nicht beurteilte Läufe: { $unjudged }. Sie erreichten eine Grenze oder lagen
         außerhalb des Modells.
-
-core-exhaustive =
-    .holds = { $is_errors_only ->
-            [true] Kein Lauf hat einen Fehler { core-exhaustive.scope }. Sonst wurde nichts
-                geprüft, weil es keine Eigenschaft gibt.
-           *[false] { $is_safety_only ->
-                    [true] Die Sicherheit gilt
-                   *[false] Gilt
-                } { core-exhaustive.scope }.
-        }
-    .scope = für { $system }{ $is_bounded ->
-            [true] , innerhalb der Schranken der Suche
-           *[false] {""}
-        }
-    .violated = Verletzt: { $property }.
-    .property_error = Die Eigenschaft „{ $property }“ hat einen Fehler.
-    .states = Zustände des Systems: { $states }. Zustände einzelner Knoten: { $node_states }.
-    .variable = Die Variable mit den meisten Werten ist me.{ $variable }.
-    .properties = Geprüft: { $properties }.
-    .unjudged_lossy = Die Terminierung wurde nicht geprüft, weil die Kanäle jede Nachricht verlieren
-        können.
-    .unjudged_cut = Die Terminierung wurde nicht geprüft, weil eine Schranke manche Läufe beendet hat.
-    .unjudged_endless = Die Terminierung wurde nicht geprüft, weil die Knoten einander endlos antworten
-        könnten.
-    .unjudged_abort = Die Gültigkeit wurde nur zum Teil geprüft. Die Suche erkennt nicht, ob ein Timer
-        zu früh abläuft, und erlaubt daher jeden Abbruch.
-    .covered = Probiert: alle Fehler des Modells, alle Reihenfolgen der Zustellung und alle Münzwürfe.
-    .values = Eingaben: alle Kombinationen von { $values }.
-    .rounds = Schranke: Ein Lauf, in dem ein Knoten nicht fertig ist, wird { $rounds } Runden lang
-        verfolgt.
-    .grace = Schranke: Nach der Terminierung wird ein Lauf { $grace } Runden lang verfolgt.
-    .timers = Schranke für die Timer, die in einem Lauf an allen Knoten zusammen ablaufen:
-        { $timers }.
-    .lies = Schranke: Byzantinische Knoten senden nur diese Nachrichten, an jeden Nachbarn und zu jeder
-        Zeit: { $lies }.
-    .no_lies = Schranke: Byzantinische Knoten senden nichts, weil ehrliche Knoten es nie tun.
-    .stamps = Jede darf die aktuelle Runde oder eine von { $lie_rounds } angeben, und eine der Phasen
-        { $lie_phases }.
-    .repeats = Schranke für die Lügen eines Knotens an einen anderen in einer Runde und dafür, wie oft
-        eine Nachricht ankommt: { $repeats }.
-    .assumed = Ein Knoten empfängt seine eigenen Nachrichten vor allen anderen. Grenzen für die Zeit und
-        die Schritte eines ganzen Laufs wurden nicht geprüft.
-    .unused_lines = Zeilen, die kein Handler je ausgeführt hat: { $unused_lines }.
-
-core-unfinished =
-    .built_in = Die vollständige Suche gibt es nur für Programme.
-    .uses = Die vollständige Suche ist auf { $name } nicht anwendbar.
-    .sync_timers = Auf Timer ist die vollständige Suche nur im asynchronen Modell anwendbar.
-    .too_large = Für die vollständige Suche sind es zu viele Knoten oder Eingaben.
-    .too_many_lies = Byzantinische Knoten könnten mehr als { $most } verschiedene Nachrichten senden.
-    .grows = Jede wiederholte Nachricht führt zu einem neuen Zustand. Daher kann die vollständige Suche
-        nicht enden.
-    .memory = Die vollständige Suche hat ihre { $megabytes } MB verbraucht.
-    .unconfirmed = Die vollständige Suche hat eine Reihenfolge von Ereignissen gefunden, die eine
-        Eigenschaft verletzt, konnte sie aber in der Simulation nicht wiederholen. Die Laufzeiten der
-        Nachrichten schließen sie vielleicht aus.
-    .random_graph = Die vollständige Suche braucht einen festen Graphen. Wähle ihn mit graph_seed.
 
 core-grade =
     .passed = Bestanden. Läufe: { $runs }.{ $unjudged ->

@@ -486,7 +486,7 @@ core-sweep =
 # The result of a check, and its fault model.
 core-check =
     .not_found = { $judged ->
-            [0] No run was judged.
+            [0] No run was judged. Runs: { $runs }. That is no proof.
            *[other] No violation was found. Runs: { $runs }. That is no proof.
         }
     .violated = Violated: { $property }. Runs: { $runs }.
@@ -514,71 +514,9 @@ core-check =
         { $grace } ms after termination.
     .rounds = A run has at most { $rounds } rounds.
     .chance = The algorithm uses chance, so the deadline is only a bound: it might terminate later.
-    .system = { $n } { $n ->
-            [1] node
-           *[other] nodes
-        }, { $t ->
-            [0] none of them faulty
-           *[other] up to { $t } of them faulty
-        }, the values { $values }, and { $graph ->
-            [complete] a complete graph
-           *[other] { $graph }
-        }
     .no_faulty = No node was faulty in any run. To try faults, set f.
     .unjudged = Runs that were not judged: { $unjudged }. They reached a limit, or were outside
         the model.
-
-# The result of an exhaustive search.
-core-exhaustive =
-    .holds = { $is_errors_only ->
-            [true] No run has an error { core-exhaustive.scope }. Nothing else was judged, because
-                there is no property.
-           *[false] { $is_safety_only ->
-                    [true] Safety holds
-                   *[false] Holds
-                } { core-exhaustive.scope }.
-        }
-    .scope = for { $system }{ $is_bounded ->
-            [true] , within the bounds of the search
-           *[false] {""}
-        }
-    .violated = Violated: { $property }.
-    .property_error = The property “{ $property }” has an error.
-    .states = States of the system: { $states }. States of single nodes: { $node_states }.
-    .variable = The variable with the most values is me.{ $variable }.
-    .properties = Judged: { $properties }.
-    .unjudged_lossy = Termination was not judged, because channels may lose every message.
-    .unjudged_cut = Termination was not judged, because a bound has ended some runs.
-    .unjudged_endless = Termination was not judged, because nodes might answer each other for ever.
-    .unjudged_abort = Validity was judged only in part. The search cannot tell whether a timer fires
-        early, so it allows every abort.
-    .covered = Tried: all faults of the model, all orders of delivery and all coins.
-    .values = Inputs: all combinations of { $values }.
-    .rounds = Bound: a run in which a node is not done is followed for { $rounds } rounds.
-    .grace = Bound: a run is followed for { $grace } rounds after termination.
-    .timers = Bound on the timers that fire in a run, at all nodes together: { $timers }.
-    .lies = Bound: Byzantine nodes send only these messages, to any neighbour at any time: { $lies }.
-    .no_lies = Bound: Byzantine nodes send nothing, because honest nodes never do.
-    .stamps = Each may claim the current round or one of { $lie_rounds }, and one of the phases
-        { $lie_phases }.
-    .repeats = Bound on the lies from one node to another in a round, and on how often a message
-        arrives: { $repeats }.
-    .assumed = A node receives its own messages before any others. Limits on the time and the steps of
-        a whole run were not judged.
-    .unused_lines = Lines that no handler ever ran: { $unused_lines }.
-
-# Why an exhaustive search has not tried every run.
-core-unfinished =
-    .built_in = The exhaustive search applies only to programs.
-    .uses = The exhaustive search does not apply to { $name }.
-    .sync_timers = The exhaustive search applies to timers only if timing is asynchronous.
-    .too_large = There are too many nodes or inputs for the exhaustive search.
-    .too_many_lies = Byzantine nodes could send more than { $most } different messages.
-    .grows = Each repeated message leads to a new state, so the exhaustive search cannot finish.
-    .memory = The exhaustive search has used up its { $megabytes } MB.
-    .unconfirmed = The exhaustive search found an order of events that violates a property, but could
-        not repeat it in the simulation. The delays of messages may rule it out.
-    .random_graph = The exhaustive search needs one graph. Give graph_seed to choose it.
 
 # The result of a case of an assignment.
 core-grade =

@@ -12,7 +12,6 @@ mod guard;
 pub(crate) use attributes::{Attributes, NameFilter, find_attribute, same_name};
 pub(crate) use dict::{Dict, Key};
 pub(crate) use encoding::Encoder;
-pub use encoding::{Distinctions, Revealed};
 pub use gauges::Gauge;
 
 use crate::ast::{Comprehension, FunctionId};
@@ -185,7 +184,6 @@ pub(crate) struct Heap {
     live: usize,
     /// The size of the unused slots between these objects.
     gaps: usize,
-    pub(crate) revealed: Revealed,
     /// Whether closing one of the generators may run code.
     pub(crate) has_cleanup: bool,
     guard: guard::Guard,

@@ -47,14 +47,6 @@ pub trait Host {
         Ok(())
     }
 
-    /// Called when the program tries to read a field that a record of the type `record` does not
-    /// have.
-    fn misses_field(&mut self, _record: &str, _field: &str) {}
-
-    /// Called when the program enumerates all fields of a record of the type `record`, as `vars`
-    /// and `str` do.
-    fn lists_fields(&mut self, _record: &str) {}
-
     /// Supplies a field of the node with the id `node` to a property. As long as the field is
     /// unchanged, the host should return the same `Rc`.
     ///

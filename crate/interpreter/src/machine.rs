@@ -12,7 +12,7 @@ use crate::budget::Budget;
 use crate::data::Data;
 use crate::error::{At, Error, Location, Problem, Result, error, unsupported};
 use crate::evaluator::{Copies, Evaluator};
-use crate::heap::{Distinctions, Encoder, Gauge, Handle, Heap, Object, Revealed, same_name};
+use crate::heap::{Gauge, Handle, Heap, Object, same_name};
 use crate::host::Host;
 use crate::value::Value;
 use std::sync::Arc;
@@ -49,7 +49,7 @@ pub struct Machine {
 }
 
 /// The type of the record `me`, and of the nodes that a property gets.
-pub const NODE: &str = "node";
+pub(crate) const NODE: &str = "node";
 /// The name of the function with which a program chooses what the page displays of its node.
 const SHOW: &str = "show";
 
@@ -287,8 +287,7 @@ impl Machine {
 
     /// Creates an independent copy. From its first call on, its memory is charged to `budget` until
     /// [`Self::release`].
-    #[must_use]
-    pub fn copy(&self, budget: Budget) -> Self {
+    fn copy(&self, budget: Budget) -> Self {
         Self {
             program: self.program.clone(),
             heap: self.heap.clone(),
@@ -329,53 +328,14 @@ impl Machine {
         let mut text = |value| evaluator.preview(value);
         fields.into_iter().map(|(name, value)| (name.to_string(), text(value))).collect()
     }
-}
-
-/// The methods that the checker uses to compare, copy and restore machines.
-impl Machine {
-    /// Appends an encoding of the machine's state to `out`. Two machines of one program with equal
-    /// encodings behave alike, as long as the program only observes what `distinctions` includes.
-    /// Returns `false` if the state cannot be encoded, as with an iterator over a set or
-    /// dictionary.
-    pub fn encode(&self, distinctions: Distinctions, out: &mut Vec<u8>) -> bool {
-        out.push(self.seed.is_some().into());
-        out.extend(self.seed.iter().flat_map(|seed| seed.to_le_bytes()));
-        let roots = [self.globals, self.me].map(Value::Object);
-        Encoder::new(&self.heap, self.program.constants.len(), distinctions).write(&roots, out)
-    }
 
     /// Appends a numeric summary ([`Gauge`]) for each small part of the node's fields.
     pub fn gauges(&self, out: &mut Vec<Gauge>) {
         self.heap.gauges(Value::Object(self.me), out);
     }
 
-    /// Which fine distinctions, such as object identity or set order, the program has observed so
-    /// far.
-    pub fn revealed(&self) -> Revealed {
-        self.heap.revealed
-    }
-
     /// An estimate of the machine's heap size in bytes.
     pub fn bytes(&self) -> u64 {
         self.heap.bytes()
-    }
-
-    /// A [copy](Self::copy) with the same budget.
-    #[must_use]
-    pub fn duplicate(&self) -> Self {
-        self.copy(self.budget.clone())
-    }
-
-    /// Charges the machine's steps and memory to `budget` from now on.
-    pub fn charge(&mut self, budget: Budget) {
-        self.budget = budget;
-        self.counted = 0;
-    }
-
-    /// Removes a field of the node.
-    pub fn remove_field(&mut self, name: &str) {
-        if let Object::Record(_, fields) = self.heap.get_mut(self.me) {
-            fields.retain(|(known, _)| !same_name(known, name));
-        }
     }
 }

@@ -1,4 +1,4 @@
-//! Static queries on a program's syntax tree, such as its lines and the attributes that its
+//! Static queries on a program's syntax tree, such as its strings and the attributes that its
 //! statements mention. Comments, docstrings and variable names have no influence on the results.
 
 use crate::ast::{
@@ -35,15 +35,6 @@ pub(crate) struct Mentions {
 }
 
 impl Program {
-    /// The lines on which a statement begins, in the functions whose names are wanted.
-    pub fn lines_of_functions(&self, is_wanted: impl Fn(&str) -> bool) -> BTreeSet<u32> {
-        let functions = self.functions[1..].iter().filter(|function| {
-            let is_class = function.variables.first().is_some_and(|name| **name == *"__class__");
-            !is_class && is_wanted(&function.name)
-        });
-        functions.flat_map(statements).map(|statement| statement.location.line).collect()
-    }
-
     /// Where the body of the function `name` begins.
     pub fn location_of(&self, name: &str) -> Location {
         let function = &self.functions[self.top_level(name).unwrap_or(0)];

@@ -18,13 +18,11 @@
 //! | `parser` | the Python in the text of a scenario, and its errors |
 //! | `messages` | the messages of programs, and signatures |
 //! | `commands` | the history of commands, linearizability, and logs |
-//! | `optional_state` | the state that the exhaustive search leaves out until a program reads it |
 //! | `python_properties` | invariants, measures and specifications that are written in Python |
 //! | `config` | the parameters |
 //! | `node` | the node that runs the program, and the functions of `me` |
 //! | `clients` | the senders of commands |
 //! | `properties` | the properties of each problem, and the judge of a run |
-//! | `steps` | single steps of nodes, for the exhaustive search |
 //! | `run` | all of these in one engine |
 //!
 //! In this example, each of two nodes prints its id and decides its own input:
@@ -50,12 +48,10 @@ mod commands;
 mod config;
 mod messages;
 mod node;
-mod optional_state;
 mod parser;
 mod properties;
 mod python_properties;
 mod run;
-pub mod steps;
 mod value_table;
 
 pub use clients::log_client::LOG_COMMANDS;
@@ -69,10 +65,9 @@ pub use messages::message::MessageContent;
 pub use node::output::{Output, Printed, ProgramExtension};
 pub use node::recorder::{HandlerCall, ProgramCall, Variable};
 pub use parser::{Parser, problem_of};
-pub use properties::judge::{GRACE_ROUNDS, USUAL_DELAYS, grace};
+pub use properties::judge::{USUAL_DELAYS, grace};
 pub use run::handler_calls::{CallHistory, history, last_call};
 pub use run::{LastHandler, last_handler};
-pub use steps::intern_table::InternTable;
 pub use value_table::{SHUFFLED, ValueTable};
 
 use bivouac_protocol::cost::Cost;

@@ -131,7 +131,7 @@ class Run:
 class CheckResult:
     """The result of `check`. Printing it gives the same explanation as the CLI."""
 
-    result: Literal["violated", "holds", "not_found", "property_error"]
+    result: Literal["violated", "not_found", "property_error"]
     runs: int
     violation: Violation | None
     scenario: str | None
@@ -193,30 +193,20 @@ def run(scenario=None, /, **settings) -> Run:
     return result
 
 
-def check(
-    scenario=None,
-    /,
-    *,
-    runs=None,
-    threads=None,
-    exhaustive=False,
-    timers=None,
-    repeats=None,
-    memory=None,
-    progress=True,
-    **settings,
-) -> CheckResult:
+def check(scenario=None, /, *, runs=None, threads=None, progress=True, **settings) -> CheckResult:
     """Searches for a run that violates a property, as in `check("minimum.py", n=5)`.
 
-    By default the check tries up to 20,000 random runs, and then searches all runs of a program
-    within bounds. If `runs` is given, it tries only that many random runs, unless exhaustive=True.
-    With exhaustive=True you can also set the bounds `timers`, `repeats` and `memory` (in MB).
+    The check tries up to `runs` random runs, by default 20,000. If none fails, that is no proof.
 
     Returns a `CheckResult`. Pass it to `run` to repeat its counterexample. Raises `BivouacError` if
     the settings are invalid.
     """
-    given = [*words(scenario, settings), "--format", "json", *["--exhaustive"] * exhaustive]
-    given += options(runs=runs, threads=threads, timers=timers, repeats=repeats, memory=memory)
+    for name in ("exhaustive", "timers", "repeats", "memory"):
+        if name in settings:
+            raise TypeError(
+                f"{name} was removed with the exhaustive search. To try more random runs, set runs."
+            )
+    given = [*words(scenario, settings), "--format", "json", *options(runs=runs, threads=threads)]
     report = _report(call("check", *given, progress=progress).warn())
     known = {key: report[key] for key in ("result", "runs", "scenario", "schedule")}
     return CheckResult(**known, violation=_violation(report["violation"]), report=report)

@@ -20,7 +20,7 @@ pub(crate) struct PageMessage {
 #[wasm_bindgen(typescript_custom_section)]
 const TYPES: &str = r#"
 import type { Description, InputError, Preview, ProgramCall, Progress, QuestionAnswer,
-  RunReport, ReportTree, Request, Series, CheckReport, CheckProgress } from './types.js';
+  RunReport, ReportTree, Request, Series, CheckReport } from './types.js';
 
 import type { Assignment, AssignmentError, Grade, RunSet } from './types.js';
 
@@ -61,7 +61,7 @@ export type Message = { id: number, request: Request | null };
 
 export type Response =
   | { type: 'ready' }
-  | { type: 'progress', id: number, value: Progress | Series | CheckProgress | number | null }
+  | { type: 'progress', id: number, value: Progress | Series | boolean | number | null }
   | { type: 'answer', id: number, value: Answers[keyof Answers] }
   | { type: 'failure', id: number, error: EngineFailure };
 

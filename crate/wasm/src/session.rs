@@ -91,7 +91,7 @@ impl Session {
                 return Ok(None);
             }
             Request::Check { text, series, is_stopped } => {
-                let mut job = Job::new(self.checker(text)?, series, Some(check::EXHAUSTIVE));
+                let mut job = Job::new(self.checker(text)?, series);
                 if is_stopped {
                     job.stop();
                 }
@@ -179,7 +179,7 @@ impl Session {
             }
             Some(Work::Check(job)) => {
                 let report = job.advance(slices).then(|| job.finish());
-                (to_js(&job.progress()), report.map(|report| report.map(|it| to_js(&it))))
+                (to_js(&job.is_shrinking()), report.map(|report| report.map(|it| to_js(&it))))
             }
             Some(Work::Question(job)) => {
                 (JsValue::NULL, job.advance(slices).map(|answer| answer.map(|it| to_js(&it))))

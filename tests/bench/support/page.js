@@ -106,13 +106,9 @@ The tools do not work in the same way:
   interprets them, counts their steps and memory, and simulates the network. CPython has a list in place of the network.
 * **A grid** of 32 by 32 nodes votes until it freezes, one node after the other. The plain loop knows only this graph and
   this rule, and draws other random numbers.
-* **Every run** is the [exhaustive search](check.md#trying-every-run), on three small models that must have the same
-  outcomes in both tools. Bivouac interprets Python, and its reductions leave most states out. The models for
-  [stateright](https://www.stateright.rs) are compiled Rust, deliver one message in each step, and have no reduction. So
-  this measures mostly the reductions: a model that is reduced by hand would be faster in stateright.
 
-The times of the search are wall time. The others are the processor time of a process, divided by its runs. The other
-tools' code is in \`tests/bench/peers\` and \`tests/core/checker/exhaustive/models.rs\`.
+The times of the grid are wall time. The others are the processor time of a process, divided by its runs. The other
+tools' code is in \`tests/bench/peers\` and \`tests/bench/grid.rs\`.
 
 ## How time and memory grow
 

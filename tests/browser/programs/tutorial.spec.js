@@ -25,5 +25,5 @@ test('“Learn” leads to the tutorial, whose program is checked in the page', 
   await page.getByRole('button', { name: /Node 2 crashes/ }).click();
   await write(right);
   await check.getByRole('button', { name: 'Check', exact: true }).click();
-  await expect(check).toContainText('Holds for', { timeout: 60_000 });
+  await expect(check).toContainText('Runs: 20,000. That is no proof.', { timeout: 60_000 });
 });

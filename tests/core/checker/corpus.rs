@@ -2,10 +2,7 @@
 //! a paper, or which property it violates, by a run that was found by hand.
 
 use crate::support::repository;
-use bivouac::check::exhaustive::Options;
-use bivouac::check::{
-    Case, CheckReport, CheckResult, Checker, Origin, RUNS, SERIES_WORK, Series, Shrinker,
-};
+use bivouac::check::{Case, CheckReport, Checker, Origin, RUNS, SERIES_WORK, Series, Shrinker};
 use bivouac::scenario::{Action, Allowed, MessageFault, MessageId, ScheduleEntry, Which, escape};
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, RunEnd, Violation};
@@ -418,7 +415,6 @@ fn what_the_model_forbids_is_refused() {
         ("right-dolev-strong", "signatures=off", "signatures=on"),
         ("right-pbft", "signatures=off", "signatures=on"),
         ("right-king", "fautls=crash", "unknown"),
-        ("right-king", "--timers=3", "--exhaustive"),
         ("missing", "n=3", "missing.py"),
     ] {
         let answer = call(&["check", &format!("tests/data/corpus/{file}.py"), setting], "");
@@ -593,24 +589,20 @@ def receive(me, m): assert m.text in ('a banana', 'b banana') and m.a_tag[0] == 
 }
 
 #[test]
-fn the_liars_of_the_exhaustive_search_flip_a_boolean() {
+fn liars_flip_a_boolean() {
     let program = "\
 def start(me): me.ok = True; me.broadcast(ok=True)
 def receive(me, m): me.ok = me.ok and m.ok
 def end_round(me, round): me.decide('a' if me.ok else 'b')";
     let text = with_model("n=3 f=1 faults=byzantine timing=sync problem=agreement", program);
-    let report = search::exhaustive(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT);
-    assert_eq!(report.unwrap().property.as_deref(), Some("agreement"));
+    assert_eq!(check(&text, 300).property.as_deref(), Some("agreement"));
 }
 
-/// Only the liars of random runs make up numbers.
 #[test]
-fn nothing_holds_before_the_random_runs_have_passed() {
+fn liars_make_up_numbers() {
     let program = "def start(me): me.broadcast(count=1)\ndef receive(me, m): assert m.count == 1";
     let text = with_model("n=2 f=1 faults=byzantine timing=async problem=custom", program);
-    let alone = search::exhaustive(&Checker::new(&REGISTRY, &text).unwrap(), Options::DEFAULT);
-    assert_eq!(alone.unwrap().result, CheckResult::Holds);
-    let answer = call(&["check", &text, "--exhaustive"], "");
+    let answer = call(&["check", &text], "");
     assert!(answer.code == 1 && answer.out.starts_with("Violated"), "{answer:?}");
 }
 

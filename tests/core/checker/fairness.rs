@@ -65,7 +65,7 @@ fn a_liar_tries_as_many_signatures_as_the_round_needs() {
 
 #[test]
 fn a_node_that_delivers_and_crashes_obliges_nobody() {
-    assert_says("eager-broadcast", &["--runs=2000", "--exhaustive"], &["Holds for 3 nodes"]);
+    assert_says("eager-broadcast", &["--runs=2000"], &["No violation was found. Runs: 2000."]);
 }
 
 #[test]
@@ -89,7 +89,7 @@ fn a_run_that_the_checker_has_stretched_to_a_limit_is_not_judged() {
     let report = check("growing-chain", "", RUNS_WITH_CUTS);
     assert_eq!(report.scenario, None);
     assert!(report.unjudged > 0);
-    assert_says("open-verdict", &["clients=8", "--runs=1"], &["No run was judged."]);
+    assert_says("open-verdict", &["clients=8", "--runs=1"], &["No run was judged. Runs: 1."]);
 }
 
 /// Each timer sets two, so no schedule of the checker is to blame.
@@ -128,10 +128,10 @@ class Nodes:
 }
 
 #[test]
-fn a_result_names_its_system() {
-    let arguments = ["--runs=10", "--exhaustive"];
-    assert_says("no-f", &arguments, &["4 nodes, none of them faulty", "No node was faulty"]);
-    assert_says("om1-third-value", &arguments, &["the values a, b, and a complete graph"]);
+fn a_result_is_only_about_its_model() {
+    let arguments = ["--runs=10"];
+    assert_says("no-f", &arguments, &["up to 0 of 4 nodes", "No node was faulty"]);
+    assert_says("om1-third-value", &arguments, &["No violation was found"]);
     assert_says("om1-third-value", &["values=3"], &["Violated: agreement"]);
 }
 

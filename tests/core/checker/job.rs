@@ -1,7 +1,7 @@
 //! The job of a check: all its callers get the same result, and can stop it and go on.
 
 use crate::support::repository;
-use bivouac::check::{self, CheckProgress, CheckResult, Checker, Job, Origin, SERIES_RUNS, Series};
+use bivouac::check::{self, CheckResult, Checker, Job, Origin, SERIES_RUNS, Series};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, questions};
 use serde_json::{Value, json};
@@ -22,12 +22,12 @@ fn report_of(arguments: &[&str]) -> Value {
     serde_json::from_str(&call(&[&["check", "--format=json"], arguments].concat(), "").out).unwrap()
 }
 
-/// The random search finds the bug of the first program, and only the exhaustive one that of the third.
+/// The checker finds the bug of the first program, and misses that of the third.
 /// tests/page/programs/check.test.js compares the page with the same file. `BLESS=1` writes it.
 #[test]
 fn the_command_and_a_lesson_give_the_stored_results() {
     let mut stored: Value = serde_json::from_str(&repository::read(STORED)).unwrap();
-    let programs = [("random", "no"), ("right", "yes"), ("rare", "no"), ("clock", "unknown")];
+    let programs = [("random", "no"), ("right", "yes"), ("rare", "yes")];
     let count = if long::is_on() { programs.len() } else { 2 };
     for &(name, answer) in &programs[..count] {
         let path = format!("tests/data/checks/{name}.py");
@@ -35,12 +35,10 @@ fn the_command_and_a_lesson_give_the_stored_results() {
         let text = format!("alg=program&py={}", escape(&repository::read(&path)));
         // The run of a lesson has as many faulty nodes as its check.
         let run = format!("{}&t={}", check::complete(&REGISTRY, &text), report["model"]["t"]);
-        let found = questions::answer(&REGISTRY, "holds in every run", &run).unwrap();
+        let found = questions::answer(&REGISTRY, "breaks in 20000 tries is no", &run).unwrap();
         assert_eq!(found.answer, answer, "{name}");
         let schedule = report["scenario"].as_str().and_then(|it| it.split_once("&schedule="));
         assert!(schedule.is_none_or(|it| found.scenario.unwrap().contains(it.1)), "{name}");
-        let is_exhaustive = report["exhaustive"].is_object();
-        assert_eq!(is_exhaustive, name != "random");
         for key in ["result", "property", "runs", "schedule", "next_run"] {
             if std::env::var_os("BLESS").is_some() {
                 stored[name][key] = report[key].clone();
@@ -61,7 +59,7 @@ fn series_that_were_searched_before_the_job_give_the_same_report() {
     }
     assert!(searched[0].finding.is_none() && searched[2].finding.is_some());
     let [one, two] = [series(), searched]
-        .map(|series| json!(Job::new(checker.clone(), series.into(), None).finish().unwrap()));
+        .map(|series| json!(Job::new(checker.clone(), series.into()).finish().unwrap()));
     assert_eq!(one, two);
 }
 
@@ -83,9 +81,8 @@ def end_round(me, round):
     let checker = checker(&program);
     checker.case(&Origin::fresh(0));
     let of_one_run = checker.steps();
-    let mut job =
-        Job::new(checker.clone(), (0..100).map(|it| Series::new(it..it + 1)).collect(), None);
-    while !matches!(job.progress(), CheckProgress::Shrinking) {
+    let mut job = Job::new(checker.clone(), (0..100).map(|it| Series::new(it..it + 1)).collect());
+    while !job.is_shrinking() {
         assert!(!job.advance(1));
     }
     job.stop();
@@ -94,20 +91,6 @@ def end_round(me, round):
     assert_eq!((report.result, report.early_end), (CheckResult::Violated, Some("stopped")));
     // To show that each of 50 losses is needed would take 50 runs.
     assert!(checker.steps() - before < 10 * of_one_run, "{}", checker.steps() - before);
-}
-
-#[test]
-fn a_job_that_is_stopped_in_the_exhaustive_search_claims_nothing() {
-    let checker = Checker::new(&REGISTRY, "alg=floodset").unwrap();
-    let mut job = Job::new(checker, Series::all(0..5), Some(check::EXHAUSTIVE));
-    while !matches!(job.progress(), CheckProgress::Exhaustive { states: 1.. }) {
-        assert!(!job.advance(1));
-    }
-    job.stop();
-    assert!(job.advance(2));
-    let report = job.finish().unwrap();
-    assert_eq!((report.result, report.runs), (CheckResult::NotFound, 5));
-    assert!(report.exhaustive.is_none() && report.early_end == Some("stopped"));
 }
 
 #[test]
@@ -133,10 +116,17 @@ fn a_violation_sets_the_exit_code_also_if_nobody_reads_the_output() {
 }
 
 #[test]
-fn a_result_speaks_of_bounds_only_if_it_names_one() {
-    for (scenario, is_bounded) in [("tests/data/checks/right.py", false), ("floodset", true)] {
-        let out = call(&["check", scenario, "--exhaustive", "--runs=2"], "").out;
-        let said = [out.contains("within the bounds"), out.contains("\nBound")];
-        assert!(out.contains("Holds") && said == [is_bounded; 2], "{out}");
+fn a_check_that_finds_nothing_names_its_runs_and_claims_no_proof() {
+    let answer = call(&["check", "tests/data/checks/rare.py", "--runs=50"], "");
+    let headline = "No violation was found. Runs: 50. That is no proof.";
+    assert!(answer.code == 0 && answer.out.contains(headline), "{answer:?}");
+}
+
+#[test]
+fn a_removed_option_says_what_to_use_instead() {
+    for option in ["--exhaustive", "--timers=3", "--repeats=2", "--memory=10"] {
+        let answer = call(&["check", "floodset", option], "");
+        let says = ["was removed", "use --runs"].map(|part| answer.err.contains(part));
+        assert_eq!((answer.code, says), (2, [true; 2]), "{answer:?}");
     }
 }

@@ -2,9 +2,9 @@
 
 mod corpus;
 mod counterexample_story;
-mod exhaustive;
 mod fairness;
 mod job;
 mod library;
 mod mutants;
 mod random_programs;
+mod small_programs;

@@ -1,10 +1,9 @@
-//! The exhaustive search against the random search, on small random programs. These read the round,
-//! the phase and the sender of messages: directly, through helpers, and from stored messages.
+//! The checker on small random programs. These read the round, the phase and the sender of
+//! messages: directly, through helpers, and from stored messages.
 
-use bivouac::REGISTRY;
-use bivouac::check::exhaustive::Options;
-use bivouac::check::{CheckResult, Checker};
+use bivouac::check::Checker;
 use bivouac::scenario::escape;
+use bivouac::{REGISTRY, Run};
 use rayon::prelude::*;
 
 use crate::support::long;
@@ -13,10 +12,8 @@ use crate::support::search;
 
 const PROGRAMS: u64 = 40;
 const LONG_PROGRAMS: u64 = 2_000;
-/// The random runs of a program that holds.
+/// The random runs of each program.
 const RUNS: u32 = 300;
-/// A program sets one timer in each node, so this bound ends no run.
-const OPTIONS: Options = Options { timers: 3, megabytes: 3, ..Options::DEFAULT };
 
 /// What all programs share. A node sends only a few times, so its runs end.
 const HELPERS: &str = "\
@@ -160,35 +157,27 @@ impl Writer {
     }
 }
 
-/// The result of the exhaustive search for the program with this number, and what the random search
-/// finds against it.
-fn compare(number: u64) -> (CheckResult, Option<String>) {
+/// Whether the checker finds a counterexample to the program with this number. Asserts that the
+/// counterexample is within the model, and fails in the same way without the checker.
+fn is_broken(number: u64) -> bool {
     let mut pick = Pick::new(number);
     let has_rounds = pick.between(0, 1) == 1;
     let program = Writer { pick, has_rounds }.program();
     let checker = Checker::new(&REGISTRY, &format!("alg=program&py={}", escape(&program)));
     let checker = checker.unwrap_or_else(|errors| panic!("{errors:?}\n{program}"));
-    let report = search::exhaustive(&checker, OPTIONS).unwrap();
-    if report.result != CheckResult::Holds {
-        return (report.result, None);
-    }
-    let judged = report.exhaustive.unwrap().properties;
-    let found = search::random(&checker, RUNS);
-    let objection = found.property.filter(|name| judged.contains(name)).map(|name| {
-        format!("program {number} violates {name} with {:?}:\n{program}", found.schedule)
-    });
-    (report.result, objection)
+    let Some(origin) = search::first(&checker, RUNS) else { return false };
+    let (case, violation) = checker.case(&origin);
+    assert!(checker.model().allows(&case.byzantine, &case.schedule), "{case:?}\n{program}");
+    let text = checker.scenario(&case).unwrap().text();
+    let replayed = Run::begin(&REGISTRY, &text).unwrap().finish().judgement().failure().cloned();
+    assert_eq!(replayed.map(|it| it.property), violation.map(|it| it.property), "{text}");
+    true
 }
 
 #[test]
-fn no_random_program_holds_against_the_random_search() {
+fn a_counterexample_to_a_random_program_is_within_the_model_and_replays() {
     let count = if long::is_on() { LONG_PROGRAMS } else { PROGRAMS };
-    let (results, objections): (Vec<_>, Vec<_>) = (0..count).into_par_iter().map(compare).unzip();
-    let objections: Vec<String> = objections.into_iter().flatten().collect();
-    let counts = [CheckResult::Holds, CheckResult::Violated, CheckResult::NotFound]
-        .map(|result| results.iter().filter(|&&it| it == result).count() as u64);
-    println!("holds, violated, not found: {counts:?}");
-    assert!(objections.is_empty(), "{} programs:\n{}", objections.len(), objections.join("\n"));
-    // Programs that all fail, or all hold, would show nothing.
-    assert!(counts[0] > count / 5 && counts[1] > count / 5, "{counts:?}");
+    let broken = (0..count).into_par_iter().filter(|&number| is_broken(number)).count() as u64;
+    // Programs that all fail, or all pass, would show nothing.
+    assert!(broken > count / 5 && count - broken > count / 5, "{broken} of {count}");
 }

@@ -11,7 +11,7 @@ use bivouac::{REGISTRY, Run, RunReport, Scenario, Verdict, ViolationReason};
 use bivouac_interpreter::Data;
 use std::collections::BTreeSet;
 
-use crate::support::command::{call, error_of};
+use crate::support::command::error_of;
 use crate::support::long;
 use crate::support::program::scenario;
 use crate::support::search::{self, first};
@@ -281,8 +281,6 @@ fn what_does_not_go_with_clients_is_refused() {
         assert_eq!(error["key"], key, "{error}");
         assert!(error["message"].as_str().unwrap().contains(allowed), "{error}");
     }
-    let answer = call(&["check", "abd", "--exhaustive", "--runs", "1"], "");
-    assert!(answer.out.contains("does not apply to clients"), "{answer:?}");
 }
 
 /// The program and the properties of the counter in the guide.

@@ -4,7 +4,6 @@
 use crate::support::repository::read;
 use bivouac::Verdict::{Held, Vacuous, Violated};
 use bivouac::assignment::{Assignment, GradeResult, Grader};
-use bivouac::check::exhaustive::{Options, Reason};
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::programs::Output;
 use bivouac::scenario::escape;
@@ -28,10 +27,6 @@ fn checker(program: &str, settings: &str) -> Checker {
 fn check(program: &str, settings: &str) -> CheckReport {
     let checker = checker(program, settings);
     search::random(&checker, 200)
-}
-
-fn search_all(program: &str, settings: &str) -> CheckReport {
-    search::exhaustive(&checker(program, settings), Options::DEFAULT).unwrap()
 }
 
 /// The code and the line of an error in Python.
@@ -62,7 +57,7 @@ fn agreement_counts_a_node_that_crashes_later_with_and_without_a_model() {
 
 /// The coordinator decides first, and crashes before it has told anybody.
 #[test]
-fn both_searches_tell_uniform_from_nonuniform_agreement() {
+fn the_checker_tells_uniform_from_nonuniform_agreement() {
     let program = "\
 def start(me):
  me.heard = None
@@ -70,14 +65,12 @@ def start(me):
 def receive(me, m): me.heard = m.value
 def end_round(me, round):
  if me.id == 1: me.decide(me.heard or me.input)";
-    for search in [check, search_all] {
-        let property = |problem: &str| {
-            search(program, &format!("n=2&f=1&faults=crash&timing=sync&rounds=1&problem={problem}"))
-                .property
-        };
-        assert_eq!(property("consensus").as_deref(), Some("agreement"));
-        assert_eq!(property("nonuniform-consensus"), None);
-    }
+    let property = |problem: &str| {
+        check(program, &format!("n=2&f=1&faults=crash&timing=sync&rounds=1&problem={problem}"))
+            .property
+    };
+    assert_eq!(property("consensus").as_deref(), Some("agreement"));
+    assert_eq!(property("nonuniform-consensus"), None);
 }
 
 #[test]
@@ -180,9 +173,6 @@ fn an_invariant_keeps_a_history_in_its_global_variables() {
     assert_eq!(report(&own, &settings).verdict["invariant_terms"], Violated);
     assert_eq!(report(TERMS, &given).verdict["invariant_terms"], Violated);
     assert_eq!(check(&own, &settings).property.as_deref(), Some("invariant_terms"));
-    let all = search_all(&own, &settings);
-    assert_eq!(all.result, CheckResult::NotFound);
-    assert_eq!(all.exhaustive.unwrap().reason, Some(Reason::Uses { name: "global" }));
 }
 
 #[test]
@@ -235,9 +225,7 @@ fn an_error_in_a_property_is_no_error_of_the_program_and_changes_no_run() {
             (code.into(), 3),
             "{body}"
         );
-        for search in [check, search_all] {
-            assert_eq!(search(&with, &settings).result, CheckResult::PropertyError, "{body}");
-        }
+        assert_eq!(check(&with, &settings).result, CheckResult::PropertyError, "{body}");
     }
 }
 
@@ -264,7 +252,6 @@ def invariant_x(nodes):
     let third = "def start(me): me.x = me.id\ndef invariant_x(nodes): return nodes[2].x == 2";
     let settings = format!("n=3&{MODEL}&problem=custom");
     assert_eq!(check(third, &settings).result, CheckResult::NotFound);
-    assert_eq!(search_all(third, &settings).result, CheckResult::Holds);
 }
 
 #[test]
@@ -299,11 +286,9 @@ def end_round(me, round):
     );
     let model =
         |rounds: u32| format!("n=4&f=2&faults=crash&timing=sync&problem=consensus&rounds={rounds}");
-    for (program, search) in
-        [(&at_once, check as fn(&str, &str) -> _), (&at_once, search_all), (&by_timer, check)]
-    {
-        assert_eq!(search(program, &model(1)).property.as_deref(), Some("agreement"), "{program}");
-        assert_eq!(search(program, &model(3)).property, None, "{program}");
+    for program in [&at_once, &by_timer] {
+        assert_eq!(check(program, &model(1)).property.as_deref(), Some("agreement"), "{program}");
+        assert_eq!(check(program, &model(3)).property, None, "{program}");
     }
     let late = "\
 def end_round(me, round): me.broadcast()

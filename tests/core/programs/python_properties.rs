@@ -2,7 +2,6 @@
 //! that its verdict can be read from its text.
 
 use bivouac::Verdict::{Held, Violated};
-use bivouac::check::exhaustive::Options;
 use bivouac::check::{CheckReport, CheckResult, Checker};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Run, RunReport, Scenario, ViolationReason};
@@ -18,9 +17,9 @@ fn report(program: &str, settings: &str) -> RunReport {
     run.unwrap_or_else(|errors| panic!("{errors:?}\n{program}")).finish().report()
 }
 
-fn search_all(program: &str) -> CheckReport {
+fn check(program: &str) -> CheckReport {
     let checker = Checker::new(&REGISTRY, &scenario(program, MODEL)).unwrap();
-    search::exhaustive(&checker, Options::DEFAULT).unwrap()
+    search::random(&checker, 20)
 }
 
 /// A program with `top` at its top level. Each node runs `start`, and later `receive` once.
@@ -47,16 +46,16 @@ fn outcome(report: &RunReport) -> String {
     json!(violation.error)["allowed"]["problem"]["type"].as_str().unwrap().into()
 }
 
-/// The run and the exhaustive search must both come to `expected`, which is an [`outcome`].
+/// The run and the checker must both come to `expected`, which is an [`outcome`].
 #[track_caller]
 fn expect(program: &str, expected: &str) {
     assert_eq!(outcome(&report(program, MODEL)), expected, "{program}");
     let result = match expected {
-        "held" => CheckResult::Holds,
+        "held" => CheckResult::NotFound,
         "violated" => CheckResult::Violated,
         _ => CheckResult::PropertyError,
     };
-    assert_eq!(search_all(program).result, result, "{program}");
+    assert_eq!(check(program).result, result, "{program}");
 }
 
 #[test]

@@ -1,9 +1,8 @@
 //! Nothing is taken from the text of a program but its first line. So other names, comments and
-//! docstrings change no run, no property, no grade and no result of the exhaustive search. Forks of the
-//! random search are not compared: the choice of their parents depends on hashes of line numbers.
+//! docstrings change no run, no property and no grade. Forks of the random search are not compared:
+//! the choice of their parents depends on hashes of line numbers.
 
 use crate::support::repository::path;
-use bivouac::check::exhaustive::Options;
 use bivouac::check::{CheckReport, CheckResult, Checker, Origin};
 use bivouac::scenario::Pairs;
 use bivouac::scenario::escape;
@@ -18,21 +17,18 @@ use crate::support::reworded::reworded;
 use crate::support::search;
 
 /// The folders with programs, beside the library.
-const CORPORA: [&str; 7] = [
+const CORPORA: [&str; 6] = [
     "assignments/cheats",
     "assignments/solutions",
     "corpus",
-    "exhaustive",
     "program",
     "program/ordinary",
     "real-bugs",
 ];
 /// The first line of a program that has none.
 const MODEL: &str = "# bivouac: n=4 f=1 faults=crash timing=sync problem=consensus";
-/// The runs and the megabytes of the long test. The short one has a tenth of the programs, one run
-/// and one megabyte.
+/// The runs of the long test. The short one has a tenth of the programs, and one run.
 const RUNS: u32 = 100;
-const MEGABYTES: u32 = 10;
 
 fn programs() -> Vec<PathBuf> {
     let entries = |folder: &str| fs::read_dir(path(folder)).unwrap().map(|it| it.unwrap().path());
@@ -51,7 +47,7 @@ fn summary(report: &CheckReport) -> Value {
     json!([report.result, report.property, report.runs, report.schedule, report.model])
 }
 
-/// What a run and both searches say about a program.
+/// What a run and the checker say about a program.
 fn results(program: &str) -> Value {
     let pairs = Pairs::of(&format!("alg=program&py={}", escape(program)));
     let text = pairs.or_first_line(program).or_first_line(MODEL).to_string();
@@ -65,14 +61,7 @@ fn results(program: &str) -> Value {
     let mut cases = (0..runs).map(|run| checker.case(&Origin::fresh(run)));
     let found = cases.find_map(|(case, violation)| violation.map(|_| case));
     let random = checker.report(runs, found.as_ref()).ok();
-    let options = Options { megabytes: long::cases(long::cases(MEGABYTES)), ..Options::DEFAULT };
-    let all = search::exhaustive(&checker, options).ok().map(|report| {
-        let covered = report.exhaustive.as_ref().unwrap();
-        // Docstrings take memory, so a search that runs out of it may do so a little earlier.
-        let progress = (report.result == CheckResult::Holds).then_some(covered.progress);
-        json!([summary(&report), covered.reason, covered.properties, covered.lies, progress])
-    });
-    json!([run, random.as_ref().map(summary), all])
+    json!([run, random.as_ref().map(summary)])
 }
 
 #[test]
@@ -85,39 +74,6 @@ fn other_names_comments_and_docstrings_change_no_result() {
         assert!(!other.contains("def start(me)"), "{}\n{other}", file.display());
         assert_eq!(results(&other), results(&program), "{}\n{other}", file.display());
     });
-}
-
-fn search_all(program: &str) -> CheckReport {
-    let checker = Checker::new(&REGISTRY, &format!("alg=program&py={}", escape(program))).unwrap();
-    search::exhaustive(&checker, Options::DEFAULT).unwrap()
-}
-
-/// A liar makes one node decide `b` by five messages that claim a later round.
-#[test]
-fn the_search_sees_that_a_round_is_read_however_that_is_written() {
-    let program = "# bivouac: n=4 f=1 faults=byzantine timing=sync problem=agreement
-def latest(me):
-    return me.last
-def start(me):
-    me.early = 0
-    me.broadcast('a')
-def receive(me, message):
-    me.last = message
-    if ROUND > 1 and message.value is None:
-        me.early = min(me.early + 1, 5)
-    me.last = None
-def end_round(me, round):
-    if round == 1:
-        me.decide('b' if me.early == 5 else 'a')";
-    for round in [
-        "latest(me).round",
-        "getattr(message, 'ro' + 'und', 0)",
-        "vars(message).get('round', 0)",
-        "int('{0.round}'.format(message))",
-    ] {
-        let report = search_all(&program.replace("ROUND", round));
-        assert_eq!(report.property.as_deref(), Some("agreement"), "{round}");
-    }
 }
 
 #[test]
@@ -143,7 +99,8 @@ def start(me):
     '''It is important to decide in time'''
     # There is no me.log and no me.committed, and nobody calls me.silent(1).
     me.decide('a')";
-    let report = search_all(program);
-    assert_eq!(report.result, CheckResult::Holds);
+    let checker = Checker::new(&REGISTRY, &format!("alg=program&py={}", escape(program))).unwrap();
+    let report = search::random(&checker, 10);
+    assert_eq!(report.result, CheckResult::NotFound);
     assert_eq!(report.model.properties, ["agreement", "validity", "termination"]);
 }

@@ -1,7 +1,5 @@
 //! The checker's searches, as tests need them.
 
-use bivouac::InputError;
-use bivouac::check::exhaustive::Options;
 use bivouac::check::{CheckReport, Checker, Job, Origin, Series};
 use rayon::prelude::*;
 
@@ -18,7 +16,7 @@ pub(crate) fn first_report(checker: &Checker, runs: u32) -> CheckReport {
     let finding = first(checker, runs).expect("a violation");
     let mut series = Series::new(0..0);
     series.finding = Some(finding);
-    Job::new(checker.clone(), vec![series], None).finish().unwrap()
+    Job::new(checker.clone(), vec![series]).finish().unwrap()
 }
 
 /// The finding that a check with so many runs tells.
@@ -36,15 +34,7 @@ fn finding_of(checker: &Checker, mut series: Series) -> Option<Origin> {
     series.finding
 }
 
-/// The result of a check with only random runs.
+/// The result of a check with so many runs.
 pub(crate) fn random(checker: &Checker, runs: u32) -> CheckReport {
-    Job::new(checker.clone(), Series::all(0..runs), None).finish().unwrap()
-}
-
-/// The result of a check with only the exhaustive search.
-pub(crate) fn exhaustive(
-    checker: &Checker,
-    options: Options,
-) -> Result<CheckReport, Vec<InputError>> {
-    Job::new(checker.clone(), Vec::new(), Some(options)).finish()
+    Job::new(checker.clone(), Series::all(0..runs)).finish().unwrap()
 }

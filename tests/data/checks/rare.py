@@ -1,5 +1,5 @@
 # bivouac: n=2 f=1 trusted=0 faults=byzantine timing=async problem=custom inputs=a,b
-# Node 0 fails after 11 messages with the right values. Only the exhaustive search finds them.
+# Node 0 fails after 11 messages with the right values. A default check does not find them.
 SECRET = 'abbabaabbab'
 
 def start(me):

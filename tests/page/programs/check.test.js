@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { exhaustiveTexts, modelText } from '../../../www/programs/checker/view.js';
+import { modelText } from '../../../www/programs/checker/view.js';
 import { storyText, violationText } from '../../../www/i18n/core.js';
 import { setLanguage } from '../../../www/i18n/index.js';
 import { LIBRARY } from '../../../www/programs/library.js';
@@ -16,7 +16,7 @@ import { buttonText, result } from '../../../www/programs/checker/view.js';
 import { shownEntry, storyOf } from '../../../www/views/story/shown.js';
 import { runCheck } from '../../../www/programs/checker/job.js';
 import { pageWithPrograms } from '../support/commands.js';
-import { ask, call, memoryBytes, parse } from '../support/core.js';
+import { ask, call, parse } from '../support/core.js';
 import { markupOf } from '../support/template.js';
 
 const RUN =
@@ -126,10 +126,10 @@ const withoutFinding = ({ runs: { start, end }, ...series }) => ({
 });
 
 /**
- * Workers whose random runs find nothing at once. The exhaustive search ends only if it is stopped.
- * @param {() => void} onExhaustive
+ * Workers whose random runs find nothing at once. The report comes only after a stop.
+ * @param {() => void} onWaiting
  */
-const endlessPool = (onExhaustive) => ({
+const endlessPool = (onWaiting) => ({
   /**
    * @param {any} request
    * @param {any} options
@@ -139,7 +139,7 @@ const endlessPool = (onExhaustive) => ({
     if (!request.check || request.check.is_stopped) return call(request);
     return new Promise((_, reject) => {
       signal.addEventListener('abort', () => reject({ code: 'STOPPED' }));
-      onExhaustive();
+      onWaiting();
     });
   },
 });
@@ -179,7 +179,7 @@ test('a counterexample does not open while the reader writes again', async () =>
   assert.equal(page.state().program.text, '# I have an idea');
 });
 
-test('Stop and another run end the exhaustive search, and the first result stays', async () => {
+test('Stop and another run end the wait for the report, and the result of the runs stays', async () => {
   for (const isLeft of [false, true]) {
     const stop = () => (isLeft ? page.openRun('v=2&alg=om&n=4') : page.stopCheck());
     /** @type {Awaited<ReturnType<typeof visit>>} */
@@ -213,12 +213,12 @@ test('Stop gives the result so far, also if only a later series has a finding', 
   }
 });
 
-test('the exhaustive search stays within the memory of a worker, and says why it ends', () => {
-  const text = 'alg=floodset&n=8&f=4';
-  const { result, exhaustive } = call({ check: { text, series: [], is_stopped: false } });
-  assert.ok(result === 'not_found' && exhaustive);
-  assert.match(exhaustiveTexts(exhaustive).join(' '), /used up its 150 MB\. .* is me\.\w+\./);
-  assert.ok(memoryBytes() < 200e6, `${memoryBytes()}`);
+test('a check that finds nothing names its runs, and says that this is no proof', async (context) => {
+  const check = /** @type {any} */ ({ report: await reportOf('alg=floodset', 50) });
+  assert.match(markupOf(result(check)), /No violation was found\. Runs: 50\. That is no proof\./);
+  context.after(() => setLanguage('en'));
+  await setLanguage('de');
+  assert.match(markupOf(result(check)), /Läufe: 50\. Das ist kein Beweis\./);
 });
 
 test('after a check without a result, Check goes on with further runs', async () => {
@@ -248,7 +248,7 @@ test('the page gives the stored results, and a lesson shows the same counterexam
     const { text, report } = page.state().check;
     assert.deepEqual({ ...report, ...stored[name] }, report, name);
     if (report?.scenario)
-      assert.equal(ask('holds in every run with t=1', text).scenario, report.scenario);
+      assert.equal(ask('breaks in 20000 tries with t=1', text).scenario, report.scenario);
   }
 });
 

@@ -12,7 +12,7 @@ import { checkText, isChecked, nextRun } from './fault-model.js';
 import { NO_CHECK, programOf } from '../../store/state.js';
 import { latest } from '../../store/commands/task.js';
 
-/** @import { CheckProgress, Grade, InputError, Series } from '../../pkg/types.js' */
+/** @import { Grade, InputError, Series } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
 /** @import { Check, OpenAssignment } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -35,12 +35,12 @@ import { latest } from '../../store/commands/task.js';
  */
 async function search({ pool, signal, update }, text, series, from) {
   series.push(...(await pool.request({ check_plan: { from } })));
-  /** @param {CheckProgress} progress */
-  function onProgress(progress) {
+  /** @param {boolean} isShrinking */
+  function onProgress(isShrinking) {
     const tried = sum(series, (one) => one.tried);
     const done = sum(series, (one) => one.done) / series.length;
-    const message = t(`check-progress.${progress.stage}`, { ...progress, tried });
-    update({ message, done: progress.stage === 'random' ? done : null });
+    if (isShrinking) update({ message: t('check-progress.shrinking'), done: null });
+    else update({ message: t('check-progress.random', { tried }), done });
   }
   update({ report: await runCheck(pool, text, series, signal, onProgress) });
 }

@@ -1,7 +1,7 @@
 // Runs a check in a pool of workers. The result does not depend on the number of workers, and is
 // the same as that of `bivouac check`.
 
-/** @import { CheckProgress, CheckReport, Series } from '../../pkg/types.js' */
+/** @import { CheckReport, Series } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
 
 /**
@@ -17,16 +17,16 @@ const PROGRESS_MS = 500;
  * @param {Series[]} series the batches of random runs. Each array element is replaced by its
  *   updated state as the batch advances
  * @param {AbortSignal} signal
- * @param {(progress: CheckProgress) => void} onProgress
+ * @param {(isShrinking: boolean) => void} onProgress
  * @returns {Promise<CheckReport>}
  */
 export async function runCheck(pool, text, series, signal, onProgress) {
   let reported = -Infinity;
-  /** @param {CheckProgress} progress */
-  function report(progress) {
+  /** @param {boolean} isShrinking */
+  function report(isShrinking) {
     if (performance.now() - reported < PROGRESS_MS) return;
     reported = performance.now();
-    onProgress(progress);
+    onProgress(isShrinking);
   }
   /** @param {Parameters<Pool['request']>[1]} options */
   const finish = (options) =>
@@ -39,7 +39,7 @@ export async function runCheck(pool, text, series, signal, onProgress) {
     /** @param {Series} advanced */
     function note(advanced) {
       series[index] = advanced;
-      report({ stage: 'random' });
+      report(false);
     }
     const options = { signal: rest.signal, onProgress: note };
     series[index] = await pool.request({ check_series: { text, series: one } }, options);

@@ -7,7 +7,7 @@ import { isChecked, nextRun } from './fault-model.js';
 import { sentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 
-/** @import { CheckReport, ExhaustiveReport, ModelReport } from '../../pkg/types.js' */
+/** @import { CheckReport, ModelReport } from '../../pkg/types.js' */
 /** @import { Check, State } from '../../store/state.js' */
 
 /**
@@ -58,28 +58,10 @@ export function modelText(model) {
   return codes.flatMap((code) => (code ? t(`core-check.${code}`, fields) : [])).join(' ');
 }
 
-/**
- * Describes what an exhaustive search has covered, or why it could not try every run.
- * @param {ExhaustiveReport} report
- * @returns {string[]}
- */
-export function exhaustiveTexts(report) {
-  const { reason, sentences, states, node_states } = report;
-  const properties = report.properties.map(titleOfProperty);
-  const fields = { ...fieldsOf({ ...report, properties }), states, node_states };
-  const texts = [...sentences, 'states'].map((code) => t(`core-exhaustive.${code}`, fields));
-  if (reason) texts.unshift(t(`core-unfinished.${reason.code}`, fieldsOf(reason)));
-  return texts;
-}
-
 /** @param {CheckReport} report */
-function headline({ result, heading, runs, unjudged, model, exhaustive }) {
+function headline({ result, heading, runs, unjudged }) {
   const property = heading && titleOfProperty(heading);
-  const judged = runs - unjudged;
-  const system = t('core-check.system', { ...fieldsOf(model), n: model.n, t: model.t });
-  if (!exhaustive || result === 'not_found')
-    return t(`core-check.${result}`, { property, runs, judged });
-  return t(`core-exhaustive.${result}`, { ...fieldsOf(exhaustive), property, system });
+  return t(`core-check.${result}`, { property, runs, judged: runs - unjudged });
 }
 
 /**
@@ -88,13 +70,13 @@ function headline({ result, heading, runs, unjudged, model, exhaustive }) {
  */
 export function result({ report, message }) {
   if (!report) return message;
-  const { violation, model, exhaustive, early_end, unjudged } = report;
+  const { violation, model, early_end, unjudged } = report;
   const warnings = [
     report.result === 'not_found' && model.t === 0 && t('core-check.no_faulty'),
     unjudged > 0 && t('core-check.unjudged', { unjudged }),
   ];
-  const isGood = !violation && (report.result === 'holds' || unjudged < report.runs);
-  const notes = [modelText(model), ...(exhaustive ? exhaustiveTexts(exhaustive) : [])];
+  const isGood = !violation && unjudged < report.runs;
+  const notes = [modelText(model)];
   if (early_end) notes.unshift(t(`core-check.${early_end}`));
   return html`<details><summary>${resultLine(isGood, headline(report))}
     <span class="small">${sentences(...warnings)}</span>

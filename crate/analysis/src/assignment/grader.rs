@@ -3,7 +3,7 @@
 //! machine.
 
 use super::AssignmentCase;
-use crate::check::{CheckProgress, CheckReport, CheckResult, Checker, Job, Series};
+use crate::check::{CheckReport, CheckResult, Checker, Job, Series};
 use bivouac_programs::PROGRAM_MAX;
 use bivouac_protocol::Registry;
 use bivouac_scenario::{Allowed, InputError, ParamType, escape};
@@ -113,7 +113,7 @@ impl Grader {
             Ok(checker) if checker.ignores_round_limit() => {
                 Err(Grade { result: GradeResult::NoRounds, ..Grade::refused(Vec::new()) })
             }
-            Ok(checker) => Ok(Job::new(checker, series.collect(), None)),
+            Ok(checker) => Ok(Job::new(checker, series.collect())),
         };
         Self { case: case.clone(), job, steps: 0, property_steps: 0 }
     }
@@ -139,7 +139,7 @@ impl Grader {
         let is_over = job.advance(1);
         let steps = job.checker().steps();
         let property_steps = job.checker().property_steps();
-        let is_used_up = if let CheckProgress::Shrinking = job.progress() {
+        let is_used_up = if job.is_shrinking() {
             // Shrinking the counterexample may use half of the test case's step budget. After that,
             // the counterexample is reported with whatever faults it still has.
             (steps - self.steps).max(property_steps - self.property_steps) > budget / 2
@@ -162,7 +162,7 @@ impl Grader {
         let budget = self.budget();
         let found = match &mut self.job {
             Err(grade) => return grade.clone(),
-            Ok(job) if matches!(job.progress(), CheckProgress::Shrinking) => job.finish(),
+            Ok(job) if job.is_shrinking() => job.finish(),
             Ok(job) if is_mostly_unjudged(job, &self.case) => {
                 return Grade { result: GradeResult::Unjudged, ..tried };
             }

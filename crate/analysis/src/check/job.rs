@@ -1,22 +1,16 @@
 //! A complete check, as a job that does a little work in each call. The CLI, the page, lessons and
-//! the grader all use it. It first tries batches (`Series`) of random runs in order. If they find
-//! nothing, the exhaustive search follows. A counterexample from either is shrunk and then
-//! reported.
+//! the grader all use it. It tries batches (`Series`) of random runs in order, and shrinks the
+//! first counterexample before it reports it.
 //!
 //! A caller with several cores may search the batches in parallel before it creates the job. It may
 //! abandon all batches after one that found a violation, because the job ignores them. The report
 //! is the same either way.
 
-use super::exhaustive::{Exhaustive, Options, Progress};
-use super::{Case, CheckReport, CheckResult, Checker, SERIES_RUNS, SERIES_WORK, Series, Shrinker};
+use super::{CheckReport, Checker, SERIES_RUNS, SERIES_WORK, Series, Shrinker};
 use bivouac_scenario::InputError;
-use serde::Serialize;
 
 /// The default number of random runs in a check.
 pub const RUNS: u32 = 20_000;
-/// The default options of a check's exhaustive search. The memory limit leaves a web worker enough
-/// room to copy tables as they grow.
-pub const EXHAUSTIVE: Options = Options { megabytes: 150, ..Options::DEFAULT };
 /// The limit on the [work](Checker::work) spent on shrinking a counterexample. The first
 /// simplifications remove the most, so more work would gain little.
 const SHRINK_WORK: u64 = SERIES_WORK;
@@ -24,48 +18,18 @@ const SHRINK_WORK: u64 = SERIES_WORK;
 /// report, that takes less than a second.
 const STOPPED_SHRINK_WORK: u64 = SHRINK_WORK / 100;
 
-/// The stage that a check is in.
-#[derive(Clone, Copy, Debug, Serialize)]
-#[serde(tag = "stage", rename_all = "snake_case")]
-#[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub enum CheckProgress {
-    /// The check is trying random runs.
-    Random,
-    /// The check is running the exhaustive search.
-    Exhaustive {
-        /// The number of states visited so far: system states plus states of single nodes.
-        #[cfg_attr(feature = "types", ts(type = "number"))]
-        states: u64,
-    },
-    /// The check is shrinking a counterexample.
-    Shrinking,
-}
-
-#[derive(Debug)]
-enum Stage {
-    /// The random search is in progress, and continues with the batch of runs at this index.
-    Random(usize),
-    Exhaustive,
-    Shrinking {
-        /// The `Checker` that reproduces the counterexample. If the exhaustive search found the
-        /// counterexample, its settings may differ from those of the job's own checker.
-        checker: Box<Checker>,
-        shrinker: Box<Shrinker>,
-        /// The work that `checker` had done when shrinking began, so that the work of shrinking can
-        /// be limited separately.
-        work_before: u64,
-    },
-    Over,
-}
-
 /// A check in progress.
 #[derive(Debug)]
 pub struct Job {
     checker: Checker,
     series: Vec<Series>,
-    options: Option<Options>,
-    exhaustive: Option<Exhaustive>,
-    stage: Stage,
+    /// The index of the batch with which the search continues.
+    index: usize,
+    /// The counterexample that is being shrunk, once the search has found one.
+    shrinker: Option<Shrinker>,
+    /// The work that `checker` had done when shrinking began, so that the work of shrinking can be
+    /// limited separately.
+    search_work: u64,
     /// The number of random runs in the finished batches, counted up to the run that found a
     /// violation.
     runs: u32,
@@ -75,15 +39,14 @@ pub struct Job {
 
 impl Job {
     /// Creates a check that tries the batches of random runs in `series`, some of which the caller
-    /// may already have searched. If `options` is `None`, the exhaustive search is skipped.
-    pub fn new(checker: Checker, series: Vec<Series>, options: Option<Options>) -> Self {
-        let stage = Stage::Random(0);
+    /// may already have searched.
+    pub fn new(checker: Checker, series: Vec<Series>) -> Self {
         Self {
             checker,
             series,
-            options,
-            exhaustive: None,
-            stage,
+            index: 0,
+            shrinker: None,
+            search_work: 0,
             runs: 0,
             unjudged: 0,
             is_stopped: false,
@@ -107,16 +70,9 @@ impl Job {
         self.unjudged
     }
 
-    /// The stage that the check is in.
-    pub fn progress(&self) -> CheckProgress {
-        match (&self.stage, &self.exhaustive) {
-            (Stage::Shrinking { .. }, _) => CheckProgress::Shrinking,
-            (_, Some(search)) => {
-                let Progress { states, node_states } = search.progress();
-                CheckProgress::Exhaustive { states: states + u64::from(node_states) }
-            }
-            _ => CheckProgress::Random,
-        }
+    /// Whether the search has found a counterexample, so that only shrinking is left.
+    pub fn is_shrinking(&self) -> bool {
+        self.shrinker.is_some()
     }
 
     /// Ends the search early, keeping what it has found. A few more calls of `advance` then
@@ -125,62 +81,32 @@ impl Job {
         self.is_stopped = true;
     }
 
-    /// Does at most `slices` units of work, each being one run or about a millisecond of the
-    /// exhaustive search. Returns `true` when the job is over; then call [`Self::finish`].
-    pub fn advance(&mut self, slices: u32) -> bool {
-        (0..slices).any(|_| self.slice())
+    /// Executes at most `runs` more runs. Returns `true` when the job is over; then call
+    /// [`Self::finish`].
+    pub fn advance(&mut self, runs: u32) -> bool {
+        (0..runs).any(|_| self.step())
     }
 
-    fn slice(&mut self) -> bool {
-        match &mut self.stage {
-            &mut Stage::Random(index) => self.search_series(index),
-            Stage::Exhaustive => self.search_all(),
-            Stage::Shrinking { checker, shrinker, work_before } => {
-                let most = if self.is_stopped { STOPPED_SHRINK_WORK } else { SHRINK_WORK };
-                return checker.work() - *work_before >= most || shrinker.advance(checker, 1);
-            }
-            Stage::Over => return true,
+    fn step(&mut self) -> bool {
+        let checker = &self.checker;
+        if let Some(shrinker) = &mut self.shrinker {
+            let most = if self.is_stopped { STOPPED_SHRINK_WORK } else { SHRINK_WORK };
+            return checker.work() - self.search_work >= most || shrinker.advance(checker, 1);
         }
-        false
-    }
-
-    fn search_series(&mut self, index: usize) {
-        let Some(series) = self.series.get_mut(index) else {
-            let options = self.options.filter(|_| !self.is_stopped);
-            self.exhaustive = options.map(|options| Exhaustive::new(&self.checker, options));
-            self.stage = Stage::Exhaustive;
-            return;
-        };
+        let Some(series) = self.series.get_mut(self.index) else { return true };
         if !(self.is_stopped || series.is_over()) {
-            series.advance(&self.checker, 1);
-            return;
-        }
-        let Some(finding) = &series.finding else {
+            series.advance(checker, 1);
+        } else if let Some(finding) = &series.finding {
+            self.runs += finding.run() - series.first() + 1;
+            let shrinker = Shrinker::new(checker, checker.case(finding).0);
+            self.shrinker = Some(shrinker.expect("a run follows from its schedule"));
+            self.search_work = checker.work();
+        } else {
             self.runs += series.tried;
             self.unjudged += series.unjudged;
-            self.stage = Stage::Random(index + 1);
-            return;
-        };
-        self.runs += finding.run() - series.first() + 1;
-        self.stage = Stage::shrinking(&self.checker, self.checker.case(finding).0);
-    }
-
-    fn search_all(&mut self) {
-        let Some(search) = &mut self.exhaustive else {
-            self.stage = Stage::Over;
-            return;
-        };
-        if !(self.is_stopped || search.advance(1)) {
-            return;
+            self.index += 1;
         }
-        if let Some((checker, case)) = search.counterexample() {
-            self.stage = Stage::shrinking(checker, case.clone());
-        } else {
-            // Discard an exhaustive search that the user stopped, because a partial search has no
-            // result to report.
-            self.exhaustive.take_if(|_| self.is_stopped);
-            self.stage = Stage::Over;
-        }
+        false
     }
 
     /// Runs the rest of the job and returns its report.
@@ -190,35 +116,18 @@ impl Job {
     /// The errors of [`Checker::report`]: the program uses something that the model forbids, or the
     /// counterexample is too long for a scenario's text.
     pub fn finish(&mut self) -> Result<CheckReport, Vec<InputError>> {
-        while !self.slice() {}
-        let mut report = match &self.stage {
-            Stage::Shrinking { checker, shrinker, .. } => {
-                checker.report(self.runs, Some(shrinker.case()))?
-            }
-            _ => CheckReport { unjudged: self.unjudged, ..self.checker.report(self.runs, None)? },
-        };
-        if let Some(search) = &self.exhaustive {
-            search.complete(&mut report);
+        while !self.step() {}
+        let found = self.shrinker.as_ref().map(Shrinker::case);
+        let mut report = self.checker.report(self.runs, found)?;
+        if found.is_none() {
+            report.unjudged = self.unjudged;
+            report.next_run = self.series.last().and_then(|it| it.first().checked_add(SERIES_RUNS));
         }
-        let is_open = report.result == CheckResult::NotFound;
         if self.is_stopped {
             report.early_end = Some("stopped");
-        } else if is_open && self.series.iter().any(|series| series.work >= SERIES_WORK) {
+        } else if found.is_none() && self.series.iter().any(|series| series.work >= SERIES_WORK) {
             report.early_end = Some("work");
         }
-        let last = self.series.last().filter(|_| is_open);
-        report.next_run = last.and_then(|series| series.first().checked_add(SERIES_RUNS));
         Ok(report)
-    }
-}
-
-impl Stage {
-    fn shrinking(checker: &Checker, case: Case) -> Self {
-        let shrinker = Shrinker::new(checker, case).expect("a run follows from its schedule");
-        Self::Shrinking {
-            checker: Box::new(checker.clone()),
-            shrinker: Box::new(shrinker),
-            work_before: checker.work(),
-        }
     }
 }

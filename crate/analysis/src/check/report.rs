@@ -1,6 +1,5 @@
 //! The result of a check.
 
-use super::exhaustive::ExhaustiveReport;
 use super::story::{StoryStep, story};
 use super::swarm::Swarm;
 use super::{Case, Checker, Origin, SERIES_WORK};
@@ -12,8 +11,6 @@ use bivouac_protocol::report::as_optional_milliseconds;
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_scenario::InputError;
-use bivouac_scenario::params::Role;
-use bivouac_sim::network::topology::Graph;
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -37,8 +34,6 @@ pub enum CheckResult {
     /// None of the runs that were tried violates a property. This does not prove that the algorithm
     /// is correct.
     NotFound,
-    /// No run within the bounds of an exhaustive search violates a property.
-    Holds,
 }
 
 /// The fault model of a check as the report shows it. Most fields are named after the scenario's
@@ -52,10 +47,6 @@ pub struct ModelReport {
     pub trusted: Vec<NodeId>,
     /// The inputs of all runs, if the checker does not choose them.
     pub inputs: Option<String>,
-    /// The names of the values.
-    pub values: Vec<String>,
-    /// The settings of the graph, such as `graph=ring`; `complete` for the complete graph.
-    pub graph: String,
     pub faults: Option<&'static str>,
     pub timing: Option<&'static str>,
     pub channels: Option<&'static str>,
@@ -114,8 +105,6 @@ pub struct CheckReport {
     /// Further, less important steps of the counterexample's explanation, which did not fit into
     /// the field `story`.
     pub folded: Vec<StoryStep>,
-    /// What the exhaustive search has covered, if there was one.
-    pub exhaustive: Option<ExhaustiveReport>,
 }
 
 impl Checker {
@@ -145,7 +134,6 @@ impl Checker {
             violation: None,
             story: Vec::new(),
             folded: Vec::new(),
-            exhaustive: None,
         };
         let Some(case) = found else { return Ok(nothing) };
         let run = Run::of(self.scenario(case)?, Record::Everything).map_err(|error| vec![error])?;
@@ -186,18 +174,6 @@ impl Checker {
         cases.any(|(case, source)| self.execute(&case, source).0.uses_chance())
     }
 
-    fn graph_text(&self) -> String {
-        if self.base.graph == Graph::Complete {
-            return "complete".into();
-        }
-        let settings = &self.base.settings;
-        let keys = settings.params().filter(|it| it.role == Role::Graph).map(|it| it.key);
-        let is_stated =
-            |key: &&str| settings.has(key) || (*key == "graph" && !settings.has("edges"));
-        let pair = |key| Some(format!("{key}={}", settings.get(key)?.plain()));
-        keys.filter(is_stated).filter_map(pair).collect::<Vec<_>>().join(" ")
-    }
-
     fn model_report(&self, uses_chance: bool) -> ModelReport {
         let (base, model, is_program) = (&self.base, self.model(), self.is_program());
         let deadline = self.program().and_then(|program| program.deadline);
@@ -208,8 +184,6 @@ impl Checker {
             t: model.t,
             trusted: model.trusted.clone(),
             inputs: inputs.filter(|text| text != SHUFFLED),
-            values: base.value_names().iter().map(ToString::to_string).collect(),
-            graph: self.graph_text(),
             faults: base.settings.word("faults"),
             timing: base.settings.word("timing"),
             channels: base.settings.word("channels"),

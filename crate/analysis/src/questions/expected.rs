@@ -32,7 +32,6 @@ impl Answers {
         match subject.split(' ').next() {
             Some("percent") => Self::Numbers(Some(100)),
             Some("breaks") => words(&["yes", "no"]),
-            Some("holds") => words(&["yes", "no", "unknown"]),
             Some("decision") if scenario.has_program() => Self::Any,
             Some("decision") => {
                 let values = scenario.value_names();

@@ -139,16 +139,10 @@ impl Evaluator<'_> {
 
     pub(super) fn insert(&mut self, dict: Handle, name: Value, value: Value) -> Result<()> {
         let key = self.key_in(dict, name)?;
-        let (dict, reveals_order) = match self.heap.get_mut(dict) {
-            Object::Dict(dict) => (dict, false),
-            Object::Set(set) => {
-                let reveals_order = set.is_unsorted_by(&key);
-                (set, reveals_order)
-            }
-            _ => unreachable!("the type was checked"),
+        let (Object::Dict(dict) | Object::Set(dict)) = self.heap.get_mut(dict) else {
+            unreachable!("the type was checked")
         };
         let added = dict.set(key, name, value);
-        self.heap.revealed.set_order |= reveals_order;
         self.heap.count_growth(added);
         Ok(())
     }

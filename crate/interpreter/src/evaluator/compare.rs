@@ -111,10 +111,8 @@ impl Evaluator<'_> {
         if let (Value::Object(one), Value::Object(other)) = (left, right)
             && (one == other || !self.equal(left, right)?)
         {
-            self.heap.revealed.identity |= one == other;
             return Ok(one == other);
         }
-        self.heap.revealed.identity = true;
         Err(Problem::Identity.into())
     }
 

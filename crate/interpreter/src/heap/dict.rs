@@ -191,12 +191,6 @@ impl Dict {
         FIRST_ENTRY_BYTES + ENTRY_BYTES * self.entries.len() + self.key_bytes
     }
 
-    /// Whether adding this key makes [`Self::elements`] show an order that they have hidden.
-    #[inline]
-    pub(crate) fn is_unsorted_by(&self, key: &Key) -> bool {
-        self.unsortable == 0 && self.len > 1 && !key.is_sortable()
-    }
-
     pub(crate) fn version(&self) -> u64 {
         self.version
     }

@@ -1,34 +1,11 @@
 //! Encodes the objects of a heap as bytes that do not depend on their positions in the heap. The
-//! exhaustive search compares states by these bytes.
+//! machine of the properties compares these bytes to see which global variables have changed.
 
 use super::{Attributes, Handle, Heap, Iter, Object, trace};
 use crate::value::Value;
 
 /// Tuples are written as often as they occur, so their bytes may grow exponentially.
 const BYTES_MAX: usize = 1 << 20;
-
-/// The fine distinctions that a state's encoding can include. Few programs can observe them, and
-/// leaving them out makes more states equal.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Distinctions {
-    /// Whether to encode which equal strings and tuples are the same object. Only `is` can observe
-    /// that.
-    pub identity: bool,
-    /// Whether to encode the insertion order of sets whose elements are sorted; see
-    /// [`Revealed::set_order`].
-    pub set_order: bool,
-}
-
-/// Which of the [`Distinctions`] a program has observed.
-#[derive(Clone, Copy, Debug, Default)]
-pub struct Revealed {
-    /// Whether the program has observed object identity, by comparing equal strings or tuples with
-    /// `is`.
-    pub identity: bool,
-    /// Whether the program has observed a set's insertion order, by adding an element that cannot
-    /// be sorted.
-    pub set_order: bool,
-}
 
 fn number(mut number: u64, out: &mut Vec<u8>) {
     while number > 127 {
@@ -60,7 +37,6 @@ pub(crate) struct Encoder<'a> {
     heap: &'a Heap,
     /// So many objects come first, and are the same in every heap of the program.
     constants: usize,
-    distinctions: Distinctions,
     /// The number of each object that is not written again, from 1 on, by index; 0 for the others.
     numbers: Vec<u32>,
     /// The indices of the objects that have a number, in the order of these numbers.
@@ -68,10 +44,10 @@ pub(crate) struct Encoder<'a> {
 }
 
 impl<'a> Encoder<'a> {
-    pub(crate) fn new(heap: &'a Heap, constants: usize, distinctions: Distinctions) -> Self {
+    pub(crate) fn new(heap: &'a Heap, constants: usize) -> Self {
         let numbers = vec![0; heap.objects.len()];
         let numbered = Vec::with_capacity(heap.objects.len());
-        Self { heap, constants, distinctions, numbers, numbered }
+        Self { heap, constants, numbers, numbered }
     }
 
     /// From now on, `object` is written as a number, without its content.
@@ -92,7 +68,6 @@ impl<'a> Encoder<'a> {
     }
 
     fn write_reachable(&mut self, roots: &[Value], out: &mut Vec<u8>) -> bool {
-        let distinctions = self.distinctions;
         let mut open = Vec::with_capacity(64);
         open.extend(roots);
         while let Some(value) = open.pop() {
@@ -104,8 +79,8 @@ impl<'a> Encoder<'a> {
                 }
             };
             let object = self.heap.get(handle);
-            let has_identity = distinctions.identity
-                || !matches!(object, Object::Str(_) | Object::Big(_) | Object::Tuple(_));
+            let has_identity =
+                !matches!(object, Object::Str(_) | Object::Big(_) | Object::Tuple(_));
             if has_identity {
                 if self.heap.is_frozen(handle) || handle.index() < self.constants {
                     tagged(b'!', handle.0 as usize, out);
@@ -116,7 +91,7 @@ impl<'a> Encoder<'a> {
                 }
                 self.skip(handle);
             }
-            if !encode_object(object, distinctions, &mut open, out) || out.len() > BYTES_MAX {
+            if !encode_object(object, &mut open, out) || out.len() > BYTES_MAX {
                 return false;
             }
         }
@@ -139,15 +114,10 @@ fn encode_scalar(value: Value, out: &mut Vec<u8>) {
 }
 
 /// Writes what is not a value, and adds the values to `open`.
-fn encode_object(
-    object: &Object,
-    distinctions: Distinctions,
-    open: &mut Vec<Value>,
-    out: &mut Vec<u8>,
-) -> bool {
+fn encode_object(object: &Object, open: &mut Vec<Value>, out: &mut Vec<u8>) -> bool {
     let before = open.len();
     match object {
-        Object::Set(set) if !distinctions.set_order => open.extend(set.elements(set.len())),
+        Object::Set(set) => open.extend(set.elements(set.len())),
         _ => trace(object, open),
     }
     tagged(b'(', open.len() - before, out);
@@ -186,7 +156,7 @@ fn encode_object(
         Object::Initializer(_) => out.push(b'I'),
         // They depend on the history of their collection.
         Object::Iterator(Iter::Dict { .. } | Iter::Set(..)) => return false,
-        // Rare objects are written with their handles. That only keeps more states apart.
+        // Rare objects are written with their handles. At worst, an unchanged one seems changed.
         other => text(b'?', &format!("{other:?}"), out),
     }
     true

@@ -1,5 +1,5 @@
 //! Summarises a value as a few numbers ("gauges"), by which the checker's random search recognises
-//! new kinds of state. Unlike the full encoding, this is cheap and lossy.
+//! new kinds of state. The summary is cheap and lossy.
 
 use super::{Heap, Instance, Object};
 use crate::value::Value;

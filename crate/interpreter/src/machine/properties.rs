@@ -5,7 +5,7 @@
 use super::{ALLOCATED_BYTES_PER_STEP, Argument, Machine};
 use crate::error::{Error, Result};
 use crate::evaluator::Copies;
-use crate::heap::{Distinctions, Encoder, Handle, Object};
+use crate::heap::{Encoder, Handle, Object};
 use crate::value::Value;
 use crate::{Budget, Data, Host, Program};
 use std::collections::{BTreeMap, BTreeSet};
@@ -66,11 +66,6 @@ impl PropertyMachine {
         self.writes
     }
 
-    /// Charges the steps and memory of the properties to `budget` from now on.
-    pub fn charge(&mut self, budget: Budget) {
-        self.machine.charge(budget);
-    }
-
     /// Checks whether the handlers of `node`, which must run the same program, have changed global
     /// variables or class attributes. Returns whether that made another one unreadable for
     /// properties.
@@ -124,7 +119,7 @@ impl PropertyMachine {
         arguments: Vec<Argument>,
         host: &mut dyn Host,
     ) -> Result<Data, Error> {
-        let mut copy = self.machine.duplicate();
+        let mut copy = self.machine.copy(self.machine.budget.clone());
         let result = copy.call(name, arguments, host);
         copy.release();
         result
@@ -184,7 +179,7 @@ impl Machine {
         self.heap.set_guard(self.globals);
         let _ = budget.spend(self.heap.bytes() / ALLOCATED_BYTES_PER_STEP);
         let constants = self.program.constants.len();
-        let mut encoder = Encoder::new(&self.heap, constants, Distinctions::default());
+        let mut encoder = Encoder::new(&self.heap, constants);
         // A function leads to all global variables, and an instance to its class. They have their
         // own places, so a change in one must not show in all others.
         encoder.skip(self.globals);

@@ -6,7 +6,6 @@ use crate::messages::fields::{MessageFields, OWN_FIELDS, QUEUED_BYTES};
 use crate::messages::message::{ProgramMessage, place_value};
 use crate::messages::signatures::{Signatures, Signers, signers_of};
 use crate::node::shared::Shared;
-use crate::optional_state::OptionalState;
 use crate::python_properties::module::PROGRAM_DRAWS;
 use crate::value_table::ValueTable;
 use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem, shortened};
@@ -65,7 +64,7 @@ pub(crate) struct NodeRuntime {
     /// made in that handler belongs to this round.
     pub(crate) ending: Option<Round>,
     /// A round, and how many messages this node has sent to each receiver in that round.
-    pub(crate) sent: (Round, BTreeMap<NodeId, u8>),
+    sent: (Round, BTreeMap<NodeId, u8>),
     /// Whether messages to other nodes are currently held back until the end of the round.
     pub(crate) holds_back: bool,
     /// The held-back messages with their receivers. They get their round and phase when they are
@@ -73,11 +72,11 @@ pub(crate) struct NodeRuntime {
     pub(crate) waiting: Vec<(NodeId, ProgramMessage)>,
     /// Whether the node's messages count as signed, so that a Byzantine node can forward them.
     signs_messages: bool,
-    pub(crate) tosses: (Round, u64),
+    tosses: (Round, u64),
     /// The number of random numbers that the program has drawn.
-    pub(crate) draws: u64,
+    draws: u64,
     /// The round and sender of every message that the node has received, for `me.silent`.
-    pub(crate) heard: BTreeSet<(Round, NodeId)>,
+    heard: BTreeSet<(Round, NodeId)>,
     /// The name of each timer, indexed by its number. `timer_numbers` maps the text of a name back
     /// to the number.
     pub(crate) timers: Vec<Data>,
@@ -294,7 +293,6 @@ impl Host for NodeHost<'_> {
                 let round = arguments.take(method, "round")?;
                 arguments.end(method)?;
                 let round = whole("silent", &round, Round::MAX.into())?;
-                self.shared.borrow_mut().optional_reads.read(OptionalState::Silence);
                 return Ok(self.runtime.silent(round as Round));
             }
             "wake_in" => {
@@ -311,14 +309,6 @@ impl Host for NodeHost<'_> {
             _ => unreachable!("only the listed methods are called"),
         }
         Ok(Data::None)
-    }
-
-    fn misses_field(&mut self, record: &str, field: &str) {
-        self.shared.borrow_mut().optional_reads.read_field(record, field);
-    }
-
-    fn lists_fields(&mut self, record: &str) {
-        self.shared.borrow_mut().optional_reads.read_all(record);
     }
 
     fn random(&mut self) -> Result<u64, Problem> {

@@ -17,7 +17,6 @@ use crate::node::host::{NodeHost, NodeRuntime, RoundProgress, names_of};
 use crate::node::recorder::DISK;
 use crate::node::shared::{Shared, without_location};
 use crate::node::show::shown_state;
-use crate::optional_state::{MESSAGE, OptionalState};
 use crate::python_properties::copies::SharedMachine;
 use bivouac_interpreter::{Argument, Data, Error, FieldCopy, Machine, Problem};
 use bivouac_protocol::Scenario;
@@ -54,8 +53,8 @@ pub(crate) struct ProgramNode {
     role: NodeId,
     /// The value of `me.disk` at the last crash, or the one that the scenario gives. If it is set,
     /// the program boots with `recover` instead of `start`.
-    pub(crate) disk: Option<Data>,
-    pub(crate) runtime: NodeRuntime,
+    disk: Option<Data>,
+    runtime: NodeRuntime,
     config: Rc<ProgramConfig>,
     /// The length of a round in ticks. It is only used with `stop=agreed`, where rounds have a
     /// fixed length.
@@ -265,11 +264,8 @@ impl Node for ProgramNode {
         let mut all = Vec::with_capacity(own.len() + fields.named.len());
         let is_replaced = |name: &str| fields.named.iter().any(|(other, _)| other == name);
         all.extend(own.iter().filter(|(name, _)| !is_replaced(name)).map(|(name, it)| (*name, it)));
-        for hidden in self.shared.borrow().optional_reads.hidden_fields(MESSAGE) {
-            all.retain(|&(name, _)| name != hidden);
-        }
         all.extend(fields.named.iter().map(|(name, data)| (name.as_str(), data)));
-        self.call_within_round("receive", Argument::Record(MESSAGE, all), cx);
+        self.call_within_round("receive", Argument::Record("message", all), cx);
     }
 
     fn wake(&mut self, timer: Timer, cx: &mut Context<ProgramMessage>) {
@@ -395,7 +391,7 @@ impl ProgramNode {
         let known = |value| self.runtime.data(Value(value));
         let mut neighbours = neighbours.clone();
         neighbours.sort_unstable();
-        let mut fields = vec![
+        vec![
             ("id", Data::from(self.role)),
             ("n", Data::from(*n)),
             ("f", Data::from(self.config.f)),
@@ -405,11 +401,8 @@ impl ProgramNode {
             ("values", Data::List((0..*values).map(known).collect())),
             ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
             ("round", Data::from(u32::from(self.runtime.round))),
-        ];
-        if self.shared.borrow().optional_reads.has(OptionalState::Clock) {
-            fields.push(("now", milliseconds(0)));
-        }
-        fields
+            ("now", milliseconds(0)),
+        ]
     }
 
     /// Calls the handler `name` with `me` and `argument`, if the program has it. After an error no
@@ -420,9 +413,7 @@ impl ProgramNode {
         }
         let Some(machine) = &self.machine else { return };
         let mut machine = machine.borrow_mut();
-        if self.shared.borrow().optional_reads.has(OptionalState::Clock) {
-            machine.set_field("now", &milliseconds(cx.now));
-        }
+        machine.set_field("now", &milliseconds(cx.now));
         let watched = self.shared.borrow().recorder.watches(self.runtime.me, cx.now);
         let begun =
             self.shared.borrow().recorder.begin(self.runtime.me, cx.now, name, argument.as_ref());

@@ -5,7 +5,6 @@ use crate::commands::log::{Commands, NodeLog};
 use crate::config::{ProgramConfig, value_table};
 use crate::node::output::{Output, Printed};
 use crate::node::recorder::Recorder;
-use crate::optional_state::OptionalStateReads;
 use crate::parser::program_error;
 use crate::python_properties::calls::PythonProperties;
 use crate::python_properties::copies::SharedMachine;
@@ -50,7 +49,6 @@ pub(crate) struct Shared {
     pub(crate) python: Option<PythonProperties>,
     /// True if something that properties read has changed since they were last evaluated.
     pub(crate) has_changed: bool,
-    pub(crate) optional_reads: OptionalStateReads,
 }
 
 impl Shared {
@@ -92,7 +90,6 @@ impl Shared {
             history: History::default(),
             python: None,
             has_changed: false,
-            optional_reads: OptionalStateReads::default(),
         }
     }
 
@@ -125,10 +122,6 @@ impl Shared {
 
     pub(crate) fn error(&self) -> Option<&RunError> {
         self.output.error.as_ref()
-    }
-
-    pub(crate) fn take_error(&mut self) -> Option<RunError> {
-        self.output.error.take()
     }
 
     pub(crate) fn has_failed(&self) -> bool {

@@ -27,7 +27,7 @@ use std::rc::Rc;
 pub const USUAL_DELAYS: Tick = 2_000;
 /// If the scenario has a `deadline`, a run continues for this many rounds after all liveness
 /// properties are met, so that late violations can still show.
-pub const GRACE_ROUNDS: Round = 2;
+const GRACE_ROUNDS: Round = 2;
 /// A run without rounds continues for a while after all liveness properties are met. That time is
 /// its `deadline` divided by this number.
 const GRACE_DIVISOR: Tick = 100;

@@ -28,7 +28,7 @@ const COMMIT: Value = Value(0);
 #[derive(Debug)]
 pub(crate) struct RunState {
     pub(crate) decisions: Nodes<Value>,
-    pub(crate) inputs: Vec<Value>,
+    inputs: Vec<Value>,
     /// The commands of the client requests in the scenario's schedule. For the validity property, a
     /// node may decide these as well as the scenario's values.
     proposed: Vec<Data>,
@@ -322,9 +322,9 @@ fn in_python(index: usize, name: &str) -> Property<RunState> {
         if nodes.is_empty() {
             return Finding::Vacuous;
         }
-        let Shared { python, history, optional_reads, .. } = &mut *state.shared.borrow_mut();
+        let Shared { python, history, .. } = &mut *state.shared.borrow_mut();
         let python = python.as_mut().expect("the run has properties in Python");
-        python.judge(index, nodes, is_over, history, optional_reads)
+        python.judge(index, nodes, is_over, history)
     };
     if is_eventual {
         Property::eventually(name.to_owned(), "python", predicate)

@@ -4,7 +4,6 @@
 //! invalidated when one of those fields changes.
 
 use crate::commands::history::History;
-use crate::optional_state::{MESSAGE, OptionalState, OptionalStateReads};
 use crate::parser::program_error;
 use crate::python_properties::copies::{FieldRead, NodeCopies, SharedMachine};
 use crate::python_properties::module::{
@@ -85,7 +84,6 @@ struct PropertyHost<'a> {
     /// The nodes that the property gets, by ascending id.
     nodes: &'a [NodeStatus],
     copies: &'a mut NodeCopies,
-    optional_reads: &'a mut OptionalStateReads,
     is_given: bool,
     reads: PropertyReads,
 }
@@ -116,7 +114,6 @@ impl Host for PropertyHost<'_> {
         }
         if name == SENT && (self.is_given || *self.own_field(node, name)? == FieldCopy::Absent) {
             self.reads.sent = true;
-            self.optional_reads.read(OptionalState::Sent);
             return Ok(Rc::new(FieldCopy::Value(status.sent.into())));
         }
         let copy = self.own_field(node, name)?;
@@ -127,18 +124,6 @@ impl Host for PropertyHost<'_> {
             return Ok(Rc::new(FieldCopy::Value(Data::List(names.collect()))));
         }
         Ok(copy)
-    }
-
-    fn misses_field(&mut self, record: &str, field: &str) {
-        if record == MESSAGE {
-            self.optional_reads.read_field(record, field);
-        }
-    }
-
-    fn lists_fields(&mut self, record: &str) {
-        if record == MESSAGE {
-            self.optional_reads.read_all(record);
-        }
     }
 }
 
@@ -211,19 +196,6 @@ impl PythonProperties {
         self.calls.iter().flatten().any(|call| call.reads.sent)
     }
 
-    /// Whether any property has changed a global variable, and so may depend on earlier states.
-    pub(crate) fn keeps_history(&self) -> bool {
-        self.machine.as_ref().is_ok_and(|machine| machine.writes() > 0)
-    }
-
-    /// Charges the properties' steps and memory to `budget` from now on.
-    pub(crate) fn charge(&mut self, budget: Budget) {
-        if let Ok(machine) = &mut self.machine {
-            machine.charge(budget.clone());
-        }
-        self.copies.budget = budget;
-    }
-
     /// The names of the fields that the property `name` has read in its last call.
     pub(crate) fn fields_read_by(&self, name: &str) -> BTreeSet<String> {
         let index = self.module.names.iter().position(|known| known == name);
@@ -240,7 +212,6 @@ impl PythonProperties {
         nodes: Vec<NodeStatus>,
         is_over: bool,
         history: &History,
-        optional_reads: &mut OptionalStateReads,
     ) -> Finding {
         if self.error.is_some() || !nodes.iter().all(|node| self.copies.has_started(node.id)) {
             return Finding::Open;
@@ -248,7 +219,7 @@ impl PythonProperties {
         let last = self.calls[index].take().filter(|last| self.would_repeat(last, &nodes, history));
         let call = match last {
             Some(last) => PropertyCall { nodes, ..last },
-            None => self.call(index, nodes, history, optional_reads),
+            None => self.call(index, nodes, history),
         };
         let may_wait = is_eventual(&self.module.names[index]) && !is_over && !self.is_exhausted();
         let finding = match call.result {
@@ -275,13 +246,7 @@ impl PythonProperties {
             && !self.is_exhausted()
     }
 
-    fn call(
-        &mut self,
-        index: usize,
-        nodes: Vec<NodeStatus>,
-        history: &History,
-        optional_reads: &mut OptionalStateReads,
-    ) -> PropertyCall {
+    fn call(&mut self, index: usize, nodes: Vec<NodeStatus>, history: &History) -> PropertyCall {
         let machine = match &mut self.machine {
             Ok(machine) => machine,
             Err(error) => {
@@ -297,7 +262,6 @@ impl PythonProperties {
         let mut host = PropertyHost {
             nodes: &nodes,
             copies: &mut self.copies,
-            optional_reads,
             is_given: self.module.is_given(),
             reads: PropertyReads {
                 fields: Vec::with_capacity(USUAL_READS),
@@ -356,7 +320,6 @@ impl PythonProperties {
             let mut host = PropertyHost {
                 nodes,
                 copies: &mut self.copies,
-                optional_reads: &mut OptionalStateReads::default(),
                 is_given: module.is_given(),
                 reads: PropertyReads::default(),
             };

@@ -10,10 +10,8 @@ use std::rc::Rc;
 /// A shared reference to a node's Python interpreter. Properties read the node's variables from it
 /// between two handlers, and after a crash.
 pub(crate) type SharedMachine = Rc<RefCell<Machine>>;
-/// The copies of one node's variables that Python properties have read, by field name.
-pub(crate) type CopiedFields = BTreeMap<Rc<str>, Rc<FieldCopy>>;
 
-/// About how much memory an entry of [`CopiedFields`] takes beside its name and its value.
+/// About how much memory an entry of [`CopiedNode::fields`] takes beside its name and its value.
 const ENTRY_BYTES: u64 = 160;
 
 /// The record that a property read the field `name` of `node` and got `copy`.
@@ -32,15 +30,15 @@ impl FieldRead {
 
 /// The variables that Python properties have copied from one node, with the node's interpreter from
 /// which more can be copied.
-#[derive(Debug, Default)]
+#[derive(Debug)]
 struct CopiedNode {
-    /// The interpreter that ran the node's last handler. `None` if the exhaustive search restored
-    /// these copies from a saved state.
-    machine: Option<SharedMachine>,
+    /// The interpreter that ran the node's last handler.
+    machine: SharedMachine,
     /// If the node has crashed, the size of `machine` in bytes, which is then charged to the
     /// properties' budget.
     crashed_bytes: u64,
-    fields: CopiedFields,
+    /// The copies, by field name.
+    fields: BTreeMap<Rc<str>, Rc<FieldCopy>>,
 }
 
 /// The copies of all nodes' variables that the Python properties of a run have read.
@@ -52,7 +50,7 @@ pub(crate) struct NodeCopies {
     /// classes can run inside a property.
     is_plain: bool,
     /// The names of the fields that properties have read of any node.
-    pub(crate) names: BTreeSet<Rc<str>>,
+    names: BTreeSet<Rc<str>>,
     /// The limits on steps and memory for Python properties, to which the copying is charged.
     pub(crate) budget: Budget,
 }
@@ -71,9 +69,13 @@ impl NodeCopies {
     /// whether anything that properties can see has changed.
     pub(crate) fn update(&mut self, node: usize, machine: &SharedMachine) -> bool {
         let mut has_changed = !self.has_started(node);
-        let copied = self.nodes[node].get_or_insert_default();
+        let copied = self.nodes[node].get_or_insert_with(|| CopiedNode {
+            machine: machine.clone(),
+            crashed_bytes: 0,
+            fields: BTreeMap::new(),
+        });
         self.budget.free(std::mem::take(&mut copied.crashed_bytes));
-        copied.machine = Some(machine.clone());
+        copied.machine = machine.clone();
         let mut machine = machine.borrow_mut();
         for (name, old) in &mut copied.fields {
             if machine.still_has(name, old, &self.budget) {
@@ -91,8 +93,7 @@ impl NodeCopies {
     /// Records that `node` has crashed. Its interpreter is kept, because a property may still read
     /// a variable that has not been copied yet.
     pub(crate) fn crash(&mut self, node: usize) {
-        let Some(CopiedNode { machine: Some(machine), crashed_bytes, .. }) = &mut self.nodes[node]
-        else {
+        let Some(CopiedNode { machine, crashed_bytes, .. }) = &mut self.nodes[node] else {
             return;
         };
         self.budget.free(*crashed_bytes);
@@ -102,8 +103,8 @@ impl NodeCopies {
         let _ = self.budget.allocate(*crashed_bytes);
     }
 
-    /// Reads the field `name` of `node`, copying it on first use. Returns `None` if there is
-    /// neither a copy nor a machine, but still adds the name to `names`.
+    /// Reads the field `name` of `node`, copying it on first use. Returns `None` if the node has
+    /// not started.
     pub(crate) fn read(&mut self, node: usize, name: &str) -> Option<FieldRead> {
         let copied = self.nodes[node].as_mut()?;
         if let Some((name, copy)) = copied.fields.get_key_value(name) {
@@ -111,7 +112,7 @@ impl NodeCopies {
         }
         let name: Rc<str> = name.into();
         self.names.insert(name.clone());
-        let mut machine = copied.machine.as_ref()?.borrow_mut();
+        let mut machine = copied.machine.borrow_mut();
         let copy = Rc::new(copy(&mut machine, &name, self.is_plain, &self.budget));
         let _ = self.budget.allocate(ENTRY_BYTES + name.len() as u64);
         copied.fields.insert(name.clone(), copy.clone());
@@ -127,7 +128,7 @@ impl NodeCopies {
     /// The values in `node` of all fields that properties have read from any node, in the order of
     /// the fields of `me`.
     pub(crate) fn values(&mut self, node: usize) -> Vec<(String, Data)> {
-        let Some(CopiedNode { machine: Some(machine), .. }) = &self.nodes[node] else {
+        let Some(CopiedNode { machine, .. }) = &self.nodes[node] else {
             return Vec::new();
         };
         let mut names: Vec<String> = machine.borrow().field_names().map(String::from).collect();
@@ -137,22 +138,6 @@ impl NodeCopies {
             FieldCopy::Absent | FieldCopy::Impossible => None,
         };
         names.into_iter().filter_map(value).collect()
-    }
-
-    /// Copies from `node` every variable that properties have read from any node, so that the
-    /// returned copies can be used without the node's interpreter.
-    pub(crate) fn complete(&mut self, node: usize) -> Option<&CopiedFields> {
-        if self.nodes[node].as_ref()?.fields.len() < self.names.len() {
-            for name in self.names.clone() {
-                self.read(node, &name);
-            }
-        }
-        self.nodes[node].as_ref().map(|node| &node.fields)
-    }
-
-    /// Replaces the copies of `node` with an earlier result of [`Self::complete`].
-    pub(crate) fn restore(&mut self, node: usize, fields: Option<CopiedFields>) {
-        self.nodes[node] = fields.map(|fields| CopiedNode { fields, ..CopiedNode::default() });
     }
 }
 
