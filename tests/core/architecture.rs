@@ -1,6 +1,7 @@
 //! The rules for imports that Cargo does not enforce by itself.
 
 use crate::support::repository;
+use std::collections::BTreeSet;
 use std::fs;
 use std::path::{Path, PathBuf};
 use std::process::Command;
@@ -51,16 +52,19 @@ fn an_algorithm_imports_only_the_algorithms_that_it_builds_on() {
     }
 }
 
-/// So the page's small core, which runs these algorithms, needs no Python.
+/// So the visualization can be read, built and tested without Python, and the page's small core
+/// needs none. The tree includes all features, and the dependencies of tests.
 #[test]
-fn the_built_in_algorithms_do_not_depend_on_the_interpreter() {
+fn no_crate_of_the_visualization_depends_on_a_crate_for_python_programs() {
+    let visualization = ["sim", "scenario", "protocol", "algorithms", "sweep"];
     let tree = Command::new(env!("CARGO"))
-        .args(["tree", "--offline", "--package", "bivouac-algorithms", "--edges", "normal,build"])
+        .args(["tree", "--offline", "--all-features", "--prefix", "none"])
+        .args(visualization.map(|name| format!("--package=bivouac-{name}")))
         .output()
         .expect("Cargo runs");
-    let crates = String::from_utf8_lossy(&tree.stdout);
-    assert!(crates.contains("bivouac-scenario"), "{tree:?}");
-    assert!(!crates.contains("bivouac-interpreter"), "{crates}");
+    let lines = String::from_utf8_lossy(&tree.stdout);
+    let ours = lines.lines().filter_map(|line| line.strip_prefix("bivouac-")?.split(' ').next());
+    assert_eq!(ours.collect::<BTreeSet<_>>(), visualization.into(), "{tree:?}");
 }
 
 /// Nearly all files of an algorithm import these, so anything else that they import makes a cycle.

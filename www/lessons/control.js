@@ -1,6 +1,6 @@
 // The controller of lessons: opening one, going to a step, answering a question, changing a
 // setting. It opens the run of each step, and asks the core for the answers
-// (crate/analysis/src/questions.rs).
+// (crate/core/src/questions.rs).
 //
 // A lesson is Markdown with directives, which parse.js turns into plain data. It has no code of its
 // own, and only chooses among the page's ordinary views (`Show` in store/lesson-state.js).

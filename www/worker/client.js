@@ -3,9 +3,9 @@
 // one, and queries refer to the latest.
 //
 // The site has two builds of the core. The small one (Cargo feature `small`) leaves out Python
-// programs and analysis, and is used until a request needs the full one (`whole` in the code). Once
-// the full core has answered anything, it takes over from the next run on. The development server
-// and embed.html have only the full core.
+// programs, the checker and sweeps, and is used until a request needs the full one (`whole` in the
+// code). Once the full core has answered anything, it takes over from the next run on. The
+// development server and embed.html have only the full core.
 
 import { SupervisedWorker } from './supervised-worker.js';
 

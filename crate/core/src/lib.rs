@@ -1,5 +1,6 @@
 //! The Bivouac library: deterministic simulation of consensus algorithms. This crate holds the list
-//! of all protocols, and re-exports what the CLI and the page need from the other crates.
+//! of all protocols, answers the [`questions`] of lessons, and re-exports what the CLI and the page
+//! need from the other crates.
 //!
 //! A scenario, its seed included, determines the trace byte for byte, on every machine. Nothing
 //! here reads a clock, a file or the order of a hash map.
@@ -19,16 +20,17 @@
 //! ```
 
 mod describe;
+pub mod questions;
 mod registry;
 mod request;
 #[cfg(feature = "types")]
 pub mod types;
 
-pub use bivouac_analysis::{assignment, check, plain_text, sweep, with_constants};
 pub use bivouac_protocol::limit::Limit;
 pub use bivouac_protocol::monitor::Verdict;
 pub use bivouac_protocol::preview::{Preview, preview};
 pub use bivouac_protocol::report::{FaultReport, Measure, NodeReport, RunReport};
+pub use bivouac_protocol::rewriting::{plain_text, with_constants};
 pub use bivouac_protocol::run::Run;
 pub use bivouac_protocol::theorem::conditions;
 pub use bivouac_protocol::violation::{NodeFields, RunEnd, Violation, ViolationReason};
@@ -46,9 +48,10 @@ pub use registry::{REGISTRY, REGISTRY_WITHOUT_PROGRAMS};
 pub use request::Request;
 
 pub use bivouac_algorithms::{ben_or, generals, gossip, lottery, neighbours};
-pub use bivouac_analysis::questions;
+pub use bivouac_checker::{self as check, assignment};
 pub use bivouac_programs as programs;
 pub use bivouac_protocol::rounding;
+pub use bivouac_sweep as sweep;
 
 /// Parsing and validation of scenarios.
 pub mod scenario {

@@ -29,7 +29,7 @@ type Roots = (
     (protocol::report::RunReport, protocol::run::Progress, programs::ProgramCall),
     (generals::GeneralsExtension, generals::ReportTree, check::CheckReport),
     (assignment::Assignment, assignment::AssignmentError, assignment::Grade),
-    (bivouac_analysis::questions::QuestionAnswer, bivouac_interpreter::Problem),
+    (crate::questions::QuestionAnswer, bivouac_interpreter::Problem),
     (bivouac_interpreter::TracebackEntry, protocol::theorem::Assumption),
     preview::ParsedScenario,
     Extensions,

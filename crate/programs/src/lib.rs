@@ -58,7 +58,7 @@ pub use clients::log_client::LOG_COMMANDS;
 pub use commands::encoding::COMMAND_CLASS;
 pub use commands::history::Command;
 pub use commands::{linearizability, store};
-pub use config::params::{CONSTANTS_KEY, PROGRAM_MAX};
+pub use config::params::PROGRAM_MAX;
 pub use config::{ProgramConfig, Stop, value_table};
 pub use messages::fault_text::write_fields;
 pub use messages::message::MessageContent;

@@ -2,7 +2,7 @@
 //! converts the interpreter's errors into input errors.
 
 use crate::value_table::{SHUFFLED, letters_of, parse_list};
-use bivouac_interpreter::{Arguments, Error, Location, Problem, source_text};
+use bivouac_interpreter::{Arguments, Error, Location, Problem, is_constant_name, source_text};
 use bivouac_scenario::python::{self, PythonParser};
 use bivouac_scenario::{Allowed, Extension, InputError, Reason};
 use bivouac_sim::Value;
@@ -20,6 +20,10 @@ impl PythonParser for Parser {
 
     fn is_list(&self, text: &str) -> bool {
         ["", SHUFFLED].contains(&text) || parse_list(text).is_some()
+    }
+
+    fn is_constant_name(&self, name: &str) -> bool {
+        is_constant_name(name)
     }
 
     fn letters(&self, list: &str) -> Option<Vec<Value>> {

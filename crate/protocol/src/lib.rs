@@ -43,6 +43,7 @@ pub mod preview;
 pub mod properties;
 mod registry;
 pub mod report;
+pub mod rewriting;
 pub mod rounding;
 pub mod run;
 pub mod run_result;

@@ -49,7 +49,7 @@ pub use allowed::{Allowed, nearest};
 pub use error::{InputError, Notice, Reason, SCENARIO};
 pub use extension::Extension;
 pub use network::{GraphKind, P2PSIMPY};
-pub use pairs::{PROPERTIES_KEY, Pairs};
+pub use pairs::{CONSTANTS_KEY, PROPERTIES_KEY, Pairs};
 pub use param_reader::{ParamReader, random_ids};
 pub use param_types::{ParamType, ParamValue};
 pub use schedule::text as entry_text;

@@ -19,6 +19,9 @@ use std::fmt;
 /// the teacher of an assignment.
 pub const PROPERTIES_KEY: &str = "properties";
 
+/// The key that sets constants of a program, as in `constants=TIMEOUT:200,RETRIES:3`.
+pub const CONSTANTS_KEY: &str = "constants";
+
 /// A list of `key=value` pairs, still percent-encoded and not validated. A malformed or repeated
 /// pair stays in the list, so that [`Settings::parse`](crate::Settings::parse) can report it.
 #[derive(Clone, Debug, Default, PartialEq, Eq)]

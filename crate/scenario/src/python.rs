@@ -17,6 +17,9 @@ pub trait PythonParser: Sync {
     /// Whether `text` is a valid value of [`ParamType::Literals`](crate::ParamType::Literals).
     fn is_list(&self, text: &str) -> bool;
 
+    /// Whether `name` has the form of a program's constant, such as `TIMEOUT`.
+    fn is_constant_name(&self, name: &str) -> bool;
+
     /// The values of a list such as `a,b` or `['a', 'b']`; `None` unless all are letters.
     fn letters(&self, list: &str) -> Option<Vec<Value>>;
 

@@ -2,8 +2,8 @@
 //! objects, and the trace of a run is one `ArrayBuffer`. [`serve`](worker::serve) answers requests
 //! in a web worker, and [`call`] answers them synchronously.
 //!
-//! The site ships two builds of this crate. The feature `small` leaves out Python programs and the
-//! analysis, and the page uses that build until a request needs the full one.
+//! The site ships two builds of this crate. The feature `small` leaves out Python programs, the
+//! checker and sweeps, and the page uses that build until a request needs the full one.
 
 pub mod browser;
 mod messages;

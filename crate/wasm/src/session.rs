@@ -21,7 +21,7 @@ thread_local! {
 }
 
 /// True in the small WebAssembly build. Match arms that follow a guard on this constant are then
-/// dead code, so the compiler leaves out the checker and the other analyses.
+/// dead code, so the compiler leaves out the checker, sweeps and questions.
 const IS_SMALL: bool = cfg!(feature = "small");
 
 /// The memory limit in bytes, above which a run is aborted. The linker's maximum is higher, so that

@@ -21,8 +21,8 @@ pub(crate) enum Profile {
 /// The maximum memory of a WebAssembly instance, in bytes. Phones do not give a page more.
 const MEMORY_MAX: u32 = 256 << 20;
 
-/// The file names of the two WebAssembly builds: the full core, and the small one without Python
-/// and analysis.
+/// The file names of the two WebAssembly builds: the full core, and the small one without Python,
+/// the checker and sweeps.
 pub(crate) const WHOLE: &str = "bivouac_wasm";
 pub(crate) const SMALL: &str = "bivouac_small";
 

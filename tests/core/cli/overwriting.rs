@@ -6,7 +6,7 @@ use std::process::{Command, Stdio};
 use crate::support::folder::Folder;
 
 const PROGRAM: &str = "def start(me):\n    me.decide(me.input)\n";
-const ASSIGNMENT: &str = include_str!("../../../crate/analysis/assignments/floodset.toml");
+const ASSIGNMENT: &str = include_str!("../../../crate/checker/assignments/floodset.toml");
 /// Neither its name nor its content shows that a file with this text is a submission.
 const UNFINISHED: &str = "to do\n";
 

@@ -690,7 +690,7 @@ fn usual_mistakes_get_advice_that_works() {
     let power = format!("power={}oops,1", "1,".repeat(38));
     for (arguments, advice) in [
         (&["run", "om", "--out", "target/figure.svg"][..], "For a picture, use `bivouac open`"),
-        (&["open", "crate/analysis/assignments/floodset.toml"], "drop the file onto the page"),
+        (&["open", "crate/checker/assignments/floodset.toml"], "drop the file onto the page"),
         (&["sweep", "om", "n=4..7"], "--vary n=4..7"),
         (&["run", "lottery", "n=40", &power], "power: “oops” is not allowed"),
     ] {

@@ -16,7 +16,7 @@ use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, SIZE_AND_LIMITS, g
 use bivouac_scenario::params::{
     DURATION, NODES_OR_NONE, Needs, Param, SWITCH, choice, names, param,
 };
-use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue};
+use bivouac_scenario::{Allowed, CONSTANTS_KEY, ParamReader, ParamType, ParamValue};
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::{NodeId, Round};
 use std::collections::BTreeMap;
@@ -25,9 +25,6 @@ use std::sync::Arc;
 /// The program that runs if a scenario gives none: a majority vote in one round. Existing links
 /// without a program rely on it, so it must never change.
 pub(crate) const DEFAULT_PROGRAM: &str = include_str!("default_program.py");
-
-/// The key that sets constants of the program, as in `constants=TIMEOUT:200,RETRIES:3`.
-pub const CONSTANTS_KEY: &str = "constants";
 
 /// The maximum length of a program, in characters.
 pub const PROGRAM_MAX: usize = 32_768;

@@ -1,0 +1,175 @@
+//! Formats the result table of a sweep as CSV. The numbers are computed in the module `table`.
+
+use crate::grid::Grid;
+use crate::measures;
+use crate::table::{Row, Share, Summary};
+use bivouac_protocol::Registry;
+use bivouac_protocol::rounding;
+use std::collections::BTreeSet;
+
+/// The columns of a sweep's result table: the settings that vary, counts of runs, shares of runs
+/// with their confidence intervals, and distributions of numbers.
+#[derive(Clone, Debug)]
+pub struct Columns<'a> {
+    registry: &'static Registry,
+    keys: Vec<&'a str>,
+    shares: Vec<String>,
+    /// Which of the distributions `rounds` and `messages` are included.
+    lengths: Vec<&'a str>,
+    measures: BTreeSet<&'a str>,
+    /// The measures that the scenarios define themselves, even if no row has a value for them.
+    own_measures: Vec<&'a str>,
+    /// For measures that identify one of the run's values, such as a vote's winner: each pair of
+    /// measure name and letter that occurs in some run. Each pair gets a column.
+    letters: BTreeSet<(&'a str, &'a str)>,
+}
+
+/// The names of the two numbers that say how long a run took.
+const LENGTHS: [&str; 2] = ["rounds", "messages"];
+
+/// The suffixes of the five columns for a share: the number of matching runs, the number of judged
+/// runs, the share, and the bounds of its 95 % Wilson interval.
+pub const SHARE: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
+/// The suffixes of the six columns for a distribution: the number of values, their mean, three
+/// quantiles and the maximum.
+pub const DISTRIBUTION: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
+
+impl<'a> Columns<'a> {
+    /// Whether `name` is a column of the sweep `grid` that [`only`](Self::only) can select: a share
+    /// of runs such as `agreement_held`, or `rounds`, `messages` or a measure.
+    pub fn has(grid: &Grid, name: &str) -> bool {
+        LENGTHS.contains(&name)
+            || measures(grid.registry).any(|measure| measure.name == name)
+            || grid.own_measures().any(|measure| measure == name)
+            || grid.properties().flat_map(Share::names).any(|share| share == name)
+    }
+
+    /// Chooses the columns for the result table of the sweep `grid`: those for all its properties,
+    /// and those for every measure that occurs in `rows`.
+    pub fn of(grid: &'a Grid, rows: &'a [Row]) -> Self {
+        let first = grid.cells().first();
+        let keys = first.map(|cell| cell.values.iter().map(|(key, _)| key.as_str()).collect());
+        let values = rows.iter().flat_map(|row| &row.values);
+        let letters = values.flat_map(|(&name, counts)| counts.keys().map(move |&it| (name, it)));
+        Self {
+            registry: grid.registry,
+            letters: letters.collect(),
+            keys: keys.unwrap_or_default(),
+            shares: grid.properties().flat_map(Share::names).collect(),
+            lengths: LENGTHS.to_vec(),
+            own_measures: grid.own_measures().collect(),
+            measures: rows.iter().flat_map(|row| row.measures.keys().map(String::as_str)).collect(),
+        }
+    }
+
+    /// Keeps only the result columns that are listed in `names`, such as `agreement_held` or
+    /// `rounds`. The columns of the varied settings stay.
+    #[must_use]
+    pub fn only(self, names: &'a [String]) -> Self {
+        let chosen = |name: &&str| names.iter().any(|other| other == name);
+        let quantities = measures(self.registry).filter(|measure| !measure.is_value());
+        let declared = quantities.map(|measure| -> &'a str { measure.name });
+        Self {
+            registry: self.registry,
+            keys: self.keys,
+            shares: self.shares.into_iter().filter(|share| names.contains(share)).collect(),
+            lengths: LENGTHS.into_iter().filter(chosen).collect(),
+            measures: declared.chain(self.own_measures.iter().copied()).filter(chosen).collect(),
+            own_measures: self.own_measures,
+            letters: self.letters.into_iter().filter(|(name, _)| chosen(name)).collect(),
+        }
+    }
+
+    /// The keys of the settings that the sweep varies, which are the first columns.
+    pub fn keys(&self) -> &[&str] {
+        &self.keys
+    }
+
+    /// The names of the columns that give a share of the runs, such as `agreement_held`.
+    pub fn shares(&self) -> &[String] {
+        &self.shares
+    }
+
+    fn names(&self) -> Vec<String> {
+        let first = self.keys.iter().chain(&["runs", "refused", "errors", "at_limit"]);
+        let mut names: Vec<String> = first.map(ToString::to_string).collect();
+        for name in &self.shares {
+            names.extend(SHARE.map(|end| format!("{name}{end}")));
+        }
+        for name in self.lengths.iter().chain(&self.measures) {
+            names.extend(DISTRIBUTION.map(|end| format!("{name}{end}")));
+        }
+        names.extend(self.letters.iter().map(|(name, letter)| format!("{name}_{letter}")));
+        names
+    }
+
+    fn fields(&self, row: &Row) -> Vec<String> {
+        let mut fields: Vec<String> = self.keys.iter().map(|&key| quoted(&row.cell[key])).collect();
+        let at_limit = row.limits.values().sum();
+        fields.extend([row.runs, row.refused, row.errors, at_limit].map(|count| count.to_string()));
+        for name in &self.shares {
+            let Share { count, of, share, low, high } = row.share(name);
+            fields.extend([count.to_string(), of.to_string()]);
+            fields.extend([share, low, high].map(|number| real((of > 0).then_some(number))));
+        }
+        for name in self.lengths.iter().chain(&self.measures) {
+            fields.extend(row.summary(name).map(summary).unwrap_or_default());
+        }
+        for (name, letter) in &self.letters {
+            let count = row.values.get(name).and_then(|counts| counts.get(letter));
+            fields.push(count.unwrap_or(&0).to_string());
+        }
+        fields
+    }
+}
+
+fn summary(&Summary { n, mean, p50, p90, p99, max, .. }: &Summary) -> [String; 6] {
+    let int = |number: Option<u64>| number.map(|it| it.to_string()).unwrap_or_default();
+    [n.to_string(), real(mean), int(p50), int(p90), int(p99), int(max)]
+}
+
+fn real(number: Option<f64>) -> String {
+    number.map(|it| rounding::decimal(it, 6, &[0.0, 1.0])).unwrap_or_default()
+}
+
+/// Formats the table as CSV. Real numbers have at least six decimal places, and fields that do not
+/// apply are empty.
+pub fn csv(columns: &Columns, rows: &[Row]) -> String {
+    let lines = std::iter::once(columns.names()).chain(rows.iter().map(|row| columns.fields(row)));
+    lines.map(|fields| fields.join(",") + "\n").collect()
+}
+
+/// A text as one field of CSV. If a spreadsheet would take it for a formula, it gets an apostrophe
+/// in front. Numbers stay as they are.
+pub fn quoted(text: &str) -> String {
+    let number = text.parse::<f64>().is_ok_and(f64::is_finite);
+    let formula = !number && text.starts_with(['=', '+', '-', '@', '\t', '\r']);
+    let text = if formula { format!("'{text}") } else { text.into() };
+    if text.contains([',', '"', '\n', '\r']) {
+        return format!("\"{}\"", text.replace('"', "\"\""));
+    }
+    text
+}
+
+#[cfg(test)]
+mod tests {
+    use super::quoted;
+
+    #[test]
+    fn no_field_becomes_a_formula_or_several_fields() {
+        for (text, field) in [
+            ("=cmd|'/C calc'!A0", "'=cmd|'/C calc'!A0"),
+            ("+1+1", "'+1+1"),
+            ("-1+1", "'-1+1"),
+            ("@SUM(1)", "'@SUM(1)"),
+            ("\t=1", "'\t=1"),
+            ("=1,2", "\"'=1,2\""),
+            ("-5.25", "-5.25"),
+            ("a=b", "a=b"),
+            ("a \"b\"", "\"a \"\"b\"\"\""),
+            ("", ""),
+        ] {
+            assert_eq!(quoted(text), field);
+        }
+    }
+}

@@ -1,0 +1,467 @@
+//! The definition of a sweep: a scenario, the settings that vary, and how many seeds are run for
+//! each combination of their values. Such a combination is called a cell.
+
+use bivouac_protocol::Registry;
+use bivouac_protocol::monitor::Name;
+use bivouac_protocol::rewriting::{is_constant, plain_text, with_constants};
+use bivouac_protocol::{Algorithm, Scenario, Speed};
+use bivouac_scenario::Pairs;
+use bivouac_scenario::{Allowed, InputError, ParamType, Source};
+use bivouac_sim::rng::{Purpose, draw};
+use std::collections::BTreeSet;
+use std::ops::Range;
+use std::sync::OnceLock;
+
+/// The definition of a sweep: a base scenario, the settings that vary, and the number of seeds to
+/// run for each combination of their values.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Grid {
+    /// The list of algorithms with which the sweep's scenarios are parsed.
+    pub(crate) registry: &'static Registry,
+    /// The text of the base scenario, in which the varied settings are replaced for each
+    /// combination of values.
+    scenario: String,
+    /// The keys that vary, with their values; keys that vary together share an axis.
+    axes: Vec<Axis>,
+    /// The number of runs, each with its own seed, for each combination of settings.
+    seeds: u64,
+    /// If true, the sweep reports the simulated duration of every run, so no run may be computed by
+    /// the faster methods that skip the engine.
+    pub needs_duration: bool,
+    cells: Vec<Cell>,
+}
+
+/// One dimension of a sweep: one or more keys that vary together, and the list of values that they
+/// take.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Axis {
+    keys: Vec<String>,
+    values: Vec<Vec<String>>,
+}
+
+/// One cell of a sweep's grid: a combination of one value for each key that varies.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct Cell {
+    /// The varied keys with their values in this combination, in the order in which the sweep lists
+    /// the keys.
+    pub values: Vec<(String, String)>,
+    /// The text of the scenario with this combination of settings, without a seed.
+    text: String,
+    /// What is known from parsing this combination's scenario, such as its properties. It is
+    /// computed lazily, because a sweep may have a million combinations.
+    known: OnceLock<Known>,
+}
+
+/// What all runs with one combination of settings have in common, whatever their seeds.
+#[derive(Clone, Debug, PartialEq, Eq)]
+struct Known {
+    /// The scenario's seed, from which those of the runs derive.
+    seed: u64,
+    properties: Vec<Name>,
+    own_measures: Vec<Name>,
+}
+
+/// A unit of work in a sweep: a range of the runs for one combination of settings.
+#[derive(Clone, Debug, PartialEq, Eq)]
+pub struct SeedBlock {
+    /// The index of the combination of settings in [`Grid::cells`].
+    pub cell: usize,
+    /// The numbers of the runs within that combination of settings. Each run's seed is derived from
+    /// its number.
+    pub seeds: Range<u64>,
+}
+
+/// The number of runs in one unit of work (`SeedBlock`) of a sweep.
+const BLOCK: u64 = 64;
+/// The maximum number of combinations of settings in a sweep, and of seeds for each combination.
+const CELLS_MAX: usize = 1_000_000;
+const SEEDS_MAX: u64 = 1_000_000_000;
+const TOO_MANY: Allowed = Allowed::Entries { max: CELLS_MAX };
+
+impl Grid {
+    /// Defines a sweep from a scenario, the settings to vary (`axes`), and the number of seeds for
+    /// each combination of values. An axis is a text such as `n=4..16` or `strategy=flip,split` or,
+    /// for keys that vary together, `n-t=9-3,4-2`.
+    ///
+    /// # Errors
+    ///
+    /// If an axis is malformed, or there are too many combinations or seeds.
+    pub fn new(
+        registry: &'static Registry,
+        scenario: &str,
+        axes: &[String],
+        seeds: u64,
+    ) -> Result<Self, InputError> {
+        let axes =
+            axes.iter().map(|axis| read_axis(registry, axis)).collect::<Result<Vec<_>, _>>()?;
+        let scenario = plain_text(registry, scenario);
+        Self { registry, scenario, axes, seeds, needs_duration: false, cells: Vec::new() }
+            .with_cells()
+    }
+
+    fn with_cells(mut self) -> Result<Self, InputError> {
+        if !(1..=SEEDS_MAX).contains(&self.seeds) {
+            let allowed = Allowed::Type(ParamType::Int { min: 1, max: SEEDS_MAX });
+            return Err(InputError::value("seeds", &self.seeds.to_string(), allowed));
+        }
+        let mut seen = BTreeSet::new();
+        if let Some((key, _)) = self.keys().into_iter().find(|(key, _)| !seen.insert(*key)) {
+            return Err(InputError::value("vary", key, Allowed::Once));
+        }
+        let lengths = self.axes.iter().map(|axis| axis.values.len() as u128);
+        let count = lengths.fold(1, u128::saturating_mul);
+        if count > CELLS_MAX as u128 {
+            return Err(InputError::value("vary", &count.to_string(), TOO_MANY));
+        }
+        let mut cells = vec![Vec::new()];
+        for axis in &self.axes {
+            let extend = |cell: &Vec<(String, String)>| -> Vec<Vec<(String, String)>> {
+                let with = |values: &Vec<String>| {
+                    let pairs = axis.keys.iter().cloned().zip(values.iter().cloned());
+                    cell.iter().cloned().chain(pairs).collect()
+                };
+                axis.values.iter().map(with).collect()
+            };
+            cells = cells.iter().flat_map(extend).collect();
+        }
+        self.cells = cells.into_iter().map(|values| self.cell(values)).collect();
+        Ok(self)
+    }
+
+    /// Every combination of the varied settings, ordered so that the last setting changes fastest.
+    pub fn cells(&self) -> &[Cell] {
+        &self.cells
+    }
+
+    /// The keys that vary, in the order of the axes, each with its values.
+    pub fn keys(&self) -> Vec<(&str, Vec<&str>)> {
+        let mut keys = Vec::new();
+        for axis in &self.axes {
+            for (index, key) in axis.keys.iter().enumerate() {
+                let values = axis.values.iter().map(|values| values[index].as_str());
+                keys.push((key.as_str(), values.collect()));
+            }
+        }
+        keys
+    }
+
+    /// The names of the algorithms that occur in the sweep. There are several if `alg` is one of
+    /// the varied settings.
+    pub fn algorithms(&self) -> BTreeSet<String> {
+        let algorithm = |cell: &Cell| Pairs::of(&cell.text).get("alg").map(String::from);
+        self.cells.iter().filter_map(algorithm).collect()
+    }
+
+    /// Whether the sweep reports the simulated duration of this algorithm's runs. By default it
+    /// does not for fast algorithms, whose results are computed without simulating time.
+    pub fn has_duration(&self, algorithm: &Algorithm) -> bool {
+        self.needs_duration || algorithm.speed != Speed::Fast
+    }
+
+    /// The distinct names of the properties in all scenarios of the sweep, in the order of their
+    /// first occurrence.
+    pub fn properties(&self) -> impl Iterator<Item = &str> {
+        self.names(|known| &known.properties)
+    }
+
+    /// The distinct names of the measures that the sweep's scenarios define themselves, in addition
+    /// to those of their algorithms.
+    pub fn own_measures(&self) -> impl Iterator<Item = &str> {
+        self.names(|known| &known.own_measures)
+    }
+
+    /// Collects the names that `list` returns for each combination of settings, without
+    /// repetitions.
+    fn names(&self, list: fn(&Known) -> &Vec<Name>) -> impl Iterator<Item = &str> {
+        let mut seen = BTreeSet::new();
+        let all = self.cells.iter().flat_map(move |cell| list(self.known(cell)));
+        all.map(|name| &**name).filter(move |name| seen.insert(*name))
+    }
+
+    /// All units of work of the sweep in order. Together they cover every seed of every combination
+    /// of settings.
+    pub fn blocks(&self) -> impl Iterator<Item = SeedBlock> + '_ {
+        (0..self.block_count()).map(|number| self.block(number))
+    }
+
+    /// The number of units of work (`SeedBlock`) into which the sweep is divided.
+    pub fn block_count(&self) -> u64 {
+        self.cells.len() as u64 * self.seeds.div_ceil(BLOCK)
+    }
+
+    /// The block with the index `number`, which must be less than [`Self::block_count`].
+    pub fn block(&self, number: u64) -> SeedBlock {
+        let each = self.seeds.div_ceil(BLOCK);
+        let start = number % each * BLOCK;
+        let seeds = start..(start + BLOCK).min(self.seeds);
+        SeedBlock { cell: (number / each) as usize, seeds }
+    }
+
+    /// The scenarios of the runs numbered `seeds` for the combination of settings at index `cell`,
+    /// with `None` for each invalid one. If the combination is valid, its text is parsed only once.
+    pub(crate) fn scenarios(
+        &self,
+        cell: usize,
+        seeds: Range<u64>,
+    ) -> impl Iterator<Item = Option<Scenario>> {
+        let cell = &self.cells[cell];
+        let model = self.read(cell);
+        seeds.map(move |index| {
+            let again = model.as_ref().and_then(|model| model.with_seed(self.seed(cell, index)));
+            again.or_else(|| Scenario::parse(self.registry, &self.text(cell, index)).ok())
+        })
+    }
+
+    /// The scenario text, including the seed, of run number `index` for the combination of settings
+    /// `cell`.
+    pub fn text(&self, cell: &Cell, index: u64) -> String {
+        format!("{}&seed={}", cell.text, self.seed(cell, index))
+    }
+
+    /// The seed of run number `index` for the combination of settings `cell`.
+    pub fn seed(&self, cell: &Cell, index: u64) -> u64 {
+        draw(self.known(cell).seed, Purpose::SWEEP, &[index])
+    }
+
+    fn known<'a>(&self, cell: &'a Cell) -> &'a Known {
+        if cell.known.get().is_none() {
+            self.read(cell);
+        }
+        cell.known.get().expect("the cell was read")
+    }
+
+    /// Parses the scenario for the combination of settings `cell` with the base seed, and caches
+    /// its properties. Returns `None` if it is invalid, but still caches them, because it may be
+    /// valid with other seeds.
+    fn read(&self, cell: &Cell) -> Option<Scenario> {
+        let reading = Scenario::read(self.registry, &self.text_with(&cell.values), Source::File);
+        let is_valid = reading.errors.is_empty();
+        cell.known.get_or_init(|| {
+            let scenario = reading.scenario.as_ref();
+            let properties = scenario.map(Scenario::properties).unwrap_or_default();
+            Known {
+                seed: scenario.filter(|_| is_valid).map_or(1, |scenario| scenario.seed),
+                properties: properties.into_iter().map(|it| it.name).collect(),
+                own_measures: scenario.map(|it| it.own_measures.clone()).unwrap_or_default(),
+            }
+        });
+        reading.scenario.filter(|_| is_valid)
+    }
+
+    fn cell(&self, values: Vec<(String, String)>) -> Cell {
+        let pairs = Pairs::of(&self.text_with(&values)).without(|key, _| key == "seed");
+        Cell { values, text: pairs.to_string(), known: OnceLock::new() }
+    }
+
+    /// The text of the base scenario, with the keys in `values` set to the given values.
+    fn text_with(&self, values: &[(String, String)]) -> String {
+        let pairs = Pairs::of(&self.scenario).with(values.iter().cloned().collect());
+        with_constants(self.registry, pairs.to_string())
+    }
+}
+
+impl Cell {
+    /// The text of the scenario with this combination of settings, without a seed.
+    pub fn text(&self) -> &str {
+        &self.text
+    }
+}
+
+/// Parses an axis such as `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
+fn read_axis(registry: &Registry, text: &str) -> Result<Axis, InputError> {
+    let wrong = || InputError::value("vary", text, Allowed::Axis);
+    let (keys, values) = text.split_once('=').ok_or_else(wrong)?;
+    let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
+    // Validate the keys before the values, so that a long range is not expanded for a key that
+    // cannot exist.
+    let letters = |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+    if !keys.iter().all(|key| is_constant(registry, key) || (!key.is_empty() && letters(key)))
+        || values.contains('&')
+    {
+        return Err(wrong());
+    }
+    let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
+        Some((low, high)) => {
+            range(low, high).map_err(|allowed| InputError::value("vary", text, allowed))?
+        }
+        None => split_outside_brackets(values, ',').ok_or_else(wrong)?,
+    };
+    let value = |text: &String| {
+        let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'));
+        (!text.trim().is_empty()).then(|| list.unwrap_or(text.trim()).to_owned())
+    };
+    let values_of = |cell: String| {
+        let texts = if keys.len() == 1 { vec![cell] } else { split_outside_brackets(&cell, '-')? };
+        (texts.len() == keys.len()).then(|| texts.iter().map(value).collect())?
+    };
+    let values = cells.into_iter().map(values_of).collect::<Option<_>>().ok_or_else(wrong)?;
+    Ok(Axis { keys, values })
+}
+
+/// Splits `text` at each `separator` outside brackets and parentheses. Returns `None` if they are
+/// unbalanced. Brackets inside a quoted string are ignored.
+fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
+    let mut pieces = vec![String::new()];
+    let mut depth = 0_usize;
+    let mut is_quoted = false;
+    for character in text.chars() {
+        match character {
+            '\'' if depth > 0 => is_quoted = !is_quoted,
+            '[' | '(' if !is_quoted => depth += 1,
+            ']' | ')' if !is_quoted => depth = depth.checked_sub(1)?,
+            _ if character == separator && depth == 0 => {
+                pieces.push(String::new());
+                continue;
+            }
+            _ => {}
+        }
+        pieces.last_mut()?.push(character);
+    }
+    (depth == 0).then_some(pieces)
+}
+
+fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
+    let read = |text: &str| text.parse::<u64>().map_err(|_| Allowed::Axis);
+    let low = read(low)?;
+    let high = read(high)?;
+    match high.checked_sub(low) {
+        None => Err(Allowed::Axis),
+        Some(steps) if steps >= CELLS_MAX as u64 => Err(TOO_MANY),
+        Some(_) => Ok((low..=high).map(|value| value.to_string()).collect()),
+    }
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+    use crate::tests::REGISTRY;
+
+    fn grid(axes: &[&str], seeds: u64) -> Result<Grid, InputError> {
+        let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
+        Grid::new(&REGISTRY, "v=2&alg=om&n=4&t=1&seed=9", &axes, seeds)
+    }
+
+    #[test]
+    fn the_last_axis_varies_fastest_and_joined_keys_vary_together() {
+        let cells = |axes: &[&str]| -> Vec<String> {
+            let grid = grid(axes, 1).expect("a valid grid");
+            grid.cells().iter().map(|cell| cell.text().to_owned()).collect()
+        };
+        assert_eq!(cells(&["n=4..5", "t=0,1"]).len(), 4);
+        assert_eq!(cells(&["n=4..5", "t=0,1"])[1], "v=2&alg=om&n=4&t=1");
+        assert_eq!(cells(&["n-t=9-3,4-2"]), ["v=2&alg=om&n=9&t=3", "v=2&alg=om&n=4&t=2"]);
+    }
+
+    #[test]
+    fn commas_separate_values_and_a_list_has_brackets() {
+        for (axis, values) in [
+            ("loss=0.1", &["0.1"][..]),
+            ("delay=1.5ms, 2ms", &["1.5ms", "2ms"]),
+            ("faulty=[0,1],[],3", &["0,1", "", "3"]),
+            ("inputs=[[1,2]]", &["[1,2]"]),
+            ("schedule=x('a,]'),[y(a=1,b='..'),z]", &["x('a,]')", "y(a=1,b='..'),z"]),
+            ("edges-n=[0-1,1-2]-3,[0-1]-2", &["0-1,1-2", "0-1"]),
+        ] {
+            assert_eq!(grid(&[axis], 1).expect(axis).keys()[0].1, values);
+        }
+    }
+
+    #[test]
+    fn blocks_cover_every_seed_of_every_cell_once() {
+        let grid = grid(&["t=0..2"], 130).expect("a valid grid");
+        let blocks: Vec<SeedBlock> = grid.blocks().collect();
+        assert_eq!(blocks.len(), 9);
+        assert_eq!(blocks[2], SeedBlock { cell: 0, seeds: 128..130 });
+        assert_eq!((grid.block_count(), grid.block(8)), (9, blocks[8].clone()));
+    }
+
+    /// A sweep changes the seed of a parsed scenario instead of parsing each run's text, and both
+    /// must give the same scenario. In these cases the seed decides the number and ids of the
+    /// traitors, the order, the inputs, and whether a lie is possible.
+    #[test]
+    fn the_scenarios_of_a_cell_are_those_of_its_texts() {
+        for text in [
+            "v=2&alg=om&n=7&t=2&strategy=equivocate&faulty=random&order=random",
+            "v=2&alg=om&n=9&t=random&m=2",
+            "v=2&alg=om&n=7&faulty=1,3&seed=5&title=two",
+            "v=2&alg=om&n=5&t=2&faulty=random&schedule=alter-3-to-1-round-2-says-r",
+            "v=2&alg=om&n=6&t=0.4&faulty=random&rule=flat&schedule=drop-0-to-1-msg-1",
+            "v=2&alg=neighbours&n=9&graph=random&t=2&faulty=random&values=3&shares=1,2,3",
+            "v=2&alg=ben-or&n=8&t=random",
+            "v=2&alg=lottery&n=8&t=1&faulty=random",
+            "v=2&alg=om&n=3&t=4",
+        ] {
+            let grid = Grid::new(&REGISTRY, text, &[], 40).expect("a grid");
+            let read = |index| Scenario::parse(&REGISTRY, &grid.text(&grid.cells()[0], index)).ok();
+            let each: Vec<_> = (0..40).map(read).collect();
+            assert_eq!(each.iter().any(Option::is_some), !text.ends_with("t=4"), "{text}");
+            assert_eq!(grid.scenarios(0, 0..40).collect::<Vec<_>>(), each, "{text}");
+        }
+    }
+
+    /// For each combination of settings, valid or not, the sweep's scenarios must equal those that
+    /// come from parsing the complete text.
+    #[test]
+    fn the_runs_of_a_cell_do_not_depend_on_the_form_of_its_text() {
+        let packed = "v=1&z=S8xJt83PVcuzNVErsTVUK05NTbE1NwcA";
+        let checked = "alg=om&n=4&t=1&seed=8";
+        let checked = format!("v=2&c={}&{checked}", bivouac_scenario::checksum(checked));
+        let mut cells = 0;
+        let mut invalid = 0;
+        for (text, axes) in [
+            ("v=2&alg=om&n=4&t=1&seed=9", vec!["n=2..9", "t=0..5"]),
+            ("v=2&alg=om&n=4&seed=9&title=two&t=1", vec!["seed=1,02,7,x", "strategy=flip,nothing"]),
+            ("seed=5&v=2&alg=om&n=4", vec!["t=0..2"]),
+            ("v=2&alg=om&n=4&seed=3&seed=4", vec!["t=0..2"]),
+            (checked.as_str(), vec!["n=4..6"]),
+            (packed, vec!["n=4..6"]),
+            ("v=1&alg=gossip&n=9&e=1", vec!["alg=gossip,lottery,om,none", "until=1ms,x"]),
+            ("nonsense", vec!["n=4..5"]),
+        ] {
+            let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
+            let grid = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
+            assert!(grid.cells().iter().all(|cell| cell.known.get().is_none()), "read in advance");
+            for (index, cell) in grid.cells().iter().enumerate() {
+                let (whole, plain) = pair_by_pair(&plain_text(&REGISTRY, text), &cell.values);
+                let seed = Scenario::parse(&REGISTRY, &whole).map_or(1, |scenario| scenario.seed);
+                let run = |index| format!("{plain}&seed={}", draw(seed, Purpose::SWEEP, &[index]));
+                let texts: Vec<String> = (0..3).map(run).collect();
+                let read: Vec<_> =
+                    texts.iter().map(|text| Scenario::parse(&REGISTRY, text).ok()).collect();
+                // The result must not depend on which method of a fresh grid is called first.
+                let again = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
+                assert_eq!(again.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
+                assert_eq!((0..3).map(|i| grid.text(cell, i)).collect::<Vec<_>>(), texts);
+                assert_eq!(grid.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
+                cells += 1;
+                invalid += usize::from(read[0].is_none());
+            }
+        }
+        assert!(invalid > 10 && cells - invalid > 30, "{invalid} of {cells} are invalid");
+    }
+
+    /// A simple reference implementation for building the text of one combination of settings.
+    /// Returns the text with and without the scenario's seed.
+    fn pair_by_pair(scenario: &str, values: &[(String, String)]) -> (String, String) {
+        let key = |pair: &&str| pair.split('=').next().unwrap_or_default().to_owned();
+        let varied = |pair: &&str| values.iter().any(|(other, _)| *other == key(pair));
+        let stored = scenario.split('&').filter(|pair| !key(pair).is_empty() && !varied(pair));
+        let stored = stored.map(ToString::to_string);
+        let set = values.iter().map(|(key, value)| format!("{key}={value}"));
+        let pairs: Vec<String> = stored.chain(set).collect();
+        let plain: Vec<String> =
+            pairs.iter().filter(|pair| !pair.starts_with("seed=")).cloned().collect();
+        (pairs.join("&"), plain.join("&"))
+    }
+
+    #[test]
+    fn an_invalid_axis_is_refused_with_its_text() {
+        for axis in ["n", "n=5..4", "n=", "n-t=9-3,4", "n=1..99999999999", "n=4,", "t=[1", "t=1]"] {
+            let error = grid(&[axis], 1).expect_err("no axis");
+            assert_eq!((error.key.as_str(), error.got.as_str()), ("vary", axis));
+        }
+        assert!(grid(&["n=4..5"], 0).is_err());
+        let twice = grid(&["n-t=9-3,4-2", "t=0..2"], 1).expect_err("two axes of t");
+        assert_eq!((twice.got.as_str(), twice.allowed), ("t", Allowed::Once));
+    }
+}

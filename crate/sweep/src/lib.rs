@@ -1,0 +1,85 @@
+//! Sweeps, which run a scenario with every combination of some varied settings, each with many
+//! seeds, and total the results. One combination is called a cell, and all of them the grid.
+//!
+//! The work is divided into blocks, each of which is some of the seeds of one combination. Blocks
+//! may be run in any order, on any number of threads or machines, because all totals are integers
+//! and so do not depend on the order. Threads and files are up to the caller.
+
+mod columns;
+mod grid;
+mod sample;
+mod sums;
+mod table;
+
+pub use bivouac_protocol::run_result::RunResult;
+pub use columns::{Columns, DISTRIBUTION, SHARE, csv, quoted};
+pub use grid::{Cell, Grid, SeedBlock};
+pub use sample::{ERROR, RunSet, fact, sample, sample_by};
+pub use sums::Sums;
+pub use table::{Row, Share, Summary, rows};
+
+use bivouac_protocol::Registry;
+use bivouac_protocol::Scenario;
+use bivouac_protocol::report::Measure;
+use bivouac_sim::MILLISECOND;
+
+/// The measure for the time of a run's last event, rounded to milliseconds. See
+/// [`Grid::has_duration`].
+pub const DURATION: Measure =
+    Measure { name: "duration_ms", unit: "milliseconds", algorithms: &[] };
+
+/// Every measure that a sweep's table may contain: the duration of a run, and the measures that the
+/// algorithms report.
+pub fn measures(registry: &'static Registry) -> impl Iterator<Item = &'static Measure> {
+    std::iter::once(&DURATION).chain(&registry.measures)
+}
+
+/// Executes the runs of `block`, and returns their results in seed order. A result is `None` if its
+/// scenario is invalid or too large. Messages are simulated only if there is no faster way, or if
+/// the sweep needs durations.
+pub fn results(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
+    let result = if grid.needs_duration { RunResult::with_duration } else { RunResult::of };
+    results_by(result, grid, block)
+}
+
+/// Like [`results`], but always uses the engine. Tests compare the two.
+#[doc(hidden)]
+pub fn results_by_engine(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
+    results_by(RunResult::by_engine, grid, block)
+}
+
+fn results_by(
+    result: impl Fn(Scenario) -> Option<RunResult>,
+    grid: &Grid,
+    block: &SeedBlock,
+) -> Vec<Option<RunResult>> {
+    let scenarios = grid.scenarios(block.cell, block.seeds.clone());
+    let measured = |scenario: Scenario| {
+        let has_duration = grid.has_duration(scenario.protocol.algorithm());
+        let mut result = result(scenario)?;
+        if let Some(ticks) = result.duration.take().filter(|_| has_duration) {
+            result.measures.insert(DURATION.name.into(), (ticks + MILLISECOND / 2) / MILLISECOND);
+        }
+        Some(result)
+    };
+    scenarios.map(|scenario| scenario.and_then(measured)).collect()
+}
+
+#[cfg(test)]
+mod tests {
+    use bivouac_algorithms::{ben_or, generals, gossip, lottery, neighbours};
+    use bivouac_protocol::{Protocol, Registry};
+    use std::sync::LazyLock;
+
+    /// The registry of the protocols that the unit tests use.
+    pub(crate) static REGISTRY: LazyLock<Registry> = LazyLock::new(|| {
+        let protocols: [&dyn Protocol; _] = [
+            &generals::OralMessages,
+            &neighbours::NEIGHBOURS,
+            &ben_or::BenOr,
+            &gossip::Gossip,
+            &lottery::Lottery,
+        ];
+        Registry::new(&protocols, &[], None)
+    });
+}
