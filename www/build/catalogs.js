@@ -14,8 +14,7 @@ const ON_DEMAND = ['programs', 'lessons'];
  * settings", "How it works" and the checker. The first download has only the main value of each (a
  * title or label), without its Fluent attributes.
  */
-const LATER =
-  /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story)$)/;
+const LATER = /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story)$)/;
 
 /**
  * The source code of one dynamic import for each language and each separately downloaded group of

@@ -221,10 +221,10 @@ test('a reader adds the missing line, and then no run breaks the program', async
   await expect(outcomeOf(page)).toContainText('A node passes the order on');
 
   await page.goto('./#lesson=own-rule.3');
-  await expect(page.getByRole('heading', { name: 'Every run' })).toBeVisible();
+  await expect(page.getByRole('heading', { name: 'Is it correct?' })).toBeVisible();
   await page.locator('[data-answer=yes]').click();
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('The program holds in every run');
+  await expect(outcomeOf(page)).toContainText('A check that finds nothing is no proof');
 });
 
 /** What is wrong with the areas of the run and the text. This runs in the page. */

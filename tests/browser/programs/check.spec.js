@@ -19,6 +19,19 @@ const partsOf = (page) => ({
   steps: page.locator('.spacetime').getByRole('list', { name: 'Story' }).getByRole('button'),
 });
 
+/**
+ * Withholds the random runs from the workers, so that a check ends only if it is stopped.
+ * @param {import('@playwright/test').Page} page
+ */
+async function stallSearch(page) {
+  await page.evaluate(() => {
+    const { postMessage } = Worker.prototype;
+    Worker.prototype.postMessage = function (message) {
+      if (!message.request?.check_series) postMessage.call(this, message);
+    };
+  });
+}
+
 test('a newcomer gets a counterexample for the exercise with two clicks', async ({ page }) => {
   const { button, result, steps } = partsOf(page);
   await page.goto('./#v=2&alg=om&n=4');
@@ -46,6 +59,17 @@ test('the solved exercise says so, and leads to the first assignment', async ({ 
   await expect(page.getByText('You have solved it.')).toBeVisible();
   await page.locator('[data-action=next-exercise]').click();
   await expect(page.locator('.assignment-cases')).toBeAttached();
+  await expect(page.getByText('You have solved it.')).toBeHidden();
+});
+
+test('a check that is stopped does not solve the exercise', async ({ page }) => {
+  const { button, result } = partsOf(page);
+  await page.goto('./?view=code#v=2&alg=missing-line&n=4');
+  await stallSearch(page);
+  await button.click();
+  await expect(page.locator('.workbench .check-progress')).toBeVisible();
+  await button.click();
+  await expect(result).toContainText('That is no proof.');
   await expect(page.getByText('You have solved it.')).toBeHidden();
 });
 
@@ -87,13 +111,7 @@ test('OM(1) fails among three, and a search that takes long is stopped', async (
   await expect(story).toContainText(/General 1.*Validity is violated/s);
   await expect(story).not.toContainText(/Node \d|relay\(/);
 
-  // From now on the workers get no runs to check, so the search cannot end.
-  await page.evaluate(() => {
-    const { postMessage } = Worker.prototype;
-    Worker.prototype.postMessage = function (message) {
-      if (!message.request?.check_series) postMessage.call(this, message);
-    };
-  });
+  await stallSearch(page);
   await page.goto('./#v=2&alg=om&n=4&t=1');
   await expect(page.locator('#stage [role=option]')).toHaveCount(4);
   await expect(line).not.toContainText('Violated');

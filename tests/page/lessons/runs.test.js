@@ -219,3 +219,13 @@ test('no remark claims the time before the moment at which its step opens', () =
     }
   }
 });
+
+test('100 tries miss the late order that breaks a program, and 1,000 find it', () => {
+  const text = scenarioOf('own-rule', 2);
+  assert.equal(ask('breaks in 100 tries', text).answer, 'no');
+  const found = ask('breaks in 1000 tries', text).scenario ?? '';
+  assert.equal(ask('agreement', found).answer, 'violated');
+  const withoutLateOrder = found.replace(/inject-0-to-\d-round-2-[^,]*,/, '');
+  assert.equal(ask('agreement', withoutLateOrder).answer, 'held');
+  assertStates('own-rule', 100, 1000);
+});

@@ -55,8 +55,8 @@ function task(store, services, programs) {
 }
 
 /**
- * Returns true if the program has passed all test cases of its assignment, or if it solves the
- * introductory exercise without changing the `# bivouac:` line that says which faults are checked.
+ * Returns true if the program has passed all test cases of its assignment, or a whole check of the
+ * introductory exercise with the original `# bivouac:` line, which says which faults are checked.
  * @param {State} state
  */
 function isSolved(state) {
@@ -66,7 +66,8 @@ function isSolved(state) {
     return grades.length > 0 && grades.every((one) => one?.result === 'passed');
   const [model] = programIn(EXERCISE).split('\n');
   const { text } = state.program;
-  return isExercise(text) && text.startsWith(`${model}\n`) && report?.result === 'holds';
+  const hasPassed = report?.result === 'not_found' && !report.early_end;
+  return isExercise(text) && text.startsWith(`${model}\n`) && hasPassed;
 }
 
 /**

@@ -53,13 +53,20 @@ impl Evaluator<'_> {
         self.add(Object::List(list))
     }
 
+    /// The handle and the type of a record.
+    fn record(&self, value: Value) -> Option<(Handle, &'static str)> {
+        let handle = value.as_handle()?;
+        let Object::Record(kind, _) = self.heap.get(handle) else { return None };
+        Some((handle, kind))
+    }
+
     fn node_of(&self, record: Handle) -> Option<usize> {
         self.copies.as_ref()?.records.get(&record).copied()
     }
 
     /// `of` has no attribute `name`. Returns the field, if `of` stands for a node that has it.
     pub(super) fn missing_field(&mut self, of: Value, name: &Arc<str>) -> Result<Option<Value>> {
-        let Some(record) = of.as_handle() else { return Ok(None) };
+        let Some((record, _)) = self.record(of) else { return Ok(None) };
         if let Some(node) = self.node_of(record) {
             return self.copy_field(record, node, name);
         }
@@ -72,7 +79,7 @@ impl Evaluator<'_> {
 
     /// The code is about to see all attributes of `of` without naming them.
     pub(crate) fn complete_fields(&mut self, of: Value) -> Result<()> {
-        let Some(record) = of.as_handle() else { return Ok(()) };
+        let Some((record, _)) = self.record(of) else { return Ok(()) };
         let Some(node) = self.node_of(record) else { return Ok(()) };
         let copy = self.host.field(node, FIELD_NAMES)?;
         let FieldCopy::Value(Data::List(names)) = &*copy else { unreachable!("names are a list") };
@@ -158,7 +165,7 @@ impl Evaluator<'_> {
         self.copies.is_some()
             && self.mutable_handle(value).is_some()
             && self.member_name(value).is_none()
-            && !matches!(self.object(value), Some(Object::Record(NODE, _)))
+            && self.record(value).is_none_or(|(_, kind)| kind != NODE)
     }
 
     /// Whether two values are one object. In a property, two objects with the same content may be

@@ -5,8 +5,6 @@ def start(me):
         me.broadcast(me.input)
 
 def receive(me, message):
-    if message.sender == 0 and me.round > 1:
-        return
     if message.sender != me.id and message.sender not in me.heard:
         me.heard[message.sender] = message.value
         if message.sender == 0:
