@@ -72,6 +72,23 @@ fn within_the_bound_no_script_of_lies_breaks_oral_messages() {
     }
 }
 
+/// Lamport, Shostak and Pease 1982, Theorem 1.
+#[test]
+fn within_the_bound_no_strategy_breaks_oral_messages() {
+    for strategy in scenarios::choices("om", "strategy") {
+        for seed in 0..50 {
+            let mut pick = Pick::new(seed);
+            let m = pick.between(1, 2);
+            let n = 3 * m + 1;
+            let faulty = pick.ids(n, m);
+            let text = format!(
+                "alg=om&n={n}&faulty={faulty}&strategy={strategy}&order=random&seed={seed}"
+            );
+            assert!(!breaks(&generals(&text).recursive), "{text}");
+        }
+    }
+}
+
 /// Every table of lies of one traitor, silence included: for n = 3 some break OM(1), from n = 4 on
 /// none does.
 #[test]

@@ -464,13 +464,14 @@ fn the_command_reports_each_file_whatever_the_number_of_threads() {
     assert_eq!(call(&["check", files[1], "t=0", "--runs", "50"], "").code, 0);
 }
 
-/// Lamport, Shostak and Pease 1982: 3t generals do not tolerate t traitors.
+/// Lamport, Shostak and Pease 1982: 3t generals do not tolerate t traitors. Lessons ask with a
+/// hundred runs. Which of them fails depends on the seed and on the list of strategies.
 #[test]
-fn oral_messages_among_3t_generals_are_broken_within_twelve_runs() {
+fn oral_messages_among_3t_generals_are_broken_within_a_hundred_runs() {
     for t in 1..=4 {
         let checker = Checker::new(&REGISTRY, &format!("alg=om&n={}&t={t}", 3 * t)).unwrap();
         let finding =
-            search::best(&checker, 12).unwrap_or_else(|| panic!("nothing found for t = {t}"));
+            search::first(&checker, 100).unwrap_or_else(|| panic!("nothing found for t = {t}"));
         let case = checker.case(&finding).0;
         let property = checker.violation(&case).map(|it| it.property);
         assert!(matches!(property.as_deref(), Some("agreement" | "validity")), "{t}");
