@@ -70,13 +70,13 @@ function picker(seed) {
 }
 
 /**
- * 75 or more miners whose blocks come faster than the network delivers them fork all the time. With
- * many confirmations they send over a million messages, and the page ends the run at its limit of
+ * 75 or more miners whose blocks are less than ten delays apart fork often. With many confirmations
+ * or a selfish miner they send over a million messages, and the page ends the run at its limit of
  * memory. It then replaces its worker, which these tests cannot do.
  * @param {Record<string, string | undefined>} values
  */
 const exceedsMemory = ({ n, block_time: blockTime, delay }) =>
-  Number(n) >= 75 && Number(parseTime(delay ?? '')) > (parseTime(blockTime ?? '') || Infinity);
+  Number(n) >= 75 && 10 * Number(parseTime(delay ?? '')) > (parseTime(blockTime ?? '') || Infinity);
 
 for (const [index, { name, text }] of EXAMPLES.entries()) {
   test(`random changes of the controls of ${name} give runs without an error`, async () => {
