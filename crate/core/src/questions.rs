@@ -542,7 +542,8 @@ mod tests {
 
     #[test]
     fn the_removed_question_about_every_run_is_refused_with_its_replacement() {
-        let (removed, replacement) = ("holds in every run", "breaks in 20000 tries is no");
+        let removed = "holds in every run";
+        let replacement = "breaks in 20000 tries is no";
         for question in ["Q", "Q is yes with n=4", "smallest n where Q"] {
             let allowed = Allowed::OneOf { values: vec![replacement.into()] };
             let error = InputError::value("question", removed, allowed);

@@ -279,7 +279,8 @@ fn conditions(scenario: &Scenario) -> Vec<Condition> {
 /// reads `me.f`.
 fn broken_assumptions(scenario: &Scenario, _: &Trace, faults: &RunFaults) -> Vec<Extension> {
     let config: &ProgramConfig = scenario.config();
-    let (f, count) = (config.f, faults.count());
+    let f = config.f;
+    let count = faults.count();
     let is_broken = count > f && config.program.attributes().contains("f");
     Vec::from_iter(is_broken.then(|| Extension::new(Assumption::FewFaulty { f, faulty: count })))
 }

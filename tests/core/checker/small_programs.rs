@@ -36,7 +36,8 @@ fn floodset_needs_one_round_more_than_there_are_crashes() {
 
 #[test]
 fn brachas_broadcast_needs_its_amplification() {
-    let (bracha, settings) = (library("reliable-broadcast"), "trusted=1,2,3");
+    let bracha = library("reliable-broadcast");
+    let settings = "trusted=1,2,3";
     assert!(passes(&bracha, settings));
     let mutant = changed(&bracha, " or len(me.readies[value]) > me.f", "");
     assert_eq!(violated(&mutant, settings), "termination");
