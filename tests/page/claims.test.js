@@ -92,6 +92,8 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     neighbours,
     'neighbours&n=9&t=1&strategy=crash&update=sync&tie=own&inputs=a,a,a,b,b,b,b,b,b',
   ],
+  ['a vote on many values', neighbours, 'neighbours&n=64&values=8&update=sync&rounds=3'],
+  ['reports through many generals', generals, 'om&n=6&m=4&t=1&messengers=each'],
   ['offline generals', generals, 'om&n=6&faulty=4&strategy=equivocate&churn=0.3&seed=8', 55_000],
   ['late orders', generals, 'om&n=3&m=1&schedule=crash-0-at-0ms,restart-0-at-50ms', 55_000],
   ['a second traitor', generals, 'om&n=4&t=1&schedule=corrupt-0-at-1ms'],

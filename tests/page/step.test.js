@@ -4,10 +4,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
 import { kindOf } from '../../www/trace/fields.js';
+import { headlineOf } from '../../www/views/story/headline.js';
 import { stepFrom } from '../../www/views/story/step.js';
 import { play } from './support/player.js';
 import { scenarios } from './support/scenarios.js';
-import { load, sentenceIn, storeAt, storyTexts } from './support/store.js';
+import { load, sentenceIn, storeAt, textOf } from './support/store.js';
 
 /** @import { Store } from '../../www/store/store.js' */
 
@@ -29,12 +30,13 @@ for (const text of [
 ]) {
   test(`steps tell every entry and the events between, and go back the same way: ${text}`, () => {
     const stops = [storeAt(text, 0)];
-    const story = storyTexts(load(text));
-    while (sentenceIn(stops[stops.length - 1]) !== story.at(-1))
+    const run = load(text);
+    const story = run.ui.story(run).map(headlineOf).map(textOf);
+    while (stops[stops.length - 1].state().entry !== story.length - 1)
       stops.push(stepped(stops[stops.length - 1], 1));
     const told = stops.map(sentenceIn);
     assert.deepEqual(
-      told.filter((_, i) => !stops[i].state().isStep),
+      told.filter((_, i) => !stops[i].state().headline),
       story,
     );
     assert.ok(told.some((sentence) => !story.includes(sentence)));

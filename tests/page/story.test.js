@@ -1,16 +1,16 @@
-// The stories of real runs. They are compared with the core's report and with the trace, and played
-// with a clock that the test moves.
+// The stories of real runs. They are compared with the core's report and with the trace.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { setLanguage } from '../../www/i18n/index.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { tickOf } from '../../www/trace/time.js';
-import { storyOf, currentEntry } from '../../www/views/story/shown.js';
+import { headlineOf } from '../../www/views/story/headline.js';
+import { storyOf } from '../../www/views/story/shown.js';
 import { badges, labelOf, verdicts } from '../../www/views/verdicts.js';
+import { PLAIN_VIOLATIONS } from './claims/oracles/shared/verdicts.js';
 import { parse } from './support/core.js';
 import { sampleOf } from './support/long.js';
-import { FRAME_MS, play } from './support/player.js';
 import { endingOf, load, momentOf, storeAt } from './support/store.js';
 import { storyTexts, textOf } from './support/store.js';
 import { markupOf } from './support/template.js';
@@ -141,19 +141,22 @@ function compareWithReport(run, text) {
   if (ordinary) assert.match(endingOf(run), /won, although more nodes started with/, text);
   const violations = run.report.violations.filter((one) => one !== ordinary);
   const violatedAt = violations.map((one) => Math.min(tickOf(one), header.ticks));
+  /** @type {(said: string, property: string) => boolean} */
+  const tells = (said, property) =>
+    said.includes(labelOf(header, property, 'violated')) || PLAIN_VIOLATIONS[property]?.test(said);
   violations.forEach(({ property }, i) => {
-    const label = labelOf(header, property, 'violated');
-    const first = story.find(({ wrong }) => wrong?.includes(label));
-    assert.equal(first?.tick, violatedAt[i], `${label}: ${text}`);
+    const first = story.find((entry) => entry.wrong && tells(textOf(entry), property));
+    assert.equal(first?.tick, violatedAt[i], `${property}: ${text}`);
   });
   for (const { tick, wrong } of story.slice(0, -1))
     assert.ok(!wrong || violatedAt.includes(tick), text);
-  const last = story[story.length - 1];
-  for (const { name } of header.properties) {
-    const isTold = textOf(last).includes(labelOf(header, name, 'violated'));
-    const isViolated = run.report.verdict[name] === 'violated' && name !== ordinary?.property;
-    assert.equal(isTold, isViolated, `${name}: ${text}`);
-  }
+  const { wrong = '' } = headlineOf(story.at(-1));
+  const told = header.properties.filter(({ name }) => tells(wrong, name));
+  assert.deepEqual(
+    told.map(({ name }) => run.report.verdict[name]),
+    violations.length > 0 ? ['violated'] : [],
+    text,
+  );
   for (const { kind, tick } of run.index.faults.all)
     assert.ok(kind === 'request' || ticks.includes(tick), `${kind}: ${text}`);
 }
@@ -191,21 +194,12 @@ for (const [family, kinds] of Object.entries(FAMILIES)) {
 
 const PLAYABLE = EXAMPLES.filter(({ text }) => parse(text).valid.cost.band !== 'refuse');
 
-test('played at 1x, every example shows each entry for at least two seconds', () => {
+test('every example has a short Story, and headlines of at most 100 characters', () => {
   for (const { name, text } of sampleOf(PLAYABLE, 4)) {
-    /** @type {number[]} */
-    const shownFor = [];
-    const end = play(text, {
-      isAtOnce: true,
-      onFrame(store) {
-        const index = currentEntry(store.state(), storyOf(store.state(), store.run()));
-        shownFor[index] = (shownFor[index] ?? 0) + FRAME_MS;
-      },
-    });
-    const story = storyOf(end.state(), end.run());
-    assert.equal(shownFor.length, story.length, name);
-    // The last entry stays.
-    story.slice(0, -1).forEach((_, i) => assert.ok(shownFor[i] >= 2000, `${name}, entry ${i}`));
+    const store = storeAt(text, 0);
+    const story = storyOf(store.state(), store.run());
+    for (const headline of story.map(headlineOf).map(textOf))
+      assert.ok(headline.length <= 100, headline);
     assert.ok(story.length >= 3 && story.length <= 14, `${name} has ${story.length} entries`);
   }
 });

@@ -3,47 +3,29 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chainOf } from '../../www/algorithms/lottery/chain.js';
-import { playbackSpeedAt, playbackSections, playedFor } from '../../www/trace/playback-speed.js';
+import { playbackScale } from '../../www/trace/playback-speed.js';
 import { spreadOut } from '../../www/trace/time-scale.js';
 import { windowOf } from '../../www/views/events.js';
 import { REFUSED, goldens } from './support/scenarios.js';
 import { load } from './support/store.js';
 
-test('a long run plays in a minute and a half, a short one slowly enough to watch', () => {
-  const long = load('v=2&alg=om&n=9&t=3').trace;
-  assert.ok(long.header.ticks / playbackSpeedAt(long, 0) <= 90_001);
-  const short = load('v=2&alg=om&n=4&t=1').trace;
-  assert.ok(short.header.ticks / playbackSpeedAt(short, 0) >= 3_000);
+test('each shipped run plays neither too fast nor too slowly', () => {
+  for (const { name, scenario } of goldens().filter(({ digest }) => digest !== REFUSED)) {
+    const run = load(scenario);
+    const { ticks, program } = run.trace.header;
+    const { length, moment } = playbackScale(run, ticks);
+    assert.ok(
+      length >= 2500 && length <= (program?.wake ? 90_000 : 25_000),
+      `${name}: ${length} ms`,
+    );
+    assert.equal(moment(length), ticks, name);
+  }
 });
 
-test('each part of each shipped run plays neither too fast nor too slowly', () => {
-  const runs = goldens().filter(({ digest }) => digest !== REFUSED);
-  for (const { name, scenario } of runs) {
-    const run = load(scenario);
-    const { trace } = run;
-    const stretches = playbackSections(trace);
-    assert.deepEqual(
-      stretches.map(({ from }) => from),
-      [0, ...stretches.slice(0, -1).map(({ to }) => to)],
-      name,
-    );
-    assert.equal(stretches.at(-1)?.to, trace.header.ticks, name);
-    for (const { from, to, pace } of stretches) {
-      let ms = 0;
-      for (let tick = from; playedFor(run, tick, 20) <= to && tick < to; ms += 20)
-        tick = playedFor(run, tick, 20);
-      // The time in which nodes only connect may be short.
-      const least = to < trace.header.ticks ? 0 : 2_500;
-      assert.ok(ms >= least && ms <= 90_001, `${name}: ${from} to ${to} takes ${ms} ms`);
-      assert.equal(playbackSpeedAt(trace, from), pace, name);
-    }
-  }
-  const mining = load('v=2&alg=lottery&n=4&blocks=1');
-  const [mined] = chainOf(mining).blocks;
-  assert.equal(playedFor(mining, 1, 1000), mined.tick, 'the wait for a block is short');
-  const spread = goldens().find(({ name }) => name === 'crash-gossip')?.scenario ?? '';
-  const [prelude, gossip] = playbackSections(load(spread).trace);
-  assert.ok(prelude.pace > gossip.pace);
+test('the wait for a block is short', () => {
+  const run = load('v=2&alg=lottery&n=4&blocks=1&block_time=10min');
+  const [mined] = chainOf(run).blocks;
+  assert.ok(playbackScale(run, run.trace.header.ticks).height(mined.tick) <= 2001);
 });
 
 test('the log shows its first and its last row, however many there are', () => {

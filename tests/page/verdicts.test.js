@@ -150,7 +150,7 @@ test('a node that decides otherwise and crashes violates agreement, in badge and
     ),
   );
   assert.equal(shown(end).agreement, 'violated');
-  assert.match(ending, /A ×1 · B ×2\. Agreement is violated\.$/);
+  assert.match(ending, /^Agreement is violated\. .* A ×1 · B ×2\.$/);
 });
 
 test('a false invariant is shown beside the properties of consensus', () => {
@@ -163,7 +163,7 @@ test('a false invariant is shown beside the properties of consensus', () => {
     termination: 'held',
     invariant_never: 'violated',
   });
-  assert.match(ending, /agree on A\. “Never” does not hold\.$/);
+  assert.match(ending, /^“Never” does not hold\. .* agree on A\.$/);
 });
 
 test('the last sentence claims nothing about inputs that differ or are tied', () => {

@@ -7,7 +7,7 @@ import { withParams } from '../trace/scenario.js';
 import { asPng, asSvg } from '../ui/picture.js';
 import { plainText } from '../ui/values.js';
 import { figuresOf } from '../views/figures.js';
-import { sentenceOf } from '../views/story/sentence.js';
+import { sentenceOf } from '../views/story/headline.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */

@@ -29,7 +29,7 @@ import * as controls from '../views/controls.js';
 import * as notices from '../views/notices.js';
 import * as undo from '../views/undo.js';
 import * as verdicts from '../views/verdicts.js';
-import * as narration from '../views/story/sentence.js';
+import * as narration from '../views/story/headline.js';
 import * as actions from '../views/stage/actions.js';
 import * as stage from '../views/stage/view.js';
 import { worlds } from '../views/index.js';

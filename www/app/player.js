@@ -1,14 +1,13 @@
 // Playback: converts real time into ticks and dispatches `tick` in each frame while `state.playing`
 // is set. This is the only code that moves the playhead without user input.
 //
-// Playback slows down where necessary, so that the user has time to read each story entry before
-// the next one appears.
+// The player also times the headline. Playback waits only for the remarks of a lesson.
 
-import { playedFor, startOf } from '../trace/playback-speed.js';
-import { longestRun } from '../store/state.js';
-import { sentences } from '../ui/events.js';
+import { HEADLINE_MS, playbackScale } from '../trace/playback-speed.js';
+import { isReplaying, longestRun } from '../store/state.js';
 import { plainText } from '../ui/values.js';
-import { currentEntry, storyOf } from '../views/story/shown.js';
+import { headlineOf, statusSince } from '../views/story/headline.js';
+import { shownEntry, storyOf } from '../views/story/shown.js';
 
 /** @import { Entry } from '../views/story/entries.js' */
 /** @import { State } from '../store/state.js' */
@@ -23,19 +22,47 @@ import { currentEntry, storyOf } from '../views/story/shown.js';
 const GAP_MAX_MS = 250;
 /** With reduced motion, the playhead moves in discrete steps at this interval. */
 const STEP_MS = 800;
-/** The reading time of a story entry at speed 1x: the time per character, and the minimum. */
+/** The time to read one character of a remark at speed 1x. */
 const CHARACTER_MS = 45;
-const ENTRY_MS_MIN = 2000;
+/** The playing time of a quick replay. */
+const REPLAY_MS = 2500;
 
 /**
- * The time to read a story entry, in ms at speed 1x.
- * @param {Entry | undefined} entry
- * @returns {number}
+ * What the headline shows during playback.
+ * @typedef {object} Reading
+ * @property {Entry} [entry] the last entry of the Story that it has shown
+ * @property {string} [status] the run's status, if that has replaced the entry
+ * @property {number} left how much longer it stays, in ms
  */
-function readingTime(entry) {
-  if (!entry) return 0;
-  const { length } = plainText(sentences(entry.text, entry.wrong));
-  return Math.max(CHARACTER_MS * length, ENTRY_MS_MIN);
+
+/**
+ * Whether playback waits while an entry is read. It does for a lesson's remark, unless the user has
+ * changed the step's settings and wants to see the result.
+ * @param {State} state
+ * @param {Entry} [entry]
+ */
+const pausesFor = ({ lesson }, entry) =>
+  entry?.isRemark && Object.keys(lesson?.settings ?? {}).length === 0;
+
+/**
+ * Replaces the headline once it has been read, or has become false. Entries tell of the past, so
+ * only a status can become false.
+ * @param {Reading} reading
+ * @param {State} state
+ * @param {Run} run
+ * @returns {Reading}
+ */
+function nextReading(reading, state, run) {
+  const entry = shownEntry(state, run);
+  const isNew = entry?.tick !== reading.entry?.tick || entry?.text !== reading.entry?.text;
+  if (isNew && entry?.isRemark) {
+    const ms = Math.max(CHARACTER_MS * plainText(entry.text).length, HEADLINE_MS);
+    return { entry, left: ms / state.speed };
+  }
+  if (reading.left > 0 && !reading.status) return reading;
+  const status = statusSince(reading.entry, state, run);
+  if (status === reading.status && (reading.left > 0 || !isNew)) return reading;
+  return { entry, status: isNew ? undefined : status, left: HEADLINE_MS };
 }
 
 /**
@@ -50,44 +77,28 @@ export function startPlayer(store, scheduler, reducedMotion) {
   let last = 0;
   /** The playhead, not rounded to a tick. */
   let exact = 0;
-  /**
-   * The index of the Story entry that is shown above the stage, and the time that the user has left
-   * to read it, in ms at speed 1x.
-   */
-  let reading = { index: -1, left: 0 };
+  /** @type {Reading} */
+  let reading = { left: 0 };
 
   /**
    * Moves the playhead for one frame.
    * @param {State} state
    * @param {Run} run
-   * @param {number} ms the elapsed real time, multiplied by the playback speed
+   * @param {number} ms the elapsed real time
    */
   function advance(state, run, ms) {
-    const story = storyOf(state, run);
-    const index = currentEntry(state, story);
-    const entry = story[index];
-    const next = story[index + 1];
-    // A new entry first appears in this frame, so the elapsed time does not count as reading time.
-    const left = index === reading.index ? reading.left : readingTime(entry) + ms;
-    reading = { index, left: left - ms };
-    if (reading.left > 0 && entry?.isRemark && next) return;
-    const played = playedFor(run, Math.max(exact, startOf(run.trace)), ms);
+    reading.left -= ms;
+    const ahead = storyOf(state, run).filter(({ tick }) => tick > exact);
+    if (reading.left > 0 && pausesFor(state, reading.entry) && ahead.length > 0) return;
+    const scale = playbackScale(run, state.ticks);
+    const speed = Math.max(state.speed, isReplaying(state) ? scale.length / REPLAY_MS : 0);
+    const played = scale.moment(scale.height(exact) + ms * speed);
     const wanted = reducedMotion() ? (run.index.nextTick(played - 1) ?? state.ticks) : played;
-    if (next && reading.left <= 0 && wanted > next.tick - 1) {
-      exact = next.tick;
-      store.dispatch({ type: 'tick', now: exact, entry: index + 1 });
-      return;
-    }
-    const distance = next ? Math.max(next.tick - 1 - exact, 0) : Infinity;
-    // With reduced motion the playhead jumps from event to event, so it waits instead of slowing
-    // down.
-    if (reducedMotion() && wanted > exact + distance) return;
-    const share = reading.left > 0 && !reducedMotion() ? ms / left : 1;
-    exact = Math.min(wanted, exact + distance * share);
-    // Once the user has had time to read the Story entry, stop setting `state.entry`, so that the
-    // sentence above the stage can show the run's current status instead.
-    const isShown = next && (reading.left > 0 || exact < entry?.tick + 1);
-    store.dispatch({ type: 'tick', now: exact, entry: isShown ? index : undefined });
+    const remark = ahead.find((entry) => pausesFor(state, entry));
+    exact = Math.min(wanted, remark?.tick ?? Infinity);
+    reading = nextReading(reading, { ...state, now: Math.round(exact), entry: null }, run);
+    const headline = reading.status ? { text: reading.status } : headlineOf(reading.entry);
+    store.dispatch({ type: 'tick', now: exact, headline });
   }
 
   /** @param {number} now */
@@ -103,17 +114,19 @@ export function startPlayer(store, scheduler, reducedMotion) {
     const passed = now - last;
     if (passed >= (reducedMotion() ? STEP_MS : 1)) {
       last = now;
-      const ms = reducedMotion() ? STEP_MS : Math.min(passed, GAP_MAX_MS);
-      advance(state, run, ms * state.speed);
+      advance(state, run, reducedMotion() ? STEP_MS : Math.min(passed, GAP_MAX_MS));
     }
     scheduler.update(update);
   }
 
   return store.subscribe((state, before) => {
-    if (!state.playing || before.playing) return;
+    const run = store.run();
+    const isSameRun = before.preview === state.preview;
+    if (!run || !state.playing || (before.playing && isSameRun)) return;
     // The entry that was visible while the run was paused counts as already read.
-    const isRead = before.scenario === state.scenario && before.lesson === state.lesson;
-    reading = { index: isRead ? currentEntry(before, storyOf(before, store.run())) : -1, left: 0 };
+    const isRead = isSameRun && before.lesson === state.lesson && before.now === state.now;
+    reading = nextReading({ left: 0 }, state, run);
+    if (isRead && before.phase === 'ready') reading.left = 0;
     scheduler.update(update);
   });
 }

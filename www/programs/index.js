@@ -15,6 +15,7 @@ import { controls } from './controls.js';
 import * as logTable from './log-table.js';
 import { manyRuns } from './many-runs.js';
 import { spacetime } from './spacetime.js';
+import { speedAt } from './speed.js';
 import { story } from './story.js';
 import * as toolbar from './toolbar.js';
 import './pen-styles.js';
@@ -36,6 +37,7 @@ export default {
   spacetime,
   toolbar: toolbar.mount,
   story,
+  speedAt,
   details: {
     node: ({ state: { now }, run }, node) => {
       const { header } = run.trace;

@@ -71,8 +71,8 @@ function startText(run) {
   if (settings.problem === 'custom' || isReplicatedLog(run.trace)) return participantsText(run);
   if (settings.problem !== 'generals') return inputsText(run);
   return sentences(
-    participantsText(run),
     t('story-sender', { value: valueText(run.trace.header, inputs[0]) }),
+    participantsText(run),
   );
 }
 

@@ -26,6 +26,10 @@
  */
 /** @typedef {{ text: string, picture: (size: Size) => Picture }} ShownResult */
 /** @typedef {Mount<{ commands: Commands }>} View */
+/**
+ * @typedef {(run: Run, tick: number) => number | false} SpeedAt the playback speed in ticks per real
+ *   millisecond; false for the run's base speed
+ */
 
 /**
  * Everything that the page needs to present one algorithm. `valid` is the validated scenario from
@@ -59,6 +63,7 @@
  *   strategy
  * @property {(valid: ParsedScenario) => ShownResult | null} [resultWithoutRun] the result of a
  *   scenario that has too many messages to simulate, if the core can compute it directly
+ * @property {SpeedAt} [speedAt] lets the uneventful parts of a run pass quickly
  * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
  *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it
  *   has changed since the last Story entry

@@ -3,7 +3,7 @@
 
 import { current, withPlayhead, withStep } from './history.js';
 import { SOURCES } from './sources.js';
-import { clampTick, NO_RUN, sameTarget } from './state.js';
+import { clampTick, isReplaying, NO_RUN, sameTarget } from './state.js';
 import {
   changedLesson,
   invitesActions,
@@ -36,6 +36,15 @@ const opensDetails = ({ lesson, view, preview }) =>
   !lesson && !(view === 'code' && preview?.valid?.has_program);
 
 /**
+ * Whether the user is at the end of a run in free play, or was there before a series of changes.
+ * @param {State} state
+ */
+function hasSeenEnd(state) {
+  if (state.isOpening) return state.opened?.isReplay;
+  return !state.lesson && (state.now >= state.ticks || isReplaying(state));
+}
+
+/**
  * One function for each type of action. It returns the parts of the state that change.
  * @type {{ [K in Action['type']]:
  *   (state: State, action: Extract<Action, { type: K }>) => Partial<State> }}
@@ -47,9 +56,10 @@ const CHANGES = {
     const history = state.isOpening ? state.history : withPlayhead(state.history, state.now);
     const kept = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
     const start = SOURCES[from].start?.(request, state) ?? { at: null, play };
+    const isReplay = Boolean(SOURCES[from].replays && start.at === 0 && hasSeenEnd(state));
     return {
       ...(staysInLesson ? {} : { lesson: null }),
-      opened: { text, from, edit, ...start },
+      opened: { text, from, edit, isReplay, ...start },
       comparison: compare ? { scenario: compare, runs: [] } : kept,
       isOpening: true,
       playing: false,
@@ -90,7 +100,8 @@ const CHANGES = {
       selection,
       picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,
       ...timelineOf(state, action),
-      playing: state.opened?.play === true,
+      playing: state.opened?.play === true && action.at < Infinity,
+      stop: state.opened?.isReplay ? { now: action.ticks, isQuick: true } : null,
     };
   },
   failed: (state, { notice }) => ({
@@ -103,23 +114,20 @@ const CHANGES = {
   tick: (state, action) => {
     const now = clampTick(state, action.now);
     const pause = nextActionTick(state);
-    if (now > pause) return { now: pause, playing: false };
-    const { entry = null } = action;
-    const { stop } = state;
-    if (stop && (now > stop.now || (now === stop.now && (entry ?? -1) >= (stop.entry ?? -1))))
-      return { now: stop.now, entry: stop.entry ?? null, playing: false };
-    return { now, entry, playing: state.playing && (now < state.ticks || entry !== null) };
+    const stop = now > pause ? { now: pause } : (state.stop ?? { now: state.ticks });
+    if (now < stop.now) return { now, entry: null, headline: action.headline ?? null };
+    return { now: stop.now, entry: stop.entry ?? null, headline: null, playing: false };
   },
-  seek: (state, { now, entry = null, isStep = false }) => ({
+  seek: (state, { now, entry = null, headline = null }) => ({
     now: clampTick(state, now),
     entry,
-    isStep,
+    headline,
     playing: false,
   }),
   play: (state, { on, stop = null }) => {
     if (!on || state.phase !== 'ready') return { playing: false };
     const again = state.now >= state.ticks ? { now: 0, entry: null } : {};
-    return { playing: true, stop, isStep: false, ...again };
+    return { playing: true, stop, headline: null, ...again };
   },
   speed: (_, { speed }) => ({ speed }),
   select: (state, { target, isOnStage }) => ({

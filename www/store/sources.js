@@ -14,6 +14,7 @@
  *   button "Undo" is offered
  * @property {boolean} [isSeamless] true if the old run stays on the stage while the new one is
  *   computed, unless that takes long
+ * @property {boolean} [replays] true if a user who has seen the old end gets the new end quickly
  * @property {Target['kind'][]} [keeps] the kinds of selection that carry over to the new run
  * @property {(request: OpenRequest, state: State) => Pick<Opened, 'at' | 'play'>} [start] where
  *   the run starts. By default, the run starts at the scenario's `at`, and plays if `request.play`
@@ -37,7 +38,13 @@ const fromChange = ({ edit, reducesMotion }, { lesson }) => ({
 });
 
 /** @type {Source} */
-const CHANGE = { isEdit: true, isMadeHere: true, keeps: ['node'], start: fromChange };
+const CHANGE = {
+  isEdit: true,
+  isMadeHere: true,
+  replays: true,
+  keeps: ['node'],
+  start: fromChange,
+};
 
 /**
  * How the page treats a scenario from each source.

@@ -24,9 +24,10 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {{ kind: 'node' | 'message', id: number }} Target what is selected or hovered
  */
 /**
- * @typedef {{ now: number, entry?: number }} Stop where playback should pause: a tick, and
- *   optionally the index of a story entry at that tick
+ * @typedef {{ now: number, entry?: number, isQuick?: boolean }} Stop where playback should pause: a
+ *   tick, and optionally the index of a story entry at that tick. `isQuick` fast-forwards to it
  */
+/** @typedef {{ text: string, wrong?: string }} Headline a plain sentence, or a red one */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
 /**
  * @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}` |
@@ -52,6 +53,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {number | null} at the tick at which the playhead starts; null to use the scenario's
  *   own `at`
  * @property {boolean} play true if playback starts as soon as the run is ready
+ * @property {boolean} isReplay true if the user changed a run at its end, and so gets the new end
+ *   quickly
  * @property {FaultEdit | null} edit the fault edit that produced the scenario
  */
 /**
@@ -115,10 +118,10 @@ import { clamp } from '../trace/clamp.js';
  * @property {number} ticks the last tick that the playhead can reach
  * @property {number | null} entry the index of the chosen story entry, which matters when several
  *   share the playhead's tick
- * @property {boolean} isStep true if the playhead was last moved with a step button or key, so the
- *   event at that tick is described above the stage
+ * @property {Headline | null} headline replaces the headline of the playhead's tick: the one that
+ *   the player is holding, or the event that the user has stepped to
  * @property {boolean} playing
- * @property {Stop | null} stop where playing pauses, after a presenter has pressed Page Down
+ * @property {Stop | null} stop where playing pauses, after Page Down or in a quick replay
  * @property {number} speed
  * @property {Target | null} selection
  * @property {Target | null} hover
@@ -155,8 +158,8 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'programsLoaded', programs: State['programs'] }
  *   | { type: 'editProgram', change: Partial<EditedProgram> }
- *   | { type: 'tick', now: number, entry?: number }
- *   | { type: 'seek', now: number, entry?: number, isStep?: boolean }
+ *   | { type: 'tick', now: number, headline?: Headline }
+ *   | { type: 'seek', now: number, entry?: number, headline?: Headline }
  *   | { type: 'play', on: boolean, stop?: Stop } | { type: 'speed', speed: number }
  *   | { type: 'select', target: Target | null, isOnStage?: boolean }
  *   | { type: 'pick', node: number | null }
@@ -192,8 +195,8 @@ export const NO_RUN = Object.freeze({
   now: 0,
   ticks: 0,
   entry: null,
-  isStep: false,
   playing: false,
+  headline: null,
   stop: null,
   selection: null,
   hover: null,
@@ -248,6 +251,12 @@ export const longestRun = (store) =>
     (longest, run) => (run.trace.header.ticks > (longest?.trace.header.ticks ?? 0) ? run : longest),
     store.run(),
   );
+
+/**
+ * Whether a changed run is being fast-forwarded to its end.
+ * @param {State} state
+ */
+export const isReplaying = ({ playing, stop }) => playing && stop?.isQuick === true;
 
 /**
  * The Python source of the current scenario; empty if it has no program.

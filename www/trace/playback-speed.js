@@ -1,117 +1,34 @@
-// Computes how fast a run plays at speed 1x. The aim is that a single message is slow enough to
-// follow, and a whole run is short enough for a lesson. The initial period in which nodes only
-// connect to each other plays faster.
+// Computes how fast a run plays at speed 1x. A single message should be slow enough to follow, the
+// main events should be far enough apart to read about them, and the whole run should be short.
 
-import { bisectRight } from 'd3-array';
-import { memoizeWeak } from './memoize.js';
-import { fieldHistory, hasStates } from './node-state.js';
+import { bisectRight, cumsum, pairs, range, rollup, sort, sum } from 'd3-array';
 import { byKind } from './events-by-kind.js';
+import { memoizeLast, memoizeWeak } from './memoize.js';
+import { linearScale, timeScaleOf } from './time-scale.js';
 import { parseTime } from './time.js';
+import { valueChanges } from './votes.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Run } from './run.js' */
 
-/**
- * A period of the run with a constant playback speed. `from` and `to` are ticks, and `pace` is in
- * ticks per real millisecond at 1x.
- * @typedef {{ from: number, to: number, pace: number }} PlaybackSection
- */
-
-/** How long a message normally takes to cross the screen, in real time. */
-const TRANSIT_MS = 1200;
-/** Short runs are slowed down, but only until a message takes this long to cross the screen. */
+/** How long a message normally takes to cross the screen. All times here are real time. */
+export const TRANSIT_MS = 1200;
+/** Playback is never so slow that a message takes longer than this. */
 const LONG_TRANSIT_MS = 3600;
-const LEAST_MS = 6000;
-const WHOLE_MS = 90000;
-/** The maximum playing time of the initial period in which nodes only connect. */
-const PRELUDE_MS = 4000;
-/** The playing time of the first round in a run whose trace has no messages. */
-const FIRST_ROUND_MS = 1500;
-const SAMPLE = 2000;
-/** The longest real time to wait for the next event while no message is in flight. */
+/** The playing time of a run at its base speed, before any part of it is fast-forwarded. */
+const BASE_MS = { min: 6000, max: 90_000 };
+/** The longest playing time of a run, unless it is a program with timers. */
+const WHOLE_MS = 24_000;
+/** How long a headline stays. Playback slows down to keep the Story's entries this far apart. */
+export const HEADLINE_MS = 2000;
+/** The longest wait for the next event while no message is in flight. */
 const IDLE_MS = 700;
-/** The longest real time to wait for the next event while only slow messages are in flight. */
+/** The longest wait for the next event of a program with timers while messages are in flight. */
 const WAITING_MS = 2500;
-/**
- * During periods without state changes, such as a series of heartbeats, playback is `speed` times
- * as fast. Such a period starts `after` message delays after one change, and ends `before` message
- * delays before the next.
- */
-const ROUTINE = { speed: 3, after: 5, before: 3 };
-
-/**
- * @param {Trace} trace
- * @param {number} from
- * @returns {number} the longest transit time, in ticks, among the first `SAMPLE` messages that
- *   depart after `from`
- */
-function transitTicks({ messages }, from) {
-  let longest = 1;
-  let left = SAMPLE;
-  for (let id = 0; id < messages.length && left > 0; id++) {
-    if (messages.departed[id] < from) continue;
-    left -= 1;
-    const transit = messages.arrived[id] - messages.departed[id];
-    if (transit < 0x7fffffff) longest = Math.max(longest, transit);
-  }
-  return longest;
-}
-
-/**
- * @param {Trace} trace
- * @param {number} from
- * @param {number} to
- * @returns {PlaybackSection}
- */
-function section(trace, from, to) {
-  const transit = transitTicks(trace, from);
-  const span = Math.max(1, to - from);
-  const usual = Math.max(transit / TRANSIT_MS, span / WHOLE_MS);
-  return { from, to, pace: Math.min(usual, Math.max(span / LEAST_MS, transit / LONG_TRANSIT_MS)) };
-}
-
-/**
- * The playback sections of a large vote among neighbours. Regions of equal value grow quickly at
- * first and then ever more slowly, so playback accelerates: each section has as many rounds as all
- * earlier ones together, but takes only slightly longer than the previous one.
- * @param {Trace} trace
- */
-function sectionsOfRounds({ header: { round_spans: spans } }) {
-  /** @type {PlaybackSection[]} */
-  const sections = [];
-  let first = 0;
-  while (first < spans.length) {
-    const next = Math.max(1, 2 * first);
-    const rounds = spans.slice(first, 2 * next > spans.length ? spans.length : next);
-    const { from } = rounds[0];
-    const { to } = rounds[rounds.length - 1];
-    const ms = (FIRST_ROUND_MS * rounds.length) / Math.max(first, 1) ** (2 / 3);
-    sections.push({ from, to, pace: Math.max(1, to - from) / ms });
-    first += rounds.length;
-  }
-  return sections;
-}
-
-/** The typical delay of a message, in ticks. */
-const delayOf = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { regions, settings } = trace.header;
-  return (regions.length === 0 && parseTime(settings.delay)) || transitTicks(trace, 0);
-});
-
-/** Divides a run into consecutive sections, each with its own playback speed. */
-export const playbackSections = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { ticks } = trace.header;
-  if (!trace.header.has_messages) return sectionsOfRounds(trace);
-  // A program with timers can run for any length of time, and a fault may change that length. So
-  // the speed depends only on the message delay, and stays the same after an edit.
-  if (trace.header.program?.wake) {
-    return [{ from: 0, to: ticks, pace: delayOf(trace) / TRANSIT_MS }];
-  }
-  const main = section(trace, startOf(trace), ticks);
-  const { from, pace } = main;
-  const prelude = from > 0 ? [{ from: 0, to: from, pace: Math.max(pace, from / PRELUDE_MS) }] : [];
-  return [...prelude, main];
-});
+/** How many messages and events of a large run are examined. */
+const SAMPLE = { messages: 2000, events: 10_000 };
+/** Three flashes, which WCAG 2.3.1 allows in one second, are six changes of colour. */
+const COLOUR_CHANGES_MAX = 6;
 
 /**
  * Finds where the interesting part of a run begins.
@@ -125,52 +42,99 @@ export function startOf(trace) {
 }
 
 /**
- * The playback speed at a tick, in ticks per real millisecond at 1x.
- * @param {Trace} trace
- * @param {number} tick
- * @returns {number}
+ * The ticks that a message needs: the longest transit time among the first messages. For a program
+ * with timers it is the setting `delay`, so that no fault changes it.
  */
-export function playbackSpeedAt(trace, tick) {
-  const all = playbackSections(trace);
-  return (all.find(({ to }) => tick < to) ?? all[all.length - 1]).pace;
-}
-
-/** The sorted ticks at which a node's state changes or a fault happens. */
-const changeTicks = memoizeWeak((/** @type {Pick<Run, 'trace' | 'index'>} */ { trace, index }) =>
-  Float64Array.from(
-    [...fieldHistory(trace).values(), index.faults.all].flat(),
-    ({ tick }) => tick,
-  ).sort(),
-);
-
-/**
- * @param {Pick<Run, 'trace' | 'index'>} run
- * @param {number} tick
- */
-function isRoutine(run, tick) {
-  const ticks = changeTicks(run);
-  const delay = delayOf(run.trace);
-  const next = ticks[bisectRight(ticks, tick - ROUTINE.after * delay)] ?? Infinity;
-  return hasStates(run.trace, tick) && next > tick + ROUTINE.before * delay;
-}
+export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
+  const { messages, header } = trace;
+  const delay = parseTime(header.settings.delay);
+  if (delay && header.program?.wake && header.regions.length === 0) return delay;
+  const start = startOf(trace);
+  let longest = 1;
+  let left = SAMPLE.messages;
+  for (let id = 0; id < messages.length && left > 0; id++) {
+    if (messages.departed[id] < start) continue;
+    left -= 1;
+    const transit = messages.arrived[id] - messages.departed[id];
+    if (transit < 0x7fffffff) longest = Math.max(longest, transit);
+  }
+  return longest;
+});
 
 /**
- * Advances the playhead by a span of real time. Idle periods, in which nodes only wait for a timer
- * or a block, are fast-forwarded.
- * @param {Pick<Run, 'trace' | 'index'>} run
- * @param {number} tick
- * @param {number} real the elapsed real time, in ms at speed 1x
- * @returns {number} the new tick
+ * The base speed of a run, in ticks per millisecond. Renderers use it to time short effects, which
+ * therefore pass more quickly where the run is fast-forwarded.
  */
-export function playedFor(run, tick, real) {
-  const { trace, index } = run;
-  const { program, ticks } = trace.header;
-  const ms = program?.wake && isRoutine(run, tick) ? ROUTINE.speed * real : real;
-  const usual = tick + ms * playbackSpeedAt(trace, tick);
-  const now = Math.floor(tick);
-  const from = index.previousTick(now + 1) ?? 0;
-  const to = index.nextTick(now) ?? ticks;
-  const waiting = program?.wake ? WAITING_MS : Infinity;
-  const longest = index.inFlight(now).length === 0 ? IDLE_MS : waiting;
-  return Math.max(usual, Math.min(to, tick + (ms * (to - from)) / longest));
+export const baseSpeed = memoizeWeak((/** @type {Trace} */ trace) => {
+  const transit = transitTicks(trace);
+  // A fault can change the length of a program with timers, but should not change its speed.
+  if (trace.header.program?.wake) return transit / TRANSIT_MS;
+  const span = Math.max(1, trace.header.ticks - startOf(trace));
+  const usual = Math.max(transit / TRANSIT_MS, span / BASE_MS.max);
+  return Math.min(usual, Math.max(span / BASE_MS.min, transit / LONG_TRANSIT_MS));
+});
+
+/**
+ * The playing time of a period. Waiting for a timer or a block is fast-forwarded.
+ * @param {Run} run
+ * @param {number[]} period its first and last tick
+ * @param {number} steps how many ticks with events it stands for
+ */
+function playingTime(run, [from, to], steps) {
+  const { trace, index, ui } = run;
+  const middle = Math.floor((from + to) / 2);
+  const ms = (to - from) / baseSpeed(trace);
+  const isWait = ms > steps * IDLE_MS && trace.header.has_messages && to <= trace.header.ticks;
+  const waiting = trace.header.program?.wake ? WAITING_MS : Infinity;
+  const longest = isWait && index.inFlight(middle).length === 0 ? IDLE_MS : waiting;
+  const speed = ui.speedAt?.(run, middle) || baseSpeed(trace);
+  return (Math.min(ms, steps * longest) * baseSpeed(trace)) / speed;
+}
+
+/**
+ * Shortens all playing times by one factor, if their sum is too long.
+ * @param {number[]} times
+ */
+function fitted(times) {
+  const factor = Math.min(1, WHOLE_MS / sum(times));
+  return times.map((ms) => ms * factor);
+}
+
+/**
+ * The scale from the ticks of a run to its playing time in ms. It begins at `startOf`.
+ * @type {(run: Run, end: number) => import('./time-scale.js').TimeScale} `end` is the last tick that
+ *   the playhead can reach
+ */
+export const playbackScale = memoizeLast((run, end) => {
+  const { trace } = run;
+  const events = timeScaleOf(run, 'events');
+  const steps = Math.ceil(events.length / SAMPLE.events);
+  const entries = [...run.ui.story(run).map(({ tick }) => tick), Math.max(end, 1)];
+  const all = new Set([...range(0, events.length, steps).map(events.moment), ...entries]);
+  const ticks = sort(all).filter((tick) => tick >= startOf(trace));
+  const periods = pairs(ticks);
+  const usual = periods.map((period) => playingTime(run, period, steps));
+  // The user intervenes in a program with timers while it runs, which needs a steady speed.
+  if (trace.header.program?.wake) return linearScale(ticks, cumsum([0, ...usual]));
+  const slowest = transitTicks(trace) / LONG_TRANSIT_MS;
+  const slowed = fitted(usual).map((ms, i) => {
+    const [from, to] = periods[i];
+    const next = bisectRight(entries, from);
+    const readable = (entries[next] - entries[next - 1]) / HEADLINE_MS;
+    return Math.max(ms, (to - from) / Math.max(readable, slowest));
+  });
+  return linearScale(ticks, cumsum([0, ...fitted(slowed)]));
+});
+
+/**
+ * Whether some node changes its value, and so its colour, too often for a quick replay.
+ * @param {Run} run
+ */
+export function wouldFlash(run) {
+  const changes = rollup(
+    valueChanges(run),
+    (all) => all.length,
+    (event) => run.trace.events.node[event],
+  );
+  return [...changes.values()].some((count) => count > COLOUR_CHANGES_MAX);
 }

@@ -54,7 +54,7 @@ function make(trace, index, by) {
       : [];
   // The run starts at tick 0 even if its first event is later.
   const times = [0, ...between, end];
-  return linear(times, [...times.keys()]);
+  return linearScale(times, [...times.keys()]);
 }
 
 /**
@@ -73,7 +73,7 @@ function byRounds(bands, ticks) {
   bands.forEach(({ from }, i) => add(from, i === 0 ? MARGIN : 1));
   add(Math.max(...bands.map(({ to }) => to)), 1);
   add(ticks, MARGIN);
-  return times.length > 1 ? linear(times, heights) : linear([0, 1], [0, 1]);
+  return times.length > 1 ? linearScale(times, heights) : linearScale([0, 1], [0, 1]);
 }
 
 /**
@@ -81,7 +81,7 @@ function byRounds(bands, ticks) {
  * @param {Numbers} heights
  * @returns {TimeScale} the scale that interpolates linearly between the given points
  */
-function linear(times, heights) {
+export function linearScale(times, heights) {
   /**
    * @param {Numbers} from
    * @param {Numbers} to
@@ -109,7 +109,7 @@ function linear(times, heights) {
 export function spreadOut(ticks, end) {
   const times = [...new Set([0, ...ticks, Math.max(end, 1)])];
   const last = times.length - 1;
-  return linear(
+  return linearScale(
     times,
     times.map((tick, i) => (tick / times[last] + i / last) / 2),
   );
@@ -124,7 +124,7 @@ export function spreadOut(ticks, end) {
  * @returns {TimeScale}
  */
 export function stretched(scale, marks, after) {
-  const outer = linear(
+  const outer = linearScale(
     [-1, ...marks.map(({ tick }) => scale.height(tick)), scale.length + 1],
     [0, ...marks.map(({ height }) => height), (marks.at(-1)?.height ?? 0) + after],
   );

@@ -5,6 +5,8 @@ import { bisectRight, range, rollup } from 'd3-array';
 import { groupItems, lastUpTo } from './binary-search.js';
 import { clamp } from './clamp.js';
 import { withoutClients } from './clients.js';
+import { byKind } from './events-by-kind.js';
+import { memoizeWeak } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { EventsByKind } from './events-by-kind.js' */
@@ -217,3 +219,10 @@ function decisionRounds({ events }, list, roundOf) {
   );
   return (node) => rounds.get(node) ?? null;
 }
+
+/** The events in which a node that is not Byzantine takes a value; cached per run. */
+export const valueChanges = memoizeWeak((/** @type {import('./run.js').Run} */ { trace, index }) =>
+  byKind(trace)
+    .events('hold')
+    .filter((event) => !index.faults.byzantine(trace.events.time[event], trace.events.node[event])),
+);

@@ -12,7 +12,7 @@ import { faultText } from '../ui/fault-menus.js';
 import { labelOf, optionName } from '../ui/fields.js';
 import { nodeNamer, nodesText, timeText } from '../ui/names.js';
 import { markedValue, plainText } from '../ui/values.js';
-import { SENTENCE_END } from './story/sentence.js';
+import { firstSentence } from './story/headline.js';
 import { badges, summaryOf } from './verdicts.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -32,11 +32,6 @@ const VALUE_MAX = 40;
  * too slow.
  */
 const COMPLETE_MAX = 100;
-/**
- * Once a compared run has ended, its caption quotes at most this many sentences from the last entry
- * of its Story.
- */
-const SENTENCES_MAX = 2;
 
 /**
  * For each setting that is a long list, a function that returns the list's items as texts. The
@@ -151,14 +146,13 @@ export function sideOf(state, side) {
   const name = t(side === 0 ? 'comparison-side.before' : 'comparison-side.after');
   const { verdict, label } = summaryOf(badges(run, now));
   const hasEnded = now >= ticks;
-  const ending = run.ui.story(run).findLast(({ text, tick }) => text && tick >= ticks);
   return {
     name: hasEnded ? t('comparison-ended', { name, time: timeText(ticks) }) : name,
     title: titlesOf(runs, ...settings)[side],
     verdict,
     label,
-    text:
-      (hasEnded && ending?.text.split(SENTENCE_END, SENTENCES_MAX).join('')) ||
-      run.ui.status?.(run, now),
+    text: firstSentence(
+      (hasEnded ? run.ui.story(run).at(-1)?.text : run.ui.status?.(run, now)) ?? '',
+    ),
   };
 }

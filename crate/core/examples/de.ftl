@@ -2,9 +2,9 @@
 ### example of an algorithm.
 
 example-four-generals = Vier Generäle, ein Verräter
-    .text = Der Befehlshaber befiehlt den Angriff. General 3 ist ein Verräter und sagt immer Rückzug.
+    .text = Der Befehlshaber befiehlt den Angriff, aber General 3 ist ein Verräter und sagt immer Rückzug.
 example-seven-generals = Sieben Generäle, zwei Verräter
-    .text = Der Befehlshaber befiehlt den Angriff. Zwei von sieben Generälen sind Verräter und sagen
+    .text = Der Befehlshaber befiehlt den Angriff, aber zwei von sieben Generälen sind Verräter und sagen
         immer Rückzug.
 example-three-m = 3m Generäle: einer zu wenig
     .text = Sechs Generäle sind zu wenige für zwei Verräter. Die loyalen Generäle entscheiden nicht
@@ -19,9 +19,9 @@ example-fifteen-ten = Fünfzehn Generäle, zehn Verräter
     .text = Die Generäle müssten 19.029.436.804 Nachrichten senden. Die Seite sendet sie nicht. Sie
         berechnet das Ergebnis mit einer Formel.
 example-small-grid = Ein kleines Gitter
-    .text = Jeder Knoten nimmt den Wert, den die meisten seiner Nachbarn haben. Enden alle gleich?
+    .text = Jeder Knoten nimmt den Wert, den die meisten seiner Nachbarn haben: Enden alle gleich?
 example-neighbours-cell = Mehrheit der Nachbarn: nacheinander
-    .text = Jeder Knoten hört nur seine Nachbarn. Die Knoten stimmen nacheinander ab. Darum hören
+    .text = Jeder Knoten hört nur seine Nachbarn, und sie stimmen nacheinander ab. Darum hören
         spätere Knoten die neuen Werte der früheren. Zwei Runden reichen.
 example-neighbours-sync = Mehrheit der Nachbarn: alle gleichzeitig
     .text = Jeder Knoten hört nur seine Nachbarn, und alle stimmen gleichzeitig ab. Darum hören sie
@@ -33,7 +33,7 @@ example-neighbours-field = Gebiete wachsen auf einem großen Gitter
     .text = Jeder von 4.096 Knoten folgt den vier neben sich und wirft bei Gleichstand eine Münze.
         Sieh zu, wie Gebiete entstehen und wachsen.
 example-four-miners = Vier Miner, eine Gabelung
-    .text = Jeder Miner würfelt für sich, immer wieder. Der Gewinner hängt einen Block an die Kette.
+    .text = Jeder Miner würfelt für sich, und der Gewinner hängt einen Block an die Kette.
 example-lottery-forks = Blockchain: zu viele Blöcke
     .text = Die Knoten schürfen Blöcke fast so schnell, wie das Netz sie weitergeben kann. Es gibt
         viele Forks, und fast die Hälfte der Blöcke ist verloren.
@@ -44,7 +44,7 @@ example-lottery-rounds = Wie viele Blöcke, bis alle einig sind?
     .text = Ein Client sendet zwei Versionen einer Zahlung an 25 Miner. Wie viele Blöcke dauert es,
         bis alle dieselbe behalten?
 example-double-spend = Double Spend: Der Händler verliert
-    .text = Der Händler liefert die Ware nach zwei Blöcken. Dann veröffentlicht ein Angreifer eine
+    .text = Ein Angreifer bezahlt einen Händler, der nach zwei Blöcken liefert. Dann veröffentlicht er eine
         längere Kette ohne die Zahlung. Der Händler bekommt kein Geld.
 example-majority-same = Mehrheit aller Knoten
     .text = Jeder Knoten sagt allen anderen einmal seinen Wert. Unter den ehrlichen Knoten ist D am

@@ -2,9 +2,9 @@
 ### example of an algorithm.
 
 example-four-generals = Four generals, one traitor
-    .text = The commander orders attack. General 3 is a traitor, and always says retreat.
+    .text = The commander orders attack, but General 3 is a traitor and always says retreat.
 example-seven-generals = Seven generals, two traitors
-    .text = The commander orders attack. Two of seven generals are traitors, and always say retreat.
+    .text = The commander orders attack, but two of seven generals are traitors and always say retreat.
 example-three-m = 3m generals: one too few
     .text = Six generals are too few to tolerate two traitors. The loyal generals do not decide the
         same.
@@ -18,9 +18,9 @@ example-fifteen-ten = Fifteen generals, ten traitors
     .text = The generals would have to send 19,029,436,804 messages. The page does not send them. It
         uses a formula for the result.
 example-small-grid = A small grid
-    .text = Each node takes the value that most of its neighbours have. Will all end with the same?
+    .text = Each node takes the value that most of its neighbours have: will all end with the same?
 example-neighbours-cell = Majority of neighbours: one by one
-    .text = Each node hears only its neighbours. The nodes vote one by one, so later nodes hear the
+    .text = Each node hears only its neighbours, and they vote one by one. So later nodes hear the
         new values of earlier ones. Two rounds are enough.
 example-neighbours-sync = Majority of neighbours: all at once
     .text = Each node hears only its neighbours, and all nodes vote at the same time. So they hear
@@ -32,7 +32,7 @@ example-neighbours-field = Regions grow on a large grid
     .text = Each of 4,096 nodes follows the four beside it, and tosses a coin in a tie. Watch how
         regions form and grow.
 example-four-miners = Four miners, one fork
-    .text = Each miner throws its own dice, again and again. The winner adds a block to the chain.
+    .text = Each miner throws its own dice, and the winner adds a block to the chain.
 example-lottery-forks = Blockchain: too many blocks
     .text = The nodes mine blocks almost as fast as the network can pass them on. There are many
         forks, and almost half of the blocks are lost.
@@ -43,7 +43,7 @@ example-lottery-rounds = How many blocks until all agree?
     .text = A client sends two versions of one payment to 25 miners. How many blocks does it take
         until all keep the same one?
 example-double-spend = Double spend: the merchant loses
-    .text = The merchant ships the goods after two blocks. Then an attacker publishes a longer
+    .text = An attacker pays a merchant, who ships the goods after two blocks. Then it publishes a longer
         chain without the payment. The merchant gets no money.
 example-majority-same = Majority of all nodes
     .text = Every node tells all others its value, once. D is the most common value of the honest

@@ -19,11 +19,12 @@ import * as spacetime from '../../../www/views/spacetime/view.js';
 import { describeNode, drawFrame, frameOf, layOut } from '../../../www/views/stage/frame.js';
 import { legendOf } from '../../../www/views/stage/legend.js';
 import { sceneOf } from '../../../www/views/stage/scene.js';
+import { headlineOf } from '../../../www/views/story/headline.js';
 import { messagesText, storyList } from '../../../www/views/story/list.js';
 import { shownEntry, storyOf } from '../../../www/views/story/shown.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { reportTree } from '../support/core.js';
-import { inspect, sentenceIn, storeAt } from '../support/store.js';
+import { inspect, sentenceIn, storeAt, textOf } from '../support/store.js';
 import { markupOf } from '../support/template.js';
 
 /** @import { Pen, Point } from '../../../www/draw/pen.js' */
@@ -188,7 +189,7 @@ function storyIn(store) {
 function headlineIn(store) {
   const text = normalized(sentenceIn(store));
   const entry = shownEntry(store.state(), store.run());
-  const isEntry = entry && text.includes(normalized(plainText(entry.text || entry.wrong || '')));
+  const isEntry = entry && normalized(textOf(entry)).startsWith(text);
   return { view: 'headline', text, tick: isEntry ? entry.tick : store.state().now };
 }
 
@@ -305,6 +306,9 @@ export function open(scenario) {
     const passage = (view, text, about) => ({ view, text: normalized(text), tick, ...about });
     const narration = [
       headlineIn(store),
+      ...(tick === state.ticks ? run.ui.story(run) : []).map((entry) =>
+        passage('headline', textOf(headlineOf(entry)), { tick: entry.tick }),
+      ),
       passage('story', messagesText(run)),
       ...badges(run, tick).map(({ label, help, verdict }) =>
         passage('badge', `${label}: ${help}`, { verdict }),

@@ -4,13 +4,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controls } from '../../../www/algorithms/lottery/controls.js';
-import { SENTENCE_END } from '../../../www/views/story/sentence.js';
 import { badges, summaryOf } from '../../../www/views/verdicts.js';
 import { createChecker } from '../claims/check.js';
 import * as lottery from '../claims/oracles/lottery/index.js';
 import * as shared from '../claims/oracles/shared/index.js';
 import { parse } from '../support/core.js';
-import { endingOf, load, storyTexts } from '../support/store.js';
+import { load, sentenceAt, storyTexts } from '../support/store.js';
 
 const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
 
@@ -56,11 +55,6 @@ for (const [name, [keys, pattern]] of Object.entries(CASES)) {
   });
 }
 
-test('a shortened headline cannot mention an assumption without naming it', () => {
-  const sentences = endingOf(load(`${DOUBLE_SPEND}&power=0.45&delay=250ms`)).split(SENTENCE_END);
-  assert.match(String(sentences.find((one) => one.includes('assumption'))), /message delays/);
-});
-
 test('the delay has a control with every strategy', () => {
   for (const strategy of ['private', 'selfish', 'withhold']) {
     const { valid } = parse(`v=2&alg=lottery&n=4&t=1&strategy=${strategy}`);
@@ -70,7 +64,6 @@ test('the delay has a control with every strategy', () => {
 
 test('the summary of the badges and the last headline name the double spend first', () => {
   const run = load(`${DOUBLE_SPEND}&power=0.4`);
-  const labels = ['A coin was spent twice', 'A confirmed block was not final'];
-  assert.equal(summaryOf(badges(run, Infinity)).label, labels[0]);
-  assert.equal(run.ui.story(run).at(-1)?.wrongBefore, `${labels.join('. ')}.`);
+  assert.equal(summaryOf(badges(run, Infinity)).label, 'A coin was spent twice');
+  assert.match(sentenceAt(run, run.trace.header.ticks), /^The merchant was cheated/);
 });

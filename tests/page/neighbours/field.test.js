@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { nodesUnder } from '../../../www/algorithms/neighbours/dragging.js';
 import { field } from '../../../www/algorithms/neighbours/field/renderer.js';
 import { setInputs } from '../../../www/store/fault-schedule.js';
-import { playedFor } from '../../../www/trace/playback-speed.js';
+import { playbackScale } from '../../../www/trace/playback-speed.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { selectionAfter } from '../../../www/views/stage/view.js';
 import { parse, sample } from '../support/core.js';
@@ -62,14 +62,12 @@ test('the keys up and down go to the next row of a field', () => {
   assert.equal(selectionAfter('ArrowUp', 400, { kind: 'node', id: 5 }, 20)?.id, 385);
 });
 
-test('the first rounds play slowly enough to see, and a thousand take about a minute', () => {
+test('the first rounds play slowly enough to see, and a thousand take at most 25 seconds', () => {
   const run = load('v=2&alg=neighbours&n=4096&tie=random&seed=7');
   const { roundAt, rounds } = run.index.votes;
-  const roundAfter = [];
-  for (let tick = 0; tick < run.trace.header.ticks; tick = playedFor(run, tick, 100))
-    roundAfter.push(roundAt(tick));
-  assert.ok(rounds > 1000 && roundAfter[30] <= 2, `${roundAfter[30]} rounds after 3 s`);
-  assert.ok(roundAfter.length > 300 && roundAfter.length < 900, `${roundAfter.length / 10} s`);
+  const { moment, length } = playbackScale(run, run.trace.header.ticks);
+  assert.ok(rounds > 1000 && roundAt(moment(3000)) <= 2);
+  assert.ok(length > 15_000 && length < 25_000, `${length} ms`);
 });
 
 test('the last sentence names the limit that has ended the run', () => {
@@ -77,7 +75,7 @@ test('the last sentence names the limit that has ended the run', () => {
   for (const [text, words] of [
     [flipping, 'The run ends at the limit of 1,000,000 changes of values.'],
     [`${GRID}&until=1s`, 'The run ends at its time limit of 1,000 ms.'],
-    [`${GRID}&rounds=3`, 'Not within 3 rounds.'],
+    [`${GRID}&rounds=3`, 'After 3 rounds, the nodes still disagree.'],
     ['v=2&alg=ben-or&n=6&until=1ms', 'The run ends at its time limit of 1 ms.'],
   ]) {
     const run = load(text);

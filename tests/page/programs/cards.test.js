@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { boxAround, overlap } from '../../../www/draw/text-layout.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { nextCommand } from '../../../www/store/fault-schedule.js';
-import { playbackSpeedAt, playedFor } from '../../../www/trace/playback-speed.js';
+import { baseSpeed, playbackScale } from '../../../www/trace/playback-speed.js';
 import { cardOf, contentOf, entryText } from '../../../www/programs/cards/content.js';
 import { layOut } from '../../../www/programs/cards/layout.js';
 import { describeNode, hitTest } from '../../../www/views/stage/frame.js';
@@ -16,7 +16,7 @@ import { badges } from '../../../www/views/verdicts.js';
 import { parse } from '../support/core.js';
 import { lessonOf } from '../support/lessons.js';
 import { draw, sceneAt } from '../support/stage.js';
-import { load, sentenceAt } from '../support/store.js';
+import { load, endingOf, sentenceAt } from '../support/store.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 
@@ -128,14 +128,10 @@ test('a leader, a primary and a coordinator have a crown', () => {
 });
 
 test('idle time passes quickly, and messages keep their speed', () => {
-  const frames = (/** @type {number} */ from, /** @type {number} */ to) => {
-    let count = 0;
-    for (let tick = from; tick < to; count++) tick = playedFor(RUN, tick, 20);
-    return count;
-  };
-  assert.ok(550_000 / playbackSpeedAt(RUN.trace, 0) > 60_000, 'else it would take a minute');
-  assert.ok(frames(0, 550_000) * 20 < 2000);
-  assert.ok(Math.abs(frames(600_000, 610_000) * 20 - 1200) <= 20);
+  const { height } = playbackScale(RUN, RUN.trace.header.ticks);
+  assert.ok(550_000 / baseSpeed(RUN.trace) > 60_000, 'else it would take a minute');
+  assert.ok(height(550_000) < 2000);
+  assert.ok(Math.abs(height(610_000) - height(600_000) - 1200) <= 20);
 });
 
 test('each request has a new command', () => {
@@ -258,7 +254,7 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
 
 test('the story of a log names the leaders, and how many nodes they reach', () => {
   assert.equal(
-    sentenceAt(runOf('raft-log', 1), 360_000),
+    endingOf(runOf('raft-log', 1)),
     'Node 0 leads term 1, but reaches only 2 of 5 nodes. ' +
       'Node 3 leads term 2 and reaches 3 of 5 nodes. 4 entries of the log are committed. ' +
       'The run ends at its time limit of 358 ms.',

@@ -150,7 +150,10 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
   await page.check();
   assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
   assert.ok(showsCounterexample(page.state()) && isChecked(page.state()));
-  assert.match(shownEntry(page.state(), page.run())?.wrong ?? '', /^Validity is violated\./);
+  assert.match(
+    shownEntry(page.state(), page.run())?.wrong ?? '',
+    /against the loyal commander’s order/,
+  );
   const story = storyOf(page.state(), page.run()).map(({ text }) => text);
   assert.match(story.join(), /General \d is a traitor/);
   assert.doesNotMatch(story.join(), /Node|relay|Byzantine/);

@@ -52,7 +52,7 @@ test('the story tells these commands, in the order of time', () => {
 
 test('the story says how many commands have no answer', () => {
   const end = storyTexts(load(WITHOUT_MAJORITY)).at(-1);
-  assert.match(end ?? '', /^Commands with an answer: 0 of 15\. Termination is violated\./);
+  assert.match(end ?? '', /^Termination is violated\. Commands with an answer: 0 of 15\./);
 });
 
 test('the card of a client has its latest command, and a screen reader gets it', () => {

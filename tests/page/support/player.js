@@ -28,20 +28,15 @@ export function startClock(store, reducedMotion = false) {
 /**
  * Presses Play at the start of a run, and plays until its end or for some time.
  * @param {string} text
- * @param {{ ms?: number, reducedMotion?: boolean, isAtOnce?: boolean,
- *   onFrame?: (store: Store) => void }} options `isAtOnce`: the run plays as soon as it is opened
+ * @param {{ ms?: number, reducedMotion?: boolean,
+ *   onFrame?: (store: Store) => void }} options
  * @returns {Store}
  */
-export function play(text, { ms = Infinity, reducedMotion = false, isAtOnce = false, onFrame }) {
+export function play(text, { ms = Infinity, reducedMotion = false, onFrame }) {
   const still = storeAt(text, 0);
-  const before = { ...still.state(), scenario: isAtOnce ? '' : text };
   /** @type {(() => void)[]} */
   const paints = [];
-  const store = createStore(
-    (state, action) => ({ ...reduce(state, action), scenario: text }),
-    before,
-    (notify) => paints.push(notify),
-  );
+  const store = createStore(reduce, still.state(), (notify) => paints.push(notify));
   store.setRun(still.run());
   const nextFrame = startClock(store, reducedMotion);
   store.dispatch({ type: 'play', on: true });

@@ -9,7 +9,7 @@ import { parse, run } from './core.js';
 import { markupOf } from './template.js';
 import { plainText } from '../../../www/ui/values.js';
 import { card } from '../../../www/views/details/view.js';
-import { sentenceOf } from '../../../www/views/story/sentence.js';
+import { sentenceOf } from '../../../www/views/story/headline.js';
 import { sceneOf } from '../../../www/views/stage/scene.js';
 import { stageFigure } from '../../../www/views/stage/view.js';
 import { sentences } from '../../../www/ui/events.js';
@@ -90,7 +90,7 @@ export const inspect = (store, selection) =>
  * @returns {string}
  */
 export const textOf = ({ text, wrongBefore, wrong }) =>
-  plainText(sentences(text, wrongBefore, wrong));
+  plainText(sentences(wrongBefore, wrong, text));
 
 /**
  * The entries of a run's story, as texts.

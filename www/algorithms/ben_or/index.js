@@ -31,6 +31,7 @@ export default {
     'Rabin: Randomized Byzantine Generals. FOCS 1983 (a common coin).',
   ],
   guaranteesNothing: false,
+  speedAt: undefined,
   hasOwnRounds: true,
   controls: (valid) =>
     withFewRounds(valid, [

@@ -107,9 +107,13 @@ generals-world =
         }
 generals-event-send = { CAPITALIZE($node) } befahl { INFLECT($peer, "dem") }: { $value }.
     .relay = { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: „{ CAPITALIZE($claim) }“.
+    .long =
+        { CAPITALIZE($node) } sagte { INFLECT($peer, "dem") }: { $value }. Der ganze Bericht:
+        „{ CAPITALIZE($claim) }“.
     .named = { event-send.named }
 generals-event-depart = Ein Bote ritt { INFLECT($node, "von") } { INFLECT($peer, "zu") } mit { $value }.
 generals-event-arrive = { event-arrive }
+    .long = { event-arrive } Der ganze Bericht: „{ CAPITALIZE($claim) }“.
     .relay = { CAPITALIZE($node) } hörte { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
 generals-event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
     .commander = { CAPITALIZE($node) } wählte { $value }.
@@ -281,12 +285,15 @@ generals-story-faulty =
     }
 generals-story-lie =
     { CAPITALIZE($node) } log: Er sollte { $held } weitergeben, sagte { INFLECT($peer, "dem") } aber
-    { $value }.
+    { $value }{ story-arrival }
 generals-story-decided = Die loyalen Generäle haben sich entschieden: { $counts }.
 om-story-decided = Die loyalen Leutnants haben sich entschieden: { $counts }.
 story-computed = Eine Rechnung zeigt das Ende: { $a } × { $attack }, { $r } × { $retreat }.
 om-story-generals =
-    Der Befehlshaber hat einen Befehl für die anderen, seine Leutnants. Entscheiden die loyalen gleich?
+    Der Befehlshaber hat einen Befehl für seine Leutnants: Entscheiden die loyalen gleich?
+om-story-wrong =
+    .agreement = Zwei loyale Leutnants entschieden sich verschieden.
+    .validity = Ein loyaler Leutnant entschied sich gegen den Befehl des loyalen Befehlshabers.
 story-generals = Entscheiden die loyalen Generäle am Ende gleich?
     .status =
         { $count } von { $all } loyalen Leutnants { $count ->
@@ -309,17 +316,17 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
         }
 story-order = Der Befehlshaber schickte an { $nodes } den Befehl { $value }.
     .all = Der Befehlshaber befahl allen { $value }.
-    .split = Die Befehle waren verschieden.
+    .split = Der Befehlshaber gab verschiedene Befehle.
 story-relay =
     Runde { $round } beginnt: { $round ->
         [2] Die Generäle sagen einander, was ihnen der Befehlshaber gesagt hat.
        *[other] Die Generäle geben die Berichte der Runde davor weiter.
     }
 story-vote =
-    { CAPITALIZE($node) } zählte die Stimmen: { $a } für { $attack }, { $r } für { $retreat }. { $isTie ->
-        [true] Das war ein Gleichstand, also
-       *[false] Also
-    } entschied er sich für { $value }.
+    { CAPITALIZE($node) } zählte { $a } für { $attack } und { $r } für { $retreat }, { $isTie ->
+        [true] einen Gleichstand, also
+       *[false] also
+    } wählte er { $value }.
     .missing =
         { $count ->
             [one] 1 fehlender Bericht zählt

@@ -105,9 +105,11 @@ generals-world =
         }
 generals-event-send = { CAPITALIZE($node) } ordered { $peer } to { $value }.
     .relay = { CAPITALIZE($node) } told { $peer }: “{ CAPITALIZE($claim) }”.
+    .long = { event-send } The whole report: “{ CAPITALIZE($claim) }”.
     .named = { event-send.named }
 generals-event-depart = A messenger set out from { $node } to { $peer } with { $value }.
 generals-event-arrive = { event-arrive }
+    .long = { event-arrive } The whole report: “{ CAPITALIZE($claim) }”.
     .relay = { CAPITALIZE($node) } heard from { $peer }: “{ CAPITALIZE($claim) }”.
 generals-event-decide = { CAPITALIZE($node) } decided to { $value }.
     .commander = { CAPITALIZE($node) } chose { $value }.
@@ -290,12 +292,15 @@ generals-story-faulty =
        *[other] are traitors.
     }
 generals-story-lie =
-    { CAPITALIZE($node) } lied: it had to pass on { $held }, but told { $peer } { $value }.
+    { CAPITALIZE($node) } lied: it had to pass on { $held }, but told { $peer } { $value }{ story-arrival }
 generals-story-decided = The loyal generals have decided: { $counts }.
 om-story-decided = The loyal lieutenants have decided: { $counts }.
 story-computed = A calculation shows the end: { $a } × { $attack }, { $r } × { $retreat }.
 om-story-generals =
-    The commander has an order for the others, its lieutenants. Will the loyal ones decide the same?
+    The commander has an order for its lieutenants: will the loyal ones decide the same?
+om-story-wrong =
+    .agreement = Two loyal lieutenants decided differently.
+    .validity = A loyal lieutenant decided against the loyal commander’s order.
 story-generals = Watch whether the loyal generals decide the same.
     .status =
         { $count } of { $all } loyal { $all ->
@@ -318,17 +323,17 @@ story-generals = Watch whether the loyal generals decide the same.
         }
 story-order = The commander ordered { $nodes } to { $value }.
     .all = The commander ordered all to { $value }.
-    .split = The orders differed.
+    .split = The commander gave different orders.
 story-relay =
     Round { $round } begins: { $round ->
         [2] the generals tell each other what the commander told them.
        *[other] the generals pass on the reports of the round before.
     }
 story-vote =
-    { CAPITALIZE($node) } counted the votes: { $a } for { $attack }, { $r } for { $retreat }. { $isTie ->
-        [true] That was a tie, so it
-       *[false] So it
-    } decided to { $value }.
+    { CAPITALIZE($node) } counted { $a } for { $attack } and { $r } for { $retreat }, { $isTie ->
+        [true] a tie, so
+       *[false] so
+    } it decided to { $value }.
     .missing =
         { $count ->
             [one] 1 missing report counts

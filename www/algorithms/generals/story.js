@@ -24,8 +24,11 @@ import { tallyArguments } from './votes.js';
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
+/** A report through more generals than this is too long to be quoted in a headline. */
+const QUOTED_MAX = 2;
+
 export const story = defineStory((run) => ({
-  start: sentences(participantsText(run), tFor(run.trace.header, 'story-generals')),
+  start: sentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
   events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
   end: endText(run),
 }));
@@ -129,8 +132,8 @@ function voteText(run, event) {
   const silences = isFlat(run) ? [] : silencesOf(run, events.time[event], node);
   const count = silences.filter((one) => events.round[one] > 1).length;
   return sentences(
-    silences.length > count && t('story-vote.no-order', args),
     t('story-vote', args),
+    silences.length > count && t('story-vote.no-order', args),
     count > 0 && t('story-vote.missing', { count }),
   );
 }
@@ -180,7 +183,11 @@ export function event({ trace: { header }, index }, { node, message, letter }) {
     '',
   );
   return {
-    variants: [sources.length > 0 && 'relay', node === COMMANDER && 'commander'],
+    variants: [
+      sources.length > QUOTED_MAX && 'long',
+      sources.length > 0 && 'relay',
+      node === COMMANDER && 'commander',
+    ],
     args: { claim },
     hasFields: !header.program,
   };

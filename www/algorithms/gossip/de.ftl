@@ -213,7 +213,7 @@ reason-gossip =
     behält die erste Version, die er bekommt.
     .missing = Er hat Zahlung { $payment } noch nicht bekommen.
     .none = Er hat noch keine Zahlung bekommen.
-story-gossip = Jeder behält die erste Version einer Zahlung, die er annimmt.
+story-gossip = Jeder Knoten behält die erste Version einer Zahlung, die er annimmt.
     .status = Die korrekten Knoten haben { $share } der Zahlungen.
     .none = Es gab keine Zahlungen.
     .end =

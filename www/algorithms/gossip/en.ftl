@@ -223,7 +223,7 @@ reason-gossip =
     the first version that it gets.
     .missing = It has not got payment { $payment } yet.
     .none = It has not got any payment yet.
-story-gossip = Each keeps the first version of a payment that it accepts.
+story-gossip = Each node keeps the first version of a payment that it accepts.
     .status = The correct nodes have { $share } of the payments.
     .none = There were no payments.
     .end =

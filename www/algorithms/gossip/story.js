@@ -42,7 +42,7 @@ export function paymentEntries(run) {
 
 /** The story of a gossip run; cached per run. */
 export const story = defineStory((run) => ({
-  start: sentences(participantsText(run), t('story-gossip')),
+  start: sentences(t('story-gossip'), participantsText(run)),
   events: [...paymentEntries(run), ...firstLie(run), ...silenceEntries(run), ...spreadEntries(run)],
   end: gossipEndText(run),
 }));

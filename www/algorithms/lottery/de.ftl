@@ -139,6 +139,8 @@ lottery-fault-make-now =
     .faulty = Jetzt zum Angreifer machen
 lottery-fault-make-start =
     .faulty = Zum Angreifer machen
+lottery-story-wrong =
+    .no_double_spend = Der Händler wurde betrogen: Eine Münze wurde zweimal ausgegeben.
 lottery-violation =
     .fork = { CAPITALIZE($first) } und { $last } bestätigten nicht dieselben Blöcke.
     .reversed = { CAPITALIZE($first) } hatte ihn bestätigt und gab ihn auf.
@@ -195,20 +197,19 @@ reason-merchant =
 
 ## The Story
 
-story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft. Die längste Kette zählt.
-    .attacker = { CAPITALIZE($nodes) } ist der Angreifer. { story-lottery.power }
+story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft, und die längste Kette zählt.
+    .attacker = { story-lottery.power } Es ist { $nodes }.
     .rivals =
         { CAPITALIZE($nodes) } sind Angreifer. Zusammen haben sie { $share } der Rechenleistung, aber
         jeder schürft für sich.
     .power =
-        Er hat { $share } der Rechenleistung{ $strategy ->
+        Der Angreifer hat { $share } der Rechenleistung{ $strategy ->
             [private] {" "}und versucht, eine Münze zweimal auszugeben.
-            [selfish] {" "}und hält seine Blöcke zurück, damit die der anderen verfallen.
+            [selfish] {" "}und hält Blöcke zurück, damit andere verfallen.
            *[other] {"."}
         }
     .pool =
-        { CAPITALIZE($nodes) } sind ein einziger Angreifer: ein Pool, in dem { $node } für alle
-        schürft. { story-lottery.power }
+        { story-lottery.power } Er ist ein Pool ({ $nodes }), in dem { $node } für alle schürft.
     .never = Ein solcher Angreifer veröffentlicht nie einen Block.
 story-status =
     Die längste öffentliche Kette hat { $height ->
@@ -220,8 +221,8 @@ story-block = { CAPITALIZE($node) } gewann Block { $name }.
     .given = { CAPITALIZE($node) } bekam einen Vorsprung: den geheimen Block { $name }.
 story-fork =
     { CAPITALIZE($node) } gewann Block { $name }{ $isUnaware ->
-        [true] , bevor er Block { $first } von { $rival } kannte.
-       *[false] {" "}neben Block { $first } von { $rival }.
+        [true] , bevor er Block { $first } von { $rival } kannte:
+       *[false] {" "}neben Block { $first } von { $rival }:
     } Die Kette gabelte sich.
 story-publication =
     { CAPITALIZE($node) } veröffentlichte seine geheime Kette bis Block { $name }. Die öffentliche Kette
@@ -285,9 +286,9 @@ story-chains =
            *[other] Von { $nodeCount } { story-honest }en Minern haben höchstens { $same } dieselbe Kette.
         }
     .secret =
-        { $count ->
-            [one] 1 Block blieb
-           *[other] { $count } Blöcke blieben
+        Am Ende { $count ->
+            [one] blieb 1 Block
+           *[other] blieben { $count } Blöcke
         } geheim.
     .nobody = Es gibt keinen { story-honest }en Miner.
     .no-blocks = Kein Block wurde geschürft.

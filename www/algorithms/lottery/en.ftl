@@ -145,6 +145,8 @@ lottery-fault-make-now =
     .faulty = Make it an attacker now
 lottery-fault-make-start =
     .faulty = Make it an attacker
+lottery-story-wrong =
+    .no_double_spend = The merchant was cheated: a coin was spent twice.
 lottery-violation =
     .fork = { CAPITALIZE($first) } and { $last } did not confirm the same blocks.
     .reversed = { CAPITALIZE($first) } had confirmed it, and gave it up.
@@ -202,20 +204,19 @@ reason-merchant =
 
 ## The Story
 
-story-lottery = Chance decides who mines the next block. The longest chain counts.
-    .attacker = { CAPITALIZE($nodes) } is the attacker. { story-lottery.power }
+story-lottery = Chance decides who mines the next block, and the longest chain counts.
+    .attacker = { story-lottery.power } It is { $nodes }.
     .rivals =
         { CAPITALIZE($nodes) } are attackers. Together they have { $share } of the computing power, but
         each mines for itself.
     .power =
-        It has { $share } of the computing power{ $strategy ->
+        The attacker has { $share } of the computing power{ $strategy ->
             [private] , and tries to spend a coin twice.
-            [selfish] , and holds its blocks back to make those of others stale.
+            [selfish] , and holds blocks back to make others stale.
            *[other] {"."}
         }
     .pool =
-        { CAPITALIZE($nodes) } are one attacker: a pool, in which { $node } mines for all.
-        { story-lottery.power }
+        { story-lottery.power } It is a pool of { $nodes }, in which { $node } mines for all.
     .never = This kind of attacker never publishes a block.
 story-status =
     The longest public chain has { $height ->
@@ -229,7 +230,7 @@ story-fork =
     { CAPITALIZE($node) } won block { $name } { $isUnaware ->
         [true] before it knew of
        *[false] beside
-    } block { $first } of { $rival }. The chain forked.
+    } block { $first } of { $rival }, so the chain forked.
 story-publication =
     { CAPITALIZE($node) } published its secret chain up to block { $name }. The public chain had
     { $height ->
@@ -288,7 +289,7 @@ story-chains =
            *[other] Of { $nodeCount } { story-honest } miners, at most { $same } share a chain.
         }
     .secret =
-        { $count ->
+        In the end, { $count ->
             [one] 1 block
            *[other] { $count } blocks
         } stayed secret.

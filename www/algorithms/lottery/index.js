@@ -10,7 +10,7 @@ import { blockName, details, event, merchantLabel } from './details.js';
 import { manyRuns } from './many-runs.js';
 import { describeMiner } from './stage/miners.js';
 import { lottery } from './stage/renderer.js';
-import { status, story } from './story.js';
+import { speedAt, status, story } from './story.js';
 import './pen-styles.js';
 
 const table = paymentTable(true);
@@ -34,6 +34,7 @@ export default {
   renderer: () => lottery,
   describe: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
   story,
+  speedAt,
   status,
   relevance: (run) => ({ no_double_spend: hasPayments(run) ? 'main' : 'none' }),
   event,

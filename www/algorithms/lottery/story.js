@@ -23,6 +23,8 @@ import { queriesOf } from '../gossip/queries.js';
  * each fault.
  */
 const REPORTED_MAX = 2;
+/** The longest playing time of all blocks after the outcome, in ms. */
+const AFTERMATH_MS = 3000;
 
 /** The story of a lottery; cached per run. */
 export const story = defineStory((run) => ({
@@ -36,6 +38,16 @@ export const status = (run, tick) =>
   t('story-status', { height: chainOf(run).heightOf(minersOf(run).publicTip(tick)) });
 
 /**
+ * In a run with payments, the blocks after the last event of the Story pass quickly.
+ * @type {import('../../store/algorithm-ui.js').SpeedAt}
+ */
+export function speedAt(run, tick) {
+  const [outcome, end] = story(run).slice(-2);
+  const isDecided = tick >= outcome.tick && queriesOf(run).payments.list.length > 0;
+  return isDecided && (end.tick - outcome.tick) / AFTERMATH_MS;
+}
+
+/**
  * The story's opening text, about the miners. Several attackers form one pool or are rivals,
  * depending on their strategy.
  * @param {Run} run
@@ -45,11 +57,10 @@ function minersText(run) {
   const { ids, share, isRelay } = minersOf(run);
   const count = tFor(header, 'story-participants', { n: ids.length });
   const attackers = ids.filter((node) => run.index.faults.faulty(0, node));
-  if (attackers.length === 0) return sentences(count, t('story-lottery'));
+  if (attackers.length === 0) return sentences(t('story-lottery'), count);
   const isPool = attackers.some((node) => isRelay(0, node));
   const kind = isPool ? 'pool' : attackers.length > 1 ? 'rivals' : 'attacker';
   return sentences(
-    count,
     t(`story-lottery.${kind}`, {
       nodes: nodesText(header, attackers),
       node: nodeText(header, attackers[0]),
@@ -57,6 +68,7 @@ function minersText(run) {
       strategy: header.settings.strategy,
     }),
     neverPublishesText(run),
+    count,
   );
 }
 
@@ -304,10 +316,10 @@ function chainsText(run) {
   const unpaid = shipped.filter((entry) => entry.unpaid).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return sentences(
-    t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
-    count > 0 && sentences(t('story-chains.secret', { count }), neverPublishesText(run)),
     share && `${share}.`,
     shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
     diverted > 0 && t('story-payment.diverted', { count: diverted }),
+    t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
+    count > 0 && sentences(t('story-chains.secret', { count }), neverPublishesText(run)),
   );
 }

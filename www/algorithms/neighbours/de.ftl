@@ -120,9 +120,9 @@ story-enough =
        *[plurality] den meisten Stimmen
     }
 story-rule =
-    .majority = In jeder Runde hört jeder Knoten alle anderen und nimmt den Wert mit { story-enough }.
+    .majority = Jeder Knoten hört alle anderen und nimmt den Wert mit { story-enough }.
     .neighbours =
-        In jeder Runde hört jeder Knoten nur seine Nachbarn und nimmt den Wert mit { story-enough }.
+        Jeder Knoten hört nur seine Nachbarn und nimmt den Wert mit { story-enough }.
     .ben-or =
         In jeder Runde schlägt jeder Knoten einen Wert vor, den er oft genug gehört hat. Schlagen zu
         wenige einen vor, wirft er eine Münze.
@@ -136,13 +136,17 @@ story-round =
         [one] hat 1 ehrlicher Knoten seinen Wert geändert.
        *[other] haben { $changed } ehrliche Knoten ihren Wert geändert.
     } Danach hielten { story-running } { $counts }.
-story-votes = In Runde { $round } halten { story-running } { $counts }.
+story-votes = In Runde { $round } halten { story-running } { $counts }{ story-votes.decided }
     .decided =
         { $decided ->
-            [one] 1 von ihnen hat sich entschieden.
-           *[other] { $decided } von ihnen haben sich entschieden.
+            [0] {"."}
+            [one] , und 1 hat sich entschieden.
+           *[other] , und { $decided } haben sich entschieden.
         }
-ben-or-story-votes = Jetzt halten { story-running } { $counts }.
+story-values = { $size } verschiedene Werte
+votes-story-wrong =
+    .convergence = Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
+ben-or-story-votes = Jetzt halten { story-running } { $counts }{ story-votes.decided }
 votes-event-unanimous =
     Nach Runde { $round } sah ein Beobachter Einigkeit über { $value }. Er sagte es keinem Knoten.
 neighbours-story-faulty =

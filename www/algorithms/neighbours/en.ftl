@@ -129,9 +129,9 @@ story-enough =
        *[plurality] the most votes
     }
 story-rule =
-    .majority = In each round, every node hears all others, and takes the value with { story-enough }.
+    .majority = Every node hears all others, and takes the value with { story-enough }.
     .neighbours =
-        In each round, every node hears only its neighbours, and takes the value with
+        Every node hears only its neighbours, and takes the value with
         { story-enough }.
     .ben-or =
         In each round, every node proposes a value that it heard often enough. If too few propose
@@ -146,13 +146,17 @@ story-round =
         [one] 1 honest node changed its value.
        *[other] { $changed } honest nodes changed their value.
     } After it, { story-running } held { $counts }.
-story-votes = In round { $round }, { story-running } hold { $counts }.
+story-votes = In round { $round }, { story-running } hold { $counts }{ story-votes.decided }
     .decided =
         { $decided ->
-            [one] 1 of them has decided.
-           *[other] { $decided } of them have decided.
+            [0] {"."}
+            [one] , and 1 has decided.
+           *[other] , and { $decided } have decided.
         }
-ben-or-story-votes = Now { story-running } hold { $counts }.
+story-values = { $size } different values
+votes-story-wrong =
+    .convergence = After { story-rounds }, the nodes still disagree.
+ben-or-story-votes = Now { story-running } hold { $counts }{ story-votes.decided }
 votes-event-unanimous =
     After round { $round }, an observer saw agreement on { $value }. It told no node.
 neighbours-story-faulty =

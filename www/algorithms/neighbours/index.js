@@ -16,6 +16,7 @@ import { hasRoundTable, isField } from './stage-choice.js';
 import { manyRuns } from './many-runs.js';
 import { neighbours } from './stage/renderer.js';
 import { reasonOf } from './reason.js';
+import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
 import './pen-styles.js';
 
@@ -54,6 +55,7 @@ export default {
   renderer: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dots),
   describe: (scene, node) => describeVoter(scene, node, isField(scene) ? hearingText : reasonOf),
   story,
+  speedAt,
   status,
   event,
   details: {

@@ -2,7 +2,7 @@
 
 import { t, tFor } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
-import { runningHonest } from '../../trace/votes.js';
+import { runningHonest, valueChanges } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
 import {
@@ -25,6 +25,8 @@ import { roundsOver } from './turns.js';
  * plus the last.
  */
 const REPORTED = [1, 2, 3, 10, 100, 1000];
+/** The counts of more values than this do not fit in a headline. */
+const VALUES_MAX = 3;
 
 /** The Story of a majority vote or of Ben-Or. */
 export const story = defineStory((run) => {
@@ -37,9 +39,8 @@ export const story = defineStory((run) => {
   const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
   return {
-    start: inputsText(run),
+    start: sentences(t(`story-rule.${algorithm}`, { rule: settings.rule }), inputsText(run)),
     events: [
-      { tick: 0, text: t(`story-rule.${algorithm}`, { rule: settings.rule }) },
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
       ...firstEvent(run, kinds.events('toss')),
@@ -69,18 +70,22 @@ export const story = defineStory((run) => {
 function censusOf({ trace, index: { votes, faults } }, tick, nodes) {
   const values = nodes.map((node) => votes.held(tick, node));
   const counts = countsText(trace.header, values);
-  return { round: votes.roundOf(tick), counts, hasCrash: faults.hasCrash };
+  return {
+    round: votes.roundOf(tick),
+    counts,
+    size: new Set(values).size,
+    hasCrash: faults.hasCrash,
+  };
 }
 
 /** @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['status']>} */
 export function status(run, tick) {
   const nodes = runningHonest(run, tick);
   const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
+  const args = { ...censusOf(run, tick, nodes), decided };
   if (nodes.length === 0) return '';
-  return sentences(
-    tFor(run.trace.header, 'story-votes', censusOf(run, tick, nodes)),
-    decided > 0 && t('story-votes.decided', { decided }),
-  );
+  if (args.size > VALUES_MAX) args.counts = t('story-values', args);
+  return tFor(run.trace.header, 'story-votes', args);
 }
 
 /**
@@ -91,13 +96,9 @@ export function status(run, tick) {
 function roundEntries(run) {
   const { endOf, roundOf, held } = run.index.votes;
   const { header, events } = run.trace;
-  const { time, node } = events;
-  const holds = byKind(run.trace)
-    .events('hold')
-    .filter((event) => !run.index.faults.byzantine(time[event], node[event]));
-  const changing = [...new Set(holds.map((event) => roundOf(time[event])))].filter(
-    (round) => round > 0 && round <= roundsOver(run, Infinity),
-  );
+  const changing = [
+    ...new Set(valueChanges(run).map((event) => roundOf(events.time[event]))),
+  ].filter((round) => round > 0 && round <= roundsOver(run, Infinity));
   return changing
     .filter((_, i) => REPORTED.includes(i + 1) || i === changing.length - 1)
     .flatMap((round) => {

@@ -18,11 +18,11 @@ event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
 event-hold = { CAPITALIZE($node) } wechselte zu Wert { $value }.
     .start = { CAPITALIZE($node) } begann mit Wert { $value }.
     .round = { CAPITALIZE($node) } wechselte in Runde { $round } zu Wert { $value }.
-event-toss = { CAPITALIZE($node) } warf eine Münze. Das Ergebnis war { $value }.
+event-toss = { CAPITALIZE($node) } warf eine Münze und bekam { $value }.
     .round =
-        { CAPITALIZE($node) } warf in Runde { $round } eine Münze. Das Ergebnis war { $value }.
+        { CAPITALIZE($node) } warf in Runde { $round } eine Münze und bekam { $value }.
 event-unanimous =
-    Nach Runde { $round } konnte kein ehrlicher Knoten wissen, dass alle { $value } hielten: Jeder
+    Nach Runde { $round } konnte kein ehrlicher Knoten wissen, dass alle { $value } hielten. Jeder
     hört nur, was die anderen behaupten.
 
 event-offline = { CAPITALIZE($node) } ging offline.

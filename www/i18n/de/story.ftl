@@ -6,6 +6,7 @@ narration-failed =
 narration-invalid = Dieses Programm hat einen Fehler. Korrigiere ihn im Tab Code und starte es.
 narration-unreadable =
     Dieser Link enthält kein Szenario, das die Seite öffnen kann.
+narration-replay = Im Schnelldurchlauf zum neuen Ergebnis…
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.
 narration-progress = { $sent } von { details-all-messages } gesendet
     .open = { details-all-messages } gesendet
@@ -34,8 +35,12 @@ story-messages =
        *[other] { $count } Nachrichten
     }.
 story-followed = Du siehst nur die Nachrichten an { INFLECT($node, "den") }.
-story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $value } statt { $held }.
-    .undelivered = Diese Nachricht kam nie an.
+story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $value } statt { $held }{ story-arrival }
+story-arrival =
+    { $outcome ->
+        [delivered] {"."}
+       *[other] , was nie ankam.
+    }
 story-more = Dasselbe geschieht zwischen ihnen noch { $count }-mal.
     .omitted = Von dieser Art fehlen hier noch { $count }.
     .lose = Im ganzen Lauf gehen { $count } Nachrichten verloren.

@@ -19,10 +19,10 @@ event-decide = { CAPITALIZE($node) } decided { $value }.
 event-hold = { CAPITALIZE($node) } changed to value { $value }.
     .start = { CAPITALIZE($node) } started with value { $value }.
     .round = { CAPITALIZE($node) } changed to value { $value } in round { $round }.
-event-toss = { CAPITALIZE($node) } tossed a coin. The result was { $value }.
-    .round = { CAPITALIZE($node) } tossed a coin in round { $round }. The result was { $value }.
+event-toss = { CAPITALIZE($node) } tossed a coin, and got { $value }.
+    .round = { CAPITALIZE($node) } tossed a coin in round { $round }, and got { $value }.
 event-unanimous =
-    After round { $round }, no honest node could know that all held { $value }: each hears only what
+    After round { $round }, no honest node could know that all held { $value }. Each hears only what
     the others claim.
 
 ## Gossip and blockchains.

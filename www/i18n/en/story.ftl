@@ -6,6 +6,7 @@ narration-failed = The run could not be shown. Your scenario is kept. You can tr
 narration-invalid = This program has an error. Correct it in the tab Code, and run it.
 narration-unreadable =
     This link contains no scenario that the page can open.
+narration-replay = Fast-forwarding to the new result…
 narration-question = The run is ready. Answer the question to see it.
 narration-progress = { $sent } of { details-all-messages } sent
     .open = { details-all-messages } sent
@@ -40,13 +41,16 @@ story-messages =
        *[other] { $count } messages
     }.
 story-followed = Only the messages to { $node } are shown.
-story-lie = { CAPITALIZE($node) } lied: it told { $peer } { $value } instead of { $held }.
-    .undelivered = That message never arrived.
+story-lie = { CAPITALIZE($node) } lied: it told { $peer } { $value } instead of { $held }{ story-arrival }
+story-arrival =
+    { $outcome ->
+        [delivered] {"."}
+       *[other] , which never arrived.
+    }
 story-more = The same happens to { $count } more between them.
     .omitted = The Story leaves out { $count } more of this kind.
     .lose = In the whole run, { $count } messages are lost.
     .offline = In the whole run, nodes go offline { $count } times.
-# Ends with a colon, because the headline drops whole sentences and must not show this part alone.
 story-assumption =
     { $count ->
         [one] Unmet assumption:

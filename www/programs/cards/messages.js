@@ -11,7 +11,7 @@ import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
 import { clipped, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { playbackSpeedAt } from '../../trace/playback-speed.js';
+import { baseSpeed } from '../../trace/playback-speed.js';
 import { nodeName } from '../../ui/names.js';
 import { progress, reachOf } from '../../views/stage/messages.js';
 import { contentOf, formatOf } from './content.js';
@@ -259,7 +259,7 @@ export function lossesOf(scene, layout) {
   const { from, to, outcome } = trace.messages;
   /** @type {{id: number, route: Route, box: Box}[]} */
   const marks = [];
-  for (const id of index.inFlightDuring(now - LOSS_MS * playbackSpeedAt(trace, now), now)) {
+  for (const id of index.inFlightDuring(now - LOSS_MS * baseSpeed(trace), now)) {
     if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
     if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
     const route = layout.route(from[id], to[id]);

@@ -10,7 +10,7 @@ import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { commandText, commandsOf, isClient } from '../../trace/clients.js';
 import { clipped } from '../../trace/fields.js';
-import { playbackSpeedAt } from '../../trace/playback-speed.js';
+import { baseSpeed } from '../../trace/playback-speed.js';
 import { literalOf } from '../../trace/votes.js';
 import { nodeName } from '../../ui/names.js';
 import { drawCheck } from '../../views/stage/dots/nodes.js';
@@ -379,7 +379,7 @@ function drawClient(pen, frame, id) {
  * @param {number} id
  */
 function eventAt({ trace, index, now }, id) {
-  const since = now - EVENT_MS * playbackSpeedAt(trace, now);
+  const since = now - EVENT_MS * baseSpeed(trace);
   const event = index.faults.all.findLast(
     (one) => one.node === id && EVENTS.includes(one.kind) && since < one.tick && one.tick <= now,
   );

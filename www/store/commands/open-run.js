@@ -10,6 +10,7 @@
 
 import { sleep } from '../../platform/browser.js';
 import { decode } from '../../trace/decode.js';
+import { wouldFlash } from '../../trace/playback-speed.js';
 import { lastTickOf } from '../../trace/run.js';
 import { paramsOf, withoutMoment, withParams } from '../../trace/scenario.js';
 import { indexInSlices } from '../../trace/trace-index.js';
@@ -236,12 +237,15 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     store.setRun(run);
     for (const notice of [...noticesAfterRun(request, parsed.preview, run.report), ...notices])
       dispatch({ type: 'notice', notice });
+    const runs = comparison?.runs ?? [run];
+    const start = moment ? findMoment(run, moment) : startTick(request, parsed.preview);
+    const skipsReplay = request.isReplay && (reducesMotion?.() || runs.some(wouldFlash));
     dispatch({
       type: 'ready',
       n: run.trace.header.n,
-      ticks: lastTickOf(comparison?.runs ?? [run]),
+      ticks: lastTickOf(runs),
       messages: run.trace.messages.length,
-      at: moment ? findMoment(run, moment) : startTick(request, parsed.preview),
+      at: skipsReplay ? Infinity : start,
       moment,
       comparison,
     });

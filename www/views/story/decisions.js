@@ -22,7 +22,7 @@ const VALUES_MAX = 3;
 const CHOSEN_LIES_MAX = 6;
 
 /**
- * The opening text of a story: who takes part, and the inputs of the honest nodes.
+ * The opening text of a story: the inputs of the honest nodes, and who takes part.
  * @param {Run} run
  */
 export function inputsText(run) {
@@ -30,8 +30,8 @@ export function inputsText(run) {
   // Query tick -1, so that faults scheduled at tick 0 do not yet apply.
   const inputs = runningHonest(run, -1).map((node) => run.index.votes.heldAfter(0, node));
   return sentences(
-    participantsText(run),
     inputs.length > 0 && t('story-inputs', { counts: countsText(header, inputs) }),
+    participantsText(run),
   );
 }
 
@@ -50,15 +50,13 @@ export function lieEntries(run, lies) {
     // A message that departs at tick 0 is not visible yet, so show it halfway.
     tick: messages.departed[id] || Math.min(messages.arrived[id], header.ticks) >> 1,
     round: recordedRound(run, messages.round[id]),
-    text: sentences(
-      tFor(header, 'story-lie', {
-        node: name(messages.from[id]),
-        peer: name(messages.to[id]),
-        held: valueText(header, messages.held[id]),
-        value: valueText(header, messages.value[id]),
-      }),
-      header.outcomes[messages.outcome[id]] !== 'delivered' && t('story-lie.undelivered'),
-    ),
+    text: tFor(header, 'story-lie', {
+      node: name(messages.from[id]),
+      peer: name(messages.to[id]),
+      held: valueText(header, messages.held[id]),
+      value: valueText(header, messages.value[id]),
+      outcome: header.outcomes[messages.outcome[id]],
+    }),
     names: ['first-lie'],
     message: id,
   }));

@@ -5,9 +5,9 @@
 // The sentence above the stage, the tab "Story", the marks on the timeline and the playback speed
 // are all derived from the Story. views/story/shown.js decides which Story is displayed.
 
-import { sort } from 'd3-array';
+import { pairs, sort } from 'd3-array';
 import { errorText, limitText, violationText } from '../../i18n/core.js';
-import { t, tFor } from '../../i18n/index.js';
+import { has, idFor, t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { withoutClients } from '../../trace/clients.js';
 import { byKind } from '../../trace/events-by-kind.js';
@@ -24,12 +24,14 @@ import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
  * One entry of a story. Its texts use the markup of `coloredText`.
  * @typedef {object} Entry
  * @property {number} tick
- * @property {string} text
+ * @property {string} text its first sentence is the headline, and has at most 100 characters in
+ *   English. Witnesses, conditions and caveats follow
  * @property {number} [round] the round of its event, for runs in which rounds overlap so that the
  *   tick does not determine the round
- * @property {string} [wrong] the violation at this moment, shown in red after the text
- * @property {string} [wrongBefore] the violations that earlier entries have reported. The sentence
- *   above the stage repeats them, but the list in the tab "Story" does not
+ * @property {string} [wrong] the failure at this moment. It is shown in red before the text, and is
+ *   the headline instead
+ * @property {string} [wrongBefore] the run's main failure, if an earlier entry has reported it. The
+ *   last headline repeats it, but the Story does not
  * @property {string[]} [names] the names by which a link can refer to this moment, as in
  *   `at=first-lie`
  * @property {number | null} [node] the node that the stage highlights during this entry
@@ -46,8 +48,6 @@ import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
 const VIOLATION = 'first-wrong-decision';
 /** A story reports at most this many faults of one kind. */
 const FAULTS_MAX = 6;
-/** Entries with the same tick are merged as long as the text stays within this many characters. */
-const JOINED_MAX = 150;
 
 /**
  * The part of a run's Story that the algorithm's UI supplies. `defineStory` adds the faults, the
@@ -86,72 +86,53 @@ function completed(run, { start, events, end }) {
     ...(Number(settings.loss) > 0 || Number(settings.miss) > 0 ? firstOfMany(run, 'lose') : []),
     ...faultEntries(run, faults.filter(isLate)),
   ];
-  const entries = joined(all.map((entry) => ({ ...entry, tick: Math.min(entry.tick, ticks) })));
-  const violations = violationsOf(run);
-  for (const { tick, wrong } of violations.filter((one) => one.tick < ticks)) {
-    const entry = entries.findLast((one) => one.tick === tick);
-    if (entry && entry.text.length + wrong.length <= JOINED_MAX)
-      Object.assign(entry, { wrong, names: [...(entry.names ?? []), VIOLATION] });
-    else entries.push({ tick, round: entry?.round, text: '', wrong, names: [VIOLATION] });
-  }
-  entries.sort(earlierFirst);
+  const violations = violationEntries(run);
+  const entries = [...all, ...violations.filter(({ tick }) => tick < ticks)]
+    .map((entry) => ({ ...entry, tick: Math.min(entry.tick, ticks) }))
+    .sort(earlierFirst)
+    .filter(({ text }, i, sorted) => !text || text !== sorted[i - 1]?.text);
+  // A violation belongs to the round of the event that causes it.
+  for (const [before, entry] of pairs(entries))
+    if (entry.wrong && entry.tick === before.tick) entry.round = before.round;
   const names = violations.length > 0 ? ['last-decision', VIOLATION] : ['last-decision'];
-  const last = { ...lastEntry(run, end, violations), names };
-  return [{ tick: 0, text: start }, ...entries, last];
+  return [{ tick: 0, text: start }, ...entries, { ...lastEntry(run, end, violations), names }];
 }
 
 /**
- * Merges short entries of one moment, and removes those that only repeat the entry before them.
- * @param {Entry[]} entries
- * @returns {Entry[]} sorted by time
- */
-function joined(entries) {
-  /** @type {Entry[]} */
-  const result = [];
-  for (const entry of entries.toSorted(earlierFirst)) {
-    const last = result.at(-1);
-    const isSameMoment = last?.tick === entry.tick && last.round === entry.round;
-    if (last && last.text.endsWith(entry.text)) continue;
-    if (isSameMoment && last.text.length + entry.text.length <= JOINED_MAX) {
-      last.text = sentences(last.text, entry.text);
-      last.names = [...(last.names ?? []), ...(entry.names ?? [])];
-    } else result.push(entry);
-  }
-  return result;
-}
-
-/**
+ * One entry for each tick with violations. It names them all, but explains only the main one.
  * @param {Run} run
- * @returns {{ tick: number, wrong: string, all: Violation[] }[]} the violations grouped by tick.
- *   The text `wrong` names every property that is violated at that tick, but explains only the
- *   first violation
+ * @returns {Entry[]} that of the main property first
  */
-function violationsOf(run) {
+function violationEntries(run) {
   const { header } = run.trace;
-  const violations = run.report.violations.filter((one) => !neutralLabel(header, one));
+  const violations = sort(
+    run.report.violations.filter((one) => !neutralLabel(header, one)),
+    ({ property }) => run.ui.relevance?.(run)[property] !== 'main',
+  );
   const byTick = groupBy(violations, (one) => Math.min(tickOf(one), header.ticks));
-  return Array.from(byTick, ([tick, all]) => {
-    const labels = all.slice(1).map((one) => labelText(header, one));
-    return { tick, all, wrong: sentences(wrongText(header, all[0]), ...labels) };
+  return Array.from(byTick, ([tick, [main, ...others]]) => {
+    const { wrong, text } = violationTexts(run, main);
+    const more = others.map((one) => violationTexts(run, one).wrong);
+    return { tick, wrong, text: sentences(text, ...more), names: [VIOLATION] };
   });
 }
 
-/** @type {(header: Header, violation: Violation) => string} */
-const labelText = (header, { property }) => `${labelOf(header, property, 'violated')}.`;
-
 /**
- * Returns the sentences that say which property a violation breaks, and why.
- * @param {Header} header
+ * Says what has failed (`wrong`), and gives the witnesses (`text`). An algorithm can replace the
+ * badge's label by a plainer sentence with the key `story-wrong.<property>`.
+ * @param {Run} run
  * @param {Violation} violation
  */
-export function wrongText(header, violation) {
-  const { reason, error, end } = violation;
-  const label = labelText(header, violation);
+export function violationTexts({ trace: { header }, index }, violation) {
+  const { property, reason, error, end } = violation;
+  const own = idFor(header, `story-wrong.${property}`);
+  const { rounds } = index.votes;
+  const wrong = has(own) ? t(own, { rounds }) : `${labelOf(header, property, 'violated')}.`;
   // For a Python property that returned false, the reason would only repeat the label.
-  if (reason === 'false') return sentences(label, error && errorText(error));
-  // Omit "the run is over" as a reason, since that is obvious in the last entry.
-  const isObvious = ['stop', 'rest'].includes(end?.code ?? '');
-  return sentences(label, reasonText(header, { ...violation, end: isObvious ? null : end }));
+  if (reason === 'false') return { wrong, text: error ? errorText(error) : '' };
+  // Omit why the run has ended where that is obvious, or where `wrong` has counted the rounds.
+  const isObvious = ['stop', 'rest', has(own) && 'rounds'].includes(end?.code ?? '');
+  return { wrong, text: reasonText(header, { ...violation, end: isObvious ? null : end }) };
 }
 
 /**
@@ -159,34 +140,29 @@ export function wrongText(header, violation) {
  * and limit.
  * @param {Run} run
  * @param {string} end
- * @param {ReturnType<typeof violationsOf>} violations
+ * @param {Entry[]} violations
  * @returns {Entry}
  */
 function lastEntry(run, end, violations) {
   const { report } = run;
   const { header } = run.trace;
-  const { ticks } = header;
-  // The main property comes first, because the headline may have room for only one violation.
-  const earlier = violations.flatMap((one) => (one.tick < ticks ? one.all : []));
-  const wrongBefore = sentences(
-    ...sort(earlier, ({ property }) => run.ui.relevance?.(run)[property] !== 'main').map((one) =>
-      labelText(header, one),
-    ),
-  );
-  const wrong = violations.find((one) => one.tick === ticks)?.wrong;
+  const tick = header.ticks;
+  const own = violations.find((one) => one.tick === tick);
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
-  if (error) return { tick: ticks, text: '', wrongBefore, wrong: sentences(wrong, error) };
+  if (error) return { tick, wrong: error, text: sentences(own?.wrong, own?.text) };
   // If a limit, such as the maximum time, cut the run off, say so, unless the explanation of the
   // first violation already names that limit.
   const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
   const text = sentences(
     end,
+    own?.text,
     assumptionsText(header),
     report.limit && !isLimitTold && limitText(report.limit),
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
   );
-  return { tick: ticks, text: text || t('story-over'), wrongBefore, wrong };
+  const wrongBefore = violations[0] === own ? undefined : violations[0].wrong;
+  return { tick, text: text || t('story-over'), wrong: own?.wrong, wrongBefore };
 }
 
 /**

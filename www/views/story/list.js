@@ -17,7 +17,7 @@ import { currentEntry, listedEntries, storyOf } from './shown.js';
  * @param {Pick<Entry, 'text' | 'wrong'>} entry
  */
 export const entryText = ({ text, wrong }) =>
-  html`${coloredText(text)} ${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing}`;
+  html`${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing} ${coloredText(text)}`;
 
 /**
  * The round of an entry, or its time if it has no round. Runs that are shown side by side share

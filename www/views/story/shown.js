@@ -13,7 +13,7 @@ import { memoizeLast } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { nodeText } from '../../ui/names.js';
 import { labelOf } from '../verdicts.js';
-import { wrongText } from './entries.js';
+import { violationTexts } from './entries.js';
 
 /** @import { CheckReport } from '../../pkg/types.js' */
 /** @import { Remark } from '../../store/lesson-state.js' */
@@ -87,7 +87,8 @@ function followedText({ trace }, node) {
  * @param {CheckReport} report
  * @returns {Entry[]}
  */
-function ofCounterexample({ trace: { header, events } }, { story, violation }) {
+function ofCounterexample(run, { story, violation }) {
+  const { header, events } = run.trace;
   const at = (/** @type {{ ms: number }} */ moment) => Math.min(tickOf(moment), header.ticks);
   const steps = story.map((step) => ({
     tick: at(step),
@@ -97,7 +98,7 @@ function ofCounterexample({ trace: { header, events } }, { story, violation }) {
     message: step.message && step.event !== null ? events.message[step.event] : null,
   }));
   if (!violation) return steps;
-  return [...steps, { tick: at(violation), text: '', wrong: wrongText(header, violation) }];
+  return [...steps, { tick: at(violation), ...violationTexts(run, violation) }];
 }
 
 /**

@@ -1,8 +1,10 @@
 // Steps through a run: to the next entry of its story, the next round, or the next tick with an event.
 
 import { bisectRight, range } from 'd3-array';
-import { longestRun } from '../../store/state.js';
+import { longestRun, worldRuns } from '../../store/state.js';
 import { startOf } from '../../trace/playback-speed.js';
+import { eventText } from '../../ui/events.js';
+import { headlineOf } from './headline.js';
 import { currentEntry, storyOf } from './shown.js';
 
 /** @import { Action, Stop } from '../../store/state.js' */
@@ -38,7 +40,10 @@ export function stepFrom(store, by) {
   const tick = by === 1 ? next : (run.index.previousTick(now) ?? 0);
   const isEntryNearer = by * story[index]?.tick <= by * tick;
   if (isEntryNearer) return { type: 'seek', now: story[index].tick, entry: index };
-  return { type: 'seek', now: tick, isStep: true };
+  // An event would describe only one of several runs that are shown side by side.
+  const event = worldRuns(state).length > 0 ? undefined : eventAt(run, tick);
+  if (event === undefined) return { type: 'seek', now: tick };
+  return { type: 'seek', now: tick, headline: headlineOf({ text: eventText(run, event) }) };
 }
 
 /**

@@ -58,14 +58,16 @@ const PLACEHOLDERS = {
   value: [VALUE, valueIn],
   /** "A ×3 · B ×2" becomes `{ a: 3, b: 2 }`. Compare with `areCounts`. */
   counts: [
-    String.raw`(?:nothing|${VALUE} ×[\d,]+(?: · ${VALUE} ×[\d,]+)*)`,
+    String.raw`(?:nothing|\d+ different values|${VALUE} ×[\d,]+(?: · ${VALUE} ×[\d,]+)*)`,
     (text) =>
-      Object.fromEntries(
-        Array.from(text.matchAll(/(\S+) ×([\d,]+)/g), ([, value, count]) => [
-          valueIn(value),
-          numberIn(count),
-        ]),
-      ),
+      text.endsWith('values')
+        ? { different: parseInt(text) }
+        : Object.fromEntries(
+            Array.from(text.matchAll(/(\S+) ×([\d,]+)/g), ([, value, count]) => [
+              valueIn(value),
+              numberIn(count),
+            ]),
+          ),
   ],
   /** Compare with `isTime`. */
   time: [String.raw`[\d,]+(?:\.\d+)? m?s`, (text) => text],
@@ -174,6 +176,7 @@ export const areIds = (said, ids) =>
  * @param {string[]} values
  */
 export const areCounts = (said, values) =>
+  said.different === new Set(values).size ||
   [...Object.keys(said), ...values].every((value) => said[value] === countOf(value, values));
 
 /**

@@ -3,7 +3,7 @@
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { cross } from '../../../draw/figures.js';
-import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { baseSpeed } from '../../../trace/playback-speed.js';
 import { valueName } from '../../../trace/votes.js';
 import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
 import { crossbar } from '../../../views/stage/route.js';
@@ -81,7 +81,7 @@ export function rejectedCopies(scene) {
 export function drawUndelivered(pen, frame) {
   const { trace, layout, now } = frame;
   const { header, events, messages } = trace;
-  const span = Math.max(1, Math.round(UNDELIVERED_MS * playbackSpeedAt(trace, now)));
+  const span = Math.max(1, Math.round(UNDELIVERED_MS * baseSpeed(trace)));
   for (const event of queriesOf(frame).network.undelivered(now, span)) {
     const id = events.message[event];
     const kind = header.kinds[events.kind[event]];

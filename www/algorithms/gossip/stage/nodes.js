@@ -7,7 +7,7 @@ import { textAt } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { baseSpeed } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { drawDisc } from '../../../views/stage/dots/nodes.js';
 import { countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
@@ -111,7 +111,7 @@ export const look = {
  */
 function drawRipple(pen, { trace, layout, now }, receipt) {
   if (!receipt || receipt.tick > now || now >= trace.header.ticks) return;
-  const age = (now - receipt.tick) / (RIPPLE_MS * playbackSpeedAt(trace, now));
+  const age = (now - receipt.tick) / (RIPPLE_MS * baseSpeed(trace));
   if (age > 1) return;
   pen.group({ opacity: 1 - 0.8 * age }, () =>
     pen

@@ -5,7 +5,7 @@ import { range } from 'd3-array';
 import { clamp } from '../../../trace/clamp.js';
 import { withoutClients } from '../../../trace/clients.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { baseSpeed } from '../../../trace/playback-speed.js';
 import { asSquares } from '../../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
 import { ledgerOf } from '../ledger.js';
@@ -206,7 +206,7 @@ function foldAndSlide(scene, tree, capacity, now) {
   const folded = fold(tree, capacity);
   const { columns } = folded;
   const since = tree.mined.at(-1)?.tick ?? 0;
-  const left = 1 - (now - since) / (SLIDE_MS * playbackSpeedAt(scene.trace, now));
+  const left = 1 - (now - since) / (SLIDE_MS * baseSpeed(scene.trace));
   if (scene.paused || left <= 0 || since === 0) return folded;
   const before = fold(treeOf({ ...scene, now: since - 1 }), capacity).columns;
   let shift = 0;

@@ -7,7 +7,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { capitalize, formatPercent, t } from '../../../i18n/index.js';
-import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { baseSpeed } from '../../../trace/playback-speed.js';
 import { nodeText } from '../../../ui/names.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { highlightOf, isByzantine } from '../../../views/stage/scene.js';
@@ -38,7 +38,7 @@ const WIN_MS = 1500;
 export function drawMiners(pen, tree) {
   const { scene, mined } = tree;
   const { nodes, form, r } = scene.layout;
-  const since = Math.max(0, scene.now - WIN_MS * playbackSpeedAt(scene.trace, scene.now));
+  const since = Math.max(0, scene.now - WIN_MS * baseSpeed(scene.trace));
   const { ids, isHeadStart } = minersOf(scene.run);
   const wins = mined.slice(tree.chain.countMinedUntil(since)).filter((one) => !isHeadStart(one));
   const winners = new Set(wins.map(({ miner }) => miner));
@@ -164,7 +164,7 @@ function drawPanel(pen, tree, node, hasWon) {
  * @param {{ count: number, pitch: number, hasWon: boolean }} dice
  */
 function drawDice(pen, { trace, now }, node, { count, pitch, hasWon }) {
-  const throws = Math.floor(now / (THROW_MS * playbackSpeedAt(trace, now)));
+  const throws = Math.floor(now / (THROW_MS * baseSpeed(trace)));
   for (let i = 0; i < count; i++) {
     // The digits of a square root look random, and are the same in every browser.
     const face = Math.floor(1e6 * Math.sqrt(0.5 + i + DICE * (node + DICE * throws)));

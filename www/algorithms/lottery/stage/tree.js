@@ -11,7 +11,7 @@ import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { chosenIn } from '../../gossip/queries.js';
-import { playbackSpeedAt } from '../../../trace/playback-speed.js';
+import { baseSpeed } from '../../../trace/playback-speed.js';
 
 /** @import { Chain } from '../chain.js' */
 /** @import { Entry } from '../ledger.js' */
@@ -90,7 +90,7 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace }) =>
 export function steadyTick({ run, now, paused, remarkedAt }) {
   if (paused) return now;
   const ticks = changesOf(run);
-  const brief = FLICKER_MS * playbackSpeedAt(run.trace, now);
+  const brief = FLICKER_MS * baseSpeed(run.trace);
   let shown = now;
   for (let i = bisectRight(ticks, now) - 1; ticks[i + 1] - ticks[i] < brief && ticks[i] > 0; i--) {
     if (now - ticks[i] > 3 * brief) return now;

@@ -45,13 +45,13 @@ const sentences = [
     'If too few propose one, it tosses a coin.',
   ),
   sentence(
-    '{node} tossed a coin in round {number}. The result was {value}.',
+    '{node} tossed a coin in round {number}, and got {value}.',
     (context, node, round, value) => happened(context, 'toss', { node, round, value }),
   ),
   sentence('{node} decided {value} in round {number}.', (context, node, value, round) =>
     happened(context, 'decide', { node, round, value }),
   ),
-  sentence(`Now the ${GROUP} hold {counts}.`, (context, group, counts) => {
+  sentence(`Now the ${GROUP} hold {counts}[.|,]`, (context, group, counts) => {
     const { run, tick } = context;
     context.group = groupAt(run, tick, group);
     const values = valuesAt(run, tick, context.group);

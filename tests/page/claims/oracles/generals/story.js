@@ -90,9 +90,7 @@ const start = [
   sentence('{nodes} [is a traitor|are traitors].', ({ run }, nodes) =>
     areNodes(nodes, run.faultyAtStart),
   ),
-  ...labels(
-    'The commander has an order for the others, its lieutenants. Will the loyal ones decide the same?',
-  ),
+  ...labels('The commander has an order for its lieutenants: will the loyal ones decide the same?'),
 ];
 
 const rounds = [
@@ -107,7 +105,7 @@ const rounds = [
       : isLabelled(context, 1) && areNodes(nodes, orderedTo(context, value)),
   ),
   sentence(
-    'The orders differed.',
+    'The commander gave different orders.',
     (context) => new Set(ordersIn(context).map(({ value }) => value)).size > 1,
   ),
   sentence(
@@ -118,7 +116,7 @@ const rounds = [
         context.tick,
   ),
   sentence(
-    '{node} lied: it had to pass on {value}, but told {node} {value}.',
+    '{node} lied: it had to pass on {value}, but told {node} {value}[, which never arrived|].',
     (context, from, held, to, value) =>
       isLieReported(
         context,
@@ -138,24 +136,17 @@ const rounds = [
       !isFlat(run) && reportsOf(run, tick, node).eventOn([COMMANDER])?.kind === 'silence',
   ),
   sentence(
-    '{node} counted the votes: {number} for attack, {number} for retreat.',
-    (context, node, ...tally) => {
-      Object.assign(context, { node, tally });
-      return String(reportsOf(context.run, context.tick, node).tally) === String(tally);
+    '{node} counted {number} for attack and {number} for retreat, {a tie, |}so it decided to {value}.',
+    (context, node, ...[a, r, tie, value]) => {
+      context.node = node;
+      return (
+        String(reportsOf(context.run, context.tick, node).tally) === String([a, r]) &&
+        isLabelled(context, depthOf(context.run) + 1) &&
+        (tie ? a === r : value === (a > r ? 'a' : 'r') && a !== r) &&
+        happened(context, 'decide', { node, value })
+      );
     },
   ),
-  sentence('{That was a tie, so|So} it decided to {value}.', (context, so, value) => {
-    const {
-      run,
-      node,
-      tally: [a, r],
-    } = context;
-    return (
-      isLabelled(context, depthOf(run) + 1) &&
-      (so === 'So' ? value === (a > r ? 'a' : 'r') && a !== r : a === r) &&
-      happened(context, 'decide', { node, value })
-    );
-  }),
   sentence(
     '{number} of {number} loyal lieutenant[s|] [has|have] decided.',
     ({ run, tick }, count, all) => {
@@ -200,7 +191,20 @@ const rounds = [
   }),
 ];
 
+/** @type {(context: Context, value: string) => boolean} */
+const hasSomebodyDecided = (context, value) =>
+  lieutenantsOf(context.run).some((node) => hasDecided(context, node, value));
+
 const end = [
+  sentence('Two loyal lieutenants decided differently.', (context) =>
+    ['a', 'r'].every((value) => hasSomebodyDecided(context, value)),
+  ),
+  sentence(
+    'A loyal lieutenant decided against the loyal commander’s order.',
+    (context) =>
+      !context.run.faultyAtStart.includes(COMMANDER) &&
+      hasSomebodyDecided(context, orderOf(context.run) === 'a' ? 'r' : 'a'),
+  ),
   sentence(
     'The loyal lieutenants decide to {value}, as the commander wanted.',
     (context, value) =>
@@ -209,7 +213,7 @@ const end = [
       context.run.correct.includes(COMMANDER),
   ),
   sentence(
-    'The loyal lieutenants decide to {value}, but the commander wants to {value}. Agreement concerns only the lieutenants.',
+    'The loyal lieutenants decide to {value}, but the commander wants to {value}.[ Agreement concerns only the lieutenants.|]',
     (context, value, order) =>
       allDecide(context, value) &&
       order === orderOf(context.run) &&
@@ -349,6 +353,12 @@ const events = [
       }),
     ),
   ),
+  sentence('The whole report: “{text}”.', (context, quotation) => {
+    const { run, event } = context;
+    const message = run.messages[event.message];
+    const value = event.kind === 'send' ? valueSent(context, event) : message.value;
+    return isQuoted(quotation, { ...message, value });
+  }),
   sentence('{node} heard from {node}: “{text}”.', (context, node, peer, quotation) =>
     happened(context, 'arrive', { node, peer }, ({ message }) =>
       isQuoted(quotation, context.run.messages[message]),

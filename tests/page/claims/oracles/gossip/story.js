@@ -15,7 +15,7 @@ function shareAt(run, tick) {
 }
 
 const sentences = [
-  sentence('Each keeps the first version of a payment that it accepts.', ({ run }) => {
+  sentence('Each node keeps the first version of a payment that it accepts.', ({ run }) => {
     const stored = run.all('store').map(({ node, subject }) => `${node} ${subject}`);
     return new Set(stored).size === stored.length;
   }),

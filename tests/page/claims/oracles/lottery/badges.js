@@ -93,7 +93,10 @@ export const oracles = [
       (one) => one.node === node && one.tick <= tick && one.depth >= lottery.needed,
     ),
   ),
-  claim('The merchant had already shipped.', ({ run, tick }) => isSpentTwice(run, tick)),
+  claim(
+    'The merchant [had already shipped|was cheated: a coin was spent twice].',
+    ({ run, tick }) => isSpentTwice(run, tick),
+  ),
   fact('only a run with a payment has a badge about double spending', (moment, run, expect) => {
     const badges = moment.passages.filter(({ view }) => view === 'badge');
     const isShown = badges.some(({ text }) => /double spend|spent twice/.test(text));

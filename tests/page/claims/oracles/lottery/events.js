@@ -143,11 +143,13 @@ const payments = [
   ),
   event(
     'produce',
-    '{node} cheated: it made payment {number} in two versions. Version A pays {number}, version B pays {number}.',
+    '{node} cheated: it made payment {number} in two versions.[ Version A pays {number}, version B pays {number}.|]',
     (one, run, number, ...amounts) =>
       isPayment(one, run, number) &&
       hasTwoVersions(one) &&
-      ['amount_a', 'amount_b'].every((column, i) => amountOf(run, one, column) === amounts[i]),
+      ['amount_a', 'amount_b'].every((column, i) =>
+        [undefined, amountOf(run, one, column)].includes(amounts[i]),
+      ),
   ),
   event('skip', '{node} did not pay, because it had too little money.'),
   event(

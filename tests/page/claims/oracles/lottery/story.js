@@ -49,15 +49,18 @@ const largestGroup = (heads) =>
   Math.max(...heads.map((head) => heads.filter((one) => one === head).length));
 
 const start = [
-  ...labels('Chance decides who mines the next block.', 'The longest chain counts.'),
-  claim('{node} is the attacker.', ({ run }, node) => areNodes([node], attackersAtStart(run))),
+  ...labels(
+    'Chance decides who mines the next block, and the longest chain counts.',
+    'The longest chain counts.',
+  ),
+  claim('It is {node}.', ({ run }, node) => areNodes([node], attackersAtStart(run))),
   claim('{nodes} are attackers.', ({ run }, nodes) => areNodes(nodes, attackersAtStart(run))),
   claim(
-    '{nodes} are one attacker: a pool, in which {node} mines for all.',
+    'It is a pool of {nodes}, in which {node} mines for all.',
     ({ lottery }, nodes, node) => areNodes(nodes, lottery.pool(0)) && lottery.pool(0)[0] === node,
   ),
   claim(
-    'It has {percent} of the computing power[, and {tries to spend a coin twice|holds its blocks back to make those of others stale}|].',
+    'The attacker has {percent} of the computing power[, and {tries to spend a coin twice|holds blocks back to make others stale}|].',
     ({ run }, share, aim) =>
       isAttackersShare(run, share) &&
       (!aim || run.settings.strategy === (aim.startsWith('tries') ? 'private' : 'selfish')),
@@ -94,7 +97,7 @@ const blocks = [
       lottery.isSecret(tick, block),
   ),
   claim(
-    '{node} won block {block} {before it knew of|beside} block {block} of {node}. The chain forked.',
+    '{node} won block {block} {before it knew of|beside} block {block} of {node}, so the chain forked.',
     (context, node, block, how, first, rival) => {
       const { run, lottery } = context;
       const isKnown = run
@@ -288,7 +291,7 @@ const end = [
         ),
   ),
   claim(
-    '{number} block[s|] stayed secret.',
+    'In the end, {number} block[s|] stayed secret.',
     ({ lottery, tick }, count) =>
       lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,
   ),

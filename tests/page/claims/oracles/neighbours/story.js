@@ -59,7 +59,7 @@ export const ofAllVotes = [
     const inputs = started.filter(({ node }) => nodes.includes(node)).map(({ value }) => value);
     return areCounts(counts, inputs);
   }),
-  sentence('{number} of them [has|have] decided.', ({ run, tick, group }, count) => {
+  sentence('and {number} [has|have] decided.', ({ run, tick, group }, count) => {
     /** @type {number[]} */
     const nodes = group;
     return count === nodes.filter((node) => decisionAt(run, tick, node)).length;
@@ -84,7 +84,7 @@ const start = [
     return run.settings.strategy === 'silent' && areNodes(nodes, run.faultyAtStart);
   }),
   sentence(
-    `In each round, every node hears {all others|only its neighbours}, and takes the value with ${ENOUGH}.`,
+    `Every node hears {all others|only its neighbours}, and takes the value with ${ENOUGH}.`,
     ({ run }, whom, enough) =>
       (whom === 'all others') === (run.algorithm === 'majority') &&
       ruleIn(enough) === run.settings.rule,
@@ -109,12 +109,15 @@ const rounds = [
     const values = valuesAt(run, tick, groupAt(run, tick, group));
     return isFinished(run, round) && areCounts(counts, values);
   }),
-  sentence(`In round {number}, the ${GROUP} hold {counts}.`, (context, round, group, counts) => {
-    const { run, tick } = context;
-    context.group = groupAt(run, tick, group);
-    const values = valuesAt(run, tick, context.group);
-    return round === roundAt(run, tick) && values.length > 0 && areCounts(counts, values);
-  }),
+  sentence(
+    `In round {number}, the ${GROUP} hold {counts}[.|,]`,
+    (context, round, group, counts) => {
+      const { run, tick } = context;
+      context.group = groupAt(run, tick, group);
+      const values = valuesAt(run, tick, context.group);
+      return round === roundAt(run, tick) && values.length > 0 && areCounts(counts, values);
+    },
+  ),
   fact('an entry of the Story has the round of the observer', ({ story, tick }, run, expect) => {
     for (const entry of tick === run.end ? story : []) {
       const round = roundAt(run, entry.tick);
@@ -152,7 +155,7 @@ const events = [
     return isCorrupted && (role === 'faulty' || run.settings.strategy !== 'crash');
   }),
   sentence(
-    'After round {number}, an observer saw agreement on {value}. It told no node.',
+    'After round {number}, an observer saw agreement on {value}.[ It told no node.|]',
     ({ run, tick }, round, value) => {
       const end = endOf(run, round);
       const watched = runningAt(run, end).filter((node) => !run.everChosen.includes(node));
@@ -164,6 +167,10 @@ const events = [
 ];
 
 const ending = [
+  sentence('After {number} round[s|], the nodes still disagree.', ({ run, tick }, rounds) => {
+    const values = new Set(valuesAt(run, tick, run.correct));
+    return values.size > 1 && rounds === roundAt(run, tick) && isFinished(run, rounds);
+  }),
   sentence(
     `All ${GROUP} agreed on {value} after {number} round[s|].`,
     ({ run }, group, value, count) => {

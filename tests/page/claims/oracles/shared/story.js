@@ -111,8 +111,7 @@ export function isLieReported(context, said, fits = () => true) {
   const lies = run.messages
     .filter((one) => one.isLie && one.events[0].tick <= tick && fits(one))
     .filter((one) => String([one.from, one.to, one.value, one.held]) === String(said));
-  context.lies = lies;
-  return lies.some((one) => hasArrived(one) || text.includes('never arrived'));
+  return lies.some((one) => hasArrived(one) !== text.includes('never arrived'));
 }
 
 /** @type {(context: Context, count: number, faulty?: number) => boolean} */
@@ -137,11 +136,9 @@ export const oracles = [
   sentence('{node} became honest, but still counts as faulty.', ({ run, tick }, node) => {
     return run.at(tick, 'restore').some((one) => one.node === node) && run.faulty.includes(node);
   }),
-  sentence('{node} lied: it told {node} {value} instead of {value}.', (context, ...said) =>
-    isLieReported(context, said),
-  ),
-  sentence('That message never arrived.', ({ lies }) =>
-    lies.some((/** @type {Message} */ one) => !hasArrived(one)),
+  sentence(
+    '{node} lied: it told {node} {value} instead of {value}[, which never arrived|].',
+    (context, ...said) => isLieReported(context, said),
   ),
   sentence('The same happens to {number} more between them.', ({ run, event }, count) => {
     const alike = run
@@ -191,6 +188,17 @@ export const oracles = [
   ...labels('Unmet assumption[s|]:'),
   ...assumptionOracles(['om', 'ben-or'], NETWORK_ASSUMPTIONS),
 
+  fact('a headline is one sentence of at most 100 characters', ({ passages }, _, expect) => {
+    for (const { view, text } of passages) {
+      const [first] = text.split(/(?<=\S[.?!]) /);
+      if (view === 'headline') expect(text, first);
+      // After a step with an arrow key, the first sentence about an event is the headline.
+      if (view === 'headline' || view === 'event') expect(first.length <= 100, true, first);
+    }
+  }),
+  fact('no sentence ends with a number where the next begins with one', ({ story }, _, expect) => {
+    for (const { text } of story) expect(/\d\. \d/.test(text), false, text);
+  }),
   fact('the Story is in the order of time, from the start to the end', ({ story }, run, expect) => {
     const ticks = story.map(({ tick }) => tick);
     expect(ticks, [0, ...ticks.slice(1, -1).sort((a, b) => a - b), run.end]);

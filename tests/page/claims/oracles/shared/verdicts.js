@@ -20,6 +20,17 @@ const PROPERTIES = {
   no_double_spend: ['No double spend', 'A coin was spent twice'],
 };
 
+/**
+ * The plainer words with which the Story of some algorithms reports a violation.
+ * @type {Record<string, RegExp>}
+ */
+export const PLAIN_VIOLATIONS = {
+  agreement: /lieutenants decided differently/,
+  validity: /decided against the loyal/,
+  convergence: /still disagree/,
+  no_double_spend: /merchant was cheated/,
+};
+
 /** @type {(label: string, column: number) => string | undefined} */
 const propertyOf = (label, column) =>
   Object.entries(PROPERTIES).find(([, texts]) => texts[column] === label)?.[0];
@@ -104,7 +115,10 @@ export const oracles = [
       const [, label] = PROPERTIES[/** @type {'validity'} */ (property)];
       // Without a faulty node, neighbours that end on the rarer value get a neutral sentence.
       const entry = story.find(
-        ({ text }) => text.includes(label) || (property === 'validity' && /, although /.test(text)),
+        ({ text }) =>
+          text.includes(label) ||
+          PLAIN_VIOLATIONS[property]?.test(text) ||
+          (property === 'validity' && /, although /.test(text)),
       );
       expect(entry?.tick, Math.min(ticksIn(ms), run.end), property);
     }

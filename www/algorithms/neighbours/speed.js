@@ -1,0 +1,30 @@
+// The playback speed of a vote: the time goes to the turns in which a node changes its value.
+
+import { bisectRight } from 'd3-array';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { baseSpeed, TRANSIT_MS, transitTicks } from '../../trace/playback-speed.js';
+import { valueChanges } from '../../trace/votes.js';
+
+/** Turns that change nothing play at least `speed` times as fast, and a series of them within `ms`. */
+const UNCHANGED = { speed: 3, ms: 2000 };
+/** The playing time of the first round in a run whose trace has no messages. */
+const FIRST_ROUND_MS = 1500;
+
+const changeTicks = memoizeWeak((/** @type {import('../../trace/run.js').Run} */ run) =>
+  Array.from(valueChanges(run), (event) => run.trace.events.time[event]),
+);
+
+/** @type {import('../../store/algorithm-ui.js').SpeedAt} */
+export function speedAt(run, tick) {
+  const { trace } = run;
+  const { votes } = run.index;
+  // In a large vote, regions grow quickly at first and then ever more slowly.
+  if (!trace.header.has_messages)
+    return (votes.endOf(1) * votes.roundOf(tick + 1) ** (2 / 3)) / FIRST_ROUND_MS;
+  const ticks = changeTicks(run);
+  const next = bisectRight(ticks, tick);
+  const slow = Math.min(baseSpeed(trace), transitTicks(trace) / TRANSIT_MS);
+  if (ticks[next] - tick <= transitTicks(trace)) return slow;
+  const unchanged = (ticks[next] ?? trace.header.ticks) - (ticks[next - 1] ?? 0);
+  return Math.max(UNCHANGED.speed * slow, unchanged / UNCHANGED.ms);
+}
