@@ -17,12 +17,25 @@ import * as shared from './claims/oracles/shared/index.js';
 import { AREA, isInArea } from './support/area.js';
 import { parse } from './support/core.js';
 import { LONG } from './support/long.js';
+import { AT_REST, troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
+import { stagePicture, storeAt } from './support/store.js';
 
 const ALGORITHMS = { om: generals, neighbours, lottery, gossip, 'ben-or': benOr };
 const { SCENARIO, RUNS = LONG ? 2000 : 60 } = process.env;
 /** An oracle that fewer scenarios of a long run reach may be missed with other seeds. */
 const RARE = 15;
+/**
+ * Up to this many nodes, nothing on the stage may overlap.
+ * @type {Record<string, number>}
+ */
+const UNCROWDED_MAX = { om: 7, neighbours: 25, lottery: 8 };
+/** The stage with its legend, on a laptop and on two phones. */
+const STAGES = [
+  { width: 874, height: 532 },
+  { width: 390, height: 544 },
+  { width: 390, height: 620 },
+];
 
 /**
  * Random scenarios. Those that the core does not accept are drawn again.
@@ -40,6 +53,22 @@ function* scenariosOf(randomScenario) {
   }
 }
 
+/**
+ * What overlaps or leaves the stage at the start and at the end of a run.
+ * @param {string} scenario
+ */
+function overlapsIn(scenario) {
+  const store = storeAt(scenario);
+  return [0, store.state().ticks].flatMap((now) => {
+    const state = () => ({ ...store.state(), now, playing: false });
+    return STAGES.flatMap((size) =>
+      troublesOf(stagePicture({ ...store, state }, size), AT_REST).map(
+        (trouble) => `${trouble} at ${size.width} x ${size.height}: ${scenario}&at=${now}us`,
+      ),
+    );
+  });
+}
+
 const checker = createChecker();
 
 for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
@@ -51,6 +80,14 @@ for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
       checker.check(scenario, [...oracles, ...common]);
     const failures = checker.takeFailures();
     assert.ok(failures.length === 0, `\n${failures.join('\n')}`);
+  });
+  if (!UNCROWDED_MAX[name]) continue;
+  test(`${name}: no labels overlap or leave the stage, at the start and at the end`, () => {
+    const overlaps = [...(SCENARIO ? [SCENARIO] : scenariosOf(randomScenario))]
+      .filter((scenario) => Number(parse(scenario).valid?.n) <= UNCROWDED_MAX[name])
+      .filter((scenario) => !/&(names|positions)=/.test(scenario))
+      .flatMap(overlapsIn);
+    assert.ok(overlaps.length === 0, `\n${overlaps.join('\n')}`);
   });
 }
 

@@ -1,14 +1,18 @@
-// Finds the boxes of a picture's texts, peers and messengers, so that a test can find overlaps. It
+// Finds the boxes of a picture's texts, nodes and figures, so that a test can find overlaps. It
 // estimates the widths of texts as the page does for its layouts.
 
 import { textWidth } from '../../../www/draw/pen.js';
+import { pointBetween } from '../../../www/draw/points.js';
 import { styleOf } from '../../../www/draw/styles.js';
-import { overlap } from '../../../www/draw/text-layout.js';
+import { boxAround, overlap } from '../../../www/draw/text-layout.js';
 
 /** @import { Picture } from '../../../www/ui/picture.js' */
-/** @import { Box, Pen } from '../../../www/draw/pen.js' */
+/** @import { Box, Pen, Point } from '../../../www/draw/pen.js' */
 
-/** @typedef {'name' | 'label' | 'text' | 'peer' | 'messenger' | 'camp' | 'flag' | 'letter'} Kind */
+/**
+ * @typedef {'name' | 'label' | 'text' | 'letter' | 'peer' | 'messenger' | 'camp' | 'flag' | 'tag'
+ *   | 'tally' | 'army' | 'horse' | 'arrow' | 'head'} Kind
+ */
 /** @typedef {Box & { kind: Kind, what: string, style?: string }} Part */
 
 /** Estimated widths are a little too wide, and lines may stand close. */
@@ -21,30 +25,89 @@ const INSIDE = ['flag-text', 'disc-letter', 'bar-text', 'disc-count', 'pack-more
  */
 const KINDS = {
   name: 'name',
+  'name-traitor': 'name',
   'disc-name': 'name',
   label: 'label',
   'label-lie': 'label',
   'disc-letter': 'letter',
   'disc-count': 'letter',
 };
+/** @type {Kind[]} */
+const TEXTS = ['name', 'label', 'text', 'letter'];
+/** @typedef {Partial<Record<Kind, Kind[]>>} Clashes what each kind may not cover */
 /**
- * What each kind may not cover. Messengers and their labels pass by counts and captions.
- * @type {Record<Kind, Kind[]>}
+ * In the middle of a run, messengers and their labels pass by counts and captions.
+ * @type {Clashes}
  */
-const CLASHES = {
+const IN_PASSING = {
   name: ['name', 'label', 'text', 'peer', 'messenger'],
   label: ['label', 'camp', 'peer'],
   text: ['text'],
-  peer: [],
-  messenger: [],
-  camp: [],
   flag: ['flag', 'letter'],
-  letter: [],
+};
+/**
+ * The stricter rules for the start and the end of a run, where the picture stays for long.
+ * @type {Clashes}
+ */
+export const AT_REST = {
+  name: [...TEXTS, 'peer', 'camp', 'head'],
+  label: ['label', 'text', 'letter', 'camp', 'peer'],
+  text: ['text', 'letter', 'camp', 'head'],
+  letter: ['letter'],
+  flag: ['flag', 'letter'],
+  tag: [...TEXTS, 'tag', 'camp', 'head'],
+  tally: [...TEXTS, 'tag', 'tally', 'camp', 'head'],
+  army: [...TEXTS, 'tag', 'tally', 'army', 'camp', 'head', 'arrow'],
+  horse: [...TEXTS, 'tag', 'tally', 'army', 'camp', 'head'],
 };
 /** The flag of a message between peers. */
 const FLAG = { x: 0, y: 0, width: 28, height: 18 };
 /** The tents of a camp. */
 const TENTS = { x: -50, y: -44, width: 100, height: 50 };
+/** The flag or the mask above them. */
+const BANNER = { x: -30, y: -82, width: 62, height: 38 };
+const SOLDIER = { x: -6, y: -33, width: 11.9, height: 33 };
+
+/** @param {Point[]} points */
+function boundsOf(points) {
+  const xs = points.map(({ x }) => x);
+  const ys = points.map(({ y }) => y);
+  const x = Math.min(...xs);
+  const y = Math.min(...ys);
+  return { x, y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
+}
+
+/**
+ * The methods of a pen that find the tags, tallies, armies and arrows of the generals.
+ * @param {(kind: Kind, what: string, box: Box) => void} add
+ * @param {() => boolean} isArrow whether the pen is drawing an arrow between two generals
+ */
+function figureFinder(add, isArrow) {
+  /** @type {Point[]} */
+  let path = [];
+  /** @type {(x: number, y: number) => void} */
+  const visit = (x, y) => void path.push({ x, y });
+  return {
+    move: visit,
+    line: visit,
+    /** @type {(bendX: number, bendY: number, x: number, y: number) => void} */
+    bend(bendX, bendY, x, y) {
+      const from = path[path.length - 1];
+      const bend = { x: bendX, y: bendY };
+      for (let u = 0; u <= 1; u += 1 / 64)
+        path.push(pointBetween(pointBetween(from, bend, u), pointBetween(bend, { x, y }, u), u));
+    },
+    /** @param {string} style */
+    paint(style) {
+      if (style.startsWith('tag.')) add('tag', 'a tag', boundsOf(path));
+      else if (style.startsWith('brick.')) add('tally', 'a tally', boundsOf(path));
+      else if (style.startsWith('army.')) add('army', 'an army', SOLDIER);
+      else if (isArrow() && path.length <= 4) add('head', 'the tip of an arrow', boundsOf(path));
+      else if (isArrow()) for (const at of path) add('arrow', 'an arrow', boxAround(at, 0.5));
+      path = [];
+    },
+  };
+}
 
 /**
  * @param {Picture} picture
@@ -57,6 +120,7 @@ function partsOf(picture) {
   let radius = 0;
   /** Whether what follows is a message between peers. */
   let flies = false;
+  let isArrow = false;
   /**
    * The rectangle of a message that shows its kind.
    * @type {Box | null}
@@ -77,8 +141,10 @@ function partsOf(picture) {
       width: box.width * now.scale,
       height: box.height * now.scale,
     });
-  /** @type {Partial<Pen>} */
+  const figures = figureFinder(add, () => isArrow);
+  /** @type {{ [Key in keyof Pen]?: (...args: Parameters<Pen[Key]>) => void }} */
   const own = {
+    ...figures,
     text(text, x, y, name, ink) {
       if (name === 'flag-text' && flies) add('flag', `the flag ${text}`, label ?? FLAG);
       if (INSIDE.includes(name.split('.')[0]) && KINDS[name] !== 'letter') return;
@@ -96,18 +162,20 @@ function partsOf(picture) {
     },
     rect(x, y, width, height) {
       label = { x, y, width, height };
-      return pen;
+      figures.move(x, y);
+      figures.line(x + width, y + height);
     },
     ellipse(_x, _y, rx) {
       radius ||= rx;
-      return pen;
     },
     group({ x = 0, y = 0, scale = 1, data }, body) {
       const [before, flew, outer] = [now, flies, radius];
       flies ||= data?.message !== undefined;
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
+      if (data?.arrow) isArrow = true;
       body();
+      if (data?.arrow) isArrow = false;
       if (data?.node !== undefined && scale === 1) {
         add('peer', `peer ${data.node}`, {
           x: -radius,
@@ -122,7 +190,8 @@ function partsOf(picture) {
     },
     cached(key, box, body) {
       if (key.startsWith('rider')) add('messenger', 'a messenger', box);
-      if (key.startsWith('camp')) add('camp', 'a camp', TENTS);
+      if (key.includes('rider-home')) add('horse', 'a returning horse', box);
+      if (key.startsWith('camp')) for (const part of [TENTS, BANNER]) add('camp', 'a camp', part);
       const flew = flies;
       flies = false;
       body(pen);
@@ -131,7 +200,12 @@ function partsOf(picture) {
   };
   /** @type {Pen} */
   const pen = new Proxy(/** @type {any} */ (own), {
-    get: (target, key) => target[key] ?? (() => pen),
+    get:
+      (target, key) =>
+      (/** @type {unknown[]} */ ...args) => {
+        target[key]?.(...args);
+        return pen;
+      },
   });
   picture.draw(pen);
   return parts;
@@ -156,16 +230,17 @@ function straysOf(parts) {
 
 /**
  * @param {Picture} picture
+ * @param {Clashes} [clashes]
  * @returns {string[]} the texts that lie on each other or beyond the picture, the names that
  *   something covers, and those that seem to belong to another peer
  */
-export function troublesOf(picture) {
+export function troublesOf(picture, clashes = IN_PASSING) {
   const { width, height } = picture.size;
   const parts = partsOf(picture);
   const clipped = parts
     .filter(
       ({ kind, x, y, ...box }) =>
-        ['name', 'text'].includes(kind) &&
+        [...TEXTS, 'tag', 'tally', 'army'].includes(kind) &&
         (x < -1 || y < -1 || x + box.width > width + 1 || y + box.height > height + 1),
     )
     .map(({ what }) => `“${what}” is clipped`);
@@ -173,14 +248,15 @@ export function troublesOf(picture) {
     parts
       .filter(
         (other, at) =>
-          CLASHES[one.kind].includes(other.kind) &&
+          clashes[one.kind]?.includes(other.kind) &&
+          !(one.kind === 'tag' && at === position + 1) && // Its own text.
           overlap(one, other) &&
           (other.kind !== one.kind || at > position),
       )
       .map(({ what }) => `“${one.what}” and “${what}”`),
   );
   const strays = straysOf(parts).map(({ what }) => `“${what}” is at another peer`);
-  return [...clipped, ...covered, ...strays];
+  return [...new Set([...clipped, ...covered, ...strays])];
 }
 
 /**
