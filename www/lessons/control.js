@@ -233,13 +233,14 @@ export function createControl(store, { commands, progress, opener, names, firstR
   const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
   /**
    * Shows the run that demonstrates an answer. For a question about many runs it jumps to the end,
-   * because one run is only an example.
+   * because one run is only an example, unless the step has remarks on how that run goes on.
    * @param {string} scenario
    * @param {LessonState['runSets']} runSets
    */
   async function showAnswer(scenario, runSets) {
-    const isOpen = await showRun(scenario, runSets.length === 0);
-    if (isOpen && runSets.length > 0) store.dispatch({ type: 'seek', now: Infinity });
+    const plays = runSets.length === 0 || remarksFor(step(), [scenario]).length > 1;
+    const isOpen = await showRun(scenario, plays);
+    if (isOpen && !plays) store.dispatch({ type: 'seek', now: Infinity });
   }
   /**
    * Returns true if the user has gone to another lesson step or changed a setting since the lesson

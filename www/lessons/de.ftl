@@ -30,7 +30,7 @@ lesson-tries =
        *[other] { $count } andere
     }.
 lesson-checking = Das Ergebnis wird berechnet …
-lesson-not-yet = Noch nicht. Versuche etwas anderes.
+lesson-not-yet = Noch nicht. Versuche es weiter.
 lesson-waiting = Der Lauf wartet auf dich.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile

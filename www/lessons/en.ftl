@@ -30,7 +30,7 @@ lesson-tries =
        *[other] { $count } more choices
     }.
 lesson-checking = Computing the result …
-lesson-not-yet = Not yet. Try something else.
+lesson-not-yet = Not yet. Keep trying.
 lesson-waiting = The run waits for you.
 lesson-program = The program
 lesson-missing-line = The missing line

@@ -33,6 +33,9 @@ async function secondsOf({ store, control, act, watch }, { question, goal, trial
   let seconds = await watch();
   for (const move of moves) {
     await move();
+    const { lesson, now, ticks } = store.state();
+    if (question && Number(lesson?.remarks.length) > 1)
+      assert.ok(now < ticks, `the answer skips the remarks on ${scenario}`);
     seconds += await watch();
   }
   assert.deepEqual([store.state().lesson?.phase, store.state().now], ['done', store.state().ticks]);
