@@ -356,3 +356,22 @@ export const onSubmit = (name, use) => (event) => {
   event.preventDefault();
   use(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get(name)));
 };
+
+/**
+ * Lets Escape cancel the drag that is just beginning; the key then does nothing else. Call this on
+ * `pointerdown`.
+ * @param {() => void} cancel
+ */
+export function cancelOnEscape(cancel) {
+  const drag = new AbortController();
+  const options = { signal: drag.signal, capture: true };
+  /** @param {KeyboardEvent} event */
+  function onKey(event) {
+    if (event.key !== 'Escape') return;
+    event.stopPropagation();
+    cancel();
+  }
+  window.addEventListener('keydown', onKey, options);
+  for (const type of ['pointerup', 'pointercancel', 'contextmenu'])
+    window.addEventListener(type, () => drag.abort(), options);
+}

@@ -15,7 +15,7 @@ import { button } from '../ui/buttons.js';
 import { options } from '../ui/fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
-import { defineView, onValue } from '../ui/view.js';
+import { cancelOnEscape, defineView, onValue } from '../ui/view.js';
 
 /** @import { ChangesOf } from '../store/commands/controls.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -86,9 +86,17 @@ function select({ name, value, positions, textOf = String }, move) {
 function slider({ name, value, positions, textOf = String }, move) {
   const index = positions.findLastIndex((position) => amountOf(position) <= amountOf(value));
   const choose = onValue((chosen) => move(() => positions[Number(chosen)]));
+  /** @param {{ target: HTMLInputElement }} event */
+  const beginDrag = ({ target }) =>
+    cancelOnEscape(() => {
+      // Changing the type discards the knob, which ends the browser's own drag.
+      target.type = 'text';
+      target.type = 'range';
+      move(() => value);
+    });
   return html`<span class="slider"><input id="control-${name}" type="range"
       max=${positions.length - 1} .value=${live(String(Math.max(index, 0)))}
-      aria-valuetext=${textOf(value)} @input=${choose}>
+      aria-valuetext=${textOf(value)} @input=${choose} @pointerdown=${beginDrag}>
     <b aria-hidden="true">${textOf(value)}</b></span>`;
 }
 

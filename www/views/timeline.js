@@ -4,7 +4,7 @@
 import { html, svg } from 'lit';
 import { options } from '../ui/fields.js';
 import { iconButton } from '../ui/buttons.js';
-import { defineView, onValue } from '../ui/view.js';
+import { cancelOnEscape, defineView, onValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { SPEEDS } from '../store/state.js';
 import { t } from '../i18n/index.js';
@@ -51,6 +51,22 @@ function seekTo(store, move, event) {
 }
 
 /**
+ * @param {Store} store
+ * @param {Move} move
+ * @param {PointerEvent} event
+ */
+function beginDrag(store, move, event) {
+  const track = /** @type {Element} */ (event.currentTarget);
+  const { now } = store.state();
+  track.setPointerCapture(event.pointerId);
+  cancelOnEscape(() => {
+    track.releasePointerCapture(event.pointerId);
+    move(() => ({ type: 'seek', now }));
+  });
+  seekTo(store, move, event);
+}
+
+/**
  * @param {State} state
  * @param {Store} store
  * @param {Move} move
@@ -69,12 +85,10 @@ function slider(state, store, move) {
   return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
       aria-valuetext=${timeText(state)} aria-disabled=${!ready}
-      @pointerdown=${(/** @type {PointerEvent} */ event) => {
-        /** @type {Element} */ (event.currentTarget).setPointerCapture(event.pointerId);
-        seekTo(store, move, event);
-      }}
+      @pointerdown=${(/** @type {PointerEvent} */ event) => beginDrag(store, move, event)}
       @pointermove=${(/** @type {PointerEvent} */ event) => {
-        if (event.buttons & 1) seekTo(store, move, event);
+        const track = /** @type {Element} */ (event.currentTarget);
+        if (track.hasPointerCapture(event.pointerId)) seekTo(store, move, event);
       }}>
       <svg class="bands" aria-hidden="true">
         ${lines}<rect class="rail" y="0.95em" width="100%" height="0.5em" rx="0.25em" />
