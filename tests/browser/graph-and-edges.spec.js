@@ -2,6 +2,7 @@
 // mouse and with the keyboard.
 
 import { expect, test } from './support/test.js';
+import { pointBetween } from '../../www/draw/points.js';
 import { draw, sceneAt } from '../page/support/stage.js';
 import { load } from '../page/support/store.js';
 
@@ -39,6 +40,34 @@ test('clicks on the stage remove an edge, and undo brings it back', async ({ pag
   await page.locator('[data-action=undo]').click();
   await expect(page).toHaveURL(/1-2,2-3,3-4/);
 });
+
+for (const press of /** @type {const} */ (['click', 'tap'])) {
+  test.describe(press, () => {
+    test.use({ hasTouch: press === 'tap' });
+
+    test('on the selected node changes its starting value', async ({ page }) => {
+      const { nodes } = (await open(page, GROUPS)).layout;
+      for (const id of [1, 0, 0]) await stageOf(page)[press]({ position: nodes[id] });
+      await expect(page).toHaveURL(/inputs=b,a,a,b,b,b/);
+      await stageOf(page)[press]({ position: nodes[0] });
+      await expect(page).toHaveURL(/inputs=a,a,a,b,b,b/);
+    });
+
+    test('on an edge offers to remove it', async ({ page }) => {
+      const { nodes } = (await open(page, GROUPS)).layout;
+      const position = pointBetween(nodes[2], nodes[3], 0.5);
+      const offer = page.getByRole('button', { name: 'Remove the edge 2–3' });
+      await stageOf(page)[press]({ position });
+      await expect(offer).toBeVisible();
+      await page.keyboard.press('Escape');
+      await expect(offer).toBeHidden();
+      await stageOf(page)[press]({ position });
+      await offer[press]();
+      await expect(page).toHaveURL(/edges=0-1,0-2,1-2,3-4,/);
+      await expect(offer).toBeHidden();
+    });
+  });
+}
 
 test('keys change a value and add an edge, and the link opens the same run', async ({ page }) => {
   await open(page, GROUPS);

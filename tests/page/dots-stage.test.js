@@ -77,6 +77,18 @@ test('the bar under the network says how many of the loyal hold each value', () 
   );
 });
 
+test('there is no bar until a node holds a value', () => {
+  assert.doesNotMatch(draw(sceneOf('v=2&alg=gossip&n=7')).text, /data-tally/);
+});
+
+test('an accepted forgery has a letter, because a cross means that a message was rejected', () => {
+  const scene = sceneOf(
+    'v=2&alg=gossip&n=8&edges=0-1,1-2,1-3,2-6,3-4,3-5,5-7,6-7&faulty=1&gossip=push&ttl=7&signatures=off&graph_seed=3',
+  );
+  const { text } = draw({ ...scene, now: scene.trace.header.ticks });
+  assert.match(text, /data-node="3".*>T<.*data-node="4"/);
+});
+
 test('the legend names liars', () => {
   const scene = {
     ...sceneOf('v=2&alg=neighbours&n=9&graph=random&t=2&update=sync&rounds=4'),

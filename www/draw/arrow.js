@@ -1,8 +1,9 @@
 // Draws arrows. All pictures use `drawArrow`, so that their arrows look alike.
 
+import { pairs, ticks } from 'd3-array';
 import { clamp } from '../trace/clamp.js';
 import { cross, glyph } from './figures.js';
-import { angleBetween, pointAround } from './points.js';
+import { angleBetween, pointAround, pointBetween } from './points.js';
 import { filledStyle, styleOf } from './styles.js';
 
 /** @import { Pen, Point } from './pen.js' */
@@ -70,4 +71,29 @@ export function distanceTo({ from, to }, point) {
   const y = point.y - from.y;
   const share = clamp((x * dx + y * dy) / (dx * dx + dy * dy || 1), 0, 1);
   return Math.hypot(x - share * dx, y - share * dy);
+}
+
+/**
+ * The first part of a line or curve, by De Casteljau's construction.
+ * @param {Path} path
+ * @param {number} share the parameter of the curve at which the part ends, from 0 to 1
+ * @returns {Path}
+ */
+export function firstPart({ from, to, bend = pointBetween(from, to, 0.5) }, share) {
+  const early = pointBetween(from, bend, share);
+  return { from, bend: early, to: pointBetween(early, pointBetween(bend, to, share), share) };
+}
+
+/**
+ * The distance from a line or curve to the nearest of some points, in px. A curve is approximated
+ * by ten lines.
+ * @param {Path} path
+ * @param {Point[]} points
+ */
+export function distanceToPath(path, points) {
+  const corners = ticks(0, 1, path.bend ? 10 : 1).map((share) => firstPart(path, share).to);
+  let least = Infinity;
+  for (const [from, to] of pairs(corners))
+    for (const point of points) least = Math.min(least, distanceTo({ from, to }, point));
+  return least;
 }

@@ -40,8 +40,7 @@ export function flag(pen, value, scale) {
   const size = TEXT_MIN / Math.min(shown, 1);
   pen.group({ scale: shown / scale }, () => {
     pen.shape(tip).paint(`flag.${value}`);
-    if (shape === 'cross') glyph(pen, shape, 14, 9, 5.5).paint('flag-shape');
-    else pen.text(letter, 12.5, 9 + 0.36 * size, 'flag-text', { size });
+    pen.text(letter, 12.5, 9 + 0.36 * size, 'flag-text', { size });
   });
 }
 

@@ -42,6 +42,15 @@ export const pointAround = ({ x, y }, angle, distance) => ({
 export const angleBetween = (from, to) => Math.atan2(to.y - from.y, to.x - from.x);
 
 /**
+ * The point at a distance to the right of the middle of a line.
+ * @param {Point} from
+ * @param {Point} to
+ * @param {number} distance negative for the left
+ */
+export const pointBeside = (from, to, distance) =>
+  pointAround(pointBetween(from, to, 0.5), angleBetween(from, to) + Math.PI / 2, distance);
+
+/**
  * Spreads `n` points evenly over the unit circle, clockwise from the top.
  * @param {number} n
  * @returns {Point[]}

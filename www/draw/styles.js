@@ -78,7 +78,6 @@ const TABLE = {
   // Styles for networks whose nodes are drawn as discs.
   'link-dark': { stroke: 'ink-2', width: 1.2, opacity: 0.8 },
   'link-related': { stroke: 'accent', width: 1.5, opacity: 0.75 },
-  disc: { fill: 'surface', stroke: 'value', width: 2.2 },
   'disc-letter': { fill: 'surface', weight: 700, anchor: 'middle' },
   'disc-faulty': { fill: 'sunken', stroke: 'ink', width: 1.3 },
   signature: {
@@ -88,7 +87,7 @@ const TABLE = {
     italic: true,
     halo: 'paper',
   },
-  'disc-name': { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
+  'disc-name': { fill: 'ink', anchor: 'middle' },
   badge: { fill: 'ink', stroke: 'paper' },
   'badge-tick': { stroke: 'paper' },
   'lie-faint': { stroke: 'violated', dash: [4, 5], opacity: 0.55 },
@@ -127,7 +126,6 @@ const TABLE = {
   note: { fill: 'ink-2' },
   // Styles for annotations on the stage.
   remark: { fill: 'ink-2', size: 13, halo: 'paper' },
-  'remark-honest': { fill: 'ink', size: 14, weight: 650, halo: 'paper' },
   'remark-attacker': { fill: 'violated', size: 14, weight: 650, halo: 'paper' },
   'remark-merchant': { fill: 'held', size: 14, weight: 650, halo: 'paper' },
   // The style for speech bubbles.

@@ -10,8 +10,8 @@ import { TEXT_MIN } from './text-layout.js';
 import { isolateName } from '../i18n/given-name.js';
 
 /**
- * @typedef {'up' | 'down' | 'square' | 'diamond' | 'pentagon' | 'plus' | 'hexagon' | 'bar' | 'ring'
- *   | 'cross'} Shape
+ * @typedef {'up' | 'down' | 'square' | 'diamond' | 'pentagon' | 'plus' | 'hexagon' | 'bar'
+ *   | 'ring'} Shape
  */
 /** @typedef {{letter: string, token: string, shape: Shape}} ValueStyle */
 
@@ -65,20 +65,6 @@ export const CORNERS = {
     [-1, 0.5],
   ],
   ring: regular(12, 0),
-  cross: [
-    [-0.9, -0.45],
-    [-0.45, -0.9],
-    [0, -0.45],
-    [0.45, -0.9],
-    [0.9, -0.45],
-    [0.45, 0],
-    [0.9, 0.45],
-    [0.45, 0.9],
-    [0, 0.45],
-    [-0.45, 0.9],
-    [-0.9, 0.45],
-    [-0.45, 0],
-  ],
 };
 
 /**
@@ -106,8 +92,9 @@ const KNOWN = {
   g: { letter: 'G', token: 'value-g', shape: 'hexagon' },
   h: { letter: 'H', token: 'value-h', shape: 'bar' },
   u: { letter: '?', token: 'ink-2', shape: 'ring' },
-  // A tampered value uses the text colour, because red would be too close to the colour of A.
-  t: { letter: 'T', token: 'ink', shape: 'cross' },
+  // A tampered value uses the text colour, because red would be too close to the colour of A. Its
+  // shape is no cross, which marks a message that was rejected or lost.
+  t: { letter: 'T', token: 'ink', shape: 'diamond' },
 };
 
 /** Python literals are truncated to this many characters in pictures. */

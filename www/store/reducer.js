@@ -133,6 +133,7 @@ const CHANGES = {
   select: (state, { target, isOnStage }) => ({
     selection: sameTarget(state.selection, target) ? state.selection : target,
     picked: target && state.picked,
+    stage: state.stage.clickedEdge ? { ...state.stage, clickedEdge: undefined } : state.stage,
     view: target && isOnStage && opensDetails(state) ? 'details' : state.view,
   }),
   pick: ({ picked }, { node }) => {

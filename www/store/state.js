@@ -41,7 +41,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {string} [follow] the id of the payment whose spread the stage shows; saved in the URL
  * @property {{ nodes: number[], value: string }} [stroke] the nodes over which the user is dragging
  *   the brush, and the initial value that they will get
- * @property {import('../draw/pen.js').Point[]} [edge] the ends of the edge that the user is drawing
+ * @property {import('../draw/arrow.js').Path} [edge] the edge that the user is drawing
+ * @property {number[]} [clickedEdge] the ends of the edge that the toolbar offers to remove
  */
 /** @typedef {{ code: string, key?: string | null, message: string, detail?: string }} Notice */
 

@@ -107,7 +107,7 @@ test('the tally counts the versions of the followed item, and the nodes without 
       ),
       ([, name, count]) => `${name} ${count}`,
     );
-  assert.deepEqual(counts(1000), ['none 4 4']);
+  assert.deepEqual(counts(1000), []);
   assert.deepEqual(counts(4500), ['a 1', 'b 2', 'none 1 1']);
 });
 

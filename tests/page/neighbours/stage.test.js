@@ -4,13 +4,27 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toggleEdges } from '../../../www/algorithms/neighbours/actions.js';
+import { picture } from '../../../www/algorithms/neighbours/diagram.js';
 import { setInputs, toggleFaulty } from '../../../www/store/fault-schedule.js';
+import { drawFrame } from '../../../www/views/stage/frame.js';
+import { linkPath } from '../../../www/views/stage/links.js';
+import { bentRoute } from '../../../www/views/stage/route.js';
+import { marksOf } from '../claims/observe.js';
 import { parse } from '../support/core.js';
+import { troublesOf } from '../support/placed.js';
 import { draw, sceneAt } from '../support/stage.js';
-import { load } from '../support/store.js';
+import { load, storeAt } from '../support/store.js';
 
 const RING = 'v=2&alg=neighbours&n=6&graph=ring&inputs=a,b,a,b,a,b';
 const GROUPS = 'v=2&alg=neighbours&n=6&edges=0-1,0-2,1-2,2-3,3-4,3-5,4-5&inputs=a,a,a,b,b,b';
+/** The stage on a laptop and on a phone. */
+const SIZES = [
+  { width: 874, height: 490 },
+  { width: 390, height: 420 },
+];
+
+/** @param {Parameters<typeof draw>} args */
+const marksOn = (...args) => marksOf((pen) => drawFrame(pen, draw(...args)));
 
 test('a cycle, a fixed point and agreement are named, but only at the end', () => {
   const endings = { cycle: `${RING}&update=sync`, 'fixed-point': GROUPS, agreement: RING };
@@ -22,12 +36,72 @@ test('a cycle, a fixed point and agreement are named, but only at the end', () =
   }
 });
 
-test('a fixed point is explained by a node between the groups, or by the selected one', () => {
+test('at the end, only the turn of a selected node is explained', () => {
   const run = load(GROUPS);
   const tick = run.trace.header.ticks;
-  assert.match(draw(sceneAt(run, { now: tick })).text, /data-explains="2".*2 × A, 1 × B: keeps A/);
+  assert.doesNotMatch(draw(sceneAt(run, { now: tick })).text, /data-(explains|heard)/);
   const scene = sceneAt(run, { now: tick, selection: { kind: 'node', id: 4 } });
   assert.match(draw(scene).text, /data-heard="3".*data-heard="5".*data-explains="4"/);
+});
+
+test('every node has its number, at the same place', () => {
+  for (const graph of ['n=9', 'n=25&t=3', 'n=12&graph=ring', 'n=12&graph=regular&degree=3']) {
+    const scene = sceneAt(load(`v=2&alg=neighbours&rounds=1&${graph}`));
+    for (const size of SIZES) {
+      const { nodes, outline } = draw(scene, size).layout;
+      const names = marksOn(scene, size).filter(({ style }) => style === 'disc-name');
+      assert.equal(names.length, nodes.length, graph);
+      for (const [id, { x, y }] of names.entries())
+        assert.ok(x > nodes[id].x + outline.rx / 2 && y < nodes[id].y - outline.ry / 2, graph);
+    }
+  }
+});
+
+test('in a small graph, no edge runs through a third node', () => {
+  const graphs = ['n=3&edges=0-1,0-2&positions=0,0,500,0,1000,0'];
+  for (let seed = 1; seed <= 30; seed++) {
+    for (const n of [6, 8, 12, 16]) graphs.push(`n=${n}&graph=regular&degree=3&seed=${seed}`);
+    for (const n of [5, 7, 9, 12]) graphs.push(`n=${n}&graph=random&seed=${seed}`);
+  }
+  const crossings = new Set();
+  for (const graph of graphs) {
+    const scene = sceneAt(load(`v=2&alg=neighbours&rounds=1&${graph}`));
+    for (const { layout } of SIZES.map((size) => draw(scene, size))) {
+      for (const ends of scene.trace.header.edges) {
+        const { from, to, bend = from } = linkPath(layout, ends);
+        const { at } = bentRoute(from, bend, to);
+        const points = Array.from({ length: 100 }, (_, i) => at(i / 100));
+        for (const [id, node] of layout.nodes.entries()) {
+          const gap = Math.min(...points.map(({ x, y }) => Math.hypot(x - node.x, y - node.y)));
+          if (!ends.includes(id) && gap < layout.outline.rx + 1)
+            crossings.add(`${graph}: ${ends.join('-')} through ${id} at ${layout.size.width} px`);
+        }
+      }
+    }
+  }
+  assert.deepEqual([...crossings], []);
+});
+
+test('the messages of a selected node add no lines beside its edges', () => {
+  for (const text of [RING, 'v=2&alg=gossip&n=7&graph=ring&gossip=flood&jitter=0&seed=5']) {
+    const scene = sceneAt(load(text), { now: 5000, selection: { kind: 'node', id: 0 } });
+    assert.doesNotMatch(String(marksOn(scene).map(({ style }) => style)), /route/, text);
+  }
+});
+
+test('each column of the diagram has a heading of its own, however long the names are', () => {
+  const long = 'northamerica-northeast';
+  for (const names of [`${long}1,x,y`, `x,y,${long}1`, [...'123456'].map((i) => long + i).join()]) {
+    const n = names.split(',').length;
+    const store = storeAt(`v=2&alg=neighbours&n=${n}&names=${names}`, 1);
+    for (const width of [320, 490, 750]) {
+      const diagram = picture(store, { width, height: 400 });
+      assert.ok(diagram);
+      const headings = marksOf(diagram.draw).filter(({ style }) => style === 'axis-text');
+      assert.equal(new Set(headings.map(({ text }) => text)).size, n, names);
+      assert.deepEqual(troublesOf(diagram), [], names);
+    }
+  }
 });
 
 test('an edit changes one value or one edge, and nothing else', () => {

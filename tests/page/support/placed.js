@@ -250,6 +250,7 @@ export function troublesOf(picture, clashes = IN_PASSING) {
         (other, at) =>
           clashes[one.kind]?.includes(other.kind) &&
           !(one.kind === 'tag' && at === position + 1) && // Its own text.
+          !(one.style === 'disc-name' && at === position - 1) && // It sits on its own node's rim.
           overlap(one, other) &&
           (other.kind !== one.kind || at > position),
       )

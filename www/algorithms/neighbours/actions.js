@@ -37,6 +37,16 @@ export function toggleEdges({ run, scenario }, [node, ...peers]) {
   };
 }
 
+/**
+ * Returns the edit that makes a node start with the next value; the first follows the last.
+ * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
+ * @param {number} node
+ */
+export function nextInput({ run, scenario }, node) {
+  const { inputs, values } = run.trace.header;
+  return setInputs(run, scenario, [node], values[(inputs[node] + 1) % values.length]);
+}
+
 /** @type {import('../../views/stage/actions.js').GroupAction} */
 const EDGES = { name: 'edges', edit: toggleEdges };
 

@@ -45,8 +45,7 @@ details-no-messages =
     Ein so großer Lauf zeichnet nur die Werte der Knoten auf. Wähle höchstens 256 Knoten, um
     Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
 
-neighbours-hears = Runde { $round }: Knoten { $name } hört
-neighbours-nothing = nichts
+neighbours-heard = Knoten { $name } hörte
 neighbours-flaw =
     .lie =
         { $count ->
@@ -73,8 +72,16 @@ neighbours-down =
         [one] war ausgefallen, also zählte seine letzte Stimme.
        *[other] waren ausgefallen, also zählten ihre letzten Stimmen.
     }
-neighbours-keeps = bleibt bei { $is }
-neighbours-changes = wechselt von { $was } zu { $is }
+neighbours-keeps =
+    { $outcome ->
+        [tie] Gleichstand: behält { $is }
+       *[other] behält { $is }
+    }
+neighbours-takes =
+    { $outcome ->
+        [tie] Gleichstand: nimmt { $is }
+       *[other] nimmt { $is }
+    }
 neighbours-tie =
     .first = Gleichstand: Der Nachbar mit der kleinsten Nummer gewinnt.
     .own = Gleichstand: Der Knoten behält seinen Wert.
@@ -89,7 +96,8 @@ neighbours-agreement = Einigung
 neighbours-fixed-point = Fixpunkt
 neighbours-cycle = Zyklus der Periode 2
 neighbours-input = beginnt mit
-neighbours-drag = Ziehen zwischen Knoten setzt oder entfernt eine Kante
+neighbours-drag = Ziehe zwischen Knoten, um Kanten zu ändern
+neighbours-remove-edge = Kante { $from }–{ $to } entfernen
 pick-edges = Kanten…
     .hint = Wähle die anderen Enden (Tasten: Pfeile und Enter).
     .done = Ändern

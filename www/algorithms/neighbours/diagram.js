@@ -15,7 +15,7 @@ import {
   drawTable,
   labelWidth,
   nodeInTable,
-  NOTE,
+  NOTE_LINE,
   roundInTable,
 } from './table.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
@@ -49,13 +49,13 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const left = labelWidth(rounds);
   // Only small votes get a column that counts each round's values. For larger votes the stage
   // already shows these counts as a bar or chart.
-  const beside = hasRoundTable(run) ? 'counts' : null;
-  const free = Math.max(60, width - left - (beside ? COUNTS + 6 : 14));
+  const hasCounts = hasRoundTable(run);
+  const free = Math.max(60, width - left - (hasCounts ? COUNTS + 6 : 14));
   const stride = Math.ceil((n * COLUMN_MIN) / free);
   const nodes = range(0, n, stride);
   const cell = { width: Math.min(COLUMN_MAX, free / nodes.length), height: ROW_HEIGHT };
   const rows = Math.min(rounds + 1, rowsMax);
-  return { nodes, rows, cell, left, top: TOP, width, beside, showsLater: true };
+  return { nodes, rows, cell, left, top: TOP, width, hasCounts, showsLater: true };
 }
 
 /**
@@ -75,7 +75,7 @@ export function picture(store, { width }) {
  * @returns {Picture}
  */
 const pictureOf = (scene, table) => ({
-  size: { width: table.width, height: TOP + table.rows * ROW_HEIGHT + NOTE.height + 6 },
+  size: { width: table.width, height: TOP + table.rows * ROW_HEIGHT + 2 * NOTE_LINE + 4 },
   draw: (pen) => drawTable(pen, scene, table),
 });
 
@@ -86,10 +86,10 @@ const pictureOf = (scene, table) => ({
  */
 export function noteText(run, width, hasAnswers = true) {
   if (!run) return '';
-  const { nodes, beside } = layOutDiagram(run, width);
+  const { nodes, hasCounts } = layOutDiagram(run, width);
   const { n } = run.trace.header;
   return sentences(
-    t(beside && hasAnswers ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
+    t(hasCounts && hasAnswers ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
     (hasAnswers ? run.index.lies : run.trace.header.byzantine).length > 0 &&
       t('votes-diagram.liars'),
     nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),

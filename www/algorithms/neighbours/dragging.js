@@ -1,18 +1,24 @@
-// Drag gestures on the stage of a vote among neighbours, and the toolbar that explains them. In a
-// large vote, drawn as one square per node, dragging paints initial values. In a small network, it
-// adds or removes an edge. Each drag produces a new scenario, so it can be undone and shared.
+// Drags and clicks on the stage of a vote among neighbours, and the toolbar that explains them. In
+// a large vote, drawn as one square per node, dragging paints initial values. In a small network,
+// it adds or removes an edge. A click on the selected node changes its initial value, and a click
+// on an edge offers to remove it. Each edit produces a new scenario, so it can be undone and
+// shared.
 
 import { html, nothing } from 'lit';
-import { distanceTo } from '../../draw/arrow.js';
+import { distanceTo, distanceToPath } from '../../draw/arrow.js';
 import { distanceBetween } from '../../draw/points.js';
 import { t } from '../../i18n/index.js';
 import { setInputs } from '../../store/fault-schedule.js';
 import { invitesActions } from '../../store/lesson-state.js';
+import { sameTarget } from '../../store/state.js';
 import { valueNames } from '../../trace/votes.js';
-import { defineView, pointIn, roomOf } from '../../ui/view.js';
-import { nearest } from '../../views/stage/frame.js';
+import { button } from '../../ui/buttons.js';
+import { namesIn, nodeName } from '../../ui/names.js';
+import { cancelOnEscape, defineView, pointIn, roomOf } from '../../ui/view.js';
+import { frameOf, hitTest, layOut, nearest } from '../../views/stage/frame.js';
+import { linkPath } from '../../views/stage/links.js';
 import { sceneOf } from '../../views/stage/scene.js';
-import { toggleEdges, valueChoice } from './actions.js';
+import { nextInput, toggleEdges, valueChoice } from './actions.js';
 import { field } from './field/renderer.js';
 import { hasRoundTable, isField } from './stage-choice.js';
 import { neighbours } from './stage/renderer.js';
@@ -20,6 +26,8 @@ import { neighbours } from './stage/renderer.js';
 /** @import { Point, Size } from '../../draw/pen.js' */
 /** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
 /** @import { StageOptions, State } from '../../store/state.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Store } from '../../store/store.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
@@ -32,13 +40,13 @@ import { neighbours } from './stage/renderer.js';
  */
 
 /** A pointer that moves less than this, in px, counts as a click rather than a drag. */
-const DRAG_MIN = 5;
+const DRAG_MIN = 10;
 /**
  * The radius of the brush that paints values onto nodes, as a fraction of the width of the square
  * area in which the nodes are drawn.
  */
 const BRUSH_RADIUS = 0.04;
-/** How close to a node a dragged edge must start or end, in px. */
+/** How close to a node a dragged edge must start or end, or to an edge a click must be, in px. */
 const REACH = 10;
 
 /**
@@ -97,10 +105,20 @@ function connect(scene, size, start) {
   return {
     move(point) {
       to = nodeAt(point) ?? from;
-      return { edge: [nodes[from], to === from ? point : nodes[to]] };
+      return { edge: { from: nodes[from], to: to === from ? point : nodes[to] } };
     },
     edit: () => (to === from ? null : (moment) => toggleEdges(moment, [from, to])),
   };
+}
+
+/**
+ * Whether the user may change a vote among neighbours on the stage.
+ * @param {State} state
+ * @param {Run} run
+ */
+function isEditable(state, run) {
+  if (run.trace.header.algorithm !== 'neighbours' || state.comparison) return false;
+  return state.lesson ? invitesActions(state) : !('few' in document.documentElement.dataset);
 }
 
 /**
@@ -109,10 +127,54 @@ function connect(scene, size, start) {
  * @param {Run | null} run
  */
 function toolOf(state, run) {
-  if (!run || state.comparison || (state.lesson && !invitesActions(state))) return null;
+  if (!run || !isEditable(state, run)) return null;
   if (isField(run)) return 'brush';
-  const isNetwork = run.trace.header.algorithm === 'neighbours' && hasRoundTable(run);
-  return isNetwork && !state.lesson ? 'edges' : null;
+  return hasRoundTable(run) && !state.lesson ? 'edges' : null;
+}
+
+/**
+ * Handles a click on the selected node or on an edge.
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {MouseEvent} event
+ * @returns {boolean} false if the click is left to the stage
+ */
+function handleClick(store, commands, event) {
+  const state = store.state();
+  const run = store.run();
+  if (!run || !isEditable(state, run) || state.picked) return false;
+  const canvas = /** @type {HTMLElement} */ (event.target);
+  const at = pointIn(canvas, event);
+  const scene = sceneOf(run, state);
+  const frame = frameOf(scene, layOut(scene, roomOf(canvas)));
+  // A column of the table only selects its node.
+  if (frame.renderer.targetAt?.(frame, at.x, at.y)) return false;
+  const target = hitTest(frame, at.x, at.y);
+  if (target?.kind === 'node' && sameTarget(target, state.selection)) {
+    commands.editRun((moment) => nextInput(moment, target.id));
+    return true;
+  }
+  if (target || toolOf(state, run) !== 'edges') return false;
+  const clickedEdge = nearest(
+    run.trace.header.edges,
+    (ends) => distanceToPath(linkPath(frame.layout, ends), [at]) / REACH,
+  );
+  if (!clickedEdge) return false;
+  store.dispatch({ type: 'select', target: null });
+  store.dispatch({ type: 'stage', options: { ...state.stage, clickedEdge } });
+  return true;
+}
+
+/**
+ * @param {Run} run
+ * @param {Commands} commands
+ * @param {number[]} ends
+ */
+function removeButton(run, commands, ends) {
+  const [from, to] = ends.map((id) => nodeName(namesIn(run.trace.header), id));
+  const remove = () =>
+    commands.editRun((moment) => (moment.run === run ? toggleEdges(moment, ends) : null));
+  return button('remove-edge', t('neighbours-remove-edge', { from, to }), remove, 'primary');
 }
 
 /** @type {import('../../store/algorithm-ui.js').View} */
@@ -120,26 +182,33 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
   /** The code of the value that the brush paints. */
   let chosen = 0;
   /**
-   * The current drag, kept from `pointerdown` until the click after the release. It continues even
-   * while the previous drag's run is being computed.
-   * @type {Drag & { start: Point, hasMoved?: boolean } | null}
+   * The current drag. It continues even while the previous drag's run is being computed.
+   * @type {Drag & { start: Point } | null}
    */
   let drag = null;
+  /** Whether the last press became a drag, so that its release is no click. */
+  let hasMoved = false;
 
   /** @param {StageOptions} [shown] */
-  function show(shown = { stroke: undefined, edge: undefined }) {
-    store.dispatch({ type: 'stage', options: { ...store.state().stage, ...shown } });
+  function show(shown) {
+    store.dispatch({ type: 'stage', options: { layout: store.state().stage.layout, ...shown } });
+  }
+
+  function cancel() {
+    drag = null;
+    hasMoved = true;
+    show();
   }
 
   /** @type {Record<string, (event: PointerEvent) => void>} */
   const listeners = {
     pointerdown(event) {
       drag = null;
+      hasMoved = false;
       const state = store.state();
       const run = store.run();
       const tool = toolOf(state, run);
-      const isReadOnly = 'few' in document.documentElement.dataset && !state.lesson;
-      if (!run || !tool || isReadOnly || state.picked || event.button !== 0) return;
+      if (!run || !tool || state.picked || event.button !== 0) return;
       const canvas = /** @type {HTMLElement} */ (event.target);
       const start = pointIn(canvas, event);
       const value = valueNames(run.trace.header)[chosen] ?? 'a';
@@ -147,29 +216,30 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
       const begun = begin(sceneOf(run, state), roomOf(canvas), start, value);
       drag = begun && { ...begun, start };
       canvas.setPointerCapture(event.pointerId);
+      cancelOnEscape(cancel);
     },
     pointermove(event) {
       if (!drag || event.buttons !== 1) return;
       const at = pointIn(/** @type {Element} */ (event.target), event);
-      drag.hasMoved ||= distanceBetween(drag.start, at) >= DRAG_MIN;
-      if (!drag.hasMoved) return;
+      hasMoved ||= distanceBetween(drag.start, at) >= DRAG_MIN;
+      if (!hasMoved) return;
       store.dispatch({ type: 'play', on: false });
       show(drag.move(at));
     },
     pointerup() {
       const edit = drag?.edit();
       // If the drag edits the scenario, the unfinished stroke or edge stays visible until the new
-      // run replaces it. Otherwise it is removed here, and the gesture counts as a click.
-      if (edit) return void commands.editRun(edit);
-      if (drag) show();
+      // run replaces it. Otherwise it is removed here.
+      if (edit) commands.editRun(edit);
+      else if (drag) show();
       drag = null;
     },
-    pointercancel: () => show(),
+    pointercancel: cancel,
     // Stop a one-finger drag from scrolling the page, but still allow pinch zoom.
     touchmove: (event) =>
       drag && /** @type {any} */ (event).touches.length === 1 && event.preventDefault(),
     // Suppress the click at the end of a drag, so that it does not select a node.
-    click: (event) => drag?.hasMoved && event.stopPropagation(),
+    click: (event) => (hasMoved || handleClick(store, commands, event)) && event.stopPropagation(),
   };
   for (const [type, listener] of Object.entries(listeners)) {
     const handle = (/** @type {Event} */ event) => {
@@ -186,11 +256,12 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
   }
 
   return {
-    reads: ['lesson', 'comparison', store.run],
+    reads: ['lesson', 'comparison', 'stage', store.run],
     render(state) {
       const run = store.run();
       const tool = toolOf(state, run);
       if (!run || !tool) return nothing;
+      if (state.stage.clickedEdge) return removeButton(run, commands, state.stage.clickedEdge);
       if (tool === 'edges')
         return html`<p class="stage-tools drag-hint">${t('neighbours-drag')}</p>`;
       return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), chosen, choose)}</div>`;

@@ -47,8 +47,7 @@ details-no-messages =
 
 ## What a node hears, the table of nodes by rounds, and the buttons over the stage
 
-neighbours-hears = In round { $round }, node { $name } hears
-neighbours-nothing = nothing
+neighbours-heard = Node { $name } heard
 neighbours-flaw =
     .lie =
         { $count ->
@@ -75,8 +74,16 @@ neighbours-down =
         [one] was down, so its last vote counted.
        *[other] were down, so their last votes counted.
     }
-neighbours-keeps = keeps { $is }
-neighbours-changes = changes from { $was } to { $is }
+neighbours-keeps =
+    { $outcome ->
+        [tie] tie: keeps { $is }
+       *[other] keeps { $is }
+    }
+neighbours-takes =
+    { $outcome ->
+        [tie] tie: takes { $is }
+       *[other] takes { $is }
+    }
 neighbours-tie =
     .first = A tie: the neighbour with the lowest number wins.
     .own = A tie: the node keeps its value.
@@ -92,6 +99,7 @@ neighbours-fixed-point = Fixed point
 neighbours-cycle = Cycle of period 2
 neighbours-input = starts with
 neighbours-drag = Drag between nodes to add or remove an edge
+neighbours-remove-edge = Remove the edge { $from }–{ $to }
 pick-edges = Edges…
     .hint = Pick the other ends (keys: arrows and Enter).
     .done = Add or remove

@@ -9,8 +9,6 @@ addStyles({
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
   'cell-faulty': { stroke: 'ink-2' },
   'share-text': { fill: 'value', weight: 700 },
-  // The style that fades the nodes which the selected node has not heard.
-  veil: { fill: 'paper', opacity: 0.6 },
   // Styles for the field of squares.
   'field-liar': { fill: 'ink' },
   'field-focus': { stroke: 'paper', width: 2.5 },

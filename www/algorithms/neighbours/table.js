@@ -5,7 +5,7 @@
 import { range, sort } from 'd3-array';
 import { cross, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { centerOf, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { centerOf, fitted, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
@@ -27,8 +27,7 @@ import { lastSaid, lastTurn, roundsOver } from './turns.js';
  * @property {number} left
  * @property {number} top the y of the first cell, in px
  * @property {number} width the width of the whole picture
- * @property {'note' | 'counts' | null} beside what is shown to the right of the cells: a note on
- *   how the run ends, the counts of each round's values, or nothing
+ * @property {boolean} hasCounts whether each row ends with the counts of its values
  * @property {boolean} [showsLater] true to also show the rounds after the playhead, faded
  */
 /** @typedef {ReturnType<typeof stateAfter> & { box: Box }} Cell */
@@ -38,21 +37,15 @@ import { lastSaid, lastTurn, roundsOver } from './turns.js';
  * round.
  */
 export const COUNTS = 90;
-/**
- * The space for the note that says how the vote ended, in px: `width` if the note is beside the
- * table of rounds, and `height` if it is below.
- */
-export const NOTE = { width: 170, height: 32 };
+/** The height of a line of the note below the table, in px. */
+export const NOTE_LINE = 17;
 /**
  * The room for the labels of the rows, in px.
  * @param {number} rounds
  */
 export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
-/**
- * The note on how the vote ended is placed beside the table of rounds only if each node's column
- * remains at least this wide, in px.
- */
-const COLUMN_MIN = 20;
+/** A column on the stage is at most `max` px wide. The counts must leave it `min` px. */
+const COLUMN = { min: 20, max: 56 };
 const LATER_OPACITY = 0.25;
 /** The minimum stage height, in px, for placing the table below the network. */
 const TABLE_BELOW_FROM = 330;
@@ -82,22 +75,23 @@ export function layOutTable(scene, { width, height }) {
   const isBeside =
     height < TABLE_BELOW_FROM && width >= TABLE_BESIDE_FROM && margins + 12 * n <= 0.56 * width;
   const whole = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
-  const wanted = hasLocalRounds(scene) ? 'counts' : 'note';
-  const aside = hasLocalRounds(scene) ? COUNTS : NOTE.width;
-  const beside = whole - labelWidth(0) - aside >= COLUMN_MIN * n ? wanted : null;
-  const free = Math.max(2 * n, whole - label - (beside ? aside : 14));
-  const cell = { width: free / n, height: height >= HIGH_ROWS_FROM ? 22 : 18 };
-  const note = beside === 'note' ? 8 : NOTE.height + 4;
-  const most = Math.floor(((isBeside ? height - 36 : 0.3 * height) - note) / cell.height) - 1;
+  const hasCounts = hasLocalRounds(scene) && whole - labelWidth(0) - COUNTS >= COLUMN.min * n;
+  const free = whole - label - (hasCounts ? COUNTS : 14);
+  const cell = {
+    width: clamp(free / n, 2, COLUMN.max),
+    height: height >= HIGH_ROWS_FROM ? 22 : 18,
+  };
+  const note = NOTE_LINE * (hasLocalRounds(scene) ? 2 : 1) + 2;
+  const most = Math.floor(((isBeside ? height - 36 : 0.27 * height) - note) / cell.height) - 1;
   const rows = clamp(most, 3, 7);
   const high = (rows + 1) * cell.height + note;
-  const left = width - whole + label;
+  const left = width - whole + label + Math.max(0, free - n * cell.width - label) / 2;
   const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;
   const rest = {
     width: isBeside ? width - whole : width,
     height: isBeside ? height : height - high - 6,
   };
-  return { nodes: range(n), rows, cell, left, top, beside, rest, width };
+  return { nodes: range(n), rows, cell, left, top, hasCounts, rest, width };
 }
 
 /**
@@ -200,7 +194,7 @@ export function drawTable(pen, scene, table, marked) {
     const counted = ofRound.filter(({ isHonest }) => isHonest);
     // Show the counts only once all nodes have finished the round. Partial counts could suggest a
     // false lead.
-    if (scene.hasAnswers && table.beside === 'counts' && ofRound.every(({ isOver }) => isOver))
+    if (scene.hasAnswers && table.hasCounts && ofRound.every(({ isOver }) => isOver))
       drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
   });
   drawColumns(pen, scene, table, rounds.length, marked);
@@ -280,7 +274,11 @@ function drawCounts(pen, scene, cells, x, y) {
  * @param {number} [marked] the node whose column is highlighted
  */
 function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
-  const names = nodes.map((node) => nodeName(scene.names, node));
+  // A name that is too wide for its column is shortened, or else replaced by the node's id.
+  const names = nodes.map((node) => {
+    const name = fitted(nodeName(scene.names, node), cell.width - 5, TEXT_MIN);
+    return textWidth(name, TEXT_MIN) + 5 <= cell.width ? name : String(node);
+  });
   const widest = Math.max(...names.map((name) => textWidth(name, TEXT_MIN)));
   const stride = Math.ceil((widest + 5) / cell.width);
   pen.text(t('neighbours-node'), left - 6, top - 5, 'axis-end');
@@ -326,7 +324,7 @@ function endingOf({ run, trace, index, now, hasAnswers }) {
  * @param {Table} table
  * @param {number[]} rounds the visible rounds
  */
-function drawEnding(pen, scene, { nodes, cell, left, top, beside }, rounds) {
+function drawEnding(pen, scene, { nodes, cell, left, top }, rounds) {
   const ending = endingOf(scene);
   if (!ending) return;
   const { id, since } = ending;
@@ -341,6 +339,6 @@ function drawEnding(pen, scene, { nodes, cell, left, top, beside }, rounds) {
     .line(x, to - 2)
     .paint('route-strong');
   const style = id === 'agreement' ? 'remark-merchant' : 'remark-attacker';
-  const at = beside === 'note' ? { x: x + 14, y: (from + to) / 2 + 4 } : { x: left, y: to + 15 };
+  const at = { x: left, y: to + 15 };
   pen.group({ ...at, data: { ending: id } }, () => pen.text(t(`neighbours-${id}`), 0, 0, style));
 }

@@ -39,14 +39,22 @@ export function drawLinks(pen, frame, styleOf = linkStyle) {
  * @param {typeof linkStyle} styleOf
  */
 function drawTopology(pen, frame, styleOf) {
-  const { nodes } = frame.layout;
   const { edges } = frame.trace.header;
   const shown = edges.length > LINKS_MAX ? edges.filter((edge) => isRelated(frame, edge)) : edges;
   const whole = shown.filter((edge) => !frame.index.faults.isCut(frame.now, ...edge));
   for (const [style, links] of groupBy(whole, (edge) => styleOf(frame, edge))) {
-    for (const [a, b] of links) pen.move(nodes[a].x, nodes[a].y).line(nodes[b].x, nodes[b].y);
+    for (const ends of links) along(pen, linkPath(frame.layout, ends));
     pen.paint(style);
   }
+}
+
+/**
+ * The line or curve from the centre of one node to that of another.
+ * @param {Frame['layout']} layout
+ * @param {number[]} ends
+ */
+export function linkPath({ nodes, bendOf }, [a, b]) {
+  return { from: nodes[a], bend: bendOf?.(nodes[a], nodes[b]), to: nodes[b] };
 }
 
 /**
@@ -101,9 +109,11 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
 function drawRoutes(pen, frame) {
   const { messages, renderer, form, paused } = frame;
   const all = renderer.detailed && form === 'figures';
+  // The links of a highlighted node are emphasized already, so routes beside them add nothing.
+  const hasLinks = frame.trace.header.edges.length > 0;
   const shown = messages.filter(
     (one) =>
-      (all || one.isFalse || one.isRelated || one.content === 'other') &&
+      (all || one.isFalse || (one.isRelated ? !hasLinks : one.content === 'other')) &&
       reachOf(frame, one.id) === 1,
   );
   const fewLies = shown.filter(({ isFalse }) => isFalse).length <= LIES_MAX;

@@ -181,12 +181,13 @@ function bendRound(from, to, city) {
 }
 
 /**
+ * The point at a distance from `from` in the direction of `to`, but less than halfway.
  * @param {Point} from
  * @param {Point} to
  * @param {number} distance
  * @returns {Point}
  */
-function towards(from, to, distance) {
+export function towards(from, to, distance) {
   const length = distanceBetween(from, to) || 1;
   const share = Math.min(distance / length, 0.45);
   return pointBetween(from, to, share);

@@ -23,6 +23,8 @@ import { shownEntry } from '../story/shown.js';
  * @property {number} [columns] set if the nodes are arranged in a grid in the order of their ids
  * @property {Ellipse & {isBox?: boolean}} outline the outline of a node, relative to its position
  * @property {(from: number, to: number) => Route} route
+ * @property {(from: Point, to: Point) => Point | undefined} [bendOf] the control point of the link
+ *   between two of `nodes`, if that link is not straight
  * @property {boolean} nodesOnly true if the renderer draws only the nodes, without the usual links
  *   and messages
  * @property {number} figuresMax with more messages in flight than this, they are drawn as dots

@@ -153,7 +153,7 @@ export function drawPie(pen, r, parts, total) {
  */
 function drawInbox(pen, r, count) {
   const x = r * 0.7;
-  const y = -r * 1.05;
+  const y = r * 0.8;
   pen.group({ x, y, data: { inbox: count } }, () => {
     pen.rect(0, -5, 14, 10).paint('scroll');
     pen.move(0, -5).line(7, 1).line(14, -5).paint('hairline');

@@ -7,8 +7,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { valueName } from '../../../trace/votes.js';
-import { layOut } from '../../../views/stage/dots/layout.js';
-import { drawNodes } from '../../../views/stage/dots/nodes.js';
+import { drawDisc, drawNodes } from '../../../views/stage/dots/nodes.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { drawTally } from '../../../views/stage/dots/tally.js';
 import { entry } from '../../../views/stage/legend.js';
@@ -20,7 +19,7 @@ import { drawPayments } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
 import { drawPie, look, tallyOf } from './nodes.js';
 
-/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { Pen } from '../../../draw/pen.js' */
 /** @import { DotFrame, DotLayout } from '../../../views/stage/dots/layout.js' */
 /** @import { Scene, Renderer } from '../../../views/stage/scene.js' */
 
@@ -30,11 +29,6 @@ const PAYMENTS_MAX = 4;
 /** @type {Renderer<DotLayout>} */
 export const network = {
   ...dots,
-  layOut(scene, size) {
-    /** @type {(at: Point, r: number) => Box[]} */
-    const inbox = ({ x, y }, r) => [boxAround({ x: x + 0.7 * r + 12, y: y - 1.05 * r }, 12, 5)];
-    return layOut(scene, size, { marks: inbox });
-  },
   contentOf,
   messageBox(scene, layout, message) {
     if (message.content !== 'versions') return dots.messageBox(scene, layout, message);
@@ -114,8 +108,7 @@ function legend(frame) {
     // The most important entries come first.
     entries: [
       ...dots.legend(frame).entries,
-      forgeriesIn(trace).length > 0 &&
-        entry(t('stage-forged'), (pen) => glyph(pen, 'cross', 0, 0, 5).paint('dot.t')),
+      forgeriesIn(trace).length > 0 && entry(t('stage-forged'), (pen) => drawDisc(pen, 9, 't')),
       hasClients &&
         !followedIn(frame) &&
         entry(t('stage-pie'), (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3)),

@@ -124,6 +124,7 @@ function layOut({ trace: { header } }, size) {
     middle: Math.floor(n / columns / 2) * columns + Math.floor(columns / 2),
     nodesOnly: true,
     names: [],
+    bendOf: () => undefined,
     tally: { top: size.height, bar: null },
     outline: { x: 0, y: 0, rx: r, ry: r, isBox: true },
     route: (/** @type {number} */ from, /** @type {number} */ to) =>

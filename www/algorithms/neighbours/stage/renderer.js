@@ -3,95 +3,75 @@
 // result, in a speech bubble.
 
 import { greatest, sort } from 'd3-array';
-import { along, drawArrow } from '../../../draw/arrow.js';
+import { along, drawArrow, firstPart } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { angleBetween, distanceBetween, pointAround, pointBetween } from '../../../draw/points.js';
-import {
-  boxAround,
-  boxesBeside,
-  centerOf,
-  overlap,
-  placeLabel,
-  wrapText,
-} from '../../../draw/text-layout.js';
+import { distanceBetween, pointBeside } from '../../../draw/points.js';
+import { boxAround, boxesBeside, centerOf, placeLabel } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { flawOf, lastSaid, lastTurn, MIXED, notesOn } from '../turns.js';
+import { flawOf, lastSaid, lastTurn, MIXED } from '../turns.js';
 import { runningHonest, valueName } from '../../../trace/votes.js';
-import { sentences } from '../../../ui/events.js';
 import { nodeName } from '../../../ui/names.js';
-import { countValues, plainText } from '../../../ui/values.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { entry } from '../../../views/stage/legend.js';
-import { straightRoute } from '../../../views/stage/route.js';
+import { drawLinks, linkPath } from '../../../views/stage/links.js';
+import { drawDots } from '../../../views/stage/messages.js';
+import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
 import { drawVote } from './figures.js';
 
-/** @import { Box, Pen, Size } from '../../../draw/pen.js' */
+/** @import { Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
 /** @import { Frame, Scene, Renderer } from '../../../views/stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
 /** @typedef {{node: number, turn: Turn}} Focus */
 
-/**
- * The speech bubble that explains one node's vote needs the network's area to be at least this
- * large, in px. In a smaller area, a caption above the network is used instead.
- */
-const BUBBLE_FROM = { width: 520, height: 280 };
 /** If the table would leave the network less room than this, in px, it is left out. */
 const NETWORK_HEIGHT_MIN = 100;
-/** The maximum number of nodes for the speech bubble. With more, it would cover some. */
-const BUBBLE_NODES_MAX = 12;
-/** The distance between two votes in the bubble, in px. */
-const VOTE = 28;
-/** The height in px of a line of notes in the speech bubble that explains a node's vote. */
-const NOTE_HEIGHT = 16;
-/** The height of a line of the caption. */
-const LINE = 14;
-/** Arrows are labelled with their vote only if there are at most this many. */
-const FEW = 6;
-const FLAGS_MAX = 16;
-
+/** The radius of a vote on its way, and the distance between two votes in the bubble, in px. */
+const VOTE = { r: 8, pitch: 24 };
 /** The distances from its node at which the bubble is tried, in px. */
-const GAPS = [4, 16, 32, 64, 100, 150, 220];
+const GAPS = [4, 10, 24];
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const neighbours = {
   ...dots,
   layOut,
-  drawNodes(pen, frame) {
-    const { focus, bubble } = explanationOf(frame);
-    if (focus) drawHeard(pen, frame, focus);
-    const names = frame.layout.names.map((name) =>
-      bubble && name.box && overlap(name.box, bubble.box) ? { ...name, box: null } : name,
-    );
-    dots.drawNodes(pen, { ...frame, layout: { ...frame.layout, names } });
-    drawClaims(pen, frame);
-    if (focus) drawFocus(pen, frame, focus);
+  obstacles: (frame) => nodeBoxes(frame.layout).concat(explanationOf(frame).bubble?.box ?? []),
+  reserved: (_, layout) => nodeBoxes(layout),
+  drawLinks(pen, frame) {
+    const { clickedEdge } = frame.options;
+    const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : frame.options.edge;
+    // Votes travel along the edges, so their routes need no lines of their own.
+    drawLinks(pen, frame.trace.header.complete ? frame : { ...frame, messages: [] });
+    if (edge) along(pen, edge).paint('relay-path');
   },
-  drawMessage(pen, frame, message, box) {
-    const { focus, bubble } = explanationOf(frame);
-    // Hide a message that would cover the bubble, or an arrow that shows an earlier vote on the
-    // same link.
-    const { from, to } = frame.trace.messages;
-    const ends = [from[message.id], to[message.id]];
-    const isOnArrow =
-      focus && ends.includes(focus.node) && focus.turn.heard.some((id) => ends.includes(from[id]));
-    if (isOnArrow || (bubble && overlap(box, bubble.box))) return;
-    dots.drawMessage(pen, frame, message, box);
+  drawNodes(pen, frame) {
+    const { focus, arrows, bubble } = explanationOf(frame);
+    const { nodes, r } = frame.layout;
+    for (const id of arrows) drawHeard(pen, frame, id);
+    if (bubble)
+      along(pen, { from: nodes[bubble.node], to: centerOf(bubble.box) }).paint('link-related');
+    if (focus) pen.ellipse(nodes[focus.node].x, nodes[focus.node].y, r + 4).paint('selected');
+    dots.drawNodes(pen, frame);
+    drawClaims(pen, frame);
+  },
+  messageBox: (_scene, _layout, message) => boxAround(message, 0.7 * VOTE.r),
+  drawDots: (pen, frame) =>
+    drawDots(pen, { ...frame, messages: frame.messages.filter(({ id }) => !isOnArrow(frame, id)) }),
+  drawMessage(pen, frame, { id, x, y, value, isFalse, isHighlighted }) {
+    if (isHighlighted) pen.ellipse(x, y, 2 * VOTE.r).paint('halo');
+    if (isHighlighted || !isOnArrow(frame, id)) drawVote(pen, value, x, y, VOTE.r, isFalse);
   },
   drawForeground(pen, frame) {
     const { focus, bubble } = explanationOf(frame);
-    const [from, to] = frame.options.edge ?? [];
-    if (from) along(pen, { from, to }).paint('selected');
     if (frame.layout.table) drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
-    else if (focus) drawCaption(pen, frame, focus);
   },
   legend(frame) {
     const { entries, captions } = dots.legend(frame);
@@ -112,52 +92,63 @@ function layOut(scene, size) {
   const wanted = layOutTable(scene, size);
   const table = wanted.rest.height >= NETWORK_HEIGHT_MIN ? wanted : null;
   const rest = table?.rest ?? size;
-  const isLarge = rest.width >= BUBBLE_FROM.width && rest.height >= BUBBLE_FROM.height;
-  const hasBubble = isLarge && scene.trace.header.n <= BUBBLE_NODES_MAX;
-  // Always reserve lines above the network for the caption that explains a node's vote, because the
-  // caption is also used when the speech bubble finds no free place.
-  const lines = isNeighbourVote(scene) ? 2 : 0;
-  const top = LINE * lines + 4;
   // Omit the usual bar that counts the nodes by value, because the table of rounds replaces it.
-  const network = layOutDots(scene, rest, { top, hasTally: false });
-  // In a vote among neighbours, draw only a few messages as flags, because more would hide the
-  // arrows that show which votes one node has heard.
-  const figuresMax = isNeighbourVote(scene) ? FLAGS_MAX : network.figuresMax;
-  return { ...network, figuresMax, size, rest, table, lines, hasBubble };
+  const network = layOutDots(scene, rest, false);
+  // Along an edge, a vote comes out from under its sender, and swerves to pass the opposite vote.
+  const alongEdge = cacheRoutes(network.nodes, (from, to) =>
+    bentRoute(from, network.bendOf(from, to) ?? pointBeside(from, to, 2 * VOTE.r), to),
+  );
+  const route = scene.trace.header.complete ? network.route : alongEdge;
+  return { ...network, route, size, rest, table };
 }
 
+/**
+ * The boxes of the names, and of the nodes with the marks on their rims.
+ * @param {NeighbourFrame['layout']} layout
+ */
+const nodeBoxes = ({ nodes, names, r }) =>
+  nodes.map((node) => boxAround(node, r + 3)).concat(names);
+
+/**
+ * The turn that the stage explains, its speech bubble, and the votes that are drawn as arrows. Once
+ * a sender has changed its value, there are no arrows, because it would seem to send the old one.
+ */
 const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
-  const focus = isNeighbourVote(frame) ? focusOf(frame) : null;
-  return { focus, bubble: focus && frame.layout.hasBubble ? bubbleOf(frame, focus) : null };
+  const focus = focusOf(frame);
+  if (!focus) return { arrows: [] };
+  const { heard, tick } = focus.turn;
+  const { held } = frame.index.votes;
+  const senders = heard.map((id) => frame.trace.messages.from[id]);
+  const isCurrent = senders.every((node) => held(frame.now, node) === held(tick - 1, node));
+  return { focus, bubble: bubbleOf(frame, focus), arrows: isCurrent ? heard : [] };
 });
 
 /**
- * Whether this is a vote among neighbours. Only then do arrows show whom a node hears, since
- * otherwise everybody hears everybody.
- * @param {Scene} scene
+ * Whether a message travels against an arrow. It is then hidden, so that an edge shows one vote.
+ * @param {NeighbourFrame} frame
+ * @param {number} id
  */
-const isNeighbourVote = ({ trace }) => trace.header.algorithm === 'neighbours';
+function isOnArrow(frame, id) {
+  const { from, to } = frame.trace.messages;
+  return explanationOf(frame).arrows.some((vote) => from[vote] === to[id] && to[vote] === from[id]);
+}
 
 /**
- * Chooses the node whose vote the stage explains. In order of preference: the selected node; the
- * node that voted last, if nodes vote one after another; a node that changed its value; or the node
- * that heard the most votes for other values.
+ * Chooses the node whose turn the stage explains in a vote among neighbours: the selected one.
+ * Without a selection, and only until the run ends, it is the node that voted last, or, if all vote
+ * at the same time, the node that the headline is about.
  * @param {Scene} scene
  * @returns {Focus | null}
  */
 function focusOf(scene) {
-  const { run, now, selection, trace } = scene;
+  const { run, now, selection, remarked } = scene;
+  const { algorithm, settings, ticks } = scene.trace.header;
+  const isSelected = selection?.kind === 'node';
+  if (algorithm !== 'neighbours' || (now >= ticks && !isSelected)) return null;
   const voters = runningHonest(scene, now);
-  const areTakingTurns = trace.header.settings.update === 'in_place' && now < trace.header.ticks;
-  /** @param {number} node */
-  const interest = (node) => {
-    const last = lastTurn(run, now, node);
-    if (!last) return -1;
-    if (areTakingTurns) return last.tick;
-    const others = last.heard.filter((id) => trace.messages.value[id] !== last.after);
-    return last.before === last.after ? others.length : trace.header.n;
-  };
-  const node = selection?.kind === 'node' ? selection.id : (greatest(voters, interest) ?? -1);
+  const active =
+    settings.update === 'sync' ? remarked : greatest(voters, (id) => lastTurn(run, now, id)?.tick);
+  const node = isSelected ? selection.id : (active ?? -1);
   const turn = voters.includes(node) && lastTurn(run, now, node);
   return turn ? { node, turn } : null;
 }
@@ -169,52 +160,21 @@ function focusOf(scene) {
 const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
 /**
- * The texts that explain how a node updated its value in one round: a heading, the votes that it
- * heard, the result, and notes.
- * @param {Scene} scene
- * @param {Focus} focus
- */
-function textsOf(scene, { node, turn }) {
-  const { round, heard, before, after } = turn;
-  const { header, messages } = scene.trace;
-  const values = heard.map((id) => messages.value[id]);
-  const counts = sort(countValues(header, values), ({ count }) => -count);
-  const list = counts.map(({ letter, count }) => `${count} × ${valueStyle(letter).letter}`);
-  const [was, is] = [before, after].map((value) => valueStyle(nameOf(scene, value)).letter);
-  return {
-    heading: t('neighbours-hears', { round, name: nodeName(scene.names, node) }),
-    votes: list.join(', ') || t('neighbours-nothing'),
-    result: t(before === after ? 'neighbours-keeps' : 'neighbours-changes', { was, is }),
-    notes: notesOn(scene.run, turn).map(plainText),
-  };
-}
-
-/**
- * Draws an arrow from each neighbour that the node heard, with the vote that was counted.
+ * Draws a vote that was counted as an arrow on its edge, which is dashed if the vote is false.
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
- * @param {Focus} focus
+ * @param {number} id a message
  */
-function drawHeard(pen, frame, { node, turn }) {
-  const { heard } = turn;
-  const { nodes, r } = frame.layout;
-  const { from, value } = frame.trace.messages;
-  const to = nodes[node];
-  const width = Math.max(1.5, r / (heard.length <= FEW ? 7 : 10));
-  for (const id of heard) {
-    const name = nameOf(frame, value[id]);
-    const start = nodes[from[id]];
-    const style = frame.index.isFalse(id) ? 'lie-strong' : `ripple.${name}`;
-    const flaw = flawOf(frame.run, turn, id);
-    const isLong = distanceBetween(to, start) > 5 * r;
-    pen.group({ data: { heard: from[id] } }, () => {
-      const route = straightRoute(start, to, 1.3 * r, to, 0);
-      drawArrow(pen, { from: start, to: route.to }, style, { width });
-      const { x, y } = pointBetween(to, start, 0.6);
-      if (flaw || (heard.length <= FEW && isLong))
-        drawVote(pen, name, x, y, Math.min(11, r * 0.6), flaw !== null);
-    });
-  }
+function drawHeard(pen, frame, id) {
+  const { layout, trace, index } = frame;
+  const ends = [trace.messages.from[id], trace.messages.to[id]];
+  const edge = linkPath(layout, ends);
+  const share = 1 - (layout.r + 8) / (distanceBetween(edge.from, edge.to) || 1);
+  const value = nameOf(frame, trace.messages.value[id]);
+  const style = index.isFalse(id) ? 'lie-strong' : `ripple.${value}`;
+  pen.group({ data: { heard: ends[0] } }, () =>
+    drawArrow(pen, firstPart(edge, share), style, { width: Math.max(1.5, layout.r / 7) }),
+  );
 }
 
 /**
@@ -232,74 +192,26 @@ function drawClaims(pen, frame) {
 }
 
 /**
- * Marks the node whose vote is explained. If the user selected it, the nodes that it has not heard
- * are faded.
- * @param {Pen} pen
+ * The texts and the box of the speech bubble; undefined if it would cover a node or one of the
+ * edges on which the votes came.
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
  */
-function drawFocus(pen, { layout: { nodes, r }, trace, selection }, { node, turn }) {
-  if (selection?.kind === 'node') {
-    const involved = [node, ...turn.heard.map((id) => trace.messages.from[id])];
-    nodes.forEach(({ x, y }, id) => involved.includes(id) || pen.ellipse(x, y, r * 1.3));
-    pen.paint('veil');
-  } else pen.ellipse(nodes[node].x, nodes[node].y, r * 1.3).paint('selected');
-}
-
-/**
- * @param {Pen} pen
- * @param {NeighbourFrame} frame
- * @param {Focus} focus
- */
-function drawCaption(pen, frame, focus) {
-  const { heading, votes, result, notes } = textsOf(frame, focus);
-  const sentence = `${heading} ${votes}: ${result}.`;
-  const options = [sentences(sentence, ...notes), sentence, `${heading} …: ${result}.`].map(
-    (text) => wrapText(text, frame.layout.size.width - 16, 13),
+function bubbleOf(frame, { node, turn }) {
+  const { nodes, r, rest, route } = frame.layout;
+  const { heard, before, after, outcome } = turn;
+  if (heard.length === 0) return;
+  const heading = t('neighbours-heard', { name: nodeName(frame.names, node) });
+  const is = valueStyle(nameOf(frame, after)).letter;
+  const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', { is, outcome });
+  const widths = [textWidth(heading, 12), textWidth(result, 14), VOTE.pitch * heard.length];
+  const size = { width: 14 + Math.max(...widths), height: 64 };
+  const onEdges = heard.flatMap((id) =>
+    [0.3, 0.5, 0.7].map(route(frame.trace.messages.from[id], node).at),
   );
-  const lines = options.find(({ length }) => length <= frame.layout.lines) ?? [];
-  lines.forEach((line, i) => pen.text(line, 10, LINE * (i + 1), 'remark-honest', { size: 12 }));
-}
-
-/**
- * Finds a position for the bubble near a node that covers no node and no arrow.
- * @param {NeighbourFrame} frame
- * @param {Focus} focus
- * @param {Size} size
- */
-function bubbleBox({ layout: { nodes, r, rest }, trace }, { node, turn }, size) {
-  const at = nodes[node];
-  const senders = turn.heard.map((id) => nodes[trace.messages.from[id]]);
-  const arrows = senders.flatMap((sender) =>
-    [0.3, 0.6].map((share) => pointBetween(at, sender, share)),
-  );
-  const candidates = boxesBeside(
-    boxAround(at, r),
-    size,
-    { ...rest, width: rest.width - GAPS[0] },
-    GAPS,
-  );
-  const taken = [...nodes, ...arrows].map((point) => boxAround(point, r));
-  return placeLabel(candidates, taken, rest);
-}
-
-/**
- * @param {NeighbourFrame} frame
- * @param {Focus} focus
- */
-function bubbleOf(frame, focus) {
-  const { heading, votes, result, notes } = textsOf(frame, focus);
-  const { heard } = focus.turn;
-  const { value } = frame.trace.messages;
-  const shown = sort(heard, (id) => value[id]);
-  const line = `${votes}: ${result}`;
-  const widths = [heading, ...notes].map((text) => textWidth(text, 12));
-  const size = {
-    width: 16 + Math.max(...widths, textWidth(line, 15, 700), VOTE * heard.length),
-    height: 78 + NOTE_HEIGHT * notes.length,
-  };
-  const box = bubbleBox(frame, focus, size);
-  return box && { ...focus, box, heading, shown, line, notes };
+  const taken = [...nodeBoxes(frame.layout), ...onEdges.map((point) => boxAround(point, 4))];
+  const box = placeLabel(boxesBeside(boxAround(nodes[node], r), size, rest, GAPS), taken, rest);
+  return box && { node, turn, box, heading, result };
 }
 
 /**
@@ -307,22 +219,17 @@ function bubbleOf(frame, focus) {
  * @param {NeighbourFrame} frame
  * @param {NonNullable<ReturnType<typeof bubbleOf>>} bubble
  */
-function drawBubble(pen, frame, { node, turn, box, heading, shown, line, notes }) {
-  const { nodes, r } = frame.layout;
-  const at = nodes[node];
+function drawBubble(pen, frame, { node, turn, box, heading, result }) {
+  const { value } = frame.trace.messages;
   const center = centerOf(box);
-  const { x } = center;
-  const from = pointAround(at, angleBetween(at, center), 1.3 * r);
-  along(pen, { from, to: center }).paint('link-related');
   pen.group({ data: { explains: node } }, () => {
     roundedRect(pen, box, 8).paint('bubble');
-    pen.text(heading, x, box.y + 18, 'axis-text');
-    shown.forEach((id, i) => {
-      const name = nameOf(frame, frame.trace.messages.value[id]);
-      const offset = VOTE * (i - (shown.length - 1) / 2);
-      drawVote(pen, name, x + offset, box.y + 37, 11, flawOf(frame.run, turn, id) !== null);
+    pen.text(heading, center.x, box.y + 15, 'axis-text');
+    sort(turn.heard, (id) => value[id]).forEach((id, i, { length }) => {
+      const x = center.x + VOTE.pitch * (i - (length - 1) / 2);
+      const isFlawed = flawOf(frame.run, turn, id) !== null;
+      drawVote(pen, nameOf(frame, value[id]), x, box.y + 31, 9, isFlawed);
     });
-    pen.text(line, x, box.y + 67, 'node-text', { size: 15 });
-    notes.forEach((note, i) => pen.text(note, x, box.y + 84 + NOTE_HEIGHT * i, 'axis-text'));
+    pen.text(result, center.x, box.y + 57, 'node-text');
   });
 }

@@ -14,7 +14,7 @@ import { clamp } from '../../../trace/clamp.js';
 /** @typedef {{nodes: Point[], r: number}} Arrangement the positions and the radius of the nodes */
 
 const RADIUS_MIN = 4;
-/** The smallest radius at which a node shows its name below it. */
+/** The smallest radius at which a node shows its name and its letter. */
 export const LABEL_RADIUS_MIN = 9;
 const FORCE_STEPS = 240;
 /**
@@ -32,7 +32,7 @@ function radiusFor(nodes, most) {
   const near = min(nodes, (node, id) =>
     min(nodes.slice(0, id), (other) => distanceBetween(other, node)),
   );
-  return clamp((near ?? Infinity) * 0.36, RADIUS_MIN, most);
+  return clamp((near ?? Infinity) * 0.33, RADIUS_MIN, most);
 }
 
 /**
@@ -63,9 +63,9 @@ export function byLinks(header) {
   const isCircle = unit.every(({ x, y }) => Math.abs(Math.hypot(x, y) - 1) < 0.01);
   const [widest, tallest] = isCircle ? [1.7, 1.3] : [2.4, 1.5];
   return (area) => {
-    const most = Math.min(28, area.width / 20, area.height / 12);
-    const margin = most * 1.3 + 12;
-    const wide = Math.max(20, area.width / 2 - margin - 10);
+    const most = Math.min(28, area.width / 17, area.height / 11);
+    const margin = most + 12;
+    const wide = Math.max(20, area.width / 2 - margin - 4);
     const high = Math.max(20, area.height / 2 - margin);
     const rx = Math.min(wide, high * widest);
     const ry = Math.min(high, wide * tallest);
@@ -90,7 +90,7 @@ function byForces(n, edges) {
     .stop()
     .force('link', forceLink(links).distance(60))
     .force('charge', forceManyBody().strength(-260))
-    .force('collide', forceCollide(26))
+    .force('collide', forceCollide(48))
     .force('x', forceX(0).strength(0.07))
     .force('y', forceY(0).strength(0.09))
     .tick(FORCE_STEPS);

@@ -1,15 +1,23 @@
 // The layout for `dots`, the default renderer, which draws nodes as discs. It places the nodes,
-// reserves space for the bar that counts the nodes by value, and finds a free position for each
-// node's name.
+// their names and their links, and reserves space for the bar that counts the nodes by value.
 
+import { greatest, range } from 'd3-array';
+import { distanceToPath, firstPart } from '../../../draw/arrow.js';
 import { textWidth } from '../../../draw/pen.js';
-import { angleBetween } from '../../../draw/points.js';
-import { boxAround, centerOf, fitted, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { pointBeside } from '../../../draw/points.js';
+import {
+  boxAround,
+  centerOf,
+  fitted,
+  overlap,
+  placeLabel,
+  TEXT_MIN,
+} from '../../../draw/text-layout.js';
+import { clamp } from '../../../trace/clamp.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeName } from '../../../ui/names.js';
-import { cacheRoutes, straightRoute } from '../route.js';
+import { bentRoute, cacheRoutes, straightRoute, towards } from '../route.js';
 import { asSquares, byLinks, LABEL_RADIUS_MIN } from './arrangements.js';
-import { RING } from './nodes.js';
 import { layOutTally } from './tally.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
@@ -27,50 +35,47 @@ const FLAGS_MAX = 100;
 const FLAG_AREA = 3300;
 /** A name that does not fit is shortened to this width, in px. */
 const SHORT_NAME = 64;
-/**
- * The candidate positions for a node's name: angles from the outward direction in sixteenths of a
- * turn, and distances in node radii.
- */
-const TURNS = [0, 2, -2, 4, -4, 6, -6, 8, 1, -1, 3, -3, 5, -5, 7, -7];
-const DISTANCES = [1.5, 1.15];
-/**
- * A node's name must be clearly closest to that node. Positions that are 1.35 times as far from
- * every other node are tried first, and then those that are 1.15 times as far.
- */
-const CLEARANCES = [1.35, 1.15];
+const NAME_HEIGHT = 15;
+/** In a network with more links than this, all links are straight. */
+const BENT_MAX = 60;
+/** How far the control point of a link may move sideways, in node radii, the best first. */
+const BENDS = range(0.5, 16, 0.5).flatMap((bend) => [bend, -bend]);
+/** The distance that a link keeps from the centres of other nodes, in node radii. */
+const CLEARANCE = 1.35;
 
 /**
  * Lays out a network of discs, or of squares if there are many nodes.
  * @param {Scene} scene
  * @param {Size} size
- * @param {object} [options]
- * @param {number} [options.top] the height in px to keep free above the network, for captions
- * @param {boolean} [options.hasTally]
- * @param {(node: Point, r: number) => Box[]} [options.marks] returns the boxes of extra symbols
- *   that are drawn around a node. The names of the nodes are placed so that they do not cover these
- *   boxes
  */
-export function layOut(scene, size, { top = 0, hasTally = true, marks } = {}) {
+export function layOut(scene, size, hasTally = true) {
   const nodesOnly = scene.trace.header.n > DISCS_MAX;
   const tally = layOutTally(size, hasTally);
   const margin = nodesOnly ? 18 : 0;
   const area = {
     x: margin,
-    y: top + margin / 2,
+    y: margin / 2,
     width: Math.max(40, size.width - 2 * margin),
-    height: Math.max(40, tally.top - top - margin),
+    height: Math.max(40, tally.top - margin),
   };
   const arranged = nodesOnly ? asSquares(scene.trace.header.n, area) : byLinksOf(scene.trace)(area);
-  const { nodes, r } = arranged;
+  const { nodes } = arranged;
+  const { bendOf, r } = bendLinks(scene.trace.header.edges, arranged, area);
   const center = centerOf(area);
   return {
-    ...arranged,
+    nodes,
+    r,
     size,
     tally,
     nodesOnly,
-    names: nodesOnly ? [] : layOutNames(scene, arranged, area, marks),
+    names: nodesOnly ? [] : layOutNames(scene, { nodes, r }, area),
     outline: { x: 0, y: 0, rx: r, ry: r },
-    route: cacheRoutes(nodes, (from, to) => straightRoute(from, to, r, center)),
+    bendOf,
+    route: cacheRoutes(nodes, (from, to) => {
+      const bend = bendOf(from, to);
+      if (!bend) return straightRoute(from, to, r, center);
+      return bentRoute(towards(from, bend, r + 6), bend, towards(to, bend, r + 6));
+    }),
     figuresMax: Math.min(FLAGS_MAX, (area.width * area.height) / FLAG_AREA),
   };
 }
@@ -78,60 +83,61 @@ export function layOut(scene, size, { top = 0, hasTally = true, marks } = {}) {
 const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header }) => byLinks(header));
 
 /**
- * Places the names of the nodes. A name that does not fit is shortened, then replaced by the node's
- * id. If even that does not fit, it is shown only while the node is highlighted.
- * @param {Scene} scene
+ * Bends each link of a small network that would run through a third node. Moving that node would
+ * not do, because nodes keep their positions when the user adds a link. If no curve finds a
+ * way between the nodes, they shrink.
+ * @param {[number, number][]} edges
  * @param {Arrangement} arranged
  * @param {Box} area
- * @param {(node: Point, r: number) => Box[]} [marks]
+ * @returns {{ bendOf: (from: Point, to: Point) => Point | undefined, r: number }} the control point
+ *   of the link between two of the nodes, if it is bent, and the new radius of the nodes
  */
-function layOutNames({ trace, names, hasIds }, arranged, area, marks) {
-  const { nodes, r } = arranged;
-  const picture = { width: area.width, height: area.y + area.height };
-  const taken = [
-    { x: 0, y: 0, width: area.width, height: area.y },
-    ...nodes.map((node, id) => boxAround(node, trace.header.faulty.includes(id) ? RING * r : r)),
-    ...nodes.flatMap((node) => marks?.(node, r) ?? []),
-  ];
-  return nodes.map((node, id) => {
-    const name = nodeName(names, id);
-    const isShown = hasIds && r >= LABEL_RADIUS_MIN;
-    const texts = isShown ? [name, fitted(name, SHORT_NAME, TEXT_MIN), String(id)] : [];
-    for (const text of new Set(texts)) {
-      const box = placeLabel(nameBoxes(node, text, arranged, area), taken, picture);
-      if (box) return { x: centerOf(box).x, y: centerOf(box).y + 4, text, box };
-    }
-    return { x: node.x, y: node.y + r + 14, text: name, box: null };
-  });
+function bendLinks(edges, { nodes, r }, area) {
+  if (edges.length > BENT_MAX) return { bendOf: () => undefined, r };
+  let narrowest = Infinity;
+  const bends = new Map(nodes.map((node) => [node, new Map()]));
+  for (const [from, to] of edges.map((ends) => ends.map((id) => nodes[id]))) {
+    const others = nodes.filter((node) => node !== from && node !== to);
+    /** @param {Point} [bend] */
+    const clearance = (bend) => distanceToPath({ from, bend, to }, others) / r;
+    if (clearance() >= CLEARANCE) continue;
+    const candidates = BENDS.map((radii) => pointBeside(from, to, radii * r)).filter((bend) =>
+      overlap(boxAround(firstPart({ from, bend, to }, 0.5).to, 0), area),
+    );
+    const best =
+      candidates.find((bend) => clearance(bend) >= CLEARANCE) ?? greatest(candidates, clearance);
+    narrowest = Math.min(narrowest, r * clearance(best));
+    bends.get(from)?.set(to, best);
+    bends.get(to)?.set(from, best);
+  }
+  return {
+    bendOf: (from, to) => bends.get(from)?.get(to),
+    r: Math.min(r, Math.max(LABEL_RADIUS_MIN, narrowest - 3)),
+  };
 }
 
 /**
- * The candidate boxes for a node's name, the best first. The outer side is preferred, because it
- * has no links. Positions too close to another node are excluded.
- * @param {Point} node
- * @param {string} name
+ * Puts the name of each node on a plate at the upper right of its rim. A name that does not fit is
+ * shortened, then replaced by the node's id. If even that does not fit, it is shown only while the
+ * node is highlighted.
+ * @param {Scene} scene
  * @param {Arrangement} arranged
  * @param {Box} area
- * @returns {Box[]}
+ * @returns {(Box & { text: string, fits: boolean })[]}
  */
-function nameBoxes(node, name, { nodes, r }, area) {
-  const half = textWidth(name, TEXT_MIN) / 2;
-  const center = centerOf(area);
-  const outwards = angleBetween(center, node);
-  const around = DISTANCES.flatMap((distance) =>
-    TURNS.map((turn) => outwards + (turn * Math.PI) / 8).map((angle) => ({
-      x: node.x + (r * distance + 4 + half) * Math.cos(angle),
-      y: node.y + (r * distance + 9) * Math.sin(angle),
-    })),
-  );
-  /**
-   * @param {Point} at
-   * @param {Point} other
-   */
-  const gap = (at, { x, y }) => Math.hypot(Math.max(0, Math.abs(x - at.x) - half), y - at.y);
-  return CLEARANCES.flatMap((times) =>
-    around.filter((at) =>
-      nodes.every((one) => one === node || gap(at, one) > times * gap(at, node)),
-    ),
-  ).map((at) => boxAround(at, half, TEXT_MIN / 2));
+function layOutNames({ names, hasIds }, { nodes, r }, area) {
+  /** @type {Box[]} */
+  const taken = [];
+  return nodes.map((node, id) => {
+    const name = nodeName(names, id);
+    const plates = [name, fitted(name, SHORT_NAME, TEXT_MIN), String(id)].map((text) => {
+      const width = Math.max(NAME_HEIGHT, textWidth(text, TEXT_MIN) + 4);
+      const x = clamp(node.x + 0.75 * r - width / 2, 0, area.width - width);
+      return { x, y: node.y - 0.6 * r - NAME_HEIGHT, width, height: NAME_HEIGHT, text };
+    });
+    const isClear = (/** @type {Box} */ plate) =>
+      nodes.every((other) => other === node || !overlap(plate, boxAround(other, r - 2)));
+    const free = hasIds && r >= LABEL_RADIUS_MIN && placeLabel(plates.filter(isClear), taken);
+    return { ...(free || plates[0]), fits: Boolean(free) };
+  });
 }

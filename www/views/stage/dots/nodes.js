@@ -1,13 +1,13 @@
 // Draws nodes as discs that show their value, with marks for their role and state. With hundreds of
 // nodes, each is a plain square.
 
-import { glyph, mask, textAt } from '../../../draw/figures.js';
+import { glyph, mask, roundedRect, textAt } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { TEXT_MIN } from '../../../draw/text-layout.js';
+import { centerOf, TEXT_MIN } from '../../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../../draw/values.js';
 import { groupBy } from '../../../trace/binary-search.js';
-import { literalOf, valueName } from '../../../trace/votes.js';
+import { valueName } from '../../../trace/votes.js';
 import { faultOf, highlightOf, isByzantine, isCrashed, nodeOpacity } from '../scene.js';
 import { LABEL_RADIUS_MIN } from './arrangements.js';
 
@@ -15,15 +15,8 @@ import { LABEL_RADIUS_MIN } from './arrangements.js';
 /** @import { Scene } from '../scene.js' */
 /** @import { DotFrame } from './layout.js' */
 
-/** The radius of the ring around a faulty node, in radii of its disc. */
-export const RING = 1.24;
-/** The size of the shape and the letter in a disc, in radii. */
-const GLYPH = 0.74;
-/**
- * How far a letter's baseline lies below the centre of each shape, as a fraction of the font size.
- * @type {Record<string, number>}
- */
-const BASELINES = { up: 0.52, down: 0.14 };
+/** The radius of the ring around a node that may crash, in radii of its disc. */
+const RING = 1.24;
 /** The minimum half-width of a square, in px, for showing its letter. */
 const SQUARE_LETTER_FROM = 7.5;
 
@@ -79,19 +72,22 @@ function drawDiscs(pen, frame, look) {
     const fault = faultOf(frame, id);
     const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
-      if (highlight) pen.ellipse(0, 0, r * 1.5 + 2).paint(highlight);
-      if (fault === 'byzantine') drawByzantine(pen, r);
+      if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
+      if (fault === 'byzantine') drawMasked(pen, r);
       else look.disc(pen, frame, id);
       if (isUp && fault === 'crash') pen.ellipse(0, 0, r * RING).paint('may-crash');
       look.marks(pen, frame, id);
     });
     const name = names[id];
-    if (name.box || highlight) pen.text(name.text, name.x, name.y, 'disc-name');
+    if (!name.fits && !highlight) return;
+    roundedRect(pen, name).paint('label-plate');
+    textAt(pen, name.text, centerOf(name), 'disc-name');
   });
 }
 
 /**
- * Draws a node's disc with its value at the pen's origin.
+ * Draws a node's disc with its value at the pen's origin. A disc that is too small for the value's
+ * letter shows its shape.
  * @param {Pen} pen
  * @param {number} r
  * @param {string | null} value
@@ -99,8 +95,11 @@ function drawDiscs(pen, frame, look) {
 export function drawDisc(pen, r, value, isSquare = false) {
   if (isSquare) pen.rect(-r * 0.9, -r * 0.9, r * 1.8, r * 1.8);
   else pen.ellipse(0, 0, r);
-  pen.paint(value ? `disc.${value}` : 'mark', { width: Math.max(1, r / 10) });
-  if (value) drawValue(pen, r, value);
+  if (!value) return pen.paint('mark');
+  pen.paint(`dot.${value}`);
+  const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
+  if (r >= LABEL_RADIUS_MIN) textAt(pen, text, ORIGIN, 'disc-letter', size);
+  else glyph(pen, valueStyle(value).shape, 0, 0, r / 2).paint('flag-shape');
 }
 
 /**
@@ -108,37 +107,6 @@ export function drawDisc(pen, r, value, isSquare = false) {
  * @param {number} r the radius of the node's disc
  */
 const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
-
-/**
- * @param {Pen} pen
- * @param {number} r
- * @param {string} value
- */
-function drawValue(pen, r, value) {
-  // A small disc has room for the letter or for the shape, but not for both.
-  const isPlain = r >= LABEL_RADIUS_MIN && r * GLYPH < TEXT_MIN && value !== 't';
-  if (literalOf(value) || isPlain) {
-    const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
-    pen.ellipse(0, 0, r).paint(`dot.${value}`);
-    if (r >= LABEL_RADIUS_MIN) textAt(pen, text, ORIGIN, 'disc-letter', size);
-    return;
-  }
-  const { letter, shape } = valueStyle(value);
-  const size = r * GLYPH;
-  glyph(pen, shape, 0, 0, shape === 'bar' || shape === 'diamond' ? r * 0.82 : size);
-  pen.paint(`dot.${value}`);
-  if (r >= LABEL_RADIUS_MIN && shape !== 'cross')
-    pen.text(letter, 0, size * (BASELINES[shape] ?? 0.36), 'disc-letter', { size });
-}
-
-/**
- * @param {Pen} pen
- * @param {number} r
- */
-function drawByzantine(pen, r) {
-  pen.ellipse(0, 0, r * RING).paint('byzantine-ring', { width: 1 });
-  drawMasked(pen, r);
-}
 
 /**
  * Draws a disc with the mask of a Byzantine node.

@@ -1,7 +1,7 @@
 // The default renderer for networks. Nodes are discs. A message is a flag with its value, or a tag
 // with its kind or Python literal.
 
-import { flag, FLAG_SCALE_MIN, mask, rect } from '../../../draw/figures.js';
+import { flag, FLAG_SCALE_MIN, rect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, centerOf, TEXT_MIN } from '../../../draw/text-layout.js';
 import { messageLabel } from '../../../draw/values.js';
@@ -11,7 +11,7 @@ import { literalOf, runningHonest } from '../../../trace/votes.js';
 import { entry } from '../legend.js';
 import { faultOf } from '../scene.js';
 import { layOut } from './layout.js';
-import { drawCheck, drawNodes, heldBy } from './nodes.js';
+import { drawCheck, drawMasked, drawNodes, heldBy } from './nodes.js';
 import { countValues, drawTally, segmentsOf } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -25,7 +25,7 @@ export const dots = {
   layOut,
   obstacles: ({ layout: { nodes, names, r } }) => [
     ...nodes.map((node) => boxAround(node, r)),
-    ...names.flatMap(({ box }) => box ?? []),
+    ...names.filter(({ fits }) => fits),
   ],
   messageBox,
   drawBackground() {},
@@ -105,10 +105,7 @@ function legend(frame) {
   const { trace, index, layout } = frame;
   const faults = trace.header.faulty.map((id) => faultOf(frame, id));
   /** @param {Pen} pen */
-  const byzantine = (pen) => {
-    pen.ellipse(0, 0, 9).paint('byzantine-ring', { width: 1 });
-    pen.group({ scale: 0.5 }, () => mask(pen));
-  };
+  const byzantine = (pen) => drawMasked(pen, 9);
   const entries = [
     faults.includes('byzantine') && entry(tFor(trace.header, 'stage-byzantine'), byzantine),
     faults.includes('crash') &&

@@ -38,8 +38,7 @@ export function layOutTally(size, hasTally) {
   if (!hasTally || size.height < SHOWN_FROM) return { top: size.height, bar: null };
   const width = size.width - 2 * MARGIN;
   const bar = { x: MARGIN, y: size.height - HEIGHT.bar - 2, width, height: HEIGHT.bar };
-  // Leave an extra line for the name under the lowest node.
-  return { top: bar.y - HEIGHT.title - 10, bar };
+  return { top: bar.y - HEIGHT.title, bar };
 }
 
 /** Sorts 9 before 10. */
@@ -75,13 +74,15 @@ export function segmentsOf(counts, total) {
 }
 
 /**
- * Draws the bar that shows how many nodes hold each value, with its title.
+ * Draws the bar that shows how many nodes hold each value, with its title. Draws nothing while no
+ * node holds a value.
  * @param {Pen} pen
  * @param {Box} box
  * @param {string} title
  * @param {Segment[]} segments
  */
 export function drawTally(pen, { x, y, width: whole, height }, title, segments) {
+  if (!segments.some(({ value }) => value)) return;
   pen.text(title, x, y - 6, 'legend');
   const total = sum(segments, ({ count }) => count);
   for (const { style, text, count, value } of segments) {

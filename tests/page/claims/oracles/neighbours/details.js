@@ -91,7 +91,7 @@ const reasons = [
   aboutTurn('[So it |]keeps {value}[.|,|]', ({ before, after }, _, value) => {
     return before === value && after === value;
   }),
-  aboutTurn('[So it |]changes from {value} to {value}[.|,|]', ({ before, after }, _, was, is) => {
+  aboutTurn('So it changes from {value} to {value}[.|,|]', ({ before, after }, _, was, is) => {
     return before === was && after === is && was !== is;
   }),
   aboutTurn(`{${FLAWS.join('|')}}[s|] from {nodes}.`, (turn, { run }, flaw, nodes) => {
@@ -135,15 +135,9 @@ const reasons = [
 ];
 
 const explanations = [
-  sentence('In round {number}, node {number} hears', (context, round, node) => {
-    context.turn = lastTurn(context.run, context.tick, node);
-    const isAboutNode = (nodeOf(context) ?? node) === node;
-    return isAboutNode && context.turn && isInRound(context.turn, context, round);
-  }),
-  aboutTurn('{nothing|…|\\d+ × [a-h](?:, \\d+ × [a-h])*}:', ({ votes }, _, list) => {
-    const heard = votes.map(({ value }) => value);
-    return list === '…' || areCounts(countsIn(list), heard);
-  }),
+  aboutTurn('Node {number} heard', (turn, _, node) => turn.node === node && turn.votes.length > 0),
+  aboutTurn('takes {value}', ({ before, after }, _, value) => before !== value && after === value),
+  aboutTurn('tie:', (turn, { run }) => isTieBroken(run, turn, run.settings.tie)),
   ...Object.entries({
     first: 'the neighbour with the lowest number wins',
     own: 'the node keeps its value',

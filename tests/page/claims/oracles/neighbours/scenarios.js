@@ -16,7 +16,10 @@ const SLOT = 20;
 function networkOf(pick) {
   const small = () => {
     const graph = pick('ring', 'ring', 'grid', 'grid', 'random', 'random', 'complete');
-    return { n: pick(3, 4, 4, 5, 6, 6, 7, 9, pick(1, 2), pick(12, 16)), graph: `&graph=${graph}` };
+    return {
+      n: pick(3, 4, 4, 5, 6, 6, 7, 9, pick(1, 2), pick(12, 16), pick(20, 25, 25)),
+      graph: `&graph=${graph}`,
+    };
   };
   const large = () =>
     pick(

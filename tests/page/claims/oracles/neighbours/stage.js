@@ -11,6 +11,9 @@ import { decisionAt, flawOf, lastSaid, lastTurn, runningAt, valueAt, valuesAt } 
 /** With more nodes, a liar has only its mask. */
 const TABLE_NODES_MAX = 60;
 
+/** How far the tip of an arrow may be from the centre of the largest disc, in px. */
+const TIP_MAX = 60;
+
 /** @type {(marks: Mark[]) => (string | undefined)[]} the values of their colours and letters */
 const valuesIn = (marks) => [
   ...new Set(marks.map((mark) => mark.text?.toLowerCase() ?? colourOf(mark))),
@@ -25,7 +28,7 @@ const discs = fact('a disc has the state of its node', (moment, run, expect) => 
     const isLiar = run.isByzantine(tick, node);
     const said = run.nodes.length <= TABLE_NODES_MAX ? lastSaid(run, tick, node) : undefined;
     const value = isLiar ? said?.toLowerCase() : valueAt(run, tick, node);
-    const shown = valuesIn(own(/^(disc\.|dot\.|decided\.|disc-letter)/));
+    const shown = valuesIn(own(/^(dot\.|decided\.|disc-letter)/));
     expect(shown.filter((one) => one !== 'u').join(), value ?? '', `the value of node ${node}`);
     expect(own(/^disc-faulty/).length > 0, isLiar, `the mask of node ${node}`);
     const hasDecided = !isLiar && Boolean(decisionAt(run, tick, node));
@@ -42,23 +45,27 @@ const discs = fact('a disc has the state of its node', (moment, run, expect) => 
   }
 });
 
-const messages = fact('a flag or a dot has the value of a message', (moment, run, expect) => {
-  const flying = run.inFlight(moment.tick);
-  /** @param {Mark} mark */
-  const isMessage = ({ data, isTaken }) => !isTaken && data.node === undefined;
-  for (const mark of take(moment.pictures.stage, /^(flag\.|flag-text|dot\.|dot-lie)/, isMessage)) {
-    const meant = flying.filter(({ id }) => id === (mark.data.message ?? id));
-    const [value] = valuesIn([mark]);
-    const fitting = meant.filter((one) => one.value === value);
-    expect(fitting.length > 0, true, `${mark.style} of message ${mark.data.message}`);
-    if (!mark.style.startsWith('dot')) continue;
-    const isMarked = mark.style.startsWith('dot-lie');
-    const fits = fitting.some((one) => isFalse(one) === isMarked);
-    expect(fits, true, mark.style);
-  }
-});
+const messages = fact(
+  'a flag, a disc or a dot has the value of a message',
+  (moment, run, expect) => {
+    const flying = run.inFlight(moment.tick);
+    /** @param {Mark} mark */
+    const isMessage = ({ data, isTaken }) => !isTaken && data.node === undefined;
+    const styles = /^(flag\.|flag-text|decided\.|disc-letter|dot\.|dot-lie)/;
+    for (const mark of take(moment.pictures.stage, styles, isMessage)) {
+      const meant = flying.filter(({ id }) => id === (mark.data.message ?? id));
+      const [value] = valuesIn([mark]);
+      const fitting = meant.filter((one) => one.value === value);
+      expect(fitting.length > 0, true, `${mark.style} of message ${mark.data.message}`);
+      if (!mark.style.startsWith('dot')) continue;
+      const isMarked = mark.style.startsWith('dot-lie');
+      const fits = fitting.some((one) => isFalse(one) === isMarked);
+      expect(fits, true, mark.style);
+    }
+  },
+);
 
-const arrows = fact('arrows and bubble have the votes of a turn', (moment, run, expect) => {
+const arrows = fact('the arrows have the votes of a turn', (moment, run, expect) => {
   const { stage } = moment.pictures;
   const heard = take(stage, /./, ({ data }) => data.heard !== undefined);
   if (heard.length === 0) return;
@@ -71,27 +78,37 @@ const arrows = fact('arrows and bubble have the votes of a turn', (moment, run, 
   if (!turn) return expect('arrows', 'none', `node ${node} before its first turn`);
   const senders = turn.votes.map(({ from }) => from);
   expect([...new Set(heard.map(({ data }) => data.heard))], senders, `the senders of ${node}`);
-  /** @type {(marks: Mark[]) => number} */
-  const ringsIn = (marks) => marks.filter(({ style }) => style === 'flag-lie').length;
-  const flawed = turn.votes.filter((vote) => flawOf(run, turn, vote));
   for (const vote of turn.votes) {
     const marks = heard.filter(({ data }) => data.heard === vote.from);
     const [start, tip] = marks[0]?.points ?? [];
     const [from, to] = [vote.from, node].map((id) => moment.nodes[id]);
-    // The arrow starts at the sender, and lies on the line to the receiver.
-    const offset = (tip?.x - start?.x) * (to.y - from.y) - (tip?.y - start?.y) * (to.x - from.x);
-    const isPlaced = start?.x === from.x && start.y === from.y && Math.abs(offset) < 1;
+    // The arrow starts at the sender, and ends at the receiver.
+    const [before, after] = [start, tip].map(({ x, y }) => Math.hypot(x - to.x, y - to.y));
+    const isPlaced = start.x === from.x && start.y === from.y && after < Math.min(before, TIP_MAX);
     expect(isPlaced, true, `the place of the arrow from ${vote.from}`);
     const shown = valuesIn(marks).filter(Boolean);
     if (shown.length > 0) expect(shown, [vote.value], `the arrow from ${vote.from}`);
     expect(marks[0]?.style === 'lie-strong', isFalse(vote), `the dashes from ${vote.from}`);
-    expect(ringsIn(marks) > 0, flawed.includes(vote), `the mark of ${vote.from}`);
+    // Otherwise a node that shows A would seem to send B.
+    if (!flawOf(run, turn, vote) && !run.isByzantine(moment.tick, vote.from))
+      expect(vote.value, valueAt(run, moment.tick, vote.from), `the disc of ${vote.from}`);
   }
-  const inside = take(stage, /^(decided|disc-letter|flag-lie)/, ({ data }) => 'explains' in data);
-  const values = inside.filter(({ style }) => style.startsWith('decided')).map(colourOf);
-  if (values.length === 0) return;
+});
+
+const bubble = fact('the bubble has the votes of a turn', ({ pictures, tick }, run, expect) => {
+  const marks = take(
+    pictures.stage,
+    /^(decided|disc-letter|flag-lie)/,
+    ({ data }) => 'explains' in data,
+  );
+  if (marks.length === 0) return;
+  const turn = lastTurn(run, tick, marks[0].data.explains);
+  if (!turn) return expect('a bubble', 'none', 'before the first turn');
+  const values = marks.filter(({ style }) => style.startsWith('decided')).map(colourOf);
   expect(values.toSorted(), turn.votes.map(({ value }) => value).sort(), 'the bubble');
-  expect(ringsIn(inside), flawed.length, 'the marks in the bubble');
+  const rings = marks.filter(({ style }) => style === 'flag-lie');
+  const flawed = turn.votes.filter((vote) => flawOf(run, turn, vote));
+  expect(rings.length, flawed.length, 'the marks in the bubble');
 });
 
 const tally = fact('the bar counts the values of the honest nodes', (moment, run, expect) => {
@@ -108,6 +125,7 @@ const tally = fact('the bar counts the values of the honest nodes', (moment, run
 export const oracles = [
   discs,
   arrows,
+  bubble,
   tally,
   messages,
   sentence('decided', ({ run, view }) => view === 'legend' && run.all('decide').length > 0),
