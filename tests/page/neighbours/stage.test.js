@@ -83,7 +83,11 @@ test('in a small graph, no edge runs through a third node', () => {
 });
 
 test('the messages of a selected node add no lines beside its edges', () => {
-  for (const text of [RING, 'v=2&alg=gossip&n=7&graph=ring&gossip=flood&jitter=0&seed=5']) {
+  for (const text of [
+    RING,
+    RING.replace('ring', 'complete'),
+    'v=2&alg=gossip&n=7&graph=ring&gossip=flood&jitter=0&seed=5',
+  ]) {
     const scene = sceneAt(load(text), { now: 5000, selection: { kind: 'node', id: 0 } });
     assert.doesNotMatch(String(marksOn(scene).map(({ style }) => style)), /route/, text);
   }

@@ -47,8 +47,8 @@ export const neighbours = {
   drawLinks(pen, frame) {
     const { clickedEdge } = frame.options;
     const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : frame.options.edge;
-    // Votes travel along the edges, so their routes need no lines of their own.
-    drawLinks(pen, frame.trace.header.complete ? frame : { ...frame, messages: [] });
+    // Only false votes get a line of their own. More lines would hide the edges and arrows.
+    drawLinks(pen, { ...frame, messages: frame.messages.filter(({ isFalse }) => isFalse) });
     if (edge) along(pen, edge).paint('relay-path');
   },
   drawNodes(pen, frame) {
