@@ -167,3 +167,11 @@ test('100 miners can be typed, and a number out of range gets a notice', async (
     '1 is out of range, so it is 2. From 2 to 100.',
   );
 });
+
+test('All settings shows a key only if it differs from its label', async ({ page }) => {
+  await open(page, SEVEN);
+  await page.locator('[data-action=settings]').click();
+  await expect(page.locator('[for=field-n] code')).toHaveText('n');
+  for (const label of await page.locator('.setting label').allInnerTexts())
+    expect(label.replaceAll('_', ' ')).not.toMatch(/^(.+) \1$/i);
+});

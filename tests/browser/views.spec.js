@@ -120,7 +120,10 @@ test('Share shows the digest of the run, and a QR code', async ({ page }) => {
   await open(page);
   const digest = await page.locator('[data-digest]').getAttribute('data-digest');
   await page.keyboard.press('s');
-  await expect(page.getByRole('dialog')).toContainText(`Digest of the run: ${digest}`);
+  await expect(page.locator('.share-digest')).toHaveText(`${digest}`);
+  await expect(page.locator('.share-digest')).toBeHidden();
+  await page.getByText('Digest of the run').click();
+  await expect(page.locator('.share-digest')).toBeVisible();
   await page.locator('[data-action=qr]').click();
   await expect(page.locator('img.qr')).not.toHaveJSProperty('naturalWidth', 0);
 });

@@ -383,7 +383,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
      */
     watch: (scenario) => showRun(scenario, true),
     /** Plays the step's run again, without the faults that the user has added. */
-    playAgain: () => (store.state().edit ? showRun(step().scenario, true) : replay(store, step())),
+    playAgain: () => showRun(step().scenario, true),
     attempt,
     showSolution,
     editRun: commands.editRun,

@@ -35,7 +35,7 @@ lesson-waiting = Der Lauf wartet auf dich.
 lesson-program = Das Programm
 lesson-missing-line = Die fehlende Zeile
 lesson-try-line = Diese Zeile versuchen
-lesson-again = Nochmal
+lesson-again = Von vorn
 lesson-back = Zurück
 lesson-next = Weiter
 lesson-skip = Überspringen
@@ -43,8 +43,6 @@ lesson-next-lesson = Nächste Lektion
 lesson-own-lesson = Eine eigene Lektion
 lesson-cannot-open = Diese Lektion hat Fehler. Behebe sie und öffne sie noch einmal.
 lesson-answer-is = Die Antwort
-lesson-play = Abspielen
-lesson-pause = Pause
 
 lesson-lies-count = Deine Lügen: { $lies }.
 

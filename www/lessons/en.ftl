@@ -35,7 +35,7 @@ lesson-waiting = The run waits for you.
 lesson-program = The program
 lesson-missing-line = The missing line
 lesson-try-line = Try this line
-lesson-again = Replay
+lesson-again = Start over
 lesson-back = Back
 lesson-next = Next
 lesson-skip = Skip
@@ -43,8 +43,6 @@ lesson-next-lesson = Next lesson
 lesson-own-lesson = A lesson of your own
 lesson-cannot-open = This lesson has mistakes. Correct them, and open it again.
 lesson-answer-is = The answer
-lesson-play = Play
-lesson-pause = Pause
 
 lesson-lies-count = Your lies: { $lies }.
 

@@ -10,11 +10,10 @@ import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
-import { invitesActions, nextActionTick, stepShows } from '../store/lesson-state.js';
+import { nextActionTick, stepShows } from '../store/lesson-state.js';
 import { lessonTimers } from '../ui/fault-menus.js';
 import { defineView, onSubmit, onValue } from '../ui/view.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
-import { entriesSoFar, entryIndex, storyList } from '../views/story/list.js';
 import { createLies } from './lies.js';
 import { answerButton, outcome } from './templates.js';
 import { amountOf, decodeValue } from '../trace/scenario.js';
@@ -147,17 +146,6 @@ function verdictOn(question, { guess, answer }) {
   return outcome(isRight, t(isRight ? 'lesson-right' : 'lesson-wrong'), body);
 }
 
-/**
- * A play and pause button, for small screens, which have no timeline.
- * @param {Store} store
- * @param {string} className
- */
-function playButton(store, className) {
-  const { playing } = store.state();
-  const toggle = () => store.dispatch({ type: 'play', on: !playing });
-  return button('lesson-play', t(playing ? 'lesson-pause' : 'lesson-play'), toggle, className);
-}
-
 const waiting = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
 
 const working = () =>
@@ -172,7 +160,6 @@ function watchPart(store) {
   if (hasEnded(store.state())) return working();
   const toEnd = () => store.dispatch({ type: 'seek', now: Infinity });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
-    ${playButton(store, 'plain link narrow-only')}
     ${linkButton('to-end', t('lesson-to-end'), toEnd)}</p>`;
 }
 
@@ -259,11 +246,8 @@ function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tr
  * @param {unknown} tools the step's program, or its buttons for faults
  */
 function goalPart(goal, store, lesson, control, tools) {
-  const { preview, opened } = store.state();
-  // An attempt on the stage counts only once its run has ended, because the user may still add
-  // actions.
-  const hasActed = opened?.from === 'faults' && hasEnded(store.state());
-  const tried = Object.keys(lesson.settings).length > 0 || hasActed;
+  const { preview } = store.state();
+  const tried = Object.keys(lesson.settings).length > 0 || hasActed(store.state());
   const valueOf = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.valid?.values[key] ?? '');
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
@@ -320,25 +304,29 @@ const isWaiting = (state) => state.phase === 'ready' && nextActionTick(state) ==
 const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
 
 /**
+ * Whether the user has made an attempt on the stage. It counts only once its run has ended, because
+ * the user may still add actions.
+ * @param {State} state
+ */
+const hasActed = (state) => state.opened?.from === 'faults' && hasEnded(state);
+
+/**
  * @param {LessonState} lesson
  * @param {number} steps
  * @param {LessonControl} control
  * @param {Store} store
  */
-function foot({ step, phase, guess }, steps, control, store) {
+function foot({ step, phase }, steps, control, store) {
   const next = control.next();
   const last = step === steps - 1;
   const go = last ? () => next && control.open(next, 0) : () => control.go(step + 1);
   const isDone = phase === 'done';
   const text = t(last ? 'lesson-next-lesson' : isDone ? 'lesson-next' : 'lesson-skip');
-  const canReplay = isDone || (phase === 'trying' && invitesActions(store.state()));
   const back = button('lesson-back', t('lesson-back'), () => control.go(step - 1), 'ghost');
   const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
-  const replay = hasEnded(store.state()) ? again : playButton(store, 'ghost');
   const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${phase === 'trying' && guess === null && !canReplay ? playButton(store, 'ghost narrow-only') : nothing}
-    ${canReplay ? replay : nothing}
+    ${hasActed(store.state()) ? again : nothing}
     ${last && !next ? nothing : forward}</footer>`;
 }
 
@@ -357,20 +345,10 @@ function runsPart([runs], { opened }, { watch }) {
   return html`<div class="lesson-runs">${until(part)}</div>`;
 }
 
-/**
- * Lists the lesson's comments on the run up to the playhead, if there are several. A single comment
- * is already shown above the stage.
- * @param {import('../views/story/entries.js').Entry[]} story
- * @param {Store} store
- */
-const remarks = (story, store) =>
-  story.filter(({ isRemark }) => isRemark).length > 1 ? storyList(store, story) : nothing;
-
 /** @type {Mount<LessonControl>} */
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const lies = createLies(store, control);
-  const soFar = entriesSoFar();
   const actions = document.createElement('div');
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
@@ -395,11 +373,10 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
       ${runsPart(lesson.runSets, state, control)}
       ${trial && trialPart(trial, store, lesson, control)}
-      ${remarks(soFar(store), store)}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
   return {
-    reads: ['lesson', 'preview', 'playing', 'phase', hasEnded, isWaiting, () => entryIndex(store)],
+    reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],
     render: template,
     dispose: lessonTimers(actions, store, control),
     updated: ({ lesson }, before) => {

@@ -93,11 +93,10 @@ test('with less motion, a step waits at its start, and does not tell its end', a
   await page.emulateMedia({ reducedMotion: 'reduce' });
   await page.goto('./#lesson=raft-log.3');
   await expect(page.locator('#narration')).toContainText('nodes 0 and 1 have y');
-  await expect(page.locator('[data-action=lesson-play]')).toHaveText('Play');
-  await expect(page.locator('[data-action=lesson-again]')).toBeHidden();
+  await expect(page.getByRole('button', { name: 'Play' })).toHaveCount(1);
   await page.locator('#timeline [role=slider]').press('End');
   await expect(page.locator('#narration')).toContainText('have replaced y');
-  await expect(page.locator('[data-action=lesson-again]')).toBeVisible();
+  await expect(lessonOf(page)).not.toContainText('have replaced y');
 });
 
 test('a presenter has the keys M, B, F and Page Up', async ({ page }) => {
@@ -266,7 +265,7 @@ test('in a frame of any size, the run and the text of a lesson do not overlap', 
     }
   }
   await page.locator('[data-answer=a]').click();
-  await expect(page.locator('[data-action=lesson-play]')).toBeVisible();
+  await expect(page.locator('.tool-play')).toBeVisible();
 });
 
 test('the reader lets two proposers of Paxos outbid each other', async ({ page }) => {

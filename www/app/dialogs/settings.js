@@ -90,6 +90,8 @@ function field({ given, valid, errors, change }, { key, kind }) {
   const usual = decodeValue(valid.values[key] ?? '');
   const edit = onValue((text) => change({ [key]: text || null }));
   const value = given[key] ?? usual;
+  const label = labelOf(valid, key);
+  const repeatsLabel = label.toLowerCase().replaceAll(' ', '_') === key;
   const input =
     kind.type === 'choice'
       ? html`<select id="field-${key}" class="field" aria-describedby="note-${key}" @change=${edit}>
@@ -100,7 +102,7 @@ function field({ given, valid, errors, change }, { key, kind }) {
           aria-describedby="note-${key}" aria-invalid=${error !== undefined} placeholder=${usual}
           .value=${live(given[key] ?? '')} @input=${edit}>`;
   return html`<div class="setting">
-    <label for="field-${key}">${labelOf(valid, key)} <code>${key}</code></label>${input}
+    <label for="field-${key}">${label} ${repeatsLabel ? null : html`<code>${key}</code>`}</label>${input}
     <p id="note-${key}" class="setting-note">${
       error ? errorLine(error) : helpOf(valid.algorithm, key)
     }</p></div>`;

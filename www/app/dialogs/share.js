@@ -119,11 +119,7 @@ export function shareDialog(store, { href, commands }, redraw) {
       return html`${link ? linkPart(link) : noLink}
         ${state.lesson ? nothing : section('export', files(link ?? fragmentOf(store)))}
         ${link && section('embed', embed(href(), fragmentOf(store)))}
-        ${
-          digest &&
-          html`<p class="small quiet">${t('digest-label')}
-          <code class="share-digest">${digest}</code><br>${t('digest-note')}</p>`
-        }`;
+        ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },
   };
 }

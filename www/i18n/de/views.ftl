@@ -27,11 +27,6 @@ panel-tabs = Ansichten des Laufs
 panel-enlarge = Vergrößern
 panel-no-run = Es gibt keinen Lauf, den die Seite zeigen kann.
 
-## The digest, in the dialog Share.
-
-digest-label = Digest des Laufs:
-digest-note = Läufe mit demselben Digest haben dieselben Ereignisse.
-
 ## Undo and redo.
 
 history-undo = Rückgängig

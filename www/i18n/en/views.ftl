@@ -27,11 +27,6 @@ panel-tabs = Views of the run
 panel-enlarge = Enlarge
 panel-no-run = There is no run to show.
 
-## The digest, in the dialog Share.
-
-digest-label = Digest of the run:
-digest-note = Runs with the same digest have the same events.
-
 ## Undo and redo.
 
 history-undo = Undo
