@@ -21,4 +21,16 @@ async function loadPage() {
 
 document.getElementById('not-started')?.remove();
 const engine = startEngine();
-withRetry(loadPage).then((start) => start());
+/**
+ * A slide deck announces the slide as soon as the frame has loaded, which can be before
+ * app/frame.js listens. So the announcement is repeated once the page has started.
+ * @type {MessageEvent | undefined}
+ */
+let slideEvent;
+window.addEventListener('message', (event) => {
+  if (['slide:start', 'slide:stop'].includes(event.data)) slideEvent = event;
+});
+withRetry(loadPage).then((start) => {
+  start();
+  if (slideEvent) window.dispatchEvent(slideEvent);
+});

@@ -114,7 +114,11 @@ test('from generals to Many runs, to Raft and back, while the network fails in b
   await retry.waitFor();
   await expect(shown(page)).toHaveAttribute('data-digest', FOUR_DIGEST);
 
-  // A scenario that waits for the whole core does not hold up the next one.
+  // A scenario that waits for the whole core does not hold up an edit, or the next scenario.
+  await page.locator('[data-action=algorithms]').click();
+  await page.locator('[data-algorithm=raft]').click();
+  await page.locator('[data-control=n] [data-step=more]').click();
+  await expect(page).toHaveURL(/alg=om&n=5/);
   await page.locator('[data-action=algorithms]').click();
   await page.locator('[data-algorithm=raft]').click();
   await openAlgorithm(page, 'neighbours');

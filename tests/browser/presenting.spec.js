@@ -195,3 +195,81 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   await speaker.keyboard.press('PageUp');
   await expect(page.locator('section.present iframe[src*="n=7"]')).toBeVisible();
 });
+
+test('no focused control takes the keys of a presenter @firefox', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 600 });
+  const track = page.locator('.track');
+  for (const run of [GENERALS, RUNS[1], RUNS[3]]) {
+    await page.goto('about:blank');
+    await page.goto(`./#view=details&${run}`);
+    await page.locator('[data-digest]').waitFor();
+    await page.locator('.node-choice').selectOption('6');
+    await page.evaluate(() =>
+      addEventListener('input', () => (document.body.dataset.changed = '')),
+    );
+    const end = (await track.getAttribute('aria-valuemax')) ?? '';
+    for (const control of await page.locator(':is(input, select, [data-lie=all]):visible').all()) {
+      await track.press('End');
+      await expect(track).toHaveAttribute('aria-valuenow', end);
+      // At the end Page Down has nothing to do, and still must not reach the control.
+      await control.press('PageDown');
+      await control.press('b');
+      await expect(page.locator('body')).toHaveClass('blank');
+      const back = () => control.press('PageUp').then(() => track.getAttribute('aria-valuenow'));
+      await expect.poll(back, { intervals: [20] }).not.toBe(end);
+      await expect(page.locator('body')).not.toHaveAttribute('data-changed');
+    }
+  }
+});
+
+/**
+ * Shows a slide whose frame has the site, and lets the site start only after the deck has announced
+ * the slide.
+ * @param {Page} page
+ * @param {string} address
+ */
+async function showLateFrame(page, address) {
+  await page.goto('./docs/slides.html');
+  await page.locator('.reveal.ready').waitFor();
+  const frame = page.locator('iframe[data-src]');
+  const loading = await frame.evaluateHandle((el, hash) => {
+    el.removeAttribute('sandbox');
+    el.dataset.src = `../#controls=basic&${hash}`;
+    return { done: new Promise((resolve) => el.addEventListener('load', () => resolve(true))) };
+  }, address);
+  const loaded = loading.evaluate(({ done }) => done);
+  await page.route('**/*.js', (route) => route.continue());
+  await page.evaluate('Reveal.slide(2)');
+  await loaded;
+  await frame.contentFrame().locator('[data-digest]').waitFor({ state: 'attached' });
+  return frame.contentFrame();
+}
+
+test('a frame that starts after its slide still plays', async ({ page }) => {
+  const frame = await showLateFrame(page, 'v=2&alg=om&n=4');
+  await expect(frame.locator('.track')).not.toHaveAttribute('aria-valuenow', '0');
+});
+
+test('Page Down leaves a lesson that starts after its slide', async ({ page }) => {
+  await showLateFrame(page, 'slide=hold&lesson=three-generals.5');
+  const press = () =>
+    page.keyboard.press('PageDown').then(() => page.evaluate('Reveal.isLastSlide()'));
+  await expect.poll(press, { intervals: [200] }).toBe(true);
+});
+
+test('the arrows of the deck cover no button of a frame', async ({ page }) => {
+  await page.goto('./docs/slides.html#/2');
+  const frame = page.frameLocator('iframe[data-src]');
+  await frame.locator('[data-action=lesson-next]').waitFor();
+  const edgesOf = (/** @type {Element[]} */ all) =>
+    all.map((el) => el.getBoundingClientRect().toJSON());
+  const arrows = await page.locator('.controls .enabled').evaluateAll(edgesOf);
+  expect(arrows).toHaveLength(2);
+  for (const button of await frame.locator('button:visible').evaluateAll(edgesOf)) {
+    // The deck magnifies the frame twice.
+    const covering = arrows
+      .filter(({ left, right }) => left < 2 * button.right && right > 2 * button.left)
+      .filter(({ top, bottom }) => top < 2 * button.bottom && bottom > 2 * button.top);
+    expect(covering).toEqual([]);
+  }
+});

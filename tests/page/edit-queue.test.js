@@ -145,9 +145,19 @@ test('edits that still wait are not applied to an example that is opened after t
   assert.equal(page.store.state().scenario, 'v=2&alg=om&n=7');
 });
 
-test('the old run can be edited while an example waits for its download', async () => {
+test('no input takes back the choice of another algorithm, however slow the worker is', async () => {
+  for (const [name, input] of Object.entries(INPUTS)) {
+    if (name.startsWith('undo')) continue;
+    const client = lateClient((...delays) => delays[delays.length - 1]);
+    const page = await pageWith('v=2&alg=om&n=4', { client, wait: settle });
+    await Promise.all([page.openRun('v=2&alg=neighbours&n=9'), input(page)]);
+    assert.match(page.store.state().scenario, /alg=neighbours/, name);
+  }
+});
+
+test('the old run can be edited after the download for an example has failed', async () => {
   const client = { ...quickClient };
-  const page = await pageWith('v=2&alg=om&n=4', { client, wait: settle });
+  const page = await pageWith('v=2&alg=om&n=4', { client, wait: settle, whenOffline: settle });
   client.parse = (/** @type {string} */ text) =>
     text.includes('raft') ? never() : quickClient.parse(text);
   page.openRun('v=2&alg=raft&n=3');

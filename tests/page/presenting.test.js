@@ -2,10 +2,11 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { turnPage } from '../../www/app/keyboard.js';
+import { goToStop } from '../../www/app/keyboard.js';
 import { reduce } from '../../www/store/reducer.js';
 import { createStore } from '../../www/store/store.js';
 import { currentEntry, storyOf } from '../../www/views/story/shown.js';
+import { pageWith } from './support/commands.js';
 import { startClock } from './support/player.js';
 import { storeAt } from './support/store.js';
 
@@ -30,7 +31,7 @@ function present(scenario, reducedMotion = false) {
   store.setRun(still.run());
   const nextFrame = startClock(store, reducedMotion);
   const story = storyOf(store.state(), store.run());
-  const press = (/** @type {1 | -1} */ by) => turnPage(store, /** @type {any} */ ({}), by);
+  const press = (/** @type {1 | -1} */ by) => goToStop(store, by);
   /**
    * Presses a key until it has no effect.
    * @param {1 | -1} by
@@ -75,4 +76,18 @@ test('three rounds take few presses, and each round is a stop', () => {
     ends.map((tick) => ticks.includes(tick)),
     [true, true, true],
   );
+});
+
+test('a comparison has the stops of both runs, in both directions', async () => {
+  for (const first of SCENARIOS.filter((text) => !text.includes('n=4096'))) {
+    const second = `${first}&delay=7ms`;
+    const own = [first, second].flatMap((text) => present(text).stops(1, true));
+    const expected = new Set([0, ...own.map(({ now }) => now)]);
+    const { store } = await pageWith(`${second}&compare=${encodeURIComponent(first)}`);
+    for (const by of /** @type {const} */ ([1, -1])) {
+      const ticks = new Set([store.state().now]);
+      while (goToStop(store, by)) ticks.add(store.state().now);
+      assert.deepEqual(ticks, expected, first);
+    }
+  }
 });

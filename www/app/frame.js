@@ -12,6 +12,7 @@ import { turnPage } from './keyboard.js';
 import { THEMES } from './theme.js';
 
 /** @import { Lessons } from './lessons.js' */
+/** @import { Commands } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Notice } from '../store/state.js' */
 
@@ -123,11 +124,11 @@ const CLICKER_KEYS = new Map([
  * slide once there are no steps left. A deck can also send these key names as messages, as
  * docs/slides.html does for the speaker view.
  * @param {Store} store
+ * @param {Commands} commands
  * @param {Lessons} lessons
  * @param {boolean} holds true to wait for Page Down instead of playing when the slide starts
  */
-function followSlide(store, lessons, holds) {
-  const { dataset } = document.documentElement;
+function followSlide(store, commands, lessons, holds) {
   /**
    * True if the slide has started while the run was still being computed, so playback must begin
    * once the run is ready.
@@ -138,25 +139,16 @@ function followSlide(store, lessons, holds) {
     isDue = false;
     store.dispatch({ type: 'play', on: true });
   });
-  const turnSlide = (/** @type {1 | -1} */ by) =>
-    window.parent.postMessage(JSON.stringify({ method: by === 1 ? 'next' : 'prev' }), '*');
   window.addEventListener('message', ({ source, data }) => {
     if (source !== window.parent) return;
     const by = CLICKER_KEYS.get(data);
-    if (by && !turnPage(store, lessons, by)) turnSlide(by);
-    if (data !== 'slide:start' && data !== 'slide:stop') return;
-    dataset.inDeck = '';
+    if (!by && data !== 'slide:start' && data !== 'slide:stop') return;
+    document.documentElement.dataset.inDeck = '';
+    if (by) return turnPage(store, commands, lessons, by);
     const isShown = data === 'slide:start';
     isDue = isShown && !holds && store.state().phase !== 'ready';
     if (isShown && holds) window.focus();
     else store.dispatch({ type: 'play', on: isShown });
-  });
-  // The listener in keyboard.js runs first, and calls `preventDefault` if it has used the key.
-  window.addEventListener('keydown', (event) => {
-    const by = CLICKER_KEYS.get(event.key);
-    if (!by || !('inDeck' in dataset) || event.defaultPrevented) return;
-    event.preventDefault();
-    turnSlide(by);
   });
 }
 
@@ -195,10 +187,11 @@ function submitFormsByScript() {
 /**
  * Applies the URL parameters for embedding: `controls`, `autoplay` and `slide`.
  * @param {Store} store
+ * @param {Commands} commands
  * @param {Lessons} lessons
  * @param {URLSearchParams} query
  */
-export function followParameters(store, lessons, query) {
+export function followParameters(store, commands, lessons, query) {
   showNotices(store, query);
   if (hasFewControls(query)) {
     const controls = query.get('controls');
@@ -211,7 +204,7 @@ export function followParameters(store, lessons, query) {
   }
   if (!isFramed()) return;
   const holds = query.get('slide') === 'hold';
-  followSlide(store, lessons, holds);
+  followSlide(store, commands, lessons, holds);
   if (hasFewControls(query) && !holds) returnFocusAfterClicks(store);
   submitFormsByScript();
 }

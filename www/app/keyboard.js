@@ -40,25 +40,42 @@ const NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
  * page, because the tabs and buttons that they stand for are hidden.
  */
 const NEED_ALL_CONTROLS = ['tab', 'undo', 'redo', 'settings', 'share', 'help'];
+/** The shortcuts of a presenter, which work even while a control has the focus. */
+const PRESENTING = ['forward', 'back', 'skip', 'blank', 'fullscreen'];
 
 /**
- * Handles Page Down and Page Up, the keys of a presenter's clicker. In a lesson they change the
- * step. Otherwise Page Down plays to the next stop in the story, or jumps there if the run is
- * already playing.
+ * Plays to the next stop of the run, or jumps there if the run is already playing or the stop is
+ * behind the playhead.
  * @param {Store} store
- * @param {Lessons} lessons
  * @param {1 | -1} by
- * @returns {boolean} false at either end, so that a surrounding slide deck can use the key
+ * @returns {boolean} false at either end of the run
  */
-export function turnPage(store, lessons, by) {
-  const { lesson, playing, now } = store.state();
-  if (lesson) return lessons.advance(by);
+export function goToStop(store, by) {
+  const { playing, now } = store.state();
   const stop = nextStop(store, by);
   if (!stop) return false;
   store.dispatch(
     stop.now > now && !playing ? { type: 'play', on: true, stop } : { type: 'seek', ...stop },
   );
   return true;
+}
+
+/**
+ * Handles Page Down and Page Up, the keys of a presenter's clicker. They lead through the lesson or
+ * the run, and at either end turn the slide of a surrounding reveal.js deck.
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {Lessons} lessons
+ * @param {1 | -1} by
+ */
+export function turnPage(store, commands, lessons, by) {
+  function turnSlide() {
+    if ('inDeck' in document.documentElement.dataset)
+      window.parent.postMessage(JSON.stringify({ method: by === 1 ? 'next' : 'prev' }), '*');
+  }
+  // A lesson bypasses the edit queue, because opening a step drops all input that waits there.
+  if (!store.state().lesson) commands.afterRun(() => goToStop(store, by) || turnSlide());
+  else if (!lessons.advance(by)) turnSlide();
 }
 
 function toggleFullscreen() {
@@ -71,8 +88,7 @@ function toggleFullscreen() {
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
- * @returns {Record<Shortcut, (key: string) => unknown>} the handler of each shortcut. A handler
- *   returns false if it did not use the key
+ * @returns {Record<Shortcut, (key: string) => unknown>} the handler of each shortcut
  */
 function actionsOf(store, commands, lessons) {
   const { dispatch } = store;
@@ -88,10 +104,10 @@ function actionsOf(store, commands, lessons) {
     play: inTime(() => ({ type: 'play', on: !store.state().playing })),
     next: inTime(() => stepFrom(store, 1)),
     previous: inTime(() => stepFrom(store, -1)),
-    forward: () => turnPage(store, lessons, 1),
-    back: () => turnPage(store, lessons, -1),
+    forward: () => turnPage(store, commands, lessons, 1),
+    back: () => turnPage(store, commands, lessons, -1),
     skip: inTime(() => ({ type: 'seek', now: Infinity, ...nextStop(store, 1) })),
-    blank: () => void document.body.classList.toggle('blank'),
+    blank: () => document.body.classList.toggle('blank'),
     fullscreen: toggleFullscreen,
     start: inTime(() => ({ type: 'seek', now: 0 })),
     end: inTime(() => ({ type: 'seek', now: Infinity })),
@@ -120,29 +136,42 @@ function scrolls(target) {
   return false;
 }
 
-const TYPED_INTO = 'input, textarea, select, [contenteditable=true]';
+/** Text fields, open lists and dialogs. `:is` lets a browser skip `:open` if it lacks that. */
+const TAKES_ALL_KEYS = `input:not([type=range], [type=checkbox], [type=number]), textarea,
+  [contenteditable=true], :is(select:open), dialog[open]`;
+
+/**
+ * Whether the page shows a lesson, is on a slide, or fills the screen.
+ * @param {Store} store
+ */
+const isPresented = (store) =>
+  store.state().lesson ||
+  'inDeck' in document.documentElement.dataset ||
+  document.fullscreenElement ||
+  matchMedia('(display-mode: fullscreen)').matches;
 
 /**
  * Whether the focused element, such as a text field, needs the key itself, so that it is no
  * shortcut. `composedPath` finds that element even inside a shadow root.
  * @param {KeyboardEvent} event
- * @param {boolean} isPresented true in a lesson or slide deck, where Page Down and Page Up never
- *   scroll
+ * @param {Shortcut} shortcut what the key would do otherwise
+ * @param {Store} store
  */
-function isTaken(event, isPresented) {
+function isTaken(event, shortcut, store) {
   const { key } = event;
   const [target] = event.composedPath();
   if (event.altKey || event.defaultPrevented) return true;
   if (!(target instanceof Element)) return false;
   // Ctrl+Z must work even while the control that was just changed still has the focus.
   if (target.closest('#controls') && chordOf(event).startsWith('Ctrl+')) return false;
-  if (target.closest(`${TYPED_INTO}, dialog[open]`)) return true;
-  const pressed = key === ' ' && target.closest('button, a, summary, input, [role=tab]');
+  if (target.closest(TAKES_ALL_KEYS)) return true;
+  if (target.matches('input, select')) return !PRESENTING.includes(shortcut);
+  if (key.startsWith('Page'))
+    return !target.matches('button') && !isPresented(store) && scrolls(target);
+  const pressed = key === ' ' && target.closest('button, a, summary');
   const moved = key.startsWith('Arrow') && target.closest('[role=tablist]');
   const closes = key === 'Escape' && target.ownerDocument.querySelector(':popover-open');
-  return Boolean(
-    pressed || moved || closes || (/^Page/.test(key) && !isPresented && scrolls(target)),
-  );
+  return Boolean(pressed || moved || closes);
 }
 
 /**
@@ -176,12 +205,13 @@ export function chordOf(event) {
 export function listen(store, commands, lessons) {
   document.addEventListener('keydown', (event) => {
     const { dataset } = document.documentElement;
-    if (isTaken(event, store.state().lesson !== null || 'inDeck' in dataset)) return;
     const key = chordOf(event);
     const shortcut = NAMES.find((name) => SHORTCUTS[name].includes(key));
     if (!shortcut || ('few' in dataset && NEED_ALL_CONTROLS.includes(shortcut))) return;
+    if (isTaken(event, shortcut, store)) return;
+    event.preventDefault();
     if (shortcut !== 'blank') document.body.classList.remove('blank');
-    if (actionsOf(store, commands, lessons)[shortcut](key) !== false) event.preventDefault();
+    actionsOf(store, commands, lessons)[shortcut](key);
   });
 }
 

@@ -87,7 +87,7 @@ export function startSite(engine, query) {
     href: () => withoutFrameParameters(href()),
     chooseLanguage: (tag) => changeLanguage(tag, currentAddress()),
   });
-  followParameters(store, lessons, query);
+  followParameters(store, commands, lessons, query);
   // Do not write history entries in an iframe: they would end up in the parent page's history.
   const writeAddress = isFramed()
     ? null

@@ -93,9 +93,20 @@ export async function withRetry(load) {
     if (!element || !(cause instanceof TypeError)) throw cause;
     console.warn(cause);
     if (cause instanceof MissingFile) showCause('missing', cause.message.split('/').at(-1));
+    for (const notify of awaitingFailure.splice(0)) notify();
     return new Promise((retry) => failed.push(retry)).then(() => withRetry(load));
   } finally {
     activeCount -= 1;
     showState();
   }
 }
+
+/** @type {(() => void)[]} */
+const awaitingFailure = [];
+
+/**
+ * Resolves as soon as a failed download is waiting for the user to try again.
+ * @returns {Promise<void>}
+ */
+export const whenDownloadFails = () =>
+  new Promise((resolve) => (failed.length > 0 ? resolve() : awaitingFailure.push(resolve)));

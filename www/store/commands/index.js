@@ -38,6 +38,7 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {import('./open-run.js').LoadUi} parts.loadUi
  * @param {(ms: number) => Promise<unknown>} [parts.wait] the timer that decides when a run counts
  *   as slow
+ * @param {() => Promise<unknown>} [parts.whenOffline] resolves once a download has failed
  * @param {() => boolean} [parts.reducesMotion]
  */
 export function createCommands(parts) {

@@ -9,6 +9,7 @@
 // store/sources.js defines how these steps depend on where the scenario came from.
 
 import { sleep } from '../../platform/browser.js';
+import { whenDownloadFails } from '../../platform/loading.js';
 import { decode } from '../../trace/decode.js';
 import { wouldFlash } from '../../trace/playback-speed.js';
 import { lastTickOf } from '../../trace/run.js';
@@ -102,10 +103,11 @@ export async function computeRun(client, scenario, options) {
  * @param {Store} store
  * @param {Client} client
  * @param {{ loadUi: LoadUi, programs: () => Promise<unknown> }} loaders
- * @param {{ wait?: (ms: number) => Promise<unknown>, reducesMotion?: () => boolean }} [browser]
+ * @param {{ wait?: (ms: number) => Promise<unknown>, reducesMotion?: () => boolean,
+ *   whenOffline?: () => Promise<unknown> }} [browser]
  */
 export function createOpenRun(store, client, { loadUi, programs }, browser = {}) {
-  const { wait = sleep, reducesMotion } = browser;
+  const { wait = sleep, whenOffline = whenDownloadFails, reducesMotion } = browser;
   const { dispatch } = store;
 
   /**
@@ -150,7 +152,8 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       .catch((cause) => void (signal.aborted || fail(cause)));
 
     const recorded = parsing.then(Boolean, () => false);
-    const timeouts = isEdit ? [] : [wait(SEAMLESS_MS).then(() => false)];
+    const giveUp = () => wait(SEAMLESS_MS).then(whenOffline);
+    const timeouts = isEdit ? [] : [giveUp().then(() => false)];
     newest = { controller, recorded, timeouts, shown };
     await shown;
     return store.state().opened === opened;
@@ -273,8 +276,8 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
 
   /**
    * Waits until the most recently opened scenario is parsed and in the undo history. An edit is
-   * awaited indefinitely. Any other scenario is awaited for at most `SEAMLESS_MS`, because it may
-   * need a long download during which the old run must stay usable.
+   * awaited indefinitely. Any other scenario is given up if it is slow and a download has failed,
+   * because the old run must stay usable without a network.
    * @returns {Promise<boolean | undefined>} whether the history has the scenario
    */
   const whenRecorded = () => Promise.race([newest.recorded, ...newest.timeouts]);

@@ -1,6 +1,6 @@
 // Steps through a run: to the next entry of its story, the next round, or the next tick with an event.
 
-import { bisectRight, range } from 'd3-array';
+import { bisectRight, range, sort } from 'd3-array';
 import { longestRun, worldRuns } from '../../store/state.js';
 import { startOf } from '../../trace/playback-speed.js';
 import { eventText } from '../../ui/events.js';
@@ -47,7 +47,20 @@ export function stepFrom(store, by) {
 }
 
 /**
- * Where Page Down or Page Up stops next: at a story entry, or at the end of a round.
+ * The ticks at which the rounds of a run end, if Page Down stops there.
+ * @param {Run} run
+ */
+function roundStops({ index, ui }) {
+  const { rounds, endOf } = index.votes;
+  return rounds <= ROUND_STOPS_MAX && !ui.roundOf ? range(1, rounds + 1).map(endOf) : [];
+}
+
+/** @param {Run} run */
+const allStops = (run) => [...roundStops(run), ...run.ui.story(run).map(({ tick }) => tick)];
+
+/**
+ * Where Page Down or Page Up stops next: at a story entry, or at the end of a round. A comparison
+ * has the stops of both runs.
  * @param {Store} store
  * @param {1 | -1} by forward or back
  * @returns {Stop | undefined} undefined at either end of the run
@@ -57,10 +70,8 @@ export function nextStop(store, by) {
   const run = longestRun(store);
   if (!run) return undefined;
   const story = storyOf(state, run);
-  const { rounds, endOf } = run.index.votes;
-  const hasRoundStops = rounds <= ROUND_STOPS_MAX && !run.ui.roundOf;
-  const roundEnds = hasRoundStops ? range(1, rounds + 1).map(endOf) : [];
-  const ahead = [...roundEnds, state.ticks].filter((tick) => by * tick > by * state.now);
+  const stops = state.comparison?.runs.flatMap(allStops) ?? roundStops(run);
+  const ahead = sort([...stops, state.ticks]).filter((tick) => by * tick > by * state.now);
   const tick = ahead.at(by === 1 ? 0 : -1);
   const entry = adjacentEntry(state, story, by);
   if (story[entry] && !(by * story[entry].tick > by * Number(tick)))
