@@ -67,7 +67,7 @@ test('a click in the second run selects a node, and its action changes only that
   const { width = 0, height = 0 } = (await canvas.boundingBox()) ?? {};
   // The table at the bottom has a column for each node.
   await canvas.click({ position: { x: width - 25, y: height - 80 } });
-  await page.getByRole('button', { name: 'Make it a liar', exact: true }).click();
+  await page.getByRole('button', { name: 'Make it a liar from the start', exact: true }).click();
   await expect(page.locator('.world-title b')).toHaveText(['Liars: none', /^Liars: node 8/]);
   await page.getByRole('button', { name: 'Compare' }).click();
   await expect(page.locator('.stage-canvas')).toBeVisible();

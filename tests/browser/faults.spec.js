@@ -79,7 +79,7 @@ test('a general that becomes a traitor lies from then on, and the playhead stays
   await page.getByRole('button', { name: 'Next event' }).click();
   await expect.poll(() => playhead(page)).toBeGreaterThan(4000);
   const tick = await playhead(page);
-  await act(page, 'turn-now').click();
+  await act(page, 'turn').click();
   await expect.poll(() => address(page)).toMatch(/schedule=corrupt-1-at-[\d.]+ms&at=/);
   expect(await playhead(page)).toBe(tick);
   await expect(page.locator('#narration')).toContainText('General 1 becomes a traitor');
@@ -138,7 +138,7 @@ test('by keyboard alone a node is made faulty, a link is cut, and both are undon
   await page.locator('.stage-canvas').focus();
   for (let i = 0; i < 3; i++) await page.keyboard.press('ArrowRight');
   await expect(page.locator('[data-node="2"]')).toBeVisible();
-  await act(page, 'turn-now').focus();
+  await act(page, 'turn').focus();
   await page.keyboard.press('Enter');
   await expect.poll(() => address(page)).toMatch(/schedule=corrupt-2-at-6ms/);
   await page.locator('.more-faults summary').press('Enter');

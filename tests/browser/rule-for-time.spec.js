@@ -22,8 +22,7 @@ const RUNS = {
 };
 
 /** Changes to the set-up take effect at the start. All other buttons are interventions. */
-const SET_UP =
-  '[data-fault=turn], #actions [data-choice], .brush [data-choice], [data-action=edges], [data-lie]';
+const SET_UP = '#actions [data-choice], .brush [data-choice], [data-action=edges], [data-lie]';
 const ACTIONS = [
   '#actions button:not([data-action=deselect], [aria-pressed=true])',
   '.faults button:is([data-fault], [data-lie=all])',
@@ -126,6 +125,9 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
         await select();
         const expected = (await button.evaluate((el, some) => el.matches(some), SET_UP)) ? 0 : tick;
         const label = await button.innerText();
+        // The buttons that choose a value share one caption.
+        if (await button.evaluate((el) => !el.matches('[data-choice], [data-lie]')))
+          expect(label).toMatch(expected === 0 ? /from the start$/ : /now$/);
         expect(await startAfter(page, () => press(button)), label).toBe(expected);
       }
     }
@@ -142,6 +144,8 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
     await reopen('1000min');
     await selectNode();
     const crash = page.locator('[data-fault=crash]');
+    await expect(page.getByRole('button', { name: 'Make it' })).toHaveText([/from the start$/]);
+    await expect(crash).toHaveText('Crash from the start');
     expect(await startAfter(page, () => crash.click()), 'a fault at the end').toBe(0);
     await page.locator('.tool-end').click();
     await expect(track).toHaveAttribute(

@@ -119,20 +119,20 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await page.goto('./#v=2&alg=om&n=4&t=1&messengers=each&at=1s');
       await expect(sentence).toContainText('as the commander wanted');
       await reader.choose(2);
-      await reader.press(action('Make it a traitor'));
+      await reader.press(action('Make it a traitor from the start'));
       await addressHas(page, 'faulty=2,3');
 
       await openAlgorithm(page, 'lottery');
       await expect(sentence).toContainText('dice');
       await reader.choose(0);
-      await reader.press(action('Split off…'));
+      await reader.press(action('Split off… from the start'));
       await reader.pick(1);
       await reader.press(action('Split off'));
       await expect(sentence).toHaveText('Miners 0 and 1 are separated from all others.');
       await expect(page.locator('.node-choice')).toHaveValue('0');
       await page.locator('.track').press('End');
       await expect(sentence).toContainText('at most 2 share a chain');
-      await reader.press(action('Heal'));
+      await reader.press(action('Heal now'));
       await expect(page).toHaveURL(/isolate-0-1-at-0ms,heal-at-[1-9]/);
       await page.locator('.track').press('End');
       await expect(page.locator('[data-verdict-name=same_chain]')).toHaveAttribute(
@@ -164,7 +164,9 @@ for (const [name, readerOf] of Object.entries(READERS)) {
     test('in three actions the commander tells General 1 something else', async ({ page }) => {
       const reader = await firstScene(page, 'om');
       await reader.choose(0);
-      await reader.press(page.getByRole('button', { name: 'Make it a traitor', exact: true }));
+      await reader.press(
+        page.getByRole('button', { name: 'Make it a traitor from the start', exact: true }),
+      );
       await reader.press(page.getByRole('button', { name: 'General 1 retreat' }));
       await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/Attack/, /Retreat/, /Retreat/]);
     });
@@ -172,7 +174,9 @@ for (const [name, readerOf] of Object.entries(READERS)) {
     test('in three actions a node of the grid always says B', async ({ page }) => {
       const reader = await firstScene(page, 'neighbours');
       await reader.choose(1);
-      await reader.press(page.getByRole('button', { name: 'Make it a liar', exact: true }));
+      await reader.press(
+        page.getByRole('button', { name: 'Make it a liar from the start', exact: true }),
+      );
       await reader.press(page.locator('#actions [data-choice=b]'));
       await addressHas(page, 'faulty=1&strategy=stubborn');
       await expect(page.locator('[data-lie=all]').first()).toHaveText('To all B');

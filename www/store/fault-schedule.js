@@ -2,7 +2,7 @@
 //
 // Adding a fault keeps everything that happened before the playhead, and drops later faults. If the
 // playhead is at the end of the run, the fault applies from the start instead, and all other faults
-// are kept. A change to the setup, such as a node's role or a lie, always applies from the start.
+// are kept. A change to the setup, such as an input or a lie, always applies from the start.
 //
 // This is the only module of the page that writes or parses schedule entries. The core validates
 // each edited schedule and prints its canonical text (crate/scenario/src/schedule.rs).
@@ -29,6 +29,7 @@ import { literalOf, valueCode, valueName } from '../trace/votes.js';
  *   | { kind: 'drop', message: number }
  *   | { kind: 'delay' | 'duplicate' | 'alter', message: number, value: number | string }} Fault
  */
+/** @typedef {{ kind: Fault['kind'], message?: number }} FaultSubject decides when a fault applies */
 /**
  * Describes the user's last edit, so that the page can narrate it. For an edit of a message, `node`
  * is the sender and `peer` is the receiver.
@@ -152,11 +153,11 @@ export const isOver = ({ run, now }) => now >= run.trace.header.ticks;
  * For a message that is not in transit, it is the tick at which the message is sent; at the end of
  * the run, it is 0 for most kinds of fault.
  * @param {RunMoment} moment
- * @param {Fault} fault
+ * @param {FaultSubject} fault
  */
-function tickFor(moment, fault) {
+export function tickFor(moment, fault) {
   const { run, now } = moment;
-  if ('message' in fault)
+  if (fault.message !== undefined)
     return isInTransit(run, fault.message, now) ? now : run.trace.messages.queued[fault.message];
   return isOver(moment) && !CONTINUING.includes(fault.kind) ? 0 : now;
 }

@@ -13,7 +13,7 @@ import {
   isOver,
   removeFault,
   scheduleNameOf,
-  turnNow,
+  tickFor,
 } from '../store/fault-schedule.js';
 import { momentOf, outdatedEdit } from '../store/commands/edits.js';
 import { invitesActions, stepShows } from '../store/lesson-state.js';
@@ -29,7 +29,7 @@ import { MS, tickOf } from '../trace/time.js';
 import { linkButton } from './buttons.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Fault, FaultEdit, RunMoment } from '../store/fault-schedule.js' */
+/** @import { Fault, FaultEdit, FaultSubject, RunMoment } from '../store/fault-schedule.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Mount } from './view.js' */
@@ -88,31 +88,55 @@ export const faultSection = (
   role="group" aria-label=${title} tabindex="-1"><h3>${title}</h3>${body}</section>`;
 
 /**
- * Renders the button for one kind of fault.
- * @param {Fault['kind']} kind
+ * Renders the label of an action's button, with a second line that says when the action applies or
+ * why it is disabled.
+ * @param {unknown} label
+ * @param {string} note an attribute of the translation `fault-note`
+ */
+export const withNote = (label, note) =>
+  html`<span class="action-label">${label} <small>${t(`fault-note.${note}`)}</small></span>`;
+
+/**
+ * The note for `withNote` that says when a fault would apply.
+ * @param {RunMoment} moment
+ * @param {FaultSubject} fault
+ */
+export function timeNote(moment, fault) {
+  const tick = tickFor(moment, fault);
+  if (tick === 0) return 'start';
+  return tick === moment.now ? 'now' : 'sent';
+}
+
+/**
+ * Renders the button for a fault that `apply` adds.
+ * @param {Menu} menu
+ * @param {FaultSubject} fault
  * @param {() => unknown} apply
  */
-export const actionButton = (kind, apply) => html`<button data-fault=${kind}
-  title=${t(`fault-tooltip.${kind}`)} @click=${apply}>${t(`fault-action.${kind}`)}</button>`;
+export const actionButton = (menu, fault, apply) => html`<button data-fault=${fault.kind}
+  title=${t(`fault-tooltip.${fault.kind}`)} @click=${apply}
+  >${withNote(t(`fault-action.${fault.kind}`), timeNote(menu, fault))}</button>`;
 
 /**
  * Renders a button that adds a fault.
  * @param {Menu} menu
  * @param {Fault} fault
  */
-export const faultButton = (menu, fault) => actionButton(fault.kind, () => applyFault(menu, fault));
+export const faultButton = (menu, fault) =>
+  actionButton(menu, fault, () => applyFault(menu, fault));
 
 /**
  * A form for a fault that needs a value.
  * @param {Menu} menu
- * @param {Fault['kind']} kind
  * @param {unknown} field a form field named `value`
  * @param {(value: string) => Fault} faultWith
  */
-function faultForm(menu, kind, field, faultWith) {
+function faultForm(menu, field, faultWith) {
+  const fault = faultWith('');
   const submit = onSubmit('value', (value) => applyFault(menu, faultWith(value)));
   return html`<form class="fault-form" @submit=${submit}>
-    ${field}<button data-fault=${kind}>${t(`fault-add.${kind}`)}</button></form>`;
+    ${field}<button data-fault=${fault.kind}
+      >${withNote(t(`fault-add.${fault.kind}`), timeNote(menu, fault))}</button></form>`;
 }
 
 /**
@@ -175,7 +199,7 @@ function cutForm(menu, node) {
   const option = (/** @type {number} */ id) => html`<option value=${id}>${menu.name(id)}</option>`;
   const field = html`<label for="cut-peer">${t('fault-label.cut')}</label>
     <select id="cut-peer" name="value" class="field">${repeat(others, String, option)}</select>`;
-  return faultForm(menu, 'cut', field, (peer) => ({ kind: 'cut', node, peer: Number(peer) }));
+  return faultForm(menu, field, (peer) => ({ kind: 'cut', node, peer: Number(peer) }));
 }
 
 /**
@@ -195,7 +219,7 @@ function requestForm(menu, node) {
   if (!takesRequests(menu.run)) return nothing;
   const field = html`<label for="request-command">${t('fault-label.request')}</label>
     <input id="request-command" name="value" class="field" required maxlength="40" size="8">`;
-  return faultForm(menu, 'request', field, (value) => ({ kind: 'request', node, value }));
+  return faultForm(menu, field, (value) => ({ kind: 'request', node, value }));
 }
 
 /**
@@ -252,10 +276,13 @@ export function canTimeOut(menu, node) {
  * @param {Menu} menu
  */
 function timeoutButtons(menu) {
-  const button = (/** @type {number} */ node) => html`<button data-timeout=${node}
-    ?disabled=${isOver(menu) || !canTimeOut(menu, node)}
-    @click=${() => applyFault(menu, { kind: 'timeout', node })}
-    >${capitalize(menu.name(node))}</button>`;
+  /** @param {number} node */
+  function button(node) {
+    const note = isOver(menu) ? 'over' : canTimeOut(menu, node) ? 'now' : 'no-timer';
+    return html`<button data-timeout=${node} ?disabled=${note !== 'now'}
+      @click=${() => applyFault(menu, { kind: 'timeout', node })}
+      >${withNote(capitalize(menu.name(node)), note)}</button>`;
+  }
   const buttons = range(menu.valid.n).map(button);
   return faultSection(
     'timeouts',
@@ -277,17 +304,9 @@ export function nodeFaultMenu(store, run, node, commands) {
   if (!menu || !header.has_messages || run.index.faults.crashed(menu.now, node)) return nothing;
   // The clients of a program never fail. Only their messages can.
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
-  const role = run.index.faults.faulty(menu.now, node) ? 'honest' : 'faulty';
-  // This button changes the node's role from the playhead on, so it is enabled only in the middle
-  // of a run. At the start and the end, the stage's button for the whole run has the same effect.
-  const isMidRun = menu.now > 0 && !isOver(menu);
-  const turn = html`<button data-fault="turn-now" aria-disabled=${!isMidRun}
-    @click=${() => isMidRun && menu.editRun((moment) => turnNow(moment, node))}
-    >${tFor(header, `fault-make-now.${role}`)}</button>`;
   // For a Python program, the timeout button is already among the main actions on the stage.
   const hasTimer = !header.program && canTimeOut(menu, node);
-  const body = html`<div class="fault-row">${isClient(header, node) ? nothing : turn}</div>
-    ${requestForm(menu, node)}${messagesInTransit(menu, node)}
+  const body = html`${requestForm(menu, node)}${messagesInTransit(menu, node)}
     <details class="more-faults"><summary>${t('fault-more')}</summary>
       ${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}${cutForm(menu, node)}</details>`;
   return faultSection('node', t('fault-title'), body);
@@ -325,7 +344,7 @@ function alterForm(menu, message) {
   if (!valueNames(menu.run.trace.header).some(literalOf)) return nothing;
   const field = html`<label for="alter-value">${t('fault-label.literal')}</label>
     <input id="alter-value" name="value" class="field" required maxlength="200" size="8">`;
-  return faultForm(menu, 'alter', field, (text) => ({
+  return faultForm(menu, field, (text) => ({
     kind: 'alter',
     message,
     value: `u:${text}`,
@@ -353,7 +372,7 @@ function messageActions(menu, message) {
     <span class="quiet">ms</span>`;
   return html`<div class="fault-row">
       ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>
-    ${faultForm(menu, 'delay', field, delayBy)}
+    ${faultForm(menu, field, delayBy)}
     ${alterForm(menu, message)}`;
 }
 

@@ -22,7 +22,10 @@ const selected = (page) => page.locator('#stage [role=option][aria-selected=true
  * @param {Page} page
  * @param {string} name
  */
-const action = (page, name) => page.locator('#actions').getByRole('button', { name, exact: true });
+const action = (page, name) =>
+  page
+    .locator('#actions')
+    .getByRole('button', { name: new RegExp(`^${name}( now| from the start)?$`) });
 /** @param {Page} page */
 const digest = (page) => page.locator('[data-digest]').first().getAttribute('data-digest');
 

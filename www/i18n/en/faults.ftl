@@ -2,7 +2,7 @@
 
 fault-no-proposal = no proposal
 fault-to-all = To all
-fault-lies = Choose what it says
+fault-lies = Choose what it says, from the start
     .round = Round
 fault-more = More changes
 fault-label =
@@ -47,10 +47,14 @@ fault-add =
     .cut = End
     .delay = Delay
     .alter = Alter
-fault-make-now =
-    .faulty = Make it faulty now
-    .honest = Make it honest now
-fault-make-start =
+fault-note =
+    .start = from the start
+    .now = now
+    .sent = when sent
+    .over = run is over
+    .no-timer = has no timer
+    .no-change = changes nothing
+fault-make =
     .faulty = Make it faulty
     .honest = Make it honest
 fault-applied =

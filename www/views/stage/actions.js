@@ -9,9 +9,11 @@ import { momentOf } from '../../store/commands/edits.js';
 import {
   addFault,
   heal,
+  isOver,
   nextCommand,
   toggleCrashed,
   toggleFaulty,
+  turnNow,
 } from '../../store/fault-schedule.js';
 import { invitesActions, stepShows } from '../../store/lesson-state.js';
 import { isClient } from '../../trace/clients.js';
@@ -25,7 +27,9 @@ import {
   isChangeable,
   menuOf,
   takesRequests,
+  timeNote,
   valuesOf,
+  withNote,
 } from '../../ui/fault-menus.js';
 import * as icons from '../../ui/icons.js';
 import { messageName, nodesText } from '../../ui/names.js';
@@ -45,7 +49,10 @@ import { defineView } from '../../ui/view.js';
  * @property {(moment: RunMoment, nodes: number[]) => EditedRun | null} edit null if it would
  *   change nothing
  */
-/** @typedef {Menu & { pickButton: (action: GroupAction, node: number) => unknown }} ActionMenu */
+/**
+ * @typedef {Menu & { pickButton: (action: GroupAction, node: number, note?: string) => unknown }}
+ *   ActionMenu `note` says when the action applies, by default from the start
+ */
 
 /** The maximum number of buttons for changing a message's value. */
 const VALUES_MAX = 8;
@@ -64,16 +71,24 @@ const SPLIT = {
 };
 
 /**
- * Renders the button that makes a node faulty or honest for the whole run. A similar button in the
- * tab "Details" does so only from the current tick on.
+ * Renders the button that makes a node faulty or honest. In the middle of a run it applies from the
+ * playhead on. At either end, and for a crashed node, it applies to the whole run.
  * @param {Menu} menu
  * @param {number} node
  */
 function roleButton(menu, node) {
-  const role = menu.valid.faulty.includes(node) ? 'honest' : 'faulty';
-  return html`<button data-fault="turn"
-    @click=${() => menu.editRun((moment) => toggleFaulty(moment, node))}
-    >${tFor(menu.valid, `fault-make-start.${role}`)}</button>`;
+  /** @param {RunMoment} moment */
+  const appliesNow = (moment) =>
+    moment.now > 0 && !isOver(moment) && !moment.run.index.faults.crashed(moment.now, node);
+  /** @param {RunMoment} moment */
+  const turn = (moment) => (appliesNow(moment) ? turnNow : toggleFaulty)(moment, node);
+  const { run, now, valid } = menu;
+  const isFaulty = appliesNow(menu)
+    ? run.index.faults.faulty(now, node)
+    : valid.faulty.includes(node);
+  const label = tFor(valid, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
+  return html`<button data-fault="turn" @click=${() => menu.editRun(turn)}
+    >${withNote(label, appliesNow(menu) ? 'now' : 'start')}</button>`;
 }
 
 /**
@@ -96,15 +111,17 @@ function nodeButtons(menu, node, isInLesson) {
     addFault(moment, { kind: 'request', node, value: nextCommand(moment) });
   return [
     own,
-    actionButton(isUp ? 'crash' : 'restart', () =>
+    actionButton(menu, { kind: isUp ? 'crash' : 'restart' }, () =>
       menu.editRun((moment) => toggleCrashed(moment, node)),
     ),
     isUp &&
       header.program &&
       canTimeOut(menu, node) &&
       faultButton(menu, { kind: 'timeout', node }),
-    menu.pickButton(SPLIT, node),
-    isUp && takesRequests(run) && actionButton('request', () => menu.editRun(request)),
+    menu.pickButton(SPLIT, node, timeNote(menu, { kind: 'isolate' })),
+    isUp &&
+      takesRequests(run) &&
+      actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
     !isInLesson && !isClient(header, node) && roleButton(menu, node),
   ];
 }
@@ -118,9 +135,10 @@ function messageButtons(menu, message) {
   const { header, messages } = menu.run.trace;
   const says = valueName(header, messages.value[message]);
   const others = says === null ? [] : valuesOf(menu).filter((value) => value !== says);
+  const note = timeNote(menu, { kind: 'alter', message });
   const alter = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
     @click=${() => applyFault(menu, { kind: 'alter', message, value })}
-    >${t('fault-label.alter')} ${letterLabel(value)}</button>`;
+    >${withNote(html`${t('fault-label.alter')} ${letterLabel(value)}`, note)}</button>`;
   return [faultButton(menu, { kind: 'drop', message }), ...others.slice(0, VALUES_MAX).map(alter)];
 }
 
@@ -154,9 +172,11 @@ function pickingRow(store, menu, { name, edit }, picked) {
     menu.editRun((newest) => edit(newest, nodes));
   }
   const nodes = nodesText(menu.run.trace.header, picked);
+  const label = t(`pick-${name}.done`);
+  const isDisabled = !edit(menu, picked);
   return html`<span role="status">${t(`pick-${name}.hint`, { nodes })}</span>
-    <button class="primary" data-action="picked" aria-disabled=${!edit(menu, picked)}
-      @click=${finish}>${t(`pick-${name}.done`)}</button>`;
+    <button class="primary" data-action="picked" aria-disabled=${isDisabled}
+      @click=${finish}>${isDisabled ? withNote(label, 'no-change') : label}</button>`;
 }
 
 /** @type {import('../../store/algorithm-ui.js').View} */
@@ -169,13 +189,13 @@ export const mount = defineView(({ el, store }, { commands }) => {
   }
 
   /** @type {ActionMenu['pickButton']} */
-  function pickButton(action, node) {
+  function pickButton(action, node, note = 'start') {
     function begin() {
       pending = action;
       store.dispatch({ type: 'pick', node });
       focusStage();
     }
-    return button(action.name, t(`pick-${action.name}`), begin);
+    return button(action.name, withNote(t(`pick-${action.name}`), note), begin);
   }
 
   function close() {
@@ -195,7 +215,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
         : selection && selectionRow({ ...menu, pickButton }, selection, lesson !== null);
       const canHeal = !picked && menu.run.index.faults.partitioned(now);
       return html`${row && html`<div class="action-row">${row}</div>`}
-        ${canHeal ? actionButton('heal', () => menu.editRun(heal)) : nothing}
+        ${canHeal ? actionButton(menu, { kind: 'heal' }, () => menu.editRun(heal)) : nothing}
         ${
           row &&
           iconButton('deselect', icons.close, t('fault-deselect'), close, {
