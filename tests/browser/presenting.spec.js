@@ -234,11 +234,12 @@ async function showLateFrame(page, address) {
   const frame = page.locator('iframe[data-src]');
   const loading = await frame.evaluateHandle((el, hash) => {
     el.removeAttribute('sandbox');
-    el.dataset.src = `../#controls=basic&${hash}`;
+    el.dataset.src = `../#lang=de&controls=basic&${hash}`;
     return { done: new Promise((resolve) => el.addEventListener('load', () => resolve(true))) };
   }, address);
   const loaded = loading.evaluate(({ done }) => done);
-  await page.route('**/*.js', (route) => route.continue());
+  // The page waits for its translations, but the frame's load event does not.
+  await page.route('**/assets/de*.js', (route) => loaded.then(() => route.continue()));
   await page.evaluate('Reveal.slide(2)');
   await loaded;
   await frame.contentFrame().locator('[data-digest]').waitFor({ state: 'attached' });

@@ -71,6 +71,9 @@ export const FIRST_RUN = OPENINGS[0].text;
 const groupOf = ({ algorithm }) =>
   Object.entries(GROUPS).find(([, names]) => names.includes(algorithm))?.[0] ?? 'rest';
 
+/** @param {number} px the least width of the window, at the usual font size */
+const hasWidth = (px) => matchMedia(`(min-width: ${px / 16}em)`).matches;
+
 /**
  * @param {string} current the name of an algorithm
  * @param {Commands} commands
@@ -86,15 +89,14 @@ function algorithms(current, { openRun }) {
     aria-current=${algorithm === current} @click=${() => algorithm === current || openRun(text)}
     >${MAIN.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
   const others = OPENINGS.filter((example) => !isMain(example));
-  const label = html`<span class="wide-only">${t('header-others')}</span>
-    <span class="narrow-only">${t('header-others.short')}</span>${icons.chevron}`;
+  const label = html`${hasWidth(700) ? t(hasWidth(941) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
   const groups = [...groupBy(others, groupOf)].map(
     ([name, examples]) =>
       html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(choice)}`,
   );
   const isCurrent = others.some(({ algorithm }) => algorithm === current);
   return html`<nav aria-label=${t('header-algorithm')}>${OPENINGS.filter(isMain).map(choice)}
-    ${menu({ id: 'algorithms', label, isCurrent }, groups)}</nav>`;
+    ${menu({ id: 'algorithms', label, name: t('header-others'), isCurrent }, groups)}</nav>`;
 }
 
 /**
@@ -143,14 +145,23 @@ function tools(state, store, { commands, chooseLanguage, href }) {
       .programs()
       .then(({ openProgram }) => openProgram())
       .then(scrollToPanel);
-  const rest = html`${wholePageLink(state, href(), t('header-frame-open'))}
+  // The header keeps to one row, so each button is in the menu unless the window has its width.
+  const buttons = [
+    { width: 375, button: opener('lessons', 'ghost', state.lesson !== null) },
+    {
+      width: 700,
+      button: button('own-program', t('header-open.ownProgram'), writeProgram, 'ghost'),
+    },
+    { width: 500, button: opener('share', hasWidth(500) ? 'primary' : 'ghost') },
+  ];
+  const placed = (/** @type {boolean} */ inRow) =>
+    buttons.map((one) => (hasWidth(one.width) === inRow ? one.button : nothing));
+  const rest = html`${placed(false)}${wholePageLink(state, href(), t('header-frame-open'))}
     ${opener('glossary')}${opener('help')}
     ${guideLink('index', t('header-open.guides'))}
     ${opener('drafts')}${fileInput(store, commands)}${preferences(store, chooseLanguage)}`;
-  return html`<div class="header-tools">${opener('lessons', 'ghost', state.lesson !== null)}
-    ${button('own-program', t('header-open.ownProgram'), writeProgram, 'ghost')}
-    ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, rest)}
-    ${opener('share', 'primary')}</div>`;
+  return html`<div class="header-tools">${placed(true)}
+    ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, rest)}</div>`;
 }
 
 /**
@@ -162,6 +173,7 @@ const linkedTick = (state) => isFramed() && state.now;
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({
+  responsive: true,
   reads: ['preview', titleOf, 'theme', 'lesson', linkedTick],
   render(state) {
     const { algorithm = '', title = null } = (!state.lesson && state.preview?.valid) || {};

@@ -36,11 +36,17 @@ function moveFocus(event) {
  * @param {string} active
  */
 function tabList(store, active) {
+  /** @param {string} view */
+  function open(view) {
+    store.dispatch({ type: 'view', view });
+    // On a small screen, the content of the tab is below the fold.
+    document.getElementById('panel')?.scrollIntoView({ block: 'nearest' });
+  }
   return html`<div class="tabs" role="tablist" aria-label=${t('panel-tabs')} @keydown=${moveFocus}>
     ${TABS.map(
       (tab) => html`<button role="tab" id="tab-${tab}" aria-controls="tab-panel"
         aria-selected=${tab === active} tabindex=${tab === active ? 0 : -1}
-        @click=${() => store.dispatch({ type: 'view', view: tab })}>${t(`tab-${tab}`)}</button>`,
+        @click=${() => open(tab)}>${t(`tab-${tab}`)}</button>`,
     )}</div>`;
 }
 

@@ -17,6 +17,8 @@ import { MS, SECOND } from '../trace/time.js';
  * @property {string} [key] the scenario key that the control shows, if it differs from `name`
  * @property {'stepper' | 'select' | 'slider' | 'switch'} form a switch has the positions `off` and `on`
  * @property {string} label
+ * @property {boolean} [isMain] true if the control matters most in this run. A phone shows two
+ *   controls: the main ones, or else the first
  * @property {string} value the scenario's current value. A link can set a value that is not among
  *   `positions`
  * @property {string[]} positions the values that the user can choose, in order

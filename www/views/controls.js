@@ -1,6 +1,7 @@
 // The row above the stage: the algorithm's controls, the button for another seed, the menu of
 // examples, and the button that opens the dialog "All settings".
 
+import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
@@ -64,7 +65,7 @@ function stepper(control, move) {
       move(() => used, t('control-clamped', { label, got, used, least, most }));
     else if (used !== value) move(() => used);
   };
-  return html`<span class="field counter">${step('less')}
+  return html`<span class="field counter" title=${t('control-range', { least, most })}>${step('less')}
     <input id="control-${name}" type="number" min=${least} max=${most} .value=${value}
       data-digits=${value.length} title=${t('control-range', { least, most })} @change=${typed}>
     ${step('more')}</span>`;
@@ -124,6 +125,19 @@ function examples({ preview, scenario }, { openRun }) {
   );
 }
 
+/**
+ * The names of the two controls that a phone shows, from left to right.
+ * @param {Control[]} controls
+ * @param {string[]} before the names that it has shown so far
+ * @param {string} touched the name of the control in use, which keeps its place
+ */
+function pairOf(controls, before, touched) {
+  const names = sort(controls, ({ isMain }) => !isMain).map(({ name }) => name);
+  if (!before.includes(touched)) return names.slice(0, 2);
+  const [other] = names.filter((name) => name !== touched);
+  return before.map((name) => (name === touched ? name : other));
+}
+
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView(({ store, update }, { commands }) => {
   /**
@@ -136,9 +150,13 @@ export const mount = defineView(({ store, update }, { commands }) => {
   let pending = 0;
   /** A small screen shows only the first row of controls, until the user asks for more. */
   let isExpanded = false;
+  /** @type {string[]} */
+  let pair = [];
+  let touched = '';
 
   function toggleExpanded() {
     isExpanded = !isExpanded;
+    touched = '';
     update();
   }
 
@@ -162,6 +180,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
    */
   async function move(shown, choice, notice) {
     const { ui, preview } = store.state();
+    touched = shown.name;
     chosen.set(shown.name, choice(shown) ?? shown.value);
     await change((valid) => {
       const controls = valid.algorithm === preview?.valid?.algorithm ? ui?.controls(valid) : [];
@@ -177,7 +196,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
   function labelled(control) {
     const { name, label, form } = control;
     const shown = { ...control, value: chosen.get(name) ?? control.value };
-    return html`<div class="control" data-control=${name}>
+    return html`<div class="control" data-control=${name} data-column=${pair.indexOf(name) + 1}>
       <label for="control-${name}">${label}</label>
       ${FORMS[form](shown, (choice, notice) => move(shown, choice, notice))}</div>`;
   }
@@ -196,6 +215,8 @@ export const mount = defineView(({ store, update }, { commands }) => {
     render(state) {
       const valid = usableSettings(state);
       const controls = (valid && state.ui?.controls(valid)) || [];
+      if (pending === 0 && state.opened?.from !== 'controls') touched = '';
+      pair = pairOf(controls, pair, touched);
       return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}
           >${t('control-more')}${icons.chevron}</button>
         <div class="control-row" aria-busy=${pending > 0}>

@@ -70,6 +70,7 @@ function attackerControl(valid) {
   return {
     ...choice,
     name: 'attacker',
+    isMain: faulty.length > 0 && values.strategy !== 'private',
     value: faulty.length > 0 ? values.strategy : 'none',
     positions: ['none', ...choice.positions],
     // Reset the settings whose defaults depend on the strategy, such as the merchant and the number
@@ -98,6 +99,7 @@ export function controls(valid) {
   /** @type {Control} */
   const power = {
     name: 'power',
+    isMain: true,
     form: 'slider',
     label: t('control-power'),
     value: attackerPower(valid),
@@ -112,6 +114,7 @@ export function controls(valid) {
     textOf: durationText,
   });
   const confirmations = setting(valid, 'confirmations', {
+    isMain: true,
     form: 'stepper',
     label: t('control-confirmations'),
     positions: wholeNumbers(1, CONFIRMATIONS_MAX),

@@ -103,6 +103,7 @@ function controlsAmongNeighbours(valid) {
     { ...choiceControl(valid, 'own_vote', ['off', 'on']), form: /** @type {const} */ ('switch') },
     {
       ...liars,
+      isMain: faulty.length > 0,
       label: t('control-liars'),
       // Place the first liars at random. The last nodes of a grid are all on its border, where they
       // do less harm.
@@ -111,7 +112,7 @@ function controlsAmongNeighbours(valid) {
         ...(count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
       }),
     },
-    faulty.length > 0 && strategyControl(valid),
+    faulty.length > 0 && { ...strategyControl(valid), isMain: true },
   ];
   return all.filter((control) => control !== false);
 }
