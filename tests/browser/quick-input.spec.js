@@ -143,9 +143,7 @@ test('two quick lies in a lesson both count', async ({ page }) => {
 for (const keys of ['Home PageDown', 'End PageUp', 'Home m', 'Home ArrowRight', 'End ArrowLeft']) {
   test(`${keys} moves through the run of a change that has not arrived`, async ({ page }) => {
     await open(page, 'v=2&alg=lottery&n=4');
-    const [jump, step] = keys.split(' ');
-    // Several entries of the Story can share the first or the last tick.
-    await sendAtOnce(page, [MORE, jump, step, step, step, step]);
+    await sendAtOnce(page, [MORE, ...keys.split(' ')]);
     await showsRun(page, 'v=2&alg=lottery&n=5');
     const track = page.locator('.track');
     const ends = new RegExp(`^(0|${await track.getAttribute('aria-valuemax')})$`);
