@@ -64,7 +64,7 @@ for (const [width, height, target] of [
     await page.setViewportSize({ width, height });
     await open(page, `./?lang=de#${FOUR}`);
     const boxes = await page
-      .locator('.header-tools > button:visible')
+      .locator('.header button:visible')
       .evaluateAll((all) => all.map((one) => one.getBoundingClientRect().toJSON()));
     expect(boxes.length).toBeGreaterThan(3);
     for (const [at, box] of boxes.entries()) {

@@ -129,11 +129,14 @@ test('a srcdoc shows the run that the name of its frame asks for @firefox', asyn
   expect(wrong).toEqual([]);
 });
 
-test('a srcdoc has no address, so Share offers only files', async ({ page }) => {
+test('a srcdoc has no address, so Share offers no link', async ({ page }) => {
   const wrong = troubles(page);
   const frame = await host(page, srcdoc(`#${FOUR}`));
   await openShare(frame, 'export');
-  await expect(frame.locator('#dialog summary')).toHaveText(['Save as a file']);
+  await expect(frame.locator('#dialog summary')).toHaveText([
+    'Save as a file',
+    'Digest of the run',
+  ]);
   await expect(frame.locator('#share-link')).toHaveCount(0);
   expect(wrong).toEqual([]);
 });

@@ -119,3 +119,18 @@ test('tapping a tab brings its content into view', async ({ page }) => {
     await expect(page.locator('#panel-body')).toBeInViewport({ ratio: 0.8 });
   }
 });
+
+test('all actions of a node are in sight', async ({ page }) => {
+  for (const lang of ['en', 'de']) {
+    for (const run of ['om&n=4', 'neighbours&n=9', 'lottery&n=4']) {
+      await open(page, run, lang);
+      await page.locator('.stage-canvas').press('ArrowRight');
+      await page.locator('.action-row').waitFor();
+      for (const screen of SCREENS) {
+        await page.setViewportSize(screen);
+        for (const button of await page.locator('#actions button').all())
+          await expect(button, `${run} at ${screen.width} px`).toBeInViewport({ ratio: 0.99 });
+      }
+    }
+  }
+});
