@@ -65,6 +65,23 @@ test('routes avoid the city, and messengers move along them at a constant speed'
   }
 });
 
+test('the riders of a camp start at different points', () => {
+  for (const width of [390, 874]) {
+    for (const n of [3, 4, 5, 6, 7]) {
+      const { nodes, route, riderScale } = arrangeCamps(n, { width, height: 500 });
+      for (const { id } of nodes) {
+        const starts = nodes
+          .filter((to) => to.id > 0 && to.id !== id)
+          .map((to) => route(id, to.id).from);
+        const gaps = starts.flatMap((a, i) =>
+          starts.slice(0, i).map((b) => Math.hypot(a.x - b.x, a.y - b.y)),
+        );
+        assert.ok(Math.min(...gaps) >= 35 * riderScale, `${id} of ${n} in ${width}: ${gaps}`);
+      }
+    }
+  }
+});
+
 test('each direction of a route has its own lane', () => {
   const { route } = arrangeCamps(4, { width: 800, height: 600 });
   for (const [a, b] of [

@@ -49,7 +49,7 @@ const ANSWERS = {
   'the word lie': ({ text = '' }) => /\b(a lie|should say|altered)\b/.test(text),
   'a decision in space-time': ({ style }, figure) =>
     figure === 'spacetime' && /^decided/.test(style),
-  'the votes of a general': ({ style }) => /^(graph-count|shelf|brick)/.test(style),
+  'the votes of a general': ({ style }) => /^(graph-count|brick)/.test(style),
   'the votes in a tree': ({ text = '' }) => /^\d+ : \d+$/.test(text),
   'an army': ({ text = '' }) => /^(attacks|retreats)$/.test(text),
   'the flag of a lieutenant': ({ style, data }) => /^flag\.[ar]/.test(style) && data.node > 0,

@@ -149,7 +149,7 @@ test('the number of messages in transit decides how they are drawn, and the stag
 test('a block stands for one, two or five times a power of ten', () => {
   // With OM(1) and no traitor, each lieutenant has n - 1 equal votes.
   const worth = (/** @type {number} */ n) => votesPerBrick(sceneOf(`v=2&alg=om&n=${n}&m=1`));
-  assert.deepEqual([3, 17, 18, 34, 82].map(worth), [1, 1, 2, 5, 10]);
+  assert.deepEqual([3, 8, 9, 16, 37].map(worth), [1, 1, 2, 5, 10]);
 });
 
 test('arrow keys select the next camp, and Escape selects nothing', () => {

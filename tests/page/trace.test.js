@@ -100,7 +100,6 @@ test('what was heard and decided is known for every tick', () => {
     [null, R],
   );
   assert.deepEqual([1, 2].map(index.decidedAt), [60, null]);
-  assert.equal(index.mostHeard, 2);
 });
 
 test('steps go to ticks with a row and stop at both ends', () => {

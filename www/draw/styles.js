@@ -24,7 +24,6 @@ import { valueStyle } from './values.js';
 /** @type {Record<string, Style>} */
 const TABLE = {
   // Styles for backgrounds.
-  ring: { stroke: 'line' },
   ground: { fill: 'sunken' },
   paper: { fill: 'paper' },
   // General styles for lines and text.

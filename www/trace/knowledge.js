@@ -1,7 +1,6 @@
 // Queries about what each node has received and decided up to a tick. Events are grouped by node
 // and sorted by time, with prefix sums, so each query is a binary search.
 
-import { max, range } from 'd3-array';
 import { present } from './decode.js';
 import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
 
@@ -21,8 +20,6 @@ import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.
  * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the events
  *   with from <= time <= until in which a node takes a value, tosses a coin, decides, misses a
  *   message or mines a block
- * @property {number} mostHeard the most messages with one value that any node receives during the
- *   run
  */
 
 /**
@@ -65,6 +62,5 @@ export function knowledge(trace, kinds) {
       const event = decisions.get(node);
       return event === undefined ? null : events.time[event];
     },
-    mostHeard: max(range(header.n), (node) => max(heard(header.ticks, node))) ?? 0,
   };
 }

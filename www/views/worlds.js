@@ -69,7 +69,7 @@ function worldsOf(state) {
     const picked = selection && state.picked;
     const scene = sceneOf(run, { ...state, now: tick, selection, picked, hover: null });
     const groupSize = lesson?.show.worlds[i]?.groupSize ?? 1;
-    return { run, tick, groupSize, scene: { ...scene, lastTick: run.trace.header.ticks } };
+    return { run, tick, groupSize, scene };
   });
 }
 

@@ -261,7 +261,7 @@ export function troublesOf(picture, clashes = IN_PASSING) {
 }
 
 /**
- * Measures a picture. Backgrounds and dividing lines do not count.
+ * Measures a picture. The background does not count.
  * @param {Picture} picture
  * @returns {{ span: number, smallTexts: string[] }} the larger share of the width and of the height
  *   that it spans, and its texts below 12 px
@@ -277,7 +277,7 @@ export function measure({ size, draw }) {
   const add = (...points) => (path.push(...points), pen);
   /** @param {string} style */
   function paint(style) {
-    for (const point of ['paper', 'ring'].includes(style) ? [] : path) {
+    for (const point of style === 'paper' ? [] : path) {
       const x = now.x + now.scale * point[0];
       const y = now.y + now.scale * point[1];
       xs.splice(0, 2, Math.min(xs[0], x), Math.max(xs[1], x));

@@ -3,22 +3,15 @@
 import { addStyles } from '../../draw/styles.js';
 
 addStyles({
-  // Styles for the background.
-  'ring-inner': { stroke: 'line', dash: [1, 5] },
   // Styles for the generals' camps, the vote counts beside them, and their armies.
   canvas: { fill: 'surface', stroke: 'ink', width: 1.5 },
   furled: { stroke: 'ink-2', width: 2.6 },
   opening: { fill: 'ink', opacity: 0.82 },
   rope: { stroke: 'ink-2', width: 0.8 },
-  'count-end': { fill: 'ink-2', anchor: 'end', halo: 'paper' },
   'count-start': { fill: 'ink-2', halo: 'paper' },
-  'count-strong-end': { fill: 'ink', weight: 700, anchor: 'end', halo: 'paper' },
-  'count-strong-start': { fill: 'ink', weight: 700, halo: 'paper' },
   brick: { fill: 'value' },
-  shelf: { stroke: 'line-2' },
   army: { fill: 'value', stroke: 'paper', width: 0.8 },
   spear: { stroke: 'ink', width: 1.1 },
-  march: { fill: 'value', opacity: 0.2 },
   trail: { stroke: 'value', width: 1.8 },
   tag: { fill: 'surface', stroke: 'value', width: 1.3 },
   'tag-text': { fill: 'value', size: 13, weight: 700, anchor: 'middle' },
@@ -28,7 +21,6 @@ addStyles({
   'group-name': { fill: 'accent', size: 13, weight: 600, anchor: 'middle' },
   'group-ring': { stroke: 'accent', width: 1.6 },
   // Styles for the city.
-  'wall-faint': { stroke: 'line-2', dash: [7, 4] },
   city: { fill: 'ink-2', face: 'serif', italic: true, anchor: 'middle' },
   // Styles for messengers.
   'rider-rim': { stroke: 'paper', width: 9 },

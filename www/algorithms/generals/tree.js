@@ -7,6 +7,7 @@ import { glyph } from '../../draw/figures.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { highlightOf } from '../../views/stage/scene.js';
+import { shortName } from './graph/rounds.js';
 import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
@@ -220,12 +221,12 @@ function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, 
   const value = isMajority ? majority : vote;
   if ('ar'.includes(value)) drawOrder(pen, value, { x, y, r });
   else pen.ellipse(x, y, r).paint('empty-disc');
-  const sender = level.from[i] === COMMANDER ? t('graph-commander') : String(level.from[i]);
+  const sender = shortName(scene, level.from[i]);
   const votes = isMajority && value !== '-' ? `${level.attack[i]} : ${level.retreat[i]}` : '';
   if (isLast && tracedGeneral(scene) !== null) {
     const isRelayed = level.from[i] !== branch;
     const source = t(isRelayed ? 'tree-source.relayed' : 'tree-source', {
-      node: branch,
+      node: shortName(scene, branch),
       relay: sender,
     });
     pen.text(branch === tracedGeneral(scene) ? source : sender, x + r + 6, y + 4, 'twig-start');
@@ -233,7 +234,7 @@ function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, 
   }
   if (isLast) {
     pen.text(sender, x + r + 6, y + 4, 'twig-start');
-    pen.text(votes, x + r + 24, y + 4, 'count-start');
+    pen.text(votes, x + r + 28, y + 4, 'count-start');
     return;
   }
   // The root gets no sender label, because its majority is the decision rather than the commander's

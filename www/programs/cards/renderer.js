@@ -10,7 +10,7 @@ import { t } from '../../i18n/index.js';
 import { clipped, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { entry, maskSymbol } from '../../views/stage/legend.js';
-import { faultOf } from '../../views/stage/scene.js';
+import { faultOf, isCrashed } from '../../views/stage/scene.js';
 import { cardOf, entryText, formatOf } from './content.js';
 import { layOut } from './layout.js';
 import {
@@ -115,7 +115,8 @@ function legend(frame) {
         isFault: true,
       }),
     faults.includes('byzantine') && symbol('stage-byzantine', maskSymbol),
-    faults.includes('crash') && symbol('stage-may-crash', square('may-crash'), { optional: true }),
+    faults.some((fault, id) => fault === 'crash' && !isCrashed(frame, id)) &&
+      symbol('stage-may-crash', square('may-crash'), { optional: true }),
     trace.signatures.length > 0 &&
       symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
   ];

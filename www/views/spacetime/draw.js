@@ -3,7 +3,7 @@
 
 import { least, range } from 'd3-array';
 import { distanceTo } from '../../draw/arrow.js';
-import { cross, crown, mask, rect } from '../../draw/figures.js';
+import { cross, crown, mask, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, fitted, placeLabel, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
@@ -15,7 +15,7 @@ import { fateOf } from '../../trace/messages.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { sentences } from '../../ui/events.js';
-import { timeText } from '../../ui/names.js';
+import { namesIn, timeText } from '../../ui/names.js';
 import {
   countIn,
   drawMessages,
@@ -281,19 +281,29 @@ function drawNode(pen, scene, layout, node) {
   const held = formatOf(run).holdsValues ? index.votes.held(now, node) : null;
   const isByzantine = index.faults.byzantine(now, node);
   const value = isByzantine ? null : valueName(trace.header, index.decision(now, node) ?? held);
-  if (focused(scene, 'node').includes(node))
-    pen.ellipse(0, 0, r + 5).paint('selected', { width: 2 });
   const size = clamp(r, TEXT_MIN, 13 * layout.scale);
+  const room = (layout.isSideways ? layout.time.start - NODE.gap : layout.lane) - NODE.gap;
+  const given = fitted(namesIn(trace.header)[node] ?? '', room, size, 600);
+  const hasName = given !== '' && textWidth(given, size, 600) <= room;
+  const name = hasName ? given : String(node);
+  // A name stretches the circle, away from the lifeline.
+  const rx = hasName ? Math.max(r, textWidth(name, size, 600) / 2 + 3) : r;
+  const x = layout.isSideways ? r - rx : 0;
+  const outline = (/** @type {number} */ margin) =>
+    hasName
+      ? roundedRect(pen, boxAround({ x, y: 0 }, rx + margin, r + margin))
+      : pen.ellipse(0, 0, r + margin);
+  if (focused(scene, 'node').includes(node)) outline(5).paint('selected', { width: 2 });
   if (isClient(trace.header, node)) {
-    pen.text(t('spacetime-client'), 0, -0.2 * size, 'count');
-    pen.text(String(node), 0, 0.9 * size, 'node-text', { size });
+    pen.text(t('spacetime-client'), x, -0.2 * size, 'count');
+    pen.text(name, x, 0.9 * size, 'node-text', { size });
     return;
   }
-  pen.ellipse(0, 0, r).paint(value === null ? 'node' : `node-held.${value}`);
-  pen.text(String(node), 0, size * 0.36, 'node-text', { size });
+  outline(0).paint(value === null ? 'node' : `node-held.${value}`);
+  pen.text(name, x, size * 0.36, 'node-text', { size });
   if (run.ui.spacetime?.isLeader(run, now, node))
-    pen.group({ y: -r - 1, scale: r / 20 }, () => crown(pen));
-  if (isByzantine) pen.group({ x: 0.8 * r, y: 0.8 * r, scale: r / 20 }, () => mask(pen));
+    pen.group({ x, y: -r - 1, scale: r / 20 }, () => crown(pen));
+  if (isByzantine) pen.group({ x: x + rx - 0.2 * r, y: 0.8 * r, scale: r / 20 }, () => mask(pen));
 }
 
 /**

@@ -46,10 +46,10 @@ const LANE_MAX = 140;
 /**
  * Margins in px for each orientation. `head` is the space for the nodes before time begins,
  * `gutter` is for the names of phases or rounds, and `padding` lies before the first and after the
- * last tick.
+ * last tick. Nodes with custom names need `namedHead`.
  */
 const DOWNWARD = { head: 54, padding: 18, gutter: 60, phaseGutter: 88, end: 12 };
-const SIDEWAYS = { head: 46, padding: 36 };
+const SIDEWAYS = { head: 46, namedHead: 100, padding: 36 };
 /**
  * Marks and text are enlarged, up to `most` times, when each node's strip is wider than `lane` px
  * and the picture is wider than `width` px.
@@ -77,14 +77,17 @@ function downwardAxes(run, size, foot) {
  * @param {number} foot
  */
 function sidewaysAxes(run, size, foot) {
-  const { n } = run.trace.header;
+  const { n, names } = run.trace.header;
   const fit = Math.min(size.height / (n + 1) / SCALE.lane, size.width / SCALE.width);
   const scale = clamp(fit, 1, SCALE.most);
   const top = scale * NAME_ROW * NAME_ROWS.above;
   const bottom = size.height - foot - scale * NAME_ROW * NAME_ROWS.below;
   const unused = Math.max(0, bottom - top - n * LANE_MAX);
   return {
-    time: { start: scale * SIDEWAYS.head, end: size.width },
+    time: {
+      start: scale * (names.some(Boolean) ? SIDEWAYS.namedHead : SIDEWAYS.head),
+      end: size.width,
+    },
     lanes: { start: top + unused / 2, end: bottom - unused / 2 },
     padding: scale * SIDEWAYS.padding,
     scale,

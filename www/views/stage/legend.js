@@ -97,7 +97,7 @@ export function legendOf(frame) {
   return [
     partition,
     ...own.entries,
-    ...faultEntries(frame),
+    ...faultEntries(frame, !own.isWhole),
     ...captions.map((text) => text && { text }),
   ].flatMap((one) => one || []);
 }
@@ -217,9 +217,10 @@ const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) =
 
 /**
  * @param {Frame} frame
+ * @param {boolean} hasRoutes whether the renderer draws the routes of messages
  * @returns {(Entry | false)[]}
  */
-function faultEntries({ run, index, trace, renderer, layout, now }) {
+function faultEntries({ run, index, trace, renderer, layout, now }, hasRoutes) {
   const { crashes, withheld } = faultsIn(run);
   /**
    * @param {string} id
@@ -239,7 +240,10 @@ function faultEntries({ run, index, trace, renderer, layout, now }) {
     byKind(trace).events('offline').length > 0 &&
       fault('stage-offline', (pen) => slash(pen, 6).paint('strike'), 14),
     hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
-    hasLines && index.falseMessages.length > 0 && fault(falseKeyOf(index), lineSymbol('lie')),
-    hasLines && withheld && fault('stage-missing', lineSymbol('silence')),
+    hasLines &&
+      hasRoutes &&
+      index.falseMessages.length > 0 &&
+      fault(falseKeyOf(index), lineSymbol('lie')),
+    hasLines && hasRoutes && withheld && fault('stage-missing', lineSymbol('silence')),
   ];
 }

@@ -70,6 +70,7 @@ export function drawGroupMarks(pen, frame) {
     for (const id of ids) {
       const x = nodes[id].x + outline.x;
       const y = nodes[id].y + outline.y;
+      if (x > frame.layout.size.width) continue; // A client that is not drawn.
       const corner = {
         x: Math.max(MARK_RADIUS, x - reach * outline.rx - 2),
         y: Math.max(MARK_RADIUS, y - reach * outline.ry - 2),

@@ -17,12 +17,17 @@ import { clamp } from '../../trace/clamp.js';
  */
 
 const STEPS = 24;
-const BOW = 0.035;
+/**
+ * A curved route is cut off in steps of about `step` px. Its end loses at `most` this fraction of
+ * the curve, and the fraction `left` always remains.
+ */
+const TRIM = { step: 4, most: 0.6, left: 0.15 };
 
 /**
  * Memoizes the routes between pairs of nodes.
- * @param {Point[]} nodes
- * @param {(from: Point, to: Point) => Route} create
+ * @template {Point} Node
+ * @param {Node[]} nodes
+ * @param {(from: Node, to: Node) => Route} create
  * @returns {(from: number, to: number) => Route} the same object for the same ids
  */
 export function cacheRoutes(nodes, create) {
@@ -47,20 +52,35 @@ export function crossbar(pen, { x, y, angle }) {
 }
 
 /**
- * The route between two generals' camps, curved around the city.
- * @param {Point} from
- * @param {Point} to
+ * The route between two generals' camps, curved around the city. It is cut off at both ends, where
+ * it first gets clear of the camp.
+ * @param {{ at: Point, covers: (point: Point) => boolean }} sender the middle of a camp, and a test
+ *   for the points that are too close to it
+ * @param {typeof sender} receiver
  * @param {Ellipse} city
- * @param {number} clearance  the distance from the center of a camp at which its routes begin
- * @param {Point} name how far sideways (x) or down (y) a route must start to clear the name under a
- *   camp
+ * @param {number} offset to the right, in px
  * @returns {Route}
  */
-export function curvedRoute(from, to, city, clearance, name) {
-  const bend = bendRound(from, to, city);
-  const start = towards(from, bend, beginning(from, bend, clearance, name));
-  const end = towards(to, bend, beginning(to, bend, clearance, name));
-  return bentRoute(start, bend, end);
+export function curvedRoute(sender, receiver, city, offset) {
+  const from = sender.at;
+  const to = receiver.at;
+  const right = angleBetween(from, to) + Math.PI / 2;
+  const start = pointAround(from, right, offset);
+  const end = pointAround(to, right, offset);
+  const bend = pointAround(bendRound(from, to, city), right, 2 * offset);
+  /**
+   * The control point of the part of the curve between two parameters. If they are equal, it is a
+   * point of the curve.
+   * @param {number} u
+   */
+  const blossom = (u, v = u) =>
+    pointBetween(pointBetween(start, bend, u), pointBetween(bend, end, u), v);
+  const step = TRIM.step / (distanceBetween(from, to) || 1);
+  let last = 1;
+  while (last - step > 1 - TRIM.most && receiver.covers(blossom(last))) last -= step;
+  let first = 0;
+  while (first + step < last - TRIM.left && sender.covers(blossom(first))) first += step;
+  return bentRoute(blossom(first), blossom(first, last), blossom(last));
 }
 
 /**
@@ -81,27 +101,6 @@ export function bentRoute(from, bend, to) {
   }
   const parameterAt = byArcLength(pointAt, STEPS);
   return { from, bend, to, at: (share) => pointAt(parameterAt(clamp(share, 0, 1))) };
-}
-
-/**
- * A general's name is written below its camp. A route can cross the name only if the sine of its
- * downward angle is at least this value.
- */
-const FLAT = 0.15;
-
-/**
- * Where a route starts. A camp's name is below the camp, so downward routes start beyond the name.
- * @param {Point} camp
- * @param {Point} next
- * @param {number} clearance
- * @param {Point} name
- * @returns {number} the distance from the camp at which a route begins
- */
-function beginning(camp, next, clearance, name) {
-  const length = distanceBetween(camp, next) || 1;
-  const across = Math.abs(next.x - camp.x) / length;
-  const down = (next.y - camp.y) / length;
-  return down < FLAT ? clearance : Math.max(clearance, Math.min(name.x / across, name.y / down));
 }
 
 /**
@@ -175,8 +174,8 @@ function bendRound(from, to, city) {
   const push = Math.max(0, 1 - side * offset) / (2 * share * (1 - share));
   const center = pointBetween(from, to, 0.5);
   return {
-    x: center.x + side * right.x * push * city.rx - BOW * (to.y - from.y),
-    y: center.y + side * right.y * push * city.ry + BOW * (to.x - from.x),
+    x: center.x + side * right.x * push * city.rx,
+    y: center.y + side * right.y * push * city.ry,
   };
 }
 

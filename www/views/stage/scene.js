@@ -68,7 +68,7 @@ import { shownEntry } from '../story/shown.js';
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
  *   false)[], isWhole?: boolean}} legend returns the legend entries for symbols that only this
  *   renderer draws. If `isWhole` is true, the stage does not add its own captions about numerous
- *   links and messages
+ *   links and messages, or its entries for the routes of lies and missing messages
  * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] returns the
  *   node or message to select for a click on something that only this renderer draws; tried before
  *   the default hit test
@@ -121,8 +121,6 @@ export function sceneOf(run, state) {
     /** False only in a figure for an exam (views/figures.js). */
     hasAnswers: true,
     hasIds: stepShows(state, 'ids'),
-    /** The last tick that the playhead can reach, which may be after the end of the run. */
-    lastTick: state.ticks,
   };
 }
 

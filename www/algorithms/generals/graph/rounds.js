@@ -127,12 +127,20 @@ export const chosenBundle = ({ run, selection }) =>
     : undefined;
 
 /**
- * A general's label in the graph: its custom name if that is short, or else C for the commander and
- * the id for the others.
+ * A general's label in the graph and in the tree of reports: the first letters of its custom name
+ * if they tell it from the others, or else C for the commander and the id for the others.
  * @param {Pick<Scene, 'names'>} scene
  * @param {number} id
  */
 export function shortName({ names }, id) {
-  if (names[id] && names[id].length <= LETTERS_MAX) return names[id];
+  // Skip the invisible characters that `isolateName` adds.
+  const starts = names.map((name) =>
+    name
+      .match(/\P{Cf}/gu)
+      ?.slice(0, LETTERS_MAX)
+      .join(''),
+  );
+  const own = starts[id];
+  if (own && starts.indexOf(own) === starts.lastIndexOf(own)) return own;
   return id === COMMANDER ? t('graph-commander') : String(id);
 }

@@ -2,7 +2,7 @@
 // other general what. One arrow represents all messages from one general to another. If that is a
 // single message, a small label (tag) on the arrow shows its order.
 
-import { range } from 'd3-array';
+import { range, sort } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -43,7 +43,7 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
  * With more generals than this, the stage draws only the arrows to one general: the one whose
  * viewpoint a lesson shows, or the one that the user selected.
  */
-const ALL_MAX = 5;
+export const ALL_MAX = 5;
 const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
 /**
@@ -56,7 +56,7 @@ const WORDS_FROM = 0.68;
  * Positions near the sender are preferred, because the label of the opposite arrow is at the other
  * end.
  */
-const LABEL_POSITIONS = [0.33, 0.45, 0.22, 0.58, 0.7, 0.12, 0.82];
+const LABEL_POSITIONS = [0.33, 0.45, 0.22, 0.58, 0.12, 0.7, 0, 0.82];
 
 /**
  * Returns true if a message carries what `general` claims the commander ordered: either sent by
@@ -198,6 +198,17 @@ export function drawTag(pen, at, word, size) {
  */
 export const textSize = (scale) => clamp(14 * scale, TEXT_MIN, 14);
 
+/** Small boxes that cover the line of an arrow, for keeping other things off it. */
+export const boxesAlong = memoizeWeak((/** @type {Route} */ route) =>
+  range(61).map((i) => boxAround(route.at(i / 60), 2)),
+);
+
+/**
+ * The box around the head of an arrow, or around its cross.
+ * @param {Arrow} arrow
+ */
+export const tipBox = ({ route }) => boxAround(route.to, 10);
+
 /**
  * Positions a label with the order on each arrow that represents a single message. A label never
  * covers one of the `obstacles`, avoids other arrows if possible, and is omitted if it fits
@@ -208,13 +219,14 @@ export const textSize = (scale) => clamp(14 * scale, TEXT_MIN, 14);
  * @param {boolean} hasLetters true to use letters even where words would fit
  */
 export function placeTags(arrows, scale, obstacles, hasLetters) {
-  const taken = [...obstacles, ...arrows.map(({ route }) => boxAround(route.to, 7))];
+  const taken = [...obstacles, ...arrows.map(tipBox)];
   const size = textSize(scale);
-  return arrows.flatMap(({ route, values, isFaint, isLate, data }) => {
+  const liesFirst = sort(arrows, ({ hasFalse }) => !hasFalse);
+  return liesFirst.flatMap(({ route, values, isFaint, isLate, data }) => {
     if (isFaint || values.length > 1) return [];
     const lines = arrows
       .filter((other) => other.route !== route && !other.isFaint)
-      .flatMap((other) => range(41).map((i) => boxAround(other.route.at(i / 40), 1)));
+      .flatMap((other) => boxesAlong(other.route));
     const options = (hasLetters || scale < WORDS_FROM ? [false] : [true, false])
       .map((isWhole) =>
         isLate ? { value: null, text: t('stage-late') } : wordOf(values[0], isWhole),
@@ -248,7 +260,7 @@ export function receiptsOf(arrows, scale, width) {
       const x = Math.max(half, Math.min(middle.x + side * half, width - half));
       const y = middle.y + (i < listed ? 1.9 * size * (i - (listed - 1) / 2) : apart);
       const lost = i < listed ? null : { from: route.from, to: { x: x - side * (half + 2), y } };
-      return { at: { x, y }, word, size, lost, box: tagBox({ x, y }, word, size) };
+      return { at: { x, y }, word, size, lost, ...tagBox({ x, y }, word, size) };
     });
   });
 }

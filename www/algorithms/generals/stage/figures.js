@@ -108,26 +108,11 @@ export function city(pen) {
     .line(9, -36)
     .paint('hairline');
   pen.move(0, -80).line(0, -93).move(-4, -88.5).line(4, -88.5).paint('cross');
-  wall(pen);
+  pen.rect(-68, -30, 136, 30).paint('wall');
+  battlements(pen, -64, -30, 13, 10.6);
   tower(pen, -80, 0, 26, 52);
   tower(pen, 80, 0, 26, 52);
   pen.shape(GATE).paint('gate');
-}
-
-/** @param {Pen} pen */
-function wall(pen) {
-  pen.rect(-68, -30, 136, 30).paint('wall');
-  battlements(pen, -64, -30, 13, 10.6);
-  pen
-    .move(-62, -20)
-    .line(-20, -20)
-    .move(20, -20)
-    .line(62, -20)
-    .move(-56, -10)
-    .line(-24, -10)
-    .move(24, -10)
-    .line(56, -10)
-    .paint('wall-faint');
 }
 
 /**

@@ -2,10 +2,11 @@
 // camps on a ring around it with the commander at the top, as large as the space allows.
 
 import { distanceBetween } from '../../../draw/points.js';
+import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
 import { byArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
 
-/** @import { Ellipse, Point, Size } from '../../../draw/pen.js' */
+/** @import { Box, Ellipse, Point, Size } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
 
 /**
@@ -15,6 +16,7 @@ import { byArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/rout
  * @property {number} y
  * @property {number} side the side of the camp on which its vote counts are drawn: 1 for right, -1
  *   for left
+ * @property {Box[]} boxes the room that it takes, with its flag, name and vote counts
  */
 /**
  * @typedef {Object} Ring
@@ -30,19 +32,28 @@ import { byArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/rout
 
 /**
  * The dimensions of a general's camp on the stage, in px at scale 1. `width` includes the vote
- * counts (the tally) and the queued messages beside the tents, and `half` is half the width without
- * them. `over` and `under` are the heights above and below the ground line.
+ * counts (the tally) beside the tents, and `half` is half the width without them. `over` and
+ * `under` are the heights above and below the ground line. Routes aim at the height `middle`.
  */
 export const CAMP = Object.freeze({
   width: 168,
-  half: 58,
+  half: 54,
   over: 98,
   under: 34,
-  tallyWidth: 38,
-  tallyOffset: 80,
+  middle: 26,
 });
+/** Half the width of a tally with its numbers, in px at any scale. */
+const TALLY_HALF = 24;
 const CITY = Object.freeze({ half: 92, over: 92, under: 28 });
 const LARGEST = 1.2;
+/** Up to this many generals, each rider of a camp starts at a place of its own. */
+const APART_MAX = 10;
+
+/**
+ * The distance from the middle of a camp to the middle of its tally, in px.
+ * @param {number} scale
+ */
+export const tallyOffset = (scale) => CAMP.half * scale + Math.min(TALLY_HALF, 36 * scale);
 
 /**
  * Lays out the city and `n` camps on a stage of the given size.
@@ -52,23 +63,79 @@ const LARGEST = 1.2;
  */
 export function arrangeCamps(n, { width, height }) {
   const { ring, scale } = fit(n, width, height);
-  const nodes = spread(n, ring).map(({ x, y }, id) => ({
-    id,
-    x,
-    y,
-    side: x < ring.x - ring.rx * 0.02 ? -1 : 1,
-  }));
+  const nodes = spread(n, ring).map((at, id) => campAt(at, id, ring, scale));
   const gap = n > 1 ? distanceBetween(nodes[1], nodes[0]) : Infinity;
-  const city = { x: ring.x, y: ring.y + 18 * scale, scale: cityScale(ring, scale) };
+  const citySize = cityScale(ring, scale);
+  const city = { x: ring.x, y: ring.y + 32 * citySize - CAMP.middle * scale, scale: citySize };
   const riderScale = clamp(scale, 0.55, 1);
-  // The space that routes leave for a camp's name. Small camps need less, because they show only a
-  // number.
-  const name = { x: scale < 0.5 ? 40 : 66, y: 18 * scale + 20 + 52 * riderScale };
-  const route = cacheRoutes(nodes, (from, to) =>
-    curvedRoute(from, to, around(city), 58 * Math.max(scale, 0.1), name),
-  );
+  const route = routesBetween(nodes, around(city), scale, riderScale);
   const figure = scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'disc';
   return { ring, city, nodes, scale, figure, gap, riderScale, route };
+}
+
+/**
+ * @param {Point} foot
+ * @param {number} id
+ * @param {Ellipse} ring
+ * @param {number} scale
+ * @returns {Camp}
+ */
+function campAt({ x, y }, id, ring, scale) {
+  const side = x < ring.x - ring.rx * 0.02 ? -1 : 1;
+  const tents = boxAround({ x, y: y - 36 * scale }, CAMP.half * scale, 48 * scale);
+  const name = boxAround({ x, y: y + 18 * scale + 6 }, Math.min(36, 70 * scale), 11);
+  const tallyAt = { x: x + side * tallyOffset(scale), y: y - 5 - 20 * scale };
+  const tally = boxAround(tallyAt, tallyOffset(scale) - CAMP.half * scale, 12 + 20 * scale);
+  // The commander counts no votes, and its name is above its flag.
+  return { id, x, y, side, boxes: id === 0 ? [tents] : [tents, name, tally] };
+}
+
+/**
+ * A route begins where a horse is clear of the camp and of the camp's other horses, and ends where
+ * the head of an arrow is clear of the other camp.
+ * @param {Camp[]} camps
+ * @param {Ellipse} city
+ * @param {number} scale
+ * @param {number} riderScale
+ */
+function routesBetween(camps, city, scale, riderScale) {
+  /**
+   * @param {Camp} camp
+   * @param {number} margin how far the route stays from the boxes, in px
+   * @param {Box[]} boxes
+   */
+  const endAt = ({ x, y }, margin, boxes) => ({
+    at: { x, y: y - CAMP.middle * scale },
+    covers: (/** @type {Point} */ at) => boxes.some((box) => overlap(box, boxAround(at, margin))),
+  });
+  /** @type {Ring['route']} */
+  const route = cacheRoutes(camps, (from, to) => {
+    // Shorter routes choose first, because they have less length to spare.
+    const rank = (/** @type {Camp} */ camp) => distanceBetween(from, camp) + camp.id / 100;
+    const horses = (camps.length > APART_MAX ? [] : camps)
+      .filter((other) => other !== from && other.id > 0 && rank(other) < rank(to))
+      .map((other) => boxAround(route(from.id, other.id).from, 26 * riderScale));
+    const start = endAt(from, 14 * riderScale, [...from.boxes, ...horses]);
+    const end = endAt(to, 6, to.boxes);
+    return curvedRoute(start, end, city, scale * laneOf(from.id, to.id, camps.length));
+  });
+  return route;
+}
+
+/**
+ * How far a route keeps to the right, in px at scale 1. In a small ring, routes between adjacent
+ * camps swing outwards, which leaves room for those that cross it. Between opposite camps, the
+ * city separates the two directions.
+ * @param {number} from
+ * @param {number} to
+ * @param {number} n
+ */
+function laneOf(from, to, n) {
+  const steps = (to - from + n) % n;
+  const outwards = Math.sign(n - 2 * steps);
+  const isAdjacent = steps === 1 || steps === n - 1;
+  const hasOncoming = from > 0 && outwards !== 0;
+  return outwards * (isAdjacent && n < 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
 }
 
 /**
@@ -80,15 +147,13 @@ export function arrangeCamps(n, { width, height }) {
  * @returns {{ring: Ellipse, scale: number}}
  */
 function fit(n, width, height) {
-  const limit = Math.min(width / 600, height / 500);
-  let scale = clamp(limit, 0.1, LARGEST);
-  let ring = ringFor(scale, width, height);
+  const limit = clamp(Math.min(width / 600, height / 500), 0.06, LARGEST);
+  let scale = limit;
   for (let i = 0; i < 8; i++) {
-    const spacing = circumference(ring) / n;
-    scale = Math.min(LARGEST, Math.max(0.06, limit), spacing / CAMP.width);
-    ring = ringFor(scale, width, height);
+    const spacing = circumference(ringFor(scale, width, height)) / n;
+    scale = Math.min(limit, spacing / CAMP.width);
   }
-  return { ring, scale };
+  return { ring: ringFor(scale, width, height), scale };
 }
 
 /**
@@ -98,7 +163,7 @@ function fit(n, width, height) {
  * @returns {Ellipse}
  */
 function ringFor(scale, width, height) {
-  const across = Math.max((CAMP.half + CAMP.tallyWidth) * scale + 8, CAMP.tallyOffset * scale + 30);
+  const across = tallyOffset(scale) + TALLY_HALF + 4;
   const over = Math.max(CAMP.over * scale, 20) + 19;
   const under = Math.max(CAMP.under * scale, 24) + 6;
   const rx = Math.max(20, width / 2 - across);
@@ -125,7 +190,10 @@ function circumference({ rx, ry }) {
  * @returns {number} the scale at which the city fits well inside the ring
  */
 function cityScale({ rx, ry }, camp) {
-  return Math.max(0.2, Math.min(1.05, (rx * 0.34) / CITY.half, (ry * 0.5) / CITY.over, camp * 1.5));
+  return Math.max(
+    0.2,
+    Math.min(1.05, (rx * 0.34) / CITY.half, (ry * 0.38) / CITY.over, camp * 1.5),
+  );
 }
 
 /**

@@ -1,5 +1,6 @@
 // The renderer of the generals: nodes are camps around a city, and messages are riders with flags.
 
+import { range } from 'd3-array';
 import { crown, flag, FLAG_SCALE_MIN, glyph, mask } from '../../../draw/figures.js';
 import { clamp } from '../../../trace/clamp.js';
 import { banner, city, rider, tents } from './figures.js';
@@ -7,14 +8,17 @@ import { textWidth } from '../../../draw/pen.js';
 import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
+import { nodeName } from '../../../ui/names.js';
 import { entry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { isFiltered } from '../../../store/lesson-state.js';
 import { highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { COMMANDER, isOral, orderHeld, roleName, tracedGeneral } from '../orders.js';
-import { armiesOf, drawArmy, drawMarch } from './armies.js';
+import { votesOf } from '../votes.js';
+import { drawArmy, placeArmies } from './armies.js';
 import {
+  ALL_MAX,
   arrowsOf,
   drawReceipts,
   drawTag,
@@ -25,7 +29,7 @@ import {
   receiptsOf,
 } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
-import { drawQueue, drawScrolls, drawTally, nameWidth, votesPerBrick } from './tally.js';
+import { drawQueue, drawScrolls, drawTally, votesPerBrick } from './tally.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Message } from '../../../views/stage/messages.js' */
@@ -51,9 +55,9 @@ const CITY_NAME_FROM = 0.6;
 export const camps = {
   detailed: true,
   layOut,
-  obstacles,
+  obstacles: (frame) => annotationsOf(frame).taken,
   isShown,
-  messageBox: (_, { riderScale }, message) => scaled(message, riderScale, 3, 46, 46, 6),
+  messageBox: (_, { riderScale }, message) => scaled(message, riderScale, 52, 46, 6),
   drawBackground,
   drawNodes,
   drawMessage,
@@ -67,12 +71,24 @@ export const camps = {
  */
 function layOut(scene, size) {
   const arranged = arrangeCamps(scene.trace.header.n, size);
-  const { scale, riderScale, figure } = arranged;
+  const { nodes, city, scale, riderScale, figure } = arranged;
+  const names = layOutNames(scene, arranged);
   return {
     ...arranged,
     size,
-    names: layOutNames(scene, arranged),
-    outline: { x: 0, y: figure === 'disc' ? 0 : -26 * scale, rx: 50 * scale, ry: 56 * scale },
+    names,
+    /** What tags, armies and labels must not cover: the city, the camps and their names. */
+    scenery: [
+      scaled(city, city.scale, 190, 94, city.scale >= CITY_NAME_FROM ? 22 / city.scale : 4),
+      ...nodes.flatMap(({ boxes }) => boxes),
+      ...names.map(nameBox),
+    ],
+    outline: {
+      x: 0,
+      y: figure === 'disc' ? 0 : -CAMP.middle * scale,
+      rx: 50 * scale,
+      ry: 56 * scale,
+    },
     nodesOnly: false,
     figuresMax: (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
   };
@@ -89,8 +105,7 @@ function layOutNames(scene, arranged) {
   const { nodes, scale, gap } = arranged;
   const size = clamp(13.5 * scale, TEXT_MIN, 14);
   const texts = nodes.map(({ id }) => {
-    const width = id === COMMANDER ? Math.max(128 * scale, gap) : nameWidth(scene, arranged);
-
+    const width = id === COMMANDER ? gap : Math.min(0.66 * gap, Math.max(128 * scale, 72));
     const text = scene.names[id] ? fitted(scene.names[id], width, size, 600) : roleName(id);
     return textWidth(text, size, 600) <= width ? text : null;
   });
@@ -108,41 +123,20 @@ function layOutNames(scene, arranged) {
 }
 
 /** @param {ReturnType<typeof layOutNames>[number]} name */
-const nameBox = ({ text, x, y, size }) =>
-  scaled({ x, y }, 1, 0, textWidth(text, size, 600), size, 2);
-
-/**
- * The boxes that further labels must not cover: the city, the labels on the arrows, and each camp's
- * tents, flag, vote counts, queued messages and name.
- * @param {CampFrame} frame
- */
-function obstacles(frame) {
-  const { nodes, city, scale, names } = frame.layout;
-  return [
-    ...tagsOf(frame),
-    scaled(city, city.scale, 0, 150, 60),
-    ...nodes.flatMap((camp) => [
-      scaled(camp, scale, 0, 100, 48),
-      scaled(camp, scale, 0, 68, 84),
-      scaled(camp, scale, 80 * camp.side, 40, 84),
-      scaled(camp, scale, -66 * camp.side, 18, 34),
-    ]),
-    ...names.map(nameBox),
-  ];
-}
+const nameBox = ({ text, x, y, size }) => scaled({ x, y }, 1, textWidth(text, size, 600), size, 2);
 
 /**
  * The bounding box of a figure whose foot is at a point. The dimensions are given at scale 1.
  * @param {Point} foot
  * @param {number} scale
- * @param {number} shift the offset of the box's centre to the right
  * @param {number} width
  * @param {number} above
+ * @param {number} below
  * @returns {Box}
  */
-function scaled({ x, y }, scale, shift, width, above, below = 12) {
+function scaled({ x, y }, scale, width, above, below) {
   return {
-    x: x + (shift - width / 2) * scale,
+    x: x - (width / 2) * scale,
     y: y - above * scale,
     width: width * scale,
     height: (above + below) * scale,
@@ -150,15 +144,11 @@ function scaled({ x, y }, scale, shift, width, above, below = 12) {
 }
 
 /**
- * Draws the rings on the ground and the city.
+ * Draws the city.
  * @param {Pen} pen
  * @param {{ layout: Ring }} frame
  */
 export function drawBackground(pen, { layout }) {
-  const { x, y, rx, ry } = layout.ring;
-  pen.ellipse(x, y, rx, ry).paint('ring');
-  for (const share of [0.7, 0.42]) pen.ellipse(x, y, rx * share, ry * share);
-  pen.paint('ring-inner');
   pen.group(layout.city, () => pen.cached('city', CITY_BOX, city));
   if (layout.city.scale >= CITY_NAME_FROM)
     pen.text(t('stage-city'), layout.city.x, layout.city.y + 18, 'city');
@@ -171,10 +161,8 @@ export function drawBackground(pen, { layout }) {
 function drawNodes(pen, frame) {
   const { layout } = frame;
   const arrows = arrowsOf(frame);
-  const armies = armiesOf(frame);
-  for (const one of armies) drawMarch(pen, one);
-  for (const one of armies)
-    if (one.isFaint) pen.group({ opacity: 0.35 }, () => drawArmy(pen, one, layout));
+  const { tags, receipts, armies } = annotationsOf(frame);
+  drawEmptyRiders(pen, frame);
   for (const arrow of arrows)
     pen.group({ opacity: arrow.isFaint ? 0.3 : 1, data: arrow.data }, () => drawTrail(pen, arrow));
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
@@ -185,31 +173,33 @@ function drawNodes(pen, frame) {
       pen.group({ data: { tally: camp.id } }, () => drawTally(pen, frame, layout, camp));
     pen.group({ data: { queue: camp.id } }, () => drawQueue(pen, frame, layout, camp));
   }
-  for (const one of armies) if (!one.isFaint) drawArmy(pen, one, layout);
-  if (!isOral(frame)) drawReceipts(pen, receiptsOf(arrows, layout.scale, layout.size.width));
-  for (const { at, word, size, data } of tagsOf(frame))
+  for (const one of armies) drawArmy(pen, one, layout);
+  drawReceipts(pen, receipts);
+  for (const { at, word, size, data } of tags)
     pen.group({ data }, () => drawTag(pen, at, word, size));
-  drawEmptyRiders(pen, frame);
 }
 
-const tagsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
+/** Places the labels of the arrows, and then the armies in the room that is left. */
+const annotationsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
+  const { scale, size, scenery } = frame.layout;
+  const tags = tagsOf(frame);
+  const receipts = isOral(frame) ? [] : receiptsOf(arrowsOf(frame), scale, size.width);
+  const taken = [...scenery, ...tags, ...receipts];
+  const armies = placeArmies(frame, taken);
+  return { tags, receipts, armies, taken: [...taken, ...armies] };
+});
+
+/** @param {CampFrame} frame */
+function tagsOf(frame) {
   const { layout, followedNode, trace } = frame;
   const isTraced = tracedGeneral(frame) !== null;
   // When a lesson shows one general's viewpoint, a panel lists the orders that this general
   // received. Omit the labels on the arrows if that panel shows the orders more clearly.
   const isInInbox = followedNode !== null && (trace.header.rounds > 2 || isFiltered(frame));
   if (!isOral(frame) || (isInInbox && !isTraced)) return [];
-  const taken = [
-    ...layout.nodes.map((camp) => scaled(camp, layout.scale, 0, 96, 48)),
-    ...layout.nodes.map((camp) => scaled(camp, layout.scale, 2, 60, 82)),
-    ...layout.nodes
-      .filter(({ id }) => frame.index.waiting(frame.now, id).count > 0)
-      .map((camp) => scaled(camp, layout.scale, -66 * camp.side, 24, 34, 34)),
-    ...layout.names.map(nameBox),
-    ...armiesOf(frame).map(({ box }) => box),
-  ];
-  return placeTags(arrowsOf(frame), layout.scale, taken, isTraced);
-});
+  const isCrowded = trace.header.n === ALL_MAX && followedNode === null;
+  return placeTags(arrowsOf(frame), layout.scale, layout.scenery, isTraced || isCrowded);
+}
 
 /**
  * Returns true if vote counts are drawn beside the generals' camps. That requires OM(m) with more
@@ -279,7 +269,8 @@ function drawDisc(pen, scale, value, traitor) {
 }
 
 /**
- * Draws the messengers on their way back, and dotted outlines for withheld messages.
+ * Draws the messengers on their way back until the run ends, and dotted outlines for withheld
+ * messages.
  * @param {Pen} pen
  * @param {CampFrame} frame
  */
@@ -296,7 +287,8 @@ function drawEmptyRiders(pen, frame) {
       pen.cached(`empty ${style}`, HORSE_BOX, (pen) => rider(pen, style)),
     );
   for (const message of frame.withheld) draw(message, size, 'rider-ghost');
-  for (const id of frame.form === 'figures' ? index.returning(frame.now) : []) {
+  if (frame.form !== 'figures' || frame.now >= trace.header.ticks) return;
+  for (const id of index.returning(frame.now)) {
     const back = layout.route(trace.messages.to[id], trace.messages.from[id]);
     draw(back.at(progress(frame, id) - 1), size * 0.86, 'rider-home');
   }
@@ -337,18 +329,38 @@ function drawNames(pen, frame) {
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightOf(frame, 'node', id)) return;
     // A generous box for the cached bitmap: it allows 1.5 times the font size per character.
-    const box = scaled({ x, y }, size, 0, 1.5 * text.length + 1, 1.4, 0.8);
+    const box = scaled({ x, y }, size, 1.5 * text.length + 1, 1.4, 0.8);
     const style = isByzantine(frame, id) ? 'name-traitor' : 'name';
     pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
   });
 }
 
+/** What occurs anywhere in a run, for the legend. */
+const symbolsIn = memoizeWeak((/** @type {Scene['run']} */ run) => {
+  const { trace, index } = run;
+  const { n, ticks, values } = trace.header;
+  const { value, queued, departed } = trace.messages;
+  /** @type {(id: number, order: number) => boolean} */
+  const isAtCamp = (id, order) =>
+    !index.faults.byzantine(ticks, id) &&
+    (orderHeld(run, ticks, id) === order ||
+      (isOral(run) && votesOf(trace).tally(ticks, id)[order] > 0));
+  const occurs = (/** @type {number} */ order) =>
+    range(n).some((id) => isAtCamp(id, order)) ||
+    (value.includes(order) && index.inFlightDuring(0, ticks).some((id) => value[id] === order));
+  return {
+    orders: new Set(range(values.length).filter(occurs)),
+    hasQueues: queued.some((tick, id) => tick < departed[id] && departed[id] <= ticks),
+  };
+});
+
 /** @param {CampFrame} frame */
 function legend(frame) {
   const { header } = frame.trace;
   const { figure } = frame.layout;
-  const sharesRiders = header.settings.messengers !== 'each' && header.n > 2;
-  const hasQueues = sharesRiders && frame.form === 'figures' && figure === 'tents';
+  const { orders, hasQueues } = symbolsIn(frame.run);
+  const isRiding =
+    hasQueues && frame.form === 'figures' && figure === 'tents' && frame.now < header.ticks;
   const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
   const returning = (/** @type {Pen} */ pen) =>
     pen.group({ y: 6, scale: 0.34 }, () => rider(pen, 'rider-home'));
@@ -358,16 +370,19 @@ function legend(frame) {
     ({ values, hasFalse }) => !hasFalse && values.some(Boolean) && hueOf(values) === 'u',
   );
   const traced = tracedGeneral(frame);
-  const ways = traced !== null && t('stage-ways', { name: String(traced) });
+  const ways = traced !== null && t('stage-ways', { name: nodeName(frame.names, traced) });
   return {
     entries: [
-      hasQueues && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
-      hasQueues && entry(t('stage-returning'), returning, { width: 30, optional: true }),
-      ...shownOrder(header.values).map((index) => valueEntry(header.values[index])),
+      // Without answers, a missing entry would give away the decisions.
+      ...shownOrder(header.values).map(
+        (order) => (orders.has(order) || !frame.hasAnswers) && valueEntry(header.values[order]),
+      ),
       header.faulty.some((id) => isByzantine(frame, id)) &&
         entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
       isMixed &&
         entry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
+      isRiding && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
+      isRiding && entry(t('stage-returning'), returning, { width: 30, optional: true }),
     ],
     captions: [figure !== 'disc' && hasTallies(frame) && bricks, ways],
   };

@@ -3,7 +3,7 @@
 
 import { glyph } from '../../../draw/figures.js';
 import { clamp } from '../../../trace/clamp.js';
-import { CAMP } from './layout.js';
+import { CAMP, tallyOffset } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle, shownOrder } from '../../../draw/values.js';
@@ -14,17 +14,12 @@ import { votesOf } from '../votes.js';
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
-const BRICKS = 16;
-/**
- * The counts of votes and queued messages are written beside the generals' camps only if the camps
- * are drawn at least at this scale.
- */
+/** The most bricks in a column. More would not fit into the room that the layout leaves. */
+const BRICKS = 7;
+/** Numbers are written beside the camps only if these have at least this scale. */
 const NUMBERS_FROM = 0.5;
-/**
- * Messages that wait for a general's messenger are drawn as scrolls, this far from the centre of
- * the camp, in px at scale 1.
- */
-const QUEUE_AT = 66;
+/** Where the scrolls lie, relative to the foot of their camp, in px at scale 1. */
+const QUEUE_AT = { x: 46, y: -40 };
 /** The box around five scrolls, at scale 1. */
 const QUEUE_BOX = Object.freeze({ x: -9, y: -32, width: 18, height: 34 });
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
@@ -39,71 +34,41 @@ export const votesPerBrick = ({ trace }) => niceStep(votesOf(trace).most / BRICK
 
 /**
  * Draws the votes that a general has counted, beside its camp: a column of bricks for each order,
- * with the numbers below.
+ * with the numbers below. Nothing is drawn before the first vote.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout
  * @param {Camp} camp
  */
-export function drawTally(pen, scene, layout, { id, x, y, side }) {
+export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
   const { values } = scene.trace.header;
   const { tally, most } = votesOf(scene.trace);
   const counts = tally(scene.now, id);
+  if (!counts.some(Boolean)) return;
   const decided = scene.index.decision(scene.now, id) !== null;
   const order = shownOrder(values);
-  const step = (BRICK.width + 4) * layout.scale;
-  const middle = x + side * CAMP.tallyOffset * layout.scale;
-  const left = middle - (step * (order.length - 1)) / 2;
-  const foot = y + 2;
-  pen
-    .move(middle - step, foot)
-    .line(middle + step, foot)
-    .paint('shelf');
+  const step = (BRICK.width + 4) * scale;
+  const middle = x + side * tallyOffset(scale);
+  const foot = y - 15;
   order.forEach((value, i) => {
-    const at = left + i * step;
+    if (counts[value] === 0) return;
+    const at = middle + (i - 0.5) * step;
     drawColumn(
       pen,
       `brick.${values[value]}`,
-      { x: at, y: foot - 1, scale: layout.scale },
+      { x: at, y: foot - 1, scale },
       counts[value] / votesPerBrick(scene),
     );
     glyph(pen, valueStyle(values[value]).shape, at, foot + 5.5, 2.8);
     pen.paint(`dot.${values[value]}`);
   });
-  const score = order.map((value) => counts[value]);
-  const width = 2 * (layout.gap - (CAMP.half + CAMP.tallyOffset) * layout.scale);
-  if (!hasNumbers(scene, layout, id, `${most} < ${most}`, width)) return;
-  drawScore(pen, { x: middle, y: foot + 20 }, score, decided);
-}
-
-/**
- * Returns true if a general's counts of votes or queued messages are written beside its camp. If
- * the numbers would touch the next camp, only a highlighted camp shows them.
- * @param {Scene} scene
- * @param {Ring} layout
- * @param {number} id
- * @param {string} text the longest text that a camp may show
- * @param {number} width the available width, in px
- * @returns {boolean}
- */
-function hasNumbers(scene, { scale }, id, text, width) {
-  return (
-    (scale >= NUMBERS_FROM && textWidth(text, TEXT_MIN, 700) <= width) ||
-    highlightOf(scene, 'node', id) !== null
-  );
-}
-
-/**
- * The width available for the name under a camp, in px. It is limited by the numbers beside the
- * name, or else by the neighbours' names.
- * @param {Scene} scene
- * @param {Ring} layout
- * @returns {number}
- */
-export function nameWidth({ trace }, { scale, gap }) {
-  if (scale < NUMBERS_FROM) return Math.max(128 * scale, 0.7 * gap);
-  const half = 11 + textWidth(String(votesOf(trace).most), TEXT_MIN, 700);
-  return Math.min(128 * scale, 2 * (CAMP.tallyOffset * scale - half));
+  // If the numbers would touch the next camp, only a highlighted camp shows them.
+  const room = 2 * (gap - CAMP.half * scale - tallyOffset(scale));
+  const fits = scale >= NUMBERS_FROM && textWidth(`${most} < ${most}`, TEXT_MIN, 700) <= room;
+  if (!fits && !highlightOf(scene, 'node', id)) return;
+  const [first, second] = order.map((value) => counts[value]);
+  const sign = !decided ? '·' : first > second ? '>' : first < second ? '<' : '=';
+  pen.text(`${first} ${sign} ${second}`, middle, foot + 20, decided ? 'count-strong' : 'count');
 }
 
 /**
@@ -113,7 +78,6 @@ export function nameWidth({ trace }, { scale, gap }) {
  * @param {number} bricks the number of bricks, which may be fractional
  */
 function drawColumn(pen, style, { x, y, scale }, bricks) {
-  if (bricks === 0) return;
   const width = BRICK.width * scale;
   const height = BRICK.height * scale;
   const step = (BRICK.height + BRICK.gap) * scale;
@@ -125,39 +89,24 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
 }
 
 /**
- * @param {Pen} pen
- * @param {{x: number, y: number}} at
- * @param {number[]} counts the counts of the two columns
- * @param {boolean} decided true to show a comparison sign between the counts
- */
-function drawScore(pen, { x, y }, [first, second], decided) {
-  const sign = !decided ? '·' : first > second ? '>' : first < second ? '<' : '=';
-  const style = decided ? 'count-strong' : 'count';
-  pen.text(String(first), x - 7, y, `${style}-end`);
-  pen.text(sign, x, y, style);
-  pen.text(String(second), x + 7, y, `${style}-start`);
-}
-
-/**
- * Draws the messages that a general has not sent yet because its messenger is away, as scrolls on
- * the side of the camp opposite the vote counts.
+ * Draws the messages that a general has not sent yet because its messenger is away, as up to five
+ * scrolls beside the flag, and the number of a longer queue.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Ring} layout
  * @param {Camp} camp
  */
-export function drawQueue(pen, scene, layout, { id, x, y, side }) {
-  const { count } = scene.index.waiting(scene.now, id);
+export function drawQueue(pen, scene, { scale }, camp) {
+  const { count } = scene.index.waiting(scene.now, camp.id);
   if (count === 0) return;
-  const at = x - side * QUEUE_AT * layout.scale;
+  const x = camp.x + QUEUE_AT.x * scale;
+  const y = camp.y + QUEUE_AT.y * scale;
   const shown = Math.min(count, 5);
-  pen.group({ x: at, y: y + 2, scale: Math.max(0.5, layout.scale) }, () =>
+  pen.group({ x, y, scale: Math.max(0.5, scale) }, () =>
     pen.cached(`queue ${shown}`, QUEUE_BOX, (pen) => drawScrolls(pen, shown)),
   );
-  const width = layout.gap - 2 * QUEUE_AT * layout.scale - 8;
-  if (hasNumbers(scene, layout, id, String(scene.index.mostHeard), width)) {
-    pen.text(String(count), at, y + 16, 'count');
-  }
+  if (count > shown && (scale >= NUMBERS_FROM || highlightOf(scene, 'node', camp.id)))
+    pen.text(String(count), x - 8 * scale, y + QUEUE_BOX.y * scale, 'count-start');
 }
 
 /**

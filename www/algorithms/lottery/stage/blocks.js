@@ -3,7 +3,7 @@
 import { glyph, mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN, pointBetween } from '../../../draw/points.js';
-import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -110,7 +110,7 @@ function connect(pen, from, to, half) {
  * any hidden blocks between them.
  * @param {Pen} pen
  * @param {Placed} tree
- * @returns {Box[]} the bounding boxes of the links
+ * @returns {Box[]} the bounding boxes of the links and of their numbers
  */
 export function drawTree(pen, tree) {
   const { chain, grid } = tree;
@@ -129,7 +129,9 @@ export function drawTree(pen, tree) {
     boxes.push(boxAround(middle, middle.x - from.x - half, Math.abs(middle.y - from.y)));
     if (hidden === 0 || earlier === null) continue;
     const x = at.x - 0.75 * grid.pitch;
-    pen.text(t('blocks-more', { count: hidden }), x, at.y - 6, 'count');
+    const more = t('blocks-more', { count: hidden });
+    pen.text(more, x, at.y - 6, 'count');
+    boxes.push(boxAround({ x, y: at.y - 11 }, textWidth(more, TEXT_MIN) / 2, 5));
   }
   for (const [position, at] of tree.blocks) {
     // If the rest of a branch is hidden, draw a dotted stub, so that the branch does not seem to
@@ -181,8 +183,10 @@ function drawBlock(pen, tree, position, at) {
  * @param {Block} [block]
  * @returns {string[]} the candidate texts for a block's second line, from long to short
  */
-function subtitlesOf({ scene }, block) {
+function subtitlesOf({ scene, grid }, block) {
   if (!block) return [t('blocks-genesis')];
+  const given = scene.names[block.miner];
+  if (given) return [fitted(given, grid.block.width, TEXT_MIN)];
   return [nodeText(scene.trace.header, block.miner), t('blocks-by', { name: String(block.miner) })];
 }
 
@@ -206,7 +210,7 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
   const watched = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
   roundedRect(pen, box, 4).paint('ground-plain');
   if (watched && isDoubleSpend(scene) && payments.length === 1) {
-    const scale = Math.min(1, box.height / 24);
+    const scale = Math.min(box.width, box.height) / 26;
     return pen.group({ y: middle, scale }, () => drawPayee(pen, watched.value === VERSION.a));
   }
   if (payments.length === 1) {

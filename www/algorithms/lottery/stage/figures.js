@@ -1,4 +1,4 @@
-// The small figures on the lottery's stage: die, pickaxe and shop.
+// The small figures on the lottery's stage: die and shop.
 
 import { roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
@@ -25,15 +25,6 @@ export function die(pen, face) {
   for (const cell of FACES[face % FACES.length])
     pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);
   pen.paint('gate');
-}
-
-/**
- * Draws a pickaxe, the symbol of a miner, at the pen's origin.
- * @param {Pen} pen
- */
-export function pickaxe(pen) {
-  pen.move(-8, 11).line(4, -7).paint('pole', { width: 2.6 });
-  pen.shape('M -10 -9 Q 8 -17 14 5 Q 5 -9 -10 -9 Z').paint('rider');
 }
 
 /**

@@ -1,5 +1,5 @@
-// The layout of the lottery's stage: the miners above, and the block tree below. In the tree, block
-// height increases from left to right, and each branch has its own horizontal lane.
+// The layout of the lottery's stage: the merchant and the block tree, and a strip of miners below
+// them. In the tree, height increases from left to right, and each branch has its own lane.
 
 import { range } from 'd3-array';
 import { clamp } from '../../../trace/clamp.js';
@@ -18,10 +18,9 @@ import { fold, lanesOf, steadyTick, treeOf } from './tree.js';
 /** @typedef {Frame<ReturnType<typeof layOut>>} LotteryFrame */
 /** @typedef {ReturnType<typeof placeTree>} Placed */
 /**
- * The arrangement of the miners. `height` is the height of their part of the stage. `panel` is the
- * space for each miner's name, dice and block: three lines, beside the miner in a ring or below it
- * in a row.
- * @typedef {{ form: 'ring' | 'row' | 'dots', nodes: Point[], r: number, height: number,
+ * The arrangement of the miners. `panel` is the space below each miner of a row: three lines for
+ * its name, dice and block.
+ * @typedef {{ form: 'row' | 'dots', nodes: Point[], r: number,
  *   panel: { width: number, line: number } }} Miners
  */
 
@@ -29,47 +28,20 @@ import { fold, lanesOf, steadyTick, treeOf } from './tree.js';
 const MINERS_MAX = 8;
 /** With more dots than this, they are arranged in a grid and their messages are not drawn. */
 const RING_DOTS_MAX = 40;
-/** The minimum stage width, in px, for a ring with panels beside the miners. */
-const RING_FROM = 540;
-/** The least height of a miner in the ring, and of the whole row, in px. */
-const MINER_HEIGHT = { ring: 64, row: 104 };
+/** From this width of the stage on, in px, the tree has more columns and longer labels. */
+const WIDE_FROM = 540;
+/** The least height of the miners' strip, in px. */
+const STRIP_MIN = 104;
+/** The fraction of the stage's height that the miners get: normally, and with a merchant. */
+const SHARE = { usual: 0.38, merchant: 0.3 };
 /**
- * The fraction of the stage's height that the miners get, above the block tree: normally, when
- * there is a merchant, and at most.
+ * Sizes in px: the height of a label line, and the long and short widths of a label after
+ * a chain tip.
  */
-const SHARE = { usual: 0.52, merchant: 0.42, most: 0.56 };
-/**
- * Sizes in px: the heights of a label line and of the merchant's row, and the long and short widths
- * of a label after a chain tip.
- */
-export const NOTE = { line: 17, merchant: 28, long: 110, short: 24 };
+export const NOTE = { line: 17, long: 110, short: 24 };
 const FIGURES_MAX = 60;
 /** How long the columns take to slide after a new block, in real milliseconds at speed 1x. */
 const SLIDE_MS = 300;
-
-/**
- * Arranges the miners in two columns that bulge outwards, so that no link passes through a miner.
- * Ids increase clockwise.
- * @param {number} count
- * @param {Size} area
- * @returns {Miners}
- */
-function inRing(count, { width, height }) {
-  const rows = Math.ceil(count / 2);
-  const line = clamp(height / rows / 3.6, 19, 27);
-  const r = 1.2 * line;
-  const panel = { width: clamp(0.17 * width, 120, 160), line };
-  const rx = width / 2 - panel.width - r - 22;
-  const ry = height / 2 - 1.5 * line - 8;
-  const nodes = range(count).map((id) => {
-    const side = id < rows ? 1 : -1;
-    const inColumn = id < rows ? rows : count - rows;
-    const down = inColumn === 1 ? 0 : (2 * (id % rows)) / (inColumn - 1) - 1;
-    const inset = rows > 2 ? 0.45 * down ** 2 : 0;
-    return { x: width / 2 + side * rx * (1 - inset), y: height / 2 + side * ry * down };
-  });
-  return { form: 'ring', nodes, r, height, panel };
-}
 
 /**
  * @param {number} count
@@ -77,12 +49,12 @@ function inRing(count, { width, height }) {
  * @returns {Miners}
  */
 function inRow(count, { width, height }) {
-  const pitch = width / count;
-  const line = clamp(height / 9, 17, 24);
-  const r = Math.min(0.36 * pitch, clamp(height / 9, 12, 26));
+  const pitch = (width - 12) / count;
+  const line = clamp(height / 8, 17, 28);
+  const r = Math.min(0.36 * pitch, clamp(height / 9, 12, 30));
   const y = height - 3 * line - r - 8;
-  const nodes = range(count).map((id) => ({ x: pitch * (id + 0.5), y }));
-  return { form: 'row', nodes, r, height, panel: { width: pitch - 4, line } };
+  const nodes = range(count).map((id) => ({ x: 6 + pitch * (id + 0.5), y }));
+  return { form: 'row', nodes, r, panel: { width: pitch - 4, line } };
 }
 
 /**
@@ -91,7 +63,7 @@ function inRow(count, { width, height }) {
  * @returns {Miners}
  */
 function asDots(count, { width, height }) {
-  const common = { form: /** @type {const} */ ('dots'), height, panel: { width: 0, line: 0 } };
+  const common = { form: /** @type {const} */ ('dots'), panel: { width: 0, line: 0 } };
   if (count > RING_DOTS_MAX) {
     const { nodes, r } = asSquares(count, { x: 10, y: 2, width: width - 20, height: height - 14 });
     return { ...common, nodes, r: 0.8 * r };
@@ -109,20 +81,6 @@ function asDots(count, { width, height }) {
 }
 
 /**
- * @param {Scene} scene
- * @param {Size} size
- */
-function arrangeMiners({ trace: { header } }, { width, height }) {
-  const count = withoutClients(header);
-  const wanted = height * (header.clients > 0 ? SHARE.merchant : SHARE.usual);
-  if (count > MINERS_MAX) return asDots(count, { width, height: 0.8 * wanted });
-  const ring = Math.max(wanted, MINER_HEIGHT.ring * Math.ceil(count / 2));
-  if (width >= RING_FROM && ring <= SHARE.most * height)
-    return inRing(count, { width, height: ring });
-  return inRow(count, { width, height: Math.max(wanted, MINER_HEIGHT.row) });
-}
-
-/**
  * The route between two miners of a row is an arc above it. A longer arc is higher.
  * @param {Point} one
  * @param {Point} other
@@ -131,10 +89,12 @@ function arrangeMiners({ trace: { header } }, { width, height }) {
 function arcRoute(one, other, { nodes, r }) {
   const y = one.y - r;
   const share = Math.abs(other.x - one.x) / (nodes[nodes.length - 1].x - nodes[0].x || 1);
-  const from = { x: one.x, y };
-  const bend = { x: (one.x + other.x) / 2, y: y - 2 * share * (y - 12) };
-  const to = { x: other.x, y };
-  return bentRoute(from, bend, to);
+  const rise = Math.sqrt(share) * (nodes[0].y - r - 8);
+  return bentRoute(
+    { x: one.x, y },
+    { x: (one.x + other.x) / 2, y: y - 2 * rise },
+    { x: other.x, y },
+  );
 }
 
 /**
@@ -143,16 +103,24 @@ function arcRoute(one, other, { nodes, r }) {
  * @param {Size} size
  */
 export function layOut(scene, size) {
-  const miners = arrangeMiners(scene, size);
-  const { form, r, height } = miners;
+  const { header } = scene.trace;
+  const count = withoutClients(header);
+  const wanted = size.height * (header.clients > 0 ? SHARE.merchant : SHARE.usual);
+  const height = Math.max(wanted, STRIP_MIN);
+  const miners = (count > MINERS_MAX ? asDots : inRow)(count, { ...size, height });
+  const { form, r } = miners;
+  const top = size.height - height;
   // The client is not drawn. Its payments come in from beyond the right edge.
-  const client = { x: size.width + 3 * r, y: height + NOTE.merchant / 2 };
-  const nodes = [...miners.nodes, ...Array(scene.trace.header.clients).fill(client)];
+  const client = { x: size.width + 3 * r, y: top };
+  const nodes = [
+    ...miners.nodes.map(({ x, y }) => ({ x, y: top + y })),
+    ...Array(header.clients).fill(client),
+  ];
   return {
     ...miners,
     size,
     nodes,
-    grid: gridOf(scene, size, height),
+    grid: gridOf(scene, { ...size, height: top }),
     outline: { x: 0, y: 0, rx: r, ry: r },
     route: cacheRoutes(nodes, (from, to) =>
       form === 'row' && from.y === to.y
@@ -168,30 +136,33 @@ export function layOut(scene, size) {
  * Computes the dimensions for drawing the block tree, such as the size of a block and the distance
  * between columns. They stay the same throughout a run.
  * @param {Scene} scene
- * @param {Size} size
- * @param {number} start the y at which the miners' part of the stage ends
+ * @param {Size} size the part of the stage above the miners
  */
-function gridOf(scene, { width, height }, start) {
+function gridOf(scene, size) {
+  const { width, height } = size;
   const { publicLanes, secret, byHeight } = lanesOf(scene.run);
-  const hasShop = ledgerOf(scene) !== null;
-  const margin = width >= RING_FROM ? 20 : 10;
-  const length = width - 2 * margin - (width >= RING_FROM ? NOTE.long : NOTE.short);
+  const isWide = width >= WIDE_FROM;
+  const margin = isWide ? 20 : 10;
+  const length = width - 2 * margin - (isWide ? NOTE.long : NOTE.short);
   // The distance between columns. A short chain gets larger blocks.
-  const pitch = clamp(length / Math.min(byHeight.size + 1, 9), 45, 140);
-  const top = start + (hasShop ? NOTE.merchant : 8);
-  const free = Math.max(20, height - top - (secret > 0 ? NOTE.line : 0));
-  const row = free / (publicLanes + secret);
+  const pitch = clamp(length / Math.min(byHeight.size + 1, isWide ? 8.5 : 6.5), 45, 130);
+  const side = 0.78 * pitch;
+  /** The height of the merchant's row. */
+  const merchant = ledgerOf(scene) ? clamp(0.17 * height, 28, isWide ? 60 : 36) : 8;
+  const free = Math.max(20, height - merchant - (secret > 0 ? NOTE.line : 0));
+  const lanes = publicLanes + secret;
+  const row = Math.min(free / lanes, side + 4 * NOTE.line);
+  const top = merchant + (free - lanes * row) / 2;
   /** The room between two lanes, for labels. */
   const between = Math.min(0.36 * row, 2 * NOTE.line);
-  const side = Math.min(0.78 * pitch, 76);
   /**
    * The y coordinate of a lane, the row in which one branch is drawn. If there are secret branches,
    * the public lanes are in reverse order, so that the main chain is next to the secret ones.
    * @param {number} lane
    */
   const y = (lane) => top + row * (0.5 + (secret > 0 ? publicLanes - 1 - lane : lane));
-  const block = { width: side, height: Math.min(row - between, Math.max(side, 46)) };
-  return { margin, pitch, block, y, capacity: Math.max(2, (length + 1) / pitch) };
+  const block = { width: side, height: Math.min(row - between, Math.max(side, 64)) };
+  return { size, merchant, margin, pitch, block, y, capacity: Math.max(2, (length + 1) / pitch) };
 }
 
 /**

@@ -14,7 +14,7 @@ import { highlightOf, isByzantine } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
 import { ledgerOf } from '../ledger.js';
 import { chipBox, drawChip, drawPayee, minerHue, stylesOf } from './blocks.js';
-import { die, DIE_SIDE, pickaxe } from './figures.js';
+import { die, DIE_SIDE } from './figures.js';
 import { chainOf } from '../chain.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -23,36 +23,28 @@ import { chainOf } from '../chain.js';
 
 /** The approximate total number of dice, shared among the miners by mining power. */
 const DICE = 10;
-/**
- * How long a throw of the dice lasts, and how long a win is shown, in real milliseconds at speed
- * 1x.
- */
+/** How long a throw of the dice lasts, in real milliseconds at speed 1x. */
 const THROW_MS = 300;
-const WIN_MS = 1500;
 
 /**
- * Draws all miners, with their panels unless they are dots.
+ * Draws all miners, with their panels unless they are dots. The newest winner has a star.
  * @param {Pen} pen
  * @param {Placed} tree
  */
 export function drawMiners(pen, tree) {
-  const { scene, mined } = tree;
+  const { scene, winner } = tree;
   const { nodes, form, r } = scene.layout;
-  const since = Math.max(0, scene.now - WIN_MS * baseSpeed(scene.trace));
-  const { ids, isHeadStart } = minersOf(scene.run);
-  const wins = mined.slice(tree.chain.countMinedUntil(since)).filter((one) => !isHeadStart(one));
-  const winners = new Set(wins.map(({ miner }) => miner));
-  for (const node of ids) {
+  for (const node of minersOf(scene.run).ids) {
     const isOnline = !scene.index.faults.offline(scene.now, node);
     const highlight = highlightOf(scene, 'node', node);
     pen.group({ opacity: isOnline ? 1 : 0.4, data: { miner: node } }, () => {
       pen.group({ ...nodes[node], data: { node } }, () => {
         if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
         drawDisc(pen, tree, node);
-        if (form === 'dots' && winners.has(node))
+        if (form === 'dots' && node === winner)
           pen.group({ x: r, y: -r / 2, scale: 0.7 }, () => die(pen, 'win'));
       });
-      if (form !== 'dots') drawPanel(pen, tree, node, winners.has(node));
+      if (form !== 'dots') drawPanel(pen, tree, node, node === winner);
     });
   }
 }
@@ -73,8 +65,7 @@ function drawDisc(pen, tree, node) {
       ? stylesOf(tree, minersOf(scene.run).tip(scene.now, node))
       : minerStyles(tree, node);
   pen.ellipse(0, 0, r).paint(plate);
-  if (form === 'ring' || (isAttacker && form === 'dots'))
-    pen.group({ scale: r / 21 }, () => (isAttacker ? mask : pickaxe)(pen));
+  if (isAttacker && form === 'dots') pen.group({ scale: r / 21 }, () => mask(pen));
   else if (r >= LABEL_RADIUS_MIN)
     textAt(pen, String(node), ORIGIN, ink, Math.max(TEXT_MIN, 0.85 * r));
   const isMerchant = ledgerOf(scene)?.shop === node;
@@ -95,15 +86,11 @@ function minerStyles(tree, node) {
  * The box of a miner's panel.
  * @param {LotteryFrame['layout']} layout
  * @param {number} node
- * @returns {Box & { align: number }} `align` is the text alignment, from 0 (left) to 1 (right)
+ * @returns {Box}
  */
-export function panelBox({ form, nodes, r, size, panel: { width, line } }, node) {
+export function panelBox({ nodes, r, panel: { width, line } }, node) {
   const { x, y } = nodes[node];
-  const height = 3 * line;
-  if (form === 'row') return { x: x - width / 2, y: y + r + 4, width, height, align: 0.5 };
-  const isLeft = x < size.width / 2;
-  const left = isLeft ? x - r - 14 - width : x + r + 14;
-  return { x: left, y: y - height / 2, width, height, align: Number(isLeft) };
+  return { x: x - width / 2, y: y + r + 4, width, height: 3 * line };
 }
 
 /**
@@ -119,25 +106,23 @@ function drawPanel(pen, tree, node, hasWon) {
   const panel = panelBox(layout, node);
   const { line } = layout.panel;
   /**
-   * The left end of a panel line with the given width, according to the panel's alignment.
+   * The left end of a centred panel line with the given width.
    * @param {number} row
    * @param {number} width
    */
   const startOf = (row, width) => ({
-    x: panel.x + panel.align * (panel.width - width),
+    x: panel.x + (panel.width - width) / 2,
     y: panel.y + line * (row + 0.5),
   });
 
   const size = Math.max(TEXT_MIN, Math.min(0.55 * line, panel.width / 10));
   const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
   const name = scene.names[node] || capitalize(nodeText(scene.trace.header, node));
-  const room = panel.width - textWidth(` · ${percent}`, size, 700);
-  // In a row, the name is omitted if it does not fit, because the disc already shows the id.
-  const hasName = layout.form === 'ring' || textWidth(name, size, 700) <= room;
-  const title = hasName ? `${fitted(name, room, size, 700)} · ${percent}` : percent;
-  const titleWidth = textWidth(title, size, 700);
-  const { x, y } = startOf(0, titleWidth);
-  pen.text(title, x + titleWidth / 2, y + 0.36 * size, minerStyles(tree, node).ink, { size });
+  const full = `${name} · ${percent}`;
+  // Where only one part fits, the disc shows the id in any case, and the dice show the power.
+  const short = scene.names[node] ? fitted(name, panel.width, size, 700) : percent;
+  const title = textWidth(full, size, 700) <= panel.width ? full : short;
+  textAt(pen, title, startOf(0, 0), minerStyles(tree, node).ink, size);
   if (!isMining(now, node)) return;
 
   const count = Math.max(1, Math.round(DICE * share(now, node)));

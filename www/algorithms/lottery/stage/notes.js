@@ -32,12 +32,11 @@ const CONFIRMATION = 8;
  * @param {Box[]} links the boxes of the links between blocks, which labels must not cross
  */
 export function drawNotes(pen, tree, links) {
-  const { scene, purchase, grid, blocks, teams, lanes } = tree;
-  const { size, height } = scene.layout;
+  const { purchase, grid, blocks, teams, lanes } = tree;
+  const { size } = grid;
   const boxOf = (/** @type {Point} */ at) =>
     boxAround(at, grid.block.width / 2, grid.block.height / 2);
   const taken = [
-    { x: 0, y: 0, width: size.width, height },
     ...links,
     ...Array.from(blocks.values(), boxOf),
     ...(purchase ? drawConfirmations(pen, tree, purchase) : []),
@@ -50,12 +49,11 @@ export function drawNotes(pen, tree, links) {
     const label = placeLabel(candidates, taken, size);
     if (label) pen.text(label.text, label.x, label.y + TEXT_MIN - 1, style, { size: TEXT_SIZE });
   }
-  if (purchase) drawMerchant(pen, tree, purchase, write);
+  if (purchase) taken.push(drawMerchant(pen, tree, purchase));
   if (lanes.secret > 0)
-    writeLine(write, attackerTexts(tree), 'remark-attacker', {
-      x: grid.margin,
-      y: size.height - NOTE.line,
-    });
+    write(attackerTexts(tree), 'remark-attacker', (width) => [
+      { x: grid.margin, y: size.height - NOTE.line, width, height: TEXT_MIN },
+    ]);
   for (const { tip, share } of teams) {
     const at = blocks.get(tip);
     if (!at) continue;
@@ -73,15 +71,6 @@ export function drawNotes(pen, tree, links) {
   }
   if (purchase) drawDoubleSpend(pen, tree, purchase, write);
 }
-
-/**
- * @param {Write} write
- * @param {string[]} texts from long to short
- * @param {string} style
- * @param {Point} at the upper left corner
- */
-const writeLine = (write, texts, style, at) =>
-  write(texts, style, (width) => [{ ...at, width, height: TEXT_MIN }]);
 
 /**
  * The label about the attacker: the lead of the secret chain over the public one (if there is only
@@ -134,12 +123,13 @@ export function drawConfirmation(pen, count) {
 }
 
 /**
+ * Draws the shop and the state of its payment, above the tree.
  * @param {Pen} pen
  * @param {Placed} tree
  * @param {Purchase} purchase
- * @param {Write} write
+ * @returns {Box} the merchant's row
  */
-function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
+function drawMerchant(pen, { grid, scene, chain }, { entry }) {
   const { payment, shipped, unpaid, isDiverted, depth } = entry;
   const { payments } = queriesOf(scene);
   const ledger = ledgerOf(scene);
@@ -153,14 +143,18 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }, write) {
   const atShipment = shipped && chain.depthIn(payment.id, shipped.head)?.depth;
   const args = { depth, confirmations: atShipment ?? ledger?.confirmations };
   const short = t(`blocks-merchant-${state}.short`, args);
-  const top = scene.layout.height;
-  pen.group({ x: grid.margin + 13, y: top + NOTE.merchant - 2, scale: 0.5 }, () => shop(pen));
-  writeLine(
-    write,
-    [name + t(`blocks-merchant-${state}`, args), name + short, short],
-    unpaid ? 'remark-attacker' : 'remark-merchant',
-    { x: grid.margin + 34, y: top + 8 },
+  const { margin, merchant: height } = grid;
+  const { width } = grid.size;
+  pen.group({ x: margin + 0.45 * height, y: height - 2, scale: height / 58 }, () => shop(pen));
+  const x = margin + 1.1 * height;
+  const size = Math.max(TEXT_SIZE, 0.28 * height);
+  const text = [name + t(`blocks-merchant-${state}`, args), name + short].find(
+    (one) => x + textWidth(one, size, 600) <= width,
   );
+  pen.text(text ?? short, x, 0.7 * height, unpaid ? 'remark-attacker' : 'remark-merchant', {
+    size,
+  });
+  return { x: 0, y: 0, width, height };
 }
 
 /**
@@ -189,6 +183,14 @@ function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, 
     .move(from.x, from.y + half)
     .line(to.x, to.y - half)
     .paint('same-coin');
-  const at = { x: Math.max(from.x, to.x) + 4, y: (from.y + to.y - TEXT_MIN) / 2 };
-  writeLine(write, [t('blocks-twice')], 'same-coin-text', at);
+  const y = (from.y + to.y - TEXT_MIN) / 2;
+  // Beside the line, or else across it.
+  write([t('blocks-twice')], 'same-coin-text', (width) =>
+    [Math.max(from.x, to.x) + 4, (from.x + to.x - width) / 2].map((x) => ({
+      x,
+      y,
+      width,
+      height: TEXT_MIN,
+    })),
+  );
 }

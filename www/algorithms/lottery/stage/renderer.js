@@ -1,17 +1,16 @@
-// The stage of a lottery: the miners with the blocks that travel between them, and below them the
-// tree of all blocks.
+// The stage of a lottery: the merchant and the tree of all blocks, and below them the miners with
+// the blocks that travel between them.
 
 import { along } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { edgesOf } from '../../../trace/run.js';
 import { entry } from '../../../views/stage/legend.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
+import { VERSION } from '../../gossip/payments.js';
 import { drawUndelivered } from '../../gossip/stage/links.js';
-import { ledgerOf } from '../ledger.js';
 import { drawPayee, drawTree, isDoubleSpend } from './blocks.js';
 import { blocksInTransit } from './blocks-in-transit.js';
 import { die } from './figures.js';
@@ -37,11 +36,6 @@ export const lottery = {
     ]),
   ...blocksInTransit,
   drawBackground(pen, frame) {
-    const { grid, size, height } = frame.layout;
-    pen
-      .move(grid.margin, height)
-      .line(size.width - grid.margin, height)
-      .paint('ring');
     const links = drawTree(pen, placeTree(frame));
     if (frame.hasAnswers) drawNotes(pen, placeTree(frame), links);
   },
@@ -69,24 +63,33 @@ function targetAt(frame, x, y) {
 }
 
 /**
+ * Draws the links between the miners, unless each miner is linked to every other.
  * @param {Pen} pen
  * @param {LotteryFrame} frame
  */
 function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
   const { ids } = minersOf(run);
-  const links = edgesOf(header).filter((ends) => ends.every((end) => end < ids.length));
-  if (links.length > LINKS_MAX) return;
+  const links = header.edges.filter((ends) => ends.every((end) => end < ids.length));
+  const isComplete = 2 * links.length === ids.length * (ids.length - 1);
+  if (isComplete || links.length > LINKS_MAX) return;
   for (const [one, other] of links)
     if (!index.faults.isCut(now, one, other)) along(pen, layout.route(one, other));
   pen.paint('link');
 }
 
-/** @param {LotteryFrame} frame */
+/**
+ * The legend grows with the tree: a symbol is explained once a block has it.
+ * @param {LotteryFrame} frame
+ */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
-  const hasShop = frame.hasAnswers && ledgerOf(frame) !== null;
-  const hasForks = frame.hasAnswers && frame.run.report.measures.forks > 0;
-  const hasSecrets = minersOf(frame.run).secrets.size > 0;
+  const { mined, teams, winner, purchase, isStale } = placeTree(frame);
+  const { secrets } = minersOf(frame.run);
+  const hasStale =
+    frame.run.report.measures.forks > 0 && mined.findLast(({ position }) => isStale(position));
+  const isPaid = (/** @type {number} */ version) =>
+    isDoubleSpend(frame) &&
+    mined.some(({ payments }) => payments.length === 1 && payments[0].value === version);
   /**
    * @param {string} name
    * @param {(pen: Pen) => void} draw
@@ -99,16 +102,17 @@ function legend(frame) {
   const block = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     roundedRect(pen, boxAround(ORIGIN, 9), 3).paint(style);
   const entries = [
-    symbol('win', (pen) => die(pen, 'win')),
     form === 'dots'
       ? symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g'))
-      : symbol('dice', (pen) => die(pen, 2), true),
-    hasSecrets && symbol('secret', block('block-secret')),
-    hasForks && symbol('stale', block('block-stale')),
-    isDoubleSpend(frame) && symbol('merchant', (pen) => drawPayee(pen, true)),
-    isDoubleSpend(frame) && symbol('attacker', (pen) => drawPayee(pen, false)),
-    hasShop &&
+      : teams.length > 0 && symbol('dice', (pen) => die(pen, 2), true),
+    secrets.size > 0 && symbol('secret', block('block-secret')),
+    winner !== undefined && symbol('win', (pen) => die(pen, 'win')),
+    isPaid(VERSION.b) && symbol('attacker', (pen) => drawPayee(pen, false)),
+    isPaid(VERSION.a) && symbol('merchant', (pen) => drawPayee(pen, true)),
+    frame.hasAnswers &&
+      purchase?.block != null &&
       entry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1), { width: 14 }),
+    hasStale && symbol('stale', block('block-stale')),
   ];
   return {
     entries,

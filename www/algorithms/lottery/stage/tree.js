@@ -108,7 +108,7 @@ export function treeOf(scene) {
   const lanes = lanesOf(scene.run);
   const mined = chain.blocks.slice(0, chain.countMinedUntil(scene.now));
   const teams = teamsOf(scene);
-  const { isSecret, publicTip } = minersOf(scene.run);
+  const { isSecret, isHeadStart, publicTip } = minersOf(scene.run);
   const best = publicTip(scene.now);
   const tips = [...teams.map(({ tip }) => tip), best];
   const purchase = purchaseOf(scene);
@@ -120,8 +120,10 @@ export function treeOf(scene) {
     teams,
     purchase,
     best,
+    /** The miner that has won the latest draw since the start, if any. */
+    winner: mined.findLast((block) => block.tick > 0 && !isHeadStart(block))?.miner,
     /** The blocks that must stay visible, the most important first. */
-    pinned: [...tips, ...pinnedBlocks(scene, purchase), highest],
+    pinned: [tips[0], purchase?.block ?? best, ...tips, ...pinnedBlocks(scene, purchase), highest],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
       scene.hasAnswers &&
@@ -173,7 +175,7 @@ function purchaseOf(scene) {
 }
 
 /**
- * The blocks to keep visible: those with the two versions of the merchant's payment, the tips of
+ * More blocks to keep visible: that with the rival version of the merchant's payment, the tips of
  * the payment's branch and of the branch that replaced it, and the tip of the last long orphaned
  * branch.
  * @param {Scene} scene
@@ -185,7 +187,7 @@ function pinnedBlocks(scene, purchase) {
   const rival =
     purchase && placements(purchase.entry.payment.id).find(({ value }) => value === VERSION.b);
   const winner = reorganisations.find(({ old }) => old === purchase?.end);
-  const blocks = [purchase?.block, rival?.block, purchase?.end, winner?.head, deep?.old];
+  const blocks = [rival?.block, purchase?.end, winner?.head, deep?.old];
   return blocks.flatMap((one) => one ?? []);
 }
 

@@ -9,7 +9,7 @@ import { t, tFor } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
 import { literalOf, runningHonest } from '../../../trace/votes.js';
 import { entry } from '../legend.js';
-import { faultOf } from '../scene.js';
+import { faultOf, isCrashed } from '../scene.js';
 import { layOut } from './layout.js';
 import { drawCheck, drawMasked, drawNodes, heldBy } from './nodes.js';
 import { countValues, drawTally, segmentsOf } from './tally.js';
@@ -108,7 +108,7 @@ function legend(frame) {
   const byzantine = (pen) => drawMasked(pen, 9);
   const entries = [
     faults.includes('byzantine') && entry(tFor(trace.header, 'stage-byzantine'), byzantine),
-    faults.includes('crash') &&
+    trace.header.faulty.some((id) => faultOf(frame, id) === 'crash' && !isCrashed(frame, id)) &&
       !layout.nodesOnly &&
       entry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),
     index.votes.correct.some((id) => index.decidedAt(id) !== null) &&

@@ -102,6 +102,7 @@ export const oracles = [
     for (const node of new Set(marks.map(({ data }) => data.tally))) {
       const own = marks.filter(({ data }) => data.tally === node);
       const [a, r] = reportsOf(run, tick, node).tally;
+      expect(a + r > 0, true, `the empty tally of general ${node}`);
       const sign = decisionOf(run, tick, node) ? '<=>'[Math.sign(a - r) + 1] : '·';
       const texts = own.flatMap(({ text }) => text ?? []);
       if (texts.length > 0) expect(texts.join(' '), `${a} ${sign} ${r}`, `general ${node}`);
@@ -115,7 +116,7 @@ export const oracles = [
     }
   }),
   fact('scrolls are the messages that wait for a messenger', ({ pictures, tick }, run, expect) => {
-    const marks = take(pictures.stage, /^(scroll|count)$/, ({ data }) => 'queue' in data);
+    const marks = take(pictures.stage, /^(scroll|count-start)$/, ({ data }) => 'queue' in data);
     for (const node of new Set(marks.map(({ data }) => data.queue))) {
       const own = marks.filter(({ data }) => data.queue === node);
       const count = queueOf(run, tick, node);
@@ -145,22 +146,22 @@ export const oracles = [
   fact(
     'the armies of the loyal generals march at the end, by their decisions',
     ({ pictures, nodes, tick }, run, expect) => {
-      const marches = take(pictures.stage, /^march\./);
-      const soldiers = take(pictures.stage, /^army/);
-      if (marches.length === 0) return expect(soldiers, []);
+      const marks = take(pictures.stage, /^army/);
+      if (marks.length === 0) return;
       const expected = run.correct.flatMap((node) => {
         const value = node === COMMANDER ? orderOf(run) : decisionOf(run, tick, node);
         return value ? `${node} ${value}` : [];
       });
       expect(tick, run.end);
-      expect(
-        marches.map((mark) => `${nearest(nodes, mark.points[0])} ${colourOf(mark)}`),
-        expected,
-      );
-      expect(
-        valueIn(soldiers.map((mark) => ({ ...mark, text: mark.text?.[0] }))),
-        valueIn(marches),
-      );
+      const armies = [...new Set(marks.map(({ data }) => data.army))].map((node) => {
+        const own = marks.filter(({ data }) => data.army === node);
+        const value = valueIn(own.map((mark) => ({ ...mark, text: mark.text?.[0] })));
+        // Like a camp, an army is where it touches the ground: between its two middle soldiers.
+        const [one, other] = own.slice(1).map(({ points }) => points[0]);
+        const middle = { x: (one.x + other.x) / 2, y: one.y };
+        return `${nearest(nodes, middle)} ${value}`;
+      });
+      expect(armies, expected);
     },
   ),
   fact(

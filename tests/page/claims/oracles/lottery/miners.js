@@ -98,19 +98,20 @@ const miners = [
     }
   }),
 
-  fact('the stars are at the latest winners', (moment, run, expect) => {
+  fact('only the newest winner has a star', (moment, run, expect) => {
     const { mined, isWon, mining } = lotteryOf(run);
     const { tick } = moment;
     const wins = mined(tick).filter((block) => block.tick > 0 && isWon(block));
-    const lastWin = (/** @type {number} */ node) =>
-      wins.findLast(({ miner }) => miner === node)?.tick ?? -1;
+    // A slot can have several winners, and any of them is the newest.
+    const newest = wins.filter((one) => one.tick === wins.at(-1)?.tick).map(({ miner }) => miner);
     const starred = run.nodes.filter((node) =>
       has(Object.values(marksOf(moment, node)).flat(), 'die-won'),
     );
-    const since = Math.min(tick, ...starred.map(lastWin));
-    expect(since >= 0, true, 'a star without a win');
-    for (const node of mining(tick))
-      expect(starred.includes(node), lastWin(node) >= since, `miner ${node}`);
+    // A miner that has stopped has no dice in its panel.
+    const candidates = run.nodes.length > PANELS_MAX ? run.nodes : mining(tick);
+    expect(starred, starred.filter((node) => newest.includes(node)).slice(0, 1));
+    if (newest.every((node) => candidates.includes(node)))
+      expect(starred.length > 0, newest.length > 0, 'a star');
   }),
 ];
 
@@ -157,7 +158,7 @@ const messages = [
 
 const legend = [
   ...labels(
-    'has just won',
+    'newest winner',
     'more power, more dice',
     'a miner, in the colour of its branch',
     '[secret|stale|confirmation]',

@@ -253,6 +253,21 @@ const payments = [
   }),
   ...labels('same coin'),
 
+  fact(
+    'a run in which the merchant loses ends with the reversed payment in view',
+    (moment, run, expect) => {
+      const { isUnpaid } = lotteryOf(run);
+      if (moment.tick < run.end) return;
+      const lost = purchasesIn(moment, run).filter((id) => isUnpaid(run.end, id));
+      if (lost.length === 0) return;
+      const shown = drawnBlocks(moment, run).flatMap(({ block }) => block.payments);
+      expect(
+        shown.some(([id, version]) => lost.includes(id) && version === 'a'),
+        true,
+      );
+    },
+  ),
+
   ofPurchase(
     'The merchant waits[ for {number} confirmation[s|], has {number}|: {number} of {number}]',
     ({ run, lottery, tick }, id, needed, depth, shortDepth, shortNeeded) =>

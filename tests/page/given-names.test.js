@@ -1,0 +1,50 @@
+// With `names`, the pictures call a node by its name instead of its id.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { marksOf, open } from './claims/observe.js';
+import { draw, sceneAt } from './support/stage.js';
+import { load } from './support/store.js';
+import { drawFrame } from '../../www/views/stage/frame.js';
+
+const NAMES = ['Ann', 'Bob', 'Cleo', 'Dora'];
+
+/** @param {string} keys */
+function lastMoment(keys) {
+  const scenario = `v=2&alg=${keys}&n=4&names=${NAMES}`;
+  const tick = load(scenario).trace.header.ticks;
+  return open(scenario)({ tick, selection: null, size: 0, nodes: [], messages: [], rows: [] });
+}
+
+/** @type {(marks: ReturnType<typeof marksOf>, style: RegExp) => string[]} */
+const textsOf = (marks, style) =>
+  [...new Set(marks.flatMap((mark) => (style.test(mark.style) && mark.text) || []))].sort();
+
+test('the space-time diagram names its lifelines, downward and sideways', () => {
+  for (const keys of ['om', 'neighbours&graph=ring&rounds=1', 'lottery&blocks=2&client=none']) {
+    const { pictures, figure } = lastMoment(keys);
+    for (const marks of [pictures.spacetime, figure])
+      assert.deepEqual(textsOf(marks, /^node-text/), NAMES, keys);
+  }
+});
+
+test('the execution graph and the tree of reports show the first letters', () => {
+  const { diagram, tree } = lastMoment('om&m=2&t=0').pictures;
+  assert.deepEqual(
+    textsOf(diagram, /^graph-name/).filter(({ length }) => length <= 2),
+    ['An', 'Bo', 'Cl', 'Do'],
+  );
+  assert.deepEqual(textsOf(tree, /^twig/), ['An', 'Cl', 'Do']);
+});
+
+test('blocks and miners have names on a phone too', () => {
+  const run = load(`v=2&alg=lottery&n=4&client=none&names=${NAMES}`);
+  const frame = draw(sceneAt(run, { now: run.trace.header.ticks }), { width: 390, height: 500 });
+  const marks = marksOf((pen) => drawFrame(pen, frame));
+  for (const key of ['block', 'miner']) {
+    for (const id of new Set(marks.flatMap(({ data }) => data[key] ?? []))) {
+      const texts = marks.filter(({ data }) => data[key] === id).map(({ text }) => text);
+      assert.match(texts.join(''), new RegExp(NAMES.join('|')), `${key} ${id}`);
+    }
+  }
+});
