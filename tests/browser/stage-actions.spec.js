@@ -144,7 +144,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await page.getByLabel('Attacker').selectOption('private');
       await addressHas(page, 'strategy=private');
       await addressHas(page, 'power=40,30,20,10');
-      await reader.slide(page.getByRole('slider', { name: 'Its power' }), 2);
+      await reader.slide(page.getByRole('slider', { name: 'Attacker’s power' }), 2);
       await addressHas(page, 'power=21.778,16.333,10.889,51');
     });
 

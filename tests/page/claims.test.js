@@ -134,6 +134,11 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
   ['offline generals', generals, 'om&n=6&faulty=4&strategy=equivocate&churn=0.3&seed=8', 55_000],
   ['late orders', generals, 'om&n=3&m=1&schedule=crash-0-at-0ms,restart-0-at-50ms', 55_000],
   ['a second traitor', generals, 'om&n=4&t=1&schedule=corrupt-0-at-1ms'],
+  [
+    'an attacker that crashes before its head start',
+    lottery,
+    'lottery&n=4&strategy=private&blocks=4&faulty=0&network=p2psimpy&graph=complete&schedule=crash-0-to-1-msg-1',
+  ],
   ['a run that begins with a pause', lottery, 'lottery&n=2&blocks=2'],
   [
     'a pool without power whose miner leaves',

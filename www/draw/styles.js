@@ -125,8 +125,7 @@ const TABLE = {
   note: { fill: 'ink-2' },
   // Styles for annotations on the stage.
   remark: { fill: 'ink-2', size: 13, halo: 'paper' },
-  'remark-attacker': { fill: 'violated', size: 14, weight: 650, halo: 'paper' },
-  'remark-merchant': { fill: 'held', size: 14, weight: 650, halo: 'paper' },
+  'remark-strong': { fill: 'ink', size: 14, weight: 650, halo: 'paper' },
   // The style for speech bubbles.
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
   // Styles for the space-time diagram.

@@ -47,7 +47,7 @@ param-lottery-strategy = Angreifer
     .withhold = behält seine Blöcke
     .silent = schweigt
     .honest = schürft ehrlich
-control-power = Seine Leistung
+control-power = Angreiferleistung
 control-block-time = Zeit für einen Block
 control-confirmations = Bestätigungen
 

@@ -46,7 +46,7 @@ param-lottery-strategy = Attacker
     .withhold = keeps its blocks
     .silent = stays silent
     .honest = mines honestly
-control-power = Its power
+control-power = Attacker’s power
 control-block-time = Time for a block
 control-confirmations = Confirmations
 

@@ -43,7 +43,9 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const secrets = new Map();
   table.block.forEach((id, row) => {
     const published = trace.messages.queued[table.message[row]] ?? Infinity;
-    secrets.set(Number(positionOf(id)), published);
+    // A miner that crashes while it sends does not get to record the block of its head start.
+    const position = positionOf(id);
+    if (position !== null) secrets.set(position, published);
   });
   // An attacker that becomes honest mines on its secret chain, and its new blocks are part of it.
   for (const { position, parent, tick } of chain.blocks) {

@@ -338,7 +338,8 @@ function drawEnding(pen, scene, { nodes, cell, left, top }, rounds) {
     .line(x + 6, to - 2)
     .line(x, to - 2)
     .paint('route-strong');
-  const style = id === 'agreement' ? 'remark-merchant' : 'remark-attacker';
   const at = { x: left, y: to + 15 };
-  pen.group({ ...at, data: { ending: id } }, () => pen.text(t(`neighbours-${id}`), 0, 0, style));
+  pen.group({ ...at, data: { ending: id } }, () =>
+    pen.text(t(`neighbours-${id}`), 0, 0, 'remark-strong'),
+  );
 }

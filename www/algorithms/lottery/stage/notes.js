@@ -51,7 +51,7 @@ export function drawNotes(pen, tree, links) {
   }
   if (purchase) taken.push(drawMerchant(pen, tree, purchase));
   if (lanes.secret > 0)
-    write(attackerTexts(tree), 'remark-attacker', (width) => [
+    write(attackerTexts(tree), 'remark-strong', (width) => [
       { x: grid.margin, y: size.height - NOTE.line, width, height: TEXT_MIN },
     ]);
   for (const { tip, share } of teams) {
@@ -151,9 +151,7 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }) {
   const text = [name + t(`blocks-merchant-${state}`, args), name + short].find(
     (one) => x + textWidth(one, size, 600) <= width,
   );
-  pen.text(text ?? short, x, 0.7 * height, unpaid ? 'remark-attacker' : 'remark-merchant', {
-    size,
-  });
+  pen.text(text ?? short, x, 0.7 * height, 'remark-strong', { size });
   return { x: 0, y: 0, width, height };
 }
 

@@ -156,7 +156,11 @@ export const oracles = [
   cells,
   bands,
   fact('the table is headed “Agreement” only once the nodes agree', (moment, run, expect) => {
-    const titles = take(Object.values(moment.pictures).flat(), /^remark-merchant$/);
+    const titles = take(
+      Object.values(moment.pictures).flat(),
+      /^remark-strong$/,
+      ({ text }) => text === 'Agreement',
+    );
     for (const { text } of titles)
       expect([text, moment.tick, distinctAtEnd(run, run.correct)], ['Agreement', run.end, 1]);
   }),
