@@ -72,7 +72,7 @@ test('notes with eight frames print eight pictures without scrolling, and no but
     await expect(frame.locator('body')).toHaveAttribute('data-printed', 'true');
   await page.emulateMedia({ media: 'print' });
   for (const frame of frames) {
-    await expect(frame.locator('.narration')).toHaveText(/\w\./);
+    await expect(frame.locator('.narration')).toHaveText(/\w[.?]/);
     await expect(frame.locator('button:visible:not(.verdict-row *)')).toHaveCount(0);
   }
 });

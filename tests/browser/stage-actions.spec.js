@@ -131,7 +131,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await expect(sentence).toHaveText('Miners 0 and 1 are separated from all others.');
       await expect(page.locator('.node-choice')).toHaveValue('0');
       await page.locator('.track').press('End');
-      await expect(sentence).toContainText('at most 2 share a chain');
+      await expect(sentence).toContainText('The chains differ');
       await reader.press(action('Heal now'));
       await expect(page).toHaveURL(/isolate-0-1-at-0ms,heal-at-[1-9]/);
       await page.locator('.track').press('End');
@@ -141,7 +141,7 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       );
 
       // Two clicks with the mouse.
-      await page.getByLabel('Attacker').selectOption('private');
+      await page.getByLabel('Attacker', { exact: true }).selectOption('private');
       await addressHas(page, 'strategy=private');
       await addressHas(page, 'power=40,30,20,10');
       await reader.slide(page.getByRole('slider', { name: 'Attacker’s power' }), 2);

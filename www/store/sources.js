@@ -28,8 +28,8 @@
 
 /**
  * After any edit, the run plays from the moment at which the edit takes effect. If the user prefers
- * reduced motion, the run pauses there instead, except in a lesson, which has no timeline on small
- * screens.
+ * reduced motion, the run pauses there instead, except in a lesson, whose task waits for the
+ * run's end.
  * @type {Source['start']}
  */
 const fromChange = ({ edit, reducesMotion }, { lesson }) => ({

@@ -16,7 +16,7 @@ export const TRANSIT_MS = 1200;
 /** Playback is never so slow that a message takes longer than this. */
 const LONG_TRANSIT_MS = 3600;
 /** The playing time of a run at its base speed, before any part of it is fast-forwarded. */
-const BASE_MS = { min: 6000, max: 90_000 };
+const BASE_MS = { min: 8000, max: 90_000 };
 /** The longest playing time of a run, unless it is a program with timers. */
 const WHOLE_MS = 24_000;
 /** How long a headline stays. Playback slows down to keep the Story's entries this far apart. */

@@ -62,7 +62,7 @@ test('a goal is reached with the keyboard, and the next visit continues after it
   await toEnd(page);
   await expect(outcomeOf(page)).toContainText('Four generals tolerate one traitor');
   await lesson.locator('[data-step=n-less]').click();
-  await expect(outcomeOf(page)).toContainText('Not yet');
+  await expect(outcomeOf(page)).toContainText('Not yet. Keep trying.');
 
   await lesson.locator('[data-action=lesson-next]').click();
   await expect(lesson.getByRole('heading')).toBeFocused();
@@ -279,6 +279,7 @@ test('the reader lets two proposers of Paxos outbid each other', async ({ page }
   await page.locator('[data-timeout="0"]').click();
   await page.locator('[data-action="to-end"]').click();
   await expect(page.locator('.outcome')).toContainText('Goal reached');
+  await expect(page.locator('[data-timeout="0"]:disabled')).toContainText('run is over');
 });
 
 test('on a phone, a step turns to the inbox, or to the world that fails', async ({ page }) => {

@@ -8,6 +8,7 @@ import { minersOf } from '../../../www/algorithms/lottery/miners.js';
 import { placeTree } from '../../../www/algorithms/lottery/stage/layout.js';
 import { drawFrame, hitTest } from '../../../www/views/stage/frame.js';
 import { marksOf } from '../claims/observe.js';
+import { lessonOf } from '../support/lessons.js';
 import { scenarios } from '../support/scenarios.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
@@ -135,5 +136,15 @@ test('no share crosses the link to the attacker’s first block', () => {
     assert.equal(shares.length, 2, `at a height of ${height}`);
     for (const { text = '', x, y } of shares)
       assert.ok(!overlap(link, { x, y: y - 11, width: textWidth(text, 13), height: 12 }), text);
+  }
+});
+
+test('the lesson asks about no more blocks than its stage shows', () => {
+  const numbers = 'no one two three four five six seven eight nine ten'.split(' ');
+  for (const { scenario, question } of lessonOf('lottery').steps) {
+    const run = load(scenario);
+    const { blocks } = placeTree(draw(sceneAt(run, { now: run.trace.header.ticks }), SIZES[0]));
+    for (const [words, count] of JSON.stringify(question ?? '').matchAll(/(\w+) blocks/g))
+      assert.ok((Number(count) || numbers.indexOf(count.toLowerCase())) < blocks.size, words);
   }
 });

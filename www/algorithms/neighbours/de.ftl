@@ -5,7 +5,7 @@ runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
 runs-setting-values = Werte
 runs-setting-shares = Anteil von A am Anfang
 runs-setting-liars = Lügner
-runs-setting-degree = Nachbarn
+runs-setting-degree = zufällige Nachbarn
 runs-fact-winner = der häufigste Wert am Ende
     .is = { $value } ist am Ende der häufigste Wert
     .is-vacuous = mehrere Werte sind am Ende gleich häufig
@@ -153,7 +153,11 @@ story-votes = In Runde { $round } halten { story-running } { $counts }{ story-vo
         }
 story-values = { $size } verschiedene Werte
 votes-story-wrong =
-    .convergence = Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
+    .convergence =
+        { $end ->
+            [cycle] Die Knoten stecken fest und werden sich nie einig.
+           *[other] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
+        }
 ben-or-story-votes = Jetzt halten { story-running } { $counts }{ story-votes.decided }
 votes-event-unanimous =
     Nach Runde { $round } sah ein Beobachter Einigkeit über { $value }. Er sagte es keinem Knoten.

@@ -13,6 +13,7 @@ import { invitesActions } from '../../store/lesson-state.js';
 import { sameTarget } from '../../store/state.js';
 import { valueNames } from '../../trace/votes.js';
 import { button } from '../../ui/buttons.js';
+import { withNote } from '../../ui/fault-menus.js';
 import { namesIn, nodeName } from '../../ui/names.js';
 import { cancelOnEscape, defineView, pointIn, roomOf } from '../../ui/view.js';
 import { frameOf, hitTest, layOut, nearest } from '../../views/stage/frame.js';
@@ -174,7 +175,12 @@ function removeButton(run, commands, ends) {
   const [from, to] = ends.map((id) => nodeName(namesIn(run.trace.header), id));
   const remove = () =>
     commands.editRun((moment) => (moment.run === run ? toggleEdges(moment, ends) : null));
-  return button('remove-edge', t('neighbours-remove-edge', { from, to }), remove, 'primary');
+  return button(
+    'remove-edge',
+    withNote(t('neighbours-remove-edge', { from, to }), 'start'),
+    remove,
+    'primary',
+  );
 }
 
 /** @type {import('../../store/algorithm-ui.js').View} */

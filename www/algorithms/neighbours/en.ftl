@@ -5,7 +5,7 @@ runs-question-votes = How many rounds do the nodes need to agree?
 runs-setting-values = values
 runs-setting-shares = starting share of A
 runs-setting-liars = liars
-runs-setting-degree = neighbours
+runs-setting-degree = random neighbours
 runs-fact-winner = the most common value at the end
     .is = { $value } is the most common value at the end
     .is-vacuous = several values are equally common at the end
@@ -163,7 +163,11 @@ story-votes = In round { $round }, { story-running } hold { $counts }{ story-vot
         }
 story-values = { $size } different values
 votes-story-wrong =
-    .convergence = After { story-rounds }, the nodes still disagree.
+    .convergence =
+        { $end ->
+            [cycle] The nodes are stuck, and will never agree.
+           *[other] After { story-rounds }, the nodes still disagree.
+        }
 ben-or-story-votes = Now { story-running } hold { $counts }{ story-votes.decided }
 votes-event-unanimous =
     After round { $round }, an observer saw agreement on { $value }. It told no node.

@@ -59,7 +59,7 @@ comparison-not-shared = Der erste der beiden Läufe ist nicht der, der geteilt w
 ## Runs side by side
 
 worlds-number = Welt { $world }
-worlds-moment = Du siehst alle Welten im selben Moment.
+worlds-moment = Alle Welten laufen gleichzeitig.
 worlds-end = Die Läufe sind zu Ende.
 worlds-violated = Welt { $world }: { $label }.
 worlds-verdict =

@@ -59,7 +59,7 @@ comparison-not-shared = The first of the two runs is not the one that was shared
 ## Runs side by side
 
 worlds-number = World { $world }
-worlds-moment = All worlds are shown at the same moment.
+worlds-moment = All worlds run at the same time.
 worlds-end = The runs have ended.
 worlds-violated = World { $world }: { $label }.
 worlds-verdict =

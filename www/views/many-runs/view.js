@@ -85,7 +85,7 @@ function selects(offer, valid, { show, keys }, choose) {
   return html`<div class="runs-choices">
     ${select('show', options(factsOf(offer, valid), show, showName), (show) => ({ show, keys }))}
     ${select('against', options(all, first, axisName), (key) => against(key, second))}
-    ${untied.includes(first) ? secondAxis : nothing}</div>`;
+    ${untied.includes(first) && others.length > 1 ? secondAxis : nothing}</div>`;
 }
 
 /**

@@ -101,13 +101,14 @@ function completed(run, { start, events, end }) {
 /**
  * One entry for each tick with violations. It names them all, but explains only the main one.
  * @param {Run} run
- * @returns {Entry[]} that of the main property first
+ * @returns {Entry[]} that of the main property first, and then the latest
  */
 function violationEntries(run) {
   const { header } = run.trace;
   const violations = sort(
     run.report.violations.filter((one) => !neutralLabel(header, one)),
     ({ property }) => run.ui.relevance?.(run)[property] !== 'main',
+    ({ ms }) => -ms,
   );
   const byTick = groupBy(violations, (one) => Math.min(tickOf(one), header.ticks));
   return Array.from(byTick, ([tick, [main, ...others]]) => {
@@ -126,8 +127,8 @@ function violationEntries(run) {
 export function violationTexts({ trace: { header }, index }, violation) {
   const { property, reason, error, end } = violation;
   const own = idFor(header, `story-wrong.${property}`);
-  const { rounds } = index.votes;
-  const wrong = has(own) ? t(own, { rounds }) : `${labelOf(header, property, 'violated')}.`;
+  const args = { rounds: index.votes.rounds, end: end?.code ?? '' };
+  const wrong = has(own) ? t(own, args) : `${labelOf(header, property, 'violated')}.`;
   // For a Python property that returned false, the reason would only repeat the label.
   if (reason === 'false') return { wrong, text: error ? errorText(error) : '' };
   // Omit why the run has ended where that is obvious, or where `wrong` has counted the rounds.

@@ -52,7 +52,12 @@ export function drawNotes(pen, tree, links) {
   if (purchase) taken.push(drawMerchant(pen, tree, purchase));
   if (lanes.secret > 0)
     write(attackerTexts(tree), 'remark-strong', (width) => [
-      { x: grid.margin, y: size.height - NOTE.line, width, height: TEXT_MIN },
+      {
+        x: grid.margin,
+        y: grid.y(-lanes.secret) + grid.block.height / 2 + 5,
+        width,
+        height: TEXT_MIN,
+      },
     ]);
   for (const { tip, share } of teams) {
     const at = blocks.get(tip);

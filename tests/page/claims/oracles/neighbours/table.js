@@ -164,6 +164,10 @@ export const oracles = [
     for (const { text } of titles)
       expect([text, moment.tick, distinctAtEnd(run, run.correct)], ['Agreement', run.end, 1]);
   }),
+  sentence(
+    'The nodes are stuck, and will never agree.',
+    (context) => isFixed(context) || isCycle(context),
+  ),
   sentence('[Fixed point|No value changes any more.]', isFixed),
   sentence('[Cycle of period 2|The values repeat every 2 rounds.]', isCycle),
 ];

@@ -27,7 +27,7 @@ const PROPERTIES = {
 export const PLAIN_VIOLATIONS = {
   agreement: /lieutenants decided differently/,
   validity: /decided against the loyal/,
-  convergence: /still disagree/,
+  convergence: /still disagree|never agree/,
   no_double_spend: /merchant was cheated/,
 };
 
