@@ -66,29 +66,6 @@ export function storyList(store, story, gapBefore = () => 0) {
 }
 
 /**
- * Creates a selector for the story entries up to the playhead. Entries that the user has already
- * seen remain listed when the playhead moves back.
- * @returns {(store: Store) => Entry[]}
- */
-export function entriesSoFar() {
-  let seen = { story: /** @type {Entry[]} */ ([]), count: 0 };
-  return (store) => {
-    const story = storyOf(store.state(), store.run());
-    const count = currentEntry(store.state(), story) + 1;
-    if (story !== seen.story || count > seen.count) seen = { story, count };
-    return story.slice(0, seen.count);
-  };
-}
-
-/**
- * Selects the position in the Story, so that a view can re-render only when that position changes.
- * @param {Store} store
- * @returns {number} the index of the current story entry, for use in a view's `reads`
- */
-export const entryIndex = (store) =>
-  currentEntry(store.state(), storyOf(store.state(), store.run()));
-
-/**
  * A sentence with the number of messages sent in a run.
  * @param {import('../../trace/run.js').Run} run
  */
@@ -97,13 +74,18 @@ export const messagesText = ({ trace, report }) =>
 
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store }, { commands }) => {
-  const soFar = entriesSoFar();
+  // Entries that the user has already seen remain listed when the playhead moves back.
+  let seen = { story: /** @type {Entry[]} */ ([]), count: 0 };
+  const shownStory = () => storyOf(store.state(), store.run());
   return {
-    reads: ['stage', (state) => storyOf(state, store.run()), () => entryIndex(store)],
+    reads: ['stage', shownStory, (state) => currentEntry(state, shownStory())],
     render(state) {
       const run = store.run();
       if (!run) return noRunNote();
-      return html`${storyList(store, soFar(store))}
+      const story = shownStory();
+      const count = currentEntry(state, story) + 1;
+      if (story !== seen.story || count > seen.count) seen = { story, count };
+      return html`${storyList(store, story.slice(0, seen.count))}
         ${state.now >= state.ticks ? run.ui.next?.(run, state, commands) : nothing}
         <button class="plain link story-events" id="view-events"
           @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>
