@@ -100,6 +100,17 @@ export function glyph(pen, shape, x, y, r) {
 }
 
 /**
+ * Draws the shape that stands for a value, by default in the value's colour.
+ * @param {Pen} pen
+ * @param {string} value
+ * @param {number} x
+ * @param {number} y
+ * @param {number} r half the width of the shape, in px
+ */
+export const drawShape = (pen, value, x, y, r, style = 'dot') =>
+  glyph(pen, valueStyle(value).shape, x, y, r).paint(`${style}.${value}`);
+
+/**
  * Adds a diagonal cross to the pen's path.
  * @param {Pen} pen
  * @param {number} r

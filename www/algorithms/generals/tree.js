@@ -3,8 +3,7 @@
 // computes all majorities. Levels that do not fit are omitted.
 
 import { sum } from 'd3-array';
-import { glyph } from '../../draw/figures.js';
-import { valueStyle } from '../../draw/values.js';
+import { drawShape } from '../../draw/figures.js';
 import { t } from '../../i18n/index.js';
 import { highlightOf } from '../../views/stage/scene.js';
 import { shortName } from './graph/rounds.js';
@@ -204,7 +203,7 @@ function drawHighlight(pen, scene, { x, y, message }, r) {
  */
 export function drawOrder(pen, value, { x, y, r }) {
   pen.ellipse(x, y, r).paint(`sure.${value}`);
-  glyph(pen, valueStyle(value).shape, x, y, 0.56 * r).paint('flag-shape');
+  drawShape(pen, value, x, y, 0.56 * r, 'flag-shape');
 }
 
 /**

@@ -2,7 +2,7 @@
 // then its role and other fields, and at the bottom its log or its value. Coordinates are relative
 // to the card's upper left corner.
 
-import { crown, glyph, mask, roundedRect, textAt } from '../../draw/figures.js';
+import { crown, drawShape, mask, roundedRect, textAt } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround, centerOf, fitted, TEXT_MIN } from '../../draw/text-layout.js';
@@ -301,13 +301,13 @@ function drawLog(pen, { trace }, { log, committed }, { width, height }) {
 function drawValue(pen, { value, hasDecided }, { width, height }) {
   const box = { x: 0, y: 0, width, height };
   if (value === null) return;
-  const { letter, shape } = valueStyle(value, 9);
+  const { letter } = valueStyle(value, 9);
   const text = t(hasDecided ? 'stage-card.decided' : 'stage-card.holds', { value: letter });
   roundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'plate-outline'}.${value}`);
   const size = Math.max(TEXT_MIN, height / 2 + 1);
   const free = width - textWidth(text, size, 700);
   if (!literalOf(value) && free > 2 * height)
-    glyph(pen, shape, height / 2, height / 2, 5).paint(hasDecided ? 'flag-shape' : `dot.${value}`);
+    drawShape(pen, value, height / 2, height / 2, 5, hasDecided ? 'flag-shape' : 'dot');
   const style = hasDecided ? 'cell-text' : `value-text.${value}`;
   textAt(pen, free > 0 ? text : letter, centerOf(box), style, size);
   if (hasDecided) pen.group({ x: width - 2, y: 2 }, () => drawCheck(pen, 7, 0));

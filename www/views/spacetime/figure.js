@@ -1,10 +1,9 @@
 // The space-time diagram as a printable figure. It is laid out for the whole run and drawn up to
 // the playhead, with a time axis and a legend.
 
-import { glyph } from '../../draw/figures.js';
+import { drawShape } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
-import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { valueNames } from '../../trace/votes.js';
 import { timeText } from '../../ui/names.js';
@@ -65,7 +64,7 @@ function drawAxis(pen, { index, now }, layout) {
 /** @param {string} value */
 const arrowSymbol = (value) => (/** @type {Pen} */ pen) => {
   lineSymbol(`ride.${value}`, 9)(pen);
-  glyph(pen, valueStyle(value).shape, 7, 0, 4).paint(`dot.${value}`);
+  drawShape(pen, value, 7, 0, 4);
 };
 
 /**

@@ -2,7 +2,7 @@
 // counts (tallies) and captions that the algorithm's UI supplies; and the numbers of a
 // counterexample's steps.
 
-import { glyph, roundedRect, textAt } from '../../draw/figures.js';
+import { drawShape, roundedRect, textAt } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround, centerOf, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
@@ -100,7 +100,7 @@ function drawMark(pen, kind, value, r) {
     pen.rect(-r, -r, 2 * r, 2 * r).paint(`decided.${value}`);
     const { text, size } = fittedValue(value, 2 * r, r * 1.4);
     if (2 * r >= size) textAt(pen, text, ORIGIN, 'flag-text', size);
-  } else glyph(pen, valueStyle(value).shape, 0, 0, r).paint(`dot.${value}`);
+  } else drawShape(pen, value, 0, 0, r);
 }
 
 /**

@@ -1,7 +1,7 @@
 // The renderer of the generals: nodes are camps around a city, and messages are riders with flags.
 
 import { range } from 'd3-array';
-import { crown, flag, FLAG_SCALE_MIN, glyph, mask } from '../../../draw/figures.js';
+import { FLAG_SCALE_MIN, crown, drawShape, flag, mask } from '../../../draw/figures.js';
 import { clamp } from '../../../trace/clamp.js';
 import { banner, city, rider, tents } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
@@ -265,7 +265,7 @@ function drawDisc(pen, scale, value, traitor) {
   const thin = { width: 1.1 / scale };
   if (traitor) pen.ellipse(0, 0, r * 1.5).paint('byzantine-ring', thin);
   pen.ellipse(0, 0, r).paint('mark', thin);
-  if (value !== null) glyph(pen, valueStyle(value).shape, 0, 0, r * 0.86).paint(`dot.${value}`);
+  if (value !== null) drawShape(pen, value, 0, 0, r * 0.86);
 }
 
 /**
@@ -390,9 +390,8 @@ function legend(frame) {
 
 /** @param {string} value */
 function valueEntry(value) {
-  const { letter, shape } = valueStyle(value);
   return entry(t(`value-${value}.inline`), (pen) => {
-    glyph(pen, shape, -6, 0, 5).paint(`dot.${value}`);
-    pen.text(letter, 3, 4, `legend-value.${value}`);
+    drawShape(pen, value, -6, 0, 5);
+    pen.text(valueStyle(value).letter, 3, 4, `legend-value.${value}`);
   });
 }

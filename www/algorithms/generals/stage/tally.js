@@ -1,12 +1,12 @@
 // Draws the indicators next to a camp: stacked bricks for the votes that its general has counted,
 // and scrolls for the messages that wait for its messenger.
 
-import { glyph } from '../../../draw/figures.js';
+import { drawShape } from '../../../draw/figures.js';
 import { clamp } from '../../../trace/clamp.js';
 import { CAMP, tallyOffset } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
-import { valueStyle, shownOrder } from '../../../draw/values.js';
+import { shownOrder } from '../../../draw/values.js';
 import { highlightOf } from '../../../views/stage/scene.js';
 import { votesOf } from '../votes.js';
 
@@ -59,8 +59,7 @@ export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
       { x: at, y: foot - 1, scale },
       counts[value] / votesPerBrick(scene),
     );
-    glyph(pen, valueStyle(values[value]).shape, at, foot + 5.5, 2.8);
-    pen.paint(`dot.${values[value]}`);
+    drawShape(pen, values[value], at, foot + 5.5, 2.8);
   });
   // If the numbers would touch the next camp, only a highlighted camp shows them.
   const room = 2 * (gap - CAMP.half * scale - tallyOffset(scale));

@@ -2,13 +2,12 @@
 // three may be a group of generals: their tents begin on a ring, and move together as the run
 // plays.
 
-import { crown, flag, glyph, mask, roundedRect } from '../../../draw/figures.js';
+import { crown, drawShape, flag, mask, roundedRect } from '../../../draw/figures.js';
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import { progress } from '../../../views/stage/messages.js';
 import { banner, rider, tents } from '../stage/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
-import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { fateOf } from '../../../trace/messages.js';
 import { orderHeld, roleName } from '../orders.js';
@@ -244,7 +243,7 @@ function drawMessage(pen, triangle, id) {
   if (start === end && merged === 1) return;
   if (groupSize > 1 || end === 0) {
     const { x, y } = pointBetween(nodes[from[id]], nodes[to[id]], share);
-    glyph(pen, valueStyle(order).shape, x, y - 20 * scale, 4).paint(`dot.${order}`);
+    drawShape(pen, order, x, y - 20 * scale, 4);
     return;
   }
   const { x, y, angle } = routeOf(triangle, start, end).at(0.15 + 0.75 * share);

@@ -1,9 +1,8 @@
 // The renderer for gossip, which extends the `dots` renderer with payments. A message is a flag
 // with its payment's version, or a row of symbols if it carries several payments.
 
-import { cross, glyph } from '../../../draw/figures.js';
+import { cross, drawShape } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
-import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { valueName } from '../../../trace/votes.js';
@@ -87,9 +86,7 @@ function drawVersions(pen, { trace }, id) {
     .map(({ value }) => valueName(trace.header, value) ?? 'u');
   const half = 4.5 * (shown.length - 1);
   pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('versions');
-  shown.forEach((value, i) =>
-    glyph(pen, valueStyle(value).shape, 9 * i - half, 0, 3.8).paint(`dot.${value}`),
-  );
+  shown.forEach((value, i) => drawShape(pen, value, 9 * i - half, 0, 3.8));
   if (carried.length > PAYMENTS_MAX)
     pen.text(`+${carried.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
 }

@@ -1,6 +1,6 @@
 // Draws blocks: full size in the block tree, and as small chips at a miner or in transit.
 
-import { glyph, mask, roundedRect } from '../../../draw/figures.js';
+import { drawShape, mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN, pointBetween } from '../../../draw/points.js';
 import { boxAround, fitted, TEXT_MIN } from '../../../draw/text-layout.js';
@@ -227,7 +227,7 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
   shown.forEach(({ payment, value }, i) => {
     const letter = versionLetter(value) ?? 'u';
     if (payment === watched?.payment) pen.ellipse(x + SIGN * i, middle, 7).paint('confirmation');
-    glyph(pen, valueStyle(letter).shape, x + SIGN * i, middle, 4).paint(`dot.${letter}`);
+    drawShape(pen, letter, x + SIGN * i, middle, 4);
   });
   if (left > 0)
     pen.text(t('blocks-more', { count: left }), x + SIGN * shown.length - 4, middle + 4, 'note');

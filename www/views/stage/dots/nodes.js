@@ -1,7 +1,7 @@
 // Draws nodes as discs that show their value, with marks for their role and state. With hundreds of
 // nodes, each is a plain square.
 
-import { glyph, mask, roundedRect, textAt } from '../../../draw/figures.js';
+import { drawShape, mask, roundedRect, textAt } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { centerOf, TEXT_MIN } from '../../../draw/text-layout.js';
@@ -99,7 +99,7 @@ export function drawDisc(pen, r, value, isSquare = false) {
   pen.paint(`dot.${value}`);
   const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
   if (r >= LABEL_RADIUS_MIN) textAt(pen, text, ORIGIN, 'disc-letter', size);
-  else glyph(pen, valueStyle(value).shape, 0, 0, r / 2).paint('flag-shape');
+  else drawShape(pen, value, 0, 0, r / 2, 'flag-shape');
 }
 
 /**

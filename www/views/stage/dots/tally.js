@@ -1,9 +1,9 @@
 // The bar under the nodes that shows how many nodes hold each value.
 
 import { rollups, sum } from 'd3-array';
-import { glyph } from '../../../draw/figures.js';
+import { drawShape } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { countedValue, valueStyle } from '../../../draw/values.js';
+import { countedValue } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { literalOf } from '../../../trace/votes.js';
 import { MARGIN } from '../legend.js';
@@ -93,10 +93,10 @@ export function drawTally(pen, { x, y, width: whole, height }, title, segments) 
       pen.rect(0, 0, width, height).paint(style);
       pen.move(0, 0).line(0, height).paint('bar-edge');
       if (padding < TEXT_PADDING_MIN) return;
-      const shape = value && padding > SHAPE_WIDTH && valueStyle(value).shape;
-      if (shape) glyph(pen, shape, padding - 4, height / 2, 5).paint('flag-shape');
+      const hasShape = value && padding > SHAPE_WIDTH;
+      if (hasShape) drawShape(pen, value, padding - 4, height / 2, 5, 'flag-shape');
       const textStyle = style === 'tally-none' ? 'tally-text' : 'bar-text';
-      pen.text(text, width / 2 + (shape ? 6 : 0), height / 2 + 5, textStyle, { size });
+      pen.text(text, width / 2 + (hasShape ? 6 : 0), height / 2 + 5, textStyle, { size });
     });
     x += width;
   }
