@@ -80,7 +80,7 @@ export function crown(pen) {
  */
 export function mask(pen) {
   pen.shape(MASK).paint('mask');
-  pen.shape(MASK_EYES).paint('mask-eye');
+  pen.shape(MASK_EYES).paint('ink');
   pen.shape(MASK_MOUTH).paint('mask-line');
 }
 

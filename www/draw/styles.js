@@ -26,6 +26,8 @@ const TABLE = {
   // Styles for backgrounds.
   ground: { fill: 'sunken' },
   paper: { fill: 'paper' },
+  surface: { fill: 'surface' },
+  ink: { fill: 'ink' },
   // General styles for lines and text.
   hairline: { stroke: 'ink-2' },
   'ink-line': { stroke: 'ink', width: 1.5 },
@@ -37,11 +39,9 @@ const TABLE = {
   mark: { fill: 'surface', stroke: 'ink', width: 1.4 },
   flag: { fill: 'value' },
   'flag-text': { fill: 'surface', size: 13, weight: 700, anchor: 'middle' },
-  'flag-shape': { fill: 'surface' },
   crown: { fill: 'gold' },
   mask: { fill: 'surface', stroke: 'ink', width: 1.2 },
   'mask-line': { stroke: 'ink', width: 1.2 },
-  'mask-eye': { fill: 'ink' },
   crashed: { stroke: 'violated', width: 3 },
   'may-crash': { stroke: 'violated', width: 1.4, dash: [1, 4] },
   'byzantine-ring': { stroke: 'ink', width: 1.3 },
@@ -130,10 +130,8 @@ const TABLE = {
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
   // Styles for the space-time diagram.
   'band-even': { fill: 'sunken', opacity: 0.7 },
-  'band-text': { fill: 'ink', weight: 600, anchor: 'middle' },
   'lane-near': { fill: 'accent', opacity: 0.1 },
   lifeline: { stroke: 'line-2', width: 1.4 },
-  'ground-plain': { fill: 'surface' },
   ride: { stroke: 'value', width: 1.1 },
   'ride-lie': { stroke: 'value', width: 1.6, dash: [6, 5] },
   change: { fill: 'value', weight: 600, anchor: 'middle', halo: 'paper' },
@@ -146,11 +144,12 @@ const TABLE = {
   'command-open': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
   'command-violated': { fill: 'surface', stroke: 'violated', width: 2.6 },
   'command-text-violated': { fill: 'violated', weight: 700, anchor: 'middle' },
+  'text-end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
   'label-strong': { fill: 'ink', weight: 600, anchor: 'middle' },
   // Styles for nodes in graph diagrams.
   node: { fill: 'surface', stroke: 'ink', width: 1.6 },
   'node-held': { fill: 'surface', stroke: 'value', width: 3 },
-  'graph-caption': { fill: 'ink-2', face: 'serif', italic: true, anchor: 'middle' },
+  'caption-middle': { fill: 'ink-2', face: 'serif', italic: true, anchor: 'middle' },
   'node-text': { fill: 'ink', size: 14, weight: 700, anchor: 'middle' },
 };
 

@@ -20,8 +20,6 @@ addStyles({
   'name-traitor': { fill: 'violated', size: 13, weight: 600, anchor: 'middle', halo: 'paper' },
   'group-name': { fill: 'accent', size: 13, weight: 600, anchor: 'middle' },
   'group-ring': { stroke: 'accent', width: 1.6 },
-  // Styles for the city.
-  city: { fill: 'ink-2', face: 'serif', italic: true, anchor: 'middle' },
   // Styles for messengers.
   'rider-rim': { stroke: 'paper', width: 9 },
   'rider-lie': { fill: 'ink', stroke: 'violated', width: 2.4 },
@@ -44,7 +42,6 @@ addStyles({
   'letter-r': { fill: 'surface', weight: 700, anchor: 'middle' },
   'letter-lost': { fill: 'violated', size: 14, weight: 700, anchor: 'middle' },
   'lie-corner': { fill: 'violated', stroke: 'surface' },
-  'graph-name': { fill: 'ink', weight: 600, anchor: 'middle' },
   'graph-traitor': { fill: 'violated', weight: 700, anchor: 'middle' },
   'graph-count': { fill: 'ink', anchor: 'middle' },
 });

@@ -203,7 +203,7 @@ function drawHighlight(pen, scene, { x, y, message }, r) {
  */
 export function drawOrder(pen, value, { x, y, r }) {
   pen.ellipse(x, y, r).paint(`sure.${value}`);
-  drawShape(pen, value, x, y, 0.56 * r, 'flag-shape');
+  drawShape(pen, value, x, y, 0.56 * r, 'surface');
 }
 
 /**

@@ -17,7 +17,6 @@ addStyles({
   'link-attacker': { stroke: 'violated', width: 1.8 },
   'link-secret': { stroke: 'violated', width: 1.6, dash: [5, 4] },
   'link-stale': { stroke: 'ink-2', width: 0.8 },
-  'title-miner': { fill: 'value', weight: 700, anchor: 'middle' },
   'title-attacker': { fill: 'surface', weight: 700, anchor: 'middle' },
   'title-secret': { fill: 'violated', weight: 700, anchor: 'middle' },
   'title-stale': { fill: 'ink-2', anchor: 'middle' },

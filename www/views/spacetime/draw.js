@@ -126,7 +126,7 @@ function drawBands(pen, scene, layout) {
     if (!box) continue;
     const size = layout.scale * NAME_SIZE;
     const text = fitted(band.name, box.width, size, 600);
-    pen.text(text, box.x + box.width / 2, box.y + size, 'band-text', { size });
+    pen.text(text, box.x + box.width / 2, box.y + size, 'label-strong', { size });
   }
 }
 
@@ -257,7 +257,7 @@ export const nodePoint = (layout, node) =>
  */
 function drawHead(pen, scene, layout) {
   const head = boxAt(layout, { start: 0, end: layout.time.start }, breadthOf(layout));
-  rect(pen, head).paint(scene.isOnStage ? 'paper' : 'ground-plain');
+  rect(pen, head).paint(scene.isOnStage ? 'paper' : 'surface');
   const isNumber = nodeRadius(layout) < NODE.least;
   for (let node = 0; node < scene.trace.header.n; node++) {
     const isFocused = focused(scene, 'node').includes(node);
@@ -326,7 +326,7 @@ export const undrawnText = (scene, layout) =>
 function drawFoot(pen, scene, layout, ids) {
   const { width, height } = layout.size;
   const top = height - layout.foot;
-  pen.rect(0, top, width, layout.foot).paint('ground-plain');
+  pen.rect(0, top, width, layout.foot).paint('surface');
   const advice = layout.lane < LANE_MIN ? '' : t('spacetime-zoom-advice');
   const all = scene.index.counts(Infinity).departed;
   const text = ids
@@ -337,7 +337,7 @@ function drawFoot(pen, scene, layout, ids) {
     : sentences(undrawnText(scene, layout), advice);
   const lines = wrapText(text, width - 16, 12);
   const baseline = top + layout.foot / 2 + 5 - 7.5 * (lines.length - 1);
-  lines.forEach((line, i) => pen.text(line, width / 2, baseline + 15 * i, 'graph-caption'));
+  lines.forEach((line, i) => pen.text(line, width / 2, baseline + 15 * i, 'caption-middle'));
 }
 
 /**

@@ -151,7 +151,7 @@ function scaled({ x, y }, scale, width, above, below) {
 export function drawBackground(pen, { layout }) {
   pen.group(layout.city, () => pen.cached('city', CITY_BOX, city));
   if (layout.city.scale >= CITY_NAME_FROM)
-    pen.text(t('stage-city'), layout.city.x, layout.city.y + 18, 'city');
+    pen.text(t('stage-city'), layout.city.x, layout.city.y + 18, 'caption-middle');
 }
 
 /**

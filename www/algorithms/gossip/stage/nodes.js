@@ -142,7 +142,7 @@ export function drawPie(pen, r, parts, total) {
   }
   const size = Math.max(TEXT_MIN, r * 0.68);
   if (r < size) return;
-  pen.ellipse(0, 0, 0.75 * size).paint('ground-plain');
+  pen.ellipse(0, 0, 0.75 * size).paint('surface');
   textAt(pen, String(drawn), ORIGIN, 'disc-count', size);
 }
 

@@ -208,7 +208,7 @@ export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === '
 function drawPayments(pen, { purchase, scene }, { payments }, box) {
   const middle = box.y + box.height / 2;
   const watched = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
-  roundedRect(pen, box, 4).paint('ground-plain');
+  roundedRect(pen, box, 4).paint('surface');
   if (watched && isDoubleSpend(scene) && payments.length === 1) {
     const scale = Math.min(box.width, box.height) / 26;
     return pen.group({ y: middle, scale }, () => drawPayee(pen, watched.value === VERSION.a));
@@ -218,7 +218,7 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
     const { letter } = valueStyle(value);
     const long = t('blocks-version', { letter });
     const text = textWidth(long, TEXT_MIN, 700) <= box.width ? long : letter;
-    return pen.text(text, 0, middle + 4, `title-miner.${value}`);
+    return pen.text(text, 0, middle + 4, `value-text.${value}`);
   }
   const fits = Math.max(1, Math.floor(box.width / SIGN));
   const shown = payments.slice(0, payments.length > fits ? Math.max(0, fits - 2) : fits);

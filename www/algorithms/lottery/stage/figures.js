@@ -21,7 +21,7 @@ export const DIE_SIDE = 20;
  */
 export function die(pen, face) {
   roundedRect(pen, boxAround(ORIGIN, DIE_SIDE / 2), 4).paint(face === 'win' ? 'die-won' : 'scroll');
-  if (face === 'win') return pen.shape(STAR).paint('flag-shape');
+  if (face === 'win') return pen.shape(STAR).paint('surface');
   for (const cell of FACES[face % FACES.length])
     pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);
   pen.paint('gate');
@@ -45,7 +45,7 @@ export function shop(pen) {
         .line(low + 10.4, -30)
         .bend(low + 5.2, -21, low, -30)
         .close();
-    stripe().paint(i % 2 === 0 ? 'awning-stripe' : 'ground-plain');
+    stripe().paint(i % 2 === 0 ? 'awning-stripe' : 'surface');
     stripe().paint('awning');
   }
 }

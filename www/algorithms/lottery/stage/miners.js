@@ -79,7 +79,7 @@ function drawDisc(pen, tree, node) {
  */
 function minerStyles(tree, node) {
   if (isByzantine(tree.scene, node)) return { plate: 'attacker', ink: 'title-secret' };
-  return { plate: `node-held.${minerHue(tree, node)}`, ink: `title-miner.${minerHue(tree, node)}` };
+  return { plate: `node-held.${minerHue(tree, node)}`, ink: `value-text.${minerHue(tree, node)}` };
 }
 
 /**

@@ -99,7 +99,7 @@ export function drawDisc(pen, r, value, isSquare = false) {
   pen.paint(`dot.${value}`);
   const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
   if (r >= LABEL_RADIUS_MIN) textAt(pen, text, ORIGIN, 'disc-letter', size);
-  else drawShape(pen, value, 0, 0, r / 2, 'flag-shape');
+  else drawShape(pen, value, 0, 0, r / 2, 'surface');
 }
 
 /**

@@ -94,7 +94,7 @@ export function drawTally(pen, { x, y, width: whole, height }, title, segments) 
       pen.move(0, 0).line(0, height).paint('bar-edge');
       if (padding < TEXT_PADDING_MIN) return;
       const hasShape = value && padding > SHAPE_WIDTH;
-      if (hasShape) drawShape(pen, value, padding - 4, height / 2, 5, 'flag-shape');
+      if (hasShape) drawShape(pen, value, padding - 4, height / 2, 5, 'surface');
       const textStyle = style === 'tally-none' ? 'tally-text' : 'bar-text';
       pen.text(text, width / 2 + (hasShape ? 6 : 0), height / 2 + 5, textStyle, { size });
     });

@@ -106,7 +106,7 @@ const blocks = [
     'a block shows the versions of its payments, or who gets the coin',
     (moment, run, expect) => {
       for (const { block, marks } of drawnBlocks(moment, run)) {
-        if (!marks.some(({ style }) => style === 'ground-plain')) continue;
+        if (!marks.some(({ style }) => style === 'surface')) continue;
         const versions = block.payments.map(([, version]) => version);
         const payee = marks.find(({ style }) => style === 'mask' || style === 'awning');
         if (payee) {

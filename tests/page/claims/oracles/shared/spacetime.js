@@ -165,7 +165,7 @@ export const oracles = [
     for (const { text = '' } of take(marks, /^now-text$/)) expect(isTime(text, tick), true, text);
   }),
   inDiagram('the caption counts the arrows', (marks, _, run, expect) => {
-    const [caption] = take(marks, /^graph-caption$/, ({ text = '' }) => text.includes('shown'));
+    const [caption] = take(marks, /^caption-middle$/, ({ text = '' }) => text.includes('shown'));
     if (!caption) return;
     expect(caption.text?.endsWith('Time is not to scale.'), true, caption.text);
     const counts = String(caption.text).replaceAll(',', '').match(/\d+/g)?.map(Number);
