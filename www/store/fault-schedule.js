@@ -8,10 +8,11 @@
 // each edited schedule and prints its canonical text (crate/scenario/src/schedule.rs).
 
 import { sort } from 'd3-array';
+import { recordedOutcome } from '../trace/decode.js';
 import { programKindOf } from '../trace/fields.js';
 import { listOf, paramsOf, withParams } from '../trace/scenario.js';
 import { parseTime, tickOf, writeTime } from '../trace/time.js';
-import { literalOf, valueCode, valueName } from '../trace/votes.js';
+import { literalOf, sentValue, valueCode } from '../trace/votes.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -366,7 +367,7 @@ export function setLies({ run, scenario }, node, targets, value) {
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
 export function faultyMessages({ trace, index, report }, node) {
-  const { header, messages, hops } = trace;
+  const { messages, hops } = trace;
   const chosen = new Set(report.schedule?.map(({ text }) => lieIn(text)?.target));
   const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
@@ -378,8 +379,8 @@ export function faultyMessages({ trace, index, report }, node) {
     const phase = messages.phase[id];
     const to = messages.to[id];
     const key = (hops.length > 0 ? path : [round, phase, node]).join('-');
-    const isSilent = header.outcomes[messages.outcome[id]] === 'withheld';
-    const says = isSilent ? 'x' : (valueName(header, messages.value[id]) ?? 'x');
+    const isSilent = recordedOutcome(trace, id) === 'withheld';
+    const says = isSilent ? 'x' : (sentValue(trace, id) ?? 'x');
     const which =
       hops.length > 0 && round > 2
         ? `via-${key}`

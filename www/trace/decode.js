@@ -98,3 +98,17 @@ export function decode(buffer) {
   });
   return { header, ...Object.fromEntries(tables) };
 }
+
+/**
+ * The kind of an event, such as "send" or "decide".
+ * @param {Trace} trace
+ * @param {number} event
+ */
+export const eventKind = ({ header, events }, event) => header.kinds[events.kind[event]];
+
+/**
+ * The outcome of a message, such as "delivered" or "lost". `fateOf` also tells whether it was late.
+ * @param {Trace} trace
+ * @param {number} id
+ */
+export const recordedOutcome = ({ header, messages }, id) => header.outcomes[messages.outcome[id]];

@@ -1,7 +1,7 @@
 // Queries about the faults in a run: which nodes are faulty or crashed, which links are cut, and
 // what happened to messages in transit. Each fault is an event of the trace.
 
-import { present } from './decode.js';
+import { eventKind, present, recordedOutcome } from './decode.js';
 import { memoizeLast } from './memoize.js';
 import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
 
@@ -66,7 +66,7 @@ export function faultsOf(trace, kinds) {
   const { header, events, messages } = trace;
   const all = Array.from(kinds.events(...KINDS), (event) => ({
     event,
-    kind: header.kinds[events.kind[event]],
+    kind: eventKind(trace, event),
     tick: events.time[event],
     node: events.node[event],
     peer: present(events.peer, event),
@@ -83,7 +83,7 @@ export function faultsOf(trace, kinds) {
     const byNode = groupItems(kinds.events(...names), events.node, header.n);
     return (tick, node) => {
       const event = lastUpTo(byNode, node, events.time, tick);
-      return event === undefined ? null : header.kinds[events.kind[event]];
+      return event === undefined ? null : eventKind(trace, event);
     };
   }
   const lastSide = lastAmong('corrupt', 'restore');
@@ -99,8 +99,7 @@ export function faultsOf(trace, kinds) {
   // of its messages carries another value than an honest sender would have sent. A withheld message
   // carries no value.
   const isLie = (/** @type {number} */ id) =>
-    messages.value[id] !== messages.held[id] &&
-    header.outcomes[messages.outcome[id]] !== 'withheld';
+    messages.value[id] !== messages.held[id] && recordedOutcome(trace, id) !== 'withheld';
   const liars =
     header.settings.strategy === 'crash'
       ? new Set(messages.from.filter((_, id) => isLie(id)))

@@ -5,7 +5,7 @@
 // return before taking the next. Messages then wait in a queue at their sender.
 
 import { bisectRight } from 'd3-array';
-import { absent } from './decode.js';
+import { absent, recordedOutcome } from './decode.js';
 import { byKind } from './events-by-kind.js';
 import { hasValues } from './fields.js';
 import { memoizeWeak } from './memoize.js';
@@ -200,4 +200,4 @@ export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
  * @param {number} id
  */
 export const fateOf = (trace, id) =>
-  lateArrivals(trace).has(id) ? 'late' : trace.header.outcomes[trace.messages.outcome[id]];
+  lateArrivals(trace).has(id) ? 'late' : recordedOutcome(trace, id);

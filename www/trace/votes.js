@@ -226,3 +226,10 @@ export const valueChanges = memoizeWeak((/** @type {import('./run.js').Run} */ {
     .events('hold')
     .filter((event) => !index.faults.byzantine(trace.events.time[event], trace.events.node[event])),
 );
+
+/**
+ * The name of the value that a message carries (see `valueName`), or null if it carries none.
+ * @param {Trace} trace
+ * @param {number} id
+ */
+export const sentValue = ({ header, messages }, id) => valueName(header, messages.value[id]);

@@ -6,11 +6,11 @@ import { bisectRight } from 'd3-array';
 import { errorText } from '../i18n/core.js';
 import { capitalize, has, idFor, t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
-import { present } from '../trace/decode.js';
+import { eventKind, present } from '../trace/decode.js';
 import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
 import { fateOf } from '../trace/messages.js';
-import { valueName } from '../trace/votes.js';
+import { sentValue, valueName } from '../trace/votes.js';
 import { nodeNamer, nodeText, nodesText, timeText } from './names.js';
 import { markedValue } from './values.js';
 import { tickOf } from '../trace/time.js';
@@ -48,7 +48,7 @@ export function eventOf({ trace, index }, event) {
   const value = (lie ? null : present(events.value, event)) ?? ofMessage('value');
   return {
     id: event,
-    kind: header.kinds[events.kind[event]],
+    kind: eventKind(trace, event),
     tick: events.time[event],
     node: events.node[event],
     peer: present(events.peer, event),
@@ -75,7 +75,7 @@ const fieldsIn = (trace, message) => clipped(fieldsText(fieldsOf(trace, message)
 function nameOf(trace, message) {
   const kind = programKindOf(trace, message);
   if (kind || !trace.header.program || valueFieldOf(trace, message)) return kind;
-  const letter = valueName(trace.header, trace.messages.value[message]) ?? 'u';
+  const letter = sentValue(trace, message) ?? 'u';
   return letter === 'u' ? fieldsIn(trace, message) : '';
 }
 

@@ -18,9 +18,10 @@ import {
 import { momentOf, outdatedEdit } from '../store/commands/edits.js';
 import { invitesActions, stepShows } from '../store/lesson-state.js';
 import { isClient, withoutClients } from '../trace/clients.js';
+import { recordedOutcome } from '../trace/decode.js';
 import { kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
-import { literalOf, valueName, valueNames } from '../trace/votes.js';
+import { literalOf, sentValue, valueNames } from '../trace/votes.js';
 import { nodeNamer, nodesText } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
@@ -228,7 +229,7 @@ function requestForm(menu, node) {
  * @param {number} id
  */
 function contentOf({ trace }, id) {
-  const value = valueName(trace.header, trace.messages.value[id]);
+  const value = sentValue(trace, id);
   const kind = programKindOf(trace, id);
   if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : letterLabel(value)}`;
   if (value !== null) return letterLabel(value);
@@ -332,7 +333,7 @@ export const lessonTimers = defineView(({ store }, commands) => ({
  */
 export const isChangeable = (run, message) =>
   !run.index.faults.isExtra(message) &&
-  run.trace.header.outcomes[run.trace.messages.outcome[message]] !== 'lost' &&
+  recordedOutcome(run.trace, message) !== 'lost' &&
   isInTransit(run, message, run.trace.messages.queued[message]);
 
 /**

@@ -1,7 +1,7 @@
 // Queries about the orders that the generals of a run give, receive and hold.
 
 import { t } from '../../i18n/index.js';
-import { present } from '../../trace/decode.js';
+import { eventKind, present } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { byKind } from '../../trace/events-by-kind.js';
 
@@ -69,10 +69,8 @@ export function orderHeld(run, tick, node) {
  * @param {number} tick
  * @param {number} node
  */
-export const silencesOf = ({ trace: { header, events }, index }, tick, node) =>
-  [...index.nodeEvents(node, 0, tick)].filter(
-    (event) => header.kinds[events.kind[event]] === 'silence',
-  );
+export const silencesOf = ({ trace, index }, tick, node) =>
+  [...index.nodeEvents(node, 0, tick)].filter((event) => eventKind(trace, event) === 'silence');
 
 /**
  * Returns the lieutenant whose relayed order a lesson is currently tracing, or null. The stage and

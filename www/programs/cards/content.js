@@ -9,7 +9,7 @@ import { withoutClients } from '../../trace/clients.js';
 import { fieldsOf, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../trace/node-state.js';
-import { valueName } from '../../trace/votes.js';
+import { sentValue, valueName } from '../../trace/votes.js';
 import { countValues } from '../../views/stage/dots/tally.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -316,7 +316,7 @@ export function contentOf(trace, id) {
   const fields = fieldsOf(trace, id);
   const epoch = epochIn(fields);
   const proven = fields.map((field) => provenIn(trace, field)).find(Boolean) ?? null;
-  const value = valueName(trace.header, trace.messages.value[id]) ?? 'u';
+  const value = sentValue(trace, id) ?? 'u';
   const shown = value === 'u' ? proven : value;
   const answers = fields.filter(([, data]) => typeof data === 'boolean');
   const entries = hasLog ? fields.find(([name]) => name === 'entries')?.[1] : null;

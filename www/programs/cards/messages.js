@@ -9,6 +9,7 @@ import { boxAround, overlap, placeLabel } from '../../draw/text-layout.js';
 import { KIND_MAX, messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
+import { recordedOutcome } from '../../trace/decode.js';
 import { clipped, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
@@ -256,11 +257,11 @@ export function drawLoss(pen) {
  */
 export function lossesOf(scene, layout) {
   const { trace, index, now } = scene;
-  const { from, to, outcome } = trace.messages;
+  const { from, to } = trace.messages;
   /** @type {{id: number, route: Route, box: Box}[]} */
   const marks = [];
   for (const id of index.inFlightDuring(now - LOSS_MS * baseSpeed(trace), now)) {
-    if (!['lost', 'missed', 'rejected'].includes(trace.header.outcomes[outcome[id]])) continue;
+    if (!['lost', 'missed', 'rejected'].includes(recordedOutcome(trace, id))) continue;
     if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
     const route = layout.route(from[id], to[id]);
     const reach = reachOf(scene, id);

@@ -4,7 +4,7 @@
 
 import { groups, sort } from 'd3-array';
 import { t } from '../../i18n/index.js';
-import { present } from '../../trace/decode.js';
+import { eventKind, present } from '../../trace/decode.js';
 import { clipped } from '../../trace/fields.js';
 import { changesOf } from '../../trace/node-state.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
@@ -74,8 +74,8 @@ export function liesText({ trace: { header, messages }, index }, ids) {
  * @param {number} node
  * @param {string[]} kinds
  */
-export const lastEvent = ({ trace: { header, events }, index }, tick, node, kinds) =>
-  index.nodeEvents(node, 0, tick).findLast((id) => kinds.includes(header.kinds[events.kind[id]]));
+export const lastEvent = ({ trace, index }, tick, node, kinds) =>
+  index.nodeEvents(node, 0, tick).findLast((id) => kinds.includes(eventKind(trace, id)));
 
 /**
  * Describes what triggered an event of a program: an earlier event or a timer. Empty if that is

@@ -6,6 +6,7 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
+import { recordedOutcome } from '../../trace/decode.js';
 import { fateOf } from '../../trace/messages.js';
 import { isClient } from '../../trace/clients.js';
 import {
@@ -19,7 +20,7 @@ import {
 } from '../../trace/fields.js';
 import { hasStates, stateAt } from '../../trace/node-state.js';
 import { neighboursOf } from '../../trace/run.js';
-import { valueName } from '../../trace/votes.js';
+import { sentValue, valueName } from '../../trace/votes.js';
 import { MS } from '../../trace/time.js';
 import { clamp } from '../../trace/clamp.js';
 import { linkButton } from '../../ui/buttons.js';
@@ -214,9 +215,8 @@ function messageCard(context, id, algorithmView) {
  */
 function messageValue({ run: { trace, index } }, id) {
   const { header, messages } = trace;
-  const [letter, heldLetter] = [messages.value[id], messages.held[id]].map((one) =>
-    valueName(header, one),
-  );
+  const letter = sentValue(trace, id);
+  const heldLetter = valueName(header, messages.held[id]);
   const hasOwnWords = letter === 'u' && (programKindOf(trace, id) || valueFieldOf(trace, id));
   if (!hasValues(trace) || letter === null || (hasOwnWords && !index.isFalse(id))) return null;
   const kind = index.isLie(id) ? 'lie' : letter === heldLetter ? 'injected' : 'altered';
@@ -239,7 +239,7 @@ const REACHED = ['delivered', 'missed', 'refused', 'rejected'];
 function messageTimes({ state: { now, ticks }, store, run }, id) {
   const { header, messages } = run.trace;
   const { queued, departed, arrived, handled } = messages;
-  const outcome = header.outcomes[messages.outcome[id]];
+  const outcome = recordedOutcome(run.trace, id);
   const hasLeft = REACHED.includes(outcome) || departed[id] < arrived[id];
   const steps = {
     queued: handled.length === 0 && queued[id],

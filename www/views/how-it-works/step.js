@@ -3,7 +3,7 @@
 // shortly before. The core declares each algorithm's steps.
 
 import { bisectRight } from 'd3-array';
-import { present } from '../../trace/decode.js';
+import { eventKind, present } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -25,7 +25,7 @@ const LASTING = 1 / 250;
 function belongingTo({ trace }, event) {
   const { header, events, messages } = trace;
   const message = present(events.message, event);
-  const kind = header.kinds[events.kind[event]];
+  const kind = eventKind(trace, event);
   const round = events.round[event];
   const type = message === null ? '' : kindOf(trace, message);
   const phase = message === null ? 0 : messages.phase[message];

@@ -12,7 +12,7 @@ import { t } from '../../i18n/index.js';
 import { isClient } from '../../trace/clients.js';
 import { programKindOf } from '../../trace/fields.js';
 import { fateOf } from '../../trace/messages.js';
-import { valueName } from '../../trace/votes.js';
+import { sentValue } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { halfThickness } from './history.js';
 import { boxAt, placeOf, pointAt } from './layout.js';
@@ -196,7 +196,7 @@ function opacityOf(scene, id) {
  * @returns {{ value: string | null, hue: string }}
  */
 function contentOf({ run, trace }, id) {
-  const value = valueName(trace.header, trace.messages.value[id]);
+  const value = sentValue(trace, id);
   return run.ui.spacetime?.messageOf(trace, id) ?? { value, hue: value ?? 'u' };
 }
 
@@ -428,7 +428,7 @@ function drawLabel(pen, text, { x, y, width, height }, style) {
 function labelOf({ trace, index }, id, isWhole) {
   const { messages } = trace;
   // Blocks and control messages carry no value.
-  const hasLabel = trace.header.program || valueName(trace.header, messages.value[id]) !== null;
+  const hasLabel = trace.header.program || sentValue(trace, id) !== null;
   const value = hasLabel ? messageLabel(trace, id) : '';
   if (!isWhole) return value;
   const path = [...index.path(id), messages.to[id]].join(' › ');

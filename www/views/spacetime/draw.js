@@ -9,6 +9,7 @@ import { boxAround, fitted, placeLabel, TEXT_MIN, wrapText } from '../../draw/te
 import { t } from '../../i18n/index.js';
 import { groupItems, itemsUpTo } from '../../trace/binary-search.js';
 import { isClient } from '../../trace/clients.js';
+import { eventKind } from '../../trace/decode.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fateOf } from '../../trace/messages.js';
@@ -193,7 +194,7 @@ const outagesOf = memoizeWeak((/** @type {SpacetimeScene['trace']} */ trace) => 
 function drawLifeline(pen, scene, layout, node, { start, end }) {
   const { faults } = scene.index;
   const at = (/** @type {number} */ along) => pointAt(layout, along, layout.across(node));
-  const { header, events } = scene.trace;
+  const { events } = scene.trace;
   let from = start;
   let style = 'lifeline';
   for (const event of itemsUpTo(
@@ -205,7 +206,7 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
     const tick = events.time[event];
     const along = clamp(layout.along(tick), start, end);
     if (along > from) segment(pen, at(from), at(along)).paint(style);
-    if (header.kinds[events.kind[event]] === 'crash' && tick >= layout.from)
+    if (eventKind(scene.trace, event) === 'crash' && tick >= layout.from)
       pen.group(at(along), () => cross(pen, 6 * layout.scale).paint('crashed'));
     from = along;
     style = faults.offline(tick, node) ? 'link-closed' : 'lifeline';

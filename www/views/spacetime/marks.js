@@ -8,6 +8,7 @@ import { ORIGIN } from '../../draw/points.js';
 import { boxAround, centerOf, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
+import { eventKind } from '../../trace/decode.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { ARROWS_MAX } from './arrows.js';
@@ -50,7 +51,7 @@ export function drawMarks(pen, scene, layout) {
     const marks = scene.index.nodeEvents(node, layout.from, lastDrawn(scene, layout));
     if (marks.length > ARROWS_MAX) continue;
     for (const event of marks) {
-      const kind = header.kinds[events.kind[event]];
+      const kind = eventKind(scene.trace, event);
       const tick = events.time[event];
       const value = valueName(header, events.value[event]);
       const opacity = tick > scene.now ? FUTURE_OPACITY : 1;

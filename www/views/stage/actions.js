@@ -17,7 +17,7 @@ import {
 } from '../../store/fault-schedule.js';
 import { invitesActions, stepShows } from '../../store/lesson-state.js';
 import { isClient } from '../../trace/clients.js';
-import { valueName } from '../../trace/votes.js';
+import { sentValue } from '../../trace/votes.js';
 import { button, iconButton } from '../../ui/buttons.js';
 import {
   actionButton,
@@ -132,8 +132,7 @@ function nodeButtons(menu, node, isInLesson) {
  */
 function messageButtons(menu, message) {
   if (!isChangeable(menu.run, message)) return [];
-  const { header, messages } = menu.run.trace;
-  const says = valueName(header, messages.value[message]);
+  const says = sentValue(menu.run.trace, message);
   const others = says === null ? [] : valuesOf(menu).filter((value) => value !== says);
   const note = timeNote(menu, { kind: 'alter', message });
   const alter = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"

@@ -6,7 +6,8 @@ import { glyph } from '../../draw/figures.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { valueName } from '../../trace/votes.js';
+import { recordedOutcome } from '../../trace/decode.js';
+import { sentValue } from '../../trace/votes.js';
 import { isFiltered } from '../../store/lesson-state.js';
 import { highlightOf, isMessageShown } from './scene.js';
 
@@ -109,9 +110,9 @@ export function progress({ trace, now }, id) {
  * @param {number} id
  * @returns {number}
  */
-export function reachOf({ trace: { header, messages }, index }, id) {
-  const { outcome, departed, from, to } = messages;
-  const isLost = header.outcomes[outcome[id]] === 'lost';
+export function reachOf({ trace, index }, id) {
+  const { departed, from, to } = trace.messages;
+  const isLost = recordedOutcome(trace, id) === 'lost';
   return isLost && index.faults.isCut(departed[id], from[id], to[id]) ? CUT_AT : 1;
 }
 
@@ -153,9 +154,9 @@ function locate(scene, layout, renderer, id, share) {
  * @param {Scene} scene
  * @param {number} id
  */
-const contentOf = ({ trace: { header, messages } }, id) => ({
+const contentOf = ({ trace }, id) => ({
   content: 'value',
-  value: valueName(header, messages.value[id]) ?? 'u',
+  value: sentValue(trace, id) ?? 'u',
 });
 
 /**

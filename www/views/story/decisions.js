@@ -2,7 +2,7 @@
 
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { present } from '../../trace/decode.js';
+import { present, recordedOutcome } from '../../trace/decode.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { runningHonest } from '../../trace/votes.js';
 import { eventText, sentences } from '../../ui/events.js';
@@ -55,7 +55,7 @@ export function lieEntries(run, lies) {
       peer: name(messages.to[id]),
       held: valueText(header, messages.held[id]),
       value: valueText(header, messages.value[id]),
-      outcome: header.outcomes[messages.outcome[id]],
+      outcome: recordedOutcome(run.trace, id),
     }),
     names: ['first-lie'],
     message: id,

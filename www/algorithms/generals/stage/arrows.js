@@ -11,6 +11,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
+import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { fateOf } from '../../../trace/messages.js';
 import { reachOf } from '../../../views/stage/messages.js';
@@ -102,8 +103,8 @@ function wayOf(frame, ids) {
  */
 export const arrowsOf = memoizeWeak((frame) => {
   const { trace, index, followedNode } = frame;
-  const { n, values, outcomes } = trace.header;
-  const { from, to, arrived, value, outcome, length } = trace.messages;
+  const { n, values } = trace.header;
+  const { from, to, arrived, value, length } = trace.messages;
   if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
   const traced = tracedGeneral(frame);
   const isWanted = (/** @type {number} */ id) => {
@@ -113,7 +114,7 @@ export const arrowsOf = memoizeWeak((frame) => {
   };
   const hasFaint = n > 2 && followedNode !== null && traced === null;
   const over = range(length).filter(
-    (id) => arrived[id] <= frame.now && outcomes[outcome[id]] !== 'withheld' && isWanted(id),
+    (id) => arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld' && isWanted(id),
   );
   return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: wayOf(frame, ids),

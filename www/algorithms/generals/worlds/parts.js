@@ -6,7 +6,7 @@ import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { absent } from '../../../trace/decode.js';
-import { literalOf, valueName } from '../../../trace/votes.js';
+import { literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodeText } from '../../../ui/names.js';
 import { decisionText, inboxSummary, valueChip } from '../inbox.js';
@@ -74,7 +74,7 @@ function receivedBy({ trace, index }, node) {
     ids
       .filter((id) => id !== absent(events.message))
       .map((id) => {
-        const name = valueName(header, messages.value[id]) ?? '';
+        const name = sentValue(trace, id) ?? '';
         const key = `${messages.round[id]}.${messages.phase[id]}:${index.path(id).join('>')}`;
         return [key, literalOf(name) || name];
       }),

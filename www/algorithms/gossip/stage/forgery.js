@@ -5,7 +5,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
-import { valueName } from '../../../trace/votes.js';
+import { sentValue, valueName } from '../../../trace/votes.js';
 import { followedIn } from '../queries.js';
 import { rejectedCopies } from './links.js';
 
@@ -23,8 +23,8 @@ const GAPS = [4, 20, 40];
 function paymentsOf(frame) {
   const { trace, layout } = frame;
   const followed = followedIn(frame);
-  const { from, to, value } = trace.messages;
-  const id = rejectedCopies(frame).find((one) => valueName(trace.header, value[one]) === 't');
+  const { from, to } = trace.messages;
+  const id = rejectedCopies(frame).find((one) => sentValue(trace, one) === 't');
   const got = id === undefined ? null : followed?.by[from[id]];
   if (id === undefined || !got || got.from === null) return [];
   const real = valueName(trace.header, got.value) ?? 'u';

@@ -3,6 +3,8 @@
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { cross } from '../../../draw/figures.js';
+import { eventKind } from '../../../trace/decode.js';
+import { byKind } from '../../../trace/events-by-kind.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { valueName } from '../../../trace/votes.js';
 import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
@@ -63,12 +65,11 @@ export function drawSpread(pen, frame) {
  * @returns {number[]} the ids of the messages rejected so far; empty in a large network
  */
 export function rejectedCopies(scene) {
-  const { header, events, messages } = scene.trace;
+  const { events, messages } = scene.trace;
   const followed = followedIn(scene);
   if (!followed || followed.order.length > ARROWS_MAX) return [];
-  return queriesOf(scene)
-    .network.undelivered(scene.now, Infinity)
-    .filter((event) => header.kinds[events.kind[event]] === 'reject')
+  return Array.from(byKind(scene.trace).events('reject'))
+    .filter((event) => events.time[event] <= scene.now)
     .map((event) => events.message[event])
     .filter((id) => messages.about[id] === followed.id);
 }
@@ -80,11 +81,11 @@ export function rejectedCopies(scene) {
  */
 export function drawUndelivered(pen, frame) {
   const { trace, layout, now } = frame;
-  const { header, events, messages } = trace;
+  const { events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * baseSpeed(trace)));
   for (const event of queriesOf(frame).network.undelivered(now, span)) {
     const id = events.message[event];
-    const kind = header.kinds[events.kind[event]];
+    const kind = eventKind(trace, event);
     if (id >= messages.length) continue;
     const route = layout.route(messages.from[id], messages.to[id]);
     const { x, y, angle } = route.at(kind === 'lose' ? Math.min(0.5, reachOf(frame, id)) : 1);

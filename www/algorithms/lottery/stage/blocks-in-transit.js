@@ -3,9 +3,10 @@
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { pointAround } from '../../../draw/points.js';
+import { recordedOutcome } from '../../../trace/decode.js';
 import { kindOf } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { valueName } from '../../../trace/votes.js';
+import { sentValue } from '../../../trace/votes.js';
 import { drawDots } from '../../../views/stage/messages.js';
 import { chainOf, GENESIS } from '../chain.js';
 import { chipBox, drawChip, stylesOf } from './blocks.js';
@@ -32,15 +33,16 @@ const blockIn = (scene, id) => chainOf(scene).positionOf(scene.trace.messages.ab
  * The messages that are the first to bring a block to a miner, or would be if they were not lost.
  */
 const newsOf = memoizeWeak((/** @type {Trace} */ trace) => {
-  const { from, to, about, arrived, outcome } = trace.messages;
-  const { n, outcomes } = trace.header;
+  const { from, to, about, arrived } = trace.messages;
+  const { n } = trace.header;
   const ids = [...from.keys()].filter((id) => kindOf(trace, id) === 'block');
   const known = new Set();
   const news = new Set();
   for (const id of ids.sort((a, b) => arrived[a] - arrived[b])) {
     known.add(about[id] * n + from[id]);
     if (!known.has(about[id] * n + to[id])) news.add(id);
-    if (['delivered', 'cut'].includes(outcomes[outcome[id]])) known.add(about[id] * n + to[id]);
+    if (['delivered', 'cut'].includes(recordedOutcome(trace, id)))
+      known.add(about[id] * n + to[id]);
   }
   return news;
 });
@@ -49,7 +51,7 @@ const newsOf = memoizeWeak((/** @type {Trace} */ trace) => {
 export const blocksInTransit = {
   contentOf: ({ trace }, id) => ({
     content: newsOf(trace).has(id) ? 'block' : 'other',
-    value: valueName(trace.header, trace.messages.value[id]) ?? 'u',
+    value: sentValue(trace, id) ?? 'u',
   }),
   messageBox: (scene, _, message) =>
     chipBox(message, chainOf(scene).nameOf(blockIn(scene, message.id)), CHIP),
