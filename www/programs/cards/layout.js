@@ -264,7 +264,7 @@ export function layOut({ trace }, size) {
     ...arranged,
     size,
     boxes: nodes.map((node) => boxAround(node, card.width / 2, card.height / 2)),
-    outline: { x: 0, y: 0, rx: card.width / 2, ry: card.height / 2, isBox: true },
+    outline: { rx: card.width / 2, ry: card.height / 2, isBox: true },
     route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
     nodesOnly: false,
     figuresMax: FIGURES_MAX,

@@ -37,7 +37,6 @@ const SPOKEN_MAX = 6;
 
 /** @type {Renderer<CardLayout>} */
 export const cards = {
-  detailed: false,
   showsCrashes: true,
   layOut,
   obstacles: ({ layout }) => layout.boxes,
@@ -47,7 +46,6 @@ export const cards = {
   ],
   shareOf,
   messageBox,
-  drawBackground() {},
   drawLinks,
   drawDots,
   drawNodes: drawCards,

@@ -44,14 +44,12 @@ const PLAYHEAD_AT = 0.85;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const spacetime = {
-  detailed: false,
   showsCrashes: true,
   layOut,
   drawBackground: (pen, frame) => drawSpacetime(pen, onStage(frame), windowOf(frame)),
   // `drawBackground` draws the whole diagram, so the other drawing steps do nothing.
   drawNodes() {},
   drawMessage() {},
-  drawForeground() {},
   messageBox: (_scene, _layout, message) => boxAround(message, 0),
   obstacles: () => [],
   targetAt: (frame, x, y) => hitTest(onStage(frame), windowOf(frame), { x, y }),
@@ -119,7 +117,7 @@ function layOutAt(run, size, zoom) {
   return {
     size,
     nodes,
-    outline: { x: 0, y: 0, rx: r, ry: r },
+    outline: { rx: r, ry: r },
     route: (/** @type {number} */ from, /** @type {number} */ to) =>
       straightRoute(nodes[from], nodes[to], r, nodes[from]),
     nodesOnly: true,

@@ -71,7 +71,7 @@ export const frameOf = (scene, { renderer, layout }) => ({
  */
 export function drawFrame(pen, frame) {
   const { renderer, layout } = frame;
-  renderer.drawBackground(pen, frame);
+  renderer.drawBackground?.(pen, frame);
   drawGroupTints(pen, frame);
   if (!layout.nodesOnly) {
     drawCuts(pen, frame);
@@ -92,7 +92,7 @@ export function drawFrame(pen, frame) {
     if (!box) continue;
     pen.group({ data: { message: id } }, () => renderer.drawMessage(pen, frame, message, box));
   }
-  renderer.drawForeground(pen, frame);
+  renderer.drawForeground?.(pen, frame);
   drawLabels(pen, frame);
 }
 
@@ -100,10 +100,10 @@ export function drawFrame(pen, frame) {
  * @param {Pen} pen
  * @param {Frame} frame
  */
-function drawFollowed(pen, { followedNode, layout: { nodes, outline } }) {
+function drawFollowed(pen, { followedNode, layout: { nodes, centers = nodes, outline } }) {
   if (followedNode === null) return;
-  const { x, y } = nodes[followedNode];
-  pen.ellipse(x + outline.x, y + outline.y, 1.15 * outline.ry + 6).paint('followed');
+  const { x, y } = centers[followedNode];
+  pen.ellipse(x, y, 1.15 * outline.ry + 6).paint('followed');
 }
 
 /**
@@ -112,11 +112,10 @@ function drawFollowed(pen, { followedNode, layout: { nodes, outline } }) {
  * @param {Frame} frame
  */
 function drawOutages(pen, frame) {
-  const { nodes, outline } = frame.layout;
+  const { nodes, centers = nodes, outline } = frame.layout;
   const size = Math.min(0.9 * outline.rx, 30);
   const width = Math.min(3, size / 2);
-  nodes.forEach(({ x, y }, id) => {
-    const at = { x: x + outline.x, y: y + outline.y };
+  centers.forEach((at, id) => {
     if (isOffline(frame, id))
       pen.group({ ...at, data: { offline: id } }, () =>
         slash(pen, size).paint('strike', { width }),
@@ -140,7 +139,7 @@ export function hitTest(frame, x, y) {
   const own = frame.renderer.targetAt?.(frame, x, y);
   if (own) return own;
   const { messages } = frame;
-  const { nodes, outline } = frame.layout;
+  const { nodes, centers = nodes, outline } = frame.layout;
   const distance = (/** @type {Point} */ at, rx = 1, ry = rx) =>
     Math.hypot((at.x - x) / rx, (at.y - y) / ry);
   /** @type {(center: Point, rx: number, ry: number) => number} at most 1 inside the box */
@@ -150,15 +149,15 @@ export function hitTest(frame, x, y) {
     box ? boxDistance(centerOf(box), box.width / 2, box.height / 2) : Infinity,
   );
   if (figure) return { kind: 'message', id: figure.id };
-  const centers = nodes.map((at, id) => ({ id, x: at.x + outline.x, y: at.y + outline.y }));
-  const inside = nearest(centers, (at) =>
+  const targets = centers.map(({ x, y }, id) => ({ x, y, id }));
+  const inside = nearest(targets, (at) =>
     outline.isBox
       ? boxDistance(at, outline.rx, outline.ry)
       : distance(at, outline.rx + 3, outline.ry + 3),
   );
   const message = !inside && nearest(messages, (at) => distance(at, REACH.message));
   if (message) return { kind: 'message', id: message.id };
-  const node = inside ?? nearest(centers, (at) => distance(at, REACH.node));
+  const node = inside ?? nearest(targets, (at) => distance(at, REACH.node));
   return node && { kind: 'node', id: node.id };
 }
 

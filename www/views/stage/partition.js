@@ -44,14 +44,14 @@ export function groupsOf({ index: { faults }, now }) {
  * @param {Frame} frame
  */
 export function drawGroupTints(pen, frame) {
-  const { nodes, outline } = frame.layout;
+  const { nodes, centers = nodes, outline } = frame.layout;
   const margin = Math.min(MARGIN, outline.rx / 2);
   const rx = outline.rx + margin;
   const ry = outline.ry + margin;
   groupsOf(frame).forEach((ids, group) => {
     for (const id of ids) {
-      if (outline.isBox) roundedRect(pen, boxAround(nodes[id], rx, ry), 2 * margin);
-      else pen.ellipse(nodes[id].x + outline.x, nodes[id].y + outline.y, rx, ry);
+      if (outline.isBox) roundedRect(pen, boxAround(centers[id], rx, ry), 2 * margin);
+      else pen.ellipse(centers[id].x, centers[id].y, rx, ry);
     }
     pen.group({ data: { partition: ids.join(' ') } }, () => pen.paint(`tint.${hueOf(group)}`));
   });
@@ -63,13 +63,12 @@ export function drawGroupTints(pen, frame) {
  * @param {Frame} frame
  */
 export function drawGroupMarks(pen, frame) {
-  const { nodes, outline } = frame.layout;
+  const { nodes, centers = nodes, outline } = frame.layout;
   const hasNumerals = outline.rx >= NUMERAL_FROM && !frame.layout.columns;
   const reach = outline.isBox ? 1 : 0.8;
   groupsOf(frame).forEach((ids, group) => {
     for (const id of ids) {
-      const x = nodes[id].x + outline.x;
-      const y = nodes[id].y + outline.y;
+      const { x, y } = centers[id];
       if (x > frame.layout.size.width) continue; // A client that is not drawn.
       const corner = {
         x: Math.max(MARK_RADIUS, x - reach * outline.rx - 2),

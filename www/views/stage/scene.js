@@ -6,7 +6,7 @@ import { followedNode, isFiltered, stepShows, subjectNode } from '../../store/le
 import { namesIn } from '../../ui/names.js';
 import { shownEntry } from '../story/shown.js';
 
-/** @import { Box, Ellipse, Pen, Point, Size } from '../../draw/pen.js' */
+/** @import { Box, Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './legend.js' */
@@ -21,7 +21,8 @@ import { shownEntry } from '../story/shown.js';
  * @property {Size} size
  * @property {Point[]} nodes the position of each node, indexed by node id
  * @property {number} [columns] set if the nodes are arranged in a grid in the order of their ids
- * @property {Ellipse & {isBox?: boolean}} outline the outline of a node, relative to its position
+ * @property {{rx: number, ry: number, isBox?: boolean}} outline the outline of a node
+ * @property {Point[]} [centers] the centres of the outlines, if they differ from `nodes`
  * @property {(from: number, to: number) => Route} route
  * @property {(from: Point, to: Point) => Point | undefined} [bendOf] the control point of the link
  *   between two of `nodes`, if that link is not straight
@@ -41,7 +42,7 @@ import { shownEntry } from '../story/shown.js';
  * flag or a rider, as opposed to a dot.
  * @template {Layout} [L=Layout]
  * @typedef {object} Renderer
- * @property {boolean} detailed if true, messages are drawn as full pictures with their routes even
+ * @property {boolean} [detailed] if true, messages are drawn as full pictures with routes even
  *   where they overlap, and every lie has a label. If false, a picture that would cover something
  *   becomes a dot, and only selected routes are drawn
  * @property {(scene: Scene, size: Size) => L} layOut
@@ -51,7 +52,7 @@ import { shownEntry } from '../story/shown.js';
  *   that the pictures of messages must not cover
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox the bounding box of a
  *   message when it is drawn as a full picture
- * @property {(pen: Pen, frame: Frame<L>) => void} drawBackground
+ * @property {(pen: Pen, frame: Frame<L>) => void} [drawBackground]
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
  * @property {(scene: Scene, id: number) => boolean} [isShown] decides whether a message is drawn;
  *   the default is `isMessageShown`
@@ -64,7 +65,7 @@ import { shownEntry } from '../story/shown.js';
  * @property {(scene: Scene, layout: L, id: number) => number} [shareOf] how far along its route a
  *   message is (0 to 1), if that is not proportional to time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
- * @property {(pen: Pen, frame: Frame<L>) => void} drawForeground
+ * @property {(pen: Pen, frame: Frame<L>) => void} [drawForeground]
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
  *   false)[], isWhole?: boolean}} legend returns the legend entries for symbols that only this
  *   renderer draws. If `isWhole` is true, the stage does not add its own captions about numerous

@@ -83,12 +83,9 @@ function layOut(scene, size) {
       ...nodes.flatMap(({ boxes }) => boxes),
       ...names.map(nameBox),
     ],
-    outline: {
-      x: 0,
-      y: figure === 'disc' ? 0 : -CAMP.middle * scale,
-      rx: 50 * scale,
-      ry: 56 * scale,
-    },
+    outline: { rx: 50 * scale, ry: 56 * scale },
+    centers:
+      figure === 'disc' ? nodes : nodes.map(({ x, y }) => ({ x, y: y - CAMP.middle * scale })),
     nodesOnly: false,
     figuresMax: (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
   };

@@ -121,7 +121,7 @@ export function layOut(scene, size) {
     size,
     nodes,
     grid: gridOf(scene, { ...size, height: top }),
-    outline: { x: 0, y: 0, rx: r, ry: r },
+    outline: { rx: r, ry: r },
     route: cacheRoutes(nodes, (from, to) =>
       form === 'row' && from.y === to.y
         ? arcRoute(from, to, miners)

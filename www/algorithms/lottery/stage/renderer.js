@@ -27,7 +27,6 @@ const LINKS_MAX = 70;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const lottery = {
-  detailed: false,
   layOut,
   obstacles: ({ layout, run }) =>
     minersOf(run).ids.flatMap((id) => [

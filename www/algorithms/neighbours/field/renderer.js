@@ -126,7 +126,7 @@ function layOut({ trace: { header } }, size) {
     names: [],
     bendOf: () => undefined,
     tally: { top: size.height, bar: null },
-    outline: { x: 0, y: 0, rx: r, ry: r, isBox: true },
+    outline: { rx: r, ry: r, isBox: true },
     route: (/** @type {number} */ from, /** @type {number} */ to) =>
       straightRoute(nodes[from], nodes[to], r, nodes[0]),
     figuresMax: 0,

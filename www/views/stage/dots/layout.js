@@ -69,7 +69,7 @@ export function layOut(scene, size, hasTally = true) {
     tally,
     nodesOnly,
     names: nodesOnly ? [] : layOutNames(scene, { nodes, r }, area),
-    outline: { x: 0, y: 0, rx: r, ry: r },
+    outline: { rx: r, ry: r },
     bendOf,
     route: cacheRoutes(nodes, (from, to) => {
       const bend = bendOf(from, to);

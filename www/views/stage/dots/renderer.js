@@ -21,14 +21,12 @@ import { countValues, drawTally, segmentsOf } from './tally.js';
 
 /** @type {Renderer<DotLayout>} */
 export const dots = {
-  detailed: false,
   layOut,
   obstacles: ({ layout: { nodes, names, r } }) => [
     ...nodes.map((node) => boxAround(node, r)),
     ...names.filter(({ fits }) => fits),
   ],
   messageBox,
-  drawBackground() {},
   drawNodes,
   drawMessage,
   drawForeground(pen, frame) {
