@@ -2,7 +2,7 @@
 // whichever lets them show the most. Node ids increase clockwise. The route of a message curves
 // around any cards between its sender and its receiver.
 
-import { distanceBetween, onCircle, pointBetween } from '../../draw/points.js';
+import { angleBetween, onCircle, pointAround, pointBetween } from '../../draw/points.js';
 import { boxAround, centerOf, overlap } from '../../draw/text-layout.js';
 import { normalize } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
@@ -160,14 +160,9 @@ function routeBetween(from, to, nodes, card, size) {
     const bend = { x: from.x, y: y + side * 50 };
     return bentRoute({ x: from.x - 16, y }, bend, { x: from.x + 16, y });
   }
-  const length = distanceBetween(from, to);
-  const start = edge(from, to);
-  const end = edge(to, from);
+  const middle = pointBetween(edge(from, to), edge(to, from), 0.5);
   const routes = BOWS.map((bow) => {
-    const bend = {
-      x: (start.x + end.x) / 2 + (bow * (from.y - to.y)) / length,
-      y: (start.y + end.y) / 2 + (bow * (to.x - from.x)) / length,
-    };
+    const bend = pointAround(middle, angleBetween(from, to) + Math.PI / 2, bow);
     return bentRoute(edge(from, bend), bend, edge(to, bend));
   });
   const others = nodes

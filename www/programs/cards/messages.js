@@ -5,7 +5,7 @@ import { along, drawArrow } from '../../draw/arrow.js';
 import { cross, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, overlap, placeLabel } from '../../draw/text-layout.js';
+import { boxAround, centerOf, overlap, placeLabel } from '../../draw/text-layout.js';
 import { KIND_MAX, messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
@@ -287,5 +287,5 @@ export function lossesOf(scene, layout) {
  */
 export function drawLosses(pen, frame) {
   for (const { id, box } of lossesOf(frame, frame.layout))
-    pen.group({ x: box.x + LOSS, y: box.y + LOSS, data: { undelivered: id } }, () => drawLoss(pen));
+    pen.group({ ...centerOf(box), data: { undelivered: id } }, () => drawLoss(pen));
 }

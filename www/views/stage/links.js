@@ -1,6 +1,7 @@
 // Draws the lines between nodes on the stage: network links, links that a fault has cut, the routes
 // of messages, and the hops of a relayed message.
 
+import { pairs } from 'd3-array';
 import { groupBy } from '../../trace/binary-search.js';
 import { FAINT_MAX, reachOf } from './messages.js';
 import { along, drawArrow } from '../../draw/arrow.js';
@@ -97,8 +98,7 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
   const target = hover?.kind === 'message' ? hover : selection;
   if (target?.kind !== 'message' || target.id >= trace.messages.length) return;
   const stops = [...index.path(target.id), trace.messages.to[target.id]];
-  for (let i = 1; i < stops.length; i++)
-    drawArrow(pen, layout.route(stops[i - 1], stops[i]), 'relay-path');
+  for (const ends of pairs(stops)) drawArrow(pen, layout.route(...ends), 'relay-path');
 }
 
 /**

@@ -115,15 +115,12 @@ export function bentRoute(from, bend, to) {
  */
 export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) {
   const clearance = r + 6;
-  const length = distanceBetween(from, to);
-  if (length === 0) return loop(from, center, clearance);
-  const x = (offset * (from.y - to.y)) / length;
-  const y = (offset * (to.x - from.x)) / length;
-  const shifted = (/** @type {Point} */ point) => ({ x: point.x + x, y: point.y + y });
-  const start = shifted(towards(from, to, clearance));
-  const end = shifted(towards(to, from, clearance));
+  if (distanceBetween(from, to) === 0) return loop(from, center, clearance);
+  const angle = angleBetween(from, to);
+  const right = angle + Math.PI / 2;
+  const start = pointAround(towards(from, to, clearance), right, offset);
+  const end = pointAround(towards(to, from, clearance), right, offset);
   const bend = pointBetween(start, end, 0.5);
-  const angle = angleBetween(start, end);
   return {
     from: start,
     bend,

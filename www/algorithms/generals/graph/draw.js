@@ -4,7 +4,7 @@
 import { sum } from 'd3-array';
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
 import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
-import { ORIGIN } from '../../../draw/points.js';
+import { ORIGIN, pointAround } from '../../../draw/points.js';
 import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatNumber, t, tFor } from '../../../i18n/index.js';
@@ -156,7 +156,7 @@ function drawRing(pen, graph, round) {
 function drawDiscs(pen, graph, bundle, taken) {
   const { at } = graph.layout.route(bundle.from, bundle.to);
   const { angle } = at(0);
-  const step = { x: 2 * DISC * Math.cos(angle), y: 2 * DISC * Math.sin(angle) };
+  const step = pointAround(ORIGIN, angle, 2 * DISC);
   const half = (bundle.ids.length - 1) / 2;
   const candidates = LABEL_POSITIONS.map((share) =>
     boxAround(at(share), DISC + half * Math.abs(step.x), DISC + half * Math.abs(step.y)),
@@ -164,8 +164,7 @@ function drawDiscs(pen, graph, bundle, taken) {
   const center = centerOf(placeLabel(candidates, taken) ?? candidates[0]);
   endedIn(graph, bundle).forEach((id, i) => {
     const outcome = outcomeOf(graph, id);
-    const x = center.x + (i - half) * step.x;
-    const y = center.y + (i - half) * step.y;
+    const { x, y } = pointAround(center, angle, 2 * DISC * (i - half));
     pen.group({ x, y, data: { message: id } }, () => {
       pen.ellipse(0, 0, DISC).paint(`order-${outcome}`);
       if (graph.index.isFalse(id)) pen.ellipse(0, 0, DISC + 1).paint('strike');

@@ -10,7 +10,7 @@ import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { nodeText } from '../../../ui/names.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
-import { highlightOf, isByzantine } from '../../../views/stage/scene.js';
+import { highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
 import { ledgerOf } from '../ledger.js';
 import { chipBox, drawChip, drawPayee, minerHue, stylesOf } from './blocks.js';
@@ -35,9 +35,8 @@ export function drawMiners(pen, tree) {
   const { scene, winner } = tree;
   const { nodes, form, r } = scene.layout;
   for (const node of minersOf(scene.run).ids) {
-    const isOnline = !scene.index.faults.offline(scene.now, node);
     const highlight = highlightOf(scene, 'node', node);
-    pen.group({ opacity: isOnline ? 1 : 0.4, data: { miner: node } }, () => {
+    pen.group({ opacity: nodeOpacity(scene, node), data: { miner: node } }, () => {
       pen.group({ ...nodes[node], data: { node } }, () => {
         if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
         drawDisc(pen, tree, node);

@@ -1,10 +1,10 @@
 // Draws nodes as discs that show their value, with marks for their role and state. With hundreds of
 // nodes, each is a plain square.
 
-import { drawShape, mask, roundedRect, textAt } from '../../../draw/figures.js';
+import { drawShape, mask, rect, roundedRect, textAt } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { centerOf, TEXT_MIN } from '../../../draw/text-layout.js';
+import { TEXT_MIN, boxAround, centerOf } from '../../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../../draw/values.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { valueName } from '../../../trace/votes.js';
@@ -93,7 +93,7 @@ function drawDiscs(pen, frame, look) {
  * @param {string | null} value
  */
 export function drawDisc(pen, r, value, isSquare = false) {
-  if (isSquare) pen.rect(-r * 0.9, -r * 0.9, r * 1.8, r * 1.8);
+  if (isSquare) rect(pen, boxAround(ORIGIN, 0.9 * r));
   else pen.ellipse(0, 0, r);
   if (!value) return pen.paint('mark');
   pen.paint(`dot.${value}`);
@@ -140,14 +140,9 @@ export function drawCheck(pen, r, at) {
  */
 function drawSquares(pen, frame, look) {
   const { nodes, r } = frame.layout;
-  /**
-   * @param {number} id
-   * @param {number} half
-   */
-  const square = (id, half) => pen.rect(nodes[id].x - half, nodes[id].y - half, 2 * half, 2 * half);
 
   for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id, look))) {
-    for (const id of ids) square(id, r * (r > 3 ? 0.9 : 0.96));
+    for (const id of ids) rect(pen, boxAround(nodes[id], r * (r > 3 ? 0.9 : 0.96)));
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
     const [, value] = style.split(/\.(.*)/);
     const letter = value && valueStyle(value).letter;
@@ -156,7 +151,7 @@ function drawSquares(pen, frame, look) {
   }
   for (const id of nodes.keys()) {
     const highlight = highlightOf(frame, 'node', id);
-    if (highlight) square(id, r + 2).paint(highlight);
+    if (highlight) rect(pen, boxAround(nodes[id], r + 2)).paint(highlight);
   }
 }
 
