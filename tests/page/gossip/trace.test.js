@@ -48,16 +48,16 @@ test('a message to an offline node is lost and never waits', () => {
   assert.ok(![...net.inboxes(5500).keys()].includes(3));
 });
 
-test('for each payment it is known who got it from whom, and over how many hops', () => {
+test('for each payment it is known who got it from whom', () => {
   const { net } = smallIndex();
   const wave = net.wave(ITEM);
   assert.ok(wave);
   assert.deepEqual(
-    wave.order.map(({ node, value, from, hop }) => [node, value, from, hop]),
+    wave.order.map(({ node, value, from }) => [node, value, from]),
     [
-      [0, 0, 4, 1],
-      [1, 1, 4, 1],
-      [2, 1, 1, 2],
+      [0, 0, 4],
+      [1, 1, 4],
+      [2, 1, 1],
     ],
   );
   assert.equal(wave.by[3], null);
@@ -67,9 +67,9 @@ test('for each payment it is known who got it from whom, and over how many hops'
 
 test('what a node holds is counted by version, and a client holds what it made', () => {
   const { net } = smallIndex();
-  assert.deepEqual(net.holds(2599, 0), { count: 0, values: new Map() });
-  assert.deepEqual(net.holds(2600, 0), { count: 1, values: new Map([[0, 1]]) });
-  assert.deepEqual(net.holds(1000, 4), { count: 1, values: new Map([[1, 1]]) });
+  assert.deepEqual(net.holds(2599, 0), { count: 0, values: [0, 0, 0] });
+  assert.deepEqual(net.holds(2600, 0), { count: 1, values: [1, 0, 0] });
+  assert.deepEqual(net.holds(1000, 4), { count: 1, values: [0, 1, 0] });
 });
 
 test('every type of message belongs to a class, and its contents are known', () => {

@@ -3,7 +3,7 @@
 // query is a binary search in lists of events that are built once.
 
 import { bisectRight, range, sum } from 'd3-array';
-import { absent } from '../../trace/decode.js';
+import { present } from '../../trace/decode.js';
 import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
@@ -52,7 +52,6 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {number} tick
  * @property {number} value         the version of the payment
  * @property {number | null} from   null if the node made it itself
- * @property {number} hop the number of hops from the client
  */
 /**
  * @typedef {Payment & {by: (Receipt | null)[], order: Receipt[]}} Wave how a payment spread. `by`
@@ -69,8 +68,8 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {(tick: number, node: number, position: number) => Holding | null} settled the version
  *   of a payment that a miner's chain has confirmed at the tick, or null
  * @property {(id: number) => Wave | null} wave  how a payment spread
- * @property {(tick: number, node: number) => {count: number, values: Map<number, number>}} holds
- *   the number of payments that a node holds, in total and for each version
+ * @property {(tick: number, node: number) => {count: number, values: number[]}} holds
+ *   the number of payments that a node holds, in total and for each of `VERSIONS`
  * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
  *   stored a payment up to the tick, in order
  * @property {(tick: number) => number} stored  how many payments all nodes together stored up to
@@ -167,7 +166,6 @@ function paymentAt(trace, position) {
  */
 function holder({ header, events }, byNode, about, count) {
   const { node, time, value, peer } = events;
-  const nobody = absent(peer);
   const within = groupItems(byNode.items, about, count);
   return (tick, who, position) => {
     const upToNode = itemsUpTo(within, position, node, who);
@@ -177,7 +175,7 @@ function holder({ header, events }, byNode, about, count) {
     const event = upToNode[end - 1];
     // A reversal takes the payment out of the node's chain again.
     if (header.kinds[events.kind[event]] === 'reverse') return null;
-    const sender = peer[event] === nobody || peer[event] === who ? null : peer[event];
+    const sender = peer[event] === who ? null : present(peer, event);
     return { value: value[event], since: time[event], from: sender, event };
   };
 }
@@ -197,10 +195,7 @@ function holdings({ events }, byNode, list) {
     // A client's own payments have no `store` events, so count them here.
     if (node === list[0]?.client)
       for (const { tick, record } of list) if (tick <= now) counts[record]++;
-    return {
-      count: sum(counts),
-      values: new Map(counts.flatMap((count, i) => (count > 0 ? [[VERSIONS[i], count]] : []))),
-    };
+    return { count: sum(counts), values: counts };
   };
 }
 
@@ -219,7 +214,6 @@ function waveOf({ header, events }, payment, stores, nodeCount) {
     tick: payment.tick,
     value: payment.record,
     from: null,
-    hop: 0,
   };
   /** @type {Receipt[]} */
   const order = [];
@@ -228,8 +222,7 @@ function waveOf({ header, events }, payment, stores, nodeCount) {
     const peer = events.peer[event];
     if (node !== payment.client && by[node] !== null) continue;
     const from = peer < header.n && peer !== node ? peer : null;
-    const hop = from === null ? 0 : (by[from]?.hop ?? 0) + 1;
-    const receipt = { node, tick: events.time[event], value: events.value[event], from, hop };
+    const receipt = { node, tick: events.time[event], value: events.value[event], from };
     by[node] = receipt;
     if (node < nodeCount) order.push(receipt);
   }

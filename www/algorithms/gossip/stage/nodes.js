@@ -51,8 +51,8 @@ function versionAt(scene, wave, id) {
  */
 function countVersions(scene, ids) {
   const held = ids.map((id) => queriesOf(scene).payments.holds(scene.now, id).values);
-  return VERSIONS.flatMap((version) => {
-    const count = sum(held, (counts) => counts.get(version));
+  return VERSIONS.flatMap((version, i) => {
+    const count = sum(held, (counts) => counts[i]);
     return count > 0 ? [[versionLetter(version) ?? 'u', count]] : [];
   });
 }
