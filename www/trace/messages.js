@@ -17,6 +17,7 @@ import { intervals, bisectRightBy, groupItems } from './binary-search.js';
 
 /**
  * @typedef {Object} InTransit
+ * @property {boolean} hasWithheld whether any node withholds a message
  * @property {(tick: number) => number[]} inFlight the ids of the messages in transit at the tick,
  *   in order of departure
  * @property {(from: number, until: number) => number[]} inFlightDuring  messages in transit at any
@@ -59,6 +60,7 @@ export function indexMessages(trace, kinds, faults) {
         bisectRightBy(silences, queued, tick - span),
         bisectRightBy(silences, queued, tick),
       ),
+    hasWithheld: silences.length > 0,
     counts: (tick) => ({
       departed: bisectRightBy(departures, departed, tick),
       arrived: bisectRightBy(delivered, arrived, tick),

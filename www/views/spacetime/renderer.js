@@ -12,6 +12,7 @@ import { lateArrivals } from '../../trace/messages.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
 import { entry, falseKeyOf, lineSymbol, maskSymbol, namedEntry } from '../stage/legend.js';
 import { straightRoute } from '../stage/route.js';
+import { hasByzantine } from '../stage/scene.js';
 import { failureOf, messagesIn } from './arrows.js';
 import { drawSpacetime, hitTest, nodePoint, nodeRadius, undrawnText } from './draw.js';
 import { excerptOf } from './excerpt.js';
@@ -141,16 +142,14 @@ function windowOf(frame) {
   return layOutSpacetime(run, size, { ...request, scrolled });
 }
 
-/** Which kinds of fault occur anywhere in a run, for the legend. */
-const faultsIn = memoizeWeak((/** @type {Run} */ { trace, index }) => ({
-  losses: index.inFlightDuring(0, Infinity).some((id) => failureOf(trace, id)),
-  withheld: index.withheld(trace.header.ticks, Infinity).length > 0,
-}));
+/** Whether any message of a run fails to arrive in time. */
+const hasLosses = memoizeWeak((/** @type {Run} */ { trace, index }) =>
+  index.inFlightDuring(0, Infinity).some((id) => failureOf(trace, id)),
+);
 
 /** @param {SpacetimeFrame} frame */
 function legend(frame) {
   const { run, trace } = frame;
-  const { losses, withheld } = faultsIn(run);
   const { epochName, quorum } = formatOf(run);
   const hasTallies = formatOf(run).hasTallies && frame.hasAnswers;
   /**
@@ -176,13 +175,12 @@ function legend(frame) {
       symbol('spacetime-violating', bar('violated'), 26),
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
-    losses && symbol(lostKey, (pen) => cross(pen, 4).paint('undelivered')),
+    hasLosses(run) && symbol(lostKey, (pen) => cross(pen, 4).paint('undelivered')),
     run.index.faults.hasCrash && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
     run.index.falseMessages.length > 0 &&
       symbol(falseKeyOf(run.index), lineSymbol('ride-lie.u'), 26),
-    withheld && symbol('stage-missing', lineSymbol('silence'), 26),
-    trace.header.faulty.some((node) => run.index.faults.byzantine(frame.now, node)) &&
-      symbol(idFor(trace.header, 'stage-byzantine'), maskSymbol),
+    run.index.hasWithheld && symbol('stage-missing', lineSymbol('silence'), 26),
+    hasByzantine(frame) && symbol(idFor(trace.header, 'stage-byzantine'), maskSymbol),
     namesEpochs(run) &&
       epochName !== undefined &&
       entry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),

@@ -209,19 +209,12 @@ function captionsOf({ trace: { header }, form, inFlight }) {
 export const falseKeyOf = ({ lies, falseMessages }) =>
   lies.length < falseMessages.length ? 'stage-false' : 'stage-lie';
 
-/** Which kinds of fault occur anywhere in a run, for the legend. */
-const faultsIn = memoizeWeak((/** @type {Run} */ { trace: { header }, index }) => ({
-  crashes: index.faults.all.some(({ tick, node }) => index.faults.crashed(tick, node)),
-  withheld: index.withheld(header.ticks, Infinity).length > 0,
-}));
-
 /**
  * @param {Frame} frame
  * @param {boolean} hasRoutes whether the renderer draws the routes of messages
  * @returns {(Entry | false)[]}
  */
 function faultEntries({ run, index, trace, renderer, layout, now }, hasRoutes) {
-  const { crashes, withheld } = faultsIn(run);
   /**
    * @param {string} id
    * @param {Entry['draw']} draw
@@ -234,7 +227,7 @@ function faultEntries({ run, index, trace, renderer, layout, now }, hasRoutes) {
   };
   const hasLines = !layout.nodesOnly;
   return [
-    crashes &&
+    hasDowntime(run) &&
       !renderer.showsCrashes &&
       fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
     byKind(trace).events('offline').length > 0 &&
@@ -244,6 +237,11 @@ function faultEntries({ run, index, trace, renderer, layout, now }, hasRoutes) {
       hasRoutes &&
       index.falseMessages.length > 0 &&
       fault(falseKeyOf(index), lineSymbol('lie')),
-    hasLines && hasRoutes && withheld && fault('stage-missing', lineSymbol('silence')),
+    hasLines && hasRoutes && index.hasWithheld && fault('stage-missing', lineSymbol('silence')),
   ];
 }
+
+/** Whether a node is ever shown as crashed. One that restarts at the same tick is not. */
+const hasDowntime = memoizeWeak((/** @type {Run} */ { index: { faults } }) =>
+  faults.all.some(({ tick, node }) => faults.crashed(tick, node)),
+);

@@ -189,3 +189,10 @@ export const nodeOpacity = (scene, id) => (scene.index.faults.offline(scene.now,
  * @param {number} id
  */
 export const isByzantine = (scene, id) => faultOf(scene, id) === 'byzantine';
+
+/**
+ * Whether any node is Byzantine at the playhead.
+ * @param {Scene} scene
+ */
+export const hasByzantine = (scene) =>
+  scene.trace.header.faulty.some((id) => isByzantine(scene, id));

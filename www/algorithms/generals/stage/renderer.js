@@ -13,7 +13,7 @@ import { entry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { isFiltered } from '../../../store/lesson-state.js';
-import { highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
+import { hasByzantine, highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { COMMANDER, isOral, orderHeld, roleName, tracedGeneral } from '../orders.js';
 import { votesOf } from '../votes.js';
 import { drawArmy, placeArmies } from './armies.js';
@@ -374,8 +374,7 @@ function legend(frame) {
       ...shownOrder(header.values).map(
         (order) => (orders.has(order) || !frame.hasAnswers) && valueEntry(header.values[order]),
       ),
-      header.faulty.some((id) => isByzantine(frame, id)) &&
-        entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
+      hasByzantine(frame) && entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
       isMixed &&
         entry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
       isRiding && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),

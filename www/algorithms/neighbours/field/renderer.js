@@ -7,7 +7,7 @@ import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { entry, MARGIN, NARROW } from '../../../views/stage/legend.js';
-import { isByzantine } from '../../../views/stage/scene.js';
+import { hasByzantine } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawHearing, stateOf } from './hearing.js';
 import { drawShares } from './shares.js';
@@ -45,14 +45,13 @@ export const field = {
     drawHearing(pen, frame, node);
   },
   legend(frame) {
-    const { n, settings, faulty } = frame.trace.header;
-    const hasLiars = faulty.some((node) => isByzantine(frame, node));
+    const { n, settings } = frame.trace.header;
     const liar = entry(t('neighbours-stage-byzantine'), (pen) =>
       pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'ink'),
     );
     const graph = ['grid', 'ring'].includes(settings.graph) ? settings.graph : 'other';
     return {
-      entries: [hasLiars && liar],
+      entries: [hasByzantine(frame) && liar],
       captions: [t('stage-squares', { count: n }), t(`field-caption.${graph}`)],
       isWhole: true,
     };

@@ -9,7 +9,7 @@ import { t, tFor } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
 import { literalOf, runningHonest } from '../../../trace/votes.js';
 import { entry } from '../legend.js';
-import { faultOf, isCrashed } from '../scene.js';
+import { faultOf, hasByzantine, isCrashed } from '../scene.js';
 import { layOut } from './layout.js';
 import { drawCheck, drawMasked, drawNodes, heldBy } from './nodes.js';
 import { countValues, drawTally, segmentsOf } from './tally.js';
@@ -101,11 +101,10 @@ function drawFlag(pen, { value, isFalse }) {
 /** @param {DotFrame} frame */
 function legend(frame) {
   const { trace, index, layout } = frame;
-  const faults = trace.header.faulty.map((id) => faultOf(frame, id));
   /** @param {Pen} pen */
   const byzantine = (pen) => drawMasked(pen, 9);
   const entries = [
-    faults.includes('byzantine') && entry(tFor(trace.header, 'stage-byzantine'), byzantine),
+    hasByzantine(frame) && entry(tFor(trace.header, 'stage-byzantine'), byzantine),
     trace.header.faulty.some((id) => faultOf(frame, id) === 'crash' && !isCrashed(frame, id)) &&
       !layout.nodesOnly &&
       entry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),
