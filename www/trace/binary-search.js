@@ -48,14 +48,22 @@ export function groupItems(items, groupOf, count) {
 }
 
 /**
- * The rows of a table of the trace, grouped by its column `node`.
- * @param {{ length: number, node: Numbers }} table
+ * Groups the rows of a table by one of its columns, and keeps their order.
+ * @param {ArrayLike<number>} column
+ * @param {number} count the number of groups
+ * @returns {Groups}
+ */
+export function groupRows(column, count) {
+  const rows = new Uint32Array(column.length).map((_, row) => row);
+  return groupItems(rows, column, count);
+}
+
+/**
+ * Groups the rows of a table by node.
+ * @param {{ node: ArrayLike<number> }} table
  * @param {number} n the number of nodes
  */
-export function rowsByNode({ length, node }, n) {
-  const rows = new Uint32Array(length).map((_, row) => row);
-  return groupItems(rows, node, n);
-}
+export const rowsByNode = ({ node }, n) => groupRows(node, n);
 
 /**
  * The items of a group whose key is at most `limit`, such as the events of a node up to a tick.

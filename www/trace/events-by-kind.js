@@ -1,5 +1,6 @@
 // The events of a trace by kind. Events are in order of time, so every list here is sorted already.
 
+import { groupRows } from './binary-search.js';
 import { memoizeWeak } from './memoize.js';
 
 /** @import { EventName } from '../pkg/types.js' */
@@ -15,22 +16,16 @@ import { memoizeWeak } from './memoize.js';
 
 /** @type {(trace: Trace) => EventsByKind} groups the events of a trace by kind; cached per trace */
 export const byKind = memoizeWeak(({ header, events }) => {
-  const { kind, message, length } = events;
-  const sizes = new Uint32Array(256);
-  for (let event = 0; event < length; event++) sizes[kind[event]]++;
-  const lists = Array.from(sizes, (size) => new Uint32Array(size));
-  const messages = Array.from(sizes, (size) => new Uint32Array(size));
-  const filled = new Uint32Array(256);
-  for (let event = 0; event < length; event++) {
-    const index = filled[kind[event]]++;
-    lists[kind[event]][index] = event;
-    messages[kind[event]][index] = message[event];
-  }
-  const none = new Uint32Array();
+  const { start, items } = groupRows(events.kind, header.kinds.length);
+  const messages = items.map((event) => events.message[event]);
+  /** @type {(list: Uint32Array, name: EventName) => Uint32Array} */
+  const partOf = (list, name) => {
+    const kind = header.kinds.indexOf(name);
+    return list.subarray(start[kind], start[kind + 1]);
+  };
   return {
-    events: (...names) =>
-      names.map((name) => lists[header.kinds.indexOf(name)] ?? none).reduce(merge),
-    messages: (name) => messages[header.kinds.indexOf(name)] ?? none,
+    events: (...names) => names.map((name) => partOf(items, name)).reduce(merge),
+    messages: (name) => partOf(messages, name),
   };
 });
 
