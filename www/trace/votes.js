@@ -128,8 +128,10 @@ export function voteHistory(trace, kinds) {
     if (event !== undefined) return events.value[event];
     return node === sender ? header.inputs[node] : null;
   };
+  const { phase, round, from, held } = trace.messages;
   // The phases of a Python program's messages can mean anything, so they are not read as proposals.
-  const phases = !header.program && trace.messages.phase.includes(2) ? 2 : 1;
+  const phases = !header.program && phase.includes(2) ? 2 : 1;
+  const proposals = phases > 1 ? range(phase.length).filter((id) => phase[id] === 2) : [];
   return {
     correct,
     phases,
@@ -142,8 +144,8 @@ export function voteHistory(trace, kinds) {
     roundOf: (tick) => Math.min(bisectRight(ends, tick - 1), ends.length - 1),
     held: (tick, node) => upTo(events.time, tick, node),
     heldAfter: (round, node) => upTo(rounds, round, node),
-    proposal: phases > 1 ? proposals(trace) : () => null,
-    toss: byRound(trace, kinds.events('toss')),
+    proposal: byRound(proposals, { round, node: from, value: held }, header.n),
+    toss: byRound(kinds.events('toss'), events, header.n),
     decidedIn: decisionRounds(trace, kinds.events('decide'), rounds),
   };
 }
@@ -175,33 +177,16 @@ function ofReceivers({ events }, kinds, ends) {
 }
 
 /**
- * @param {Trace} trace
- * @returns {VoteHistory['proposal']}
+ * Builds a query for a node's value in a round. If several rows match, the last one counts.
+ * @param {Iterable<number>} rows
+ * @param {Record<'round' | 'node' | 'value', ArrayLike<number>>} table
+ * @param {number} n the number of nodes
+ * @returns {(round: number, node: number) => number | null}
  */
-function proposals({ header, messages }) {
-  /** @type {Map<number, number>} */
+function byRound(rows, table, n) {
   const found = new Map();
-  for (let id = 0; id < messages.length; id++) {
-    if (messages.phase[id] !== 2) continue;
-    found.set(messages.round[id] * header.n + messages.from[id], messages.held[id]);
-  }
-  return (round, node) => found.get(round * header.n + node) ?? null;
-}
-
-/**
- * @param {Trace} trace
- * @param {Uint32Array} list  events
- * @returns {(round: number, node: number) => number | null} looks up the value of a node's event in
- *   a round
- */
-function byRound({ header, events }, list) {
-  const found = new Map(
-    Array.from(list, (event) => [
-      events.round[event] * header.n + events.node[event],
-      events.value[event],
-    ]),
-  );
-  return (round, node) => found.get(round * header.n + node) ?? null;
+  for (const row of rows) found.set(table.round[row] * n + table.node[row], table.value[row]);
+  return (round, node) => found.get(round * n + node) ?? null;
 }
 
 /**
