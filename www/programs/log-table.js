@@ -59,10 +59,7 @@ export function logTable(state, { trace, index }) {
     <p class="small quiet">${note}</p></section>`;
 }
 
-export const mount = defineView(({ store }) => ({
+export const mount = defineView(() => ({
   reads: ['now', 'phase'],
-  render(state) {
-    const run = store.run();
-    return run ? logTable(state, run) : nothing;
-  },
+  render: (state, run) => (run ? logTable(state, run) : nothing),
 }));

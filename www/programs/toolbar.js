@@ -8,8 +8,8 @@ import { defineView } from '../ui/view.js';
 /** @type {import('../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }) => ({
   reads: ['stage', store.run],
-  render({ stage }) {
-    const header = store.run()?.trace.header;
+  render({ stage }, run) {
+    const header = run?.trace.header;
     if (!header?.has_messages) return nothing;
     const [usual, other] = header.clients > 0 ? ['spacetime', 'nodes'] : ['nodes', 'spacetime'];
     const chosen = stage.layout === other ? other : usual;

@@ -25,7 +25,8 @@ const GROUP = '[role=group][tabindex]';
 
 /**
  * @typedef {object} View
- * @property {(state: State) => unknown} render returns a Lit template
+ * @property {(state: State, run: ReturnType<Store['run']>) => unknown} render returns a Lit
+ *   template
  * @property {(keyof State | ((state: State) => unknown))[]} [reads] keys of the state, or values
  *   derived from it. The view is rendered again only if one changes. The default is every change.
  * @property {boolean} [responsive] if true, the view is also rendered again when its size or the
@@ -89,7 +90,7 @@ export function defineView(create) {
       if (el.querySelector('font') && !isInUse(el)) render(null, el);
       const focused = el.ownerDocument.activeElement;
       const groups = [focused?.closest(GROUP), el.closest(GROUP)];
-      render(view.render(state), el);
+      render(view.render(state, store.run()), el);
       // If rendering removed the focused element, move the focus to the group of controls that
       // contained it, or else to the group around the view. If the view is now empty, such as a
       // closed lesson, focus the sentence above the stage.

@@ -177,8 +177,7 @@ export const mount = defineView(({ el, store, query, update }) => {
   return {
     reads: ['now', 'preview', 'phase'],
     responsive: true,
-    render() {
-      const run = store.run();
+    render(_, run) {
       const { first, last } = measure();
       const rows =
         run && range(first, last).map((event) => eventRow(store, run, event, search.event));

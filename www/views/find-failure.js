@@ -21,10 +21,10 @@ export const mount = defineView(({ store }, { commands }) => {
 
   return {
     reads: ['check', 'preview', 'lesson', 'phase', 'programs'],
-    render(state) {
+    render(state, run) {
       // The search works by adding faults, which is impossible in a large run that is computed
       // without messages.
-      const isTooLarge = store.run()?.trace.header.has_messages === false;
+      const isTooLarge = run?.trace.header.has_messages === false;
       if (state.lesson || !usableSettings(state) || isTooLarge || state.ui?.guaranteesNothing)
         return nothing;
       const view = state.programs?.checkView;

@@ -187,5 +187,5 @@ export const mount = defineView(({ el, store }) => ({
   // Re-render only when a badge changes, because measuring the row on every tick would force a
   // layout.
   reads: ['preview', store.run, (state) => JSON.stringify(shownBadges(state, store.run()))],
-  render: (state) => verdicts(state, store.run(), el.clientWidth / textScale()),
+  render: (state, run) => verdicts(state, run, el.clientWidth / textScale()),
 }));

@@ -116,8 +116,7 @@ export const mount = defineView((host, { commands }) => {
   trackHover(host);
   return {
     responsive: true,
-    render(state) {
-      const run = store.run();
+    render(state, run) {
       drawn = null;
       // Keep the previous run's inbox until the new run is ready, so that the stage does not change
       // size.

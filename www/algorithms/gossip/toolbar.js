@@ -10,8 +10,7 @@ import { queriesOf } from './queries.js';
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }) => ({
   reads: ['stage', store.run],
-  render({ stage }) {
-    const run = store.run();
+  render({ stage }, run) {
     const payments = run ? queriesOf(run).payments.list : [];
     if (payments.length <= 1) return nothing;
     const names = new Map(payments.map((payment) => [String(payment.id), paymentName(payment)]));

@@ -263,8 +263,7 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
 
   return {
     reads: ['lesson', 'comparison', 'stage', store.run],
-    render(state) {
-      const run = store.run();
+    render(state, run) {
       const tool = toolOf(state, run);
       if (!run || !tool) return nothing;
       if (state.stage.clickedEdge) return removeButton(run, commands, state.stage.clickedEdge);

@@ -139,9 +139,8 @@ export const mount = defineView(({ store, update, signal }, services) => {
 
   loadEditor();
   return {
-    render(state) {
+    render(state, result) {
       const { text } = state.program;
-      const result = store.run();
       const assignment = assignmentOf(state);
       loadCall(state);
       if (editor && text !== shown) {

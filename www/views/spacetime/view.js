@@ -216,8 +216,7 @@ export const mount = defineView((host) => {
   trackHover(host, targetAt);
   return {
     responsive: true,
-    render(state) {
-      const run = store.run();
+    render(state, run) {
       if (run && !run.trace.header.has_messages)
         return html`<p class="quiet pad">${t('spacetime-no-messages')}</p>`;
       const steps = stepsOf(state, run);

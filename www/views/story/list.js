@@ -79,8 +79,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
   const shownStory = () => storyOf(store.state(), store.run());
   return {
     reads: ['stage', shownStory, (state) => currentEntry(state, shownStory())],
-    render(state) {
-      const run = store.run();
+    render(state, run) {
       if (!run) return noRunNote();
       const story = shownStory();
       const count = currentEntry(state, story) + 1;

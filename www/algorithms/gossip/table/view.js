@@ -268,8 +268,7 @@ export const paymentTable = (confirms) =>
         store.run,
         (state) => contentKey(state, store, confirms),
       ],
-      render(state) {
-        const run = store.run();
+      render(state, run) {
         if (!run) return null;
         if (run !== shown) [table, shown] = [{ ...initial, show: table.show }, run];
         const own = { ...state, table, change, confirms, names: namesIn(run.trace.header) };
