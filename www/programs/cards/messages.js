@@ -14,7 +14,7 @@ import { clipped, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
 import { nodeName } from '../../ui/names.js';
-import { progress, reachOf } from '../../views/stage/messages.js';
+import { progress, reachOf, routeOf } from '../../views/stage/messages.js';
 import { contentOf, formatOf } from './content.js';
 import { withTags } from './layout.js';
 import { drawEntry, tagBoxes } from './nodes.js';
@@ -122,8 +122,7 @@ export function messageBox(scene, layout, { id, x, y }) {
  * @param {number} id
  */
 function freeSpan(scene, layout, id) {
-  const { from, to } = scene.trace.messages;
-  const { at } = layout.route(from[id], to[id]);
+  const { at } = routeOf(scene, layout, id);
   const free = SHARES.filter((share) => {
     const label = messageBox(scene, layout, { id, ...at(share) });
     return !layout.boxes.some((box) => overlap(box, label));
@@ -257,13 +256,13 @@ export function drawLoss(pen) {
  */
 export function lossesOf(scene, layout) {
   const { trace, index, now } = scene;
-  const { from, to } = trace.messages;
+  const { to } = trace.messages;
   /** @type {{id: number, route: Route, box: Box}[]} */
   const marks = [];
   for (const id of index.inFlightDuring(now - LOSS_MS * baseSpeed(trace), now)) {
     if (!['lost', 'missed', 'rejected'].includes(recordedOutcome(trace, id))) continue;
     if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
-    const route = layout.route(from[id], to[id]);
+    const route = routeOf(scene, layout, id);
     const reach = reachOf(scene, id);
     const card = withTags(layout)[to[id]];
     const isClear = (/** @type {number} */ share) => !overlap(card, boxAround(route.at(share), 5));

@@ -132,7 +132,7 @@ function justWithheld({ trace, index, now }) {
  */
 function locate(scene, layout, renderer, id, share) {
   const { from, to } = scene.trace.messages;
-  const route = layout.route(from[id], to[id]);
+  const route = routeOf(scene, layout, id);
   const { x, y, angle } = route.at(share);
   const isHighlighted = highlightOf(scene, 'message', id) !== null;
   const end = highlightOf(scene, 'node', from[id]) ?? highlightOf(scene, 'node', to[id]);
@@ -270,3 +270,12 @@ function paintDots(pen, alike, style, r) {
   }
   pen.paint(`${style}.${value}`, isFalse ? { width: r * 0.32 } : undefined);
 }
+
+/**
+ * The route from a message's sender to its receiver.
+ * @param {Pick<Scene, 'trace'>} scene
+ * @param {Layout} layout
+ * @param {number} id
+ */
+export const routeOf = ({ trace: { messages } }, layout, id) =>
+  layout.route(messages.from[id], messages.to[id]);

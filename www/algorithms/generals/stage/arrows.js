@@ -14,7 +14,7 @@ import { clamp } from '../../../trace/clamp.js';
 import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { fateOf } from '../../../trace/messages.js';
-import { reachOf } from '../../../views/stage/messages.js';
+import { reachOf, routeOf } from '../../../views/stage/messages.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { highlightOf, isMessageShown } from '../../../views/stage/scene.js';
 import { COMMANDER, tracedGeneral } from '../orders.js';
@@ -91,8 +91,7 @@ export function isShown(scene, id) {
  * @param {number[]} ids messages with the same sender and receiver
  */
 function wayOf(frame, ids) {
-  const { from, to } = frame.trace.messages;
-  const route = frame.layout.route(from[ids[0]], to[ids[0]]);
+  const route = routeOf(frame, frame.layout, ids[0]);
   const reach = Math.max(...ids.map((id) => reachOf(frame, id)));
   return reach < 1 ? straightRoute(route.from, route.at(reach), 0, route.to) : route;
 }

@@ -9,7 +9,7 @@ import { baseSpeed } from '../../../trace/playback-speed.js';
 import { valueName } from '../../../trace/votes.js';
 import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
 import { crossbar } from '../../../views/stage/route.js';
-import { reachOf } from '../../../views/stage/messages.js';
+import { reachOf, routeOf } from '../../../views/stage/messages.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { followedIn, queriesOf } from '../queries.js';
 
@@ -44,7 +44,7 @@ export function drawSpread(pen, frame) {
   const { layout, trace, now } = frame;
   const followed = followedIn(frame);
   if (!followed) return;
-  const { header, messages } = trace;
+  const { header } = trace;
   const isSmall = followed.order.length <= ARROWS_MAX;
   for (const { node, from, value, tick } of followed.order) {
     if (from === null || tick > now) continue;
@@ -54,7 +54,7 @@ export function drawSpread(pen, frame) {
     drawArrow(pen, route, isForgery ? 'lie' : `spread.${name}`, { tip: isSmall ? 'head' : null });
   }
   for (const id of rejectedCopies(frame)) {
-    const route = layout.route(messages.from[id], messages.to[id]);
+    const route = routeOf(frame, layout, id);
     drawArrow(pen, route, 'lie', { tip: 'lost' });
   }
 }
@@ -87,7 +87,7 @@ export function drawUndelivered(pen, frame) {
     const id = events.message[event];
     const kind = eventKind(trace, event);
     if (id >= messages.length) continue;
-    const route = layout.route(messages.from[id], messages.to[id]);
+    const route = routeOf(frame, layout, id);
     const { x, y, angle } = route.at(kind === 'lose' ? Math.min(0.5, reachOf(frame, id)) : 1);
     const opacity = 1 - (0.75 * (now - events.time[event])) / span;
     pen.group({ x, y, opacity, data: { undelivered: id } }, () => {

@@ -18,7 +18,7 @@ import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { entry } from '../../../views/stage/legend.js';
 import { drawLinks, linkPath } from '../../../views/stage/links.js';
-import { drawDots } from '../../../views/stage/messages.js';
+import { drawDots, routeOf } from '../../../views/stage/messages.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
@@ -198,7 +198,7 @@ function drawClaims(pen, frame) {
  * @param {Focus} focus
  */
 function bubbleOf(frame, { node, turn }) {
-  const { nodes, r, rest, route } = frame.layout;
+  const { nodes, r, rest } = frame.layout;
   const { heard, before, after, outcome } = turn;
   if (heard.length === 0) return;
   const heading = t('neighbours-heard', { name: nodeName(frame.names, node) });
@@ -206,9 +206,7 @@ function bubbleOf(frame, { node, turn }) {
   const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', { is, outcome });
   const widths = [textWidth(heading, 12), textWidth(result, 14), VOTE.pitch * heard.length];
   const size = { width: 14 + Math.max(...widths), height: 64 };
-  const onEdges = heard.flatMap((id) =>
-    [0.3, 0.5, 0.7].map(route(frame.trace.messages.from[id], node).at),
-  );
+  const onEdges = heard.flatMap((id) => [0.3, 0.5, 0.7].map(routeOf(frame, frame.layout, id).at));
   const taken = [...nodeBoxes(frame.layout), ...onEdges.map((point) => boxAround(point, 4))];
   const box = placeLabel(boxesBeside(boxAround(nodes[node], r), size, rest, GAPS), taken, rest);
   return box && { node, turn, box, heading, result };
