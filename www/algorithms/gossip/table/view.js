@@ -2,12 +2,11 @@
 // algorithm confirms payments, the table can show the confirmed versions. Otherwise it can show
 // balances, or the stored payments of two nodes side by side.
 
-import { bisectRight } from 'd3-array';
+import { bisectRight, range } from 'd3-array';
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
-import { wholeNumbers } from '../../../store/controls.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { queriesOf } from '../queries.js';
 import { namesIn, nodeName, nodeText, timeText } from '../../../ui/names.js';
@@ -61,11 +60,10 @@ function pages({ change }, { columns, nodes }) {
     /** @type {number} */ step,
   ) => {
     if (all <= step) return null;
-    const move = (/** @type {number} */ start) => change({ [key]: start });
     return html`<p class="buttons pages"><button ?disabled=${from === 0}
-      @click=${() => move(from - step)}>${t('table-earlier')}</button>
+      @click=${() => change({ [key]: from - step })}>${t('table-earlier')}</button>
       <span>${t('table-page', { what, from: from + 1, to, all })}</span><button ?disabled=${to >= all}
-      @click=${() => move(from + step)}>${t('table-later')}</button></p>`;
+      @click=${() => change({ [key]: from + step })}>${t('table-later')}</button></p>`;
   };
   return [
     page(t('table-payments'), 'column', columns, COLUMNS_MAX),
@@ -348,13 +346,11 @@ function columnHead(state, { payment, made, overdraft }) {
 /**
  * Renders a fraction as a small bar with its percentage.
  * @param {number} share
- * @param {boolean} made
  */
-function shareCell(share, made) {
-  if (!made) return html`<td></td>`;
+function shareBar(share) {
   const height = Math.round(24 * share * 10) / 10;
-  return html`<td><svg class="share" viewBox="0 0 20 24" aria-hidden="true"><rect
-    x="2" y=${24 - height} width="16" height=${height} /></svg>${formatShortPercent(share)}</td>`;
+  return html`<svg class="share" viewBox="0 0 20 24" aria-hidden="true"><rect
+    x="2" y=${24 - height} width="16" height=${height} /></svg>${formatShortPercent(share)}`;
 }
 
 /**
@@ -369,9 +365,9 @@ function grid(state, { trace: { header } }, model) {
   if (show === 'balances') titles.push(t('table-balance'));
   const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
   const recorded = record.map((cell, i) => cellOf(state, heads[i], cell, null));
-  const falseCounts = heads.map(({ falses, made }) => html`<td>${made ? falses : null}</td>`);
-  const noneCounts = heads.map(({ nones, made }) => html`<td>${made ? nones : null}</td>`);
-  const shares = heads.map(({ nones, made }) => shareCell(nones / model.nodes.all, made));
+  /** @type {(id: string, cell: (head: (typeof heads)[number]) => unknown) => unknown} */
+  const summary = (id, cell) => html`<th scope="row">${t(id)}</th>${gap}
+    ${heads.map((head) => html`<td>${head.made ? cell(head) : null}</td>`)}`;
   return html`<table class="cells">
     <caption class="unseen">${t(`table-show.${show}`)}</caption>
     <thead><tr>${titles.map(columnTitle)}
@@ -380,9 +376,9 @@ function grid(state, { trace: { header } }, model) {
       <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${recorded}</tr>
       ${rows.map((row) => line(state, header, model, row))}</tbody>
     <tfoot>
-      <tr><th scope="row">${t('table-sum-false')}</th>${gap}${falseCounts}</tr>
-      <tr><th scope="row">${t('table-sum-none')}</th>${gap}${noneCounts}</tr>
-      <tr class="shares"><th scope="row">${t('table-share')}</th>${gap}${shares}</tr>
+      <tr>${summary('table-sum-false', ({ falses }) => falses)}</tr>
+      <tr>${summary('table-sum-none', ({ nones }) => nones)}</tr>
+      <tr class="shares">${summary('table-share', ({ nones }) => shareBar(nones / model.nodes.all))}</tr>
     </tfoot></table>`;
 }
 
@@ -417,8 +413,7 @@ function entryCells(state, entry) {
  */
 function chooser({ names, change }, payments, side, pair) {
   const set = (/** @type {string} */ node) => change({ stores: pair.with(side, +node) });
-  const nameOf = (/** @type {string} */ node) => nodeName(names, Number(node));
-  const items = options(wholeNumbers(0, payments.nodeCount - 1), String(pair[side]), nameOf);
+  const items = options(range(payments.nodeCount), pair[side], (node) => nodeName(names, node));
   return dropDown('store', t(side === 0 ? 'table-left' : 'table-right'), items, set);
 }
 
