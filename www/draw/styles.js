@@ -4,6 +4,7 @@
 // A style name can be followed by a dot and the letter of a value that nodes hold, as in "flag.a".
 // Wherever that style uses the colour `value`, it then gets the colour of value A.
 
+import { memoize } from '../trace/memoize.js';
 import { valueStyle } from './values.js';
 
 /**
@@ -170,26 +171,21 @@ const resolved = new Map();
 /**
  * Looks up a drawing style by name. For a name such as "flag.a", the placeholder colour `value` is
  * replaced with the colour of value A. Throws if the style is unknown.
- * @param {string} name such as "ring" or "flag.a"
- * @returns {Style}
+ * @type {(name: string) => Style}
  */
-export function styleOf(name) {
-  const known = resolved.get(name);
-  if (known) return known;
+export const styleOf = memoize((name) => {
   const [base, value] = name.split('.');
   const style = TABLE[base];
   if (!style) throw new Error(`no style is called "${base}"`);
   const token = value === undefined ? 'ink-2' : valueStyle(value).token;
   const swap = (/** @type {string | undefined} */ colour) => (colour === 'value' ? token : colour);
-  const made = {
+  return {
     ...style,
     fill: swap(style.fill),
     stroke: swap(style.stroke),
     halo: swap(style.halo),
   };
-  resolved.set(name, made);
-  return made;
-}
+}, resolved);
 
 /**
  * Derives a style that fills with the stroke colour of a line style, as for an arrowhead.

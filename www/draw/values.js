@@ -155,11 +155,8 @@ export function messageLabel(trace, id, value = trace.messages.value[id]) {
   return `${clipped(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
 }
 
-/**
- * Attack (`a`) is always displayed before retreat (`r`), whatever their order in the trace's list
- * of values.
- */
-const ORDER = ['a', 'r'];
+/** @type {Record<string, number>} attack is shown first, then retreat, then all other values */
+const RANKS = { a: 0, r: 1 };
 
 /**
  * The order in which to display a run's values.
@@ -167,9 +164,5 @@ const ORDER = ['a', 'r'];
  * @returns {number[]} indices into `values`, in the order of display
  */
 export function shownOrder(values) {
-  const rank = (/** @type {number} */ i) => {
-    const position = ORDER.indexOf(values[i]);
-    return position < 0 ? Infinity : position;
-  };
-  return sort(values.keys(), rank);
+  return sort(values.keys(), (i) => RANKS[values[i]] ?? Infinity);
 }

@@ -279,15 +279,15 @@ function goalOf(node, show, report) {
   const settings = settingsOf(choicesIn(node, report));
   if (settings.length === 0 && !show.parts.some((part) => ACTING_PARTS.includes(part)))
     report(node, t('lesson-problem-settings'));
-  const end = node.children.findIndex(({ type }) => type === 'thematicBreak');
-  if (end < 0) report(node, t('lesson-problem-reached'));
+  const { text, reached } = textsOf(node);
+  if (text.length === node.children.length) report(node, t('lesson-problem-reached'));
   return {
     want: attribute(node, 'want', report),
     solution: attribute(node, 'solution', report),
     line: lineOf(node),
     text: beforeList(node),
     settings,
-    reached: node.children.slice(end + 1),
+    reached,
     against: '',
   };
 }

@@ -2,6 +2,7 @@
 // the story covers only lies, decisions, client commands, and changes of the conventional fields
 // that docs/programs.md lists.
 
+import { range } from 'd3-array';
 import { t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
 import { historyOf, withoutClients } from '../trace/clients.js';
@@ -207,7 +208,7 @@ function logText(run) {
   const { trace, index } = run;
   const tick = trace.header.ticks;
   const n = withoutClients(trace.header);
-  const up = [...Array(n).keys()].filter((id) => !index.faults.crashed(tick, id));
+  const up = range(n).filter((id) => !index.faults.crashed(tick, id));
   const leaders = up
     .filter((id) => cardOf({ trace, index, now: tick }, id).isLeader)
     .slice(0, LEADERS_MAX)

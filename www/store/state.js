@@ -292,9 +292,7 @@ export const showNotice = (code, message) => ({
  * @param {Target | null} a
  * @param {Target | null} b
  */
-export function sameTarget(a, b) {
-  return a === b || (a !== null && b !== null && a.kind === b.kind && a.id === b.id);
-}
+export const sameTarget = (a, b) => a?.kind === b?.kind && a?.id === b?.id;
 
 /**
  * Rounds a tick, and clamps it to the range of the run.

@@ -2,6 +2,7 @@
 // counts. The inbox is used when orders are relayed at most once (m <= 1); for larger m, tree.js
 // draws a tree instead.
 
+import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../draw/values.js';
@@ -50,7 +51,7 @@ export function inboxTable(run, tick, node) {
   if (header.n > GENERALS_MAX) return nothing;
   const arrived = messagesTo(run, tick, node);
   const votes = votesOf(run.trace).list(tick, node);
-  const senders = header.settings.m === '0' ? [COMMANDER] : [...Array(header.n).keys()];
+  const senders = header.settings.m === '0' ? [COMMANDER] : range(header.n);
   const traitor = html`${icons.mask}<span class="unseen">, ${tFor(header, 'stage-byzantine')}</span>`;
   /** @param {number} from */
   function row(from) {

@@ -287,7 +287,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
     if (column % stride === 0) pen.text(names[column], x + cell.width / 2, top - 5, 'axis-text');
     const style = node === marked ? 'row-chosen' : highlightOf(scene, 'node', node);
     const box = { x, y: top - 18, width: cell.width, height: 19 + rows * cell.height };
-    if (style) roundedRect(pen, box, Math.min(4, box.width / 4, box.height / 4)).paint(style);
+    if (style) roundedRect(pen, box, Math.min(4, box.width / 4)).paint(style);
   });
 }
 

@@ -1,6 +1,7 @@
 // Queries about a replicated log, derived from the nodes' states: which entries are committed, and
 // what became of a client's command.
 
+import { range } from 'd3-array';
 import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, itemsOf, stateAt } from '../../trace/node-state.js';
@@ -72,5 +73,5 @@ export function fateOf(run, tick, command) {
       (entry) => entryOf(entry).command === command,
     );
   const wasAppended = (appended.get(command) ?? Infinity) <= tick;
-  return wasAppended && ![...Array(run.trace.header.n).keys()].some(hasIt) ? 'lost' : 'open';
+  return wasAppended && !range(run.trace.header.n).some(hasIt) ? 'lost' : 'open';
 }

@@ -2,7 +2,7 @@
 // counts (tallies) and captions that the algorithm's UI supplies; and the numbers of a
 // counterexample's steps.
 
-import { drawShape, roundedRect, textAt } from '../../draw/figures.js';
+import { drawShape, rect, roundedRect, textAt } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround, centerOf, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
@@ -98,7 +98,7 @@ export function drawBlockName(pen, name) {
 function drawMark(pen, kind, value, r) {
   if (kind === 'toss') pen.ellipse(0, 0, r).paint(`coin.${value}`);
   else if (kind === 'decide') {
-    pen.rect(-r, -r, 2 * r, 2 * r).paint(`decided.${value}`);
+    rect(pen, boxAround(ORIGIN, r)).paint(`decided.${value}`);
     const { text, size } = fittedValue(value, 2 * r, r * 1.4);
     if (2 * r >= size) textAt(pen, text, ORIGIN, 'flag-text', size);
   } else drawShape(pen, value, 0, 0, r);

@@ -1,6 +1,7 @@
 // The view of the stage: a canvas that is repainted whenever the state, the size or the theme
 // changes. For keyboards and screen readers it is a list box whose options are the nodes.
 
+import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
@@ -128,7 +129,7 @@ function listBox(store, targetAt, columns) {
   /** @param {number} id */
   const option = (id) => html`<div id="stage-node-${id}" role="option" aria-setsize=${n}
     aria-posinset=${id + 1} aria-selected=${id === active}>${id === active ? description : id}</div>`;
-  const options = () => (n > OPTIONS_MAX ? [active ?? 0] : [...Array(n).keys()]).map(option);
+  const options = () => (n > OPTIONS_MAX ? [active ?? 0] : range(n)).map(option);
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     aria-label=${scene ? tFor(scene.trace.header, 'stage-label.keys') : t('stage-label')}
     aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
