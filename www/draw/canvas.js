@@ -64,7 +64,7 @@ export function canvasPen(context, palette) {
       context.scale(flip ? -scale : scale, scale);
       context.globalAlpha *= opacity;
       const outer = written;
-      body();
+      body(pen);
       context.restore();
       written = outer;
     },

@@ -35,7 +35,7 @@ import { memoize } from '../trace/memoize.js';
  * @property {(outline: string) => Pen} shape  adds a path of absolute M, L, C, Q and Z commands
  * @property {(style: string, ink?: Ink) => void} paint  paints the path and starts a new one
  * @property {(text: string, x: number, y: number, style: string, ink?: Ink) => void} text
- * @property {(options: GroupOptions, body: () => void) => void} group
+ * @property {(options: GroupOptions, body: (pen: Pen) => void) => void} group
  * @property {(key: string, box: Box, body: (pen: Pen) => void) => void} cached draws a part that
  *   lies inside `box`. The same key must always give the same picture, because the pen may cache it
  *   as a bitmap

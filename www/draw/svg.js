@@ -85,7 +85,7 @@ export function svgPen({ width, height }, palette) {
       const outer = parent;
       parent = branch('g', groupAttributes(options));
       outer.children.push(parent);
-      body();
+      body(pen);
       parent = outer;
     },
     cached: (_key, _box, body) => body(pen),

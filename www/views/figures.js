@@ -98,7 +98,7 @@ function comparisonFigure(state, hasAnswers) {
         lines.forEach((line, i) =>
           pen.text(line, MARGIN, y + (i - lines.length + 0.7) * SIDE.line, 'heading'),
         );
-        pen.group({ y }, () => picture.draw(pen));
+        pen.group({ y }, picture.draw);
       }
     },
   };

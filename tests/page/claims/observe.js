@@ -135,7 +135,7 @@ export function marksOf(draw) {
         opacity: outer.opacity * opacity,
         data: { ...outer.data, ...data },
       };
-      body();
+      body(pen);
       group = outer;
     },
     cached: (_key, _box, body) => body(pen),

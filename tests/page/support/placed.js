@@ -174,7 +174,7 @@ function partsOf(picture) {
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
       if (data?.arrow) isArrow = true;
-      body();
+      body(pen);
       if (data?.arrow) isArrow = false;
       if (data?.node !== undefined && scale === 1) {
         add('peer', `peer ${data.node}`, {
@@ -307,7 +307,7 @@ export function measure({ size, draw }) {
     group({ x = 0, y = 0, scale = 1 }, body) {
       const before = now;
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
-      body();
+      body(pen);
       now = before;
     },
     cached: (_key, _box, body) => body(pen),

@@ -286,5 +286,5 @@ export function lossesOf(scene, layout) {
  */
 export function drawLosses(pen, frame) {
   for (const { id, box } of lossesOf(frame, frame.layout))
-    pen.group({ ...centerOf(box), data: { undelivered: id } }, () => drawLoss(pen));
+    pen.group({ ...centerOf(box), data: { undelivered: id } }, drawLoss);
 }

@@ -99,7 +99,7 @@ function drawCard(pen, frame, id) {
       drawRole(pen, form, t('stage-crashed'), 'plate.t'),
     );
   } else if (card.role) drawRoleOf(pen, form, card);
-  if (fault === 'byzantine') pen.group({ x: width - 2, y: height - 4 }, () => mask(pen));
+  if (fault === 'byzantine') pen.group({ x: width - 2, y: height - 4 }, mask);
   if (fault === 'crash' && !crashed) outline(-3).paint('may-crash');
   drawEvent(pen, frame, id);
   drawClient(pen, frame, id);
@@ -211,7 +211,7 @@ function drawRole(pen, form, text, plate, ink = 'cell-text') {
 function drawRoleOf(pen, form, { role, isLeader, standsOut, hue }) {
   if (isLeader) {
     drawRole(pen, form, role, `plate.${hue}`);
-    pen.group({ x: discOf(form).x, y: form.padding - 3 }, () => crown(pen));
+    pen.group({ x: discOf(form).x, y: form.padding - 3 }, crown);
   } else if (standsOut) drawRole(pen, form, role, `plate-outline.${hue}`, `value-text.${hue}`);
   else drawRole(pen, form, role, 'ground', 'card-role');
 }

@@ -302,9 +302,8 @@ function drawNode(pen, scene, layout, node) {
   }
   outline(0).paint(value === null ? 'node' : `node-held.${value}`);
   pen.text(name, x, size * 0.36, 'node-text', { size });
-  if (run.ui.spacetime?.isLeader(run, now, node))
-    pen.group({ x, y: -r - 1, scale: r / 20 }, () => crown(pen));
-  if (isByzantine) pen.group({ x: x + rx - 0.2 * r, y: 0.8 * r, scale: r / 20 }, () => mask(pen));
+  if (run.ui.spacetime?.isLeader(run, now, node)) pen.group({ x, y: -r - 1, scale: r / 20 }, crown);
+  if (isByzantine) pen.group({ x: x + rx - 0.2 * r, y: 0.8 * r, scale: r / 20 }, mask);
 }
 
 /**

@@ -74,7 +74,7 @@ export function lineSymbol(style, half = 12) {
  * The legend symbol for a Byzantine node.
  * @param {Pen} pen
  */
-export const maskSymbol = (pen) => pen.group({ scale: 0.65 }, () => mask(pen));
+export const maskSymbol = (pen) => pen.group({ scale: 0.65 }, mask);
 
 /** @param {Entry} entry */
 const indentOf = ({ draw, width = SYMBOL }) => (draw ? width + 6 : 0);
@@ -118,7 +118,7 @@ export function drawLegend(pen, entries, { width, height }) {
     row.forEach((one, position) => {
       const { text, draw, width = SYMBOL, isFault } = one;
       const x = widthOf(row.slice(0, position)) + GAP;
-      if (draw) pen.group({ x: x + width / 2, y }, () => draw(pen));
+      if (draw) pen.group({ x: x + width / 2, y }, draw);
       const style = isFault ? 'legend-lie' : 'legend';
       pen.text(text, x + indentOf(one), y + 4, draw ? style : 'caption');
     });

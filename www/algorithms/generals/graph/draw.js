@@ -84,7 +84,7 @@ function faultIn({ index: { faults }, now }, id, round) {
  * @param {Point} at
  */
 function drawFault(pen, fault, at) {
-  if (fault === 'traitor') pen.group({ ...at, scale: 0.7 }, () => mask(pen));
+  if (fault === 'traitor') pen.group({ ...at, scale: 0.7 }, mask);
   if (fault === 'crashed') pen.group(at, () => cross(pen, 5).paint('decision'));
 }
 

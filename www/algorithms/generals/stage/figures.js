@@ -33,10 +33,10 @@ const SOLDIER =
 export function tents(pen, form) {
   pen.ellipse(0, 3, form === 'tents' ? 50 : 30, 9).paint('ground');
   if (form === 'tents') {
-    pen.group({ x: -26, y: 1, scale: 0.66 }, () => tent(pen));
-    pen.group({ x: 26, y: 1, scale: 0.66, flip: true }, () => tent(pen));
+    pen.group({ x: -26, y: 1, scale: 0.66 }, tent);
+    pen.group({ x: 26, y: 1, scale: 0.66, flip: true }, tent);
   }
-  pen.group({ y: 4 }, () => tent(pen));
+  pen.group({ y: 4 }, tent);
 }
 
 /** @param {Pen} pen */

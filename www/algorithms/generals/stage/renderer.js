@@ -238,15 +238,15 @@ export function drawCampFigure(pen, { scale, figure }, { id, value, traitor }) {
   const commands = id === COMMANDER;
   if (figure === 'disc') {
     drawDisc(pen, scale, value, traitor);
-    if (commands) pen.group({ y: -8 / scale, scale: 0.6 / scale }, () => crown(pen));
+    if (commands) pen.group({ y: -8 / scale, scale: 0.6 / scale }, crown);
     return;
   }
   pen.cached(`camp ${figure} ${value} ${commands} ${traitor}`, CAMP_BOX, (pen) => {
     if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
     tents(pen, figure);
     banner(pen, value, scale);
-    if (commands) pen.group({ y: -85 }, () => crown(pen));
-    if (traitor) pen.group({ x: -17, y: -66 }, () => mask(pen));
+    if (commands) pen.group({ y: -85 }, crown);
+    if (traitor) pen.group({ x: -17, y: -66 }, mask);
   });
 }
 

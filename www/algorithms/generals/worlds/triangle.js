@@ -215,11 +215,11 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
   const value = id === 0 ? orderHeld(run, tick, id) : run.index.decision(tick, id);
   pen.group({ x, y, scale, data: { node: id } }, () => {
     tents(pen, 'tent');
-    if (isTraitor) pen.group({ y: -62, scale: 1.5 }, () => mask(pen));
+    if (isTraitor) pen.group({ y: -62, scale: 1.5 }, mask);
     // Of the generals that together act as the commander, only the real commander has a flag,
     // because that group just gives the order.
     else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value), scale);
-    if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, () => crown(pen));
+    if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, crown);
   });
   // A merged group has one shared name, which `drawGroup` draws.
   if (groupSize > 1 && merged === 1) return;

@@ -239,6 +239,6 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
  * @param {boolean} isMerchant
  */
 export function drawPayee(pen, isMerchant) {
-  if (isMerchant) pen.group({ y: 10, scale: 0.42 }, () => shop(pen));
+  if (isMerchant) pen.group({ y: 10, scale: 0.42 }, shop);
   else mask(pen);
 }

@@ -64,7 +64,7 @@ function drawDisc(pen, tree, node) {
       ? stylesOf(tree, minersOf(scene.run).tip(scene.now, node))
       : minerStyles(tree, node);
   pen.ellipse(0, 0, r).paint(plate);
-  if (isAttacker && form === 'dots') pen.group({ scale: r / 21 }, () => mask(pen));
+  if (isAttacker && form === 'dots') pen.group({ scale: r / 21 }, mask);
   else if (r >= LABEL_RADIUS_MIN)
     textAt(pen, String(node), ORIGIN, ink, Math.max(TEXT_MIN, 0.85 * r));
   const isMerchant = ledgerOf(scene)?.shop === node;

@@ -94,7 +94,7 @@ function legend(frame) {
    * @param {(pen: Pen) => void} draw
    */
   const symbol = (name, draw, optional = false) =>
-    entry(t(`blocks-legend.${name}`), (pen) => pen.group({ scale: 0.72 }, () => draw(pen)), {
+    entry(t(`blocks-legend.${name}`), (pen) => pen.group({ scale: 0.72 }, draw), {
       width: 14,
       optional,
     });

@@ -115,7 +115,7 @@ const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
  */
 export function drawMasked(pen, r) {
   pen.ellipse(0, 0, r).paint('disc-faulty');
-  pen.group({ scale: r / 17 }, () => mask(pen));
+  pen.group({ scale: r / 17 }, mask);
 }
 
 /**
