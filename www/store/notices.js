@@ -7,6 +7,7 @@ import { decodeValue } from '../trace/scenario.js';
 import { EngineError } from '../worker/supervised-worker.js';
 import { mayBeOld, mayHaveChanged } from './changed-runs.js';
 import { SOURCES } from './sources.js';
+import { isMistake } from './state.js';
 
 /** @import { Preview, RunReport } from '../pkg/types.js' */
 /** @import { Request } from './commands/open-run.js' */
@@ -39,13 +40,11 @@ function fallbackText(key, valid) {
  */
 export function noticesAfterParsing(request, preview) {
   const { errors, notices, valid } = preview;
-  const wrong = errors
-    .filter(({ code }) => code !== 'E_COST')
-    .map((error) => ({
-      code: error.code,
-      key: error.key,
-      message: [errorText(error), ...fallbackText(error.key, valid)].join(' '),
-    }));
+  const wrong = errors.filter(isMistake).map((error) => ({
+    code: error.code,
+    key: error.key,
+    message: [errorText(error), ...fallbackText(error.key, valid)].join(' '),
+  }));
   const warnings = notices.map((notice) => ({
     code: notice.code,
     key: 'key' in notice ? notice.key : null,

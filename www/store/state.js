@@ -303,3 +303,15 @@ export const sameTarget = (a, b) => a?.kind === b?.kind && a?.id === b?.id;
 export function clampTick(state, tick) {
   return clamp(Math.round(tick), 0, state.ticks);
 }
+
+/**
+ * Whether an error is a mistake in the scenario, not just the refusal of a run that is too large.
+ * @param {{ code: string }} error
+ */
+export const isMistake = ({ code }) => code !== 'E_COST';
+
+/**
+ * The error in the program of a parsed scenario, if there is one.
+ * @param {State['preview']} preview
+ */
+export const programError = (preview) => preview?.errors.find(({ key }) => key === 'py');

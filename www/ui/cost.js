@@ -3,6 +3,7 @@
 
 import { html } from 'lit';
 import { errorText } from '../i18n/core.js';
+import { isMistake } from '../store/state.js';
 import { labelOf } from './fields.js';
 import * as icons from './icons.js';
 import { formatNumber, t } from '../i18n/index.js';
@@ -76,7 +77,7 @@ export const messageCount = ({ exact, messages }) =>
  * @returns {string}
  */
 export function refusalOf(preview) {
-  const wrong = preview?.errors.find(({ code }) => code !== 'E_COST');
+  const wrong = preview?.errors.find(isMistake);
   if (wrong) return errorText(wrong);
   const cost = preview?.valid?.cost;
   if (!cost) return '';

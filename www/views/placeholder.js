@@ -3,6 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
+import { isMistake } from '../store/state.js';
 import { button } from '../ui/buttons.js';
 import { defineView, paint, roomOf } from '../ui/view.js';
 
@@ -34,7 +35,7 @@ function progressBar({ progress }, commands) {
  */
 export function knownResult({ phase, preview, ui }) {
   if (phase !== 'refused' || !preview?.valid) return null;
-  if (preview.errors.some(({ code }) => code !== 'E_COST')) return null;
+  if (preview.errors.some(isMistake)) return null;
   return ui?.resultWithoutRun?.(preview.valid) ?? null;
 }
 

@@ -9,6 +9,7 @@ import { errorText, helpOf, noticeText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { newestScenario, withoutStaleLabels } from '../../store/history.js';
 import { LINK_MAX } from '../../store/address.js';
+import { isMistake } from '../../store/state.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { decodeValue, isEditable, paramsOf, sameRun, withParams } from '../../trace/scenario.js';
 import { costCard } from '../../ui/cost.js';
@@ -132,7 +133,7 @@ const groups = (form, params) =>
  * @param {Preview} preview
  */
 const objections = ({ errors, notices }) => [
-  ...errors.filter(({ code }) => code !== 'E_COST').map(errorLine),
+  ...errors.filter(isMistake).map(errorLine),
   ...notices.map(noticeText),
 ];
 

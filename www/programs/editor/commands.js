@@ -8,7 +8,7 @@ import { firstLineOf } from '../checker/fault-model.js';
 import { newestScenario } from '../../store/history.js';
 import { stepShows } from '../../store/lesson-state.js';
 import { LINK_MAX } from '../../store/address.js';
-import { programOf } from '../../store/state.js';
+import { programError, programOf } from '../../store/state.js';
 import { paramsOf, withoutSize, withParams } from '../../trace/scenario.js';
 import { EXAMPLES } from '../../store/examples.js';
 import { DEFAULT_SCENARIO, programIn } from '../library.js';
@@ -119,7 +119,7 @@ function followRuns(store, drafts) {
    * @param {State} state
    */
   async function showRefused({ opened, preview }) {
-    const error = preview?.errors.find(({ key }) => key === 'py');
+    const error = programError(preview);
     if (!error || opened?.from !== 'link') return;
     const { z } = paramsOf(opened.text);
     const { py } = paramsOf(z ? ((await unpack(z, LINK_MAX)) ?? '') : opened.text);
@@ -168,7 +168,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
   async function errorIn(scenario) {
     // Ignore a broken worker here: opening the run will report the failure.
     const preview = await client.parse(scenario, true).catch(() => null);
-    return preview?.errors.find(({ key }) => key === 'py') ?? null;
+    return programError(preview) ?? null;
   }
 
   function showEditor() {

@@ -9,6 +9,7 @@ import { nextSeed, wholeNumbers } from '../controls.js';
 import { baseScenario } from '../counterexample.js';
 import { withoutLies } from '../fault-schedule.js';
 import { newestScenario, withoutStaleLabels } from '../history.js';
+import { isMistake } from '../state.js';
 
 /** @import { Preview, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
@@ -100,7 +101,7 @@ function connect(valid, tries) {
  * @returns {Changes | null} null if the scenario is fine or cannot be repaired
  */
 function repairOf(text, { errors, notices, valid }, wanted, tries) {
-  const error = errors.find(({ code }) => code !== 'E_COST');
+  const error = errors.find(isMistake);
   const faults = listOf(paramsOf(text).schedule);
   if (error?.key === 'schedule' && faults.includes(error.got))
     return { schedule: faults.filter((entry) => entry !== error.got) };

@@ -4,7 +4,7 @@
 import { comparableStep, newestScenario, withoutStaleLabels } from '../history.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { showNotice } from '../state.js';
+import { isMistake, showNotice } from '../state.js';
 
 /** @import { EditedRun, RunMoment } from '../fault-schedule.js' */
 /** @import { Store } from '../store.js' */
@@ -60,7 +60,7 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
       const scenario = withoutStaleLabels(history, text);
       // Ignore a broken worker here: opening the run will report the failure.
       const preview = await client.parse(scenario, true).catch(() => null);
-      const error = preview?.errors.find(({ code }) => code !== 'E_COST');
+      const error = preview?.errors.find(isMistake);
       if (error) return store.dispatch(showNotice(error.code, errorText(error)));
       const message = t('fault-dropped', { count: dropped });
       const notice = dropped > 0 && !lesson ? { code: 'REMOVED', message } : null;

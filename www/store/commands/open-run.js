@@ -24,6 +24,7 @@ import {
   noticesAfterRun,
 } from '../notices.js';
 import { SOURCES } from '../sources.js';
+import { programError } from '../state.js';
 import { computeWithComparison, readComparison } from './comparison.js';
 import { unlessAborted } from './task.js';
 
@@ -66,8 +67,9 @@ const SEAMLESS_MS = 300;
  * @param {Request} request
  * @param {Parsed} parsed
  */
-function phaseOf({ confirmed }, { preview: { valid, errors }, comparison }) {
-  if (valid?.has_program && errors.some(({ key }) => key === 'py')) return 'invalid';
+function phaseOf({ confirmed }, { preview, comparison }) {
+  const { valid } = preview;
+  if (valid?.has_program && programError(preview)) return 'invalid';
   if (!valid || valid.cost.band === 'refuse') return 'refused';
   const first = comparison?.runs.length === 0 ? comparison.valid : null;
   return [valid, first].some((one) => one?.cost.band === 'ask') && !confirmed
@@ -169,8 +171,8 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     const { plain, from, isEdited, signal } = request;
     preloadUi(plain);
     const preview = await unlessAborted(client.parse(plain, from !== 'link'), signal);
-    const { valid, errors } = preview;
-    const needsEditor = valid?.has_program || errors.some(({ key }) => key === 'py');
+    const { valid } = preview;
+    const needsEditor = valid?.has_program || programError(preview);
     const loading = Promise.all([valid && loadUi(valid), needsEditor && programs()]);
     const [ui] = await unlessAborted(loading, signal);
     const reading = readComparison(client, store.state().comparison, preview);
