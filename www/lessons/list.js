@@ -87,7 +87,7 @@ export async function lessonList(progress, open) {
         <span class="quiet small">${hook}</span>
         ${state ? html`<span class="quiet small">${state}</span>` : null}</span></button></li>`;
   };
-  return html`<p class="dialog-intro">${t('lesson-intro')}</p>
+  return html`<p class="quiet">${t('lesson-intro')}</p>
     ${Object.entries(COURSES).map(
       ([course, names]) => html`<h3>${t(`lesson-course.${course}`)}</h3>
         <ol class="lesson-list">${names.map(card)}</ol>`,

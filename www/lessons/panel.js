@@ -80,7 +80,7 @@ function head({ step }, title, steps, control) {
     <p class="kicker">${title}</p>
     <p class="lesson-position" role="img" aria-label=${position}>${marks}</p>
     ${iconButton('close-lesson', icons.close, t('lesson-close'), control.close, {
-      look: 'plain icon-only',
+      look: 'plain tool',
     })}</header>`;
 }
 

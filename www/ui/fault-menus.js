@@ -285,11 +285,7 @@ function timeoutButtons(menu) {
       >${withNote(capitalize(menu.name(node)), note)}</button>`;
   }
   const buttons = range(menu.valid.n).map(button);
-  return faultSection(
-    'timeouts',
-    t('fault-timeouts'),
-    html`<div class="fault-row">${buttons}</div>`,
-  );
+  return faultSection('timeouts', t('fault-timeouts'), html`<div class="buttons">${buttons}</div>`);
 }
 
 /**
@@ -371,7 +367,7 @@ function messageActions(menu, message) {
     <input id="delay-ms" name="value" class="field" type="number" inputmode="decimal" required
       min="0.001" max="1000000000" step="0.001" .value=${String(latency / MS)}>
     <span class="quiet">ms</span>`;
-  return html`<div class="fault-row">
+  return html`<div class="buttons">
       ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>
     ${faultForm(menu, field, delayBy)}
     ${alterForm(menu, message)}`;

@@ -36,6 +36,6 @@ export function glossary(store) {
       tabindex=${id === asked ? 0 : -1}><dt>${t(id)}</dt>
       <dd>${t(`term-${key}.text`)}</dd></div>`;
   });
-  return html`<p class="dialog-intro">${t('glossary-intro')}</p>
+  return html`<p class="quiet">${t('glossary-intro')}</p>
     <dl class="terms">${entries}</dl>`;
 }

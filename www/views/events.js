@@ -110,7 +110,7 @@ function searchBar(store, search, onChange) {
     event.preventDefault();
     onChange(continueSearch(store, search, step));
   };
-  return html`<form class="log-find" role="search" @submit=${find(1)}>
+  return html`<form class="buttons log-find" role="search" @submit=${find(1)}>
     <input class="field" type="search" maxlength="80" .value=${search.query}
       aria-label=${t('events-find')} placeholder=${t('events-find')} @input=${edit}>
     ${iconButton('find-previous', icons.stepBack, t('events-find.previous'), find(-1))}

@@ -28,7 +28,7 @@ export function valueChip(value, { isWord, remark } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;
   return html`<b class="order-chip" data-value=${value} ?data-lie=${remark} ?data-word=${isWord}
     ><span aria-hidden="true">${valueStyle(value).letter}</span
-    ><span>${t(`value-${value}.inline`)}</span
+    ><span class="world-long">${t(`value-${value}.inline`)}</span
     >${remark ? html`<span class="unseen">, ${remark}</span>` : nothing}</b>`;
 }
 
@@ -63,7 +63,7 @@ export function inboxTable(run, tick, node) {
     const remark = t(run.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
     const how = { isWord: true, remark: run.index.isFalse(id) && remark };
     return html`<tr data-message=${id < 0 ? nothing : id}>
-      <th scope="row" class=${classMap({ 'inbox-traitor': isTraitor })}
+      <th scope="row" class=${classMap({ lie: isTraitor })}
         >${capitalize(nodeText(header, from))}${isTraitor ? traitor : nothing}</th>
       <td>${isMissing ? t('stage-missing.short') : valueChip(header.values[vote?.value ?? -1], how)}</td></tr>`;
   }

@@ -98,7 +98,7 @@ export function mount(el, store, services) {
     render(
       html`<div class="dialog-parts dialog-${dialog}"><header class="dialog-head">
       <h2 id="dialog-title">${title}</h2>
-      ${iconButton('close-dialog', icons.close, t('dialog-close'), close, { look: 'plain icon-only' })}
+      ${iconButton('close-dialog', icons.close, t('dialog-close'), close, { look: 'plain tool' })}
         </header>${body()}</div>`,
       el,
     );

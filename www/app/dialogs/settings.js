@@ -79,7 +79,7 @@ function textOf({ scenario, opened, preview }) {
 }
 
 /** @param {InputError} error */
-const errorLine = (error) => html`<b>${withKeyAsCode(errorText(error), error.key)}</b>`;
+const errorLine = (error) => html`<b class="lie">${withKeyAsCode(errorText(error), error.key)}</b>`;
 
 /**
  * Renders the field of one parameter. An empty field shows the default as its placeholder.

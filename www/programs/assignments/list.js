@@ -13,7 +13,7 @@ export async function assignmentList({ shippedAssignments, openAssignment }, onO
   // Ignore a broken worker here, so that the dialog still lists the lessons.
   const all = await shippedAssignments().catch(() => []);
   return html`<h3>${t('assignment-list')}</h3>
-    <p class="dialog-intro">${t('assignment-list.intro')}</p>
+    <p class="quiet">${t('assignment-list.intro')}</p>
     <p class="buttons">${all.map(
       ([name, { title }]) => html`<button data-assignment=${name}
         @click=${() => openAssignment(name).then(onOpened)}>${translated(title)}</button>`,

@@ -70,7 +70,7 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
     openDraft(draft);
   }
   /** @param {Draft} draft */
-  const row = (draft) => html`<li>
+  const row = (draft) => html`<li class="buttons">
     <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
       <b>${titleOf(draft)}</b><span class="quiet small">${timeOf(draft)}
         ${draft.isFromLink ? t('drafts-from-link') : nothing}</span></button>
@@ -88,7 +88,7 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
     const all = drafts.all();
     // Key the rows by id, so that a focused button cannot end up acting on another draft.
     const rows = repeat(all, ({ id }) => id, row);
-    return html`<p class="dialog-intro">${t('drafts-intro')}</p>
+    return html`<p class="quiet">${t('drafts-intro')}</p>
       ${all.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
       <p role="status">${
         removed.length === 0

@@ -78,7 +78,7 @@ const LOOK = EditorView.theme({
   '.cm-tooltip.cm-tooltip-autocomplete > ul > li': { padding: '3px 8px' },
   '.cm-tooltip-autocomplete ul li[aria-selected]': {
     backgroundColor: 'var(--accent)',
-    color: 'var(--on-accent)',
+    color: 'var(--surface)',
   },
   '.cm-completionDetail': { margin: 0, fontStyle: 'normal' },
   '.cm-tooltip.cm-completionInfo': { whiteSpace: 'normal' },

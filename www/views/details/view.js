@@ -122,7 +122,7 @@ function nodeCard(context, node, algorithmView, picked) {
   const menu = !context.state.lesson && menuOf(store, commands);
   const own = run.ui.details?.node(context, node) ?? {};
   return html`<header data-node=${node}>${nodeChoice(context, node)}
-      <p class="role">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
+      <p class="role quiet">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
     ${menu ? liesSection(menu, node, picked) : nothing}
     ${reason(context, node, own.reason)}${algorithmView}
     ${facts([...(own.facts ?? []), neighbours(context, node)])}
@@ -200,7 +200,7 @@ function messageCard(context, id, algorithmView) {
     fieldsOf(trace, id).map(fieldFact),
   ];
   return html`<header data-message=${id}><h2>${messageName(trace, id)}</h2>
-      <p class="role">${own.subtitle}</p></header>
+      <p class="role quiet">${own.subtitle}</p></header>
     ${algorithmView}
     ${messageValue(context, id)} ${facts([...(own.facts ?? []), !own.hidesFields && fields])}
     ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('details-message.truncated'))}

@@ -81,7 +81,7 @@ function tools({ by, zoom }, least, hasRounds, set) {
     (scale) => t(`spacetime-scale.${scale}`),
     (scale) => scale === by || set({ by: scale, zoom: 0 }),
   );
-  return html`<div class="canvas-tools">${scales}
+  return html`<div class="buttons canvas-tools">${scales}
     <span class="zooms">${zoomButton('zoom-out', icons.minus, zoom - 1)}
       ${zoomButton('zoom-in', icons.plus, zoom + 1)}
       ${zoomButton('whole', icons.fit, least)}</span></div>`;

@@ -218,7 +218,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
         ${
           row &&
           iconButton('deselect', icons.close, t('fault-deselect'), close, {
-            look: 'ghost icon-only',
+            look: 'ghost tool',
           })
         }`;
     },

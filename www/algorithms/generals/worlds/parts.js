@@ -140,9 +140,10 @@ function sameInboxes(worlds, follow) {
       const name = hasInboxes ? roleName(node) : nodeText(header, node);
       const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
       const names = { node: name, count, one: i + 1, other: i + 2 };
-      return html`<li data-column=${hasInboxes ? 2 * i + node : nothing}>
+      const columns = hasInboxes ? `grid-column: ${4 * i + 2 * node} / span 4` : '';
+      return html`<li ?data-column=${hasInboxes} .style=${columns}>
         <b>${t('worlds-same')}</b>
-        <span>${t(isSameRule ? 'worlds-same.why' : 'worlds-same.rule', names)}
+        <span class="world-long">${t(isSameRule ? 'worlds-same.why' : 'worlds-same.rule', names)}
           ${hasInboxes && isSameRule ? dutyText(worlds, i) : nothing}</span></li>`;
     });
   });
