@@ -2,7 +2,7 @@
 
 import { pairs, ticks } from 'd3-array';
 import { clamp } from '../trace/clamp.js';
-import { cross, glyph } from './figures.js';
+import { drawCross, glyph } from './figures.js';
 import { angleBetween, pointAround, pointBetween } from './points.js';
 import { filledStyle, styleOf } from './styles.js';
 
@@ -45,7 +45,7 @@ export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {})
   const { from, bend = from, to } = path;
   along(pen, path).paint(style, { width });
   if (tip === null) return;
-  if (tip === 'lost') return pen.group(to, () => cross(pen, r).paint('undelivered'));
+  if (tip === 'lost') return pen.group(to, () => drawCross(pen, r, 'undelivered'));
   if (tip !== 'head') return glyph(pen, tip, to.x, to.y, r).paint(filledStyle(style));
   const angle = angleBetween(bend, to);
   const lineWidth = width ?? styleOf(style).width ?? 1;

@@ -111,11 +111,14 @@ export const drawShape = (pen, value, x, y, r, style = 'dot') =>
   glyph(pen, valueStyle(value).shape, x, y, r).paint(`${style}.${value}`);
 
 /**
- * Adds a diagonal cross to the pen's path.
+ * Draws a diagonal cross around the origin.
  * @param {Pen} pen
- * @param {number} r
+ * @param {number} r half its width, in px
+ * @param {string} style
+ * @param {import('./pen.js').Ink} [ink]
  */
-export const cross = (pen, r) => pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r);
+export const drawCross = (pen, r, style, ink) =>
+  pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r).paint(style, ink);
 
 /**
  * Adds a box to the pen's path.

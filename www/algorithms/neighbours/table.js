@@ -3,7 +3,7 @@
 // cycle. The stage shows only the latest rounds, and the tab "Diagram" shows more.
 
 import { range, sort } from 'd3-array';
-import { cross, rect, roundedRect } from '../../draw/figures.js';
+import { drawCross, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { centerOf, fitted, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
@@ -243,7 +243,7 @@ function drawCells(pen, scene, cells) {
     pen.paint(!isHonest ? 'hairline' : isBlank ? 'label-plate' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
       rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
-    if (isCrashed) pen.group({ x, y }, () => cross(pen, r / 2).paint('crashed', { width: r / 5 }));
+    if (isCrashed) pen.group({ x, y }, () => drawCross(pen, r / 2, 'crashed', { width: r / 5 }));
     else if (name && box.width >= LETTER_FROM)
       pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'axis-text');
   }

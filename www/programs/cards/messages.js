@@ -2,7 +2,7 @@
 // Where a label has no space, an envelope travels. A cross marks a loss.
 
 import { along, drawArrow } from '../../draw/arrow.js';
-import { cross, roundedRect } from '../../draw/figures.js';
+import { drawCross, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround, centerOf, overlap, placeLabel } from '../../draw/text-layout.js';
@@ -170,7 +170,7 @@ export function drawEnvelope(pen, hue, hasFlap = true) {
  */
 function drawAnswer(pen, isYes) {
   if (isYes) pen.move(-4, 0).line(-1, 3.5).line(4.5, -4).paint('answer-yes');
-  else cross(pen, 3.5).paint('undelivered');
+  else drawCross(pen, 3.5, 'undelivered');
 }
 
 /**
@@ -245,7 +245,7 @@ export function drawRoutes(pen, frame) {
  */
 export function drawLoss(pen) {
   pen.ellipse(0, 0, LOSS).paint('plate.t');
-  cross(pen, 3).paint('sign-light');
+  drawCross(pen, 3, 'sign-light');
 }
 
 /**

@@ -3,7 +3,7 @@
 
 import { least, range } from 'd3-array';
 import { distanceTo } from '../../draw/arrow.js';
-import { cross, crown, mask, rect, roundedRect } from '../../draw/figures.js';
+import { crown, drawCross, mask, rect, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, fitted, placeLabel, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
@@ -207,7 +207,7 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
     const along = clamp(layout.along(tick), start, end);
     if (along > from) segment(pen, at(from), at(along)).paint(style);
     if (eventKind(scene.trace, event) === 'crash' && tick >= layout.from)
-      pen.group(at(along), () => cross(pen, 6 * layout.scale).paint('crashed'));
+      pen.group(at(along), () => drawCross(pen, 6 * layout.scale, 'crashed'));
     from = along;
     style = faults.offline(tick, node) ? 'link-closed' : 'lifeline';
   }

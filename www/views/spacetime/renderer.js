@@ -2,7 +2,7 @@
 // the playhead. If the run is too long for the stage, the window scrolls with the playhead.
 
 import { range, sort } from 'd3-array';
-import { cross } from '../../draw/figures.js';
+import { drawCross } from '../../draw/figures.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
 import { idFor, t } from '../../i18n/index.js';
@@ -175,8 +175,8 @@ function legend(frame) {
       symbol('spacetime-violating', bar('violated'), 26),
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
-    hasLosses(run) && symbol(lostKey, (pen) => cross(pen, 4).paint('undelivered')),
-    run.index.faults.hasCrash && symbol('stage-crashed', (pen) => cross(pen, 6).paint('crashed')),
+    hasLosses(run) && symbol(lostKey, (pen) => drawCross(pen, 4, 'undelivered')),
+    run.index.faults.hasCrash && symbol('stage-crashed', (pen) => drawCross(pen, 6, 'crashed')),
     run.index.falseMessages.length > 0 &&
       symbol(falseKeyOf(run.index), lineSymbol('ride-lie.u'), 26),
     run.index.hasWithheld && symbol('stage-missing', lineSymbol('silence'), 26),

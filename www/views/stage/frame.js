@@ -2,7 +2,7 @@
 // nodes for screen readers. To draw a frame, call `sceneOf` (scene.js), `layOut`, `frameOf` and
 // `drawFrame`.
 
-import { cross, slash } from '../../draw/figures.js';
+import { drawCross, slash } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { nodeText, nodesText } from '../../ui/names.js';
 import { wordOf } from '../../ui/values.js';
@@ -121,9 +121,7 @@ function drawOutages(pen, frame) {
         slash(pen, size).paint('strike', { width }),
       );
     else if (isCrashed(frame, id) && !frame.renderer.showsCrashes)
-      pen.group({ ...at, data: { crashed: id } }, () =>
-        cross(pen, size).paint('crashed', { width }),
-      );
+      pen.group({ ...at, data: { crashed: id } }, () => drawCross(pen, size, 'crashed', { width }));
   });
 }
 

@@ -2,7 +2,7 @@
 // captions for anything that is too numerous to draw individually.
 
 import { sort, sum } from 'd3-array';
-import { cross, mask, slash } from '../../draw/figures.js';
+import { drawCross, mask, slash } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { has, t, tFor } from '../../i18n/index.js';
@@ -229,7 +229,7 @@ function faultEntries({ run, index, trace, renderer, layout, now }, hasRoutes) {
   return [
     hasDowntime(run) &&
       !renderer.showsCrashes &&
-      fault('stage-crashed', (pen) => cross(pen, 6).paint('crashed'), 14),
+      fault('stage-crashed', (pen) => drawCross(pen, 6, 'crashed'), 14),
     byKind(trace).events('offline').length > 0 &&
       fault('stage-offline', (pen) => slash(pen, 6).paint('strike'), 14),
     hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),

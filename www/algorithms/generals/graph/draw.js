@@ -3,7 +3,7 @@
 
 import { sum } from 'd3-array';
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
-import { cross, mask, rect, roundedRect } from '../../../draw/figures.js';
+import { drawCross, mask, rect, roundedRect } from '../../../draw/figures.js';
 import { ORIGIN, pointAround } from '../../../draw/points.js';
 import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
@@ -85,7 +85,7 @@ function faultIn({ index: { faults }, now }, id, round) {
  */
 function drawFault(pen, fault, at) {
   if (fault === 'traitor') pen.group({ ...at, scale: 0.7 }, mask);
-  if (fault === 'crashed') pen.group(at, () => cross(pen, 5).paint('decision'));
+  if (fault === 'crashed') pen.group(at, () => drawCross(pen, 5, 'decision'));
 }
 
 /**

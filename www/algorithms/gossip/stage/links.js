@@ -2,7 +2,7 @@
 // is watching has spread, and where messages were just lost.
 
 import { drawArrow } from '../../../draw/arrow.js';
-import { cross } from '../../../draw/figures.js';
+import { drawCross } from '../../../draw/figures.js';
 import { eventKind } from '../../../trace/decode.js';
 import { byKind } from '../../../trace/events-by-kind.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
@@ -91,9 +91,8 @@ export function drawUndelivered(pen, frame) {
     const { x, y, angle } = route.at(kind === 'lose' ? Math.min(0.5, reachOf(frame, id)) : 1);
     const opacity = 1 - (0.75 * (now - events.time[event])) / span;
     pen.group({ x, y, opacity, data: { undelivered: id } }, () => {
-      if (kind === 'refuse') crossbar(pen, { x: 0, y: 0, angle });
-      else cross(pen, 4);
-      pen.paint('undelivered');
+      if (kind === 'refuse') crossbar(pen, { x: 0, y: 0, angle }).paint('undelivered');
+      else drawCross(pen, 4, 'undelivered');
     });
   }
 }

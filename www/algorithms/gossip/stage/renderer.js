@@ -1,7 +1,7 @@
 // The renderer for gossip, which extends the `dots` renderer with payments. A message is a flag
 // with its payment's version, or a row of symbols if it carries several payments.
 
-import { cross, drawShape } from '../../../draw/figures.js';
+import { drawCross, drawShape } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { byKind } from '../../../trace/events-by-kind.js';
@@ -100,7 +100,7 @@ function legend(frame) {
   const isLost = events('lose').length + events('refuse').length + events('miss').length > 0;
   const failure = isLost ? 'stage-undelivered' : events('reject').length > 0 && 'stage-rejected';
   const isComplete = trace.header.complete && !frame.index.faults.partitioned(frame.now);
-  const mark = (/** @type {Pen} */ pen) => cross(pen, 4).paint('undelivered');
+  const mark = (/** @type {Pen} */ pen) => drawCross(pen, 4, 'undelivered');
   return {
     // The most important entries come first.
     entries: [

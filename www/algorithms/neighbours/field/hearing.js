@@ -3,7 +3,7 @@
 // vote has no messages.
 
 import { drawArrow } from '../../../draw/arrow.js';
-import { cross } from '../../../draw/figures.js';
+import { drawCross } from '../../../draw/figures.js';
 import { angleBetween, pointAround } from '../../../draw/points.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
@@ -86,7 +86,7 @@ export function drawHearing(pen, { run, trace: { header }, now, layout }, node) 
    */
   function drawNode(state, at) {
     pen.group(at, () => {
-      if (state === 'crashed') return cross(pen, r / 2).paint('crashed');
+      if (state === 'crashed') return drawCross(pen, r / 2, 'crashed');
       if (state === 'liar') drawMasked(pen, r);
       else drawVote(pen, state, 0, 0, r);
     });
