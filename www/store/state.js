@@ -315,3 +315,11 @@ export const isMistake = ({ code }) => code !== 'E_COST';
  * @param {State['preview']} preview
  */
 export const programError = (preview) => preview?.errors.find(({ key }) => key === 'py');
+
+/**
+ * The action that selects a node or a message.
+ * @param {Target['kind']} kind
+ * @param {number} id
+ * @returns {Action}
+ */
+export const select = (kind, id) => ({ type: 'select', target: { kind, id } });

@@ -17,6 +17,7 @@ import {
 } from '../store/fault-schedule.js';
 import { momentOf, outdatedEdit } from '../store/commands/edits.js';
 import { invitesActions, stepShows } from '../store/lesson-state.js';
+import { select } from '../store/state.js';
 import { isClient, withoutClients } from '../trace/clients.js';
 import { recordedOutcome } from '../trace/decode.js';
 import { kindOf, programKindOf } from '../trace/fields.js';
@@ -249,7 +250,7 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
   const chips = ids.slice(0, IN_TRANSIT_MAX).map((id) => {
     const [direction, peer] = from[id] === node ? ['to', to[id]] : ['from', from[id]];
     return html`<li><button class="chip" data-under-way=${id}
-      @click=${() => dispatch({ type: 'select', target: { kind: 'message', id } })}>
+      @click=${() => dispatch(select('message', id))}>
       ${contentOf(run, id)} <span>${t(`fault-direction.${direction}`, { node: name(peer) })}</span>
     </button></li>`;
   });

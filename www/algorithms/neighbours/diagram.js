@@ -4,6 +4,7 @@
 import { range } from 'd3-array';
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
+import { select } from '../../store/state.js';
 import { sentences } from '../../ui/events.js';
 import { defineView, paint, pointIn, roomOf } from '../../ui/view.js';
 import { withLegend } from '../../views/stage/legend.js';
@@ -124,7 +125,7 @@ export const mount = defineView(({ el, store, query }) => {
     const id = nodeInTable(table, x, y);
     const round = roundInTable(sceneOf(run, store.state()), table, y);
     if (round !== undefined) store.dispatch({ type: 'seek', now: run.index.votes.endOf(round) });
-    if (id !== null) store.dispatch({ type: 'select', target: { kind: 'node', id } });
+    if (id !== null) store.dispatch(select('node', id));
   }
   return {
     responsive: true,

@@ -9,7 +9,7 @@ import { runCheck } from './job.js';
 import { assignmentOf, within } from '../assignments/address.js';
 import { baseScenario, showsCounterexample } from '../../store/counterexample.js';
 import { checkText, isChecked, nextRun } from './fault-model.js';
-import { NO_CHECK, programOf } from '../../store/state.js';
+import { NO_CHECK, programOf, select } from '../../store/state.js';
 import { latest } from '../../store/commands/task.js';
 
 /** @import { Grade, InputError, Series } from '../../pkg/types.js' */
@@ -120,8 +120,7 @@ export function createCheck(
     dispatch({ type: 'seek', now: tickOf(violation), entry });
     // In the tab "Code", also select the violating node, so that the editor shows its lines and
     // variables.
-    if (state().view === 'code' && id !== undefined)
-      dispatch({ type: 'select', target: { kind: 'node', id } });
+    if (state().view === 'code' && id !== undefined) dispatch(select('node', id));
   }
 
   /** @type {Series[]} */

@@ -6,7 +6,7 @@ import { classMap } from 'lit/directives/class-map.js';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { programOf } from '../../store/state.js';
+import { programOf, select } from '../../store/state.js';
 import { linkButton } from '../../ui/buttons.js';
 import { nodeText, timeText } from '../../ui/names.js';
 import { API } from './api.js';
@@ -63,7 +63,7 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
   const where = { who: nodeText(header, node), when: timeText(tick) };
   const goToMoment = () => {
     store.dispatch({ type: 'seek', now: tick });
-    store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
+    store.dispatch(select('node', node));
     editor?.reveal(at.line);
   };
   /** @param {(typeof at.traceback)[number]} call */

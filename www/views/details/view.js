@@ -6,6 +6,7 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
+import { select } from '../../store/state.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { fateOf } from '../../trace/messages.js';
 import { isClient } from '../../trace/clients.js';
@@ -67,7 +68,7 @@ function nodeChoice({ store, run }, node) {
   const name = nodeNamer(header);
   const choose = onValue((value) => {
     const id = clamp(Math.round(Number(value)), 0, header.n - 1);
-    store.dispatch({ type: 'select', target: { kind: 'node', id } });
+    store.dispatch(select('node', id));
   });
   if (header.n > LISTED_NODES_MAX) {
     return html`<label class="node-choice">${t('details-choice.number')}

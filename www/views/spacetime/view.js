@@ -4,6 +4,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
+import { select } from '../../store/state.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
 import { choiceButtons } from '../../ui/fields.js';
@@ -193,7 +194,7 @@ export const mount = defineView((host) => {
     if (zoom) setScale({ zoom: clamp(scale.zoom + zoom, leastZoom(run), ZOOM_MAX) });
     const id = step ? nextMessage(sceneOf(store, run), step) : null;
     if (id === null) return;
-    store.dispatch({ type: 'select', target: { kind: 'message', id } });
+    store.dispatch(select('message', id));
     viewport(run).scrollTo(run.trace.messages.departed[id]);
   }
   /** @param {MouseEvent} event */

@@ -16,6 +16,7 @@ import {
   turnNow,
 } from '../../store/fault-schedule.js';
 import { invitesActions, stepShows } from '../../store/lesson-state.js';
+import { select } from '../../store/state.js';
 import { isClient } from '../../trace/clients.js';
 import { sentValue } from '../../trace/votes.js';
 import { button, iconButton } from '../../ui/buttons.js';
@@ -167,7 +168,7 @@ function pickingRow(store, menu, { name, edit }, picked) {
     if (!nodes || !moment || !edit(moment, nodes)) return;
     store.dispatch({ type: 'pick', node: null });
     // Restore the original selection, which the arrow keys may have moved during picking.
-    store.dispatch({ type: 'select', target: { kind: 'node', id: nodes[0] } });
+    store.dispatch(select('node', nodes[0]));
     menu.editRun((newest) => edit(newest, nodes));
   }
   const nodes = nodesText(menu.run.trace.header, picked);

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
-import { worldRuns } from '../../store/state.js';
+import { select, worldRuns } from '../../store/state.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
@@ -53,8 +53,7 @@ export function storyList(store, story, gapBefore = () => 0) {
       store.dispatch({ type: 'seek', now: tick, entry: index });
       // In the tab "Code", also select the entry's node, so that the editor shows its lines and
       // variables.
-      if (store.state().view === 'code' && node !== null)
-        store.dispatch({ type: 'select', target: { kind: 'node', id: node } });
+      if (store.state().view === 'code' && node !== null) store.dispatch(select('node', node));
     }
     return html`<li .style=${`margin-block-start: ${gapBefore(index)}px`}>
       <button aria-current=${index === current ? 'step' : 'false'} @click=${show}>
