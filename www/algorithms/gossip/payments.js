@@ -109,13 +109,12 @@ export function paymentsOf(trace, kinds) {
       nodeCount,
     ),
   );
-  const ticks = list.map(({ tick }) => tick);
   return {
     nodeCount,
     list,
     held: holder(trace, byNode, about, list.length),
     settled: holder(trace, groupItems(settling, events.node, header.n), about, list.length),
-    madeBy: (tick) => bisectRight(ticks, tick),
+    madeBy: (tick) => bisectRight(trace.payments.tick, tick),
     payment: paymentOf,
     wave: (id) => paymentOf(id) && wave(paymentOf(id)),
     holds: holdings(trace, byNode, list),
