@@ -74,10 +74,10 @@ test('a message is in flight from its departure until just before its arrival', 
 test('a message waits at the camp until its messenger leaves', () => {
   const { index } = small();
   assert.deepEqual(
-    [0, 19, 20].map((tick) => index.waiting(tick, 0).count),
+    [0, 19, 20].map((tick) => index.waiting(tick, 0).length),
     [1, 1, 0],
   );
-  assert.deepEqual([...index.waiting(5, 0).ids], [1]);
+  assert.deepEqual([...index.waiting(5, 0)], [1]);
 });
 
 test('a shared messenger takes as long for the way back as for the way there', () => {
@@ -188,7 +188,7 @@ for (const text of RUNS) {
           `heard by ${node} at ${tick}`,
         );
         assert.deepEqual(
-          sorted(index.waiting(tick, node).ids),
+          sorted(index.waiting(tick, node)),
           slow.waiting(tick, node),
           `waiting at ${node} at ${tick}`,
         );

@@ -24,7 +24,7 @@ import { intervals, bisectRightBy, groupItems } from './binary-search.js';
  *   moment of a period, by departure
  * @property {(tick: number) => number[]} returning if each node has a single messenger, the ids of
  *   the delivered messages whose messenger is still on the way back; otherwise empty
- * @property {(tick: number, node: number) => {count: number, ids: Uint32Array}} waiting if each
+ * @property {(tick: number, node: number) => Uint32Array} waiting if each
  *   node has a single messenger, the messages that are queued at a node until that messenger
  *   returns, the next one first
  * @property {(tick: number, span: number) => Uint32Array} withheld  messages that a faulty node did
@@ -90,8 +90,7 @@ function queues(n, sent, { from, queued, departed, arrived }) {
     waiting: (tick, node) => {
       const first = queueHead(tick, node);
       const joined = bisectRightBy(items, queued, tick, start[node], start[node + 1]);
-      const ids = items.subarray(first, Math.max(first, joined));
-      return { count: ids.length, ids };
+      return items.subarray(first, joined);
     },
     returning: (tick) =>
       !shared

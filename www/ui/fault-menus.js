@@ -244,7 +244,7 @@ function contentOf({ trace }, id) {
  */
 function messagesInTransit({ run, now, name, dispatch }, node) {
   const { from, to } = run.trace.messages;
-  const all = [...run.index.inFlight(now), ...run.index.waiting(now, node).ids];
+  const all = [...run.index.inFlight(now), ...run.index.waiting(now, node)];
   const ids = all.filter((id) => from[id] === node || to[id] === node);
   if (ids.length === 0) return nothing;
   const chips = ids.slice(0, IN_TRANSIT_MAX).map((id) => {

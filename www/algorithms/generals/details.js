@@ -16,7 +16,7 @@ export const details = {
 
   node(context, node) {
     const { state, run } = context;
-    const queued = run.index.waiting(state.now, node).count;
+    const queued = run.index.waiting(state.now, node).length;
     return {
       reason: reasonOf(context, node),
       facts: [

@@ -185,7 +185,7 @@ export function nearest(items, distanceOf) {
 export function describeNode(scene, id) {
   const { header } = scene.trace;
   const fault = faultOf(scene, id);
-  const { count } = scene.index.waiting(scene.now, id);
+  const count = scene.index.waiting(scene.now, id).length;
   const group = groupsOf(scene).find((ids) => ids.includes(id));
   return [
     capitalize(nodeText(header, id)),

@@ -96,7 +96,7 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
  * @param {Camp} camp
  */
 export function drawQueue(pen, scene, { scale }, camp) {
-  const { count } = scene.index.waiting(scene.now, camp.id);
+  const count = scene.index.waiting(scene.now, camp.id).length;
   if (count === 0) return;
   const x = camp.x + QUEUE_AT.x * scale;
   const y = camp.y + QUEUE_AT.y * scale;
