@@ -52,7 +52,7 @@ function stepper(control, move) {
    * the focus.
    * @param {'less' | 'more'} way
    */
-  const step = (way) => html`<button class="ghost" data-step=${way} tabindex="-1"
+  const step = (way) => html`<button class="ghost tool" data-step=${way} tabindex="-1"
     aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${!STEPS[way](control)}
     @click=${() => move(STEPS[way])}
     >${way === 'less' ? icons.minus : icons.plus}</button>`;

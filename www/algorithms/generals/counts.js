@@ -25,7 +25,7 @@ const pairText = ({ a, r }) => `${formatNumber(BigInt(a))} / ${formatNumber(BigI
 
 /** @param {string | null | undefined} letter */
 const decisionLetter = (letter) =>
-  html`<b class="value-${letter ?? 'none'}">${letter?.toUpperCase() ?? '—'}</b>`;
+  html`<b class="value-${letter ?? 'u'}">${letter?.toUpperCase() ?? '—'}</b>`;
 
 /**
  * @param {{ n: number, faulty: number[], names: string[] }} generals
