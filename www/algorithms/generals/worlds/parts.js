@@ -5,7 +5,6 @@
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
-import { absent } from '../../../trace/decode.js';
 import { literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodeText } from '../../../ui/names.js';
@@ -68,16 +67,14 @@ function inboxOf(world, node) {
  * @returns {Map<string, string>}
  */
 function receivedBy({ trace, index }, node) {
-  const { header, events, messages } = trace;
+  const { header, messages } = trace;
   const ids = node < header.n ? messagesTo({ trace, index }, Infinity, node) : [];
   return new Map(
-    ids
-      .filter((id) => id !== absent(events.message))
-      .map((id) => {
-        const name = sentValue(trace, id) ?? '';
-        const key = `${messages.round[id]}.${messages.phase[id]}:${index.path(id).join('>')}`;
-        return [key, literalOf(name) || name];
-      }),
+    ids.map((id) => {
+      const name = sentValue(trace, id) ?? '';
+      const key = `${messages.round[id]}.${messages.phase[id]}:${index.path(id).join('>')}`;
+      return [key, literalOf(name) || name];
+    }),
   );
 }
 
