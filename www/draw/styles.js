@@ -131,6 +131,7 @@ const TABLE = {
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },
   // Styles for the space-time diagram.
   'band-even': { fill: 'sunken', opacity: 0.7 },
+  'band-text': { fill: 'ink', weight: 600, anchor: 'middle' },
   'lane-near': { fill: 'accent', opacity: 0.1 },
   lifeline: { stroke: 'line-2', width: 1.4 },
   ride: { stroke: 'value', width: 1.1 },
@@ -145,7 +146,7 @@ const TABLE = {
   'command-open': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [3, 3] },
   'command-violated': { fill: 'surface', stroke: 'violated', width: 2.6 },
   'command-text-violated': { fill: 'violated', weight: 700, anchor: 'middle' },
-  'text-end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
+  'axis-end-strong': { fill: 'ink', weight: 700, anchor: 'end' },
   'label-strong': { fill: 'ink', weight: 600, anchor: 'middle' },
   // Styles for nodes in graph diagrams.
   node: { fill: 'surface', stroke: 'ink', width: 1.6 },

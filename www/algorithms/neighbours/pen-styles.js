@@ -5,8 +5,11 @@ import { addStyles } from '../../draw/styles.js';
 addStyles({
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
+  'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
+  'cell-faulty': { stroke: 'ink-2' },
   'share-text': { fill: 'value', weight: 700 },
   // Styles for the field of squares.
+  'field-liar': { fill: 'ink' },
   'field-focus': { stroke: 'paper', width: 2.5 },
   'field-share': { fill: 'surface', size: 12.5, weight: 700, anchor: 'end', halo: 'value' },
 });

@@ -189,7 +189,7 @@ export function drawTable(pen, scene, table, marked) {
   rounds.forEach((round, row) => {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
     const y = top + cell.height * (row + 0.5) + 4;
-    pen.text(text, left - 6, y, round === current ? 'text-end-strong' : 'axis-end');
+    pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
     const ofRound = cells.filter((one) => one.round === round);
     const counted = ofRound.filter(({ isHonest }) => isHonest);
     // Show the counts only once all nodes have finished the round. Partial counts could suggest a
@@ -240,12 +240,12 @@ function drawCells(pen, scene, cells) {
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
     else rect(pen, box);
     const isBlank = !scene.hasAnswers && name === null;
-    pen.paint(!isHonest ? 'hairline' : isBlank ? 'label-plate' : `cell.${name ?? 'u'}`);
+    pen.paint(!isHonest ? 'cell-faulty' : isBlank ? 'label-plate' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
       rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => drawCross(pen, r / 2, 'crashed', { width: r / 5 }));
     else if (name && box.width >= LETTER_FROM)
-      pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'axis-text');
+      pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'cell-text-faulty');
   }
 }
 

@@ -63,7 +63,7 @@ export function drawTally(pen, tally, width, hasChips) {
   const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : short;
   const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
   pen.text(fitted(name, spaceBeside(text), TEXT_MIN), 0, 13, 'note');
-  pen.text(text, width, 13, isReached ? 'tally-reached' : 'text-end-strong');
+  pen.text(text, width, 13, isReached ? 'tally-reached' : 'axis-end-strong');
   if (!hasChips) return;
   const pitch = (width + 3) / answers.length;
   answers.forEach((answer, node) =>

@@ -127,7 +127,7 @@ function drawBands(pen, scene, layout) {
     if (!box) continue;
     const size = layout.scale * NAME_SIZE;
     const text = fitted(band.name, box.width, size, 600);
-    pen.text(text, box.x + box.width / 2, box.y + size, 'label-strong', { size });
+    pen.text(text, box.x + box.width / 2, box.y + size, 'band-text', { size });
   }
 }
 

@@ -94,7 +94,7 @@ function drawFault(pen, fault, at) {
  * @param {Round | null} round
  */
 const nameStyle = (graph, id, round) =>
-  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'label-strong';
+  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'graph-name';
 
 /**
  * Draws a general's symbol or name, in a group that selects the general when clicked.
@@ -286,7 +286,7 @@ function drawTable(pen, graph) {
    *   order's position in `header.values`
    */
   function drawCounts(name, left, rows) {
-    pen.text(t(`graph-column.${name}`), left + COLUMN[name], -LINE - 4, 'label-strong');
+    pen.text(t(`graph-column.${name}`), left + COLUMN[name], -LINE - 4, 'graph-name');
     ORDERS.forEach((order, i) => {
       const x = left + COLUMN[name] * (i + 0.5);
       pen.text(letterOf(order), x, -4, `tag-text.${order}`, small);
@@ -316,7 +316,7 @@ function drawTable(pen, graph) {
     left = drawCounts('votes', left, votes);
   }
   const x = left + COLUMN.decision / 2;
-  pen.text(t('graph-column.decision'), x, -LINE - 4, 'label-strong');
+  pen.text(t('graph-column.decision'), x, -LINE - 4, 'graph-name');
   receivers.forEach((id, row) => {
     const fault = faultIn(graph, id, null);
     const order = !fault && values[index.decision(now, id) ?? -1];

@@ -22,7 +22,7 @@ const PANEL = { least: 96, most: 300, gap: 14 };
 /** The minimum size of a square, in px, for drawing it individually with its letter. */
 const LETTER_SIDE_MIN = 15;
 /** @type {Record<string, string>} */
-const FAULTY_STYLES = { liar: 'ink', crashed: 'ground' };
+const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
 
 /** @param {FieldFrame} frame */
 const hasLetters = ({ layout }) => 2 * layout.r >= LETTER_SIDE_MIN;
@@ -47,7 +47,7 @@ export const field = {
   legend(frame) {
     const { n, settings } = frame.trace.header;
     const liar = entry(t('neighbours-stage-byzantine'), (pen) =>
-      pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'ink'),
+      pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'field-liar'),
     );
     const graph = ['grid', 'ring'].includes(settings.graph) ? settings.graph : 'other';
     return {

@@ -118,7 +118,7 @@ const blocks = [
           expect(payee.style === 'awning', versions[0] === 'a', `the shop in ${block.name}`);
           continue;
         }
-        const signs = marks.filter(({ style }) => /^(dot|title-miner)\./.test(style));
+        const signs = marks.filter(({ style }) => /^(dot|value-text)\./.test(style));
         const more = Number(marks.find(({ style }) => style === 'note')?.text ?? 0);
         expect(signs.map(colourOf), versions.slice(0, versions.length - more), block.name);
         if (signs[0]?.text) expect(signs[0].text.at(-1)?.toLowerCase(), versions[0], block.name);
