@@ -97,7 +97,7 @@ for (const { size, time, lanes } of /** @type {const} */ ([
         Array.from({ length: 156 }, (_, id) => id),
       );
       for (const id of ids) {
-        const { start, end } = lineOf(scene, layout, id);
+        const { from: start, to: end } = lineOf(scene, layout, id);
         assert.ok(end[time] > start[time] && end[lanes] !== start[lanes]);
         assert.ok([start, end].every(({ x, y }) => x < size.width && y < size.height));
       }
@@ -256,7 +256,7 @@ test('the steps of a counterexample happen at the height of their sentences', ()
   ];
   const layout = layOutSpacetime(scene.run, SIZE, { by: 'events', zoom: 0, scrolled: 0, steps });
   const [first, second] = [0, 1].map((id) => lineOf(scene, layout, id));
-  assert.deepEqual([first.start.y, second.start.y, first.end.y], [100, 150, 400]);
+  assert.deepEqual([first.from.y, second.from.y, first.to.y], [100, 150, 400]);
   assert.equal(Math.round(layout.moment(400)), arrived[0]);
   assert.doesNotMatch(draw(scene, layout), /NaN|undefined|Infinity/);
 });

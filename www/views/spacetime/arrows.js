@@ -23,7 +23,7 @@ import { focused, lastDrawn } from './scene.js';
 /** @import { SpacetimeLayout } from './layout.js' */
 /** @import { SpacetimeScene } from './scene.js' */
 
-/** @typedef {{ start: Point, end: Point }} Line */
+/** @typedef {{ from: Point, to: Point }} Line */
 
 /**
  * The space-time diagram draws no message arrows if more than this many would be visible at once,
@@ -110,8 +110,8 @@ export function lineOf({ trace }, layout, id) {
   const across = (/** @type {number} */ node) =>
     layout.across(node) - (isClient(trace.header, node) ? halfThickness(layout) : 0);
   return {
-    start: pointAt(layout, start, across(messages.from[id])),
-    end: pointAt(layout, end, across(messages.to[id])),
+    from: pointAt(layout, start, across(messages.from[id])),
+    to: pointAt(layout, end, across(messages.to[id])),
   };
 }
 
@@ -121,7 +121,7 @@ export function lineOf({ trace }, layout, id) {
  * @param {number} share
  * @returns {Point}
  */
-export const pointOn = ({ start, end }, share) => pointBetween(start, end, share);
+export const pointOn = ({ from, to }, share) => pointBetween(from, to, share);
 
 /**
  * Adds a straight segment to the pen's path.
@@ -240,10 +240,10 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
  * @param {number} r the radius of the head
  * @returns {number}
  */
-function headShare({ start, end }, tallies, r) {
-  const dx = Math.abs(end.x - start.x);
-  const dy = Math.abs(end.y - start.y);
-  const box = tallies.find((one) => overlap(one, boxAround(end, 1)));
+function headShare({ from, to }, tallies, r) {
+  const dx = Math.abs(to.x - from.x);
+  const dy = Math.abs(to.y - from.y);
+  const box = tallies.find((one) => overlap(one, boxAround(to, 1)));
   const covered = box ? Math.min(box.width / 2 / dx, box.height / 2 / dy) : 0;
   return Math.max(0, 1 - covered - r / (Math.hypot(dx, dy) || 1));
 }
@@ -254,9 +254,9 @@ function headShare({ start, end }, tallies, r) {
  * @param {SpacetimeLayout} layout
  * @param {Line} line
  */
-function pastShare({ now }, layout, { start, end }) {
-  const first = placeOf(layout, start).along;
-  const last = placeOf(layout, end).along;
+function pastShare({ now }, layout, { from, to }) {
+  const first = placeOf(layout, from).along;
+  const last = placeOf(layout, to).along;
   return (layout.along(now) - first) / Math.max(last - first, Number.EPSILON);
 }
 
@@ -280,14 +280,14 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
   const end = pointOn(line, scene.isOnStage ? clamp(past, 0, whole) : whole);
   const { shape } = valueStyle(value ?? 'u');
 
-  if (isSelected(scene, id)) segment(pen, line.start, end).paint('relay-path', { width: 7 });
+  if (isSelected(scene, id)) segment(pen, line.from, end).paint('relay-path', { width: 7 });
   const isFalse = scene.index.isFalse(id);
   const isHighlighted = isSelected(scene, id) || scene.told?.has(id);
   const least = isHighlighted ? WIDTH.highlighted : isFalse ? WIDTH.lie * layout.scale : 0;
   const hasTip = !(isInFlight && scene.isOnStage) && !isUnfinished(scene.trace, id);
   const tip = failure ? 'lost' : shape;
   pen.group({ opacity: failure && !isInFlight && !isHighlighted ? OPACITY.failed : 1 }, () =>
-    drawArrow(pen, { from: line.start, to: end }, `${isFalse ? 'ride-lie' : 'ride'}.${hue}`, {
+    drawArrow(pen, { from: line.from, to: end }, `${isFalse ? 'ride-lie' : 'ride'}.${hue}`, {
       width: Math.max(width, least),
       tip: hasTip ? tip : null,
       r,

@@ -355,10 +355,7 @@ export function hitTest(scene, layout, point) {
   }
   if (scene.isOnStage && along > layout.along(scene.now) + REACH) return null;
   /** @param {number} id */
-  function distanceOf(id) {
-    const { start, end } = lineOf(scene, layout, id);
-    return distanceTo({ from: start, to: end }, point);
-  }
+  const distanceOf = (id) => distanceTo(lineOf(scene, layout, id), point);
   const id = least(messagesIn(scene, layout) ?? [], distanceOf);
   return id !== undefined && distanceOf(id) < REACH ? { kind: 'message', id } : null;
 }
