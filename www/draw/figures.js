@@ -107,8 +107,8 @@ export function glyph(pen, shape, x, y, r) {
  * @param {number} y
  * @param {number} r half the width of the shape, in px
  */
-export const drawShape = (pen, value, x, y, r, style = 'dot') =>
-  glyph(pen, valueStyle(value).shape, x, y, r).paint(`${style}.${value}`);
+export const drawShape = (pen, value, x, y, r, style = `dot.${value}`) =>
+  glyph(pen, valueStyle(value).shape, x, y, r).paint(style);
 
 /**
  * Draws a diagonal cross around the origin.

@@ -307,7 +307,7 @@ function drawValue(pen, { value, hasDecided }, { width, height }) {
   const size = Math.max(TEXT_MIN, height / 2 + 1);
   const free = width - textWidth(text, size, 700);
   if (!literalOf(value) && free > 2 * height)
-    drawShape(pen, value, height / 2, height / 2, 5, hasDecided ? 'surface' : 'dot');
+    drawShape(pen, value, height / 2, height / 2, 5, hasDecided ? 'surface' : `dot.${value}`);
   const style = hasDecided ? 'cell-text' : `value-text.${value}`;
   textAt(pen, free > 0 ? text : letter, centerOf(box), style, size);
   if (hasDecided) pen.group({ x: width - 2, y: 2 }, () => drawCheck(pen, 7, 0));
