@@ -77,6 +77,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
   let seen = { story: /** @type {Entry[]} */ ([]), count: 0 };
   const shownStory = () => storyOf(store.state(), store.run());
   return {
+    responsive: true,
     reads: ['stage', shownStory, (state) => currentEntry(state, shownStory())],
     render(state, run) {
       if (!run) return noRunNote();
