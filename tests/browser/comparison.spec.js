@@ -73,3 +73,16 @@ test('a click in the second run selects a node, and its action changes only that
   await expect(page.locator('.stage-canvas')).toBeVisible();
   await expect(page).not.toHaveURL(/compare/);
 });
+
+for (const algorithm of ['om', 'neighbours', 'lottery', 'gossip', 'ben-or', 'raft']) {
+  test(`${algorithm}: a change at the end, and its comparison, replay to their ends`, async ({
+    page,
+  }) => {
+    await page.goto(`./#v=2&alg=${algorithm}&n=6&at=999s`);
+    await page.locator('[data-digest]').waitFor();
+    await page.locator('[data-action=another-run]').click();
+    await page.locator('[data-action=compare]').click();
+    await expect(page.locator('.world')).toContainText(['ended at', 'ended at']);
+    expect(await page.pageErrors()).toEqual([]);
+  });
+}

@@ -38,7 +38,8 @@ export function canvasPen(context, palette) {
     bend: (x1, y1, x, y) => (context.quadraticCurveTo(x1, y1, x, y), pen),
     ellipse: (x, y, rx, ry = rx) => {
       context.moveTo(x + rx, y);
-      context.ellipse(x, y, rx, ry, 0, 0, 2 * Math.PI);
+      // The layout of a hidden or tiny stage can have a negative radius, for which canvas throws.
+      context.ellipse(x, y, Math.max(0, rx), Math.max(0, ry), 0, 0, 2 * Math.PI);
       return pen;
     },
     rect: (x, y, width, height) => (context.rect(x, y, width, height), pen),

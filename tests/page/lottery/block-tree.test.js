@@ -143,7 +143,8 @@ test('the lesson asks about no more blocks than its stage shows', () => {
   const numbers = 'no one two three four five six seven eight nine ten'.split(' ');
   for (const { scenario, question } of lessonOf('lottery').steps) {
     const run = load(scenario);
-    const { blocks } = placeTree(draw(sceneAt(run, { now: run.trace.header.ticks }), SIZES[0]));
+    const frame = draw(sceneAt(run, { now: run.trace.header.ticks }), SIZES[0]);
+    const { blocks } = placeTree(/** @type {any} */ (frame));
     for (const [words, count] of JSON.stringify(question ?? '').matchAll(/(\w+) blocks/g))
       assert.ok((Number(count) || numbers.indexOf(count.toLowerCase())) < blocks.size, words);
   }

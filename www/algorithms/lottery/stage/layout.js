@@ -38,7 +38,7 @@ const SHARE = { usual: 0.38, merchant: 0.3 };
  * Sizes in px: the height of a label line, and the long and short widths of a label after
  * a chain tip.
  */
-export const NOTE = { line: 17, long: 110, short: 24 };
+const NOTE = { line: 17, long: 110, short: 24 };
 const FIGURES_MAX = 60;
 /** How long the columns take to slide after a new block, in real milliseconds at speed 1x. */
 const SLIDE_MS = 300;

@@ -9,7 +9,6 @@ import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
 import { queriesOf } from '../../gossip/queries.js';
 import { shop } from './figures.js';
-import { NOTE } from './layout.js';
 import { attackersShareText } from '../story.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
