@@ -22,6 +22,11 @@ test('with reduced motion, the picture changes only every 800 ms', () => {
     assert.ok((changes[i] - changes[i - 1] + 1) * frame >= 800, `frame ${changes[i]}`);
 });
 
+test('with reduced motion, a run that plays less than a tick in each step still ends', () => {
+  const end = play('v=2&alg=neighbours&n=4&until=1us', { ms: 5000, reducedMotion: true }).state();
+  assert.deepEqual([end.now, end.playing], [1, false]);
+});
+
 test('while it plays, at most one sentence in a second and a half is read aloud', () => {
   const region = { textContent: '' };
   /** @type {[() => void, number][]} */

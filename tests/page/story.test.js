@@ -12,7 +12,7 @@ import { PLAIN_VIOLATIONS } from './claims/oracles/shared/verdicts.js';
 import { parse } from './support/core.js';
 import { sampleOf } from './support/long.js';
 import { endingOf, load, momentOf, storeAt } from './support/store.js';
-import { storyTexts, textOf } from './support/store.js';
+import { sentenceAt, storyTexts, textOf } from './support/store.js';
 import { markupOf } from './support/template.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -44,6 +44,13 @@ test('a story uses the names that the scenario gives', () => {
   const story = storyTexts(load('v=2&alg=om&n=4&t=1&names=,Bob,Eve')).join(' ');
   assert.match(story, /General Bob/);
   assert.doesNotMatch(story, /General [12]/);
+});
+
+test('punctuation in a name does not end a headline', () => {
+  for (const name of ['Dr.%20No', 'Jr.', 'Who%3F%202']) {
+    const run = load(`v=2&alg=om&n=4&t=1&names=,${name}`);
+    assert.match(sentenceAt(run, momentOf(run, 'first-lie')), / lied: .* retreat\.$/);
+  }
 });
 
 test('a badge is a plain statement, and in a narrow bar one stands for all', () => {

@@ -93,7 +93,9 @@ export function startPlayer(store, scheduler, reducedMotion) {
     const scale = playbackScale(run, state.ticks);
     const speed = Math.max(state.speed, isReplaying(state) ? scale.length / REPLAY_MS : 0);
     const played = scale.moment(scale.height(exact) + ms * speed);
-    const wanted = reducedMotion() ? (run.index.nextTick(played - 1) ?? state.ticks) : played;
+    const wanted = reducedMotion()
+      ? (run.index.nextTick(Math.ceil(played) - 1) ?? state.ticks)
+      : played;
     const remark = ahead.find((entry) => pausesFor(state, entry));
     exact = Math.min(wanted, remark?.tick ?? Infinity);
     reading = nextReading(reading, { ...state, now: Math.round(exact), entry: null }, run);

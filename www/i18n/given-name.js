@@ -8,7 +8,7 @@ const ISOLATE = '\u2068';
 const END = '\u2069';
 /**
  * The invisible word joiner. Inserted after a brace, it stops the brace from being read as value
- * markup.
+ * markup. After the full stop of “Dr. No”, it stops a headline from ending there.
  */
 const JOINER = '\u2060';
 
@@ -17,6 +17,6 @@ const JOINER = '\u2060';
  * @param {string} name
  */
 export function isolateName(name) {
-  const plain = name.replaceAll('{', `{${JOINER}`);
+  const plain = name.replace(/\{|[.?!](?!\S)/g, `$&${JOINER}`);
   return FROM_THE_RIGHT.test(plain) ? `${ISOLATE}${plain}${END}` : plain;
 }
