@@ -44,8 +44,10 @@ for (const [name, text] of scenarios()) {
   test(`no crash moves a node of ${name}`, () => {
     const plain = text.replace(/&schedule=[^&]*/g, '');
     const run = load(text);
+    // With a fault, a large vote needs its messages, and all its rounds would exceed the memory.
+    const limit = run.trace.header.has_messages ? '' : '&until=1s';
     for (const schedule of schedulesFor(run)) {
-      const crashed = load(`${plain}&schedule=${schedule}`);
+      const crashed = load(`${plain}${limit}&schedule=${schedule}`);
       assert.deepEqual(positionsIn(crashed), positionsIn(run), schedule);
     }
   });

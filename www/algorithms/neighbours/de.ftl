@@ -156,7 +156,8 @@ votes-story-wrong =
     .convergence =
         { $end ->
             [cycle] Die Knoten stecken fest und werden sich nie einig.
-           *[other] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
+            [rounds] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
+           *[other] Am Ende sind sich die Knoten noch immer nicht einig.
         }
 ben-or-story-votes = Jetzt halten { story-running } { $counts }{ story-votes.decided }
 votes-event-unanimous =

@@ -166,7 +166,8 @@ votes-story-wrong =
     .convergence =
         { $end ->
             [cycle] The nodes are stuck, and will never agree.
-           *[other] After { story-rounds }, the nodes still disagree.
+            [rounds] After { story-rounds }, the nodes still disagree.
+           *[other] In the end, the nodes still disagree.
         }
 ben-or-story-votes = Now { story-running } hold { $counts }{ story-votes.decided }
 votes-event-unanimous =

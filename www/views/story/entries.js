@@ -124,10 +124,10 @@ function violationEntries(run) {
  * @param {Run} run
  * @param {Violation} violation
  */
-export function violationTexts({ trace: { header }, index }, violation) {
+export function violationTexts({ trace: { header } }, violation) {
   const { property, reason, error, end } = violation;
   const own = idFor(header, `story-wrong.${property}`);
-  const args = { rounds: index.votes.rounds, end: end?.code ?? '' };
+  const args = { rounds: Number(header.settings.rounds), end: end?.code ?? '' };
   const wrong = has(own) ? t(own, args) : `${labelOf(header, property, 'violated')}.`;
   // For a Python property that returned false, the reason would only repeat the label.
   if (reason === 'false') return { wrong, text: error ? errorText(error) : '' };

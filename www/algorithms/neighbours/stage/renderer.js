@@ -169,7 +169,9 @@ function drawHeard(pen, frame, id) {
   const { layout, trace, index } = frame;
   const ends = [trace.messages.from[id], trace.messages.to[id]];
   const edge = linkPath(layout, ends);
-  const share = 1 - (layout.r + 8) / (distanceBetween(edge.from, edge.to) || 1);
+  // Near its end, a curve advances like a line that is twice as long as the way from its bend.
+  const length = (edge.bend ? 2 : 1) * distanceBetween(edge.bend ?? edge.from, edge.to);
+  const share = 1 - (layout.r + 8) / (length || 1);
   const value = nameOf(frame, trace.messages.value[id]);
   const style = index.isFalse(id) ? 'lie-strong' : `ripple.${value}`;
   pen.group({ data: { heard: ends[0] } }, () =>

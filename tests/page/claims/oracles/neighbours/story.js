@@ -167,10 +167,15 @@ const events = [
 ];
 
 const ending = [
-  sentence('After {number} round[s|], the nodes still disagree.', ({ run, tick }, rounds) => {
-    const values = new Set(valuesAt(run, tick, run.correct));
-    return values.size > 1 && rounds === roundAt(run, tick) && isFinished(run, rounds);
-  }),
+  sentence(
+    '[After {number} round[s|]|In the end], the nodes still disagree.',
+    ({ run, tick }, rounds) => {
+      const values = new Set(valuesAt(run, tick, run.correct));
+      // A round in which nothing is sent has no events, but the timers of the nodes still fire.
+      const isOver = !rounds || (rounds === Number(run.settings.rounds) && isFinished(run, rounds));
+      return values.size > 1 && tick === run.end && isOver;
+    },
+  ),
   sentence(
     `All ${GROUP} agreed on {value} after {number} round[s|].`,
     ({ run }, group, value, count) => {
