@@ -193,7 +193,7 @@ fn faults_on_messages(run: &Run) -> BTreeMap<u32, (&'static str, usize)> {
 /// nodes.
 fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     let scenario = run.scenario();
-    let order = generals::config(scenario).map(|om| om.order);
+    let order = generals::order(scenario);
     let problem = scenario.settings.word("problem");
     let has_sender = problem.is_some_and(|it| it == "generals" || it.ends_with("broadcast"));
     let inputs_matter = match problem {

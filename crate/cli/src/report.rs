@@ -4,7 +4,7 @@ use crate::input::for_shell;
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
 use crate::texts::{self, visible};
 use bivouac::Family;
-use bivouac::generals::{GeneralsExtension, GeneralsPreview, RuleOutcome};
+use bivouac::generals::{GeneralsExtension, GeneralsPreview, RuleOutcome, SignedExtension};
 use bivouac::gossip::{PaymentReport, ledger};
 use bivouac::programs::{Command, Output, Printed};
 use bivouac::trace::{CHANGE_NAMES, Changes, EventKind, NO_VALUE, NONE};
@@ -68,7 +68,7 @@ pub(crate) fn text(
 
 fn tables(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     faults(report, out)?;
-    match GeneralsExtension::of(report) {
+    match bivouac::generals::order(run.scenario()) {
         Some(_) => return generals(report, out),
         None if run.scenario().family() == Family::Payments => payments(report, out)?,
         None if run.trace().has_messages() => nodes(report, run, out)?,
@@ -163,22 +163,27 @@ fn faults(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
 }
 
 fn generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
+    let signed = report.extension.get::<SignedExtension>();
     let row = |node: &NodeReport| {
         let role = match (node.id, node.correct) {
             (0, true) => "commander".into(),
             (0, false) => paint(BAD, "commander, faulty"),
             _ => fault(node),
         };
-        let [attack, retreat] = ["a", "r"].map(|value| node.heard[value].to_string());
-        vec![
-            node.id.to_string(),
-            role,
-            attack,
-            retreat,
-            order_name(node.decision.as_deref()).into(),
-        ]
+        let heard = match signed.map(|it| &it.orders[node.id as usize]) {
+            None => ["a", "r"].map(|value| node.heard[value].to_string()).to_vec(),
+            Some(_) if node.id == 0 => vec!["-".into()],
+            Some(orders) => {
+                let names: Vec<_> = orders.iter().rev().map(|&it| order_name(Some(it))).collect();
+                vec![format!("{{{}}}", names.join(", "))]
+            }
+        };
+        let decision = order_name(node.decision.as_deref()).into();
+        [vec![node.id.to_string(), role], heard, vec![decision]].concat()
     };
-    let heading = ["general", "role", "heard attack", "heard retreat", "decides"];
+    let heard: &[_] =
+        if signed.is_some() { &["valid orders V"] } else { &["heard attack", "heard retreat"] };
+    let heading = [&["general", "role"], heard, &["decides"]].concat();
     style::table(&heading, &report.nodes.iter().map(row).collect::<Vec<_>>(), out)
 }
 

@@ -9,6 +9,17 @@ example-seven-generals = Sieben Generäle, zwei Verräter
 example-three-m = 3m Generäle: einer zu wenig
     .text = Sechs Generäle sind zu wenige für zwei Verräter. Die loyalen Generäle entscheiden nicht
         gleich.
+example-paper-figure-1 = Lamport, Abbildung 1: General 2 lügt
+    .text = Der Befehlshaber befiehlt den Angriff, aber General 2 behauptet, der Befehl sei Rückzug.
+example-paper-figure-2 = Lamport, Abbildung 2: Der Befehlshaber lügt
+    .text = Der Befehlshaber gibt zwei verschiedene Befehle. General 1 hört dasselbe wie in Abbildung 1.
+example-paper-figure-3 = Lamport, Abbildung 3: Eine Lüge wird überstimmt
+    .text = General 2 hört zweimal Angriff und vom Verräter Rückzug, also greift er an.
+example-three-signed = Drei Generäle mit Signaturen
+    .text = General 2 ändert den signierten Befehl in Rückzug, und General 1 verwirft die Fälschung.
+example-paper-figure-5 = Lamport, Abbildung 5: zwei signierte Befehle
+    .text = Der Befehlshaber signiert zwei verschiedene Befehle. Beide Generäle erhalten beide und
+        ziehen sich zurück.
 example-notebook-4-2 = Vier Generäle, zwei Verräter
     .text = Zwei von vier Generälen sind Verräter. Der Befehl ist Angriff. Nach 15 Nachrichten zieht
         sich der loyale General L zurück.

@@ -8,6 +8,16 @@ example-seven-generals = Seven generals, two traitors
 example-three-m = 3m generals: one too few
     .text = Six generals are too few to tolerate two traitors. The loyal generals do not decide the
         same.
+example-paper-figure-1 = Lamport, figure 1: General 2 lies
+    .text = The commander orders attack, but General 2 claims that the order was retreat.
+example-paper-figure-2 = Lamport, figure 2: the commander lies
+    .text = The commander gives two different orders, and General 1 hears the same as in figure 1.
+example-paper-figure-3 = Lamport, figure 3: a lie is outvoted
+    .text = General 2 hears attack twice, and retreat from the traitor, so it attacks.
+example-three-signed = Three generals with signatures
+    .text = General 2 changes the signed order to retreat, and General 1 rejects the forgery.
+example-paper-figure-5 = Lamport, figure 5: two signed orders
+    .text = The commander signs two different orders. Both generals get both, and retreat.
 example-notebook-4-2 = Four generals, two traitors
     .text = Two of four generals are traitors. The order is to attack. After 15 messages the loyal
         general L retreats.

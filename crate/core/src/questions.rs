@@ -341,7 +341,7 @@ fn sets_faulty(registry: &'static Registry, key: &str, value: &str) -> bool {
     })
 }
 
-/// A message as its receiver sees it: round, sender, value and, in OM(m), the relay path.
+/// A message as its receiver sees it: round, sender, value and, in OM(m) and SM(m), the path.
 type Heard = (u16, NodeId, u8, Vec<u16>);
 
 /// What reaches a node in a run, in an order that does not depend on when it arrives.
@@ -351,7 +351,7 @@ fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
     let arrived = (0..messages.to.len()).filter(|&message| {
         messages.to[message] == node && messages.outcome[message] == Outcome::Delivered as u8
     });
-    let relayed = run.scenario().algorithm_name() == "om";
+    let relayed = !trace.hops().is_empty();
     let path = |message: usize| {
         if relayed { trace.path(message as u32).to_vec() } else { Vec::new() }
     };

@@ -7,8 +7,13 @@ use bivouac_protocol::{Protocol, Registry};
 use std::sync::LazyLock;
 
 /// The algorithms that agree on one value, in the order in which they are offered to the user.
-static ONE_VALUE: &[&dyn Protocol] =
-    &[&generals::OralMessages, &neighbours::MAJORITY, &neighbours::NEIGHBOURS, &ben_or::BenOr];
+static ONE_VALUE: &[&dyn Protocol] = &[
+    &generals::OralMessages,
+    &generals::SignedMessages,
+    &neighbours::MAJORITY,
+    &neighbours::NEIGHBOURS,
+    &ben_or::BenOr,
+];
 
 static PAYMENTS: &[&dyn Protocol] = &[&gossip::Gossip, &lottery::Lottery];
 

@@ -79,6 +79,7 @@ core-missed =
 core-allowed =
     .int = eine ganze Zahl von { $min } bis { $max }
     .int_up_to = eine ganze Zahl von { $min } bis { $max }, also { $formula }
+    .signed_depth = eine ganze Zahl von 0 bis { $max }. Ohne Angabe folgt m der Zahl der Verräter
     .time = eine Zeit von { $min } bis { $max } in Schritten von 1us, mit der Einheit us, ms, s oder min
     .share = ein Anteil von 0 bis { $max } in Schritten von { $step }, etwa 0.05 oder 5%
     .count = eine ganze Zahl von 0 bis { $max }, ein Anteil wie 0.2 oder 20% in Schritten von
@@ -317,6 +318,7 @@ core-traceback =
 # The built-in algorithms.
 core-algorithms =
     .om = Mündliche Nachrichten (OM)
+    .sm = Signierte Nachrichten (SM)
     .majority = Mehrheit aller Knoten
     .neighbours = Mehrheit der Nachbarn
     .ben-or = Ben-Or-Algorithmus
@@ -357,7 +359,8 @@ core-help =
     .edges = Die Paare von Knoten, die eine Verbindung haben, etwa 0-1,1-2. Sie ersetzen graph.
     .graph_seed = Der Seed der zufälligen Verbindungen.
     .messengers = Ob jeder General einen Boten hat, der erst zurückkommen muss, oder für jede
-        Nachricht einen neuen.
+        Nachricht einen neuen. Mit lockstep brechen alle Boten einer Runde zugleich auf, und alle
+        Runden sind gleich lang.
     .delay = Wie lange eine Nachricht braucht.
     .jitter = Um welchen Anteil eine einzelne Nachricht schneller oder langsamer sein kann.
     .loss = Wie wahrscheinlich eine Nachricht verloren geht, etwa 0.05 oder 5%.

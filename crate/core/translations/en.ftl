@@ -70,6 +70,7 @@ core-missed =
 core-allowed =
     .int = a whole number from { $min } to { $max }
     .int_up_to = a whole number from { $min } to { $max }, which is { $formula }
+    .signed_depth = a whole number from 0 to { $max }. Unless you set m, it follows the number of traitors
     .time = a time from { $min } to { $max } in steps of 1us, with the unit us, ms, s or min
     .share = a share from 0 to { $max } in steps of { $step }, such as 0.05 or 5%
     .count = a whole number from 0 to { $max }, a share such as 0.2 or 20% in steps of 0.000001,
@@ -287,6 +288,7 @@ core-traceback =
 # The built-in algorithms.
 core-algorithms =
     .om = Oral messages (OM)
+    .sm = Signed messages (SM)
     .majority = Majority of all nodes
     .neighbours = Majority of neighbours
     .ben-or = Ben-Or’s algorithm
@@ -326,7 +328,8 @@ core-help =
     .edges = The pairs of nodes that have a connection, such as 0-1,1-2. They replace graph.
     .graph_seed = The seed of the random connections.
     .messengers = Whether each general has one messenger, who must return first, or a new messenger
-        for each message.
+        for each message. With lockstep, all messages of a round leave together, and all rounds are
+        equally long.
     .delay = How long a message needs.
     .jitter = By which share a single message can be faster or slower.
     .loss = How likely a message is lost, such as 0.05 or 5%.

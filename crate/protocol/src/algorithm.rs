@@ -112,4 +112,4 @@ const ANY_ROUND: (Round, Round) = (0, Round::MAX);
 
 /// The names of the event kinds that concern the delivery of a message.
 pub const OF_A_MESSAGE: &[&str] =
-    &["send", "depart", "arrive", "handle", "lose", "withhold", "cut", "silence"];
+    &["send", "depart", "arrive", "handle", "lose", "withhold", "cut", "silence", "late"];

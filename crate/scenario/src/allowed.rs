@@ -20,6 +20,11 @@ pub enum Allowed {
         /// How `max` is computed from other parameters, such as `n - 2`.
         formula: &'static str,
     },
+    /// The depth m of SM(m), where its default, the number of traitors, is too great.
+    SignedDepth {
+        /// The greatest depth.
+        max: u32,
+    },
     /// An even number from 0 to `max`.
     EvenUpTo {
         /// The largest allowed value.

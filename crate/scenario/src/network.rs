@@ -87,6 +87,7 @@ impl ParamReader<'_> {
             messengers: match self.settings.word("messengers") {
                 Some("own") => Some(Messengers::Own),
                 Some("each") => Some(Messengers::Each),
+                Some("lockstep") => Some(Messengers::Lockstep),
                 _ => None,
             },
             regions,

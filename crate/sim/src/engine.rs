@@ -4,7 +4,8 @@
 //!
 //! Synchronous rounds need no clock: when the queue is empty, the engine tells all nodes that no
 //! message of round 1 can arrive any more, later the same for round 2, and so on. This is how nodes
-//! detect a missing message (assumption A3 of Lamport, Shostak and Pease 1982).
+//! detect a missing message (assumption A3 of Lamport, Shostak and Pease 1982). In lockstep, rounds
+//! end at fixed times instead, and a message counts only if it arrives within its round.
 //!
 //! If the run has a time limit, all messages still in transit at that tick are cut off, which means
 //! that they are never delivered. Protocols whose nodes never stop use an [`Observer`] or a
@@ -182,6 +183,11 @@ impl Engine {
         if let Some(first) = self.observer.as_ref().map(|observer| observer.first) {
             self.queue.push(first, Queued::Observe);
         }
+        if let Some(ticks) = self.network.round_ticks {
+            for round in 1..=self.rounds {
+                self.queue.push(Tick::from(round) * ticks, Queued::EndRound);
+            }
+        }
         for node in 0..self.size {
             self.run_node(node, NONE, Input::Start);
         }
@@ -267,6 +273,7 @@ impl Engine {
             Queued::Own(id, slot, cause) => self.run_node(id, cause, Input::Receive(slot)),
             Queued::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
             Queued::Observe => self.observe(),
+            Queued::EndRound => _ = self.end_round(),
         }
         self.end_what_is_over();
     }

@@ -52,6 +52,8 @@ pub struct Network {
     base_delays: Vec<Tick>,
     regions: Option<Regions>,
     messengers: MessengerPool,
+    /// The length of a round in ticks, if the run is in lockstep.
+    pub(crate) round_ticks: Option<Tick>,
     inboxes: Option<Inboxes>,
     /// For each sender and receiver, the tick at which their latest message arrives, so that later
     /// messages cannot overtake it. `None` unless links are FIFO.
@@ -72,6 +74,7 @@ impl Network {
             base_delays,
             regions: config.regions.clone(),
             messengers: MessengerPool::new(config.messengers, nodes),
+            round_ticks: config.round_ticks(),
             inboxes: config.validation.map(|validation| Inboxes::new(seed, nodes, validation)),
             last_arrivals: config.fifo.then(BTreeMap::new),
         }
@@ -93,7 +96,10 @@ impl Network {
     pub(crate) fn wait_in_line(&mut self, from: NodeId, to: NodeId, arrives: Tick) -> Tick {
         let Some(last_arrivals) = &mut self.last_arrivals else { return 0 };
         let last = last_arrivals.entry((from, to)).or_default();
-        *last = arrives.max(*last + 1);
+        // In lockstep, gaps would add up and push the last messages of a link out of their round.
+        // The queue keeps the order of messages that arrive in the same tick.
+        let gap = Tick::from(self.round_ticks.is_none());
+        *last = arrives.max(*last + gap);
         *last - arrives
     }
 
@@ -159,7 +165,7 @@ impl MessengerPool {
     pub(crate) fn new(messengers: Option<Messengers>, n: u32) -> Self {
         match messengers {
             Some(Messengers::Own) => Self::Own(vec![0; n as usize]),
-            Some(Messengers::Each) | None => Self::Each,
+            Some(Messengers::Each | Messengers::Lockstep) | None => Self::Each,
         }
     }
 

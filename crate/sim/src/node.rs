@@ -85,9 +85,9 @@ pub struct MessageMeta {
     /// Whether the adversary is unable to change the message's value. It can still withhold the
     /// message.
     pub fixed_value: bool,
-    /// True if the message's value also appears among its displayed [fields](Message::fields). The
-    /// engine must then record the fields again after a lie has changed the value.
-    pub value_in_fields: bool,
+    /// True if the message's displayed [fields](Message::fields) depend on its value. The engine
+    /// must then record the fields again after a lie has changed the value.
+    pub fields_depend_on_value: bool,
 }
 
 /// What the engine and the adversary see of a message.

@@ -18,3 +18,16 @@ om-help =
     .until = Zu dieser Zeit warten die Generäle nicht länger. Nachrichten, die noch unterwegs
         sind, gehen verloren.
     .names = Die Namen der Generäle, in der Reihenfolge der Ids.
+
+sm-help =
+    .m = Wie viele Generäle eine Nachricht höchstens signieren und weitergeben. SM(m) wird mit
+        m Verrätern fertig.
+    .messengers = SM(m) läuft immer im Gleichschritt: Alle Boten einer Runde brechen zugleich auf.
+    .n = { om-help.n }
+    .faulty = { om-help.faulty }
+    .t = { om-help.t }
+    .order = { om-help.order }
+    .strategy = { om-help.strategy }
+    .delay = { om-help.delay }
+    .until = { om-help.until }
+    .names = { om-help.names }

@@ -102,6 +102,12 @@ impl EigTree {
         indices.map(|(index, _)| self.path(round, index)).collect()
     }
 
+    /// Each relay path of `round` with what was received along it, in lexicographic order.
+    pub(crate) fn reports(&self, round: Round) -> impl Iterator<Item = (Path, Received)> {
+        let level = self.levels.get(usize::from(round) - 1).into_iter().flatten();
+        level.enumerate().map(move |(index, &report)| (self.path(round, index), report))
+    }
+
     /// Computes the top-level votes and the decision of OM(m), by recursive majorities.
     pub(crate) fn resolve(&self) -> Votes {
         if self.levels.is_empty() { Votes::default() } else { self.resolve_path(0, 0) }

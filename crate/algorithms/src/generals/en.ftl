@@ -17,3 +17,15 @@ om-help =
     .until = At this time all generals stop waiting. Messages that are still on their way are
         lost.
     .names = The names of the generals, in the order of the ids.
+
+sm-help =
+    .m = How many lieutenants sign and pass on one message, at most. SM(m) tolerates m traitors.
+    .messengers = SM(m) always runs in lockstep: all messages of a round leave together.
+    .n = { om-help.n }
+    .faulty = { om-help.faulty }
+    .t = { om-help.t }
+    .order = { om-help.order }
+    .strategy = { om-help.strategy }
+    .delay = { om-help.delay }
+    .until = { om-help.until }
+    .names = { om-help.names }

@@ -21,11 +21,12 @@ use serde::Serialize;
 /// that validating a scenario stays fast while the user types.
 const PATHS_MAX: u128 = 1 << 18;
 
-/// The fields that OM(m) adds to the description of a scenario that is computed before it is run.
-#[derive(Clone, Debug, Serialize)]
+/// The fields that the generals add to the description of a scenario that is computed before it is
+/// run. SM(m) has only `m` and `order`.
+#[derive(Clone, Debug, Default, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct GeneralsPreview {
-    /// The depth of OM(m).
+    /// The depth of OM(m) or SM(m).
     pub m: u32,
     /// The commander's order before any lie.
     pub order: &'static str,

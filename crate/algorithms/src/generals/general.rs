@@ -1,9 +1,9 @@
 //! The nodes: a commander who gives an order, and lieutenants who relay it.
 
-use super::COMMANDER;
 use super::eig_tree::{EigTree, Received};
 use super::params::{OmConfig, Rule};
 use super::ties::Tie;
+use super::{COMMANDER, message_kind};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::{Alphabet, RETREAT};
 use bivouac_sim::fields::{Fields, MessageKind};
@@ -56,6 +56,9 @@ pub struct General {
     order: Value,
     rule: Rule,
     tie: Tie,
+    /// Whether the lieutenant relays and decides only at the end of a round, instead of as soon as
+    /// it can.
+    is_lockstep: bool,
     tree: EigTree,
 }
 
@@ -69,6 +72,7 @@ pub fn generals(scenario: &Scenario) -> Vec<General> {
         order: om.order,
         rule: om.rule,
         tie: om.tie,
+        is_lockstep: scenario.network.round_ticks().is_some(),
         tree: EigTree::new(scenario.n, om.m, me),
     };
     (0..scenario.n).map(general).collect()
@@ -88,7 +92,7 @@ impl Node for General {
     }
 
     fn kind_of(report: &OralMessage) -> MessageKind {
-        MessageKind::new(if report.path.round() == 1 { "order" } else { "relay" })
+        message_kind(&report.path)
     }
 
     fn state(&self) -> Option<Fields> {
@@ -114,22 +118,34 @@ impl Node for General {
             cx.report_silence(path);
             self.record(path, Received::Silence, cx);
         }
+        if self.is_lockstep && u32::from(round) <= self.m {
+            for (path, report) in self.tree.reports(round) {
+                self.relay(path, report, cx);
+            }
+        } else if self.is_lockstep && self.me != COMMANDER {
+            cx.decide(self.decision(), 0);
+        }
     }
 }
 
 impl General {
-    /// Stores the value (or silence) received along `path`, and relays it (step 2 of OM(m)). Once
-    /// nothing is missing for any path, the lieutenant decides (step 3).
+    /// Stores the value (or silence) received along `path`. Without lockstep, the lieutenant relays
+    /// it at once, and decides (step 3 of OM(m)) as soon as nothing is missing for any path.
     fn record(&mut self, path: Path, report: Received, cx: &mut Context<OralMessage>) {
-        if !self.tree.record(path.hops(), report) {
+        if !self.tree.record(path.hops(), report) || self.is_lockstep {
             return;
         }
         if u32::from(path.round()) <= self.m {
-            self.send_to_the_rest(path.then(self.me), report.counts_as(), cx);
+            self.relay(path, report, cx);
         }
         if self.tree.complete() {
             cx.decide(self.decision(), 0);
         }
+    }
+
+    /// Step 2 of OM(m): passes on what was received along `path`.
+    fn relay(&self, path: Path, report: Received, cx: &mut Context<OralMessage>) {
+        self.send_to_the_rest(path.then(self.me), report.counts_as(), cx);
     }
 
     /// Sends `value` with the relay path `path` to every general that is not on that path.

@@ -10,6 +10,8 @@
 //!
 //! A decision is valid if the lieutenants obey a loyal commander. `params.rs` lists what traitors
 //! can do. Sweeps and huge runs use [`fast_evaluation`] in place of the engine.
+//!
+//! The folder `signed` has the paper's second algorithm, SM(m).
 
 mod eig_tree;
 pub mod fast_evaluation;
@@ -19,15 +21,17 @@ mod params;
 mod properties;
 mod report;
 mod report_tree;
+mod signed;
 mod theorem;
 mod ties;
 mod trace_tables;
 
 pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
 pub use general::{General, OralMessage, generals, rounds};
-pub use params::{OmConfig, Order, Rule};
+pub use params::{OmConfig, Order, Rule, order};
 pub use report::{GeneralsExtension, RuleOutcome};
 pub use report_tree::{Level, ReportTree, report_tree};
+pub use signed::{SignedExtension, SignedMessages};
 pub use theorem::GeneralsAssumption;
 pub use ties::Tie;
 
@@ -37,14 +41,14 @@ use bivouac_protocol::report::measure;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
     Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
-    ProtocolPreview, ProtocolRun, STEP, Scenario, Speed, Theorem,
+    ProtocolHeader, ProtocolPreview, ProtocolRun, STEP, Scenario, Speed, Theorem,
 };
 use bivouac_scenario::params::Param;
-use bivouac_scenario::params::groups::COMPLETE_GRAPH;
 use bivouac_scenario::{Allowed, Alphabet, Extension, ParamReader};
 use bivouac_sim::engine::{Engine, Setup};
-use bivouac_sim::message_key::MessageKey;
-use bivouac_sim::trace::Record;
+use bivouac_sim::fields::MessageKind;
+use bivouac_sim::message_key::{MessageKey, Path};
+use bivouac_sim::trace::{Record, Trace};
 use bivouac_sim::{NodeId, Round};
 
 /// The commander's id.
@@ -92,7 +96,7 @@ impl Protocol for OralMessages {
     }
 
     fn params(&self) -> Vec<Param> {
-        [params::PARAMS, COMPLETE_GRAPH].concat()
+        params::oral()
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
@@ -100,7 +104,7 @@ impl Protocol for OralMessages {
     }
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
-        params::configure(reader, members)
+        params::configure_oral(reader, members)
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -123,7 +127,7 @@ impl Protocol for OralMessages {
     }
 
     fn theorem(&self) -> Option<Theorem> {
-        Some(theorem::THEOREM)
+        Some(theorem::ORAL)
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -145,9 +149,20 @@ impl Protocol for OralMessages {
         ProtocolPreview { extension, ..Default::default() }
     }
 
+    /// Without lockstep the rounds overlap in time, so they have no spans.
+    fn header(&self, scenario: &Scenario, trace: &Trace) -> ProtocolHeader {
+        let rounds = scenario.network.round_ticks().map(|_| trace.rounds_in_lockstep());
+        ProtocolHeader { rounds: rounds.unwrap_or_default(), ..Default::default() }
+    }
+
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
         fast_evaluation::evaluate(scenario).map(|evaluation| report::result(scenario, &evaluation))
     }
+}
+
+/// The kind of a message that the generals of `path` have passed on.
+fn message_kind(path: &Path) -> MessageKind {
+    MessageKind::new(if path.round() == 1 { "order" } else { "relay" })
 }
 
 /// The messages that OM(m) sends among `n` generals: the sum of (n-1)(n-2)...(n-k) over the rounds

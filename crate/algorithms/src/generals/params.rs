@@ -1,14 +1,15 @@
-//! The parameters of OM(m), and the validation of relay paths that a schedule refers to.
+//! The parameters of OM(m) and SM(m), and the validation of relay paths that a schedule refers to.
 
 use super::ties::Tie;
-use bivouac_protocol::{Config, Members};
+use bivouac_protocol::{Config, Members, Scenario};
 use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Fault, Network, Size};
-use bivouac_scenario::params::groups::{N, UNTIL, strategy};
+use bivouac_scenario::params::groups::{COMPLETE_GRAPH, N, UNTIL, strategy};
 use bivouac_scenario::params::{Param, choice, names, param};
-use bivouac_scenario::{ATTACK, Allowed, ParamReader, ParamType, RETREAT, choice};
+use bivouac_scenario::{ATTACK, Allowed, ParamReader, ParamType, ParamValue, RETREAT, choice};
 use bivouac_sim::NodeId;
 use bivouac_sim::byzantine_strategies::Strategy;
+use bivouac_sim::message_key::HOPS_MAX;
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::draw;
 
@@ -43,6 +44,21 @@ pub struct OmConfig {
     pub tie: Tie,
 }
 
+/// The parameters of SM(m).
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub(super) struct SmConfig {
+    /// The depth m of SM(m): the most lieutenants that sign one message.
+    pub m: u32,
+    /// The commander's order, before any lie.
+    pub order: bivouac_sim::Value,
+}
+
+/// The commander's order before any lie, if the scenario's algorithm is OM(m) or SM(m).
+pub fn order(scenario: &Scenario) -> Option<bivouac_sim::Value> {
+    let oral = scenario.config.get::<OmConfig>().map(|om| om.order);
+    oral.or_else(|| scenario.config.get::<SmConfig>().map(|sm| sm.order))
+}
+
 choice! {
     /// The values of the key `order`: what the commander orders.
     Order {
@@ -68,41 +84,80 @@ choice! {
     }
 }
 
-/// The maximum number of generals. With m = 1, that many send about a million messages.
-const GENERALS_MAX: u64 = 1_000;
+/// The maximum number of generals in OM(m). With m = 1, that many send about a million messages.
+const ORAL_GENERALS_MAX: u64 = 1_000;
+/// The maximum number of generals in SM(m). That many send almost a million messages if each
+/// passes on both orders.
+const SIGNED_GENERALS_MAX: u64 = 700;
+/// The greatest m of SM(m): a path has room for the commander and this many lieutenants.
+const SIGNED_DEPTH_MAX: u64 = HOPS_MAX as u64 - 1;
 
+/// The parameters of OM(m).
 #[rustfmt::skip]
-pub(super) const PARAMS: &[Param] = &[
-    Param { kind: ParamType::Int { min: 1, max: GENERALS_MAX }, unit: "generals", ..N },
-    param("m", Size, ParamType::Int { min: 0, max: GENERALS_MAX }, Derived("min(t, n - 2)"))
-        .unit("rounds").prominent(),
-    strategy(&names(&STRATEGIES), "retreat"),
-    param("order", Algorithm, choice(Order::NAMES), Value("attack")).prominent(),
-    param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
-    param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")).needs(&[("rule", &["flat"])]),
-    param("messengers", Network, choice(&["own", "each"]), Value("own")).prominent(),
-    // In OM(m), `until` is classed as a fault rather than an algorithm setting: the generals stop
+pub(super) fn oral() -> Vec<Param> {
+    params(ORAL_GENERALS_MAX, ORAL_GENERALS_MAX, &[
+        param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
+        param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")).needs(&[("rule", &["flat"])]),
+        param("messengers", Network, choice(&["own", "each", "lockstep"]), Value("own")).prominent(),
+    ])
+}
+
+/// The parameters of SM(m).
+pub(super) fn signed() -> Vec<Param> {
+    let messengers = param("messengers", Network, choice(&["lockstep"]), Value("lockstep"));
+    params(SIGNED_GENERALS_MAX, SIGNED_DEPTH_MAX, &[messengers])
+}
+
+/// The parameters that both algorithms have, around the algorithm's `own`.
+fn params(generals_max: u64, depth_max: u64, own: &[Param]) -> Vec<Param> {
+    let depths = ParamType::Int { min: 0, max: depth_max };
+    let army = [
+        Param { kind: ParamType::Int { min: 1, max: generals_max }, unit: "generals", ..N },
+        param("m", Size, depths, Derived("min(t, n - 2)")).unit("rounds").prominent(),
+        strategy(const { &names(&STRATEGIES) }, "retreat"),
+        param("order", Algorithm, choice(Order::NAMES), Value("attack")).prominent(),
+    ];
+    // Here `until` is classed as a fault rather than an algorithm setting: the generals stop
     // waiting at that time, so later messages are in effect lost.
-    Param { role: Fault, ..UNTIL },
-];
+    [&army, own, &[Param { role: Fault, ..UNTIL }], COMPLETE_GRAPH].concat()
+}
 
 /// Validates the settings and builds an [`OmConfig`].
-pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
-    let deepest = members.n.saturating_sub(2);
-    reader.at_most("m", 0, deepest, "n - 2");
-    let m = reader.settings.int("m").map(|m| m as u32);
+pub(super) fn configure_oral(reader: &mut ParamReader, members: &Members) -> Config {
     Config::new(OmConfig {
-        m: m.unwrap_or(deepest.min(members.faulty.len() as u32)),
-        order: match Order::named(reader.word("order")) {
-            Order::Attack => ATTACK,
-            Order::Retreat => RETREAT,
-            Order::Random => {
-                bivouac_sim::Value((draw(members.seed, COMMANDER_ORDER_DRAWS, &[]) & 1) as u8)
-            }
-        },
+        m: read_depth(reader, members),
+        order: read_order(reader, members),
         rule: Rule::named(reader.word("rule")),
         tie: Tie::named(reader.word("tie")),
     })
+}
+
+/// Validates the settings and builds an [`SmConfig`]. If the number of traitors calls for a greater
+/// m than SM(m) allows, that is an error, because a smaller m would silently lose the guarantee.
+pub(super) fn configure_signed(reader: &mut ParamReader, members: &Members) -> Config {
+    let m = read_depth(reader, members);
+    let max = SIGNED_DEPTH_MAX as u32;
+    if m > max {
+        reader.refuse_value("m", &m.to_string(), Allowed::SignedDepth { max });
+        reader.settings.put("m", ParamValue::Int(SIGNED_DEPTH_MAX));
+    }
+    Config::new(SmConfig { m: m.min(max), order: read_order(reader, members) })
+}
+
+fn read_depth(reader: &mut ParamReader, members: &Members) -> u32 {
+    let deepest = members.n.saturating_sub(2);
+    reader.at_most("m", 0, deepest, "n - 2");
+    reader.settings.int("m").map_or(deepest.min(members.faulty.len() as u32), |m| m as u32)
+}
+
+fn read_order(reader: &ParamReader, members: &Members) -> bivouac_sim::Value {
+    match Order::named(reader.word("order")) {
+        Order::Attack => ATTACK,
+        Order::Retreat => RETREAT,
+        Order::Random => {
+            bivouac_sim::Value((draw(members.seed, COMMANDER_ORDER_DRAWS, &[]) & 1) as u8)
+        }
+    }
 }
 
 /// Validates the relay path `hops` of a message to `to`. Returns `None` for a valid path, and

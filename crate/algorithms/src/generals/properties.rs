@@ -1,6 +1,5 @@
-//! The properties of OM(m): the conditions IC1 and IC2 of the paper, and termination.
+//! The properties of OM(m) and SM(m): the conditions IC1 and IC2 of the paper, and termination.
 
-use super::OmConfig;
 use super::report::RuleOutcome;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Judgement, Property};
@@ -19,7 +18,7 @@ fn name(value: Value) -> String {
 }
 
 pub(super) fn properties(scenario: &Scenario) -> Vec<Property<GeneralsDecisions>> {
-    let order = scenario.config::<OmConfig>().order;
+    let order = super::order(scenario).expect("a scenario of generals");
     vec![
         Property::always(
             "agreement",

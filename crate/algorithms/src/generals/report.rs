@@ -55,12 +55,17 @@ impl GeneralsExtension {
 
 /// The report on a finished run.
 pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
-    let trace = engine.trace();
+    let report = shared(scenario, engine.trace());
+    let extension = Extension::new(generals(scenario, engine.trace(), &report.decisions));
+    ProtocolReport { extension, ..report }
+}
+
+/// The part of the report that OM(m) and SM(m) share.
+pub(super) fn shared(scenario: &Scenario, trace: &Trace) -> ProtocolReport {
     let mut report = ProtocolReport::of_trace(scenario, trace);
     let heard = &trace.tally().heard;
     let total = |value: Value| heard.iter().map(|of| u64::from(of[usize::from(value.0)])).sum();
     report.measures = measures(total(ATTACK), total(RETREAT));
-    report.extension = Extension::new(generals(scenario, trace, &report.decisions));
     report
 }
 
@@ -89,7 +94,7 @@ fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> 
 }
 
 /// The common decision of the loyal lieutenants that have decided, or `None` if they disagree.
-fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
+pub(super) fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
     let mut values = scenario.correct_nodes().filter_map(|node| decisions[node as usize]);
     let first = values.next()?;
     values.all(|value| value == first).then_some(first)

@@ -1,17 +1,23 @@
-//! The conditions under which OM(m) is guaranteed to work (Lamport, Shostak, Pease 1982, Theorem
-//! 1), and the check of which assumptions a run has broken.
+//! The conditions under which OM(m) and SM(m) are guaranteed to work (Lamport, Shostak, Pease 1982,
+//! Theorems 1 and 2), and the check of which assumptions a run has broken.
 
-use super::params::{OmConfig, Rule};
+use super::params::{OmConfig, Rule, SmConfig};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::theorem::{Condition, RunFaults, Theorem};
 use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 
-pub(super) const THEOREM: Theorem = Theorem { conditions, broken_assumptions };
+pub(super) const ORAL: Theorem =
+    Theorem { conditions: oral_conditions, broken_assumptions: broken_in_oral };
 
-/// The assumptions of OM(m), other than a reliable network. A variant is reported if a run breaks
-/// it.
+pub(super) const SIGNED: Theorem = Theorem {
+    conditions: |scenario| vec![enough_depth(scenario, scenario.config::<SmConfig>().m)],
+    broken_assumptions: broken_in_signed,
+};
+
+/// The assumptions of OM(m) and SM(m), other than a reliable network. A variant is reported if a
+/// run breaks it.
 #[derive(Clone, Copy, Debug, Serialize)]
 #[serde(tag = "name", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -20,8 +26,8 @@ pub enum GeneralsAssumption {
     /// The generals decide by the recursive majorities of OM(m), and not by one flat count of all
     /// messages (`rule=flat`).
     RecursiveRule,
-    /// OM(m) tolerates at most `m` traitors, but the run has `traitors` of them. `has_crash` is
-    /// true if that count includes generals that only crashed.
+    /// The depth `m` tolerates at most `m` traitors, but the run has `traitors` of them.
+    /// `has_crash` is true if that count includes generals that only crashed.
     FewTraitors { m: u32, traitors: u32, has_crash: bool },
     /// With `traitors` traitors, any algorithm with oral messages needs at least `needed` generals.
     GeneralsForTraitors { traitors: u32, needed: u32, has_crash: bool },
@@ -29,25 +35,31 @@ pub enum GeneralsAssumption {
     GeneralsForDepth { m: u32, needed: u32 },
     /// Every message arrives before the time limit.
     Timely,
+    /// In lockstep, every message of a loyal general arrives within its round.
+    InRound,
 }
 
 /// The conditions of the theorem, which can be checked before a run.
-fn conditions(scenario: &Scenario) -> Vec<Condition> {
+fn oral_conditions(scenario: &Scenario) -> Vec<Condition> {
     let &OmConfig { m, rule, .. } = scenario.config();
     match rule {
         Rule::Recursive => vec![
             Condition::at_least("n>=3m+1", scenario.n.into(), 3 * u64::from(m) + 1),
-            Condition::at_least("m>=traitors", m.into(), scenario.faulty.len() as u64),
+            enough_depth(scenario, m),
         ],
         Rule::Flat => vec![Condition::at_least("rule=recursive", 0, 1)],
     }
 }
 
+fn enough_depth(scenario: &Scenario, m: u32) -> Condition {
+    Condition::at_least("m>=traitors", m.into(), scenario.faulty.len() as u64)
+}
+
 /// The assumptions that a finished run has broken. Crashed generals count as traitors.
-fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
+fn broken_in_oral(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
     let &OmConfig { m, rule, .. } = scenario.config();
     let traitors = faults.count();
-    let has_crash = traitors as usize > faults.byzantine.iter().filter(|&&it| it).count();
+    let has_crash = has_crash(faults);
     let needed = 3 * m.max(traitors) + 1;
     let enough_generals = if traitors >= m {
         GeneralsAssumption::GeneralsForTraitors { traitors, needed, has_crash }
@@ -56,8 +68,41 @@ fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) ->
     };
     faults.broken(&[
         (enough_generals, scenario.n >= needed),
-        (GeneralsAssumption::FewTraitors { m, traitors, has_crash }, traitors <= m),
+        few_traitors(m, faults),
         (GeneralsAssumption::RecursiveRule, rule == Rule::Recursive),
-        (GeneralsAssumption::Timely, trace.events_of(&[EventKind::CUT]).next().is_none()),
+        timely(scenario, m, trace),
+        in_round(trace, faults),
     ])
+}
+
+fn broken_in_signed(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
+    let &SmConfig { m, .. } = scenario.config();
+    faults.broken(&[few_traitors(m, faults), timely(scenario, m, trace), in_round(trace, faults)])
+}
+
+/// An assumption, and whether it holds.
+type Checked = (GeneralsAssumption, bool);
+
+fn has_crash(faults: &RunFaults) -> bool {
+    faults.count() as usize > faults.byzantine.iter().filter(|&&it| it).count()
+}
+
+fn few_traitors(m: u32, faults: &RunFaults) -> Checked {
+    let traitors = faults.count();
+    (GeneralsAssumption::FewTraitors { m, traitors, has_crash: has_crash(faults) }, traitors <= m)
+}
+
+/// In lockstep, the time limit can fall between two rounds. It then cuts off no message, but
+/// prevents all later ones.
+fn timely(scenario: &Scenario, m: u32, trace: &Trace) -> Checked {
+    let last_departure = scenario.network.round_ticks().map(|ticks| ticks * u64::from(m));
+    let all_depart = last_departure.zip(scenario.until).is_none_or(|(last, until)| last < until);
+    (GeneralsAssumption::Timely, all_depart && trace.events_of(&[EventKind::CUT]).next().is_none())
+}
+
+fn in_round(trace: &Trace, faults: &RunFaults) -> Checked {
+    let mut late = trace.events_of(&[EventKind::LATE]);
+    let is_of_traitor =
+        |(_, event): (_, usize)| faults.byzantine[trace.events().peer[event] as usize];
+    (GeneralsAssumption::InRound, late.all(is_of_traitor))
 }

@@ -134,7 +134,7 @@ impl Message for ProgramMessage {
         MessageMeta {
             forged: self.forged || self.forged_field,
             fixed_value: self.value == NOTHING,
-            value_in_fields: self.has_value_field(),
+            fields_depend_on_value: self.has_value_field(),
             ..MessageMeta::default()
         }
     }

@@ -7,6 +7,7 @@ use crate::node::{Effect, MessageView, Randomness};
 use crate::schedule::{MessageFault, ScheduleEntry};
 use crate::trace::{EventKind, Outcome, Sent};
 use crate::{NodeId, Tick, Value};
+use std::cmp::Ordering;
 
 impl Engine {
     /// Performs the next step in the delivery of a message: departure, arrival, loss or handling.
@@ -84,7 +85,7 @@ impl Engine {
         self.faults.is_cut(messages.from[index], messages.to[index])
     }
 
-    /// Passes a message to its receiver, unless the receiver is offline or rejects it as invalid.
+    /// Passes a message to its receiver, unless the receiver is offline or it is late or invalid.
     /// `waited` says whether the message spent time in the inbox.
     fn handle_message(&mut self, number: u32, delivery: Delivery, waited: bool) {
         let now = self.now;
@@ -92,6 +93,8 @@ impl Engine {
         let to = self.receiver(number);
         let outcome = if !self.online(to) {
             Outcome::Missed
+        } else if let Some(outcome) = self.outside_its_round(number) {
+            outcome
         } else if delivery.step == DeliveryStep::Reject {
             Outcome::Rejected
         } else {
@@ -106,6 +109,17 @@ impl Engine {
             self.run_node(to, event, Input::Receive(delivery.slot));
         } else {
             self.nodes.discard(delivery.slot);
+        }
+    }
+
+    /// In lockstep, the outcome of message `number` if it does not belong to the current round. Only
+    /// an injected message can be early.
+    fn outside_its_round(&self, number: u32) -> Option<Outcome> {
+        self.network.round_ticks?;
+        match self.trace.messages().round[number as usize].cmp(&(self.ended + 1)) {
+            Ordering::Less => Some(Outcome::Late),
+            Ordering::Equal => None,
+            Ordering::Greater => Some(Outcome::Rejected),
         }
     }
 
@@ -215,7 +229,7 @@ impl Engine {
         self.sent_by[from as usize] += 1;
         if value != view.value {
             self.nodes.alter(slot, value);
-            if view.meta.value_in_fields {
+            if view.meta.fields_depend_on_value {
                 self.describe_again(delivery);
             }
         }

@@ -728,7 +728,7 @@ impl Engine {
         if after != before {
             self.trace.say(delivery.number(&self.trace), after);
         }
-        if changed || view.meta.value_in_fields {
+        if changed || view.meta.fields_depend_on_value {
             self.describe_again(delivery);
         }
         Ok(self.message_event(EventKind::ALTER, delivery, fields))

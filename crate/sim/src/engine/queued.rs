@@ -14,6 +14,8 @@ pub(super) enum Queued {
     Own(NodeId, u32, u32),
     Wake(NodeId, Timer),
     Observe,
+    /// The end of a round in lockstep.
+    EndRound,
 }
 
 /// The steps in the delivery of a message.

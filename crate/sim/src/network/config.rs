@@ -27,6 +27,15 @@ pub struct NetworkConfig {
     pub validation: Option<Validation>,
 }
 
+impl NetworkConfig {
+    /// In lockstep, the length of a round in ticks: the longest travel time with jitter, and a margin
+    /// of a twentieth of the delay. `None` without lockstep.
+    pub fn round_ticks(&self) -> Option<Tick> {
+        let slowest = (self.delay * (1_000 + self.jitter_pm) / 1_000).max(1);
+        (self.messengers == Some(Messengers::Lockstep)).then(|| slowest + (self.delay / 20).max(1))
+    }
+}
+
 /// Where nodes are, and how long a message takes from one region to another.
 #[derive(Clone, Debug, PartialEq, Eq)]
 pub struct Regions {
@@ -104,6 +113,8 @@ pub enum Messengers {
     Own,
     /// Every message has its own messenger, so a node's messages travel in parallel.
     Each,
+    /// Like `Each`, in rounds of one fixed length; see [`NetworkConfig::round_ticks`].
+    Lockstep,
 }
 
 /// How receivers check the signatures and the data of messages.

@@ -83,6 +83,8 @@ impl EventKind {
         FIRE_EARLY = 43, "fire_early";
         /// A client gives a node a command.
         REQUEST = 44, "request";
+        /// In lockstep, a message arrives after its round, and is ignored.
+        LATE = 45, "late";
     }
 }
 
@@ -133,6 +135,8 @@ pub enum Outcome {
     Missed = 6,
     /// The receiver rejected the message as invalid.
     Rejected = 7,
+    /// In lockstep, the message arrived after its round.
+    Late = 8,
 }
 
 impl Outcome {
@@ -144,11 +148,12 @@ impl Outcome {
             Self::Refused => EventKind::REFUSE,
             Self::Missed => EventKind::MISS,
             Self::Rejected => EventKind::REJECT,
+            Self::Late => EventKind::LATE,
             Self::Withheld | Self::Cut | Self::Pending => EventKind::CUT,
         }
     }
 }
 
 /// The names of the outcomes, by number.
-pub const OUTCOME_NAMES: [&str; 8] =
-    ["delivered", "lost", "withheld", "cut", "pending", "refused", "missed", "rejected"];
+pub const OUTCOME_NAMES: [&str; 9] =
+    ["delivered", "lost", "withheld", "cut", "pending", "refused", "missed", "rejected", "late"];

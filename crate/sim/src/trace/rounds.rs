@@ -39,6 +39,13 @@ impl Trace {
         !self.announced_ends.is_empty() || self.tally().rounds > 1
     }
 
+    /// The rounds of a run in lockstep, without those that would begin after its last event.
+    pub fn rounds_in_lockstep(&self) -> Vec<RoundSpan> {
+        let mut spans = self.spans(&self.announced_ends);
+        spans.retain(|span| span.from < span.to);
+        spans
+    }
+
     /// Computes the rounds for protocols such as OM(m), whose nodes relay each message at once. A
     /// round ends when its last message arrives.
     pub fn rounds_of_relays(&self) -> Vec<RoundSpan> {

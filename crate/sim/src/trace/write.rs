@@ -265,6 +265,7 @@ impl Trace {
                 | EventKind::REFUSE
                 | EventKind::MISS
                 | EventKind::REJECT
+                | EventKind::LATE
         );
         let (node, peer) = if reaches { (to, from) } else { (from, to) };
         let details = self.messages.details.subject_id.get(index);
