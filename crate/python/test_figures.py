@@ -52,6 +52,11 @@ class Figures(InAFolder):
         self.assertEqual([call().svg for call in reversed(calls)], first[::-1])
         self.assertIn("Runde 3", first[3])
 
+    def test_figures_of_generals_with_signatures_have_their_chains(self):
+        run = bivouac.run("paper-figure-5")
+        for view in ("stage", "diagram"):
+            self.assertIn(":0:2", drawing_of(run.figure(view).svg), view)
+
     def test_it_is_the_drawing_that_share_saves(self):
         playwright = self.enterContext(sync_playwright())
         browser = playwright.chromium.launch(executable_path=os.environ["BIVOUAC_BROWSER"])

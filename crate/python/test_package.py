@@ -82,6 +82,14 @@ class Check(unittest.TestCase):
         self.assertRaises(bivouac.ProgramError, bivouac.run, found)
 
 
+class SignedMessages(unittest.TestCase):
+    def test_two_traitors_among_four_generals_break_sm_1_but_not_sm_2(self):
+        army = {"n": 4, "faulty": [0, 3], "strategy": "equivocate"}
+        self.assertEqual(bivouac.run("sm", **army).verdict["agreement"], "held")
+        table = bivouac.sweep("sm", **army, vary={"m": [1, 2]}, seeds=200)
+        self.assertEqual(list(table.agreement_violated > 0), [True, False])
+
+
 class Programs(unittest.TestCase):
     def test_the_history_has_a_row_for_each_command(self):
         history = bivouac.run("abd", commands=2).history

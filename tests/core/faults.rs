@@ -12,7 +12,7 @@ use crate::support::command::{call, reports};
 use crate::support::scenarios::{Pick, buffer, finish};
 
 /// A scenario of each algorithm.
-const SCENARIOS: [&str; 14] = [
+const SCENARIOS: [&str; 16] = [
     "alg=om&n=6&m=2&faulty=2,5&strategy=equivocate",
     "alg=om&n=5&m=1&messengers=each&strategy=split&faulty=0&rule=flat",
     "alg=om&n=5&m=2&t=1&until=40ms&loss=0.1",
@@ -27,6 +27,8 @@ const SCENARIOS: [&str; 14] = [
     "alg=ben-or&n=5&latency=1ms,20ms,20ms,1ms&churn=0.05&rounds=9",
     "alg=lottery&n=6&t=1&client=conflicting&payments=2&block_time=500ms&until=6s",
     "alg=lottery&n=6&t=1&strategy=private&block_time=500ms&blocks=12",
+    "alg=om&n=5&m=2&t=1&messengers=lockstep",
+    "alg=sm&n=6&faulty=0,2,5&strategy=equivocate",
 ];
 
 fn report(text: &str) -> RunReport {
@@ -165,6 +167,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         let base = match alg {
             "program" => program(BUSY),
             "om" => FOUR.into(),
+            "sm" => "alg=sm&n=4&m=1".into(),
             "gossip" => "alg=gossip&n=5&gossip=push_pull&until=1s&payments=3".into(),
             "lottery" => {
                 "alg=lottery&n=5&client=honest&block_time=100ms&blocks=9&payments=3".into()
@@ -174,8 +177,12 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         println!("{base}");
         let mut schedule = Schedule { run: finish(&base), base, entries: Vec::new() };
         schedule.change_nodes();
-        let message = if alg == "om" { "round-2-says-r" } else { "says-b" };
-        let injected = schedule.add(&format!("inject-3-to-1-{message}-at-0.005ms"), "inject");
+        let message = match alg {
+            "om" => "3-to-1-round-2-says-r",
+            "sm" => "0-to-1-says-a",
+            _ => "3-to-1-says-b",
+        };
+        let injected = schedule.add(&format!("inject-{message}-at-0.005ms"), "inject");
         let injected = injected.map(|(_, id)| outcome(schedule.run.trace(), id));
         assert_eq!(injected, if payments { Err(Missed::NotInjectable) } else { Ok("delivered") });
         let node = if payments { 5 } else { 3 };
@@ -194,7 +201,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         let fired = schedule
             .add("timeout-1-at-0.007ms", "fire_early")
             .map(|_| sent(&schedule.run) != before);
-        let no_timers = ["om", "ben-or"].contains(&alg);
+        let no_timers = ["om", "sm", "ben-or"].contains(&alg);
         assert_eq!(fired, if no_timers { Err(Missed::NoTimer) } else { Ok(true) });
         schedule.change_messages();
         let link = schedule.run.scenario().text();

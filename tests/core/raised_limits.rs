@@ -48,6 +48,7 @@ fn any_scenario(algorithm: &str, seed: u64) -> (String, u32) {
     let n = pick.between(4, 7);
     let (keys, span_ms) = match algorithm {
         "om" => ("m=2".to_owned(), 200),
+        "sm" => ("m=2".to_owned(), 40),
         "majority" => (format!("strategy={}", pick.one_of(&["equivocate", "split"])), 60),
         "neighbours" => {
             let update = pick.one_of(&["sync", "in_place"]);
@@ -67,7 +68,7 @@ fn any_scenario(algorithm: &str, seed: u64) -> (String, u32) {
 
 #[test]
 fn a_later_until_changes_nothing_before_the_earlier_one() {
-    for algorithm in ["om", "majority", "neighbours", "ben-or", "gossip"] {
+    for algorithm in ["om", "sm", "majority", "neighbours", "ben-or", "gossip"] {
         let mut ended = 0;
         for seed in 0..CASES {
             let (base, span_ms) = any_scenario(algorithm, seed);

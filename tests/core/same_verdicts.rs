@@ -22,8 +22,9 @@ use crate::support::search;
 const MODEL: [&str; 5] = ["faults=", "timing=", "channels=", "trusted=", "t_max="];
 
 /// Built-in algorithms, each with faults that it tolerates only in some runs.
-const BUILT_IN: [&str; 6] = [
+const BUILT_IN: [&str; 7] = [
     "alg=om&n=4&t=2&m=1",
+    "alg=sm&n=4&t=2&m=1",
     "alg=majority&n=5&t=2&stop=decided&rounds=20",
     "alg=neighbours&n=8&graph=random&graph_seed=1&t=2&rounds=20",
     "alg=ben-or&n=5&f=1&rounds=10",

@@ -46,12 +46,34 @@ const forksOf = (run) =>
     .all('mine')
     .filter(({ parent }, i, all) => all.slice(0, i).some((other) => other.parent === parent));
 
+/**
+ * Whether a run is a figure of Lamport, Shostak and Pease: the same traitor, and among its delivered
+ * messages those of the figure, each written as `order:path>receiver`.
+ * @type {(run: RunRecord, traitor: number, arrows: string) => boolean}
+ */
+function isFigure(run, traitor, arrows) {
+  const heard = run
+    .all('arrive')
+    .map(({ value, path, node }) => `${value}:${path.join(':')}>${node}`);
+  return (
+    String(run.faulty) === String(traitor) && arrows.split(' ').every((one) => heard.includes(one))
+  );
+}
+
 /** @type {Record<string, (run: RunRecord) => unknown>} */
 const PREDICATES = {
   'four-generals': (run) => isArmy(run, 4, 1) && run.faulty[0] === 3,
   'seven-generals': (run) => isArmy(run, 7, 2),
   'three-m': (run) =>
     run.nodes.length === 6 && run.faulty.length === 2 && new Set(loyalDecisions(run)).size > 1,
+  'paper-figure-1': (run) => run.nodes.length === 3 && isFigure(run, 2, 'a:0>1 a:0>2 r:0:2>1'),
+  'paper-figure-2': (run) => run.nodes.length === 3 && isFigure(run, 0, 'a:0>1 r:0>2 r:0:2>1'),
+  'paper-figure-3': (run) =>
+    isFigure(run, 3, 'a:0>1 a:0>2 a:0>3 a:0:1>2 r:0:3>2') && String(loyalDecisions(run)) === 'a,a',
+  'three-signed': (run) =>
+    isArmy(run, 3, 1) && run.all('reject').some(({ node, peer }) => node === 1 && peer === 2),
+  'paper-figure-5': (run) =>
+    isFigure(run, 0, 'a:0>1 r:0>2 a:0:1>2 r:0:2>1') && String(loyalDecisions(run)) === 'r,r',
   'notebook-4-2': (run) =>
     isArmy(run, 4, 2) && run.messages.length === 15 && String(loyalDecisions(run)) === 'r',
   'notebook-9-3': (run) =>
@@ -95,7 +117,7 @@ const PREDICATES = {
 
 test('each example of the three algorithms has a predicate, which is true of its run', () => {
   const examples = EXAMPLES.filter(
-    ({ text }) => /alg=(om|neighbours|lottery)&/.test(text) && parse(text).errors.length === 0,
+    ({ text }) => /alg=(om|sm|neighbours|lottery)&/.test(text) && parse(text).errors.length === 0,
   );
   assert.deepEqual(examples.map(({ name }) => name).sort(), Object.keys(PREDICATES).sort());
   const untrue = examples.filter(({ name, text }) => !PREDICATES[name](recordOf(text)));

@@ -8,6 +8,7 @@ import { hasAddress, isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
 import { linkTo } from '../store/address.js';
 import { groupBy } from '../trace/binary-search.js';
+import { baseAlgorithm } from '../trace/scenario.js';
 import { button } from '../ui/buttons.js';
 import { dropDown, options } from '../ui/fields.js';
 import { guideLink } from '../ui/guide-link.js';
@@ -36,14 +37,7 @@ const MAIN = ['om', 'neighbours', 'lottery'];
 /** The groups in the menu of further algorithms. Algorithms without a group are listed last. */
 const GROUPS = {
   replication: ['raft', 'paxos', 'pbft', 'abd'],
-  liars: [
-    'signed-messages',
-    'dolev-strong',
-    'eig',
-    'phase-king',
-    'consistency',
-    'reliable-broadcast',
-  ],
+  liars: ['sm', 'dolev-strong', 'eig', 'phase-king', 'consistency', 'reliable-broadcast'],
   crashes: ['floodset', 'ben-or', 'two-generals', 'two-phase-commit', 'three-phase-commit'],
 };
 const LISTED = [...MAIN, ...Object.values(GROUPS).flat()];
@@ -51,7 +45,7 @@ const LISTED = [...MAIN, ...Object.values(GROUPS).flat()];
  * These algorithms are left out of the header's menu, because the user reaches them through the
  * button "Write your own".
  */
-const OWN = ['program', 'missing-line'];
+const OWN = ['program', 'missing-line', 'signed-messages'];
 
 /**
  * For each algorithm, in the order of the header, the example that opens when the user chooses that
@@ -79,6 +73,8 @@ const hasWidth = (px) => matchMedia(`(min-width: ${px / 16}em)`).matches;
  * @param {Commands} commands
  */
 function algorithms(current, { openRun }) {
+  const base = baseAlgorithm(current);
+  const isShown = (/** @type {string} */ algorithm) => [current, base].includes(algorithm);
   const isMain = (/** @type {Example} */ { algorithm }) => MAIN.includes(algorithm);
   /**
    * Renders an algorithm's button. Clicking the current algorithm does nothing, to keep the user's
@@ -86,7 +82,7 @@ function algorithms(current, { openRun }) {
    * @param {Example} example
    */
   const choice = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}
-    aria-current=${algorithm === current} @click=${() => algorithm === current || openRun(text)}
+    aria-current=${isShown(algorithm)} @click=${() => isShown(algorithm) || openRun(text)}
     >${MAIN.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
   const others = OPENINGS.filter((example) => !isMain(example));
   const label = html`${hasWidth(700) ? t(hasWidth(941) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
@@ -94,7 +90,7 @@ function algorithms(current, { openRun }) {
     ([name, examples]) =>
       html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(choice)}`,
   );
-  const isCurrent = others.some(({ algorithm }) => algorithm === current);
+  const isCurrent = others.some(({ algorithm }) => algorithm === base);
   return html`<nav aria-label=${t('header-algorithm')}>${OPENINGS.filter(isMain).map(choice)}
     ${menu({ id: 'algorithms', label, name: t('header-others'), isCurrent }, groups)}</nav>`;
 }
@@ -178,7 +174,7 @@ export const mount = defineView(({ store }, services) => ({
   render(state) {
     const { algorithm = '', title = null } = (!state.lesson && state.preview?.valid) || {};
     // Whether the title adds anything to what the header and the controls already show.
-    const isNews = title !== null || (algorithm !== '' && !MAIN.includes(algorithm));
+    const isNews = title !== null || (algorithm !== '' && !MAIN.includes(baseAlgorithm(algorithm)));
     return html`<span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
       ${algorithms(algorithm, services.commands)}
       <h1 class="run-title" ?data-news=${isNews}><bdi>${titleOf(state) || 'Bivouac'}</bdi></h1>

@@ -32,7 +32,7 @@ const fileOf = (tag, name) => FILES[`./content/${tag}/${name}.md`];
 
 /** The lessons' file names by course, in the recommended order. */
 const COURSES = {
-  generals: ['three-generals', 'oral-messages', 'two-generals'],
+  generals: ['three-generals', 'oral-messages', 'signed-messages', 'two-generals'],
   votes: ['neighbours', 'ben-or'],
   payments: ['gossip', 'lottery', 'attacks'],
   replication: ['raft-election', 'raft-log', 'paxos', 'pbft'],

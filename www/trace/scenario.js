@@ -211,3 +211,10 @@ export function withoutSize(text) {
     unfit.map(({ key }) => key),
   );
 }
+
+/**
+ * The algorithm of which the page presents this one as a variant, or else the algorithm itself.
+ * Variants share their button in the header and their examples, and their runs can be compared.
+ * @param {string} [algorithm]
+ */
+export const baseAlgorithm = (algorithm = '') => (algorithm === 'sm' ? 'om' : algorithm);

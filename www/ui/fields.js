@@ -4,6 +4,7 @@ import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { has, t } from '../i18n/index.js';
 import { setting } from '../store/controls.js';
+import { baseAlgorithm } from '../trace/scenario.js';
 import { onValue } from './view.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -16,7 +17,7 @@ import { onValue } from './view.js';
  * @param {string} name `key` or `key.option`
  */
 function wordFor({ algorithm, family }, name) {
-  const own = [`param-${algorithm}-${name}`, `param-${family}-${name}`];
+  const own = [`param-${baseAlgorithm(algorithm)}-${name}`, `param-${family}-${name}`];
   const id = [...own, `param-${name}`, `check-model-${name}`].find(has);
   return id && t(id);
 }

@@ -10,7 +10,7 @@ import { outdatedEdit } from '../store/commands/edits.js';
 import { nextSeed } from '../store/controls.js';
 import { exampleOf, EXAMPLES } from '../store/examples.js';
 import { showNotice, usableSettings } from '../store/state.js';
-import { amountOf } from '../trace/scenario.js';
+import { amountOf, baseAlgorithm } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
 import { button } from '../ui/buttons.js';
 import { options } from '../ui/fields.js';
@@ -113,7 +113,8 @@ const FORMS = { stepper, select, slider, switch: toggle };
  * @param {Commands} commands
  */
 function examples({ preview, scenario }, { openRun }) {
-  const own = EXAMPLES.filter(({ algorithm }) => algorithm === preview?.valid?.algorithm);
+  const base = baseAlgorithm(preview?.valid?.algorithm);
+  const own = EXAMPLES.filter(({ algorithm }) => baseAlgorithm(algorithm) === base);
   if (own.length === 0) return nothing;
   return menu(
     { id: 'examples', label: html`${t('control-examples')}${icons.chevron}` },
@@ -183,7 +184,8 @@ export const mount = defineView(({ store, update }, { commands }) => {
     touched = shown.name;
     chosen.set(shown.name, choice(shown) ?? shown.value);
     await change((valid) => {
-      const controls = valid.algorithm === preview?.valid?.algorithm ? ui?.controls(valid) : [];
+      const isSame = baseAlgorithm(valid.algorithm) === baseAlgorithm(preview?.valid?.algorithm);
+      const controls = isSame ? ui?.controls(valid) : [];
       const control = controls?.find(({ name }) => name === shown.name);
       if (!control) store.dispatch(outdatedEdit());
       const position = control && choice(control);

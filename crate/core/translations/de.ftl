@@ -40,6 +40,7 @@ core-notices =
         [no_forgery] niemand eine Zahlung fälscht. Ein fehlerhafter Knoten mit strategy=tamper tut
             das nur, wenn er eine Zahlung an mehrere Knoten zugleich weitergibt, etwa bei
             gossip=push oder gossip=flood.
+        [warm_up] die letzte Runde endet, bevor in diesem Netz Knoten offline gehen.
         [no_relay] kein Knoten eine Zahlung weitergibt.
        *[no_payment] es keine Zahlung gibt.
     }

@@ -35,6 +35,7 @@ core-notices =
         [one_round] all correct nodes count the same votes, and agree in round 1.
         [no_forgery] nobody forges a payment. A faulty node with strategy=tamper does that only when
             it relays a payment to several nodes at once, as with gossip=push or gossip=flood.
+        [warm_up] the last round ends before nodes of this network begin to go offline.
         [no_relay] no node relays a payment.
        *[no_payment] no payment is made.
     }

@@ -39,6 +39,21 @@ fn verdict(value: &Value) -> &'static str {
     }
 }
 
+/// Runs each case with the default messengers and in lockstep. Returns each run's case, text
+/// and report.
+fn runs(cases: &[Value], text_of: fn(&Value) -> String) -> Vec<(&Value, String, Value)> {
+    let mut all = Vec::new();
+    for messengers in ["own", "lockstep"] {
+        let texts: Vec<_> =
+            cases.iter().map(|case| format!("{}&messengers={messengers}", text_of(case))).collect();
+        let reports = reports(&texts);
+        all.extend(
+            cases.iter().zip(texts).zip(reports).map(|((case, text), report)| (case, text, report)),
+        );
+    }
+    all
+}
+
 fn notebook_text(case: &Value) -> String {
     let order = if case["should_attack"] == true { "attack" } else { "retreat" };
     let (n, t) = (&case["n"], &case["traitors"]);
@@ -52,8 +67,7 @@ fn notebook_text(case: &Value) -> String {
 fn runs_equal_those_of_the_notebook() {
     let fixture = fixture("notebook.json");
     let cases = list(&fixture["cases"]);
-    let texts: Vec<String> = cases.iter().map(notebook_text).collect();
-    for ((case, text), report) in cases.iter().zip(&texts).zip(reports(&texts)) {
+    for (case, text, report) in runs(cases, notebook_text) {
         assert_eq!(report["messages"]["delivered"], case["messages"], "{text}");
         assert_eq!(report["plan"], letter(&case["plan"]), "{text}");
         let total = |name: &str| {
@@ -74,11 +88,11 @@ fn runs_equal_those_of_the_notebook() {
 #[test]
 fn counts_equal_those_that_the_notebook_printed() {
     let fixture = fixture("notebook.json");
-    for case in list(&fixture["printed_in_seed"]) {
-        let mut case = case.clone();
+    let mut cases = list(&fixture["printed_in_seed"]).clone();
+    for case in &mut cases {
         case["should_attack"] = true.into();
-        let text = notebook_text(&case);
-        let report = &reports(std::slice::from_ref(&text))[0];
+    }
+    for (case, text, report) in runs(&cases, notebook_text) {
         for node in list(&report["nodes"]).iter().skip(1) {
             let printed = &case[if node["correct"] == true { "loyal" } else { "traitor" }];
             assert_eq!(node["heard"]["a"], printed[0], "{text}");
@@ -165,11 +179,11 @@ fn oral_text(case: &Value) -> String {
 fn runs_equal_those_of_the_reference() {
     let fixture = fixture("oral_messages.json");
     let cases = list(&fixture["cases"]);
-    let texts: Vec<String> = cases.iter().map(oral_text).collect();
     assert_eq!(cases.len(), 530);
-    for ((case, text), report) in cases.iter().zip(&texts).zip(reports(&texts)) {
+    for (case, text, report) in runs(cases, oral_text) {
         let values = |key: &str| list(&case[key]).iter().map(binary).collect::<Vec<_>>();
         assert_eq!(list(&report["recursive"]["decisions"]), &values("decisions"), "{text}");
+        assert_eq!(list(&report["decisions"]), &values("decisions"), "{text}");
         assert_eq!(list(&report["flat"]["decisions"]), &values("flat_decisions"), "{text}");
         assert_eq!(report["messages"]["sent"], case["messages"], "{text}");
         let judged = [("recursive", "ic1", "ic2"), ("flat", "flat_ic1", "flat_ic2")];
@@ -192,11 +206,10 @@ fn message_counts_equal_those_of_the_reference() {
     let fixture = fixture("oral_messages.json");
     let counts = list(&fixture["message_counts"]);
     let text = |count: &Value| format!("v=2&alg=om&n={}&m={}", count["n"], count["m"]);
-    let texts: Vec<String> = counts.iter().map(text).collect();
-    for ((count, text), report) in counts.iter().zip(&texts).zip(reports(&texts)) {
+    for (count, text, report) in runs(counts, text) {
         assert_eq!(report["messages"]["sent"], count["measured"], "{text}");
         let valid =
-            bivouac::preview(&REGISTRY, text, bivouac::Source::Link).valid.expect("a valid text");
+            bivouac::preview(&REGISTRY, &text, bivouac::Source::Link).valid.expect("a valid text");
         assert_eq!(valid.cost.messages, count["formula"].to_string(), "{text}");
     }
 }

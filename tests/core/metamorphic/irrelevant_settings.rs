@@ -52,7 +52,7 @@ fn in_unit(algorithm: &'static str, seed: u64, delay: Tick) -> String {
     let text = format!("{}&{faults}&{}", generator.scenario(), generator.schedule(10));
     match algorithm {
         // The distances between tents are rounded to ticks, which would break ties differently.
-        "om" => format!("{text}&latency={delay}us"),
+        "om" | "sm" => format!("{text}&latency={delay}us"),
         // The other kinds of gossip first pull after about 200 ms, as in p2psimpy.
         "gossip" => {
             let gossip = generator.pick.one_of(&["push", "flood", "uniform_push", "uniform_pull"]);
@@ -95,7 +95,7 @@ fn the_messengers_change_no_decision_of_generals_without_timed_faults() {
         };
         for messengers in choices("om", "messengers") {
             let network = generator.pick.one_of(&["jitter=0", "jitter=0.9", "network=p2psimpy"]);
-            let other = format!("{text}&messengers={messengers}&{network}");
+            let other = with(&text, &format!("messengers={messengers}&{network}"));
             assert_eq!(result(&other), result(&text), "{other}");
         }
     }

@@ -28,7 +28,7 @@ fn broadcasts(run: &Run, node: NodeId) -> Vec<Vec<Sent>> {
     let mut all = BTreeMap::<_, Vec<Sent>>::new();
     for row in (0..messages.from.len()).filter(|&row| messages.from[row] == node) {
         let origin = match run.scenario().algorithm_name() {
-            "om" => run.trace().path(row as u32).iter().map(|&hop| hop.into()).collect(),
+            "om" | "sm" => run.trace().path(row as u32).iter().map(|&hop| hop.into()).collect(),
             "gossip" if messages.details.subject_id[row] == bivouac::trace::NONE => continue,
             "gossip" => vec![messages.cause[row], messages.queued.at(row) as u32],
             _ => Vec::new(),
@@ -56,8 +56,11 @@ fn say_one_value<'a>(messages: impl IntoIterator<Item = &'a Sent>) -> bool {
 /// Whether the messages of `node` are what the guide says about `strategy`.
 fn follows(strategy: &str, run: &Run, node: NodeId) -> bool {
     let scenario = run.scenario();
-    let letters =
-        if scenario.algorithm_name() == "om" { &["a", "r"][..] } else { &["a", "b", "c"] };
+    let letters = if scenario.family() == bivouac::Family::Generals {
+        &["a", "r"][..]
+    } else {
+        &["a", "b", "c"]
+    };
     let values = &letters[..scenario.values.into()];
     let broadcasts = broadcasts(run, node);
     let mut messages = broadcasts.iter().flatten();
@@ -109,7 +112,7 @@ fn each_node_sends_what_the_guide_says_about_its_strategy() {
     // Chance shows only in many runs, so collect the strategies that ever vary their value.
     let mut varies_by_receiver = BTreeSet::new();
     let mut varies_by_broadcast = BTreeSet::new();
-    for algorithm in ["om", "majority", "neighbours", "ben-or", "gossip"] {
+    for algorithm in ["om", "sm", "majority", "neighbours", "ben-or", "gossip"] {
         for seed in long::seeds(SCENARIOS) {
             let mut generator = Generator::new(algorithm, seed);
             let faults = generator.pick.one_of(&["", "&loss=0.2", "&churn=0.2"]);

@@ -8,8 +8,8 @@ use crate::support::scenarios::{Pick, choices};
 /// How many random scenarios a long run tries for each relation.
 pub(super) const SCENARIOS: u32 = 2_000;
 
-pub(super) const ALGORITHMS: [&str; 6] =
-    ["om", "majority", "neighbours", "ben-or", "gossip", "lottery"];
+pub(super) const ALGORITHMS: [&str; 7] =
+    ["om", "sm", "majority", "neighbours", "ben-or", "gossip", "lottery"];
 
 /// Draws the parts of one scenario. All times are fractions of the message delay, so the same seed
 /// gives the same scenario in any unit of time.
@@ -35,7 +35,8 @@ impl Generator {
         let faulty = self.pick.ids(n, count);
         let strategy = self.pick.one_of(choices(algorithm, "strategy"));
         let own = match algorithm {
-            "om" => self.choose(&["order", "rule", "tie"]),
+            "om" => self.choose(&["order", "rule", "tie", "messengers"]),
+            "sm" => self.choose(&["order"]),
             "majority" => self.choose(&["rule", "tie"]) + "&rounds=30",
             "neighbours" => {
                 self.choose(&["rule", "tie", "update", "own_vote", "graph"]) + "&rounds=30"

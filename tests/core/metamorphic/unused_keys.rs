@@ -106,6 +106,7 @@ fn assert_all_keys_matter(algorithm: &str, base: &str) {
 #[test]
 fn each_key_of_the_generals_changes_a_run_or_has_a_notice() {
     assert_all_keys_matter("om", "n=6&m=2&t=2&strategy=equivocate&loss=0.1");
+    assert_all_keys_matter("sm", "n=6&m=2&t=2&strategy=equivocate&loss=0.1");
 }
 
 #[test]

@@ -1,5 +1,5 @@
-// The controls for the generals: how many there are, who is a traitor, what traitors say, and the
-// decision rule.
+// The controls for the generals: how many there are, who is a traitor, what traitors say, whether
+// messages are signed, and the decision rule.
 
 import { t } from '../../i18n/index.js';
 import {
@@ -18,10 +18,11 @@ import { COMMANDER } from './orders.js';
 
 /**
  * The largest army and depth that the controls offer. OM(4) with 13 generals has 108,384 messages;
- * a larger run would not appear instantly.
+ * a larger run would not appear instantly. SM(m) is cheap, so its depth is limited by the core.
  */
 const GENERALS_MAX = 13;
-const DEPTH_MAX = 4;
+/** @type {Record<string, number>} */
+const DEPTH_MAX = { om: 4, sm: 11 };
 /** At least this many generals stay loyal, so that agreement means something. */
 const LOYAL_MIN = 2;
 const MESSENGERS_MAX = 12;
@@ -35,7 +36,7 @@ const MESSENGERS_MAX = 12;
  * @returns {Changes}
  */
 function changesFor({ n, traitors, m, valid }) {
-  const depth = Math.min(m, n - 2, DEPTH_MAX);
+  const depth = Math.min(m, n - 2, DEPTH_MAX[valid.algorithm]);
   const who = faultyChanges(valid, n, traitors);
   return { n, ...who, m: depth === Math.min(traitors, n - 2) ? null : depth };
 }
@@ -123,16 +124,37 @@ const treasonControls = (army, { order, faulty }) => [
  * @param {ParsedScenario} valid
  * @returns {Control}
  */
-const ruleControl = ({ n, m }, { values }) => ({
+const ruleControl = ({ n, m }, { algorithm, values }) => ({
   name: 'rule',
   key: values.rule === 'flat' ? 'rule' : 'm',
   form: 'select',
   label: t('control-rule'),
   value: values.rule === 'flat' ? 'flat' : String(m),
-  positions: [...wholeNumbers(0, DEPTH_MAX), 'flat'],
-  textOf: (rule) => (rule === 'flat' ? t('control-rule.flat') : `OM(${rule})`),
+  positions: [...wholeNumbers(0, DEPTH_MAX[algorithm]), ...(values.rule ? ['flat'] : [])],
+  textOf: (rule) =>
+    rule === 'flat' ? t('control-rule.flat') : `${algorithm.toUpperCase()}(${rule})`,
   change: (rule) =>
     rule === 'flat' ? { rule } : { rule: null, m: rule, n: Math.max(n, +rule + 2) },
+});
+
+/**
+ * Switches between OM(m) and SM(m). The army and its chosen lies stay. The depth is lowered only if
+ * the other algorithm could not run with it at once.
+ * @param {Army} army
+ * @returns {Control}
+ */
+const messagesControl = ({ n, m, valid }) => ({
+  name: 'alg',
+  form: 'select',
+  label: t('control-messages'),
+  value: valid.algorithm,
+  positions: ['om', 'sm'],
+  textOf: (alg) => t(`control-messages.${alg}`),
+  change(alg) {
+    let depth = Math.min(m, DEPTH_MAX[alg]);
+    while (alg === 'om' && n ** (depth + 1) > GENERALS_MAX ** (DEPTH_MAX.om + 1)) depth -= 1;
+    return { alg, messengers: 'lockstep', rule: null, tie: null, ...(depth < m && { m: depth }) };
+  },
 });
 
 /**
@@ -151,7 +173,7 @@ const messengerControls = (valid) => [
 ];
 
 /**
- * The controls for OM(m), or for the two generals problem.
+ * The controls for OM(m) and SM(m), or for the two generals problem.
  * @param {ParsedScenario} valid
  * @returns {Control[]}
  */
@@ -159,5 +181,10 @@ export function controls(valid) {
   const { n, m, faulty } = valid;
   if (m === undefined) return messengerControls(valid);
   const army = { n, m, traitors: faulty.length, valid };
-  return [...armyControls(army), ...treasonControls(army, valid), ruleControl(army, valid)];
+  return [
+    ...armyControls(army),
+    ...treasonControls(army, valid),
+    messagesControl(army),
+    ruleControl(army, valid),
+  ];
 }

@@ -1,7 +1,7 @@
 ## Many runs.
 
 runs-question-generals = Wie viele Generäle halten wie viele Verräter aus?
-    .depth = Wie viele Generäle vertragen mit OM({ $m }) wie viele Verräter?
+    .depth = Wie viele Generäle vertragen mit { $name }({ $m }) wie viele Verräter?
 runs-question-loss = Wie oft einigen sich die Generäle, wenn Boten verloren gehen?
 runs-setting-generals = Generäle
 runs-setting-traitors = Verräter
@@ -20,6 +20,9 @@ control-commander = Befehlshaber
     .attack = loyal, befiehlt Angriff
     .retreat = loyal, befiehlt Rückzug
     .traitor = ist ein Verräter
+control-messages = Nachrichten
+    .om = mündlich
+    .sm = signiert
 control-rule = Regel
     .flat = jede Nachricht zählt
 control-messengers = Boten
@@ -358,6 +361,28 @@ about-om = { core-algorithms.om }
     .step-count = Die andere Regel ist, [flat:jede Nachricht als Stimme zu zählen]. Sie braucht viel
         mehr Generäle, um mit gleich vielen Verrätern fertigzuwerden.
 
+about-sm = { core-algorithms.sm }
+    .summary = Der [commander:Befehlshaber] signiert seinen Befehl, und jeder General, der ihn
+        weitergibt, signiert ihn auch. Angriff:0:2 ist der Befehl zum Angriff, signiert vom
+        Befehlshaber (0) und dann von General 2. Ein Verräter kann den Befehl eines loyalen
+        Befehlshabers verschweigen, aber nicht ändern.
+    .guarantee-1 = { about-om.guarantee-1 }
+    .guarantee-2 = { about-om.guarantee-2 }
+    .guarantee-3 = { about-om.guarantee-3 }
+    .assumption-1 = Es gibt höchstens m [traitor:Verräter], unter beliebig vielen [general:Generälen].
+    .assumption-2 = Niemand kann die Signatur eines loyalen Generals fälschen, und jeder kann sie
+        prüfen. Verräter können füreinander signieren. Diese Seite merkt sich, wer was signiert hat;
+        sie berechnet keine echten Signaturen.
+    .assumption-3 = Jede Nachricht kommt in ihrer [round:Runde] an.
+    .step-sign = Schritt 1. Der Befehlshaber signiert seinen Befehl und sendet ihn an jeden anderen
+        General.
+    .step-verify = Schritt 2. Ein General prüft die Signaturen: In Runde r braucht eine Nachricht r
+        gültige. Er sammelt die Befehle gültiger Nachrichten in einer Menge V.
+    .step-countersign = Ist ein Befehl neu und haben ihn außer dem Befehlshaber weniger als m
+        Generäle signiert, so signiert der General ihn und sendet ihn an alle übrigen.
+    .step-choose = Schritt 3. Nach Runde m + 1 befolgt jeder General den einzigen Befehl in V.
+        Enthält V beide Befehle oder keinen, zieht er sich zurück.
+
 question-three-m = 3m Generäle sind zu wenige. Warum sind sie sich manchmal trotzdem einig?
     .answer = Wenn die Verräter immer „Rückzug“ sagen, allen dasselbe, sind sich die
         loyalen Generäle trotzdem einig. Wenn der Befehl aber „Angriff“ ist, gehorchen sie nicht.
@@ -371,8 +396,8 @@ question-counting = Warum reicht es nicht, jede Nachricht als Stimme zu zählen?
 
 question-finished = Woher wissen die Generäle, wann sie fertig sind?
     .answer = Sie zählen Runden. Nach m + 1 Runden ist jede Nachricht angekommen, oder sie kommt
-        nie. Ein echtes System braucht dafür ein Zeitlimit. Auf dieser Seite endet ein Lauf, wenn
-        keine Nachricht mehr unterwegs ist.
+        nie. Ein echtes System braucht dafür ein Zeitlimit. Im Gleichschritt hat jede Runde eine feste
+        Länge. Sonst endet ein Lauf auf dieser Seite, wenn keine Nachricht mehr unterwegs ist.
     .see = Die letzte Nachricht ankommen sehen
 
 ## Details

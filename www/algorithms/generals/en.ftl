@@ -1,7 +1,7 @@
 ## Many runs.
 
 runs-question-generals = How many generals tolerate how many traitors?
-    .depth = How many generals tolerate how many traitors with OM({ $m })?
+    .depth = How many generals tolerate how many traitors with { $name }({ $m })?
 runs-question-loss = How often do the generals agree if messengers get lost?
 runs-setting-generals = generals
 runs-setting-traitors = traitors
@@ -20,6 +20,9 @@ control-commander = Commander
     .attack = loyal, orders attack
     .retreat = loyal, orders retreat
     .traitor = is a traitor
+control-messages = Messages
+    .om = oral
+    .sm = signed
 control-rule = Rule
     .flat = every message counts
 control-messengers = Messengers
@@ -364,6 +367,26 @@ about-om = { core-algorithms.om }
     .step-count = The other rule is [flat:counting every message] as a vote. It needs far more
         generals to tolerate the same number of traitors.
 
+about-sm = { core-algorithms.sm }
+    .summary = The [commander] signs its order, and each general that passes it on signs it too.
+        attack:0:2 is the order to attack, signed by the commander (0) and then by General 2. A
+        traitor can withhold the order of a loyal commander, but cannot change it.
+    .guarantee-1 = { about-om.guarantee-1 }
+    .guarantee-2 = { about-om.guarantee-2 }
+    .guarantee-3 = { about-om.guarantee-3 }
+    .assumption-1 = There are at most m [traitor:traitors], among any number of [general:generals].
+    .assumption-2 = Nobody can forge the signature of a loyal general, and everybody can check it.
+        Traitors can sign for each other. This page keeps a record of who signed what; it computes
+        no real signatures.
+    .assumption-3 = Every message arrives within its [round].
+    .step-sign = Step 1. The commander signs its order and sends it to every other general.
+    .step-verify = Step 2. A general checks the signatures: in round r, a message needs r valid
+        ones. It collects the orders of valid messages in a set V.
+    .step-countersign = If an order is new, and fewer than m generals besides the commander have
+        signed it, the general signs it and sends it to all who have not.
+    .step-choose = Step 3. After round m + 1, each general obeys the only order in V. If V has both
+        orders or none, it retreats.
+
 question-three-m = 3m generals are too few. Why do they sometimes agree all the same?
     .answer = If the traitors always say “retreat”, the same to everyone, the loyal generals
         still agree. But if the order is “attack”, they do not obey it. Traitors that say
@@ -377,8 +400,8 @@ question-counting = Why is it not enough to count every message as a vote?
 
 question-finished = How do the generals know when they are finished?
     .answer = They count rounds. After m + 1 rounds every message has arrived or will never come.
-        A real system needs a time-out for this. On this page a run ends when no message is on its
-        way.
+        A real system needs a time-out for this. In lockstep, each round has a fixed length.
+        Otherwise a run on this page ends when no message is on its way.
     .see = See the last message arrive
 
 ## Details

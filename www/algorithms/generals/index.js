@@ -24,7 +24,7 @@ export default {
   ],
   sources: [
     'Lamport, Shostak, Pease: The Byzantine Generals Problem. ACM TOPLAS 4(3), 1982, ' +
-      'algorithm OM(m), Lemma 1, Theorem 1.',
+      'OM(m) in section 3, SM(m) in section 4.',
     'Pease, Shostak, Lamport: Reaching Agreement in the Presence of Faults. JACM 27(2), 1980.',
     'Bar-Noy, Dolev, Dwork, Strong: Shifting Gears. Information and Computation 97, 1992 (EIG).',
   ],

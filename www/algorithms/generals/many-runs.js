@@ -8,11 +8,11 @@ import { axis, lossAxis } from '../../store/controls.js';
 /** @import { ManyRuns } from '../../store/algorithm-ui.js' */
 
 /**
- * Returns the charts that the tab "Many runs" offers for OM(m) or the two generals problem.
+ * Returns the charts that the tab "Many runs" offers for OM(m), SM(m) or the two generals problem.
  * @param {ParsedScenario} valid
  * @returns {ManyRuns}
  */
-export function manyRuns({ n, m, faulty }) {
+export function manyRuns({ algorithm, n, m, faulty }) {
   const loss = lossAxis([0, 0.1, 0.2, 0.3, 0.4, 0.5]);
   if (m === undefined) {
     const first = { show: 'all=held', keys: ['loss'] };
@@ -28,7 +28,10 @@ export function manyRuns({ n, m, faulty }) {
   // and so changes along with that number during the sweep.
   const hasOwnDepth = m !== Math.max(0, Math.min(faulty.length, n - 2));
   return {
-    question: t(hasOwnDepth ? 'runs-question-generals.depth' : 'runs-question-generals', { m }),
+    question: t(hasOwnDepth ? 'runs-question-generals.depth' : 'runs-question-generals', {
+      name: algorithm.toUpperCase(),
+      m,
+    }),
     fixed: hasOwnDepth ? { m } : {},
     first: { show: 'all=held', keys: ['n', 't'] },
     measures: ['messages', 'heard_attack', 'heard_retreat'],

@@ -5,7 +5,7 @@
 
 import { errorText, noticeText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { withoutParams } from '../../trace/scenario.js';
+import { baseAlgorithm, withoutParams } from '../../trace/scenario.js';
 
 /** @import { Preview } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -26,8 +26,8 @@ const resultOf = (comparison, message) => ({
 
 /**
  * When the current run of a side-by-side comparison changes, checks that the earlier run can still
- * be compared with it: the earlier scenario must be valid and use the same algorithm. Otherwise the
- * result has no comparison, and a notice with the reason.
+ * be compared with it: the earlier scenario must be valid and use the same algorithm or a
+ * variant. Otherwise the result has no comparison, and a notice with the reason.
  * @param {Pick<Client, 'parse'>} client
  * @param {Comparison | null} comparison
  * @param {Preview} second
@@ -44,7 +44,7 @@ export async function readComparison(client, comparison, second) {
   const cut = notices.find(({ code }) => code === 'E_CUT');
   const reason = cut ? noticeText(cut) : error && errorText(error);
   if (reason) return resultOf(null, t('comparison-refused', { reason }));
-  if (!valid || valid.algorithm !== second.valid?.algorithm)
+  if (!valid || baseAlgorithm(valid.algorithm) !== baseAlgorithm(second.valid?.algorithm))
     return resultOf(null, t('comparison-refused.algorithm'));
   const scenario = withoutParams(valid.scenario, ['at', 'd']);
   return resultOf({ scenario, valid, runs: comparison.runs.slice(0, 1) });

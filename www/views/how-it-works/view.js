@@ -10,7 +10,7 @@ import { withGlossaryLinks } from '../../ui/glossary.js';
 import { defineView } from '../../ui/view.js';
 import { algorithmStepAt } from './step.js';
 import { algorithmTitle, builtInName } from '../../i18n/core.js';
-import { withParams } from '../../trace/scenario.js';
+import { baseAlgorithm, withParams } from '../../trace/scenario.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { State } from '../../store/state.js' */
@@ -77,7 +77,8 @@ export function algorithmPage(state, store, services, sources = state.ui?.source
   const { algorithm } = valid;
   const step = run ? algorithmStepAt(run, state.now, state.description?.algorithms ?? []) : null;
   const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}`;
-  const answers = valid.has_program ? [] : questions(state, services);
+  const answers =
+    valid.has_program || baseAlgorithm(algorithm) !== algorithm ? [] : questions(state, services);
   const openGlossary = () => store.dispatch({ type: 'dialog', dialog: 'glossary' });
   return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
     <p class="algorithm-lead">${withGlossaryLinks(t(`about-${algorithm}.summary`), store)}</p>

@@ -146,7 +146,8 @@ impl Protocol for OralMessages {
 
     fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
         let extension = Extension::new(GeneralsPreview::new(scenario));
-        ProtocolPreview { extension, ..Default::default() }
+        let notices = params::notices(scenario, scenario.config::<OmConfig>().m);
+        ProtocolPreview { extension, notices, ..Default::default() }
     }
 
     /// Without lockstep the rounds overlap in time, so they have no spans.

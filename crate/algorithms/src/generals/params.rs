@@ -6,7 +6,9 @@ use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Fault, Network, Size};
 use bivouac_scenario::params::groups::{COMPLETE_GRAPH, N, UNTIL, strategy};
 use bivouac_scenario::params::{Param, choice, names, param};
-use bivouac_scenario::{ATTACK, Allowed, ParamReader, ParamType, ParamValue, RETREAT, choice};
+use bivouac_scenario::{
+    ATTACK, Allowed, Notice, ParamReader, ParamType, ParamValue, RETREAT, choice,
+};
 use bivouac_sim::NodeId;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::message_key::HOPS_MAX;
@@ -157,6 +159,18 @@ fn read_order(reader: &ParamReader, members: &Members) -> bivouac_sim::Value {
         Order::Random => {
             bivouac_sim::Value((draw(members.seed, COMMANDER_ORDER_DRAWS, &[]) & 1) as u8)
         }
+    }
+}
+
+/// A notice if the m + 1 rounds of a run in lockstep are over long before churn begins.
+pub(super) fn notices(scenario: &Scenario, m: u32) -> Vec<Notice> {
+    let end = scenario.network.round_ticks().map(|ticks| ticks * u64::from(m + 1));
+    let warm_up = scenario.network.churn.and_then(|churn| churn.warm_up);
+    let is_over = end.zip(warm_up).is_some_and(|(end, it)| end + 5 * it.sd < it.mean);
+    if is_over && scenario.schedule.is_empty() {
+        scenario.ineffective(&["churn"], "warm_up")
+    } else {
+        Vec::new()
     }
 }
 

@@ -31,7 +31,9 @@ impl NetworkConfig {
     /// In lockstep, the length of a round in ticks: the longest travel time with jitter, and a margin
     /// of a twentieth of the delay. `None` without lockstep.
     pub fn round_ticks(&self) -> Option<Tick> {
-        let slowest = (self.delay * (1_000 + self.jitter_pm) / 1_000).max(1);
+        let mut latencies = self.regions.iter().flat_map(|regions| &regions.table);
+        let has_jitter = latencies.all(|latency| matches!(latency, Latency::Fixed(_)));
+        let slowest = self.delay + if has_jitter { self.delay * self.jitter_pm / 1_000 } else { 0 };
         (self.messengers == Some(Messengers::Lockstep)).then(|| slowest + (self.delay / 20).max(1))
     }
 }

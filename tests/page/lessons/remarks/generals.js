@@ -39,6 +39,14 @@ const hasTie = (moment, other) =>
 /** @param {Moment} moment */
 const loyalOrder = ({ record, liars }) => !liars().includes('0') && record.settings.order;
 
+/**
+ * Whether there are two loyal generals, who have heard both orders and retreat.
+ * @param {Moment} moment
+ */
+const bothRetreat = ({ record, heard, values }) =>
+  record.correct.length === 2 &&
+  record.correct.every((to) => tally(heard({ to })).includes('ar') && values('decide')[to] === 'r');
+
 /** @type {Record<string, Predicates>} */
 export const GENERALS = {
   'two-generals': {
@@ -140,6 +148,23 @@ export const GENERALS = {
       );
     },
     'The generals with masks are the traitors.': ({ now }) => now.liars().length > 1,
+  },
+  'signed-messages': {
+    'The commander signs attack for General 1, and retreat for General 2.': ({ now }) =>
+      brief(now.sent({ from: 0 })) === '01a 02r',
+    'Each general adds its signature, and passes its order on.': ({ now }) =>
+      brief([...now.sent({ path: [0, 1] }), ...now.sent({ path: [0, 2] })]) === '12a 21r',
+    'Both generals have the same two orders in V. So both retreat.': ({ now }) => bothRetreat(now),
+    'Watch what General 1 accepts in each world.': ({ worlds }) =>
+      worlds.map((world) => brief(world.heard({ to: 1 }))).join() === '01a,01a 21r',
+    'The commander orders everybody to attack.': ({ now }) =>
+      brief(now.sent({ from: 0 })) === '01a 02a 03a',
+    'General 3 shows a signed retreat only to General 1.': ({ now }) =>
+      brief(now.sent({ from: 3, value: 'r', outcome: 'arrive' })) === '31r',
+    'That order is new to General 1, so it passes it on.': ({ now }) =>
+      brief(now.heard({ to: 1, value: 'r' })) === '31r' &&
+      brief(now.sent({ path: [0, 3, 1] })) === '12r',
+    'Both loyal generals have both orders, and retreat.': ({ now }) => bothRetreat(now),
   },
   'own-rule': {
     'Node 0 orders B. But it will stop the order on its way to node 1.': ({ now }) =>
