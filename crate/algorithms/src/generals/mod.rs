@@ -147,7 +147,7 @@ impl Protocol for OralMessages {
     fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
         let extension = Extension::new(GeneralsPreview::new(scenario));
         let notices = params::notices(scenario, scenario.config::<OmConfig>().m);
-        ProtocolPreview { extension, notices, ..Default::default() }
+        ProtocolPreview { notices, extension }
     }
 
     /// Without lockstep the rounds overlap in time, so they have no spans.

@@ -98,7 +98,7 @@ impl Protocol for SignedMessages {
         let &SmConfig { m, order } = scenario.config();
         let order = scenario.alphabet().name(order);
         let extension = Extension::new(GeneralsPreview { m, order, ..Default::default() });
-        ProtocolPreview { extension, notices: params::notices(scenario, m), ..Default::default() }
+        ProtocolPreview { extension, notices: params::notices(scenario, m) }
     }
 
     fn header(&self, _: &Scenario, trace: &Trace) -> ProtocolHeader {
