@@ -818,7 +818,7 @@ fn invalid_entries_are_refused() {
         assert_eq!((&*error.key, &*error.got), ("schedule", entry));
         error.allowed
     };
-    assert!(matches!(refusal("om", "explode-3"), Allowed::OneOf { values } if values.len() == 14));
+    assert!(matches!(refusal("om", "explode-3"), Allowed::OneOf { values } if values.len() == 16));
     for (entry, example) in [
         ("5ms-crash-1", "crash-2-at-5ms"),
         ("crash-1-at-5", "crash-2-at-5ms"),

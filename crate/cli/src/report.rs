@@ -6,6 +6,7 @@ use crate::texts::{self, visible};
 use bivouac::Family;
 use bivouac::generals::{GeneralsExtension, GeneralsPreview, RuleOutcome, SignedExtension};
 use bivouac::gossip::{PaymentReport, ledger};
+use bivouac::lottery::proof_of_work::{BlockHashes, HEIGHT_MAX, HashedBlock, Hashing};
 use bivouac::programs::{Command, Output, Printed};
 use bivouac::trace::{CHANGE_NAMES, Changes, EventKind, NO_VALUE, NONE};
 use bivouac::{
@@ -380,6 +381,26 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
             subject.and_then(subject_name).unwrap_or_default(),
             parent.and_then(subject_name).unwrap_or_default(),
         )?;
+    }
+    Ok(())
+}
+
+/// Writes the blocks of a lottery with their hashes as CSV, in the order of mining.
+pub(crate) fn blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    writeln!(out, "block,height,line,hash")?;
+    let mut hashes = BlockHashes::new(run.trace());
+    let mut omitted = 0;
+    for (_, block) in ledger::blocks(run.trace()) {
+        // The parent is older and has its hash, so one call suffices.
+        if let Hashing::Done { blocks } = hashes.advance(&[block.id]) {
+            let HashedBlock { line, hash, .. } = &blocks[0];
+            writeln!(out, "{},{},{line},{hash}", ledger::name_of(block.id), block.height)?;
+        } else {
+            omitted += 1;
+        }
+    }
+    if omitted > 0 {
+        eprintln!("bivouac: Hashes end at the height {HEIGHT_MAX}. Blocks left out: {omitted}.");
     }
     Ok(())
 }

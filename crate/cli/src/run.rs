@@ -15,7 +15,8 @@ pub(crate) struct RunArguments {
     #[command(flatten)]
     input: InputArguments,
     /// The output format: a readable summary (text), the report as JSON (json), the events as CSV
-    /// (csv), or the changes of node states and timers as CSV (states).
+    /// (csv), the changes of node states and timers as CSV (states), or the blocks of a lottery with
+    /// their hashes as CSV (blocks).
     #[arg(long, value_enum, default_value_t = RunFormat::Text)]
     format: RunFormat,
     /// Use a new random seed in place of the scenario's own. It is printed to standard error, so
@@ -34,6 +35,7 @@ enum RunFormat {
     Json,
     Csv,
     States,
+    Blocks,
     // The bytes that the page gets. Tests compare them with those of WebAssembly.
     #[value(hide = true)]
     Trace,
@@ -111,6 +113,15 @@ fn run_one(
     let label = line.map_or_else(String::new, |line| format!("line {line}: "));
     let preview = preview(&REGISTRY, text, Source::File);
     let is_accepted = input::check(&preview, &label);
+    if arguments.format == RunFormat::Blocks
+        && let Some(valid) = preview.valid.as_ref().filter(|valid| valid.algorithm != "lottery")
+    {
+        eprintln!(
+            "bivouac: {label}--format blocks needs alg=lottery; got alg={}.",
+            valid.algorithm
+        );
+        return Ok(EXIT_INPUT);
+    }
     if preview.ok && is_accepted {
         let run = Run::begin(&REGISTRY, text).expect("a previewed scenario begins").finish();
         let report = run.report();
@@ -186,6 +197,7 @@ fn write_run(
             writeln!(out)
         }
         RunFormat::States => report::changes_csv(run.trace().changes(), out),
+        RunFormat::Blocks => report::blocks_csv(run, out),
         RunFormat::Trace => {
             let mut bytes = Vec::new();
             bivouac::trace::encode::encode(run, &mut bytes);

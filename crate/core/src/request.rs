@@ -1,6 +1,7 @@
 //! The requests that the page can send to the core. `crate/wasm` answers them.
 
 use crate::check::Series;
+use crate::lottery::proof_of_work::BlockContent;
 use serde::Deserialize;
 
 /// A request from the page. In JavaScript it is an object with one property, such as
@@ -36,6 +37,12 @@ pub enum Request {
     /// In the last run of OM(m), the tree of values that the general `node` has received by `tick`,
     /// with the majority at each relay path.
     ReportTree { tick: f64, node: u32 },
+    /// The hashes and nonces of the blocks `ids` of the last run. Each request does a limited amount
+    /// of work, so it may have to be repeated.
+    BlockHashes { ids: Vec<u32> },
+    /// Hashes a block that the user has edited. Without a `nonce`, finds the smallest that meets the
+    /// target.
+    HashBlock { content: BlockContent, nonce: Option<u32> },
     /// What the program of `node` did in its last handler call up to `tick`. A null `node` means
     /// any node.
     ProgramCall { tick: f64, node: Option<u32> },

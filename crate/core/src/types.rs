@@ -31,7 +31,7 @@ type Roots = (
     (assignment::Assignment, assignment::AssignmentError, assignment::Grade),
     (crate::questions::QuestionAnswer, bivouac_interpreter::Problem),
     (bivouac_interpreter::TracebackEntry, protocol::theorem::Assumption),
-    preview::ParsedScenario,
+    (preview::ParsedScenario, lottery::proof_of_work::Hashing),
     Extensions,
 );
 

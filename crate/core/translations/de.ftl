@@ -71,6 +71,10 @@ core-missed =
     .no_timer = { $text } hat nichts geändert, weil der Knoten zu diesem Zeitpunkt keinen solchen
         Timer hat.
     .no_requests = { $text } hat nichts geändert, weil der Knoten keine Anfragen annimmt.
+    .no_miner = { $text } hat nichts geändert, weil der Knoten kein Miner ist.
+    .no_secret = { $text } hat nichts geändert, weil der Miner keine geheime Kette für eine
+        Doppelausgabe oder für Selfish Mining hatte.
+    .pool_crashed = { $text } hat nichts geändert, weil der Miner des Pools ausgefallen war.
     .running = { $text } hat nichts geändert, weil der Knoten nicht ausgefallen war.
     .no_value = { $text } hat nichts geändert, weil diese Nachricht keinen Wert enthält.
     .already = { $text } hat nichts geändert, weil es schon so war.

@@ -62,6 +62,10 @@ core-missed =
         be injected.
     .no_timer = { $text } changed nothing, because the node has no such timer at this moment.
     .no_requests = { $text } changed nothing, because the node takes no requests.
+    .no_miner = { $text } changed nothing, because the node is no miner.
+    .no_secret = { $text } changed nothing, because the miner had no secret chain of a double spend
+        or of selfish mining.
+    .pool_crashed = { $text } changed nothing, because the miner of the node’s pool had crashed.
     .running = { $text } changed nothing, because the node had not crashed.
     .no_value = { $text } changed nothing, because this message carries no value.
     .already = { $text } changed nothing, because it was so already.

@@ -123,7 +123,9 @@ impl Model {
             ScheduleEntry::At(_, Action::Timeout(..)) => self.asynchronous,
             ScheduleEntry::At(_, Action::Cut(..) | Action::Isolate(_)) => self.lossy && is_healed,
             ScheduleEntry::At(_, Action::Heal | Action::Request(..)) => true,
-            ScheduleEntry::At(_, Action::Corrupt(_) | Action::Restore(_)) => false,
+            ScheduleEntry::At(_, Action::Corrupt(_) | Action::Restore(_) | Action::Miner(..)) => {
+                false
+            }
             ScheduleEntry::On(id, fault) => match fault {
                 MessageFault::Crash(_) => may_crash(id.from),
                 MessageFault::Alter(..) => lies(id.from),

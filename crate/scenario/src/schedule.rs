@@ -8,7 +8,7 @@ use crate::python::{Arguments, Python};
 use crate::units::{time, time_text};
 use crate::{Alphabet, ParamReader, labels};
 use bivouac_sim::message_key::{HOPS_MAX, MessageKey, Path, StepKey};
-use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which};
+use bivouac_sim::schedule::{Action, MessageFault, MinerAction, ScheduleEntry, Selector, Which};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use std::fmt::Display;
 
@@ -19,7 +19,7 @@ const ENTRIES_MAX: usize = 20_000;
 pub const PAYLOAD_MAX: usize = 4_096;
 
 /// Each verb of the schedule, with example entries that error messages show.
-const FORMS: [(&str, &str); 14] = [
+const FORMS: [(&str, &str); 16] = [
     ("crash", "crash-2-at-5ms, crash-0-to-1-msg-1-reaching-2"),
     ("restart", "restart-2-at-9ms"),
     ("corrupt", "corrupt-2-at-5ms"),
@@ -29,6 +29,8 @@ const FORMS: [(&str, &str); 14] = [
     ("heal", "heal-at-90ms"),
     ("timeout", "timeout-2-at-5ms, timeout-2-at-5ms('election')"),
     ("request", "request-2-at-5ms('x')"),
+    ("win", "win-3-at-5s"),
+    ("publish", "publish-3-at-5s"),
     ("inject", "inject-3-to-1-round-2-says-a-at-5ms, inject-3-to-0-at-5ms(kind='vote')"),
     ("drop", "drop-0-to-1, drop-0-to-1-msg-3, drop-0-to-1-from-20ms-until-80ms"),
     ("delay", "delay-0-to-1-msg-3-by-5ms, delay-0-to-1-round-2-by-5ms"),
@@ -217,6 +219,8 @@ fn action(
             let two = words.after("from", id)?;
             Action::Cut(one.min(two), one.max(two))
         }
+        ("win", Some(node), 0, 0) => Action::Miner(node, MinerAction::Win),
+        ("publish", Some(node), 0, 0) => Action::Miner(node, MinerAction::Publish),
         ("heal", None, 0, 0) => Action::Heal,
         ("timeout", Some(node), ..=1, 0) => Action::Timeout(node, arguments.text.clone()),
         ("request", Some(node), ..=1, 0) => Action::Request(node, arguments.text.clone()),
@@ -297,6 +301,7 @@ impl Limits<'_> {
             Action::Crash(node)
             | Action::Restart(node)
             | Action::Timeout(node, _)
+            | Action::Miner(node, _)
             | Action::Request(node, _) => id_error(node, self.fallible),
             Action::Corrupt(node) | Action::Restore(node) => id_error(node, self.n),
             Action::Isolate(ref side) => {
@@ -340,6 +345,8 @@ pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
                 Action::Restore(node) => (format!("restore-{node}"), ""),
                 Action::Isolate(side) => (format!("isolate{}", list(side)), ""),
                 Action::Cut(one, two) => (format!("cut-{one}-from-{two}"), ""),
+                Action::Miner(node, MinerAction::Win) => (format!("win-{node}"), ""),
+                Action::Miner(node, MinerAction::Publish) => (format!("publish-{node}"), ""),
                 Action::Heal => ("heal".into(), ""),
                 Action::Timeout(node, name) => (format!("timeout-{node}"), &**name),
                 Action::Request(node, command) => (format!("request-{node}"), &**command),

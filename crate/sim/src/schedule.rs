@@ -106,6 +106,17 @@ pub enum Action {
     Timeout(NodeId, Payload),
     /// A client gives the node a command.
     Request(NodeId, Payload),
+    /// Makes a miner act now, whatever chance and its strategy say.
+    Miner(NodeId, MinerAction),
+}
+
+/// What the schedule can make a miner do.
+#[derive(Clone, Copy, Debug, PartialEq, Eq)]
+pub enum MinerAction {
+    /// The miner wins a block, in addition to those that it wins by chance.
+    Win,
+    /// The miner publishes its secret blocks.
+    Publish,
 }
 
 /// A fault that the schedule applies to a selected message.
@@ -127,7 +138,14 @@ pub enum MessageFault {
 impl Action {
     /// Whether the action can only be applied after the nodes have started.
     pub(crate) fn needs_running_node(&self) -> bool {
-        matches!(self, Self::Restart(_) | Self::Inject(..) | Self::Timeout(..) | Self::Request(..))
+        matches!(
+            self,
+            Self::Restart(_)
+                | Self::Inject(..)
+                | Self::Timeout(..)
+                | Self::Request(..)
+                | Self::Miner(..)
+        )
     }
 }
 

@@ -22,7 +22,7 @@ const TYPES: &str = r#"
 import type { Description, InputError, Preview, ProgramCall, Progress, QuestionAnswer,
   RunReport, ReportTree, Request, Series, CheckReport } from './types.js';
 
-import type { Assignment, AssignmentError, Grade, RunSet } from './types.js';
+import type { Assignment, AssignmentError, Grade, HashedBlock, Hashing, RunSet } from './types.js';
 
 export type { Request };
 
@@ -38,6 +38,8 @@ export interface Answers {
   assignment: { Ok: Assignment } | { Err: AssignmentError };
   grade: Grade;
   report_tree: ReportTree;
+  block_hashes: Hashing;
+  hash_block: HashedBlock;
   program_call: ProgramCall | null;
   cells: string[];
   sample: [seed: string, value: string][];

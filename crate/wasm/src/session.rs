@@ -8,6 +8,7 @@ use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::{self, Checker, Job, Series};
 use bivouac::generals;
+use bivouac::lottery::proof_of_work::BlockHashes;
 use bivouac::programs;
 use bivouac::questions::QuestionJob;
 use bivouac::trace::{Record, encode::encode};
@@ -35,6 +36,8 @@ const EVENTS_PER_RUN: u32 = 64;
 pub(crate) struct Session {
     /// The run in progress, or the last one. Requests such as `ReportTree` are about it.
     run: Option<Run>,
+    /// The hashes of that run's blocks, as far as the page has asked for them.
+    hashes: Option<BlockHashes>,
     work: Option<Work>,
     /// The most recent checker with its scenario text. It is cached because one check spans many
     /// requests.
@@ -60,7 +63,7 @@ pub(crate) enum SliceResult {
 
 impl Session {
     const fn new() -> Self {
-        Self { run: None, work: None, checker: None }
+        Self { run: None, hashes: None, work: None, checker: None }
     }
 
     /// Handles a request. Returns the answer of a short request at once. A long one replaces the
@@ -78,6 +81,9 @@ impl Session {
                 let tree = generals::report_tree(run.scenario(), run.trace(), tick as u64, node);
                 to_js(&tree.ok_or_else(no_general)?)
             }
+            Request::BlockHashes { ids } => to_js(&self.hashes()?.advance(&ids)),
+            Request::HashBlock { content, nonce: Some(nonce) } => to_js(&content.with_nonce(nonce)),
+            Request::HashBlock { content, nonce: None } => to_js(&content.mine()),
             Request::RandomSeed {} => {
                 let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;
                 to_js(&seed.to_string())
@@ -203,6 +209,13 @@ impl Session {
         }
         *self = Self::new();
         Err(Failure::new("E_MEMORY", "the run needs more memory than a page may take"))
+    }
+
+    fn hashes(&mut self) -> Result<&mut BlockHashes, Failure> {
+        // An unfinished run would leave a cache without its later blocks.
+        let run = self.run.as_ref().filter(|_| !matches!(self.work, Some(Work::Run)));
+        let run = run.ok_or_else(|| Failure::misuse("no run has finished"))?;
+        Ok(self.hashes.get_or_insert_with(|| BlockHashes::new(run.trace())))
     }
 
     fn run(&mut self) -> Result<&mut Run, Failure> {

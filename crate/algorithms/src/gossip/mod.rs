@@ -25,7 +25,7 @@ pub(crate) mod trace_tables;
 mod wallet;
 
 pub(crate) use message::{Content, GossipMessage};
-pub(crate) use node::{BlockProducer, GossipNode, SHIPMENT, WIN, nodes};
+pub(crate) use node::{BlockProducer, CHOSEN_WIN, GossipNode, PUBLICATION, SHIPMENT, WIN, nodes};
 pub(crate) use params::{
     BALANCE, Client, GossipConfig, PAY_EVERY, PAYMENTS, Service, adjust, configure, until,
 };

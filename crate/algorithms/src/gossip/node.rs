@@ -14,6 +14,8 @@ use bivouac_sim::message_key::SequenceKey;
 use bivouac_sim::network::latency::normal_ticks;
 use bivouac_sim::node::{Context, Node, NodeEvent, Timer};
 use bivouac_sim::rng::{Purpose, below};
+use bivouac_sim::schedule::MinerAction;
+use bivouac_sim::trace::Missed;
 use bivouac_sim::{NOTHING, NodeId, Round, Tick};
 use std::any::Any;
 use std::rc::Rc;
@@ -28,6 +30,9 @@ pub(crate) const WIN: Timer = 4;
 const ROUND: Timer = 5;
 /// Wakes a double spender when the merchant ships. No node sets this timer.
 pub(crate) const SHIPMENT: Timer = 6;
+/// Wake a miner for the schedule entries `win` and `publish`. No node sets these timers either.
+pub(crate) const CHOSEN_WIN: Timer = 7;
+pub(crate) const PUBLICATION: Timer = 8;
 
 /// The mining part of a node, which makes and stores blocks. The gossip node only transports them.
 pub(crate) trait BlockProducer: Any {
@@ -37,10 +42,12 @@ pub(crate) trait BlockProducer: Any {
     fn set_byzantine(&mut self, now: Tick, byzantine: bool);
     /// The height of the node's chain.
     fn height(&self) -> u32;
-    /// Called when the mining timer [`WIN`] of `node` expires.
-    fn wake(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
-    /// Called when `node` learns that the merchant has shipped; see [`SHIPMENT`].
-    fn notice_shipment(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
+    /// Called for the timers [`WIN`], [`SHIPMENT`], [`CHOSEN_WIN`] and [`PUBLICATION`] of `node`.
+    fn wake(&mut self, timer: Timer, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
+    /// See [`Node::mines_through`].
+    fn mines_through(&self) -> NodeId;
+    /// Whether the miner has a chain that it has not published.
+    fn has_secret_chain(&self) -> bool;
     /// Called when `node` receives a block or a request for blocks.
     fn receive(
         &mut self,
@@ -124,7 +131,7 @@ impl Node for GossipNode {
             PULL => "pull",
             PAY => "pay",
             ROUND => "round",
-            SHIPMENT => return None,
+            SHIPMENT | CHOSEN_WIN | PUBLICATION => return None,
             _ => "mine",
         };
         Some(name.into())
@@ -180,14 +187,26 @@ impl Node for GossipNode {
             PULL => self.pull(cx),
             PAY => self.pay(true, cx),
             ROUND => self.gossip_with_one(cx),
-            SHIPMENT => self.with_miner(|miner, node| miner.notice_shipment(node, cx)),
-            _ => self.with_miner(|miner, node| miner.wake(node, cx)),
+            _ => self.with_miner(|miner, node| miner.wake(timer, node, cx)),
         }
     }
 
     fn set_byzantine(&mut self, now: Tick, byzantine: bool) {
         if let Some(miner) = &mut self.miner {
             miner.set_byzantine(now, byzantine);
+        }
+    }
+
+    fn mines_through(&self) -> Option<NodeId> {
+        self.miner.as_ref().map(|miner| miner.mines_through())
+    }
+
+    fn timer_for(&self, action: MinerAction) -> Result<Timer, Missed> {
+        let miner = self.miner.as_ref().ok_or(Missed::NoMiner)?;
+        match action {
+            MinerAction::Win => Ok(CHOSEN_WIN),
+            MinerAction::Publish if miner.has_secret_chain() => Ok(PUBLICATION),
+            MinerAction::Publish => Err(Missed::NoSecret),
         }
     }
 

@@ -206,7 +206,7 @@ impl<'a> Miners<'a> {
         let mut races = Vec::new();
         if self
             .all()
-            .all(|miner| miner.attack.private_height() == 0 && miner.attack.double_spend.is_none())
+            .all(|miner| miner.attack.branch_height() == 0 && miner.attack.double_spend.is_none())
         {
             return races;
         }
@@ -218,7 +218,7 @@ impl<'a> Miners<'a> {
             };
             let public_power = self.effective_power(&group);
             let attackers = group.iter().filter_map(|&node| self.get(node)).filter(|miner| {
-                miner.attack.private_height() > 0
+                miner.attack.branch_height() > 0
                     || miner.attack.double_spend.as_deref().is_some_and(is_contested)
             });
             races.extend(attackers.map(|attacker| Race { attacker, public, public_power }));
@@ -261,7 +261,7 @@ impl Race<'_> {
             return self.attacker.attack.double_spend.is_some();
         }
         let needed =
-            (self.public.height() + 1).saturating_sub(self.attacker.attack.private_height());
+            (self.public.height() + 1).saturating_sub(self.attacker.attack.branch_height());
         let ratio = self.attacker.power() as f64 / self.public_power;
         self.attacker.has_payment_to_replace()
             && libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX

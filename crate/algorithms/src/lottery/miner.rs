@@ -13,9 +13,12 @@ use super::params::{LotteryConfig, Mining, PAYMENTS_PER_BLOCK_MAX, Policy};
 use super::records::Tip;
 use super::winners::Ticket;
 use crate::gossip::ledger::{self, Block, BlockId, GENESIS, Payment, number};
-use crate::gossip::{BlockProducer, Content, GossipMessage, GossipNode, Service, Store};
+use crate::gossip::{
+    BlockProducer, CHOSEN_WIN, Content, GossipMessage, GossipNode, PUBLICATION, SHIPMENT, Service,
+    Store,
+};
 use bivouac_protocol::Scenario;
-use bivouac_sim::node::{Context, NodeEvent};
+use bivouac_sim::node::{Context, NodeEvent, Timer};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NOTHING, NodeId, Round, Tick};
 use std::cell::RefCell;
@@ -50,24 +53,22 @@ impl BlockProducer for Miner {
         self.wait(cx);
     }
 
-    fn wake(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
-        if self.policy == Policy::Relay {
-            // This attacker has only been forwarding blocks while another one mined with its power.
-            // That other attacker may have become honest, so choose this miner's behaviour again.
-            self.choose_policy(cx.now, true);
-        } else if self.wins(cx) {
-            if !self.mine_in_secret(node.store(), cx) {
-                let block = self.mine(node.store(), cx);
-                pass_on(node, None, 1, block, node.gossip().ttl, cx);
-            }
-            self.release_secret_blocks(node, cx);
+    fn wake(&mut self, timer: Timer, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+        match timer {
+            SHIPMENT => self.release_secret_blocks(node, cx),
+            PUBLICATION => self.publish_now(node, cx),
+            CHOSEN_WIN => self.win_by_choice(node, cx),
+            _ => self.check_ticket(node, cx),
         }
-        self.wait(cx);
+        self.record_tip(cx.now);
     }
 
-    fn notice_shipment(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
-        self.release_secret_blocks(node, cx);
-        self.record_tip(cx.now);
+    fn mines_through(&self) -> NodeId {
+        self.lottery.pool.borrow().miner_for(self.me)
+    }
+
+    fn has_secret_chain(&self) -> bool {
+        self.attack.private_height() > 0
     }
 
     fn receive(
@@ -119,6 +120,39 @@ impl Miner {
         };
         miner.choose_policy(0, !scenario.is_honest(me));
         miner
+    }
+
+    /// Wins a block if the miner's ticket says so, and draws the next ticket.
+    fn check_ticket(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+        if self.policy == Policy::Relay {
+            // This attacker has only been forwarding blocks while another one mined with its power.
+            // That other attacker may have become honest, so choose this miner's behaviour again.
+            self.choose_policy(cx.now, true);
+        } else if self.wins(cx) {
+            self.win(node, cx);
+        }
+        self.wait(cx);
+    }
+
+    /// Wins a block on the newest head, because the schedule says so. The miner keeps the time of its
+    /// ticket, so that no random win moves.
+    fn win_by_choice(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+        if self.policy == Policy::Relay {
+            // The miner has taken over its pool in this very tick.
+            self.choose_policy(cx.now, true);
+        }
+        self.ticket.parent = self.chain.head();
+        self.win(node, cx);
+        self.ticket.parent = self.chain.head();
+    }
+
+    /// Makes a block, and sends it to the neighbours unless the miner's strategy keeps it secret.
+    fn win(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+        if !self.mine_in_secret(node.store(), cx) {
+            let block = self.mine(node.store(), cx);
+            pass_on(node, None, 1, block, node.gossip().ttl, cx);
+        }
+        self.release_secret_blocks(node, cx);
     }
 
     /// The block on which the miner's next block will build. With `draw=normal`, that block is

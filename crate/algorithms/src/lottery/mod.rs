@@ -7,7 +7,7 @@
 //! Byzantine miners are in `attacks/`.
 //!
 //! Miners never stop by themselves and know no limits, so a supervisor outside the nodes ends the
-//! run (`ending.rs`).
+//! run (`ending.rs`). `proof_of_work.rs` gives the blocks of a finished run real hashes.
 
 mod attacks;
 mod chain;
@@ -18,6 +18,7 @@ mod merchant;
 mod miner;
 mod notices;
 mod params;
+pub mod proof_of_work;
 mod properties;
 mod records;
 mod report;

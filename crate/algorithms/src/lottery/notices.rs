@@ -69,12 +69,12 @@ fn attack_obstacle(scenario: &Scenario) -> Option<&'static str> {
     (scenario.faulty.is_empty() && corruptions.all(|tick| tick >= mined)).then_some("late_fork")
 }
 
-/// Whether a schedule entry makes an attacker honest again or forges a message. If so,
-/// [`attack_obstacle`] cannot conclude that an attack is impossible.
+/// Whether a schedule entry makes an attacker honest again, directs a miner or forges a message. If
+/// so, [`attack_obstacle`] cannot conclude that an attack is impossible.
 fn may_bypass_obstacles(entry: &ScheduleEntry) -> bool {
     matches!(
         entry,
-        ScheduleEntry::At(_, Action::Restore(_) | Action::Inject(..))
+        ScheduleEntry::At(_, Action::Restore(_) | Action::Inject(..) | Action::Miner(..))
             | ScheduleEntry::On(_, MessageFault::Alter(..))
     )
 }

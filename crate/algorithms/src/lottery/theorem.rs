@@ -29,6 +29,8 @@ pub enum LotteryAssumption {
     /// Once a correct miner has a block, all correct miners learn of it within `block_time`. Lost
     /// messages, outages and partitions matter only if they prevent that.
     TimelyBlocks,
+    /// Chance chooses every winner, and not the schedule.
+    RandomWinners,
 }
 
 /// The conditions under which Nakamoto consensus is safe: honest miners have most of the mining
@@ -55,6 +57,7 @@ fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) ->
         ),
         (LotteryAssumption::RareForks, block_gap(scenario, lottery).holds),
         (LotteryAssumption::TimelyBlocks, longest_spread(trace, &correct) <= lottery.block_time),
+        (LotteryAssumption::RandomWinners, trace.events_of(&[EventKind::WIN]).next().is_none()),
     ];
     let broken = assumptions.into_iter().filter(|(_, holds)| !holds);
     broken.map(|(assumption, _)| Extension::new(assumption)).collect()

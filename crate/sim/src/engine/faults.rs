@@ -9,7 +9,9 @@ use crate::message_key::MessageKey;
 use crate::network::Route;
 use crate::node::Effect;
 use crate::omissions::Omissions;
-use crate::schedule::{self, Action, MessageFault, MessageId, ScheduleEntry, Selector, Which};
+use crate::schedule::{
+    self, Action, MessageFault, MessageId, MinerAction, ScheduleEntry, Selector, Which,
+};
 use crate::trace::{EventKind, Missed, NONE};
 use crate::{NOTHING, NodeId, Round, Tick, Value};
 use std::collections::{BTreeMap, BTreeSet};
@@ -388,6 +390,7 @@ impl Engine {
             Action::Inject(key, to, value, fields) => self.inject(key, to, value, &fields),
             Action::Timeout(node, name) => self.fire(node, &name),
             Action::Request(node, command) => self.request(node, &command),
+            Action::Miner(node, action) => self.direct_miner(node, action),
         };
         self.record_outcome(index, event);
         if event.is_err() {
@@ -555,6 +558,22 @@ impl Engine {
         let event = self.node_event(EventKind::FIRE_EARLY, node);
         self.trace.detail(event, &[], name);
         self.run_node(node, event, Input::Wake(timer));
+        Ok(event)
+    }
+
+    /// The event's peer is the miner that acts, which differs from `node` in a pool.
+    fn direct_miner(&mut self, node: NodeId, action: MinerAction) -> Result<u32, Missed> {
+        let (miner, timer) = self.nodes.miner_for(node, action)?;
+        require(!self.faults.crashed(node), Missed::Crashed)?;
+        require(!self.faults.crashed(miner), Missed::PoolCrashed)?;
+        // An offline miner can still find a block, but cannot send any.
+        require(action == MinerAction::Win || self.online(miner), Missed::Crashed)?;
+        let kind = match action {
+            MinerAction::Win => EventKind::WIN,
+            MinerAction::Publish => EventKind::PUBLISH,
+        };
+        let event = self.trace.fault_on_node(self.now, kind, node, miner);
+        self.run_node(miner, event, Input::Wake(timer));
         Ok(event)
     }
 

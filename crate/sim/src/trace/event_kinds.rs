@@ -85,6 +85,10 @@ impl EventKind {
         REQUEST = 44, "request";
         /// In lockstep, a message arrives after its round, and is ignored.
         LATE = 45, "late";
+        /// The schedule makes a miner win a block.
+        WIN = 47, "win";
+        /// The schedule makes a miner publish its secret blocks.
+        PUBLISH = 48, "publish";
     }
 }
 
@@ -105,6 +109,12 @@ pub enum Missed {
     NoTimer,
     /// The entry is a client request, but the node does not accept requests.
     NoRequests,
+    /// The entry needs a miner, but the node is none.
+    NoMiner,
+    /// The entry publishes a secret chain, but the miner has none.
+    NoSecret,
+    /// The entry names a member of a pool, but the member that mines for the pool has crashed.
+    PoolCrashed,
     /// The entry restarts a node that has not crashed.
     Running,
     /// The entry changes the value of a message that carries none.

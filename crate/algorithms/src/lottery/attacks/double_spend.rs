@@ -65,11 +65,11 @@ impl Miner {
     }
 
     /// Whether the secret chain has version B of a payment, or can still get one. It cannot if it
-    /// forks after the blocks with all payments.
+    /// forks after the blocks with all payments, or if its own versions are public and have won.
     pub(crate) fn has_payment_to_replace(&self) -> bool {
         let made = self.lottery.purchases.borrow().payments.len();
         made < self.lottery.config.gossip.client.count as usize
-            || !self.attack.with_payments.is_empty()
+            || self.attack.with_payments.iter().any(|block| !self.chain.is_on_main_chain(block))
             || !self.conflicting_payments().is_empty()
     }
 
@@ -114,6 +114,7 @@ impl Miner {
         self.policy = Policy::Publish;
         let blocks = std::mem::take(&mut self.attack.private);
         self.attack.with_payments.clear();
+        self.attack.published_early = 0;
         self.publish(node, &blocks, cx);
         self.attack.double_spend = Some(double_spend);
     }

@@ -19,11 +19,14 @@ use std::rc::Rc;
 pub(super) struct Attack {
     /// The blocks that the miner has not published yet, the oldest first.
     private: Vec<Rc<Block>>,
-    /// The few blocks of a double spender's `private` chain that contain payments. Searching the
+    /// The few blocks of a double spender's own branch that contain payments. Searching the
     /// whole chain after each block would take quadratic time.
     with_payments: Vec<Rc<Block>>,
     /// The public block on which the private chain of a double spend is built.
     base: BlockId,
+    /// The height of the branch that the schedule has made a double spender publish, and that it now
+    /// continues in secret; otherwise 0.
+    published_early: u32,
     /// The published block that contains the double spend, as long as it is in the miner's main
     /// chain.
     pub(super) double_spend: Option<Rc<Block>>,
@@ -43,6 +46,11 @@ impl Attack {
     /// The height of the last block that is not published yet; 0 if there is none.
     pub(super) fn private_height(&self) -> u32 {
         self.private.last().map_or(0, |block| block.height)
+    }
+
+    /// The height of the branch with which the miner races against the others; 0 if there is none.
+    pub(super) fn branch_height(&self) -> u32 {
+        self.private_height().max(self.published_early)
     }
 
     /// Whether the block `id` is secret, so that a request for it gets no answer.
@@ -113,6 +121,19 @@ impl Miner {
             }
             _ => {}
         }
+    }
+
+    /// Publishes all secret blocks, because the schedule says so. Afterwards the miner follows its
+    /// strategy again, from the last of these blocks.
+    pub(super) fn publish_now(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+        let attack = &mut self.attack;
+        if self.policy == Policy::Private {
+            attack.base = attack.tip();
+            attack.published_early = attack.private_height();
+        }
+        attack.public = attack.public.max(attack.private_height());
+        let blocks = std::mem::take(&mut attack.private);
+        self.publish(node, &blocks, cx);
     }
 
     /// Adds `blocks` to the miner's own chain, and sends them to all its neighbours.

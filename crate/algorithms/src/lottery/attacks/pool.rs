@@ -67,6 +67,11 @@ impl Pool {
         self.members.first().copied()
     }
 
+    /// The miner that gets the wins of `node`: that of its pool, or else `node` itself.
+    pub(crate) fn miner_for(&self, node: NodeId) -> NodeId {
+        self.miner().filter(|_| self.relays[node as usize]).unwrap_or(node)
+    }
+
     /// Whether another member of the pool mines in place of the faulty miner `node`.
     pub(crate) fn is_relay(&self, node: NodeId) -> bool {
         self.miner().is_some_and(|miner| miner != node)
