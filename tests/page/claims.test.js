@@ -130,6 +130,11 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     'neighbours&n=9&t=1&strategy=crash&update=sync&tie=own&inputs=a,a,a,b,b,b,b,b,b',
   ],
   ['a vote on many values', neighbours, 'neighbours&n=64&values=8&update=sync&rounds=3'],
+  [
+    'a field in which a node gets its first value late',
+    neighbours,
+    'neighbours&n=64&graph=grid&values=2&rounds=3&update=sync&own_vote=on&rule=strict&schedule=crash-0-to-7-msg-2,isolate-0-at-3ms,crash-9-at-0ms,restart-9-at-36ms&loss=0.15&seed=2114',
+  ],
   ['reports through many generals', generals, 'om&n=6&m=4&t=1&messengers=each'],
   ['offline generals', generals, 'om&n=6&faulty=4&strategy=equivocate&churn=0.3&seed=8', 55_000],
   ['late orders', generals, 'om&n=3&m=1&schedule=crash-0-at-0ms,restart-0-at-50ms', 55_000],

@@ -62,11 +62,12 @@ export function drawShares(pen, { run, trace, now }, box) {
   const bottom = box.y + TITLE_HEIGHT + height;
   const right = box.x + box.width;
   /**
-   * The upper edge of the band of a value.
+   * The upper edge of the band of a value. Each round has its own total, because a node that is
+   * crashed from the start has no value until it restarts.
    * @param {number[]} counts
    * @param {number} value
    */
-  const edge = (counts, value) => bottom - (height * sum(counts.slice(0, value + 1))) / total;
+  const edge = (counts, value) => bottom - (height * sum(counts.slice(0, value + 1))) / (sum(counts) || 1);
   const bands = [...valueNames(trace.header).entries()].reverse();
   for (const [value, name] of bands) {
     pen.move(box.x, bottom);
