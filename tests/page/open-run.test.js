@@ -87,9 +87,9 @@ const oldLinks = (name) =>
 
 // The links of version 2 are to OM(m), Ben-Or, gossip and programs. The others cover all algorithms.
 for (const [version, count] of [
-  [2, 100],
-  [3, 100],
-  [4, 98],
+  [2, 97],
+  [3, 96],
+  [4, 96],
 ]) {
   test(`${count} links of ${version}.0.0 open with their digests`, async () => {
     const links = oldLinks(`version-${version}/unchanged`);

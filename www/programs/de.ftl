@@ -11,6 +11,8 @@ logs = Die Logs der Knoten
     .key = Ein gefüllter Eintrag ist festgeschrieben.
 
 stage-card =
+    .about = über
+    .index = Index
     .holds = hält { $value }
     .decided = entschieden: { $value }
 stage-event =

@@ -13,6 +13,8 @@ logs = The logs of the nodes
 ## The cards
 
 stage-card =
+    .about = about
+    .index = index
     .holds = holds { $value }
     .decided = decided { $value }
 stage-event =

@@ -29,7 +29,7 @@ export function mayBeOld(text, { digest }) {
  * @param {RunReport} report
  */
 export function mayHaveChanged({ algorithm, n, values }, { limit }) {
-  if (algorithm === 'lottery' || values.requests === 'on') return true;
+  if (['lottery', 'consistency'].includes(algorithm) || values.requests === 'on') return true;
   if (algorithm !== 'majority' && algorithm !== 'neighbours') return false;
   return n > SIMULATED_MAX || values.tie === 'random' || Boolean(limit || values.schedule);
 }

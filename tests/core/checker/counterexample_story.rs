@@ -271,7 +271,7 @@ fn the_story_ends_with_the_handler_that_violates_the_property() {
         let ended = story.iter().filter(|step| step.code == "end_round").map(|step| step.node);
         assert!(ended.eq(0..=culprit), "{program}\n{story:#?}");
     }
-    let told = call(&["check", "consistency", "n=3"], "").out;
-    assert!(told.contains("Node 2 then has input='b', vector=None"), "{told}");
+    let told = call(&["check", "consistency", "n=3", "seed=2"], "").out;
+    assert!(told.contains("Node 2 then has input='a', vector=None"), "{told}");
     assert!(!told.contains("Node 2 ends round 2"), "{told}");
 }

@@ -136,10 +136,8 @@ fn the_programs_of_the_library_run_with_fifty_nodes() {
     for name in bivouac::describe().library.keys() {
         // EIG sends about n^(f + 2) messages.
         let t = if *name == "eig" { 0 } else { 3 };
-        // A vector of more inputs is too long for a value.
-        let n = if *name == "consistency" { 40 } else { 50 };
         assert_eq!(
-            printed(&format!("alg={name}&n={n}&t={t}&strategy=crash")),
+            printed(&format!("alg={name}&n=50&t={t}&strategy=crash")),
             Ok(Vec::new()),
             "{name}"
         );

@@ -334,12 +334,13 @@ fn one_of_two_generals_attacks_alone_if_the_last_message_is_lost_however_many_th
     }
 }
 
-/// Pease, Shostak and Lamport 1980. Node 3 says b to node 1 and a to the others, so a counts.
+/// Pease, Shostak and Lamport 1980. Node 3 says b to node 1 and a to the others, so a counts,
+/// and gives a the majority of the vector (a, b, a, a).
 #[test]
-fn interactive_consistency_gives_all_honest_nodes_one_vector_with_their_inputs() {
+fn interactive_consistency_gives_all_honest_nodes_one_plan() {
     let lies = "schedule=alter-3-to-0-round-1-phase-1-says-a,alter-3-to-1-round-1-phase-1-says-b,alter-3-to-2-round-1-phase-1-says-a,alter-3-to-0-round-2-phase-1-says-a,alter-3-to-1-round-2-phase-1-says-c";
-    let report = report(&format!("alg=consistency&n=4&faulty=3&values=3&inputs=a,b,c,c&{lies}"));
-    assert_eq!(report.decisions[..3], vec![Some("('a', 'b', 'c', 'a')".into()); 3]);
+    let report = report(&format!("alg=consistency&n=4&faulty=3&values=3&inputs=a,b,a,c&{lies}"));
+    assert_eq!(report.decisions[..3], vec![Some("a".into()); 3]);
 }
 
 /// Castro and Liskov: the primary of view 0 lies or is silent, so others have to take its place.

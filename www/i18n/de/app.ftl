@@ -64,8 +64,8 @@ notice-fallback = Die Seite verwendet { $value }.
 notice-other-digest =
     Dieser Lauf ist nicht derselbe wie der geteilte. Der Link hat den Digest { $expected }, dieser
     Lauf hat { $digest }.
-notice-changed-run = Version 3.0 hat Läufe dieser Art geändert. Ist der Link älter, kann dieser Lauf
-    vom geteilten abweichen.
+notice-changed-run = Version 3.0 oder eine spätere hat Läufe dieser Art geändert. Ist der Link älter,
+    kann dieser Lauf vom geteilten abweichen.
 notice-not-shared = Das ist nicht der Lauf, der geteilt wurde.
 notice-outdated-edit = Deine letzte Aktion wurde nicht ausgeführt, weil die Änderung davor entfernt
     hat, worauf sie sich bezog.

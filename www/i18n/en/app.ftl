@@ -70,8 +70,8 @@ notice-fallback = The page uses { $value }.
 notice-other-digest =
     This run is not the same as the shared one. The link has digest { $expected }, this run has
     { $digest }.
-notice-changed-run = Version 3.0 has changed runs of this kind. If the link is older, this run may
-    differ from the one that was shared.
+notice-changed-run = Version 3.0 or a later one has changed runs of this kind. If the link is older,
+    this run may differ from the one that was shared.
 notice-not-shared = This is not the run that was shared.
 notice-outdated-edit = Your last action was not applied, because the change before it removed what
     the action was about.

@@ -3,6 +3,8 @@
 // names that docs/programs.md lists, such as `role`, `term` and `log`.
 
 import { greatest, max, range, sort } from 'd3-array';
+import { textWidth } from '../../draw/pen.js';
+import { TEXT_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { withoutClients } from '../../trace/clients.js';
@@ -10,6 +12,7 @@ import { fieldsOf, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../trace/node-state.js';
 import { sentValue, valueName } from '../../trace/votes.js';
+import { namesIn, nodeName } from '../../ui/names.js';
 import { countValues } from '../../views/stage/dots/tally.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -19,6 +22,10 @@ import { countValues } from '../../views/stage/dots/tally.js';
 /** @typedef {ReturnType<typeof entryOf>} LogEntry */
 /** @typedef {ReturnType<typeof cardOf>} Card */
 /** @typedef {ReturnType<typeof tallyOf>} Tally */
+/**
+ * @typedef {{ name: string, i?: number, head: string }} Row a row of a card's grid: the list in the
+ *   field `name`, or row `i` of the table in that field
+ */
 /**
  * @typedef {string | boolean | null | undefined} Answer what one node has answered to another that
  *   collects votes: a value, yes or no, null for an answer without content, or undefined for no
@@ -46,6 +53,8 @@ export const TALLIES_MAX = 2;
  * The maximum length of a timer's name on a card. A longer one would overlap the field beside it.
  */
 const TIMER_MAX = 9;
+/** A list is drawn as a row of cells up to this many items, each of up to this many characters. */
+const SMALL_MAX = 9;
 /**
  * The letters of the values whose colours are borrowed for successive epochs (terms, views or
  * ballots).
@@ -75,7 +84,7 @@ const epochIn = (fields) =>
  * @param {Data | undefined} data
  * @returns {string | null} the data if it is the letter of a value
  */
-const letterIn = ({ header }, data) =>
+export const letterIn = ({ header }, data) =>
   typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
 
 /**
@@ -192,7 +201,6 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     history.get(name)?.every(({ json }) => answersIn(trace, JSON.parse(json))),
   );
   const others = free.filter((name) => !tallies.includes(name));
-  const first = stateAt(trace, 0, 0)?.fields ?? new Map();
   const starts = (history.get('role') ?? [])
     .slice(0, withoutClients(trace.header))
     .map(({ json }) => json);
@@ -207,11 +215,12 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     names: sort(others, (name) => !EPOCHS.includes(name)),
     epochName: others.find((name) => EPOCHS.includes(name)),
     /**
-     * How many of the fields in `names` a card reserves a line for. Lists that a node does not have
-     * at the start, such as a leader's bookkeeping, are not counted.
+     * The fields in `names` that a card reserves space for. Lists that no node has
+     * at the start, such as a leader's bookkeeping, are left out.
      */
-    needed: others.filter((name) => first.has(name) || history.get(name)?.[0].json[0] !== '[')
-      .length,
+    needed: others.filter(
+      (name) => history.get(name)?.[0].tick === 0 || history.get(name)?.[0].json[0] !== '[',
+    ),
     tallies,
     /**
      * How many tallies (fields that collect other nodes' answers, such as votes) each card reserves
@@ -237,6 +246,49 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   };
 });
 
+/** @type {(data: Data) => boolean} */
+const isRow = (data) =>
+  Array.isArray(data) && [data, ...data.map(shortText)].every(({ length }) => length <= SMALL_MAX);
+
+/** @type {(items: Data[]) => number} the width in px of a column that can show each of the items */
+export const columnWidth = (items) =>
+  6 + (max(items, (item) => textWidth(shortText(item), TEXT_MIN, 700)) ?? 0);
+
+/**
+ * Arranges the fields that are tables (lists of lists) or lists throughout a run in one grid, with
+ * the tables first. Positions are labelled as nodes if there is always one for each node, and
+ * otherwise by their index.
+ */
+export const gridOf = memoizeWeak((/** @type {Trace} */ trace) => {
+  /** @type {(all: Data[][]) => boolean} */
+  const isByNode = (all) => all.every(({ length }) => length === trace.header.n);
+  /** @type {(all: Data[][]) => string[]} */
+  const headsOf = (all) =>
+    range(max(all, ({ length }) => length) ?? 0).map((i) =>
+      nodeName(isByNode(all) ? namesIn(trace.header) : [], i),
+    );
+  /** @type {Row[]} */
+  const rows = [];
+  const lists = formatOf(trace).needed.flatMap((name) => {
+    const all = (fieldHistory(trace).get(name) ?? []).map(({ json }) => JSON.parse(json));
+    if (all.flat().every(isRow)) {
+      rows.unshift(...headsOf(all).map((head, i) => ({ name, i, head: `${name} ${head}` })));
+      return all.flat();
+    }
+    if (!all.every(isRow)) return [];
+    rows.push({ name, head: name });
+    return all;
+  });
+  const heads = headsOf(lists);
+  return {
+    rows,
+    heads,
+    isByNode: isByNode(lists),
+    headWidth: columnWidth(['about', ...rows.map(({ head }) => head)]),
+    cellWidth: columnWidth([...heads, ...lists.flat()]),
+  };
+});
+
 /**
  * Returns what a node's card shows at the tick `now`: its role, fields, collected votes, value, log
  * and next timer.
@@ -252,6 +304,7 @@ export function cardOf({ trace, index, now }, id) {
   const epoch = epochIn([...fields]);
   const [timer] = timers;
   return {
+    fields,
     role,
     isLeader: LEADERS.includes(role.toLowerCase()),
     epoch,

@@ -6,20 +6,23 @@ import { angleBetween, onCircle, pointAround, pointBetween } from '../../draw/po
 import { boxAround, centerOf, overlap } from '../../draw/text-layout.js';
 import { normalize } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
-import { formatOf, TALLIES_MAX } from './content.js';
+import { formatOf, gridOf, TALLIES_MAX } from './content.js';
 
 /** @import { Box, Point, Size } from '../../draw/pen.js' */
 /** @import { Route } from '../../views/stage/route.js' */
 /** @import { Frame, Scene } from '../../views/stage/scene.js' */
+/** @import { Row } from './content.js' */
 
 /** @typedef {ReturnType<typeof layOut>} CardLayout */
 /** @typedef {Frame<CardLayout>} CardFrame */
 
 /**
  * The dimensions of a card, in px. `beside` is the number of lines next to the disc that has the
- * node's name and timer. `gap` is the minimum space between two cards.
+ * node's name and timer. `gap` is the minimum space between two cards. `rows` are the rows
+ * of lists and tables that the card shows as a grid.
  */
 const LARGE = {
+  rows: /** @type {Row[]} */ ([]),
   width: 200,
   padding: 9,
   line: 19,
@@ -29,6 +32,7 @@ const LARGE = {
   gap: { x: 70, y: 36 },
 };
 const MEDIUM = {
+  ...LARGE,
   width: 168,
   padding: 5,
   line: 17,
@@ -49,6 +53,8 @@ export const TALLY = { full: 38, short: 17 };
  * of cards that show their state.
  */
 export const CARDS_MAX = 9;
+/** The width in px to which the cells of a grid shrink on a small stage. */
+const NARROW_CELL = 24;
 const LINES = { least: 2, most: 5 };
 /**
  * The height in px to keep free above and below a node's card, for small labels such as "restart"
@@ -115,7 +121,7 @@ function stretch(points, area, card) {
  * @returns {Point[] | undefined}
  */
 function arrange(n, area, card, gap) {
-  if (card.height > area.height) return undefined;
+  if (card.height > area.height || card.width > area.width) return undefined;
   const areApart = (/** @type {Point[]} */ all, /** @type {number} */ gaps) =>
     all.every((a, i) =>
       all
@@ -127,7 +133,8 @@ function arrange(n, area, card, gap) {
         ),
     );
   // Four tall cards go in columns, because on an ellipse they would leave no space for labels.
-  const first = n === 4 && card.height > 0.8 * card.width ? inColumns : onCircle;
+  const first =
+    n === 4 && card.height > 0.8 * Math.min(card.width, LARGE.width) ? inColumns : onCircle;
   return [first, inColumns, inRows, onCircle]
     .map((shape) => stretch(shape(n), area, card))
     .find((all, i) => areApart(all, i === 0 ? 1.3 : 1));
@@ -188,7 +195,7 @@ function contentsOf(trace) {
   const beside = trace.header.program?.wake
     ? LARGE.beside
     : Math.min(LARGE.beside, names.length + role);
-  const lines = Math.max(LINES.least, Math.min(Math.max(needed + role, beside), LINES.most));
+  const lines = Math.max(LINES.least, Math.min(Math.max(needed.length + role, beside), LINES.most));
   const own = { lines, slots };
   if (!hasQuorum) return { own, room: own };
   const room = hasLog
@@ -220,6 +227,26 @@ function formsOf(most) {
 }
 
 /**
+ * The card formats with a grid: first with lists and tables, and then with lists only.
+ * @param {Scene['trace']} trace
+ */
+function gridFormsOf(trace) {
+  const { rows: all, heads, headWidth, cellWidth } = gridOf(trace);
+  const { needed, hasRole } = formatOf(trace);
+  const others = needed.length + Number(hasRole) - all.filter(({ i }) => !i).length;
+  const lines = Math.max(others, trace.header.program?.wake ? LARGE.beside : LINES.least);
+  return [all, all.filter(({ i }) => i === undefined)]
+    .filter((rows) => rows.length > 0)
+    .flatMap((rows) =>
+      [{ ...LARGE, gap: SMALL.gap }, MEDIUM, TINY].map((form) => {
+        const cells = heads.length * (form === TINY ? NARROW_CELL : cellWidth);
+        const width = Math.max(form.width, 2 * form.padding + headWidth + cells);
+        return { ...form, width, rows, lines, tally: TALLY.full };
+      }),
+    );
+}
+
+/**
  * Chooses the most detailed format in which all node cards fit the area, and positions the cards.
  * In a small area the cards show less, rather than using smaller text.
  * @param {Scene['trace']} trace
@@ -228,15 +255,16 @@ function formsOf(most) {
 function fit(trace, area) {
   const { n } = trace.header;
   const { own, room } = contentsOf(trace);
-  const forms = formsOf(room.lines);
+  const forms = [...gridFormsOf(trace), ...formsOf(room.lines)];
   /**
    * @param {(typeof forms)[number]} form
    * @param {typeof own} content
    */
-  function sizeOf({ width, padding, line, lines, disc, tally, foot }, content) {
+  function sizeOf({ width, padding, line, lines, disc, tally, foot, rows }, content) {
     const head = Math.max(2 * disc + 4, line * Math.min(lines, content.lines) + 2);
     const below = content.slots * tally + (formatOf(trace).hasFoot ? foot : 6);
-    return { width, height: 2 * padding + head + below };
+    const grid = rows.length && (rows.length + 1) * line;
+    return { width, height: 2 * padding + head + grid + below };
   }
   const arrangements = forms.map((form) => arrange(n, area, sizeOf(form, room), form.gap));
   const form = forms[arrangements.findIndex(Boolean)] ?? forms[forms.length - 1];

@@ -9,18 +9,19 @@ import { boxAround, centerOf, fitted, TEXT_MIN } from '../../draw/text-layout.js
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { commandText, commandsOf, isClient } from '../../trace/clients.js';
-import { clipped } from '../../trace/fields.js';
+import { clipped, dataText, shortText } from '../../trace/fields.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
-import { literalOf } from '../../trace/votes.js';
+import { literalOf, valueName } from '../../trace/votes.js';
 import { nodeName } from '../../ui/names.js';
 import { drawCheck } from '../../views/stage/dots/nodes.js';
 import { faultOf, highlightOf, isCrashed } from '../../views/stage/scene.js';
-import { cardOf, entryText, formatOf, hueOf } from './content.js';
+import { cardOf, columnWidth, entryText, formatOf, gridOf, hueOf, letterIn } from './content.js';
 import { TAG, TALLY } from './layout.js';
 import { fateOf, isReplicatedLog } from './logs.js';
 import { drawTally } from './tallies.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
+/** @import { Data } from '../../trace/fields.js' */
 /** @import { Card, LogEntry } from './content.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 /** @import { CardFrame, CardLayout } from './layout.js' */
@@ -106,8 +107,8 @@ function drawCard(pen, frame, id) {
 }
 
 /**
- * Draws the lower part of a node's card: the answers that the node has collected, such as votes,
- * and below them its log or its value.
+ * Draws the lower part of a node's card: its lists and tables, the answers that the node has
+ * collected, such as votes, and below them its log or its value.
  * @param {Pen} pen
  * @param {CardFrame} frame
  * @param {Card} card
@@ -118,6 +119,7 @@ function drawLowerPart(pen, frame, card) {
   const { height } = frame.layout.card;
   const width = frame.layout.card.width - 2 * padding;
   const bottom = height - padding - (hasFoot ? foot : 6);
+  drawGrid(pen, frame, card, bottom - slots * tally - 3);
   card.tallies.slice(0, tally && slots).forEach((one, i) => {
     const data = { tally: one.name, count: one.count };
     pen.group({ x: padding, y: bottom - (slots - i) * tally, data }, () =>
@@ -132,6 +134,44 @@ function drawLowerPart(pen, frame, card) {
     if (!hasLog) drawValue(pen, card, size);
     else if (isInside) drawLog(pen, frame, card, size);
   });
+}
+
+/**
+ * Draws a card's tables and lists below common column heads. The cells of a list are filled, which
+ * sets it off from a table above it.
+ * @param {Pen} pen
+ * @param {CardFrame} frame
+ * @param {Card} card
+ * @param {number} bottom the baseline of the last row
+ */
+function drawGrid(pen, { trace, layout }, { fields }, bottom) {
+  const { rows, line, width, padding } = layout.form;
+  if (rows.length === 0) return;
+  const { heads, isByNode, headWidth } = gridOf(trace);
+  const pitch = (width - 2 * padding - headWidth) / heads.length;
+  const xOf = (/** @type {number} */ column) => padding + headWidth + (column + 0.5) * pitch;
+  const shortened = (/** @type {string} */ text) =>
+    columnWidth([text]) <= pitch + 4 ? text : text === 'unknown' ? '?' : clipped(text, 2);
+  let y = bottom - rows.length * line;
+  pen.rect(padding, y - 14, width - 2 * padding, 1.5).paint('ground');
+  pen.text(t(isByNode ? 'stage-card.about' : 'stage-card.index'), padding, y, 'note');
+  heads.forEach((head, j) => pen.text(shortened(head), xOf(j), y, 'axis-text'));
+  for (const { name, i, head } of rows) {
+    y += line;
+    pen.text(head, padding, y, 'note');
+    /** @type {Data[] | undefined} */
+    const items = i === undefined ? fields.get(name) : fields.get(name)?.[i];
+    items?.forEach((item, j) => {
+      const value = letterIn(trace, item);
+      const text = value?.toUpperCase() ?? shortText(item ?? '');
+      const code = trace.header.values.indexOf(dataText(item));
+      const hue = value ?? valueName(trace.header, code) ?? 'u';
+      const isFilled = i === undefined && text;
+      const box = boxAround({ x: xOf(j), y: y - 4 }, pitch / 2 - 1, line / 2 - 1);
+      roundedRect(pen, box, 4).paint(isFilled ? `plate.${hue}` : 'ground');
+      pen.text(shortened(text), xOf(j), y, isFilled ? 'cell-text' : `value-text.${hue}`);
+    });
+  }
 }
 
 /**
@@ -224,7 +264,9 @@ function drawRoleOf(pen, form, { role, isLeader, standsOut, hue }) {
  */
 function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
   const first = Number(formatOf(trace).hasRole);
-  lines.slice(0, form.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
+  const inGrid = form.rows.length > 0 ? gridOf(trace).rows : [];
+  const others = lines.filter(({ name }) => !inGrid.some((row) => row.name === name));
+  others.slice(0, form.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
     if (text === '') return;
     const left = i + first < form.beside ? indentOf(form) : form.padding;
     const right = form.width - form.padding;

@@ -34,6 +34,8 @@ import { tallyText } from './tallies.js';
 
 /** Screen readers get at most this many of a log's latest entries. */
 const SPOKEN_MAX = 6;
+/** They get this many characters of a field, which is enough for a small table. */
+const SPOKEN_FIELD_MAX = 250;
 
 /** @type {Renderer<CardLayout>} */
 export const cards = {
@@ -133,7 +135,7 @@ export function describeCard(scene, id) {
   const { role, lines, tallies, log, committed } = cardOf(scene, id);
   return [
     role,
-    ...lines.map(({ name, text }) => text && `${name} ${clipped(text, 40)}`),
+    ...lines.map(({ name, text }) => text && `${name} ${clipped(text, SPOKEN_FIELD_MAX)}`),
     ...tallies.map((tally) => `${tally.name} ${tallyText(tally)}`),
     formatOf(trace).hasLog &&
       t('stage-log', {

@@ -1,37 +1,55 @@
 # bivouac: n=4 f=1 faults=byzantine timing=sync problem=custom
 # Interactive consistency: Pease, Shostak, Lamport, "Reaching Agreement in the Presence of Faults",
-# 1980, section 2. All correct nodes decide the same vector, which has the input of each of them.
-# This tolerates one Byzantine node among four or more.
+# 1980, section 2. All correct nodes get the same vector, which has the input of each of them, and
+# so decide the same plan. This tolerates one Byzantine node among four or more.
+
+def majority(votes):
+    for value in set(votes) - {None}:
+        if votes.count(value) > len(votes) / 2:
+            return value
+    return 'unknown'
 
 def start(me):
-    # me.said[j][k] is what node k says that the input of node j is. Silence is the first value.
-    me.said = [[me.values[0]] * me.n for _ in range(me.n)]
-    me.vector = None
+    # me.reports[i][j] is what node i says that node j told it. None is silence.
+    me.reports = [[None] * me.n for _ in range(me.n)]
+    me.vector = me.plan = None
+    # Round 1: each node tells the others its input.
     me.broadcast(me.input, about=me.id)
 
 def receive(me, message):
-    # In round 1 a node speaks of itself, and in round 2 of the others.
-    is_expected = (message.about == message.sender) == (me.round == 1)
-    if is_expected and message.about in range(me.n) and message.value in me.values:
-        me.said[message.about][message.sender] = message.value
+    if message.value not in me.values or message.about not in range(me.n):
+        return
+    if me.round == 1 and message.about == message.sender:
+        me.reports[me.id][message.about] = message.value
+    elif me.round == 2 and message.about not in (message.sender, me.id):
+        me.reports[message.sender][message.about] = message.value
 
 def end_round(me, round):
     others = [node for node in range(me.n) if node != me.id]
     if round == 1:
-        for about in others:
-            for to in others:
-                if to != about:
-                    me.send(to, me.said[about][about], about=about)
+        # Round 2: each node passes on the vector that it has heard, entry by entry.
+        for to in others:
+            for about, heard in enumerate(me.reports[me.id]):
+                if about not in (me.id, to) and heard is not None:
+                    me.send(to, heard, about=about)
     elif round == 2:
-        vector = [me.input] * me.n
-        for about in others:
-            reports = [me.said[about][node] for node in others]
-            vector[about] = max(me.values, key=reports.count)
-        me.vector = tuple(vector)
-        me.decide(me.vector)
+        # A node knows its own input. Each other entry is the majority of a column of reports.
+        me.vector = [me.input] * me.n
+        for j in others:
+            me.vector[j] = majority([me.reports[i][j] for i in range(me.n) if i != j])
+        me.plan = majority(me.vector)
+        me.decide(me.plan)
+
+def show(me):
+    state = {'input': me.input, 'vector': me.vector or [None] * me.n}
+    if me.vector:
+        state['plan'] = me.plan
+    if me.n <= 9:  # More nodes have no cards, and recording their tables would be slow.
+        state['from'] = me.reports
+    return state
 
 def invariant_same_vector(nodes):
-    return len({node.vector for node in nodes if node.vector}) <= 1
+    return len({tuple(node.vector) for node in nodes if node.vector}) <= 1
 
 def invariant_true_inputs(nodes):
     vectors = [node.vector for node in nodes if node.vector]
