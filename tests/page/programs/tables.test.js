@@ -134,7 +134,9 @@ test('generals favour attack or retreat, one lies, and all loyal ones plan to at
 test('no texts of the examples overlap, on a laptop and on a phone', () => {
   for (const key of ['vectors', 'holds'])
     for (const size of [{ width: 874, height: 532 }, PHONE]) {
-      const picture = stagePicture(storeAt(`${example(key)}&at=9s`), size);
+      const store = storeAt(example(key));
+      const state = () => ({ ...store.state(), now: store.state().ticks, playing: false });
+      const picture = stagePicture({ ...store, state }, size);
       assert.deepEqual(troublesOf(picture, AT_REST), []);
     }
 });
