@@ -50,6 +50,7 @@ const ANSWERS = {
   'a decision in space-time': ({ style }, figure) =>
     figure === 'spacetime' && /^decided/.test(style),
   'the votes of a general': ({ style }) => /^(graph-count|brick)/.test(style),
+  'the table of votes': ({ style, data }) => 'table' in data && /^(order|letter)-/.test(style),
   'the votes in a tree': ({ text = '' }) => /^\d+ : \d+$/.test(text),
   'an army': ({ text = '' }) => /^(attacks|retreats)$/.test(text),
   'the flag of a lieutenant': ({ style, data }) => /^flag\.[ar]/.test(style) && data.node > 0,

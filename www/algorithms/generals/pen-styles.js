@@ -42,6 +42,7 @@ addStyles({
   'letter-r': { fill: 'surface', weight: 700, anchor: 'middle' },
   'letter-lost': { fill: 'violated', size: 14, weight: 700, anchor: 'middle' },
   'lie-corner': { fill: 'violated', stroke: 'surface' },
+  'own-vote': { stroke: 'ink', width: 1.5 },
   'graph-name': { fill: 'ink', weight: 600, anchor: 'middle' },
   'graph-traitor': { fill: 'violated', weight: 700, anchor: 'middle' },
   'graph-count': { fill: 'ink', anchor: 'middle' },

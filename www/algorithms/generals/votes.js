@@ -28,10 +28,11 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
      * value.
      * @param {number} tick
      * @param {number} node
-     * @returns {{ from: number, value: number, isMissing: boolean }[]} by sender
+     * @returns {{ tick: number, from: number, value: number, isMissing: boolean }[]} by sender
      */
     list: (tick, node) =>
       Array.from(itemsUpTo(rows, node, votes.tick, tick), (row) => ({
+        tick: votes.tick[row],
         from: votes.from[row],
         value: votes.value[row],
         isMissing: votes.missing[row] === 1,

@@ -1,13 +1,11 @@
 // Draws the execution graph of OM(m), a diagram of who sent what to whom in each round, up to the
 // current tick. Also finds the messages under the pointer.
 
-import { sum } from 'd3-array';
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
-import { drawCross, mask, rect, roundedRect } from '../../../draw/figures.js';
+import { rect, roundedRect } from '../../../draw/figures.js';
 import { ORIGIN, pointAround } from '../../../draw/points.js';
 import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
-import { valueStyle } from '../../../draw/values.js';
-import { formatNumber, t, tFor } from '../../../i18n/index.js';
+import { t, tFor } from '../../../i18n/index.js';
 import { lateArrivals } from '../../../trace/messages.js';
 import {
   drawLegend,
@@ -18,9 +16,10 @@ import {
 } from '../../../views/stage/legend.js';
 import { highlightOf } from '../../../views/stage/scene.js';
 import { trailStyle } from '../stage/arrows.js';
-import { votesOf } from '../votes.js';
-import { COLUMN, hasVotes, LINE, MARGIN, NAMES, NODE_RADIUS, subtitleOf } from './layout.js';
+import { hasVotes, LINE, MARGIN, NAMES, NODE_RADIUS, subtitleOf } from './layout.js';
+import { drawColumnName, drawFault, faultIn, letterOf, nameStyle, ORDERS } from './marks.js';
 import { chosenBundle, endedIn, graphOf, outcomeOf, shortName, summaryOf } from './rounds.js';
+import { drawTable } from './table.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
@@ -29,7 +28,6 @@ import { chosenBundle, endedIn, graphOf, outcomeOf, shortName, summaryOf } from 
 
 /** @typedef {Scene & { layout: GraphLayout }} Graph */
 
-const ORDERS = ['a', 'r'];
 /** The radius of the disc for a message on an arrow. */
 const DISC = 9;
 /**
@@ -40,21 +38,18 @@ const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
 /** How close the pointer must be to an arrow to hit it, in px. */
 const REACH = 16;
 
-/** @param {string} outcome */
-const letterOf = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
-
 /**
  * Draws the execution graph of a run of the generals: a panel with the messages of each round, a
- * table of what each general received and decided, and the legend.
+ * table of what each general counted and decided, and the legend.
  * @param {Pen} pen
  * @param {Graph} graph
  */
 export function drawGraph(pen, graph) {
   const { panels, size, head, isMatrix } = graph.layout;
-  for (const { x, y, round, hasNames } of panels) {
-    pen.group({ x, y, data: round ? { round: round.number } : {} }, () => {
+  for (const { x, y, width, round, hasNames } of panels) {
+    pen.group({ x, y, data: round ? { round: round.number } : { table: 1 } }, () => {
       if (hasNames) drawRowNames(pen, graph, round);
-      if (!round) return drawTable(pen, graph);
+      if (!round) return drawTable(pen, graph, width);
       pen.text(t('graph-round', { number: round.number }), 0, TEXT_MIN - head, 'heading');
       pen.text(subtitleOf(graph.run, round), 0, TEXT_MIN + LINE - head, 'note');
       (isMatrix ? drawMatrix : drawRing)(pen, graph, round);
@@ -65,36 +60,6 @@ export function drawGraph(pen, graph) {
     drawLegend(pen, legendOf(graph), legend),
   );
 }
-
-/**
- * Whether a general is crashed or a traitor.
- * @param {Graph} graph
- * @param {number} id a general
- * @param {Round | null} round the round at whose end the general is examined, or null for the
- *   current tick
- */
-function faultIn({ index: { faults }, now }, id, round) {
-  const tick = Math.min(now, round?.end ?? now);
-  return faults.crashed(tick, id) ? 'crashed' : faults.byzantine(tick, id) ? 'traitor' : null;
-}
-
-/**
- * @param {Pen} pen
- * @param {ReturnType<typeof faultIn>} fault
- * @param {Point} at
- */
-function drawFault(pen, fault, at) {
-  if (fault === 'traitor') pen.group({ ...at, scale: 0.7 }, mask);
-  if (fault === 'crashed') pen.group(at, () => drawCross(pen, 5, 'decision'));
-}
-
-/**
- * @param {Graph} graph
- * @param {number} id
- * @param {Round | null} round
- */
-const nameStyle = (graph, id, round) =>
-  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'graph-name';
 
 /**
  * Draws a general's symbol or name, in a group that selects the general when clicked.
@@ -212,8 +177,7 @@ function corner(pen, { x, y, width }, side = Math.max(7, 0.42 * width)) {
 function drawMatrix(pen, graph, round) {
   const { side, isStaggered } = graph.layout;
   round.senders.forEach((id, column) => {
-    const at = { x: side * (column + 0.5), y: isStaggered && column % 2 === 1 ? -LINE - 2 : -4 };
-    pen.text(shortName(graph, id), at.x, at.y, nameStyle(graph, id, round));
+    const at = drawColumnName(pen, graph, { id, column }, round);
     // A general sends nothing to itself, so its square on the matrix's diagonal is free for the
     // symbol that marks it as crashed or a traitor.
     const row = graphOf(graph.run).receivers.indexOf(id);
@@ -266,65 +230,6 @@ function drawRowNames(pen, graph, round) {
   });
 }
 
-/**
- * Draws the table of what each general has heard, its votes, and its decision.
- * @param {Pen} pen
- * @param {Graph} graph
- */
-function drawTable(pen, graph) {
-  const { run, trace, index, now, layout } = graph;
-  const { values } = trace.header;
-  const { receivers } = graphOf(run);
-  // The baseline of a row. The totals are placed directly below the last row.
-  const baseline = (/** @type {number} */ row) =>
-    row < receivers.length ? layout.row * (row + 0.5) + 4 : layout.row * row + LINE;
-  const small = { size: TEXT_MIN };
-  /**
-   * @param {'heard' | 'votes'} name
-   * @param {number} left
-   * @param {(number[] | null)[]} rows for each general, how often it has each order, indexed by the
-   *   order's position in `header.values`
-   */
-  function drawCounts(name, left, rows) {
-    pen.text(t(`graph-column.${name}`), left + COLUMN[name], -LINE - 4, 'graph-name');
-    ORDERS.forEach((order, i) => {
-      const x = left + COLUMN[name] * (i + 0.5);
-      pen.text(letterOf(order), x, -4, `tag-text.${order}`, small);
-      rows.forEach((counts, row) => {
-        if (counts && graph.hasAnswers)
-          pen.text(
-            formatNumber(counts[values.indexOf(order)] ?? 0),
-            x,
-            baseline(row),
-            'graph-count',
-          );
-      });
-    });
-    return left + 2 * COLUMN[name];
-  }
-  const heard = receivers.map((id) => index.heard(now, id));
-  const total = values.map((_, value) => sum(heard, (counts) => counts[value]));
-  let left = drawCounts('heard', 0, [...heard, total]);
-  pen
-    .move(0, layout.row * receivers.length)
-    .line(left, layout.row * receivers.length)
-    .paint('route');
-  if (hasVotes(run)) {
-    const votes = receivers.map((id) =>
-      faultIn(graph, id, null) ? null : votesOf(trace).tally(now, id),
-    );
-    left = drawCounts('votes', left, votes);
-  }
-  const x = left + COLUMN.decision / 2;
-  pen.text(t('graph-column.decision'), x, -LINE - 4, 'graph-name');
-  receivers.forEach((id, row) => {
-    const fault = faultIn(graph, id, null);
-    const order = !fault && values[index.decision(now, id) ?? -1];
-    if (order) pen.text(t(`value-${order}.inline`), x, baseline(row), `tag-text.${order}`, small);
-    else drawFault(pen, fault, { x, y: baseline(row) - 4 });
-  });
-}
-
 /** @param {Graph} graph */
 function legendOf({ run, trace: { header, messages }, index, layout }) {
   const { length: count } = graphOf(run).generals;
@@ -353,6 +258,7 @@ function legendOf({ run, trace: { header, messages }, index, layout }) {
     header.faulty.some(index.faults.everFaulty) &&
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
     index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),
+    hasVotes(run) && symbol(t('graph-column.own'), (pen) => rect(pen, square).paint('own-vote')),
     { text: t('graph-commander.legend'), optional: true },
     hasVotes(run) && { text: t('graph-column.legend'), optional: true },
   ].flatMap((one) => one || []);

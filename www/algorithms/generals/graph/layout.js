@@ -1,5 +1,5 @@
 // Lays out the execution graph, the diagram of who sent what to whom: a panel for each round, then
-// a table of what the generals heard. Panels wrap like words in a paragraph, and are as large as
+// a table of what the generals counted. Panels wrap like words in a paragraph, and are as large as
 // the space allows.
 
 import { textWidth } from '../../../draw/pen.js';
@@ -31,7 +31,7 @@ export const LINE = 15;
 /** The width of the row names, in px. */
 export const NAMES = 40;
 /** The widths of the columns of the table, in px. */
-export const COLUMN = { heard: 44, votes: 28, decision: 78 };
+export const COLUMN = { heard: 44, decision: 78 };
 const GAP = 10;
 /**
  * How far an arrow is offset sideways, in px, to leave room for the arrow in the opposite
@@ -55,7 +55,7 @@ const GRAPH_SIDE_MAX = 380;
  */
 const FLATTENING = 0.6;
 /** The height of a table row in px, when rounds are drawn as rings. */
-const TABLE_ROW = 24;
+const TABLE_ROW = 28;
 
 /**
  * Whether the generals decide by recursive majority votes, rather than by counting their messages
@@ -95,7 +95,7 @@ function wrapPanels(run, width, side) {
    */
   const isStaggered = isMatrix && side < SQUARE.usual;
   const head = LINE * (2 + Number(isMatrix) + Number(isStaggered)) + 6;
-  const tableWidth = 2 * COLUMN.heard + (hasVotes(run) ? 2 * COLUMN.votes : 0) + COLUMN.decision;
+  const tableWidth = (hasVotes(run) ? row * receivers.length : 2 * COLUMN.heard) + COLUMN.decision;
   /** @param {Round | null} round */
   function sizeOf(round) {
     if (!round) return { width: tableWidth, height: row * receivers.length + LINE + 4 };

@@ -1,4 +1,4 @@
-// The execution graph: a panel for each round, and the table of what each general has heard.
+// The execution graph: a panel for each round, and the table of what each general has counted.
 
 import { colourOf, countOf, fact, labels, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
@@ -36,6 +36,32 @@ const inRounds = (name, check) =>
       const marks = diagram.filter(({ data }) => data.round === round);
       check({ marks, messages, rows, round }, run, expect, tick);
     }
+  });
+
+/**
+ * Checks the table. `rowAt` is the general whose name is level with a point.
+ * @param {string} name
+ * @param {(table: { marks: Mark[], rows: number[], loyal: number[], rowAt: (at: { y: number }) =>
+ *   number }, run: RunRecord, expect: Expect, tick: number) => void} check
+ */
+const inTable = (name, check) =>
+  fact(`execution graph: ${name}`, ({ pictures: { diagram }, tick }, run, expect) => {
+    const marks = diagram.filter(({ data }) => 'table' in data);
+    const rows = rowsOf(diagram);
+    const loyal = rows.filter((id) => !run.isByzantine(tick, id) && !run.isCrashed(tick, id));
+    const names = diagram.filter(({ text, data }) => text && 'node' in data).slice(-rows.length);
+    const rowAt = (/** @type {{ y: number }} */ at) =>
+      idOf(
+        names[
+          nearest(
+            names.map(({ y }) => ({ x: 0, y })),
+            { x: 0, y: at.y },
+          )
+        ],
+      );
+    // The samples of the legend claim nothing.
+    take(diagram, /^letter-/, ({ data }) => Object.keys(data).length === 0);
+    check({ marks, rows, loyal, rowAt }, run, expect, tick);
   });
 
 /**
@@ -151,13 +177,9 @@ export const oracles = [
       }
     },
   ),
-  fact(
-    'execution graph: the table has what each general has heard, counted and decided',
-    ({ pictures, tick }, run, expect) => {
-      const marks = pictures.diagram.filter(({ data }) => !('round' in data));
-      const rows = rowsOf(pictures.diagram);
-      const isLoyal = (/** @type {number} */ id) =>
-        !run.isByzantine(tick, id) && !run.isCrashed(tick, id);
+  inTable(
+    'the flat rule has the counts of what each general has heard',
+    ({ marks, rows }, run, expect, tick) => {
       const heard = ['a', 'r'].flatMap((value) => {
         const counts = rows.map((id) =>
           countOf(
@@ -167,22 +189,70 @@ export const oracles = [
         );
         return [...counts, counts.reduce((a, b) => a + b, 0)];
       });
-      const tallies = isFlat(run)
-        ? []
-        : rows.filter(isLoyal).map((id) => reportsOf(run, tick, id).tally);
-      const counts = take(marks, /^graph-count$/);
+      take(marks, /^tag-text/, ({ text = '' }) => text.length === 1);
       expect(
-        counts.map(({ text = '' }) => Number(text.replaceAll(',', ''))),
-        [...heard, ...[0, 1].flatMap((i) => tallies.map((tally) => tally[i]))],
+        take(marks, /^graph-count$/).map(({ text = '' }) => Number(text.replaceAll(',', ''))),
+        isFlat(run) ? heard : [],
       );
-      const words = take(marks, /^(tag-text|letter-)/).filter(({ text = '' }) => text.length > 1);
+    },
+  ),
+  inTable(
+    'a vote is what the row’s general counts for the column’s',
+    ({ marks, rows, loyal, rowAt }, run, expect, tick) => {
+      if (isFlat(run)) return;
+      const columns = marks.filter(
+        ({ text = '', data }) => /^\d+$/.test(text) && !('node' in data),
+      );
+      expect(columns.map(idOf), rows, 'the columns');
+      /** @param {{ x: number, y: number }} at */
+      const cellAt = (at) =>
+        `${rowAt(at)} for ${
+          rows[
+            nearest(
+              columns.map(({ x }) => ({ x, y: at.y })),
+              at,
+            )
+          ]
+        }`;
+      /** @param {string} style */
+      const squares = (style) =>
+        take(marks, new RegExp(`^${style}$`)).flatMap(({ points }) =>
+          points.flatMap(({ x, y }, i) =>
+            i % 2 === 1
+              ? []
+              : cellAt({ x: (x + points[i + 1].x) / 2, y: (y + points[i + 1].y) / 2 }),
+          ),
+        );
+      const votes = loyal.flatMap((id) => {
+        const { voteOf } = reportsOf(run, tick, id);
+        return rows.map((other) => [
+          `${id} for ${other}`,
+          voteOf(other === id ? COMMANDER : other),
+        ]);
+      });
+      /** @param {string} value */
+      const cellsWith = (value) => votes.flatMap(([cell, vote]) => (vote === value ? cell : []));
+      expect(squares('ground'), cellsWith('?'), 'the open votes');
       expect(
-        words.map(
-          (mark) =>
-            `${rows[counts.findIndex(({ y }) => y === mark.y)]} ${colourOf(mark)} ${mark.text?.[0]}`,
-        ),
-        rows.flatMap((id) => {
-          const value = isLoyal(id) && decisionOf(run, tick, id);
+        squares('own-vote'),
+        loyal.map((id) => `${id} for ${id}`),
+        'the diagonal',
+      );
+      for (const value of ['a', 'r']) {
+        expect(squares(`order-${value}`), cellsWith(value), value);
+        const letters = take(marks, /^letter-/, ({ text }) => text === value.toUpperCase());
+        if (letters.length > 0) expect(letters.map(cellAt), cellsWith(value), 'the letters');
+      }
+    },
+  ),
+  inTable(
+    'a loyal general’s row ends in its decision',
+    ({ marks, loyal, rowAt }, run, expect, tick) => {
+      const words = take(marks, /^tag-text/, ({ text = '' }) => text.length > 1);
+      expect(
+        words.map((mark) => `${rowAt(mark)} ${colourOf(mark)} ${mark.text?.[0]}`),
+        loyal.flatMap((id) => {
+          const value = decisionOf(run, tick, id);
           return value ? `${id} ${value} ${value}` : [];
         }),
       );
@@ -221,10 +291,11 @@ export const oracles = [
   ...labels(
     'from',
     'heard in all',
-    'votes',
+    'Votes',
+    'the order it got',
     'decides',
     'C: commander',
-    'votes: the order, and what most reports say of each other general',
+    'vote: what the row’s general counts for the column’s',
     'did not arrive in time',
   ),
 ];

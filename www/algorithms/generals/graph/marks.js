@@ -1,0 +1,65 @@
+// The marks for orders and generals that the execution graph's rounds and its table share.
+
+import { drawCross, mask } from '../../../draw/figures.js';
+import { valueStyle } from '../../../draw/values.js';
+import { LINE } from './layout.js';
+import { shortName } from './rounds.js';
+
+/** @import { Pen, Point } from '../../../draw/pen.js' */
+/** @import { Graph } from './draw.js' */
+/** @import { Round } from './rounds.js' */
+
+export const ORDERS = ['a', 'r'];
+
+/**
+ * The letter of an order, or a cross for `lost`.
+ * @param {string} outcome
+ */
+export const letterOf = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
+
+/**
+ * Whether a general is crashed or a traitor.
+ * @param {Graph} graph
+ * @param {number} id a general
+ * @param {Round | null} round the round at whose end the general is examined, or null for the
+ *   current tick
+ */
+export function faultIn({ index: { faults }, now }, id, round) {
+  const tick = Math.min(now, round?.end ?? now);
+  return faults.crashed(tick, id) ? 'crashed' : faults.byzantine(tick, id) ? 'traitor' : null;
+}
+
+/**
+ * Draws a traitor's mask or a crashed general's cross.
+ * @param {Pen} pen
+ * @param {ReturnType<typeof faultIn>} fault
+ * @param {Point} at
+ */
+export function drawFault(pen, fault, at) {
+  if (fault === 'traitor') pen.group({ ...at, scale: 0.7 }, mask);
+  if (fault === 'crashed') pen.group(at, () => drawCross(pen, 5, 'decision'));
+}
+
+/**
+ * The style of a general's name, which is red for a traitor.
+ * @param {Graph} graph
+ * @param {number} id
+ * @param {Round | null} round
+ */
+export const nameStyle = (graph, id, round) =>
+  faultIn(graph, id, round) === 'traitor' ? 'graph-traitor' : 'graph-name';
+
+/**
+ * Writes a general's name above a column of squares.
+ * @param {Pen} pen
+ * @param {Graph} graph
+ * @param {{ id: number, column: number }} general
+ * @param {Round | null} round
+ * @returns {Point} where the name is
+ */
+export function drawColumnName(pen, graph, { id, column }, round) {
+  const { row, isStaggered } = graph.layout;
+  const at = { x: row * (column + 0.5), y: isStaggered && column % 2 === 1 ? -LINE - 2 : -4 };
+  pen.text(shortName(graph, id), at.x, at.y, nameStyle(graph, id, round));
+  return at;
+}

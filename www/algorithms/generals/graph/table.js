@@ -1,0 +1,105 @@
+// The table beside the execution graph: what each lieutenant bases its decision on, up to the
+// current tick, and that decision. Its rows line up with those of the rounds' matrices.
+
+import { sum } from 'd3-array';
+import { rect } from '../../../draw/figures.js';
+import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
+import { formatNumber, t } from '../../../i18n/index.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { COMMANDER } from '../orders.js';
+import { votesOf } from '../votes.js';
+import { COLUMN, hasVotes, LINE } from './layout.js';
+import { drawColumnName, drawFault, faultIn, letterOf, ORDERS } from './marks.js';
+import { graphOf } from './rounds.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Graph } from './draw.js' */
+
+const SMALL = { size: TEXT_MIN };
+
+/**
+ * Draws the table at the pen's origin.
+ * @param {Pen} pen
+ * @param {Graph} graph
+ * @param {number} width of the table, in px
+ */
+export function drawTable(pen, graph, width) {
+  const { run, trace, index, now, layout } = graph;
+  (hasVotes(run) ? drawVotes : drawCounts)(pen, graph);
+  const x = width - COLUMN.decision / 2;
+  pen.text(t('graph-column.decision'), x, -4, 'graph-name');
+  graphOf(run).receivers.forEach((id, row) => {
+    const y = layout.row * (row + 0.5);
+    const fault = faultIn(graph, id, null);
+    const order = !fault && trace.header.values[index.decision(now, id) ?? -1];
+    if (order) pen.text(t(`value-${order}.inline`), x, y + 4, `tag-text.${order}`, SMALL);
+    else drawFault(pen, fault, { x, y });
+  });
+}
+
+/** The votes of a whole run, by row and column; undefined where a general never gets a vote. */
+const voteGrid = memoizeWeak((/** @type {Graph['run']} */ run) => {
+  const { receivers } = graphOf(run);
+  return receivers.map((id) => {
+    const votes = votesOf(run.trace).list(Infinity, id);
+    return receivers.map((other) =>
+      votes.find(({ from }) => from === (other === id ? COMMANDER : other)),
+    );
+  });
+});
+
+/**
+ * Draws the table of votes. A square is the value that the row's loyal lieutenant uses for the
+ * column's lieutenant in its final majority, and the diagonal is the order that it received.
+ * @param {Pen} pen
+ * @param {Graph} graph
+ */
+function drawVotes(pen, graph) {
+  const { run, trace, now, hasAnswers } = graph;
+  const { row: side, head, isStaggered } = graph.layout;
+  const { receivers } = graphOf(run);
+  pen.text(t('graph-column.votes'), 0, TEXT_MIN - head, 'heading');
+  receivers.forEach((id, column) => drawColumnName(pen, graph, { id, column }, null));
+  const squares = voteGrid(run).flatMap((votes, row) =>
+    (faultIn(graph, receivers[row], null) ? [] : votes).map((vote, column) => ({
+      x: side * (column + 0.5),
+      y: side * (row + 0.5),
+      order: hasAnswers && vote && vote.tick <= now && trace.header.values[vote.value],
+    })),
+  );
+  /** @type {(style: string, applies: (square: (typeof squares)[0]) => boolean) => void} */
+  function paint(style, applies) {
+    for (const square of squares.filter(applies)) rect(pen, boxAround(square, side / 2 - 1));
+    pen.paint(style);
+  }
+  paint('ground', ({ order }) => !order);
+  for (const one of ORDERS) paint(`order-${one}`, ({ order }) => order === one);
+  paint('own-vote', ({ x, y }) => x === y);
+  for (const { x, y, order } of squares)
+    if (order && !isStaggered) pen.text(letterOf(order), x, y + 4.3, `letter-${order}`);
+}
+
+/**
+ * Draws how often each general has heard each order, and the totals below.
+ * @param {Pen} pen
+ * @param {Graph} graph
+ */
+function drawCounts(pen, { run, trace, index, now, layout, hasAnswers }) {
+  const heard = graphOf(run).receivers.map((id) => index.heard(now, id));
+  const bottom = layout.row * heard.length;
+  pen.text(t('graph-column.heard'), COLUMN.heard, -LINE - 4, 'graph-name');
+  ORDERS.forEach((order, i) => {
+    const x = COLUMN.heard * (i + 0.5);
+    pen.text(letterOf(order), x, -4, `tag-text.${order}`, SMALL);
+    if (!hasAnswers) return;
+    const counts = heard.map((all) => all[trace.header.values.indexOf(order)] ?? 0);
+    counts.forEach((count, row) =>
+      pen.text(formatNumber(count), x, layout.row * (row + 0.5) + 4, 'graph-count'),
+    );
+    pen.text(formatNumber(sum(counts)), x, bottom + LINE, 'graph-count');
+  });
+  pen
+    .move(0, bottom)
+    .line(2 * COLUMN.heard, bottom)
+    .paint('route');
+}
