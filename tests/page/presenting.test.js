@@ -78,8 +78,69 @@ test('three rounds take few presses, and each round is a stop', () => {
   );
 });
 
+/** The ticks of a round in lockstep, with the default delay and jitter. */
+const ROUND = 12_500;
+
+test('in lockstep, Page Down plays exactly one round, and Page Up goes back one', () => {
+  const variants = [
+    't=0',
+    't=1',
+    'faulty=0&strategy=split',
+    'faulty=0&strategy=silent',
+    'loss=0.3',
+  ];
+  for (const algorithm of ['om&messengers=lockstep'])
+    for (const n of [2, 3, 4, 5, 7, 10])
+      for (let m = 0; m <= Math.min(n - 2, 3); m++)
+        for (const variant of variants)
+          checkRounds(`v=2&alg=${algorithm}&n=${n}&m=${m}&${variant}`, m + 1);
+});
+
+/**
+ * @param {string} scenario
+ * @param {number} rounds
+ */
+function checkRounds(scenario, rounds) {
+  const { store, story, stops } = present(scenario);
+  const { trace, index } = store.run() ?? assert.fail(scenario);
+  const { round, queued, arrived } = trace.messages;
+  const forward = stops(1);
+  assert.equal(forward.length, rounds, scenario);
+  forward.forEach(({ now, entry }, i) => {
+    const played = i + 1;
+    const where = `${scenario} after press ${played}`;
+    assert.equal(now, played * ROUND - (played < rounds ? 1 : 0), where);
+    assert.ok(
+      round.every((one, id) => (one <= played ? arrived[id] <= now : queued[id] > now)),
+      where,
+    );
+    assert.ok(
+      story.every((one, at) => !one.round || one.round <= played === at <= entry),
+      where,
+    );
+    if (!trace.header.faulty.includes(1))
+      assert.equal(index.decision(now, 1) !== null, played === rounds, where);
+  });
+  assert.deepEqual(stops(-1), [...forward.toReversed().slice(1), { now: 0, entry: 0 }], scenario);
+  assert.deepEqual(stops(1, true), forward, 'a second press jumps to the same stop');
+  assert.deepEqual(present(scenario, true).stops(1), forward, 'with reduced motion');
+}
+
+test('what happens after the last round of lockstep takes one more press', () => {
+  const { store, stops } = present(
+    'v=2&alg=om&n=4&t=1&messengers=lockstep&schedule=delay-1-to-2-by-30ms',
+  );
+  assert.deepEqual(
+    stops(1).map(({ now }) => now),
+    [ROUND - 1, 2 * ROUND, store.state().ticks],
+  );
+});
+
 test('a comparison has the stops of both runs, in both directions', async () => {
-  for (const first of SCENARIOS.filter((text) => !text.includes('n=4096'))) {
+  for (const first of [
+    ...SCENARIOS.filter((text) => !text.includes('n=4096')),
+    'v=2&alg=om&n=7&t=2&messengers=lockstep',
+  ]) {
     const second = `${first}&delay=7ms`;
     const own = [first, second].flatMap((text) => present(text).stops(1, true));
     const expected = new Set([0, ...own.map(({ now }) => now)]);

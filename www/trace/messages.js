@@ -181,7 +181,8 @@ function provenance({ header, messages, hops, signatures }, departures, injected
 
 /**
  * The messages that arrived after their receiver had stopped waiting for their round, which only
- * the generals of OM(m) do. Maps the id of each to the event of its arrival, the earliest first.
+ * generals do. In lockstep the trace says so, and otherwise the arrival follows a `silence`.
+ * Maps the id of each to the event of its arrival, the earliest first.
  */
 export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
   const { node, round, message } = trace.events;
@@ -191,7 +192,9 @@ export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
   );
   const arrivals = silences.size > 0 ? byKind(trace).events('arrive') : [];
   const late = arrivals.filter((event) => event > (silences.get(keyOf(event)) ?? Infinity));
-  return new Map(Array.from(late, (event) => [message[event], event]));
+  return new Map(
+    [...late, ...byKind(trace).events('late')].map((event) => [message[event], event]),
+  );
 });
 
 /**

@@ -5,6 +5,7 @@ import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
 import { capitalize, formatList, formatNumber, has, idFor, t, tFor } from '../i18n/index.js';
 import { isClient } from '../trace/clients.js';
+import { lockstepRound } from '../trace/lockstep.js';
 import { memoizeWeak } from '../trace/memoize.js';
 import { MS, SECOND } from '../trace/time.js';
 
@@ -128,3 +129,13 @@ export function timeText(tick) {
  * @returns {string}
  */
 export const nodeName = (names, node) => names[node] || String(node);
+
+/**
+ * Names the current round of a run in lockstep, as in "Round 2 of 3"; empty if there is none.
+ * @param {import('../pkg/types.js').Header} header
+ * @param {number} tick
+ */
+export function roundText(header, tick) {
+  const round = lockstepRound(header, tick)?.round;
+  return round ? t('timeline-round', { round, rounds: Number(header.settings.m) + 1 }) : '';
+}

@@ -6,6 +6,7 @@ import { options } from '../ui/fields.js';
 import { iconButton } from '../ui/buttons.js';
 import { cancelOnEscape, defineView, onValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
+import { roundText } from '../ui/names.js';
 import { SPEEDS } from '../store/state.js';
 import { t } from '../i18n/index.js';
 import { spreadOut } from '../trace/time-scale.js';
@@ -77,6 +78,7 @@ function slider(state, store, move) {
   const { height: share } = scaleOf(store);
   const percent = (/** @type {number} */ tick) => `${(100 * share(tick)).toFixed(3)}%`;
   const x = percent(state.now);
+  const round = run && roundText(run.trace.header, state.now);
   const story = listedEntries(storyOf(state, run));
   const lines = story.map(
     ({ tick, wrong }) => svg`<line class="mark" ?data-wrong=${wrong && tick <= state.now}
@@ -84,7 +86,7 @@ function slider(state, store, move) {
   );
   return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
-      aria-valuetext=${timeText(state)} aria-disabled=${!ready}
+      aria-valuetext=${[timeText(state), round].filter(Boolean).join(', ')} aria-disabled=${!ready}
       @pointerdown=${(/** @type {PointerEvent} */ event) => beginDrag(store, move, event)}
       @pointermove=${(/** @type {PointerEvent} */ event) => {
         const track = /** @type {Element} */ (event.currentTarget);

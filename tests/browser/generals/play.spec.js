@@ -82,3 +82,30 @@ test('the stage shows the messages that are in transit in the trace', async ({ p
     expect(drawn, `at tick ${now}`).toEqual(inFlight(now));
   }
 });
+
+test('in lockstep, Page Down plays one round on the stage and in the execution graph', async ({
+  page,
+}) => {
+  await page.goto('./?view=diagram#v=2&alg=om&n=4&t=1&m=2&messengers=lockstep&at=1ms');
+  const slider = page.getByRole('slider');
+  const graph = page.locator('.graph');
+  await expect(slider).toHaveAttribute('aria-valuenow', '1000');
+  const presses = [
+    { key: 'PageDown', now: 12_499, round: 1, discs: 3 },
+    { key: 'PageDown', now: 24_999, round: 2, discs: 9 },
+    { key: 'PageDown', now: 37_500, round: 3, discs: 15 },
+    { key: 'PageUp', now: 24_999, round: 2, discs: 9 },
+  ];
+  for (const view of [page.locator('#stage canvas[tabindex]'), graph]) {
+    await slider.press('Home');
+    for (const { key, now, round, discs } of presses) {
+      await view.press(key);
+      await expect.poll(() => shown(page)).toEqual({ now, drawn: [] });
+      await expect(slider).toHaveAttribute('aria-valuetext', new RegExp(`Round ${round} of 3`));
+      await expect(graph.locator('[data-message]')).toHaveCount(discs);
+      await expect(graph.locator('[data-table]').getByText(/attack|retreat/)).toHaveCount(
+        round === 3 ? 2 : 0,
+      );
+    }
+  }
+});

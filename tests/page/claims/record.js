@@ -47,7 +47,7 @@ import { built } from '../../browser/support/site.js';
 /** @typedef {ReturnType<typeof recordOf>} RunRecord */
 
 export const MESSAGE_FAULTS = ['drop', 'delay', 'alter', 'duplicate', 'inject'];
-const ENDS = ['arrive', 'lose', 'cut', 'miss', 'refuse', 'reject'];
+const ENDS = ['arrive', 'late', 'lose', 'cut', 'miss', 'refuse', 'reject'];
 
 /**
  * @param {string} scenario
@@ -174,8 +174,9 @@ function messagesOf(events, isByzantine) {
       isLie: first.kind === 'send' && value !== held && isByzantine(first),
       isLate: own.some(
         ({ kind, node, round, row }) =>
-          kind === 'arrive' &&
-          silences.some((one) => one.node === node && one.round === round && one.row < row),
+          kind === 'late' ||
+          (kind === 'arrive' &&
+            silences.some((one) => one.node === node && one.round === round && one.row < row)),
       ),
     };
   });

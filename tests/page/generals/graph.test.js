@@ -65,7 +65,7 @@ test('(9, 3) is a matrix for each round, with the notebook’s counts', () => {
 
 test('with the recursive rule, the votes stand before the decision', () => {
   const { texts } = graphAt('v=2&alg=om&n=7&t=2');
-  assert.match(texts[3], /Votes 1 2 3 4 5 6 (A A A A R R ){4}decides( attack){4}$/);
+  assert.match(texts[3], /Votes \D+ 1 2 3 4 5 6 (A A A A R R ){4}decides( attack){4}$/);
 });
 
 test('the panels fill as the run plays', () => {

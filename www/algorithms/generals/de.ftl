@@ -55,6 +55,7 @@ param-om-strategy = Verräter sagen
 param-generals-messengers =
     .own = einer je General
     .each = einer je Nachricht
+    .lockstep = alle zugleich, in Runden
 
 ## These replace sentences of the same id without “generals-”.
 
@@ -178,6 +179,7 @@ graph-to = an { $name }
 graph-column =
     .heard = alles Gehörte
     .votes = Stimmen
+    .majority = je Zeile gilt die Mehrheit
     .own = erhaltener Befehl
     .decision = Entschluss
     .legend = Stimme: was der General der Zeile für den der Spalte zählt
@@ -301,6 +303,7 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
             [one] hat
            *[other] haben
         } sich entschieden.
+    .quiet = Diese Runde hat keine Nachrichten.
     .nobody = Kein Leutnant ist loyal und in Betrieb geblieben.
     .agreed =
         { $commander ->
@@ -319,7 +322,10 @@ story-order = Der Befehlshaber schickte an { $nodes } den Befehl { $value }.
     .all = Der Befehlshaber befahl allen { $value }.
     .split = Der Befehlshaber gab verschiedene Befehle.
 story-relay =
-    Runde { $round } beginnt: { $round ->
+    Runde { $round }{ $isLockstep ->
+        [true] :
+       *[false] {" "}beginnt:
+    } { $round ->
         [2] Die Generäle sagen einander, was ihnen der Befehlshaber gesagt hat.
        *[other] Die Generäle geben die Berichte der Runde davor weiter.
     }

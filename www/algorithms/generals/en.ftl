@@ -55,6 +55,7 @@ param-om-strategy = Traitors say
 param-generals-messengers =
     .own = one per general
     .each = one per message
+    .lockstep = all together, in rounds
 
 ## These replace sentences of the same id without “generals-”.
 
@@ -177,6 +178,7 @@ graph-to = to { $name }
 graph-column =
     .heard = heard in all
     .votes = Votes
+    .majority = a row’s majority decides
     .own = the order it got
     .decision = decides
     .legend = vote: what the row’s general counts for the column’s
@@ -311,6 +313,7 @@ story-generals = Watch whether the loyal generals decide the same.
             [one] has
            *[other] have
         } decided.
+    .quiet = This round has no messages.
     .nobody = No lieutenant stayed loyal and running.
     .agreed =
         { $commander ->
@@ -326,7 +329,10 @@ story-order = The commander ordered { $nodes } to { $value }.
     .all = The commander ordered all to { $value }.
     .split = The commander gave different orders.
 story-relay =
-    Round { $round } begins: { $round ->
+    Round { $round }{ $isLockstep ->
+        [true] :
+       *[false] {" "}begins:
+    } { $round ->
         [2] the generals tell each other what the commander told them.
        *[other] the generals pass on the reports of the round before.
     }

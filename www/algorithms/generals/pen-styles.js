@@ -20,6 +20,7 @@ addStyles({
   'name-traitor': { fill: 'violated', size: 13, weight: 600, anchor: 'middle', halo: 'paper' },
   'group-name': { fill: 'accent', size: 13, weight: 600, anchor: 'middle' },
   'group-ring': { stroke: 'accent', width: 1.6 },
+  'current-round': { fill: 'accent', size: 13, weight: 650 },
   // Styles for messengers.
   'rider-rim': { stroke: 'paper', width: 9 },
   'rider-lie': { fill: 'ink', stroke: 'violated', width: 2.4 },
@@ -42,7 +43,7 @@ addStyles({
   'letter-r': { fill: 'surface', weight: 700, anchor: 'middle' },
   'letter-lost': { fill: 'violated', size: 14, weight: 700, anchor: 'middle' },
   'lie-corner': { fill: 'violated', stroke: 'surface' },
-  'own-vote': { stroke: 'ink', width: 1.5 },
+  'own-vote': { stroke: 'ink', width: 2.5 },
   'graph-name': { fill: 'ink', weight: 600, anchor: 'middle' },
   'graph-traitor': { fill: 'violated', weight: 700, anchor: 'middle' },
   'graph-count': { fill: 'ink', anchor: 'middle' },

@@ -4,6 +4,8 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { present } from '../../trace/decode.js';
+import { isLockstep, lockstepRound } from '../../trace/lockstep.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
 import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
@@ -33,11 +35,25 @@ export const story = defineStory((run) => ({
   end: endText(run),
 }));
 
+/** The rounds of which at least one message is sent. */
+const roundsWithMessages = memoizeWeak(
+  (/** @type {Run['trace']} */ trace) =>
+    new Set(
+      byKind(trace)
+        .messages('send')
+        .map((id) => trace.messages.round[id]),
+    ),
+);
+
 /**
- * How many of the lieutenants that are loyal and running at a tick have decided.
+ * How many of the lieutenants that are loyal and running at a tick have decided, or that the
+ * current round has no messages.
  * @type {NonNullable<AlgorithmUi['status']>}
  */
 export function status(run, tick) {
+  const span = lockstepRound(run.trace.header, tick);
+  if (span && tick < span.to && !roundsWithMessages(run.trace).has(span.round))
+    return t('story-generals.quiet');
   const loyal = runningHonest(run, tick).filter((node) => node !== COMMANDER);
   const count = loyal.filter((node) => run.index.decision(tick, node) !== null).length;
   return isOral(run) ? t('story-generals.status', { count, all: loyal.length }) : '';
@@ -67,7 +83,13 @@ function oralEntries(run) {
     ...orderEntries(run),
     ...[...sends]
       .filter(([round]) => round > 1)
-      .map(([round, [first]]) => eventEntry(run, first, t('story-relay', { round }))),
+      .map(([round, [first]]) =>
+        eventEntry(
+          run,
+          first,
+          t('story-relay', { round, isLockstep: isLockstep(run.trace.header) }),
+        ),
+      ),
     ...lieEntries(run, falseRelays).map((one, i) => ({
       ...one,
       round: messages.round[falseRelays[i]],

@@ -4,6 +4,9 @@ event-depart = { CAPITALIZE($message) } von { $node } machte sich auf den Weg zu
 event-arrive = { CAPITALIZE($node) } hörte { $content } { INFLECT($peer, "von") }.
 event-lose =
     { CAPITALIZE($message) } { INFLECT($node, "von") } an { INFLECT($peer, "den") } ging verloren.
+event-late =
+    Die Nachricht { INFLECT($peer, "von") } kam erst nach Runde { $round } { INFLECT($node, "zu") }.
+    { details-outcome.late }
 event-miss =
     { CAPITALIZE($node) } war nicht erreichbar und verpasste die Nachricht { INFLECT($peer, "von") }.
 event-reject =

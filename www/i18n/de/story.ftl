@@ -39,6 +39,7 @@ story-lie = { CAPITALIZE($node) } log: Er sagte { INFLECT($peer, "dem") } { $val
 story-arrival =
     { $outcome ->
         [delivered] {"."}
+        [late] , aber zu spät.
        *[other] , was nie ankam.
     }
 story-more = Dasselbe geschieht zwischen ihnen noch { $count }-mal.
@@ -77,6 +78,7 @@ story-assumption =
     .online = Niemand darf zeitweise offline sein.
     .no_loss = Keine Nachricht darf verloren gehen.
     .authentic = Keine Nachricht darf unterwegs geändert oder gefälscht werden.
+    .in_round = Die Nachrichten loyaler Generäle müssen in ihrer Runde ankommen.
     .timely = Alle Nachrichten müssen vor dem Zeitlimit ankommen.
 story-decided = Die ehrlichen Knoten haben sich entschieden: { $counts }.
 story-over = Der Lauf ist zu Ende.

@@ -2,6 +2,7 @@
 
 timeline-slider = Zeit
     .duration = { $now } ms von { $end } ms
+timeline-round = Runde { $round } von { $rounds }
 timeline-previous = Voriges Ereignis
 timeline-play = Abspielen
 timeline-pause = Pause

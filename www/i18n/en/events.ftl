@@ -8,6 +8,8 @@ event-send = { CAPITALIZE($node) } told { $peer }: { $value }.
 event-depart = { CAPITALIZE($message) } from { $node } set out to { $peer }.
 event-arrive = { CAPITALIZE($node) } heard { $content } from { $peer }.
 event-lose = { CAPITALIZE($message) } from { $node } to { $peer } was lost.
+event-late =
+    The message from { $peer } reached { $node } after round { $round } had ended. { details-outcome.late }
 event-miss = { CAPITALIZE($node) } was down and missed the message from { $peer }.
 event-reject =
     { CAPITALIZE($node) } rejected { $message } from { $peer }: a signature is not genuine.

@@ -45,6 +45,7 @@ story-lie = { CAPITALIZE($node) } lied: it told { $peer } { $value } instead of 
 story-arrival =
     { $outcome ->
         [delivered] {"."}
+        [late] , too late.
        *[other] , which never arrived.
     }
 story-more = The same happens to { $count } more between them.
@@ -82,6 +83,7 @@ story-assumption =
     .online = Nobody may be offline for a while.
     .no_loss = No message may be lost.
     .authentic = No message may be changed or forged on its way.
+    .in_round = A loyal general’s messages must arrive within their round.
     .timely = All messages must arrive before the time limit.
 story-decided = The honest nodes have decided: { $counts }.
 story-over = The run is over.

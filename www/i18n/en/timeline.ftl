@@ -2,6 +2,7 @@
 
 timeline-slider = Time
     .duration = { $now } ms of { $end } ms
+timeline-round = Round { $round } of { $rounds }
 timeline-previous = Previous event
 timeline-play = Play
 timeline-pause = Pause

@@ -230,7 +230,7 @@ function messageValue({ run: { trace, index } }, id) {
  * The outcomes that mean that a message got as far as its receiver, whether or not the receiver
  * accepted it.
  */
-const REACHED = ['delivered', 'missed', 'refused', 'rejected'];
+const REACHED = ['delivered', 'late', 'missed', 'refused', 'rejected'];
 
 /**
  * When a message is sent and received, and what has become of it up to the playhead.

@@ -4,6 +4,7 @@ import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { present, recordedOutcome } from '../../trace/decode.js';
 import { byKind } from '../../trace/events-by-kind.js';
+import { lockstepRound } from '../../trace/lockstep.js';
 import { runningHonest } from '../../trace/votes.js';
 import { eventText, sentences } from '../../ui/events.js';
 import { nodeNamer } from '../../ui/names.js';
@@ -36,6 +37,18 @@ export function inputsText(run) {
 }
 
 /**
+ * The tick at which the Story reports a lie: when it departs, or halfway if that is the start of the
+ * run or of a round in lockstep. Such a start has its own headline, and its messages are not yet
+ * easy to see.
+ * @param {Run['trace']} trace
+ * @param {number} id
+ */
+function lieTick({ header, messages: { departed, arrived } }, id) {
+  const { from = 0, to = header.ticks } = lockstepRound(header, departed[id]) ?? {};
+  return departed[id] === from ? Math.floor((from + Math.min(arrived[id], to)) / 2) : departed[id];
+}
+
+/**
  * Returns Story entries for lies: only the first lie if a strategy produces them, or the first few
  * if the schedule lists them one by one.
  * @param {Run} run
@@ -47,8 +60,7 @@ export function lieEntries(run, lies) {
   const name = nodeNamer(header);
   const count = header.settings.strategy === 'honest' ? CHOSEN_LIES_MAX : 1;
   return Array.from(lies.subarray(0, count), (id) => ({
-    // A message that departs at tick 0 is not visible yet, so show it halfway.
-    tick: messages.departed[id] || Math.min(messages.arrived[id], header.ticks) >> 1,
+    tick: lieTick(run.trace, id),
     round: recordedRound(run, messages.round[id]),
     text: tFor(header, 'story-lie', {
       node: name(messages.from[id]),

@@ -4,6 +4,7 @@ import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
 import { select, worldRuns } from '../../store/state.js';
+import { isLockstep } from '../../trace/lockstep.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
@@ -31,6 +32,7 @@ function momentText(store, { tick, round }, earlier) {
   const run = store.run();
   if (!run?.index.votes.hasRounds || run.ui.hasOwnRounds || worldRuns(store.state()).length > 0)
     return timeText(tick);
+  if (isLockstep(run.trace.header)) return timeText(tick);
   const begun = earlier.findLast((one) => one.tick === tick && one.round)?.round ?? 0;
   return t('story-moment', { round: Math.max(begun, run.index.votes.roundOf(tick)) });
 }

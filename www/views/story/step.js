@@ -2,6 +2,7 @@
 
 import { bisectRight, range, sort } from 'd3-array';
 import { longestRun, worldRuns } from '../../store/state.js';
+import { isLockstep } from '../../trace/lockstep.js';
 import { startOf } from '../../trace/playback-speed.js';
 import { eventText } from '../../ui/events.js';
 import { headlineOf } from './headline.js';
@@ -47,20 +48,26 @@ export function stepFrom(store, by) {
 }
 
 /**
- * The ticks at which the rounds of a run end, if Page Down stops there.
+ * The ticks at which the rounds of a run end, if Page Down stops there. In lockstep it stops one
+ * tick earlier, before the next round's messages leave, except for the decisions at the very end.
  * @param {Run} run
  */
-function roundStops({ index, ui }) {
+function roundStops({ trace, index, ui }) {
   const { rounds, endOf } = index.votes;
+  if (isLockstep(trace.header))
+    return [0, ...range(1, rounds).map((round) => endOf(round) - 1), endOf(rounds)];
   return rounds <= ROUND_STOPS_MAX && !ui.roundOf ? range(1, rounds + 1).map(endOf) : [];
 }
 
 /** @param {Run} run */
-const allStops = (run) => [...roundStops(run), ...run.ui.story(run).map(({ tick }) => tick)];
+const allStops = (run) => [
+  ...roundStops(run),
+  ...(isLockstep(run.trace.header) ? [] : run.ui.story(run)).map(({ tick }) => tick),
+];
 
 /**
- * Where Page Down or Page Up stops next: at a story entry, or at the end of a round. A comparison
- * has the stops of both runs.
+ * Where Page Down or Page Up stops next: at a story entry, or at the end of a round. A run in
+ * lockstep stops only for its rounds. A comparison has the stops of both runs.
  * @param {Store} store
  * @param {1 | -1} by forward or back
  * @returns {Stop | undefined} undefined at either end of the run
@@ -69,7 +76,7 @@ export function nextStop(store, by) {
   const state = store.state();
   const run = longestRun(store);
   if (!run) return undefined;
-  const story = storyOf(state, run);
+  const story = isLockstep(run.trace.header) ? [] : storyOf(state, run);
   const stops = state.comparison?.runs.flatMap(allStops) ?? roundStops(run);
   const ahead = sort([...stops, state.ticks]).filter((tick) => by * tick > by * state.now);
   const tick = ahead.at(by === 1 ? 0 : -1);

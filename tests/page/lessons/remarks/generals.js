@@ -14,18 +14,22 @@ const branch = (moment, general, other) =>
   moment.heard({ to: general }).filter(({ path }) => path[1] === other);
 
 /**
- * The votes that a general counts: the order, and the majority of each branch. A tie is retreat.
+ * A general's votes by lieutenant: the order for itself, and the majority of each other's branch. A
+ * tie is retreat.
  * @param {Moment} moment
  * @param {number} general
  */
-function votes(moment, general) {
-  const others = moment.record.nodes.filter((node) => node !== 0 && node !== general);
-  const majorities = others.map((other) => {
+function rowOf(moment, general) {
+  const row = moment.record.nodes.slice(1).map((other) => {
+    if (other === general) return tally(moment.heard({ to: general, round: 1 }));
     const reports = tally(branch(moment, general, other));
-    return { value: 2 * count(reports, 'a') > reports.length ? 'a' : 'r' };
+    return 2 * count(reports, 'a') > reports.length ? 'a' : 'r';
   });
-  return tally([...moment.heard({ to: general, round: 1 }), ...majorities]);
+  return row.join('');
 }
+
+/** @type {(moment: Moment, general: number) => string} the same votes, sorted */
+const votes = (moment, general) => [...rowOf(moment, general)].sort().join('');
 
 /**
  * Whether two true reports to General 2 meet two lies about another general.
@@ -108,8 +112,9 @@ export const GENERALS = {
       now.sent({ round: 1 }).every(({ from }) => from === 0) && now.sent({ round: 1 }).length === 6,
     'In round 2, the column of General 6 differs from row to row.': ({ now }) =>
       new Set(tally(now.heard({ from: 6, round: 2 }))).size === 2,
-    'After round 3, every loyal general counts as General 2 does: four votes for attack, two for retreat.':
-      ({ now }) => now.record.correct.every((general) => votes(now, general) === 'aaaarr'),
+    'In the table of votes, all rows are equal: four votes for attack, two for retreat.': ({
+      now,
+    }) => now.record.correct.every((general) => rowOf(now, general) === 'rraaaa'),
     'The commander orders attack. The others pass on what they hear, and two of them lie.': ({
       now,
       end,

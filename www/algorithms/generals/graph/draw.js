@@ -6,6 +6,7 @@ import { rect, roundedRect } from '../../../draw/figures.js';
 import { ORIGIN, pointAround } from '../../../draw/points.js';
 import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { t, tFor } from '../../../i18n/index.js';
+import { lockstepRound } from '../../../trace/lockstep.js';
 import { lateArrivals } from '../../../trace/messages.js';
 import {
   drawLegend,
@@ -46,11 +47,21 @@ const REACH = 16;
  */
 export function drawGraph(pen, graph) {
   const { panels, size, head, isMatrix } = graph.layout;
+  // At the end, the table matters more than the last round.
+  const { header } = graph.trace;
+  const current = graph.now < header.ticks && lockstepRound(header, graph.now)?.round;
   for (const { x, y, width, round, hasNames } of panels) {
     pen.group({ x, y, data: round ? { round: round.number } : { table: 1 } }, () => {
       if (hasNames) drawRowNames(pen, graph, round);
       if (!round) return drawTable(pen, graph, width);
-      pen.text(t('graph-round', { number: round.number }), 0, TEXT_MIN - head, 'heading');
+      const { number } = round;
+      if (number === current) pen.rect(0, -head - 5, width, 3).paint('current-round');
+      pen.text(
+        t('graph-round', { number }),
+        0,
+        TEXT_MIN - head,
+        number === current ? 'current-round' : 'heading',
+      );
       pen.text(subtitleOf(graph.run, round), 0, TEXT_MIN + LINE - head, 'note');
       (isMatrix ? drawMatrix : drawRing)(pen, graph, round);
     });

@@ -56,9 +56,10 @@ const voteGrid = memoizeWeak((/** @type {Graph['run']} */ run) => {
  */
 function drawVotes(pen, graph) {
   const { run, trace, now, hasAnswers } = graph;
-  const { row: side, head, isStaggered } = graph.layout;
+  const { row: side, head, isMatrix, isStaggered } = graph.layout;
   const { receivers } = graphOf(run);
   pen.text(t('graph-column.votes'), 0, TEXT_MIN - head, 'heading');
+  if (isMatrix) pen.text(t('graph-column.majority'), 0, TEXT_MIN + LINE - head, 'note');
   receivers.forEach((id, column) => drawColumnName(pen, graph, { id, column }, null));
   const squares = voteGrid(run).flatMap((votes, row) =>
     (faultIn(graph, receivers[row], null) ? [] : votes).map((vote, column) => ({

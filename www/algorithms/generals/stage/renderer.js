@@ -8,7 +8,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
-import { nodeName } from '../../../ui/names.js';
+import { nodeName, roundText } from '../../../ui/names.js';
 import { entry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -319,10 +319,14 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isFalse, isHighlight
 }
 
 /**
+ * Writes the names of the generals, and that of the current round in the corner of the stage.
  * @param {Pen} pen
  * @param {CampFrame} frame
  */
 function drawNames(pen, frame) {
+  const round = roundText(frame.trace.header, frame.now);
+  const roundSize = clamp(frame.layout.size.width / 36, TEXT_MIN, 20);
+  if (round) pen.text(round, roundSize, roundSize + 4, 'current-round', { size: roundSize });
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightOf(frame, 'node', id)) return;
     // A generous box for the cached bitmap: it allows 1.5 times the font size per character.

@@ -258,6 +258,15 @@ export const oracles = [
       );
     },
   ),
+  sentence('a row’s majority decides', ({ run, tick }) =>
+    run.correct.every(
+      (id) =>
+        id === COMMANDER ||
+        [undefined, reportsOf(run, tick, id).majorityOn([COMMANDER])].includes(
+          decisionOf(run, tick, id),
+        ),
+    ),
+  ),
   sentence('Round {number}', ({ mark }, round) => mark?.data.round === round),
   sentence(
     '{the order|“C told me …”|“… says that C told it …”|passed on once more}',

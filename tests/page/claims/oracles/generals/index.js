@@ -4,10 +4,11 @@ import { randomFaults } from '../../faults.js';
 import { strategiesOf } from '../../strategies.js';
 import { oracles as details } from './details.js';
 import { oracles as graph } from './graph.js';
+import { oracles as lockstep } from './lockstep.js';
 import { oracles as stage } from './stage.js';
 import { oracles as story } from './story.js';
 
-export const oracles = [...story, ...details, ...stage, ...graph];
+export const oracles = [...story, ...details, ...stage, ...graph, ...lockstep];
 
 const STRATEGIES = strategiesOf('om');
 
@@ -24,8 +25,8 @@ export function randomScenario(pick) {
     '&faulty=0',
     `&faulty=0,${n - 1}`,
   );
-  const messengers = pick('own', 'own', 'each');
-  const ms = messengers === 'each' ? 11 * (m + 1) : 10 * n * (1 + m * (n - 2) ** (m - 1));
+  const messengers = pick('own', 'own', 'each', 'lockstep', 'lockstep', 'lockstep');
+  const ms = messengers !== 'own' ? 11 * (m + 1) : 10 * n * (1 + m * (n - 2) ** (m - 1));
   /** @type {(from: number, to: number) => string} */
   const injection = (from, to) =>
     `inject-${from}-to-${to}-via-0${from === 0 ? '' : `-${from}`}-says-${pick('a', 'r')}`;
@@ -34,6 +35,11 @@ export function randomScenario(pick) {
     pick('', '', '&order=retreat', '&order=random') +
     pick('', '', '', '&rule=flat', '&rule=flat&tie=first') +
     pick('', '', '', '&jitter=0', '&jitter=0.9') +
-    randomFaults(pick, { n, ms, values: ['a', 'r'], injection })
+    randomFaults(pick, {
+      n,
+      ms,
+      values: ['a', 'r'],
+      injection: messengers === 'lockstep' ? (_, to) => injection(0, to || 1) : injection,
+    })
   );
 }

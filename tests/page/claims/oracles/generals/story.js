@@ -3,6 +3,7 @@
 import { areCounts, areNodes, fact, isTime, labels, sentence } from '../oracle.js';
 import { happened, isSent, ofNode, ofPair, valueSent } from '../shared/events.js';
 import { assumptionOracles, isLieReported } from '../shared/story.js';
+import { isLockstep, roundLength } from './lockstep.js';
 import {
   COMMANDER,
   decisionOf,
@@ -17,12 +18,15 @@ import {
 /** @import { Context } from '../oracle.js' */
 
 /**
- * The Story reports a message when it leaves. One that leaves at the start is reported on its way,
- * where it can be seen.
- * @type {(message: import('../../record.js').Message, tick: number) => boolean}
+ * The Story reports a message when it leaves. One that leaves at the start of the run, or of a round
+ * in lockstep, is reported on its way and within that round.
+ * @type {(run: RunRecord, message: Message, tick: number) => boolean}
  */
-const isShownAt = ({ departed, ended }, tick) =>
-  departed === tick || (departed === 0 && tick < ended);
+function isShownAt(run, { departed, ended }, tick) {
+  const length = isLockstep(run) ? roundLength(run) : Infinity;
+  const isOnWay = departed < tick && tick < Math.min(ended, departed + length);
+  return departed === tick || (departed % length === 0 && isOnWay);
+}
 
 /** @param {RunRecord} run */
 const correctLieutenants = ({ correct }) => correct.filter((node) => node !== COMMANDER);
@@ -109,19 +113,22 @@ const rounds = [
     (context) => new Set(ordersIn(context).map(({ value }) => value)).size > 1,
   ),
   sentence(
-    'Round {number} begins: [the generals tell each other what the commander told them|the generals pass on the reports of the round before].',
+    'Round {number}[ begins|]: [the generals tell each other what the commander told them|the generals pass on the reports of the round before].',
     (context, round) =>
       isLabelled(context, round) &&
       context.run.all('send', 'withhold').find((event) => event.round === round)?.tick ===
         context.tick,
   ),
   sentence(
-    '{node} lied: it had to pass on {value}, but told {node} {value}[, which never arrived|].',
-    (context, from, held, to, value) =>
+    '{node} lied: it had to pass on {value}, but told {node} {value}{, which never arrived|, too late|}.',
+    (context, ...[from, held, to, value, remark]) =>
       isLieReported(
         context,
         [from, to, value, held],
-        (one) => isShownAt(one, context.tick) && isLabelled(context, one.round),
+        (one) =>
+          isShownAt(context.run, one, context.tick) &&
+          isLabelled(context, one.round) &&
+          (remark === ', too late') === (one.outcome === 'late'),
       ),
   ),
   sentence(
@@ -167,7 +174,10 @@ const rounds = [
           expect(
             run.events.some(
               (one) => one.tick === tick && one.path.length > 0 && `round ${one.round}` === label,
-            ) || run.messages.some((one) => isShownAt(one, tick) && `round ${one.round}` === label),
+            ) ||
+              run.messages.some(
+                (one) => isShownAt(run, one, tick) && `round ${one.round}` === label,
+              ),
             true,
             text,
           );
@@ -257,7 +267,9 @@ const end = [
 const assumptions = [
   ...assumptionOracles(['om'], {
     'The generals must decide by the rule of OM, not count every message.': isFlat,
-    'All messages must arrive before the time limit.': (run) => run.all('cut').length > 0,
+    'All messages must arrive before the time limit.': (run) =>
+      run.all('cut').length > 0 ||
+      (isLockstep(run) && 1000 * parseFloat(run.settings.until) <= depthOf(run) * roundLength(run)),
   }),
   sentence(
     '{number} traitor[ needs|s need] at least {number} generals.',

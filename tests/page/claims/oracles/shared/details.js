@@ -28,7 +28,17 @@ const outcome = (pattern, ...kinds) =>
     const latest = events.findLast((one) => one.tick <= tick && OUTCOMES.includes(one.kind));
     return node === to && kinds.includes(latest?.kind ?? 'none');
   });
-const OUTCOMES = ['withhold', 'arrive', 'handle', 'lose', 'cut', 'miss', 'refuse', 'reject'];
+const OUTCOMES = [
+  'withhold',
+  'arrive',
+  'late',
+  'handle',
+  'lose',
+  'cut',
+  'miss',
+  'refuse',
+  'reject',
+];
 
 /**
  * @param {Context} context
@@ -87,7 +97,7 @@ export const oracles = [
   aboutMessage('Arrived: {time}', ({ events }, _, time) =>
     events.some(
       ({ kind, tick }) =>
-        ['arrive', 'miss', 'refuse', 'reject'].includes(kind) && isTime(time, tick),
+        ['arrive', 'late', 'miss', 'refuse', 'reject'].includes(kind) && isTime(time, tick),
     ),
   ),
   aboutMessage('Read: {time}', ({ events }, _, time) => {

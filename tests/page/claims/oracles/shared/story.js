@@ -97,7 +97,7 @@ const endsAt = ({ run, tick }, code, fits = () => true) =>
 const isLie = (run, { message }) => run.messages[message].isLie;
 
 /** @param {Message} message */
-const hasArrived = ({ outcome }) => ['arrive', 'handle'].includes(outcome);
+const hasArrived = ({ outcome }) => ['arrive', 'late', 'handle'].includes(outcome);
 
 /**
  * Whether a lie has been sent, and has arrived unless the passage says that it has not.

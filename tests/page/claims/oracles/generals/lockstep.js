@@ -1,0 +1,58 @@
+// Generals in lockstep: the current round, and messages that miss their round.
+
+import { fact, sentence, take } from '../oracle.js';
+import { happened } from '../shared/events.js';
+import { assumptionOracles } from '../shared/story.js';
+import { depthOf } from './votes.js';
+
+/** @import { RunRecord } from '../../record.js' */
+
+/** @param {RunRecord} run */
+export const isLockstep = ({ settings }) => settings.messengers === 'lockstep';
+
+/**
+ * The ticks of a round: the slowest delivery, and a twentieth of the delay.
+ * @param {RunRecord} run its `delay` is in ms
+ */
+export const roundLength = ({ settings: { delay, jitter } }) =>
+  Math.round(1000 * parseFloat(delay) * (1.05 + Number(jitter)));
+
+/**
+ * The round at a tick, if there is one. The decisions belong to the last round, and no round begins
+ * at the end of the run.
+ * @type {(run: RunRecord, tick: number) => number | undefined}
+ */
+function roundAt(run, tick) {
+  const end = Math.min(run.end, (depthOf(run) + 1) * roundLength(run));
+  if (!isLockstep(run) || tick > end || end === 0) return undefined;
+  return Math.floor(Math.min(tick, end - 1) / roundLength(run)) + 1;
+}
+
+export const oracles = [
+  fact('only in lockstep, the stage names the current round', ({ pictures, tick }, run, expect) => {
+    const round = roundAt(run, tick);
+    expect(
+      take(pictures.stage, /./, ({ text = '' }) => /^Round/.test(text)).map(({ text }) => text),
+      round ? [`Round ${round} of ${depthOf(run) + 1}`] : [],
+    );
+  }),
+  fact('the execution graph marks the current round', ({ pictures, tick }, run, expect) => {
+    const marks = pictures.diagram.filter(({ style }) => style === 'current-round');
+    const round = tick < run.end && roundAt(run, tick);
+    expect([...new Set(marks.map(({ data }) => data.round))], round ? [round] : []);
+  }),
+  sentence('This round has no messages.', ({ run, tick }) => {
+    const round = roundAt(run, tick);
+    return round !== undefined && run.all('send').every((one) => one.round !== round);
+  }),
+  sentence(
+    'The message from {node} reached {node} after round {number} had ended.',
+    (context, peer, node, round) =>
+      happened(context, 'late', { node, peer, round }) &&
+      context.tick >= round * roundLength(context.run),
+  ),
+  ...assumptionOracles(['om', 'sm'], {
+    'A loyal general’s messages must arrive within their round.': (run) =>
+      run.all('late').some(({ peer }) => !run.everChosen.includes(peer)),
+  }),
+];
