@@ -11,6 +11,7 @@ import { t, tFor } from '../../../i18n/index.js';
 import { nodeName, roundText } from '../../../ui/names.js';
 import { entry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
+import { isLockstep } from '../../../trace/lockstep.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { isFiltered } from '../../../store/lesson-state.js';
 import { hasByzantine, highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
@@ -70,11 +71,15 @@ export const camps = {
  * @param {Size} size
  */
 function layOut(scene, size) {
-  const arranged = arrangeCamps(scene.trace.header.n, size);
-  const { nodes, city, scale, riderScale, figure } = arranged;
+  const { header } = scene.trace;
+  const arranged = arrangeCamps(header.n, size);
+  const { nodes, city, scale, figure } = arranged;
+  // In lockstep, a whole round rides at once, so the riders of a larger army are smaller.
+  const riderScale = clamp(isLockstep(header) ? 5 / header.n : 1, 0.55, arranged.riderScale);
   const names = layOutNames(scene, arranged);
   return {
     ...arranged,
+    riderScale,
     size,
     names,
     /** What tags, armies and labels must not cover: the city, the camps and their names. */

@@ -41,6 +41,21 @@ export const oracles = [
     const round = tick < run.end && roundAt(run, tick);
     expect([...new Set(marks.map(({ data }) => data.round))], round ? [round] : []);
   }),
+  fact(
+    'space-time: a band is named between its round’s departures and the next',
+    ({ pictures }, run, expect) => {
+      const marks = pictures.spacetime ?? [];
+      const arrows = marks.filter(({ style, data }) => /^ride/.test(style) && 'message' in data);
+      for (const { text = '', y } of take(marks, /^band-text$/)) {
+        const round = Number(text.match(/\d+/));
+        expect(roundAt(run, (round - 1) * roundLength(run)), round, text);
+        for (const { data, points } of arrows) {
+          const roundsBefore = run.messages[data.message].departed / roundLength(run);
+          if (Number.isInteger(roundsBefore)) expect(points[0].y < y, roundsBefore < round, text);
+        }
+      }
+    },
+  ),
   sentence('This round has no messages.', ({ run, tick }) => {
     const round = roundAt(run, tick);
     return round !== undefined && run.all('send').every((one) => one.round !== round);
