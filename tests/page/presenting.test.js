@@ -89,7 +89,7 @@ test('in lockstep, Page Down plays exactly one round, and Page Up goes back one'
     'faulty=0&strategy=silent',
     'loss=0.3',
   ];
-  for (const algorithm of ['om&messengers=lockstep'])
+  for (const algorithm of ['om&messengers=lockstep', 'sm'])
     for (const n of [2, 3, 4, 5, 7, 10])
       for (let m = 0; m <= Math.min(n - 2, 3); m++)
         for (const variant of variants)

@@ -134,8 +134,11 @@ export const nodeName = (names, node) => names[node] || String(node);
  * Names the current round of a run in lockstep, as in "Round 2 of 3"; empty if there is none.
  * @param {import('../pkg/types.js').Header} header
  * @param {number} tick
+ * @param {boolean} [isShort] true for only "Round 2"
  */
-export function roundText(header, tick) {
+export function roundText(header, tick, isShort = false) {
   const round = lockstepRound(header, tick)?.round;
-  return round ? t('timeline-round', { round, rounds: Number(header.settings.m) + 1 }) : '';
+  return round
+    ? t('timeline-round', { round, isShort, rounds: Number(header.settings.m) + 1 })
+    : '';
 }

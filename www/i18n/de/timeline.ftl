@@ -2,7 +2,11 @@
 
 timeline-slider = Zeit
     .duration = { $now } ms von { $end } ms
-timeline-round = Runde { $round } von { $rounds }
+timeline-round =
+    { $isShort ->
+        [true] Runde { $round }
+       *[false] Runde { $round } von { $rounds }
+    }
 timeline-previous = Voriges Ereignis
 timeline-play = Abspielen
 timeline-pause = Pause

@@ -2,7 +2,11 @@
 
 timeline-slider = Time
     .duration = { $now } ms of { $end } ms
-timeline-round = Round { $round } of { $rounds }
+timeline-round =
+    { $isShort ->
+        [true] Round { $round }
+       *[false] Round { $round } of { $rounds }
+    }
 timeline-previous = Previous event
 timeline-play = Play
 timeline-pause = Pause

@@ -51,6 +51,8 @@ const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
 const RIDER_AREA = 16_000;
 /** The minimum city scale for showing its name, which would otherwise be wider than the city. */
 const CITY_NAME_FROM = 0.6;
+/** On a narrower stage, in px, "Round 2 of 3" would run into the commander's name. */
+const ROUND_TOTAL_FROM = 310;
 
 /** @type {Renderer<CampLayout>} */
 export const camps = {
@@ -75,7 +77,7 @@ function layOut(scene, size) {
   const arranged = arrangeCamps(header.n, size);
   const { nodes, city, scale, figure } = arranged;
   // In lockstep, a whole round rides at once, so the riders of a larger army are smaller.
-  const riderScale = clamp(isLockstep(header) ? 5 / header.n : 1, 0.55, arranged.riderScale);
+  const riderScale = clamp(isLockstep(header) ? 4 / header.n : 1, 0.55, arranged.riderScale);
   const names = layOutNames(scene, arranged);
   return {
     ...arranged,
@@ -329,8 +331,9 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isFalse, isHighlight
  * @param {CampFrame} frame
  */
 function drawNames(pen, frame) {
-  const round = roundText(frame.trace.header, frame.now);
-  const roundSize = clamp(frame.layout.size.width / 36, TEXT_MIN, 20);
+  const { width } = frame.layout.size;
+  const round = roundText(frame.trace.header, frame.now, width < ROUND_TOTAL_FROM);
+  const roundSize = clamp(width / 36, TEXT_MIN, 20);
   if (round) pen.text(round, roundSize, roundSize + 4, 'current-round', { size: roundSize });
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightOf(frame, 'node', id)) return;
