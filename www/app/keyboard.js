@@ -167,7 +167,7 @@ function isTaken(event, shortcut, store) {
   if (target.closest(TAKES_ALL_KEYS)) return true;
   if (target.matches('input, select')) return !PRESENTING.includes(shortcut);
   if (key.startsWith('Page'))
-    return !target.matches('button') && !isPresented(store) && scrolls(target);
+    return !target.matches('button, [role=application]') && !isPresented(store) && scrolls(target);
   const pressed = key === ' ' && target.closest('button, a, summary');
   const moved = key.startsWith('Arrow') && target.closest('[role=tablist]');
   const closes = key === 'Escape' && target.ownerDocument.querySelector(':popover-open');

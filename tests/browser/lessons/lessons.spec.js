@@ -170,7 +170,7 @@ test('on a phone, the next step begins with its heading in sight', async ({ page
   await expect(outcomeOf(page)).toContainText('enough for a tie');
   await page.locator('[data-action=lesson-next]').click();
   const heading = lessonOf(page).getByRole('heading', { name: 'Who lies?' });
-  await expect(page.getByText('The commander lies').first()).toBeVisible();
+  await expect(page.locator('#worlds').getByText('The commander lies').first()).toBeVisible();
   await expect(heading).toBeInViewport({ ratio: 1 });
   const isOnTop = (/** @type {Element} */ el) => {
     const { x, y } = el.getBoundingClientRect();
