@@ -166,8 +166,12 @@ function isTaken(event, shortcut, store) {
   if (target.closest('#controls') && chordOf(event).startsWith('Ctrl+')) return false;
   if (target.closest(TAKES_ALL_KEYS)) return true;
   if (target.matches('input, select')) return !PRESENTING.includes(shortcut);
-  if (key.startsWith('Page'))
-    return !target.matches('button, [role=application]') && !isPresented(store) && scrolls(target);
+  if (key.startsWith('Page')) {
+    // A focused diagram plays its run, and scrolls only at either end of it.
+    const plays =
+      target.matches('[role=application]') && nextStop(store, shortcut === 'forward' ? 1 : -1);
+    return !plays && !target.matches('button') && !isPresented(store) && scrolls(target);
+  }
   const pressed = key === ' ' && target.closest('button, a, summary');
   const moved = key.startsWith('Arrow') && target.closest('[role=tablist]');
   const closes = key === 'Escape' && target.ownerDocument.querySelector(':popover-open');

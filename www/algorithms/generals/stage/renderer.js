@@ -49,6 +49,8 @@ const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
  * horseback. It limits how many riders are drawn.
  */
 const RIDER_AREA = 16_000;
+/** More riders than this would hide each other if they left together. Seven generals need 30. */
+const TOGETHER_MAX = 30;
 /** The minimum city scale for showing its name, which would otherwise be wider than the city. */
 const CITY_NAME_FROM = 0.6;
 /** On a narrower stage, in px, "Round 2 of 3" would run into the commander's name. */
@@ -94,7 +96,10 @@ function layOut(scene, size) {
     centers:
       figure === 'disc' ? nodes : nodes.map(({ x, y }) => ({ x, y: y - CAMP.middle * scale })),
     nodesOnly: false,
-    figuresMax: (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
+    figuresMax: Math.min(
+      (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
+      isLockstep(header) ? TOGETHER_MAX : Infinity,
+    ),
   };
 }
 

@@ -7,6 +7,9 @@ import { depthOf } from './votes.js';
 
 /** @import { RunRecord } from '../../record.js' */
 
+/** From the top of a band's name to its baseline, in px. */
+const NAME_HEIGHT = 12;
+
 /** @param {RunRecord} run */
 export const isLockstep = ({ settings }) => settings.messengers === 'lockstep';
 
@@ -51,7 +54,9 @@ export const oracles = [
         expect(roundAt(run, (round - 1) * roundLength(run)), round, text);
         for (const { data, points } of arrows) {
           const roundsBefore = run.messages[data.message].departed / roundLength(run);
-          if (Number.isInteger(roundsBefore)) expect(points[0].y < y, roundsBefore < round, text);
+          // The name begins in its band, but may be taller than what is visible of it.
+          const isInOrder = roundsBefore < round ? points[0].y < y : points[0].y >= y - NAME_HEIGHT;
+          if (Number.isInteger(roundsBefore)) expect(isInOrder, true, text);
         }
       }
     },
