@@ -30,16 +30,19 @@ export function randomScenario(pick) {
   /** @type {(from: number, to: number) => string} */
   const injection = (from, to) =>
     `inject-${from}-to-${to}-via-0${from === 0 ? '' : `-${from}`}-says-${pick('a', 'r')}`;
+  // In lockstep, only orders are injected, because they cannot arrive before their round.
+  const faults = randomFaults(pick, {
+    n,
+    ms,
+    values: ['a', 'r'],
+    injection: messengers === 'lockstep' ? (_, to) => injection(0, to || 1) : injection,
+  });
+  const late = `&schedule=delay-${pick(0, 0, n - 1)}-to-${n > 2 ? pick(1, n - 2) : 1}-by-${pick(5, 12, 40)}ms`;
   return (
     `v=2&alg=om&n=${n}&m=${m}${traitors}&strategy=${pick(...STRATEGIES)}&messengers=${messengers}` +
     pick('', '', '&order=retreat', '&order=random') +
     pick('', '', '', '&rule=flat', '&rule=flat&tie=first') +
     pick('', '', '', '&jitter=0', '&jitter=0.9') +
-    randomFaults(pick, {
-      n,
-      ms,
-      values: ['a', 'r'],
-      injection: messengers === 'lockstep' ? (_, to) => injection(0, to || 1) : injection,
-    })
+    (messengers === 'lockstep' ? pick(faults, faults, faults, faults, late) : faults)
   );
 }
