@@ -130,6 +130,8 @@ generals-details-role =
     .honest = Loyal
     .faulty = Verräter
 details-general =
+    .chain = Mit ihren Signaturen
+    .forged = Gefälschte Signatur
     .queue = Warten auf seinen Boten
     .path = Ihr Pfad
 counts-title = Alle Generäle
@@ -340,6 +342,65 @@ story-vote =
            *[other] { $count } fehlende Berichte zählen
         } als Rückzug.
     .no-order = Es kam kein Befehl an, also zählt { $node } ihn als { $retreat }.
+
+## Signed messages
+
+stage-signature = eine Signatur
+    .chain = Angriff:0:1 ist signiert von 0, dann von 1
+stage-forgery = Fälschung, wird abgelehnt
+    .rejected = hat eine Fälschung abgelehnt
+stage-set = V: erhaltene gültige Befehle
+    .shapes = neben dem Zelt: erhaltene gültige Befehle
+sm-event-send = { CAPITALIZE($node) } schickte { $chain } an { INFLECT($peer, "den") }.
+sm-event-arrive = { CAPITALIZE($node) } erhielt { $chain }, mit gültigen Signaturen.
+event-add_order = { CAPITALIZE($node) } nahm { $value } in seine Menge V auf.
+generals-event-reject =
+    { CAPITALIZE($node) } lehnte eine Nachricht { INFLECT($peer, "von") } ab, die vor ihrer Runde kam.
+    .forged =
+        { CAPITALIZE($node) } lehnte { $chain } ab, denn die Signatur { INFLECT($signer, "von") } ist
+        gefälscht.
+reason-sm =
+    { $count ->
+        [0] Er hat keinen Befehl
+       *[other] Er hat { $chains }
+    } angenommen, also ist { $set }.
+    .decided =
+        { $count ->
+            [0] Ohne Befehl entscheidet er sich für { $value }.
+            [1] Er befolgt diesen einen Befehl und entscheidet sich für { $value }.
+           *[other] Er kann nicht beide befolgen und entscheidet sich für { $value }.
+        }
+sm-story-generals = { om-story-generals }
+sm-story-decided = { om-story-decided }
+sm-story-wrong =
+    .agreement = { om-story-wrong.agreement }
+    .validity = { om-story-wrong.validity }
+sm-story-order = Der Befehlshaber signierte den Befehl { $value } und schickte ihn an { $nodes }.
+    .all = Der Befehlshaber signierte den Befehl { $value } und schickte ihn an alle.
+    .split = Der Befehlshaber signierte zwei verschiedene Befehle.
+sm-story-relay =
+    Runde { $round }: Leutnants mit einem neuen Befehl signieren ihn und geben ihn weiter.
+story-signed =
+    .collusion =
+        { CAPITALIZE($node) } nahm die Lüge { $chain } an, denn Verräter können füreinander signieren.
+    .proof =
+        { CAPITALIZE($node) } hat zwei signierte Befehle, was beweist, dass der Befehlshaber ein
+        Verräter { $isTraitor ->
+            [true] ist
+           *[false] war
+        }.
+    .choice =
+        { CAPITALIZE($node) } hatte { $count ->
+            [0] keinen gültigen Befehl
+            [1] genau einen gültigen Befehl
+           *[other] zwei widersprüchliche Befehle
+        }, also wählte er { $value }.
+sm-story-assumption =
+    .few_traitors =
+        SM({ $m }) verträgt { $m ->
+            [0] keinen Verräter
+           *[other] { $m } Verräter
+        }, aber dieser Lauf hat { $traitors }.
 
 ## The names of settings and of their values
 

@@ -4,11 +4,13 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { nodeNamer } from '../../ui/names.js';
+import { coloredText } from '../../ui/values.js';
 import { fact, section } from '../../views/details/parts.js';
 import { countsAt } from './counts.js';
-import { isOral } from './orders.js';
+import { isOral, isSigned } from './orders.js';
 import { reasonOf } from './reason.js';
 import * as reports from './reports.js';
+import { chainText, forgedSigner } from './signatures.js';
 
 /** @type {import('../../views/details/parts.js').Details} */
 export const details = {
@@ -29,11 +31,19 @@ export const details = {
     };
   },
 
-  message({ run: { trace, index } }, id) {
+  message({ run }, id) {
+    const { trace, index } = run;
     const { header, messages } = trace;
     const name = nodeNamer(header);
     const path = [...index.path(id), messages.to[id]].map((node) => html`<li>${name(node)}</li>`);
+    const chain = isSigned(run) && chainText(run, id);
+    const forged = forgedSigner(trace, id);
     return {
+      hidesFields: isSigned(run),
+      facts: [
+        chain && fact(t('details-general.chain'), coloredText(chain)),
+        forged !== undefined && fact(t('details-general.forged'), name(forged)),
+      ],
       subtitle: t('details-message.round', { round: messages.round[id] }),
       sections: section(t('details-general.path'), html`<ol class="relay-path">${path}</ol>`),
     };

@@ -126,6 +126,8 @@ generals-details-role =
     .honest = Loyal
     .faulty = Traitor
 details-general =
+    .chain = With its signatures
+    .forged = Forged signature
     .queue = Waiting for its messenger
     .path = Its path
 counts-title = All generals
@@ -347,6 +349,61 @@ story-vote =
            *[other] { $count } missing reports count
         } as retreat.
     .no-order = No order arrived, so { $node } counts it as { $retreat }.
+
+## Signed messages. $chain is a message such as “attack:0:2”, and $set is “V = {attack}”.
+
+stage-signature = a signature
+    .chain = attack:0:1 is signed by 0, then by 1
+stage-forgery = a forgery, which is rejected
+    .rejected = has rejected a forgery
+stage-set = V: the valid orders received
+    .shapes = beside a tent: the valid orders received
+sm-event-send = { CAPITALIZE($node) } sent { $chain } to { $peer }.
+sm-event-arrive = { CAPITALIZE($node) } received { $chain }, with valid signatures.
+event-add_order = { CAPITALIZE($node) } added { $value } to its set V.
+generals-event-reject =
+    { CAPITALIZE($node) } rejected a message from { $peer } that came before its round.
+    .forged = { CAPITALIZE($node) } rejected { $chain }, because { $signer }’s signature is forged.
+reason-sm =
+    { $count ->
+        [0] It has accepted no order
+       *[other] It has accepted { $chains }
+    }, so { $set }.
+    .decided =
+        { $count ->
+            [0] Without an order, it decides to { $value }.
+            [1] It obeys this one order, and decides to { $value }.
+           *[other] It cannot obey both, and decides to { $value }.
+        }
+sm-story-generals = { om-story-generals }
+sm-story-decided = { om-story-decided }
+sm-story-wrong =
+    .agreement = { om-story-wrong.agreement }
+    .validity = { om-story-wrong.validity }
+sm-story-order = The commander signed { $value } and sent it to { $nodes }.
+    .all = The commander signed { $value } and sent it to all.
+    .split = The commander signed two different orders.
+sm-story-relay = Round { $round }: lieutenants with a new order sign it and pass it on.
+story-signed =
+    .collusion = { CAPITALIZE($node) } accepted the lie { $chain }, because traitors can sign for each other.
+    .proof =
+        { CAPITALIZE($node) } holds two signed orders, which proves that the commander { $isTraitor ->
+            [true] is
+           *[false] was
+        } a traitor.
+    .choice =
+        { CAPITALIZE($node) } had { $count ->
+            [0] no valid order
+            [1] exactly one valid order
+           *[other] two conflicting orders
+        }, so it decided to { $value }.
+sm-story-assumption =
+    .few_traitors =
+        SM({ $m }) tolerates { $m ->
+            [0] no traitor
+            [one] 1 traitor
+           *[other] { $m } traitors
+        }, but this run has { $traitors }.
 
 ## The names of settings and of their values
 

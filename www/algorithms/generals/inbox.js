@@ -1,21 +1,22 @@
 // Renders a general's inbox: a row for each message that it received, and the resulting vote
-// counts. The inbox is used when orders are relayed at most once (m <= 1); for larger m, tree.js
-// draws a tree instead.
+// counts or set of orders. For OM(m) with m > 1, tree.js draws a tree instead.
 
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../draw/values.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
+import { fateOf } from '../../trace/messages.js';
 import * as icons from '../../ui/icons.js';
 import { nodeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
-import { COMMANDER, isFlat, isOral, messagesTo } from './orders.js';
+import { COMMANDER, hasRelays, isFlat, isSigned, messagesTo } from './orders.js';
+import { chainText, inboxAt, ordersAt, setText } from './signatures.js';
 import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
-/** With more generals than this, the rows are omitted and only the vote count is shown. */
+/** With more generals than this, the rows are omitted and only the result is shown. */
 const GENERALS_MAX = 13;
 
 /**
@@ -40,54 +41,92 @@ export function valueChip(value, { isWord, remark } = {}) {
 export const decisionText = (value) =>
   html`${t('inbox-so')} <b class="value value-${value}">${t(`inbox-so.${value}`)}</b>`;
 
+/** @typedef {{ from: number, id: number, content: unknown }} Row `id` is a message, or -1 */
+
 /**
- * Renders the inbox as a table, with a row for each general from which a message is expected.
- * @param {Run} run
- * @param {number} tick
- * @param {number} node
+ * The inbox in OM(m): a row for each general from which a message is expected.
+ * @type {(run: Run, tick: number, node: number) => Row[]}
  */
-export function inboxTable(run, tick, node) {
+function oralRows(run, tick, node) {
   const { header, messages } = run.trace;
-  if (header.n > GENERALS_MAX) return nothing;
   const arrived = messagesTo(run, tick, node);
   const votes = votesOf(run.trace).list(tick, node);
   const senders = header.settings.m === '0' ? [COMMANDER] : range(header.n);
-  const traitor = html`${icons.mask}<span class="unseen">, ${tFor(header, 'stage-byzantine')}</span>`;
   /** @param {number} from */
   function row(from) {
     const vote = votes.find((one) => one.from === from);
     const id =
       !vote || vote.isMissing ? -1 : (arrived.find((one) => messages.from[one] === from) ?? -1);
-    const isTraitor = run.index.faults.byzantine(tick, from);
     const isMissing = vote?.isMissing ?? (isFlat(run) && run.index.decision(tick, node) !== null);
     const remark = t(run.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
     const how = { isWord: true, remark: run.index.isFalse(id) && remark };
-    return html`<tr data-message=${id < 0 ? nothing : id}>
-      <th scope="row" class=${classMap({ lie: isTraitor })}
-        >${capitalize(nodeText(header, from))}${isTraitor ? traitor : nothing}</th>
-      <td>${isMissing ? t('stage-missing.short') : valueChip(header.values[vote?.value ?? -1], how)}</td></tr>`;
+    const chip = valueChip(header.values[vote?.value ?? -1], how);
+    return { from, id, content: isMissing ? t('stage-missing.short') : chip };
   }
-  return html`<table><tbody>${senders.filter((from) => from !== node).map(row)}</tbody></table>`;
+  return senders.filter((from) => from !== node).map(row);
 }
 
 /**
- * Renders a general's vote counts and its decision.
+ * The inbox in SM(m): a row for each message that has come. Late and rejected ones are struck out.
+ * @type {(run: Run, tick: number, node: number) => Row[]}
+ */
+function signedRows(run, tick, node) {
+  const { trace } = run;
+  return inboxAt(trace, tick, node).map((event) => {
+    const id = trace.events.message[event];
+    const fate = fateOf(trace, id);
+    const chain = coloredText(chainText(run, id));
+    const content =
+      fate === 'delivered'
+        ? chain
+        : html`<s>${chain}</s><div class="lie">${t(`stage-${fate}`)}</div>`;
+    return { from: trace.messages.from[id], id, content };
+  });
+}
+
+/**
+ * Renders the inbox as a table.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
+export function inboxTable(run, tick, node) {
+  const { header } = run.trace;
+  if (header.n > GENERALS_MAX) return nothing;
+  const traitor = html`${icons.mask}<span class="unseen">, ${tFor(header, 'stage-byzantine')}</span>`;
+  const rows = (isSigned(run) ? signedRows : oralRows)(run, tick, node).map(
+    ({ from, id, content }) => {
+      const isTraitor = run.index.faults.byzantine(tick, from);
+      return html`<tr data-message=${id < 0 ? nothing : id}>
+      <th scope="row" class=${classMap({ lie: isTraitor })}
+        >${capitalize(nodeText(header, from))}${isTraitor ? traitor : nothing}</th>
+      <td>${content}</td></tr>`;
+    },
+  );
+  return html`<table><tbody>${rows}</tbody></table>`;
+}
+
+/**
+ * Renders a general's vote counts or its set V, and its decision.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
  */
 export function resultLine(run, tick, node) {
   const { header } = run.trace;
-  const votes = tallyArguments(run, tick, node);
+  const votes = isSigned(run) ? null : tallyArguments(run, tick, node);
+  const total = votes
+    ? coloredText(t('inbox-votes', votes))
+    : setText(ordersAt(run.trace, tick, node));
   const decision = header.values[run.index.decision(tick, node) ?? -1];
-  return html`<p class="inbox-total"><span>${coloredText(t('inbox-votes', votes))}</span>
-    <span>${decision && votes.isTie ? t('inbox-so.tie') : nothing}
+  return html`<p class="inbox-total"><span>${total}</span>
+    <span>${decision && votes?.isTie ? t('inbox-so.tie') : nothing}
       ${decision ? decisionText(decision) : nothing}</span></p>`;
 }
 
 /**
- * Renders a short summary of a general's inbox: its votes in OM(m), or the receipts it got in the
- * two generals problem.
+ * Renders a short summary of a general's inbox: its votes or its set V, or the receipts it got in
+ * the two generals problem.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -100,5 +139,5 @@ export function inboxSummary(run, tick, node) {
       .join(', ');
   return html`<div class="inbox">
     <b>${t('inbox-of', { node: nodeText(header, node) })}</b>
-    ${isOral(run) ? resultLine(run, tick, node) : html`<p>${receipts() || '…'}</p>`}</div>`;
+    ${hasRelays(run) ? resultLine(run, tick, node) : html`<p>${receipts() || '…'}</p>`}</div>`;
 }

@@ -1,7 +1,8 @@
-// The UI of the Byzantine generals, for OM(m) and for the Python program of the two generals
+// The UI of the Byzantine generals, for OM(m), SM(m) and the Python program of the two generals
 // problem. stage/ draws the generals as army camps, graph/ draws the messages of each round, and
 // tree.js draws the relayed orders that one general received.
 
+import { t } from '../../i18n/index.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { resultWithoutRun } from './stage/result.js';
 import { camps } from './stage/renderer.js';
@@ -9,8 +10,9 @@ import { controls } from './controls.js';
 import { details } from './details.js';
 import * as graph from './graph/view.js';
 import { manyRuns } from './many-runs.js';
-import { isOral, orderHeld } from './orders.js';
+import { COMMANDER, isOral, isSigned, orderHeld } from './orders.js';
 import * as reports from './reports.js';
+import { forgeriesAt, ordersAt, setText } from './signatures.js';
 import { event, roundOf, status, story } from './story.js';
 import { world } from './worlds/parts.js';
 import './pen-styles.js';
@@ -31,7 +33,18 @@ export default {
   manyRuns,
   controls,
   renderer: () => camps,
-  describe: (scene, node) => describeValues(scene, node, orderHeld(scene.run, scene.now, node)),
+  describe(scene, node) {
+    const { run, trace, now } = scene;
+    const texts = describeValues(scene, node, orderHeld(run, now, node));
+    if (!isSigned(run) || node === COMMANDER) return texts;
+    // V replaces the numbers of messages, which do not matter in SM(m).
+    const hasRejected = forgeriesAt(trace, now, node).length > 0;
+    return [
+      texts[0],
+      setText(ordersAt(trace, now, node)),
+      hasRejected && t('stage-forgery.rejected'),
+    ];
+  },
   story,
   status,
   roundOf,
@@ -47,7 +60,9 @@ export default {
   resultWithoutRun,
   lesson: {
     beside: ({ lesson, preview }) =>
-      lesson?.show.follow !== null && preview?.valid?.algorithm === 'om' ? reports.mount : null,
+      lesson?.show.follow !== null && ['om', 'sm'].includes(preview?.valid?.algorithm ?? '')
+        ? reports.mount
+        : null,
     world,
     // The armies march after the last event.
     extraPlayTime: 0.25,

@@ -13,8 +13,20 @@ import { byKind } from '../../trace/events-by-kind.js';
 export const COMMANDER = 0;
 
 /**
- * Whether the run is OM(m), in which generals relay the order. Otherwise it is the two generals
- * problem, in which they exchange receipts.
+ * Whether the run is OM(m) or SM(m), in which lieutenants relay the order. Otherwise it is the two
+ * generals problem, in which they exchange receipts.
+ * @param {Pick<Run, 'trace'>} run
+ */
+export const hasRelays = (run) => isOral(run) || isSigned(run);
+
+/**
+ * Whether the run is SM(m), in which lieutenants collect signed orders.
+ * @param {Pick<Run, 'trace'>} run
+ */
+export const isSigned = ({ trace }) => trace.header.algorithm === 'sm';
+
+/**
+ * Whether the run is OM(m), in which lieutenants count votes.
  * @param {Pick<Run, 'trace'>} run
  */
 export const isOral = ({ trace }) => trace.header.algorithm === 'om';
@@ -25,6 +37,12 @@ export const isOral = ({ trace }) => trace.header.algorithm === 'om';
  * @param {Pick<Run, 'trace'>} run
  */
 export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
+
+/**
+ * Whether a lieutenant's messages are shown as a tree of reports, instead of a table.
+ * @param {Pick<Run, 'trace'>} run
+ */
+export const hasTree = (run) => isOral(run) && Number(run.trace.header.settings.m) > 1;
 
 /**
  * Returns the report of a run. The function exists only to give the report a more specific type.
@@ -80,8 +98,8 @@ export const silencesOf = ({ trace, index }, tick, node) =>
  * @returns {number | null}
  */
 export function tracedGeneral({ trace, remarked, followedNode }) {
-  const hasTree = followedNode !== null && Number(trace.header.settings.m) > 1;
-  return hasTree && remarked !== followedNode && remarked !== COMMANDER ? remarked : null;
+  const isTreeShown = followedNode !== null && hasTree({ trace });
+  return isTreeShown && remarked !== followedNode && remarked !== COMMANDER ? remarked : null;
 }
 
 /**

@@ -8,13 +8,15 @@ import { markedValue, valueText } from '../../ui/values.js';
 import { liesText, programReason, votesText } from '../../views/details/reason.js';
 import {
   COMMANDER,
+  hasRelays,
   isFlat,
-  isOral,
+  isSigned,
   messagesTo,
   orderHeld,
   reportOf,
   silencesOf,
 } from './orders.js';
+import { additionsAt, chainText, ordersAt, setText } from './signatures.js';
 import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Header } from '../../pkg/types.js' */
@@ -88,15 +90,41 @@ function decisionReason(run, tick, node) {
 }
 
 /**
+ * Explains which messages have filled a lieutenant's set V in SM(m), and what it decides from V.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
+function signedReason(run, tick, node) {
+  const { trace, index } = run;
+  const { message, cause } = trace.events;
+  const chains = additionsAt(trace, tick, node).map((one) => chainText(run, message[cause[one]]));
+  const count = chains.length;
+  const decision = index.decision(tick, node);
+  return sentences(
+    t('reason-sm', {
+      count,
+      chains: formatList(chains),
+      set: setText(ordersAt(trace, tick, node)),
+    }),
+    t(decision === null ? 'reason-undecided' : 'reason-sm.decided', {
+      count,
+      value: valueText(trace.header, decision),
+    }),
+  );
+}
+
+/**
  * @param {Context} context
  * @param {number} node
  */
-function oralReason({ state, run }, node) {
+function relayReason({ state, run }, node) {
   const { trace, index } = run;
   if (node === COMMANDER) {
     const value = markedValue(trace.header, reportOf(run).order ?? null);
     return t('reason-om.commander', { value });
   }
+  if (isSigned(run)) return signedReason(run, state.now, node);
   const tick = index.decidedAt(node);
   if (tick !== null && tick <= state.now) return decisionReason(run, tick, node);
   const order = orderHeld(run, state.now, node);
@@ -145,6 +173,6 @@ function receiptReason(run, tick, node) {
  * @returns {string}
  */
 export const reasonOf = (context, node) =>
-  isOral(context.run)
-    ? oralReason(context, node)
+  hasRelays(context.run)
+    ? relayReason(context, node)
     : receiptReason(context.run, context.state.now, node);

@@ -1,5 +1,5 @@
-// Shows the messages that one general received, and how it decides: as a table if m <= 1, or as a
-// tree of relayed orders if m > 1. It appears in the tab "Details", and next to the stage in
+// Shows the messages that one general received, and how it decides: as a table, or in OM(m) with
+// m > 1 as a tree of relayed orders. It appears in the tab "Details", and next to the stage in
 // lessons.
 
 import { html, noChange, nothing } from 'lit';
@@ -13,7 +13,7 @@ import { entry, falseKeyOf, lineSymbol, withLegend } from '../../views/stage/leg
 import { sceneOf } from '../../views/stage/scene.js';
 import { forecast } from './counts.js';
 import { inboxTable, resultLine } from './inbox.js';
-import { COMMANDER, isFlat, isOral, tracedGeneral } from './orders.js';
+import { COMMANDER, hasRelays, hasTree, isFlat, tracedGeneral } from './orders.js';
 import { drawOrder, shownLevels, treePicture } from './tree.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
@@ -69,7 +69,7 @@ function treePart(scene, tree, height) {
 export function inboxContent(scene, node, tree, height) {
   const { header } = scene.trace;
   return html`<b>${t('inbox-of', { node: nodeText(header, node) })}</b>
-    ${Number(header.settings.m) > 1 ? treePart(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
+    ${hasTree(scene) ? treePart(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
 }
 
 /**
@@ -123,8 +123,8 @@ export const mount = defineView((host, { commands }) => {
       if (!run) return state.phase === 'refused' ? forecast(state.preview?.valid) : noChange;
       const scene = sceneOf(run, state);
       const node = shownNode(state, run);
-      if (!isOral(run) || node === COMMANDER) return nothing;
-      const isDeep = Number(run.trace.header.settings.m) > 1;
+      if (!hasRelays(run) || node === COMMANDER) return nothing;
+      const isDeep = hasTree(run);
       const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
       drawn = tree && { scene, tree };
       // Only lessons show the line with the vote counts and the decision. The tab "Details" already

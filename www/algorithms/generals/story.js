@@ -18,8 +18,14 @@ import {
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { eventEntry, participantsText, defineStory } from '../../views/story/entries.js';
-import { COMMANDER, isFlat, isOral, reportOf, silencesOf } from './orders.js';
+import {
+  eventEntry,
+  firstEvent,
+  participantsText,
+  defineStory,
+} from '../../views/story/entries.js';
+import { COMMANDER, hasRelays, isFlat, isSigned, reportOf, silencesOf } from './orders.js';
+import { additionsAt, chainText, forgedSigner, forgeriesOf } from './signatures.js';
 import { tallyArguments } from './votes.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
@@ -31,7 +37,7 @@ const QUOTED_MAX = 2;
 
 export const story = defineStory((run) => ({
   start: sentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
-  events: isOral(run) ? oralEntries(run) : decisionEntries(run, decisionsOf(run)),
+  events: hasRelays(run) ? relayEntries(run) : decisionEntries(run, decisionsOf(run)),
   end: endText(run),
 }));
 
@@ -56,17 +62,17 @@ export function status(run, tick) {
     return t('story-generals.quiet');
   const loyal = runningHonest(run, tick).filter((node) => node !== COMMANDER);
   const count = loyal.filter((node) => run.index.decision(tick, node) !== null).length;
-  return isOral(run) ? t('story-generals.status', { count, all: loyal.length }) : '';
+  return hasRelays(run) ? t('story-generals.status', { count, all: loyal.length }) : '';
 }
 
 /**
- * In OM(m), an event about a message has the round of that message, and a decision belongs to the
- * last round.
+ * In OM(m) and SM(m), an event about a message has the round of that message, and a decision
+ * belongs to the last round.
  * @type {NonNullable<AlgorithmUi['roundOf']>}
  */
 export function roundOf(run, event) {
   const { header, events } = run.trace;
-  if (!isOral(run)) return undefined;
+  if (!hasRelays(run)) return undefined;
   if (header.kinds[events.kind[event]] === 'decide') return Number(header.settings.m) + 1;
   return present(events.message, event) === null ? undefined : events.round[event];
 }
@@ -75,7 +81,7 @@ export function roundOf(run, event) {
  * @param {Run} run
  * @returns {Entry[]}
  */
-function oralEntries(run) {
+function relayEntries(run) {
   const { events, messages } = run.trace;
   const sends = groupBy(byKind(run.trace).events('send', 'withhold'), (one) => events.round[one]);
   const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
@@ -87,7 +93,7 @@ function oralEntries(run) {
         eventEntry(
           run,
           first,
-          t('story-relay', { round, isLockstep: isLockstep(run.trace.header) }),
+          tFor(run.trace.header, 'story-relay', { round, isLockstep: isLockstep(run.trace.header) }),
         ),
       ),
     ...lieEntries(run, falseRelays).map((one, i) => ({
@@ -95,18 +101,21 @@ function oralEntries(run) {
       round: messages.round[falseRelays[i]],
     })),
     ...silenceEntries(run),
+    ...(isSigned(run) ? signatureEntries(run) : []),
     ...[...lateArrivals(run.trace).values()].slice(0, 1).map((event) => eventEntry(run, event)),
-    ...decisionEntries(run, generalsDecisions(run), (event) => voteText(run, event)),
+    ...decisionEntries(run, generalsDecisions(run), (event) =>
+      (isSigned(run) ? choiceText : voteText)(run, event),
+    ),
   ];
 }
 
 /**
- * The loyal generals' decision events. In OM(m) the commander is excluded, because it only gives
- * the order.
+ * The loyal generals' decision events. A commander of lieutenants is excluded, because it only
+ * gives the order.
  * @param {Run} run
  */
 const generalsDecisions = (run) =>
-  decisionsOf(run).filter((event) => !isOral(run) || run.trace.events.node[event] !== COMMANDER);
+  decisionsOf(run).filter((event) => !hasRelays(run) || run.trace.events.node[event] !== COMMANDER);
 
 /**
  * The story entry that says which order the commander sends to which lieutenants.
@@ -125,13 +134,16 @@ function orderEntries(run) {
   const texts = Array.from(groupBy(orders, said), ([value, ids]) => {
     const to = ids.map((id) => messages.to[id]);
     const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
-    return t(id, { nodes: nodesText(header, to), value: valueText(run.trace.header, value) });
+    return tFor(header, id, {
+      nodes: nodesText(header, to),
+      value: valueText(run.trace.header, value),
+    });
   });
   return [
     {
       tick: messages.departed[lie ?? orders[0]],
       round: 1,
-      text: sentences(texts.length > 1 && t('story-order.split'), ...texts),
+      text: sentences(texts.length > 1 && tFor(header, 'story-order.split'), ...texts),
       names: lie === undefined ? [] : ['first-lie'],
     },
   ];
@@ -160,6 +172,47 @@ function voteText(run, event) {
   );
 }
 
+/**
+ * Describes the decision that follows from a lieutenant's set V in SM(m).
+ * @param {Run} run
+ * @param {number} event
+ */
+function choiceText({ trace }, event) {
+  const { node, time, value } = trace.events;
+  return t('story-signed.choice', {
+    node: nodeText(trace.header, node[event]),
+    count: additionsAt(trace, time[event], node[event]).length,
+    value: valueText(trace.header, value[event]),
+  });
+}
+
+/**
+ * What signatures do in a run of SM(m): the first rejected forgery, the first relayed lie that a
+ * loyal lieutenant adds to V, and the first loyal lieutenant with two orders.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function signatureEntries(run) {
+  const { trace, index } = run;
+  const { node, time, round, message, cause } = trace.events;
+  const additions = byKind(trace)
+    .events('add_order')
+    .filter((event) => !index.faults.byzantine(time[event], node[event]));
+  const firsts = Object.entries({
+    collusion: additions.find((event) => round[event] > 1 && index.isLie(message[cause[event]])),
+    proof: additions.find((event) => additionsAt(trace, Infinity, node[event])[1] === event),
+  }).flatMap(([kind, event]) => {
+    if (event === undefined) return [];
+    const text = t(`story-signed.${kind}`, {
+      node: nodeText(trace.header, node[event]),
+      chain: chainText(run, message[cause[event]]),
+      isTraitor: index.faults.byzantine(time[event], COMMANDER),
+    });
+    return eventEntry(run, cause[event], text);
+  });
+  return [...firstEvent(run, forgeriesOf(trace)), ...firsts];
+}
+
 /** @param {Run} run */
 function endText(run) {
   const { header, events } = run.trace;
@@ -170,7 +223,7 @@ function endText(run) {
   const isCorrect = (/** @type {number} */ event) => !header.faulty.includes(events.node[event]);
   if (!isAgreed) return decidedText(run, generalsDecisions(run).filter(isCorrect));
   return t('story-generals.agreed', {
-    commander: isOral(run) ? commanderOf(run, loyal[0]) : 'none',
+    commander: hasRelays(run) ? commanderOf(run, loyal[0]) : 'none',
     value: markedValue(header, loyal[0]),
     order: markedValue(header, reportOf(run).order ?? null),
   });
@@ -195,7 +248,17 @@ function commanderOf(run, decision) {
  * passed the order on.
  * @type {NonNullable<AlgorithmUi['event']>}
  */
-export function event({ trace: { header }, index }, { node, message, letter }) {
+export function event(run, { node, message, letter }) {
+  const { trace, index } = run;
+  const { header } = trace;
+  if (isSigned(run) && message !== null) {
+    const signer = forgedSigner(trace, message);
+    return {
+      variants: [signer !== undefined && 'forged'],
+      args: { chain: chainText(run, message, letter), signer: nodeText(header, signer ?? node) },
+      hasFields: true,
+    };
+  }
   const sources = message === null ? [] : index.path(message).slice(0, -1);
   const names = sources.map(nodeNamer(header));
   const value = markedValue(header, letter);

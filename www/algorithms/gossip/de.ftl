@@ -171,7 +171,6 @@ details-type-response = Eine Antwort mit Zahlungen
 stage-client = Client
 stage-undelivered = verloren, ignoriert oder verpasst
     .short = verloren, verpasst
-stage-rejected = abgelehnt
 stage-payment = Zahlung { $letter }
     .forged = gefälschte Zahlung
     .signature = Signatur für { $letter }

@@ -21,6 +21,7 @@ stage-node =
 
 stage-lost = verloren
 stage-late = zu spät
+stage-rejected = abgelehnt
 stage-byzantine = byzantinisch
 stage-crashed = ausgefallen
 stage-may-crash = kann ausfallen

@@ -40,6 +40,7 @@ story-arrival =
     { $outcome ->
         [delivered] {"."}
         [late] , aber zu spät.
+        [rejected] {"."}
        *[other] , was nie ankam.
     }
 story-more = Dasselbe geschieht zwischen ihnen noch { $count }-mal.

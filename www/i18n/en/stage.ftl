@@ -17,6 +17,7 @@ stage-node =
 
 stage-lost = lost
 stage-late = too late
+stage-rejected = rejected
 stage-byzantine = Byzantine
 stage-crashed = crashed
 stage-may-crash = may crash

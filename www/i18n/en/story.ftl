@@ -46,6 +46,7 @@ story-arrival =
     { $outcome ->
         [delivered] {"."}
         [late] , too late.
+        [rejected] {"."}
        *[other] , which never arrived.
     }
 story-more = The same happens to { $count } more between them.

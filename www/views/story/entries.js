@@ -171,12 +171,14 @@ function lastEntry(run, end, violations) {
  * violation.
  * @param {Header} header
  */
-const assumptionsText = ({ broken_assumptions: broken }) =>
-  sentences(
+function assumptionsText(header) {
+  const broken = header.broken_assumptions;
+  return sentences(
     broken.length > 0 && t('story-assumption', { count: broken.length }),
-    ...broken.map((one) => t(`story-assumption.${one.name}`, one)),
+    ...broken.map((one) => tFor(header, `story-assumption.${one.name}`, one)),
     broken.some((one) => 'has_crash' in one && one.has_crash) && t('story-assumption.crash'),
   );
+}
 
 /**
  * Returns the faults that the Story reports. The trace lists client requests among the faults too;

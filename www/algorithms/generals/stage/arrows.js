@@ -1,23 +1,23 @@
 // The arrows that remain on the stage after messages have arrived, showing which general told which
 // other general what. One arrow represents all messages from one general to another. If that is a
-// single message, a small label (tag) on the arrow shows its order.
+// single message, a small label (tag) on the arrow shows its order. In SM(m), each message has a
+// tag, with its chain of signers.
 
 import { range, sort } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
-import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
 import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { fateOf } from '../../../trace/messages.js';
 import { reachOf, routeOf } from '../../../views/stage/messages.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { highlightOf, isMessageShown } from '../../../views/stage/scene.js';
-import { COMMANDER, tracedGeneral } from '../orders.js';
+import { COMMANDER, isSigned, tracedGeneral } from '../orders.js';
+import { orderName, shownFate } from '../signatures.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
@@ -28,8 +28,8 @@ import { COMMANDER, tracedGeneral } from '../orders.js';
  * @property {Route} route
  * @property {{ arrow: string }} data the sender and receiver, for a `data-arrow` attribute
  * @property {(string | null)[]} values the order in each message, in the order of sending; null for
- *   a message that did not arrive in time
- * @property {boolean} isLate whether the first message arrived too late to count
+ *   a message that did not arrive in time, or was rejected
+ * @property {Word[][]} tags the long and the short form of each tag
  * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
  * @property {boolean} isFaint true if the arrow is dimmed, because a lesson shows the viewpoint of
@@ -118,8 +118,10 @@ export const arrowsOf = memoizeWeak((frame) => {
   return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: wayOf(frame, ids),
     data: { arrow: `${from[ids[0]]}-${to[ids[0]]}` },
-    values: ids.map((id) => (fateOf(trace, id) === 'delivered' ? values[value[id]] : null)),
-    isLate: fateOf(trace, ids[0]) === 'late',
+    values: ids.map((id) => (shownFate(frame, id) === 'delivered' ? values[value[id]] : null)),
+    tags: (isSigned(frame) || ids.length === 1 ? ids : []).map((id) =>
+      [true, false].map((isWhole) => tagOf(frame, id, isWhole)),
+    ),
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
     hasFalse: ids.some(index.isFalse),
@@ -167,7 +169,27 @@ export function hueOf(values) {
  */
 export function wordOf(value, isWhole) {
   if (value === null) return { value, text: t('stage-lost') };
-  return { value, text: isWhole ? t(`value-${value}.inline`) : valueStyle(value).letter };
+  return { value, text: orderName(value, isWhole) };
+}
+
+/**
+ * The tag of a message that has ended: its order with any signers, or what became of it.
+ * @param {Scene} scene
+ * @param {number} id
+ * @param {boolean} isWhole false for the short form
+ * @returns {Word}
+ */
+export function tagOf(scene, id, isWhole) {
+  const { header, messages } = scene.trace;
+  const fate = shownFate(scene, id);
+  if (!['delivered', 'rejected'].includes(fate))
+    return { value: null, text: t(fate === 'late' ? 'stage-late' : 'stage-lost') };
+  const value = header.values[messages.value[id]];
+  const text = [orderName(value, isWhole), ...(isSigned(scene) ? scene.index.path(id) : [])].join(
+    ':',
+  );
+  if (fate === 'delivered') return { value, text };
+  return { value: null, text: `${text} ${isWhole ? t('stage-rejected') : '×'}` };
 }
 
 /**
@@ -210,9 +232,8 @@ export const boxesAlong = memoizeWeak((/** @type {Route} */ route) =>
 export const tipBox = ({ route }) => boxAround(route.to, 10);
 
 /**
- * Positions a label with the order on each arrow that represents a single message. A label never
- * covers one of the `obstacles`, avoids other arrows if possible, and is omitted if it fits
- * nowhere.
+ * Positions the tags of the arrows. A tag never covers one of the `obstacles`, avoids other arrows
+ * if possible, and is omitted if it fits nowhere.
  * @param {Arrow[]} arrows
  * @param {number} scale the scale of the camps
  * @param {Box[]} obstacles
@@ -222,19 +243,19 @@ export function placeTags(arrows, scale, obstacles, hasLetters) {
   const taken = [...obstacles, ...arrows.map(tipBox)];
   const size = textSize(scale);
   const liesFirst = sort(arrows, ({ hasFalse }) => !hasFalse);
-  return liesFirst.flatMap(({ route, values, isFaint, isLate, data }) => {
-    if (isFaint || values.length > 1) return [];
+  return liesFirst.flatMap(({ route, tags, isFaint, data }) => {
+    if (isFaint || tags.length === 0) return [];
     const lines = arrows
       .filter((other) => other.route !== route && !other.isFaint)
       .flatMap((other) => boxesAlong(other.route));
-    const options = (hasLetters || scale < WORDS_FROM ? [false] : [true, false])
-      .map((isWhole) =>
-        isLate ? { value: null, text: t('stage-late') } : wordOf(values[0], isWhole),
-      )
-      .flatMap((word) => LABEL_POSITIONS.map((share) => ({ word, at: route.at(share) })))
-      .map(({ word, at }) => ({ ...tagBox(at, word, size), word, at, size, data }));
-    const offLines = placeLabel(options, [...taken, ...lines]);
-    return placeLabel(offLines ? [offLines] : options, taken) ?? [];
+    return tags.flatMap((forms) => {
+      const options = forms
+        .slice(hasLetters || scale < WORDS_FROM || tags.length > 1 ? 1 : 0)
+        .flatMap((word) => LABEL_POSITIONS.map((share) => ({ word, at: route.at(share) })))
+        .map(({ word, at }) => ({ ...tagBox(at, word, size), word, at, size, data }));
+      const offLines = placeLabel(options, [...taken, ...lines]);
+      return placeLabel(offLines ? [offLines] : options, taken) ?? [];
+    });
   });
 }
 

@@ -27,6 +27,7 @@ import { byArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/rout
  * @property {'tents' | 'tent' | 'disc'} figure  how a camp is drawn at this scale
  * @property {number} gap the distance between neighbouring camps, in px
  * @property {number} riderScale
+ * @property {'words' | 'letters' | false} setForm how the sets V are written below the names
  * @property {(from: number, to: number) => Route} route
  */
 
@@ -45,6 +46,8 @@ export const CAMP = Object.freeze({
 /** Half the width of a tally with its numbers, in px at any scale. */
 const TALLY_HALF = 24;
 const CITY = Object.freeze({ half: 92, over: 92, under: 28 });
+/** The height of a written set V, and half its width in each form, in px. */
+const SET = Object.freeze({ height: 16, words: 74, letters: 32 });
 const LARGEST = 1.2;
 /** Up to this many generals, each rider of a camp starts at a place of its own. */
 const APART_MAX = 10;
@@ -56,21 +59,31 @@ const APART_MAX = 10;
 export const tallyOffset = (scale) => CAMP.half * scale + Math.min(TALLY_HALF, 36 * scale);
 
 /**
+ * The distance from the foot of a camp to the baseline of its set V, in px.
+ * @param {number} scale
+ */
+export const setBaseline = (scale) => 22 * scale + 28;
+
+/**
  * Lays out the city and `n` camps on a stage of the given size.
  * @param {number} n
  * @param {Size} size
+ * @param {boolean} [hasSets] true to leave room for the sets V of SM(m)
  * @returns {Ring}
  */
-export function arrangeCamps(n, { width, height }) {
-  const { ring, scale } = fit(n, width, height);
-  const nodes = spread(n, ring).map((at, id) => campAt(at, id, ring, scale));
-  const gap = n > 1 ? distanceBetween(nodes[1], nodes[0]) : Infinity;
+export function arrangeCamps(n, { width, height }, hasSets = false) {
+  const { ring, scale } = fit(n, width, hasSets ? height - SET.height : height);
+  const feet = spread(n, ring);
+  const gap = n > 1 ? distanceBetween(feet[1], feet[0]) : Infinity;
+  const hasRoom = hasSets && gap > CAMP.over * scale + setBaseline(scale) + SET.height;
+  const setForm = hasRoom && (gap > 3 * SET.words && scale > 0.7 ? 'words' : 'letters');
+  const nodes = feet.map((at, id) => campAt(at, id, ring, scale, setForm));
   const citySize = cityScale(ring, scale);
   const city = { x: ring.x, y: ring.y + 32 * citySize - CAMP.middle * scale, scale: citySize };
   const riderScale = clamp(scale, 0.55, 1);
   const route = routesBetween(nodes, around(city), scale, riderScale);
   const figure = scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'disc';
-  return { ring, city, nodes, scale, figure, gap, riderScale, route };
+  return { ring, city, nodes, scale, figure, gap, riderScale, setForm, route };
 }
 
 /**
@@ -78,16 +91,18 @@ export function arrangeCamps(n, { width, height }) {
  * @param {number} id
  * @param {Ellipse} ring
  * @param {number} scale
+ * @param {Ring['setForm']} setForm
  * @returns {Camp}
  */
-function campAt({ x, y }, id, ring, scale) {
+function campAt({ x, y }, id, ring, scale, setForm) {
   const side = x < ring.x - ring.rx * 0.02 ? -1 : 1;
   const tents = boxAround({ x, y: y - 36 * scale }, CAMP.half * scale, 48 * scale);
   const name = boxAround({ x, y: y + 18 * scale + 6 }, Math.min(36, 70 * scale), 11);
   const tallyAt = { x: x + side * tallyOffset(scale), y: y - 5 - 20 * scale };
   const tally = boxAround(tallyAt, tallyOffset(scale) - CAMP.half * scale, 12 + 20 * scale);
+  const set = setForm ? [boxAround({ x, y: y + setBaseline(scale) - 4 }, SET[setForm], 8)] : [];
   // The commander counts no votes, and its name is above its flag.
-  return { id, x, y, side, boxes: id === 0 ? [tents] : [tents, name, tally] };
+  return { id, x, y, side, boxes: id === 0 ? [tents] : [tents, name, tally, ...set] };
 }
 
 /**

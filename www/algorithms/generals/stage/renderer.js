@@ -15,7 +15,17 @@ import { isLockstep } from '../../../trace/lockstep.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { isFiltered } from '../../../store/lesson-state.js';
 import { hasByzantine, highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
-import { COMMANDER, isOral, orderHeld, roleName, tracedGeneral } from '../orders.js';
+import {
+  COMMANDER,
+  hasRelays,
+  hasTree,
+  isOral,
+  isSigned,
+  orderHeld,
+  roleName,
+  tracedGeneral,
+} from '../orders.js';
+import { forgedSigner, forgeriesOf } from '../signatures.js';
 import { votesOf } from '../votes.js';
 import { drawArmy, placeArmies } from './armies.js';
 import {
@@ -30,6 +40,7 @@ import {
   receiptsOf,
 } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
+import { drawOrderSet, seal } from './seals.js';
 import { drawQueue, drawScrolls, drawTally, votesPerBrick } from './tally.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
@@ -76,7 +87,7 @@ export const camps = {
  */
 function layOut(scene, size) {
   const { header } = scene.trace;
-  const arranged = arrangeCamps(header.n, size);
+  const arranged = arrangeCamps(header.n, size, isSigned(scene));
   const { nodes, city, scale, figure } = arranged;
   // In lockstep, a whole round rides at once, so the riders of a larger army are smaller.
   const riderScale = clamp(isLockstep(header) ? 4 / header.n : 1, 0.55, arranged.riderScale);
@@ -106,7 +117,7 @@ function layOut(scene, size) {
 /**
  * Places the generals' names under their camps. If any name does not fit, or two look the same, all
  * lieutenants show their ids instead. The commander's name goes above its camp, because all its
- * messengers leave downwards.
+ * messengers leave downwards. In SM(m), every name has the id by which the general signs.
  * @param {Scene} scene
  * @param {Ring} arranged
  */
@@ -115,7 +126,10 @@ function layOutNames(scene, arranged) {
   const size = clamp(13.5 * scale, TEXT_MIN, 14);
   const texts = nodes.map(({ id }) => {
     const width = id === COMMANDER ? gap : Math.min(0.66 * gap, Math.max(128 * scale, 72));
-    const text = scene.names[id] ? fitted(scene.names[id], width, size, 600) : roleName(id);
+    const given = scene.names[id];
+    const suffix = isSigned(scene) && (given || id === COMMANDER) ? ` (${id})` : '';
+    const room = width - textWidth(suffix, size, 700);
+    const text = (given ? fitted(given, room, size, 600) : roleName(id)) + suffix;
     return textWidth(text, size, 600) <= width ? text : null;
   });
   const areDistinct = new Set(texts).size === texts.length;
@@ -180,6 +194,8 @@ function drawNodes(pen, frame) {
     const counts = camp.id !== COMMANDER && !isByzantine(frame, camp.id);
     if (counts && hasTallies(frame))
       pen.group({ data: { tally: camp.id } }, () => drawTally(pen, frame, layout, camp));
+    if (counts && hasSets(frame))
+      pen.group({ data: { set: camp.id } }, () => drawOrderSet(pen, frame, layout, camp));
     pen.group({ data: { queue: camp.id } }, () => drawQueue(pen, frame, layout, camp));
   }
   for (const one of armies) drawArmy(pen, one, layout);
@@ -192,7 +208,7 @@ function drawNodes(pen, frame) {
 const annotationsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const { scale, size, scenery } = frame.layout;
   const tags = tagsOf(frame);
-  const receipts = isOral(frame) ? [] : receiptsOf(arrowsOf(frame), scale, size.width);
+  const receipts = hasRelays(frame) ? [] : receiptsOf(arrowsOf(frame), scale, size.width);
   const taken = [...scenery, ...tags, ...receipts];
   const armies = placeArmies(frame, taken);
   return { tags, receipts, armies, taken: [...taken, ...armies] };
@@ -204,8 +220,8 @@ function tagsOf(frame) {
   const isTraced = tracedGeneral(frame) !== null;
   // When a lesson shows one general's viewpoint, a panel lists the orders that this general
   // received. Omit the labels on the arrows if that panel shows the orders more clearly.
-  const isInInbox = followedNode !== null && (trace.header.rounds > 2 || isFiltered(frame));
-  if (!isOral(frame) || (isInInbox && !isTraced)) return [];
+  const isInInbox = followedNode !== null && (hasTree(frame) || isFiltered(frame));
+  if (!hasRelays(frame) || (isInInbox && !isTraced)) return [];
   const isCrowded = trace.header.n === ALL_MAX && followedNode === null;
   return placeTags(arrowsOf(frame), layout.scale, layout.scenery, isTraced || isCrowded);
 }
@@ -218,6 +234,12 @@ function tagsOf(frame) {
  */
 const hasTallies = (scene) =>
   scene.hasAnswers && isOral(scene) && scene.trace.header.n > 2 && scene.followedNode === null;
+
+/**
+ * Whether the lieutenants' sets V are drawn at their camps.
+ * @param {CampFrame} frame
+ */
+const hasSets = (frame) => frame.hasAnswers && isSigned(frame) && frame.layout.figure !== 'disc';
 
 /**
  * @param {Pen} pen
@@ -308,8 +330,8 @@ function drawEmptyRiders(pen, frame) {
  * @param {CampFrame} frame
  * @param {Message} message
  */
-function drawMessage(pen, { layout }, { x, y, angle, value, isFalse, isHighlighted }) {
-  const scale = layout.riderScale / 2;
+function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighted }) {
+  const scale = frame.layout.riderScale / 2;
   const flagScale = Math.max(FLAG_SCALE_MIN, 1.5 * scale);
   const flip = Math.cos(angle) < 0;
   const pole = x + (flip ? 3 : -3) * scale;
@@ -327,6 +349,13 @@ function drawMessage(pen, { layout }, { x, y, angle, value, isFalse, isHighlight
       rider(pen, isFalse ? 'rider-lie' : 'rider');
     });
     pen.group({ x: pole, y: top, scale: flagScale }, () => flag(pen, value, flagScale));
+  });
+  if (!isSigned(frame)) return;
+  // The seals follow the flag, as the signers follow the order in `attack:0:2`.
+  const forged = frame.hasAnswers && forgedSigner(frame.trace, id);
+  frame.index.path(id).forEach((signer, i) => {
+    const at = { x: pole + 32 * flagScale + 9 + 15 * i, y: top + 9 * flagScale };
+    pen.group(at, () => seal(pen, signer === forged));
   });
 }
 
@@ -378,7 +407,7 @@ function legend(frame) {
   const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
   const returning = (/** @type {Pen} */ pen) =>
     pen.group({ y: 6, scale: 0.34 }, () => rider(pen, 'rider-home'));
-  const count = votesPerBrick(frame);
+  const count = hasTallies(frame) ? votesPerBrick(frame) : 1;
   const bricks = count > 1 && t('stage-bricks', { count });
   const isMixed = arrowsOf(frame).some(
     ({ values, hasFalse }) => !hasFalse && values.some(Boolean) && hueOf(values) === 'u',
@@ -392,14 +421,25 @@ function legend(frame) {
         (order) => (orders.has(order) || !frame.hasAnswers) && valueEntry(header.values[order]),
       ),
       hasByzantine(frame) && entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
+      ...(isSigned(frame) && header.n > 1 ? signatureEntries(frame) : []),
       isMixed &&
         entry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
       isRiding && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
       isRiding && entry(t('stage-returning'), returning, { width: 30, optional: true }),
     ],
-    captions: [figure !== 'disc' && hasTallies(frame) && bricks, ways],
+    captions: [figure !== 'disc' && bricks, ways],
   };
 }
+
+/** @param {CampFrame} frame */
+const signatureEntries = (frame) => [
+  frame.messages.some(({ box }) => box) && entry(t('stage-signature'), seal),
+  hasSets(frame) &&
+    forgeriesOf(frame.trace).length > 0 &&
+    entry(t('stage-forgery'), (pen) => seal(pen, true)),
+  hasSets(frame) && { text: t(frame.layout.setForm ? 'stage-set' : 'stage-set.shapes') },
+  arrowsOf(frame).length > 0 && { text: t('stage-signature.chain'), optional: true },
+];
 
 /** @param {string} value */
 function valueEntry(value) {

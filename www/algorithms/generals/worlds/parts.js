@@ -9,7 +9,7 @@ import { literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodeText } from '../../../ui/names.js';
 import { decisionText, inboxSummary, valueChip } from '../inbox.js';
-import { COMMANDER, isOral, messagesTo, orderHeld, roleName } from '../orders.js';
+import { COMMANDER, hasRelays, messagesTo, orderHeld, roleName } from '../orders.js';
 import { drawTriangle, firstMessage, orderOf } from './triangle.js';
 
 /** @import { Run } from '../../../trace/run.js' */
@@ -24,7 +24,7 @@ const isTriangle = ({ run, groupSize }) => run.trace.header.n === 3 * groupSize;
 export const world = {
   draw: (one, size) => (isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null),
   property: (one) =>
-    (isTriangle(one) || isOral(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
+    (isTriangle(one) || hasRelays(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
       ? 'validity'
       : null,
   verdictKey: 'generals-world',

@@ -1,0 +1,90 @@
+// Queries about the signed messages of SM(m): chains of signers, forgeries, and each lieutenant's
+// set V of valid orders. The core checks the signatures; nothing is recomputed here.
+
+import { valueStyle } from '../../draw/values.js';
+import { t } from '../../i18n/index.js';
+import { groupBy } from '../../trace/binary-search.js';
+import { byKind } from '../../trace/events-by-kind.js';
+import { fieldsOf } from '../../trace/fields.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+import { fateOf } from '../../trace/messages.js';
+import { sentValue } from '../../trace/votes.js';
+
+/** @import { Trace } from '../../trace/decode.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/**
+ * The word for an order, or only its letter.
+ * @param {string} value
+ */
+export const orderName = (value, isWhole = true) =>
+  isWhole ? t(`value-${value}.inline`) : valueStyle(value).letter;
+
+/**
+ * A message in the notation of the paper, such as `attack:0:2`, with markup for `coloredText`.
+ * @param {Pick<Run, 'trace' | 'index'>} run
+ * @param {number} id
+ */
+export const chainText = ({ trace, index }, id, value = sentValue(trace, id)) =>
+  value ? `{${value}:${[orderName(value), ...index.path(id)].join(':')}}` : '';
+
+/**
+ * The first general whose signature on a message is forged, if there is one.
+ * @param {Trace} trace
+ * @param {number} id
+ */
+export const forgedSigner = (trace, id) =>
+  /** @type {number | undefined} */ (new Map(fieldsOf(trace, id)).get('forged_signer'));
+
+/** The events in which a general rejects a forgery. Other rejected messages came too early. */
+export const forgeriesOf = memoizeWeak((/** @type {Trace} */ trace) =>
+  byKind(trace)
+    .events('reject')
+    .filter((event) => forgedSigner(trace, trace.events.message[event]) !== undefined),
+);
+
+/**
+ * How a picture shows the end of a message. A figure without answers does not mark forgeries.
+ * @param {{ trace: Trace, hasAnswers: boolean }} scene
+ * @param {number} id
+ */
+export function shownFate({ trace, hasAnswers }, id) {
+  const fate = fateOf(trace, id);
+  const isHidden = !hasAnswers && fate === 'rejected' && forgedSigner(trace, id) !== undefined;
+  return isHidden ? 'delivered' : fate;
+}
+
+/**
+ * Creates a query for those of some events that happen at one general, up to a tick.
+ * @param {(trace: Trace) => Uint32Array} eventsOf
+ * @returns {(trace: Trace, tick: number, node: number) => number[]}
+ */
+function byGeneral(eventsOf) {
+  const groups = memoizeWeak((/** @type {Trace} */ trace) =>
+    groupBy(eventsOf(trace), (event) => trace.events.node[event]),
+  );
+  return (trace, tick, node) =>
+    (groups(trace).get(node) ?? []).filter((event) => trace.events.time[event] <= tick);
+}
+
+/** The events in which a lieutenant adds an order to V. Their causes are the arrivals. */
+export const additionsAt = byGeneral((trace) => byKind(trace).events('add_order'));
+/** The events in which a message reaches a lieutenant, whether or not it counts. */
+export const inboxAt = byGeneral((trace) => byKind(trace).events('arrive', 'late', 'reject'));
+export const forgeriesAt = byGeneral(forgeriesOf);
+
+/**
+ * A lieutenant's set V at a tick, such as `['a', 'r']`.
+ * @type {(trace: Trace, tick: number, node: number) => string[]}
+ */
+export const ordersAt = (trace, tick, node) =>
+  additionsAt(trace, tick, node)
+    .map((event) => trace.header.values[trace.events.value[event]])
+    .sort();
+
+/**
+ * Writes a set of orders as `V = {attack, retreat}`, or else as `V = {A, R}`.
+ * @param {string[]} orders
+ */
+export const setText = (orders, isWhole = true) =>
+  `V = {${orders.map((value) => orderName(value, isWhole)).join(', ') || ' '}}`;

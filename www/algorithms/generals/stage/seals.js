@@ -1,0 +1,43 @@
+// Draws what SM(m) adds to the stage: seals for signatures, and each lieutenant's set V.
+
+import { drawShape } from '../../../draw/figures.js';
+import { forgeriesAt, ordersAt, setText } from '../signatures.js';
+import { textSize } from './arrows.js';
+import { setBaseline, tallyOffset } from './layout.js';
+
+/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
+/** @import { Camp, Ring } from './layout.js' */
+
+/** The two halves of a broken seal, as an SVG path. */
+const HALVES =
+  'M -3 -6 C -11 -5 -9 7 -1 6 L -3.5 2 L 0 -1.5 Z M 1 -6 C 10 -7 11 6 2.5 6 L 0 2.2 L 3.7 -1.5 Z';
+
+/**
+ * Draws a seal at the pen's origin. That of a forged signature is broken.
+ * @param {Pen} pen
+ */
+export function seal(pen, isBroken = false) {
+  if (isBroken) pen.shape(HALVES).paint('seal-broken');
+  else pen.ellipse(0, 0, 6).ellipse(0, 0, 3).paint('seal');
+}
+
+/**
+ * Writes a lieutenant's set V below its name, or draws the shapes of its orders beside a small
+ * camp. A broken seal lies beside the camp once the lieutenant has rejected a forgery.
+ * @param {Pen} pen
+ * @param {Scene} scene
+ * @param {Ring} layout
+ * @param {Camp} camp
+ */
+export function drawOrderSet(pen, { trace, now }, { scale, setForm }, { id, x, y, side }) {
+  const orders = ordersAt(trace, now, id);
+  const aside = x + side * tallyOffset(scale);
+  if (setForm) {
+    const style = orders.length === 1 ? `army-text.${orders[0]}` : 'count-strong';
+    const size = textSize(scale);
+    pen.text(setText(orders, setForm === 'words'), x, y + setBaseline(scale), style, { size });
+  } else orders.forEach((value, i) => drawShape(pen, value, aside + 8 * i - 4, y, 3.5));
+  if (forgeriesAt(trace, now, id).length > 0)
+    pen.group({ x: aside, y: y - 14, scale: 0.5 + scale }, () => seal(pen, true));
+}
