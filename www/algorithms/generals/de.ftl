@@ -161,6 +161,8 @@ node-commander = der Befehlshaber
 
 graph-commander = B
     .legend = B: Befehlshaber
+sm-graph-commander =
+    .legend = 0: Befehlshaber
 graph-title = Ausführungsgraph: Die Pfeiltasten wählen Nachrichten
 graph-hint = Wähle einen Pfeil oder ein Feld, um seine Nachrichten zu sehen.
 graph-round = Runde { $number }
@@ -176,9 +178,15 @@ graph-round = Runde { $number }
             [true] Nachrichten je Feld: { $count }
            *[false] bis zu { $count } je Feld
         }
+    .signed =
+        { $number ->
+            [1] der Befehl mit 1 Signatur
+           *[other] Befehle mit { $number } Signaturen
+        }
 graph-from = von
 graph-to = an { $name }
 graph-column =
+    .orders = gültige Befehle
     .heard = alles Gehörte
     .votes = Stimmen
     .majority = je Zeile gilt die Mehrheit
@@ -186,8 +194,14 @@ graph-column =
     .decision = Entschluss
     .legend = Stimme: was der General der Zeile für den der Spalte zählt
 graph-lost = kam nicht rechtzeitig an
+    .rejected =
+        { $count ->
+            [1] { stage-rejected }
+           *[other] { stage-rejected } oder { graph-lost }
+        }
 graph-some = nur { $count } von { $n } Generälen
 graph-message =
+    .rejected = { $path }: { $value }, { stage-rejected }
     .honest = { $path }: { $value }
     .false = { $path }: { $value }, { $remark }
     .lost = { $path }: { graph-lost }

@@ -160,6 +160,8 @@ node-commander = the commander
 
 graph-commander = C
     .legend = C: commander
+sm-graph-commander =
+    .legend = 0: commander
 graph-title = Execution graph: the arrow keys choose messages
 graph-hint = Choose an arrow or a square to see its messages.
 graph-round = Round { $number }
@@ -175,9 +177,15 @@ graph-round = Round { $number }
             [true] messages per square: { $count }
            *[false] up to { $count } per square
         }
+    .signed =
+        { $number ->
+            [1] the order with 1 signature
+           *[other] orders with { $number } signatures
+        }
 graph-from = from
 graph-to = to { $name }
 graph-column =
+    .orders = valid orders
     .heard = heard in all
     .votes = Votes
     .majority = a row’s majority decides
@@ -185,8 +193,14 @@ graph-column =
     .decision = decides
     .legend = vote: what the row’s general counts for the column’s
 graph-lost = did not arrive in time
+    .rejected =
+        { $count ->
+            [1] { stage-rejected }
+           *[other] { stage-rejected }, or { graph-lost }
+        }
 graph-some = only { $count } of { $n } generals
 graph-message =
+    .rejected = { $path }: { $value }, { stage-rejected }
     .honest = { $path }: { $value }
     .false = { $path }: { $value }, { $remark }
     .lost = { $path }: { graph-lost }

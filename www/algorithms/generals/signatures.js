@@ -44,13 +44,15 @@ export const forgeriesOf = memoizeWeak((/** @type {Trace} */ trace) =>
 );
 
 /**
- * How a picture shows the end of a message. A figure without answers does not mark forgeries.
- * @param {{ trace: Trace, hasAnswers: boolean }} scene
+ * How a picture shows the end of a message. In a figure without answers, whose index knows no false
+ * messages, a forgery looks like any other message.
+ * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id
  */
-export function shownFate({ trace, hasAnswers }, id) {
+export function shownFate({ trace, index }, id) {
   const fate = fateOf(trace, id);
-  const isHidden = !hasAnswers && fate === 'rejected' && forgedSigner(trace, id) !== undefined;
+  const isHidden =
+    fate === 'rejected' && !index.isFalse(id) && forgedSigner(trace, id) !== undefined;
   return isHidden ? 'delivered' : fate;
 }
 

@@ -1,4 +1,4 @@
-// Draws the execution graph of OM(m), a diagram of who sent what to whom in each round, up to the
+// Draws the execution graph, a diagram of who sent what to whom in each round, up to the
 // current tick. Also finds the messages under the pointer.
 
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
@@ -7,7 +7,7 @@ import { ORIGIN, pointAround } from '../../../draw/points.js';
 import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { lockstepRound } from '../../../trace/lockstep.js';
-import { lateArrivals } from '../../../trace/messages.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
 import {
   drawLegend,
   entry,
@@ -16,7 +16,9 @@ import {
   lineSymbol,
 } from '../../../views/stage/legend.js';
 import { highlightOf } from '../../../views/stage/scene.js';
-import { trailStyle } from '../stage/arrows.js';
+import { isSigned } from '../orders.js';
+import { shownFate } from '../signatures.js';
+import { drawTag, tagBox, tagOf, trailStyle } from '../stage/arrows.js';
 import { hasVotes, LINE, MARGIN, NAMES, NODE_RADIUS, subtitleOf } from './layout.js';
 import { drawColumnName, drawFault, faultIn, letterOf, nameStyle, ORDERS } from './marks.js';
 import { chosenBundle, endedIn, graphOf, outcomeOf, shortName, summaryOf } from './rounds.js';
@@ -36,6 +38,8 @@ const DISC = 9;
  * arrow's length. The first position that is free is used.
  */
 const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
+/** With more generals than this, a tag has only the letter of its order. */
+const WORDS_MAX = 3;
 /** How close the pointer must be to an arrow to hit it, in px. */
 const REACH = 16;
 
@@ -90,7 +94,7 @@ function drawSelectable(pen, graph, node, box, draw) {
 
 /**
  * Draws a round with few generals as a ring: one arrow for each sender and receiver, with a disc
- * for each message.
+ * or a tag for each message.
  * @param {Pen} pen
  * @param {Graph} graph
  * @param {Round} round
@@ -108,7 +112,8 @@ function drawRing(pen, graph, round) {
     if (ids.length > 0) drawArrow(pen, path, trailStyle(values, ids.some(graph.index.isFalse)));
   }
   const taken = nodes.map((node) => boxAround(node, NODE_RADIUS - 3));
-  for (const bundle of round.bundles) drawDiscs(pen, graph, bundle, taken);
+  for (const bundle of round.bundles)
+    (isSigned(graph) ? drawChains : drawDiscs)(pen, graph, bundle, taken);
   nodes.forEach(({ x, y }, id) => {
     drawSelectable(pen, graph, id, boxAround({ x, y }, NODE_RADIUS + 3), () => {
       pen.ellipse(x, y, NODE_RADIUS).paint('node');
@@ -147,6 +152,21 @@ function drawDiscs(pen, graph, bundle, taken) {
       pen.text(letterOf(outcome), 0, 4.3, `letter-${outcome}`);
     });
   });
+}
+
+/**
+ * Draws the messages of SM(m) on their arrow, as tags with their chains of signers.
+ * @type {typeof drawDiscs}
+ */
+function drawChains(pen, graph, bundle, taken) {
+  const { at } = graph.layout.route(bundle.from, bundle.to);
+  for (const id of bundle.ids) {
+    const word = tagOf(graph, id, graph.trace.header.n <= WORDS_MAX);
+    const boxes = LABEL_POSITIONS.map((share) => tagBox(at(share), word, TEXT_MIN));
+    const center = centerOf(placeLabel(boxes, taken) ?? boxes[0]);
+    if (endedIn(graph, bundle).includes(id))
+      pen.group({ data: { message: id } }, () => drawTag(pen, center, word, TEXT_MIN));
+  }
 }
 
 /**
@@ -241,8 +261,15 @@ function drawRowNames(pen, graph, round) {
   });
 }
 
+/** The ways in which the messages of a run fail, such as `lost` and `rejected`. */
+const failuresIn = memoizeWeak((/** @type {Graph['run']} */ run) => {
+  const fates = new Set(Array.from(run.trace.messages.outcome, (_, id) => shownFate(run, id)));
+  fates.delete('delivered');
+  return fates;
+});
+
 /** @param {Graph} graph */
-function legendOf({ run, trace: { header, messages }, index, layout }) {
+function legendOf({ run, trace: { header }, index, layout }) {
   const { length: count } = graphOf(run).generals;
   const square = boxAround(ORIGIN, 7);
   /**
@@ -258,19 +285,21 @@ function legendOf({ run, trace: { header, messages }, index, layout }) {
   const lie = layout.isMatrix
     ? symbol(lieText, (pen) => corner(pen, square, square.width).paint('lie-corner'))
     : entry(lieText, lineSymbol('lie-strong', 10));
-  const delivered = header.outcomes.indexOf('delivered');
-  const hasLost =
-    lateArrivals(run.trace).size > 0 || messages.outcome.some((one) => one !== delivered);
+  const fates = failuresIn(run);
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
     ...ORDERS.map((order) => symbol(t(`value-${order}.inline`), sample(order))),
     index.falseMessages.length > 0 && lie,
-    hasLost && symbol(t('graph-lost'), sample('lost')),
+    fates.size > 0 &&
+      symbol(
+        t(fates.has('rejected') ? 'graph-lost.rejected' : 'graph-lost', { count: fates.size }),
+        sample('lost'),
+      ),
     header.faulty.some(index.faults.everFaulty) &&
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
     index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),
     hasVotes(run) && symbol(t('graph-column.own'), (pen) => rect(pen, square).paint('own-vote')),
-    { text: t('graph-commander.legend'), optional: true },
+    { text: tFor(header, 'graph-commander.legend'), optional: true },
     hasVotes(run) && { text: t('graph-column.legend'), optional: true },
   ].flatMap((one) => one || []);
 }

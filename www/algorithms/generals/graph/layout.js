@@ -8,7 +8,7 @@ import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { cacheRoutes, straightRoute } from '../../../views/stage/route.js';
-import { COMMANDER, isFlat, isOral } from '../orders.js';
+import { COMMANDER, isFlat, isOral, isSigned } from '../orders.js';
 import { graphOf } from './rounds.js';
 
 /** @import { Box, Size } from '../../../draw/pen.js' */
@@ -49,6 +49,8 @@ const SQUARE = { most: 60, usual: 19, least: 12 };
  */
 const GRAPH_SIDE = [0, 130, 130, 170, 215, 300];
 const GRAPH_SIDE_MAX = 380;
+/** The tags of SM(m) need a panel that is this much larger than one with discs. */
+const CHAIN_FACTOR = 1.5;
 /**
  * When the generals of a round are drawn on a ring, the ring's upper half has few arrows. Its
  * height is multiplied by this factor to save space.
@@ -71,6 +73,7 @@ export const hasVotes = (run) => isOral(run) && !isFlat(run);
  * @param {Round} round
  */
 export function subtitleOf(run, { number, bundles }) {
+  if (isSigned(run)) return t('graph-round.signed', { number });
   if (!isOral(run)) return t('stage-receipt', { number: number - 1 });
   if (number <= 2 || run.trace.header.n <= ARROWS_MAX) return t('graph-round.says', { number });
   const counts = bundles.map(({ ids }) => ids.length);
@@ -152,8 +155,11 @@ function ring(n, side) {
  */
 export function layOutGraph(run, room) {
   const { n } = run.trace.header;
+  const needed = Math.ceil(GRAPH_SIDE[n] * (isSigned(run) ? CHAIN_FACTOR : 1));
   const { most, usual, least } =
-    n > ARROWS_MAX ? SQUARE : { most: GRAPH_SIDE_MAX, usual: GRAPH_SIDE[n], least: GRAPH_SIDE[n] };
+    n > ARROWS_MAX
+      ? SQUARE
+      : { most: Math.max(needed, GRAPH_SIDE_MAX), usual: needed, least: needed };
   for (let side = most; ; side--) {
     const layout = wrapPanels(run, room.width, side);
     const { width, height } = layout.size;

@@ -5,8 +5,8 @@ import { range, sort, union } from 'd3-array';
 import { t } from '../../../i18n/index.js';
 import { groupBy, bisectRightBy } from '../../../trace/binary-search.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
-import { fateOf } from '../../../trace/messages.js';
-import { COMMANDER, isOral } from '../orders.js';
+import { COMMANDER, isOral, isSigned } from '../orders.js';
+import { shownFate } from '../signatures.js';
 
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
@@ -53,6 +53,7 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
     to: to[all[0]],
     ids: all,
   }));
+  // In SM(m), most later rounds have no messages, and get no panel.
   const planned = isOral(run) ? Number(header.settings.m) + 1 : 1;
   const numbers = union(
     range(1, planned + 1),
@@ -87,12 +88,13 @@ export const endedIn = ({ run, now }, { ids }) =>
 
 /**
  * Says how a message ended, which determines its colour and letter in the diagram of rounds.
- * @param {Pick<Run, 'trace'>} run
+ * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id a message
- * @returns {string} the order in the message (`a` or `r`), or `lost` if it did not arrive in time
+ * @returns {string} the order in the message (`a` or `r`), or `lost` if it does not count
  */
-export function outcomeOf({ trace }, id) {
-  if (fateOf(trace, id) !== 'delivered') return 'lost';
+export function outcomeOf(run, id) {
+  const { trace } = run;
+  if (shownFate(run, id) !== 'delivered') return 'lost';
   return trace.header.values[trace.messages.value[id]] === 'a' ? 'a' : 'r';
 }
 
@@ -128,11 +130,13 @@ export const chosenBundle = ({ run, selection }) =>
 
 /**
  * A general's label in the graph and in the tree of reports: the first letters of its custom name
- * if they tell it from the others, or else C for the commander and the id for the others.
- * @param {Pick<Scene, 'names'>} scene
+ * if they tell it from the others, or else C for the commander and the id for the others. In SM(m)
+ * it is always the id, as in the chains of signers.
+ * @param {Pick<Scene, 'names' | 'trace'>} scene
  * @param {number} id
  */
-export function shortName({ names }, id) {
+export function shortName({ names, trace }, id) {
+  if (isSigned({ trace })) return String(id);
   // Skip the invisible characters that `isolateName` adds.
   const starts = names.map((name) =>
     name

@@ -6,7 +6,8 @@ import { rect } from '../../../draw/figures.js';
 import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { formatNumber, t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { COMMANDER } from '../orders.js';
+import { COMMANDER, isSigned } from '../orders.js';
+import { ordersAt, setText } from '../signatures.js';
 import { votesOf } from '../votes.js';
 import { COLUMN, hasVotes, LINE } from './layout.js';
 import { drawColumnName, drawFault, faultIn, letterOf, ORDERS } from './marks.js';
@@ -25,7 +26,7 @@ const SMALL = { size: TEXT_MIN };
  */
 export function drawTable(pen, graph, width) {
   const { run, trace, index, now, layout } = graph;
-  (hasVotes(run) ? drawVotes : drawCounts)(pen, graph);
+  (hasVotes(run) ? drawVotes : isSigned(run) ? drawSets : drawCounts)(pen, graph);
   const x = width - COLUMN.decision / 2;
   pen.text(t('graph-column.decision'), x, -4, 'graph-name');
   graphOf(run).receivers.forEach((id, row) => {
@@ -78,6 +79,21 @@ function drawVotes(pen, graph) {
   paint('own-vote', ({ x, y }) => x === y);
   for (const { x, y, order } of squares)
     if (order && !isStaggered) pen.text(letterOf(order), x, y + 4.3, `letter-${order}`);
+}
+
+/**
+ * Writes the set V of each loyal lieutenant of SM(m).
+ * @param {Pen} pen
+ * @param {Graph} graph
+ */
+function drawSets(pen, graph) {
+  const { run, trace, now, layout, hasAnswers } = graph;
+  pen.text(t('graph-column.orders'), COLUMN.heard, -4, 'graph-name');
+  graphOf(run).receivers.forEach((id, row) => {
+    if (!hasAnswers || faultIn(graph, id, null)) return;
+    const text = setText(ordersAt(trace, now, id), false);
+    pen.text(text, COLUMN.heard, layout.row * (row + 0.5) + 4, 'graph-count');
+  });
 }
 
 /**

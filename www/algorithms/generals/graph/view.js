@@ -1,4 +1,4 @@
-// The view of the execution graph, the diagram of who sent what to whom in each round of OM(m).
+// The view of the execution graph, the diagram of who sent what to whom in each round.
 // Below the diagram it lists the messages of the selected arrow or matrix square.
 
 import { html, nothing } from 'lit';
@@ -16,6 +16,8 @@ import {
   trackHover,
 } from '../../../ui/view.js';
 import { sceneOf } from '../../../views/stage/scene.js';
+import { isSigned } from '../orders.js';
+import { chainText, shownFate } from '../signatures.js';
 import { bundleAt, drawGraph } from './draw.js';
 import { layOutGraph } from './layout.js';
 import { chosenBundle, endedIn, graphOf, outcomeOf, shortName } from './rounds.js';
@@ -82,9 +84,10 @@ export function messageItem(scene, id) {
   const remark = t(scene.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
   const kind =
     outcomeOf(scene, id) === 'lost' ? 'lost' : scene.index.isFalse(id) ? 'false' : 'honest';
-  const text = t(`graph-message.${kind}`, {
+  const isRejected = shownFate(scene, id) === 'rejected';
+  const text = t(`graph-message.${isRejected ? 'rejected' : kind}`, {
     path: stops.map((node) => shortName(scene, node)).join(' › '),
-    value: valueText(header, messages.value[id]),
+    value: isSigned(scene) ? chainText(scene, id) : valueText(header, messages.value[id]),
     remark,
   });
   return html`<li><button class="plain" data-message=${id} aria-current=${scene.selection?.id === id}

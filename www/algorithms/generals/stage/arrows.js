@@ -193,12 +193,13 @@ export function tagOf(scene, id, isWhole) {
 }
 
 /**
+ * The box of a tag that is centred at a point.
  * @param {Point} at
  * @param {Word} word
  * @param {number} size the font size
  * @returns {Box}
  */
-const tagBox = (at, { text }, size) =>
+export const tagBox = (at, { text }, size) =>
   boxAround(at, Math.max(0.8 * size, textWidth(text, size, 700) / 2 + 0.5 * size), 0.8 * size);
 
 /**
