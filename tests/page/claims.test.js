@@ -10,6 +10,7 @@ import { createChecker } from './claims/check.js';
 import { isOnlyNarrated } from './claims/observe.js';
 import * as benOr from './claims/oracles/ben_or/index.js';
 import * as generals from './claims/oracles/generals/index.js';
+import * as signed from './claims/oracles/generals/signed.js';
 import * as gossip from './claims/oracles/gossip/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
@@ -21,7 +22,7 @@ import { AT_REST, troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 import { stagePicture, storeAt } from './support/store.js';
 
-const ALGORITHMS = { om: generals, neighbours, lottery, gossip, 'ben-or': benOr };
+const ALGORITHMS = { om: generals, sm: signed, neighbours, lottery, gossip, 'ben-or': benOr };
 const { SCENARIO, RUNS = LONG ? 2000 : 60 } = process.env;
 /** An oracle that fewer scenarios of a long run reach may be missed with other seeds. */
 const RARE = 15;
@@ -29,7 +30,7 @@ const RARE = 15;
  * Up to this many nodes, nothing on the stage may overlap.
  * @type {Record<string, number>}
  */
-const UNCROWDED_MAX = { om: 7, neighbours: 25, lottery: 8 };
+const UNCROWDED_MAX = { om: 7, sm: 7, neighbours: 25, lottery: 8 };
 /** The stage with its legend, on a laptop and on two phones. */
 const STAGES = [
   { width: 874, height: 532 },

@@ -199,9 +199,9 @@ function headlineIn(store) {
  * @param {number} node
  */
 function reportsOf(scene, node) {
-  const { algorithm, settings } = scene.trace.header;
-  if (algorithm !== 'om' || node === 0) return {};
-  const tree = Number(settings.m) > 1 ? reportTree(scene.now, node) : null;
+  const { algorithm, family, settings, n } = scene.trace.header;
+  if (family !== 'generals' || node === 0 || n === 1) return {};
+  const tree = algorithm === 'om' && Number(settings.m) > 1 ? reportTree(scene.now, node) : null;
   const parts = [
     inboxContent(scene, node, tree, PANEL.height),
     resultLine(scene.run, scene.now, node),
@@ -346,7 +346,7 @@ export function open(scenario) {
         ? [passage('caption', votes.noteText(run, PANEL.width))]
         : []),
       passage('inbox', text, { node }),
-      ...(scene.trace.header.algorithm === 'om' ? messages : []).map((id) =>
+      ...(scene.trace.header.family === 'generals' ? messages : []).map((id) =>
         passage('diagram', textIn(markupOf(graph.messageItem(scene, id))), { message: id }),
       ),
     ];

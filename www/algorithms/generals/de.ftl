@@ -361,7 +361,7 @@ story-vote =
 
 stage-signature = eine Signatur
     .chain = Angriff:0:1 ist signiert von 0, dann von 1
-stage-forgery = Fälschung, wird abgelehnt
+stage-forgery = abgelehnte Fälschung
     .rejected = hat eine Fälschung abgelehnt
 stage-set = V: erhaltene gültige Befehle
     .shapes = neben dem Zelt: erhaltene gültige Befehle

@@ -368,7 +368,7 @@ story-vote =
 
 stage-signature = a signature
     .chain = attack:0:1 is signed by 0, then by 1
-stage-forgery = a forgery, which is rejected
+stage-forgery = a rejected forgery
     .rejected = has rejected a forgery
 stage-set = V: the valid orders received
     .shapes = beside a tent: the valid orders received

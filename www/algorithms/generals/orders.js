@@ -54,13 +54,13 @@ export const reportOf = ({ report }) => report;
 
 /**
  * Maps each general to the event in which it received the commander's order, or noticed that the
- * order was missing.
+ * order was missing. A signed order may also come through another lieutenant.
  */
 const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
   const { round, node } = trace.events;
   const events = byKind(trace)
     .events('arrive', 'silence')
-    .filter((event) => round[event] === 1);
+    .filter((event) => round[event] === 1 || isSigned({ trace }));
   // Reversed, so that each general's first event wins in the Map.
   return new Map(Array.from(events.toReversed(), (event) => [node[event], event]));
 });

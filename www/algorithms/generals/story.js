@@ -93,7 +93,10 @@ function relayEntries(run) {
         eventEntry(
           run,
           first,
-          tFor(run.trace.header, 'story-relay', { round, isLockstep: isLockstep(run.trace.header) }),
+          tFor(run.trace.header, 'story-relay', {
+            round,
+            isLockstep: isLockstep(run.trace.header),
+          }),
         ),
       ),
     ...lieEntries(run, falseRelays).map((one, i) => ({

@@ -16,6 +16,7 @@ spacetime-each =
        *[other] Nachrichten
     } gezeigt.
 spacetime-uneven = Die Zeit ist nicht maßstabsgetreu.
+spacetime-rejected = abgelehnt oder nicht zugestellt
 spacetime-late = verloren oder zu spät
 spacetime-too-many =
     Etwa { $seen } { $seen ->

@@ -16,6 +16,7 @@ spacetime-each =
        *[other] messages
     } shown.
 spacetime-uneven = Time is not to scale.
+spacetime-rejected = rejected or not delivered
 spacetime-late = lost or too late
 spacetime-too-many =
     About { $seen } { $seen ->

@@ -7,6 +7,7 @@ import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
 import { idFor, t } from '../../i18n/index.js';
 import { historyOf } from '../../trace/clients.js';
+import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
@@ -166,7 +167,8 @@ function legend(frame) {
   const epochSymbol = (/** @type {Pen} */ pen) => pen.text('… 1', 0, 4, 'label-strong');
   const bar = (/** @type {'answered' | 'violated'} */ state) => (/** @type {Pen} */ pen) =>
     drawBar(pen, boxAround(ORIGIN, 12, 6), state);
-  const lostKey = lateArrivals(trace).size > 0 ? 'spacetime-late' : 'stage-lost';
+  const lateKey = lateArrivals(trace).size > 0 ? 'spacetime-late' : 'stage-lost';
+  const lostKey = byKind(trace).events('reject').length > 0 ? 'spacetime-rejected' : lateKey;
   const history = historyOf(run);
   const entries = [
     history.length > 0 && symbol('spacetime-command', bar('answered'), 26),

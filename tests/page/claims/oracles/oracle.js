@@ -73,6 +73,10 @@ const PLACEHOLDERS = {
   time: [String.raw`[\d,]+(?:\.\d+)? m?s`, (text) => text],
   /** A share from 0 to 1. */
   percent: [String.raw`[\d.]+ ?%`, (text) => parseFloat(text) / 100],
+  /** A signed message, such as "attack:0:2". */
+  chain: [String.raw`(?:attack|retreat)(?::\d+)+`, (text) => text],
+  /** A set of orders, such as "V = {attack}". */
+  set: [String.raw`V = \{[a-z, ]+\}`, (text) => text],
   word: [String.raw`[^\s.,:;]+`, (text) => text],
   /** The shortest text that fits, within one sentence. */
   text: ['[^.]+?', (text) => text],

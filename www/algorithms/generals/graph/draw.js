@@ -109,7 +109,9 @@ function drawRing(pen, graph, round) {
       .map((id) => outcomeOf(graph, id))
       .map((one) => (one === 'lost' ? null : one));
     if (bundle === chosen) drawArrow(pen, path, 'relay-path', { width: 12, tip: null });
-    if (ids.length > 0) drawArrow(pen, path, trailStyle(values, ids.some(graph.index.isFalse)));
+    const hasRejected = ids.some((id) => shownFate(graph, id) === 'rejected');
+    const style = hasRejected ? 'lie-strong' : trailStyle(values, ids.some(graph.index.isFalse));
+    if (ids.length > 0) drawArrow(pen, path, style);
   }
   const taken = nodes.map((node) => boxAround(node, NODE_RADIUS - 3));
   for (const bundle of round.bundles)

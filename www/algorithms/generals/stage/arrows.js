@@ -32,6 +32,7 @@ import { orderName, shownFate } from '../signatures.js';
  * @property {Word[][]} tags the long and the short form of each tag
  * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
+ * @property {boolean} [hasRejected]
  * @property {boolean} isFaint true if the arrow is dimmed, because a lesson shows the viewpoint of
  *   one general and the arrow is neither to that general nor from the commander
  */
@@ -45,6 +46,8 @@ import { orderName, shownFate } from '../signatures.js';
  * viewpoint a lesson shows, or the one that the user selected.
  */
 export const ALL_MAX = 5;
+/** @type {Record<string, string>} the tags of failed messages that were not simply lost */
+const FAILURES = { late: 'stage-late', withheld: 'stage-missing.short' };
 const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
 /**
@@ -124,17 +127,18 @@ export const arrowsOf = memoizeWeak((frame) => {
     ),
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
+    hasRejected: ids.some((id) => shownFate(frame, id) === 'rejected'),
     hasFalse: ids.some(index.isFalse),
   }));
 });
 
 /**
- * Draws the arrow for the messages from one general to another. It ends in a cross if none arrived.
+ * Draws the arrow for the messages from one general to another. It ends in a cross if none counts.
  * @param {Pen} pen
- * @param {Pick<Arrow, 'route' | 'values' | 'hasFalse'>} arrow
+ * @param {Pick<Arrow, 'route' | 'values' | 'hasFalse' | 'hasRejected'>} arrow
  */
-export function drawTrail(pen, { route, values, hasFalse }) {
-  drawArrow(pen, route, trailStyle(values, hasFalse), {
+export function drawTrail(pen, { route, values, hasFalse, hasRejected }) {
+  drawArrow(pen, route, hasRejected ? 'lie-strong' : trailStyle(values, hasFalse), {
     tip: values.some(Boolean) ? 'head' : 'lost',
   });
 }
@@ -183,7 +187,7 @@ export function tagOf(scene, id, isWhole) {
   const { header, messages } = scene.trace;
   const fate = shownFate(scene, id);
   if (!['delivered', 'rejected'].includes(fate))
-    return { value: null, text: t(fate === 'late' ? 'stage-late' : 'stage-lost') };
+    return { value: null, text: t(FAILURES[fate] ?? 'stage-lost') };
   const value = header.values[messages.value[id]];
   const text = [orderName(value, isWhole), ...(isSigned(scene) ? scene.index.path(id) : [])].join(
     ':',

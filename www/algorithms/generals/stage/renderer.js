@@ -400,7 +400,7 @@ const symbolsIn = memoizeWeak((/** @type {Scene['run']} */ run) => {
 /** @param {CampFrame} frame */
 function legend(frame) {
   const { header } = frame.trace;
-  const { figure } = frame.layout;
+  const { figure, setForm } = frame.layout;
   const { orders, hasQueues } = symbolsIn(frame.run);
   const isRiding =
     hasQueues && frame.form === 'figures' && figure === 'tents' && frame.now < header.ticks;
@@ -421,25 +421,23 @@ function legend(frame) {
         (order) => (orders.has(order) || !frame.hasAnswers) && valueEntry(header.values[order]),
       ),
       hasByzantine(frame) && entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
-      ...(isSigned(frame) && header.n > 1 ? signatureEntries(frame) : []),
+      isSigned(frame) && frame.messages.some(({ box }) => box) && entry(t('stage-signature'), seal),
+      hasSets(frame) &&
+        forgeriesOf(frame.trace).length > 0 &&
+        entry(t('stage-forgery'), (pen) => seal(pen, true)),
       isMixed &&
         entry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
       isRiding && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
       isRiding && entry(t('stage-returning'), returning, { width: 30, optional: true }),
     ],
-    captions: [figure !== 'disc' && bricks, ways],
+    captions: [
+      figure !== 'disc' && bricks,
+      ways,
+      hasSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
+      isSigned(frame) && arrowsOf(frame).length > 0 && t('stage-signature.chain'),
+    ],
   };
 }
-
-/** @param {CampFrame} frame */
-const signatureEntries = (frame) => [
-  frame.messages.some(({ box }) => box) && entry(t('stage-signature'), seal),
-  hasSets(frame) &&
-    forgeriesOf(frame.trace).length > 0 &&
-    entry(t('stage-forgery'), (pen) => seal(pen, true)),
-  hasSets(frame) && { text: t(frame.layout.setForm ? 'stage-set' : 'stage-set.shapes') },
-  arrowsOf(frame).length > 0 && { text: t('stage-signature.chain'), optional: true },
-];
 
 /** @param {string} value */
 function valueEntry(value) {

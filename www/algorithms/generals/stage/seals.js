@@ -11,7 +11,7 @@ import { setBaseline, tallyOffset } from './layout.js';
 
 /** The two halves of a broken seal, as an SVG path. */
 const HALVES =
-  'M -3 -6 C -11 -5 -9 7 -1 6 L -3.5 2 L 0 -1.5 Z M 1 -6 C 10 -7 11 6 2.5 6 L 0 2.2 L 3.7 -1.5 Z';
+  'M -1.5 -7 C -9.5 -7 -9.5 5 -1.5 5 L -2.7 1 L -0.5 -3 Z M 1.5 -5 C 9.5 -5 9.5 7 1.5 7 L 0.3 3 L 2.5 -1 Z';
 
 /**
  * Draws a seal at the pen's origin. That of a forged signature is broken.

@@ -3,6 +3,7 @@
 import { colourOf, countOf, fact, labels, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
 import { isFalse, stopsOf } from '../shared/stage.js';
+import { chainOf, isSigned, tagsOf } from './chains.js';
 import { arrowStyleOf, isInTime, nearest } from './stage.js';
 import { arrivalsAt, COMMANDER, decisionOf, isFlat, reportsOf } from './votes.js';
 
@@ -44,7 +45,7 @@ const inRounds = (name, check) =>
  * @param {(table: { marks: Mark[], rows: number[], loyal: number[], rowAt: (at: { y: number }) =>
  *   number }, run: RunRecord, expect: Expect, tick: number) => void} check
  */
-const inTable = (name, check) =>
+export const inTable = (name, check) =>
   fact(`execution graph: ${name}`, ({ pictures: { diagram }, tick }, run, expect) => {
     const marks = diagram.filter(({ data }) => 'table' in data);
     const rows = rowsOf(diagram);
@@ -78,11 +79,11 @@ const isMatrix = (marks) => !marks.some(({ style }) => style === 'node');
 
 export const oracles = [
   inRounds(
-    'a disc is a message, on the arrow from its sender to its receiver',
-    ({ marks, messages }, _, expect) => {
+    'a disc or a tag is a message, on the arrow from its sender to its receiver',
+    ({ marks, messages }, run, expect) => {
       if (isMatrix(marks)) return;
       const nodes = marks.filter(({ style }) => style === 'node');
-      const discs = take(marks, /^(order-|letter-|strike)/);
+      const discs = take(marks, /^(order-|letter-|strike|tag)/);
       const drawn = (/** @type {Message} */ { id }) =>
         discs.filter(({ data }) => data.message === id).map(({ style }) => style);
       expect(
@@ -92,6 +93,12 @@ export const oracles = [
       );
       for (const one of messages) {
         const outcome = outcomeOf(one);
+        if (isSigned(run)) {
+          const [tag, { text = '' }] = discs.filter(({ data }) => data.message === one.id);
+          expect(colourOf(tag), outcome === 'lost' ? 'u' : outcome, text);
+          expect(tagsOf(run, one).includes(text), true, text);
+          continue;
+        }
         expect(
           drawn(one),
           [`order-${outcome}`, ...(isFalse(one) ? ['strike'] : []), `letter-${outcome}`],
@@ -180,6 +187,7 @@ export const oracles = [
   inTable(
     'the flat rule has the counts of what each general has heard',
     ({ marks, rows }, run, expect, tick) => {
+      if (isSigned(run)) return;
       const heard = ['a', 'r'].flatMap((value) => {
         const counts = rows.map((id) =>
           countOf(
@@ -199,7 +207,7 @@ export const oracles = [
   inTable(
     'a vote is what the row’s general counts for the column’s',
     ({ marks, rows, loyal, rowAt }, run, expect, tick) => {
-      if (isFlat(run)) return;
+      if (isFlat(run) || isSigned(run)) return;
       const columns = marks.filter(
         ({ text = '', data }) => /^\d+$/.test(text) && !('node' in data),
       );
@@ -287,11 +295,23 @@ export const oracles = [
     },
   ),
   aboutMessage(
-    '{C(?: › \\d+)+}: [did not arrive in time|{value}{, a lie|, changed|}]',
-    (message, _, path, value, remark) =>
-      path.replace('C', COMMANDER) === stopsOf(message).join(' › ') &&
-      (value ?? 'lost') === outcomeOf(message) &&
-      (!value || remark === (isFalse(message) ? (message.isLie ? ', a lie' : ', changed') : '')),
+    '{[C0](?: › \\d+)+}: [did not arrive in time|[{chain}|{value}]{, a lie|, changed|, rejected|}]',
+    (message, _, ...[path, chain, value, remark]) => {
+      const isRejected = message.outcome === 'reject';
+      if (path.replace('C', COMMANDER) !== stopsOf(message).join(' › ')) return false;
+      if (!isInTime(message) && !isRejected) return remark === undefined;
+      const falsehood = isFalse(message) ? (message.isLie ? ', a lie' : ', changed') : '';
+      return (
+        (chain ? chain === chainOf(message) : value === message.value) &&
+        remark === (isRejected ? ', rejected' : falsehood)
+      );
+    },
+  ),
+  sentence(
+    'rejected{, or did not arrive in time|}',
+    ({ run }, more) =>
+      run.all('reject').length > 0 &&
+      Boolean(more) === run.messages.some(({ outcome }) => !['arrive', 'reject'].includes(outcome)),
   ),
   sentence(
     'only {number} of {number} generals',

@@ -35,7 +35,7 @@ export function randomScenario(pick) {
     n,
     ms,
     values: ['a', 'r'],
-    injection: messengers === 'lockstep' ? (_, to) => injection(0, to || 1) : injection,
+    injection,
   });
   const late = `&schedule=delay-${pick(0, 0, n - 1)}-to-${n > 2 ? pick(1, n - 2) : 1}-by-${pick(5, 12, 40)}ms`;
   return (

@@ -42,7 +42,10 @@ export const oracles = [
   fact('the execution graph marks the current round', ({ pictures, tick }, run, expect) => {
     const marks = pictures.diagram.filter(({ style }) => style === 'current-round');
     const round = tick < run.end && roundAt(run, tick);
-    expect([...new Set(marks.map(({ data }) => data.round))], round ? [round] : []);
+    // SM(m) has no panels for later rounds without messages.
+    const hasPanel =
+      run.algorithm === 'om' || round === 1 || run.messages.some((one) => one.round === round);
+    expect([...new Set(marks.map(({ data }) => data.round))], round && hasPanel ? [round] : []);
   }),
   fact(
     'space-time: a band is named between its round’s departures and the next',
@@ -70,6 +73,16 @@ export const oracles = [
     (context, peer, node, round) =>
       happened(context, 'late', { node, peer, round }) &&
       context.tick >= round * roundLength(context.run),
+  ),
+  sentence(
+    '{node} rejected a message from {node} that came before its round.',
+    (context, node, peer) =>
+      happened(
+        context,
+        'reject',
+        { node, peer },
+        ({ tick, round }) => tick <= (round - 1) * roundLength(context.run),
+      ),
   ),
   ...assumptionOracles(['om', 'sm'], {
     'A loyal general’s messages must arrive within their round.': (run) =>

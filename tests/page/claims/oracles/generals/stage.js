@@ -2,6 +2,7 @@
 
 import { colourOf, fact, labels, sentence, take } from '../oracle.js';
 import { isFalse } from '../shared/stage.js';
+import { isSigned, tagsOf } from './chains.js';
 import { COMMANDER, decisionOf, flagOf, orderOf, queueOf, reportsOf } from './votes.js';
 
 /** @import { Mark } from '../../observe.js' */
@@ -30,6 +31,7 @@ export const isInTime = ({ outcome, isLate }) => outcome === 'arrive' && !isLate
  */
 export function arrowStyleOf(messages) {
   const values = new Set(messages.filter(isInTime).map(({ value }) => value));
+  if (messages.some(({ outcome }) => outcome === 'reject')) return 'lie-strong';
   if (values.size === 0) return 'silence';
   if (messages.some(isFalse)) return 'lie-strong';
   return `trail.${values.size > 1 ? 'u' : [...values][0]}`;
@@ -134,19 +136,21 @@ export const oracles = [
           ({ from, to, ended }) => `${from}-${to}` === ends && ended <= tick,
         );
         expect(line.style, arrowStyleOf(messages), ends);
-        for (const { text } of others.filter((mark) => mark.text))
+        for (const { text = '' } of others.filter((mark) => mark.text)) {
+          expect(isSigned(run) || messages.length === 1, true, ends);
           expect(
-            [text?.replace(/^(a|r).*/i, '$1').toLowerCase()],
-            messages.map((one) => (isInTime(one) ? one.value : one.isLate ? 'too late' : 'lost')),
-            ends,
+            messages.flatMap((one) => tagsOf(run, one)).includes(text),
+            true,
+            `${ends}: ${text}`,
           );
+        }
       }
     },
   ),
   fact(
     'the armies of the loyal generals march at the end, by their decisions',
     ({ pictures, nodes, tick }, run, expect) => {
-      const marks = take(pictures.stage, /^army/);
+      const marks = take(pictures.stage, /^army/, ({ data }) => !('set' in data));
       if (marks.length === 0) return;
       const expected = run.correct.flatMap((node) => {
         const value = node === COMMANDER ? orderOf(run) : decisionOf(run, tick, node);

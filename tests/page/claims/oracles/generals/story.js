@@ -64,14 +64,14 @@ const ordersIn = ({ run, tick }) =>
     .map(({ to, isLie, value, held }) => ({ to, value: isLie ? value : held }));
 
 /** @type {(context: Context, value: string) => number[]} */
-const orderedTo = (context, value) =>
+export const orderedTo = (context, value) =>
   ordersIn(context).flatMap((order) => (order.value === value ? order.to : []));
 
 /**
  * Whether the label beside an entry of the Story names this round. The headline has no label.
  * @type {(context: Context, round: number) => boolean}
  */
-const isLabelled = ({ label }, round) => label === undefined || label === `round ${round}`;
+export const isLabelled = ({ label }, round) => label === undefined || label === `round ${round}`;
 
 /**
  * Whether a quotation such as "General 2 said that the commander said attack" is this message.
@@ -88,7 +88,8 @@ function isQuoted(quotation, { path, value }) {
 /** @param {RunRecord} run */
 const traitorsOf = (run) => run.faulty.length;
 /** @param {RunRecord} run */
-const hasTooFewGenerals = (run) => run.nodes.length <= 3 * Math.max(traitorsOf(run), depthOf(run));
+const hasTooFewGenerals = (run) =>
+  run.algorithm === 'om' && run.nodes.length <= 3 * Math.max(traitorsOf(run), depthOf(run));
 
 const start = [
   sentence('{nodes} [is a traitor|are traitors].', ({ run }, nodes) =>
@@ -265,7 +266,7 @@ const end = [
 ];
 
 const assumptions = [
-  ...assumptionOracles(['om'], {
+  ...assumptionOracles(['om', 'sm'], {
     'The generals must decide by the rule of OM, not count every message.': isFlat,
     'All messages must arrive before the time limit.': (run) =>
       run.all('cut').length > 0 ||
@@ -281,9 +282,13 @@ const assumptions = [
     ({ run }, m, needed) => m === depthOf(run) && needed === 3 * m + 1 && run.nodes.length < needed,
   ),
   sentence(
-    'OM({number}) tolerates [no|{number}] traitor[s|], but this run has {number}.',
-    ({ run }, m, tolerated = 0, traitors) =>
-      m === depthOf(run) && tolerated === m && traitors === traitorsOf(run) && traitors > m,
+    '{OM|SM}({number}) tolerates [no|{number}] traitor[s|], but this run has {number}.',
+    ({ run }, ...[name, m, tolerated = 0, traitors]) =>
+      name.toLowerCase() === run.algorithm &&
+      m === depthOf(run) &&
+      tolerated === m &&
+      traitors === traitorsOf(run) &&
+      traitors > m,
   ),
   sentence('That message came too late, and did not count.', ({ run, tick, row, message }) => {
     const id = row === undefined ? message : run.events[row].message;

@@ -2,6 +2,7 @@
 // Pease (1982), section 3.
 
 import { countOf } from '../oracle.js';
+import { acceptedBy, isSigned } from './chains.js';
 
 /** @import { Event, RunRecord } from '../../record.js' */
 
@@ -77,7 +78,7 @@ export function reportsOf(run, tick, node) {
 
   const received = [...first.values()].filter(({ kind }) => kind === 'arrive');
   const flatVotes = received.map(({ value }) => value);
-  const votes = isFlat(run) ? flatVotes : votesOn([COMMANDER]);
+  const votes = isSigned(run) ? [] : isFlat(run) ? flatVotes : votesOn([COMMANDER]);
   const order = eventOn([COMMANDER])?.value ?? undefined;
   const [a, r] = ['a', 'r'].map((value) => countOf(value, flatVotes));
   const tie = (run.settings.tie === 'first' && order) || 'r';
@@ -110,4 +111,5 @@ export function reportsOf(run, tick, node) {
 export const flagOf = (run, tick, node) =>
   node === COMMANDER
     ? orderOf(run)
-    : (decisionOf(run, tick, node) ?? reportsOf(run, tick, node).order);
+    : (decisionOf(run, tick, node) ??
+      (isSigned(run) ? acceptedBy(run, tick, node)[0]?.value : reportsOf(run, tick, node).order));

@@ -41,7 +41,7 @@ export function isLabelled(context, fits) {
  * @param {RunRecord} run
  */
 function stopsIn(text, run) {
-  const commander = run.algorithm === 'om' ? { Commander: 0, 0: NaN } : {};
+  const commander = ['om', 'sm'].includes(run.algorithm) ? { Commander: 0, 0: NaN } : {};
   return text.split(' › ').map((name) => Reflect.get(commander, name) ?? Number(name));
 }
 

@@ -97,7 +97,7 @@ const endsAt = ({ run, tick }, code, fits = () => true) =>
 const isLie = (run, { message }) => run.messages[message].isLie;
 
 /** @param {Message} message */
-const hasArrived = ({ outcome }) => ['arrive', 'late', 'handle'].includes(outcome);
+const hasArrived = ({ outcome }) => ['arrive', 'late', 'reject', 'handle'].includes(outcome);
 
 /**
  * Whether a lie has been sent, and has arrived unless the passage says that it has not.
@@ -186,7 +186,7 @@ export const oracles = [
   ),
   sentence('The run is over.', ({ run, tick }) => tick === run.end),
   ...labels('Unmet assumption[s|]:'),
-  ...assumptionOracles(['om', 'ben-or'], NETWORK_ASSUMPTIONS),
+  ...assumptionOracles(['om', 'sm', 'ben-or'], NETWORK_ASSUMPTIONS),
 
   fact('a headline is one sentence of at most 100 characters', ({ passages }, _, expect) => {
     for (const { view, text } of passages) {
@@ -227,7 +227,7 @@ export const oracles = [
     const [first] = lies.sort((a, b) => a.departed - b.departed);
     const report = story.find(
       ({ text }) =>
-        / lied: |commander (ordered|is a traitor)/i.test(text) &&
+        / lied: |commander (ordered|signed|is a traitor)/i.test(text) &&
         (first.from === 0 || / lied: /.test(text)),
     );
     expect(report !== undefined && report.tick <= first.ended, true, `message ${first.id}`);
