@@ -7,6 +7,7 @@ import { addressOf, readViewOptions, viewOptionsOf } from '../../www/store/addre
 import { figuresOf } from '../../www/views/figures.js';
 import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';
+import * as signed from './claims/oracles/generals/signed.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
 import { parse, reportTree } from './support/core.js';
@@ -52,6 +53,8 @@ const ANSWERS = {
   'the votes of a general': ({ style }) => /^(graph-count|brick)/.test(style),
   'the table of votes': ({ style, data }) => 'table' in data && /^(order|letter)-/.test(style),
   'the votes in a tree': ({ text = '' }) => /^\d+ : \d+$/.test(text),
+  'a set V': ({ text = '', data }) => text.startsWith('V =') || 'set' in data,
+  'a broken seal': ({ style }) => style === 'seal-broken',
   'an army': ({ text = '' }) => /^(attacks|retreats)$/.test(text),
   'the flag of a lieutenant': ({ style, data }) => /^flag\.[ar]/.test(style) && data.node > 0,
   'the counts of a round': ({ text = '' }) => /^\d+×[A-H]$/.test(text),
@@ -63,7 +66,7 @@ const ANSWERS = {
 
 /** Stores with random runs of the three algorithms, at random moments, some with a selected node. */
 function* randomMoments() {
-  for (const { randomScenario } of [generals, neighbours, lottery]) {
+  for (const { randomScenario } of [generals, signed, neighbours, lottery]) {
     for (let seed = 1; seed <= (LONG ? 300 : 25); seed++) {
       const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
       const { errors, valid } = parse(scenario);

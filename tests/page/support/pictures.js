@@ -60,6 +60,20 @@ export const KEPT = [
     change: { selection: { kind: 'node', id: 3 } },
   },
   {
+    name: 'stage-signed',
+    scenario: 'v=2&alg=sm&n=4&faulty=0,3&strategy=split',
+    view: stagePicture,
+    size: [1000, 660],
+    share: 0.8,
+  },
+  {
+    name: 'graph-signed',
+    scenario: 'v=2&alg=sm&n=3&t=1',
+    view: graph.picture,
+    size: [1000, 400],
+    share: 1,
+  },
+  {
     name: 'stage-field',
     scenario: 'neighbours-field',
     view: stagePicture,
@@ -155,7 +169,7 @@ export async function* pictures() {
     share,
     change,
   } of KEPT) {
-    const text = texts.get(scenario) ?? '';
+    const text = texts.get(scenario) ?? scenario;
     const store = storeAt(text, share, change);
     const picture = view(store, { width, height });
     if (!picture) throw new Error(`${name} is no picture`);

@@ -27,7 +27,7 @@ addStyles({
   'rider-home': { fill: 'ink-2', opacity: 0.38 },
   'rider-ghost': { stroke: 'violated', width: 1.6, dash: [2, 2.4] },
   seal: { fill: 'gold', stroke: 'paper' },
-  'seal-broken': { fill: 'gold', stroke: 'violated', width: 1.4 },
+  'seal-broken': { fill: 'surface', stroke: 'gold', width: 1.2 },
   // The style for values in the legend.
   'legend-value': { fill: 'value', weight: 700, halo: 'paper' },
   // Styles for the tree of the orders that were relayed to a general (tree.js).

@@ -38,8 +38,8 @@ const DISC = 9;
  * arrow's length. The first position that is free is used.
  */
 const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
-/** With more generals than this, a tag has only the letter of its order. */
-const WORDS_MAX = 3;
+/** A tag has whole words if its panel has at least this many px for each general. */
+const WORDS_FROM = 96;
 /** How close the pointer must be to an arrow to hit it, in px. */
 const REACH = 16;
 
@@ -163,7 +163,7 @@ function drawDiscs(pen, graph, bundle, taken) {
 function drawChains(pen, graph, bundle, taken) {
   const { at } = graph.layout.route(bundle.from, bundle.to);
   for (const id of bundle.ids) {
-    const word = tagOf(graph, id, graph.trace.header.n <= WORDS_MAX);
+    const word = tagOf(graph, id, graph.layout.side >= WORDS_FROM * graph.trace.header.n);
     const boxes = LABEL_POSITIONS.map((share) => tagBox(at(share), word, TEXT_MIN));
     const center = centerOf(placeLabel(boxes, taken) ?? boxes[0]);
     if (endedIn(graph, bundle).includes(id))

@@ -49,8 +49,8 @@ const SQUARE = { most: 60, usual: 19, least: 12 };
  */
 const GRAPH_SIDE = [0, 130, 130, 170, 215, 300];
 const GRAPH_SIDE_MAX = 380;
-/** The tags of SM(m) need a panel that is this much larger than one with discs. */
-const CHAIN_FACTOR = 1.5;
+/** The tags of SM(m) need wider lanes than discs, and from three signers on a larger panel. */
+const CHAIN = { lane: 11, side: 100 };
 /**
  * When the generals of a round are drawn on a ring, the ring's upper half has few arrows. Its
  * height is multiplied by this factor to save space.
@@ -133,8 +133,9 @@ function wrapPanels(run, width, side) {
  * left.
  * @param {number} n
  * @param {number} side
+ * @param {number} lane the sideways offset of an arrow, in px
  */
-function ring(n, side) {
+function ring(n, side, lane) {
   const radius = side / 2 - NODE_RADIUS - 4;
   const center = { x: side / 2, y: FLATTENING * radius + NODE_RADIUS + 2 };
   const nodes = onCircle(n).map(({ x, y }) => ({
@@ -143,7 +144,7 @@ function ring(n, side) {
   }));
   // Nobody sends to the commander, so its arrows need no sideways offset.
   const route = cacheRoutes(nodes, (from, to) =>
-    straightRoute(from, to, NODE_RADIUS - 4, center, from === nodes[COMMANDER] ? 0 : LANE),
+    straightRoute(from, to, NODE_RADIUS - 4, center, from === nodes[COMMANDER] ? 0 : lane),
   );
   return { nodes, route };
 }
@@ -155,7 +156,7 @@ function ring(n, side) {
  */
 export function layOutGraph(run, room) {
   const { n } = run.trace.header;
-  const needed = Math.ceil(GRAPH_SIDE[n] * (isSigned(run) ? CHAIN_FACTOR : 1));
+  const needed = GRAPH_SIDE[n] + (isSigned(run) && graphOf(run).rounds.length > 2 ? CHAIN.side : 0);
   const { most, usual, least } =
     n > ARROWS_MAX
       ? SQUARE
@@ -164,6 +165,7 @@ export function layOutGraph(run, room) {
     const layout = wrapPanels(run, room.width, side);
     const { width, height } = layout.size;
     const fits = width <= room.width && (height <= room.height || side <= usual);
-    if (fits || side === least) return { ...layout, ...ring(n, side) };
+    if (fits || side === least)
+      return { ...layout, ...ring(n, side, isSigned(run) ? CHAIN.lane : LANE) };
   }
 }

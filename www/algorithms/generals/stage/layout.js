@@ -75,7 +75,7 @@ export function arrangeCamps(n, { width, height }, hasSets = false) {
   const { ring, scale } = fit(n, width, hasSets ? height - SET.height : height);
   const feet = spread(n, ring);
   const gap = n > 1 ? distanceBetween(feet[1], feet[0]) : Infinity;
-  const hasRoom = hasSets && gap > CAMP.over * scale + setBaseline(scale) + SET.height;
+  const hasRoom = hasSets && gap > CAMP.over * scale + setBaseline(scale);
   const setForm = hasRoom && (gap > 3 * SET.words && scale > 0.7 ? 'words' : 'letters');
   const nodes = feet.map((at, id) => campAt(at, id, ring, scale, setForm));
   const citySize = cityScale(ring, scale);

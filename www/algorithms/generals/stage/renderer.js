@@ -223,7 +223,11 @@ function tagsOf(frame) {
   const isInInbox = followedNode !== null && (hasTree(frame) || isFiltered(frame));
   if (!hasRelays(frame) || (isInInbox && !isTraced)) return [];
   const isCrowded = trace.header.n === ALL_MAX && followedNode === null;
-  return placeTags(arrowsOf(frame), layout.scale, layout.scenery, isTraced || isCrowded);
+  // On a small stage, the long tags of SM(m) have room only if they may cover the city.
+  const obstacles = layout.scenery.slice(
+    isSigned(frame) && layout.city.scale < CITY_NAME_FROM ? 1 : 0,
+  );
+  return placeTags(arrowsOf(frame), layout.scale, obstacles, isTraced || isCrowded);
 }
 
 /**

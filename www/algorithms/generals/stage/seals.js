@@ -9,17 +9,19 @@ import { setBaseline, tallyOffset } from './layout.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { Camp, Ring } from './layout.js' */
 
-/** The two halves of a broken seal, as an SVG path. */
-const HALVES =
-  'M -1.5 -7 C -9.5 -7 -9.5 5 -1.5 5 L -2.7 1 L -0.5 -3 Z M 1.5 -5 C 9.5 -5 9.5 7 1.5 7 L 0.3 3 L 2.5 -1 Z';
+/** The crack through a broken seal, as an SVG path. */
+const CRACK = 'M 6 -8 L -1.5 -1.5 L 1.5 1.5 L -6 8';
 
 /**
  * Draws a seal at the pen's origin. That of a forged signature is broken.
  * @param {Pen} pen
  */
 export function seal(pen, isBroken = false) {
-  if (isBroken) pen.shape(HALVES).paint('seal-broken');
-  else pen.ellipse(0, 0, 6).ellipse(0, 0, 3).paint('seal');
+  pen
+    .ellipse(0, 0, 6)
+    .ellipse(0, 0, 3)
+    .paint(isBroken ? 'seal-broken' : 'seal');
+  if (isBroken) pen.shape(CRACK).paint('strike');
 }
 
 /**
@@ -39,5 +41,5 @@ export function drawOrderSet(pen, { trace, now }, { scale, setForm }, { id, x, y
     pen.text(setText(orders, setForm === 'words'), x, y + setBaseline(scale), style, { size });
   } else orders.forEach((value, i) => drawShape(pen, value, aside + 8 * i - 4, y, 3.5));
   if (forgeriesAt(trace, now, id).length > 0)
-    pen.group({ x: aside, y: y - 14, scale: 0.5 + scale }, () => seal(pen, true));
+    pen.group({ x: aside, y: y - 18, scale: 0.5 + scale }, () => seal(pen, true));
 }
