@@ -155,6 +155,7 @@ const OWNERS = [
   'payments',
   'programs',
   'om',
+  'sm',
   'neighbours',
   'lottery',
   'gossip',

@@ -24,7 +24,7 @@ export const UNSENT = ['fifteen-ten'];
 /** @typedef {(store: Store, size: { width: number, height: number }) => Picture | null} Draw */
 /**
  * @typedef {{ name: string, scenario: string, view: Draw, size: [number, number], share: number,
- *   change?: Partial<State> | ((run: Run) => Partial<State>) }} Kept
+ *   change?: Partial<State> | ((run: Run) => Partial<State>) }} Kept `scenario` is a name or a text
  */
 
 /**

@@ -74,8 +74,18 @@ export function roundOf(run, event) {
   const { header, events } = run.trace;
   if (!hasRelays(run)) return undefined;
   if (header.kinds[events.kind[event]] === 'decide') return Number(header.settings.m) + 1;
-  return present(events.message, event) === null ? undefined : events.round[event];
+  return present(events.message, event) === null || isOutOfStep(run, event)
+    ? undefined
+    : events.round[event];
 }
+
+/**
+ * Whether an event is about a message that a fault has added to a run in lockstep. Such a message
+ * begins no round, and may be sent before its own.
+ * @type {(run: Run, event: number) => boolean}
+ */
+const isOutOfStep = ({ trace, index }, event) =>
+  isLockstep(trace.header) && index.faults.isExtra(trace.events.message[event]);
 
 /**
  * @param {Run} run
@@ -83,7 +93,10 @@ export function roundOf(run, event) {
  */
 function relayEntries(run) {
   const { events, messages } = run.trace;
-  const sends = groupBy(byKind(run.trace).events('send', 'withhold'), (one) => events.round[one]);
+  const regular = byKind(run.trace)
+    .events('send', 'withhold')
+    .filter((event) => !isOutOfStep(run, event));
+  const sends = groupBy(regular, (one) => events.round[one]);
   const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
   return [
     ...orderEntries(run),

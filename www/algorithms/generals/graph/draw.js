@@ -110,7 +110,7 @@ function drawRing(pen, graph, round) {
       .map((one) => (one === 'lost' ? null : one));
     if (bundle === chosen) drawArrow(pen, path, 'relay-path', { width: 12, tip: null });
     const hasRejected = ids.some((id) => shownFate(graph, id) === 'rejected');
-    const style = hasRejected ? 'lie-strong' : trailStyle(values, ids.some(graph.index.isFalse));
+    const style = trailStyle(values, ids.some(graph.index.isFalse), hasRejected);
     if (ids.length > 0) drawArrow(pen, path, style);
   }
   const taken = nodes.map((node) => boxAround(node, NODE_RADIUS - 3));

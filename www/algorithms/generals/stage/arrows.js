@@ -138,7 +138,7 @@ export const arrowsOf = memoizeWeak((frame) => {
  * @param {Pick<Arrow, 'route' | 'values' | 'hasFalse' | 'hasRejected'>} arrow
  */
 export function drawTrail(pen, { route, values, hasFalse, hasRejected }) {
-  drawArrow(pen, route, hasRejected ? 'lie-strong' : trailStyle(values, hasFalse), {
+  drawArrow(pen, route, trailStyle(values, hasFalse, hasRejected), {
     tip: values.some(Boolean) ? 'head' : 'lost',
   });
 }
@@ -149,8 +149,8 @@ export function drawTrail(pen, { route, values, hasFalse, hasRejected }) {
  * @param {Arrow['values']} values
  * @param {boolean} hasFalse
  */
-export function trailStyle(values, hasFalse) {
-  if (!values.some(Boolean)) return 'silence';
+export function trailStyle(values, hasFalse, hasRejected = false) {
+  if (!values.some(Boolean) && !hasRejected) return 'silence';
   return hasFalse ? 'lie-strong' : `trail.${hueOf(values)}`;
 }
 

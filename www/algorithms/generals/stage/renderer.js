@@ -125,7 +125,10 @@ function layOutNames(scene, arranged) {
   const { nodes, scale, gap } = arranged;
   const size = clamp(13.5 * scale, TEXT_MIN, 14);
   const texts = nodes.map(({ id }) => {
-    const width = id === COMMANDER ? gap : Math.min(0.66 * gap, Math.max(128 * scale, 72));
+    const width =
+      id === COMMANDER
+        ? gap * (isSigned(scene) ? 1.25 : 1)
+        : Math.min(0.66 * gap, Math.max(128 * scale, 72));
     const given = scene.names[id];
     const suffix = isSigned(scene) && (given || id === COMMANDER) ? ` (${id})` : '';
     const room = width - textWidth(suffix, size, 700);

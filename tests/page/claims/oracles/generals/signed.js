@@ -40,9 +40,7 @@ function isChoice({ run, tick, node = -1 }, count, value) {
  * @type {(context: Context, node: number) => import('../../record.js').Message[]}
  */
 const justAccepted = (context, node) =>
-  acceptedBy(context.run, context.tick, node).filter(
-    ({ ended, round }) => ended === context.tick && isLabelled(context, round),
-  );
+  acceptedBy(context.run, context.tick, node).filter(({ ended }) => ended === context.tick);
 
 const story = [
   sentence(

@@ -117,8 +117,13 @@ const rounds = [
     'Round {number}[ begins|]: [the generals tell each other what the commander told them|the generals pass on the reports of the round before].',
     (context, round) =>
       isLabelled(context, round) &&
-      context.run.all('send', 'withhold').find((event) => event.round === round)?.tick ===
-        context.tick,
+      context.run
+        .all('send', 'withhold')
+        .filter(
+          ({ message }) =>
+            !(isLockstep(context.run) && context.run.messages[message].faults.includes('inject')),
+        )
+        .find((event) => event.round === round)?.tick === context.tick,
   ),
   sentence(
     '{node} lied: it had to pass on {value}, but told {node} {value}{, which never arrived|, too late|}.',
