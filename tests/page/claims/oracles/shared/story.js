@@ -122,7 +122,7 @@ function isTitle({ run }, count, faulty) {
 }
 
 export const oracles = [
-  sentence('{number} generals[, {number} traitor[s|]|]', isTitle),
+  sentence('{number} general[s|][, {number} traitor[s|]|]', isTitle),
   sentence('Majority of [all nodes|neighbours]: {number} node[s|][, {number} faulty|]', isTitle),
   sentence(
     'Blockchain: {number} miner[s|][, with {an} attacker|, with {number} attackers|]',
