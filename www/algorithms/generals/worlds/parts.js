@@ -9,7 +9,7 @@ import { literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodeText } from '../../../ui/names.js';
 import { decisionText, inboxSummary, valueChip } from '../inbox.js';
-import { COMMANDER, hasRelays, messagesTo, orderHeld, roleName } from '../orders.js';
+import { COMMANDER, hasRelays, isSigned, messagesTo, orderHeld, roleName } from '../orders.js';
 import { drawTriangle, firstMessage, orderOf } from './triangle.js';
 
 /** @import { Run } from '../../../trace/run.js' */
@@ -17,8 +17,11 @@ import { drawTriangle, firstMessage, orderOf } from './triangle.js';
 
 const LIEUTENANTS = [1, 2];
 
-/** @param {World} world */
-const isTriangle = ({ run, groupSize }) => run.trace.header.n === 3 * groupSize;
+/**
+ * The triangle has no signatures, so SM(m) keeps its ordinary stage.
+ * @param {World} world
+ */
+const isTriangle = ({ run, groupSize }) => !isSigned(run) && run.trace.header.n === 3 * groupSize;
 
 /** @type {WorldParts} */
 export const world = {
