@@ -114,7 +114,8 @@ export const arrowsOf = memoizeWeak((frame) => {
       return n <= ALL_MAX || highlightOf(frame, 'node', to[id]) === 'selected';
     return traced === null ? isMessageShown(frame, id) : isReportOf(frame, id, traced);
   };
-  const hasFaint = n > 2 && followedNode !== null && traced === null;
+  // In SM(m), it matters how an order has reached the others, too.
+  const hasFaint = n > 2 && !isSigned(frame) && followedNode !== null && traced === null;
   const over = range(length).filter(
     (id) => arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld' && isWanted(id),
   );
