@@ -47,7 +47,7 @@ test('the chains in the execution graph do not cover each other', () => {
 
 test('the toggles follow the chains that exist, and a chosen lie returns with its chain', () => {
   let scenario = 'v=2&alg=sm&n=4&faulty=0,3&strategy=honest';
-  /** @type {(target: string, value: string) => string[]} General 3's toggles of round 3 afterwards */
+  /** @type {(target: string, value: string) => string[]} General 3's new toggles of round 3 */
   function choose(target, value) {
     scenario = setLies({ run: load(scenario), scenario }, parseInt(target), [target], value).text;
     return faultyMessages(load(scenario), 3)

@@ -233,6 +233,9 @@ function around({ x, y, scale }) {
  * @returns {Point[]}
  */
 function spread(n, { x, y, rx, ry }) {
+  // On the ring, three camps would leave the bottom and the sides of the stage empty.
+  if (n === 3)
+    return [0, -1, 1].map((side) => ({ x: x + 0.95 * side * rx, y: y + (side ? 0.85 : -1) * ry }));
   const pointAt = (/** @type {number} */ turn) => {
     const angle = turn * 2 * Math.PI;
     return { x: x - rx * Math.sin(angle), y: y - ry * Math.cos(angle) };
