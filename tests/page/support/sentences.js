@@ -10,6 +10,7 @@ import { LONG } from './long.js';
 import { load } from './store.js';
 
 const FAULTS = [
+  'v=2&alg=sm&n=4&t=1&schedule=delay-0-to-1-msg-1-by-9ms',
   'v=2&alg=om&n=5&t=2&strategy=silent',
   'v=2&alg=om&n=5&t=1&loss=0.3',
   'v=2&alg=om&n=5&t=1&until=30ms',
