@@ -128,11 +128,29 @@ for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or', 'lottery'])
     }
   });
 
-test('each algorithm has one to six examples', () => {
+test('each algorithm has one to six examples, apart from the figures of a paper', () => {
   for (const { name } of describe().algorithms) {
-    const count = EXAMPLES.filter(({ algorithm }) => algorithm === name).length;
+    const count = EXAMPLES.filter(
+      (one) => one.algorithm === name && !one.name.startsWith('paper-'),
+    ).length;
     assert.ok(count >= 1 && count <= 6, `${name} has ${count}`);
   }
+});
+
+test('oral and signed messages keep the army and its lies, and lower only a depth that cannot run', async () => {
+  const army = 'n=4&m=1&faulty=0,3&strategy=honest';
+  const lie = 'schedule=alter-3-to-1-round-2-says-r';
+  for (const [before, alg, expected] of [
+    [`alg=om&${army}&rule=flat&tie=first&${lie}`, 'sm', `alg=sm&${army}&${lie}`],
+    [`alg=sm&${army}&${lie}`, 'om', `alg=om&${army}&messengers=lockstep&${lie}`],
+    ['alg=sm&n=100&t=10', 'om', 'alg=om&n=100&m=1&t=10&messengers=lockstep'],
+    ['alg=om&n=15&t=12', 'sm', 'alg=sm&n=15&m=11&t=12'],
+  ])
+    assert.equal(await after(before, ['alg', alg]), expected);
+});
+
+test('the commander can be made loyal even if all generals are traitors', async () => {
+  assert.equal(await after('alg=om&n=4&t=4', ['commander', 'attack']), 'alg=om&n=4&t=3');
 });
 
 test('a value that does not fit the others moves them', async () => {

@@ -7,6 +7,7 @@ import { settingsOf } from '../../www/app/dialogs/settings.js';
 import { toggleFaulty } from '../../www/store/fault-schedule.js';
 import { paramsOf } from '../../www/trace/scenario.js';
 import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
+import { baseAlgorithm } from '../../www/trace/scenario.js';
 import { labelOf } from '../../www/ui/fields.js';
 import { strategiesOf } from './claims/strategies.js';
 import { describe, parse } from './support/core.js';
@@ -38,7 +39,7 @@ test('every setting has a name and a group, and every choice has a name', () => 
     for (const { key, kind, role } of allFields(name)) {
       assert.notEqual(labelOf({ algorithm: name, family }, key), key);
       assert.ok(has(`settings-group.${role}`), role);
-      const scopes = ['param', 'check-model', `param-${family}`, `param-${name}`];
+      const scopes = ['param', 'check-model', `param-${family}`, `param-${baseAlgorithm(name)}`];
       for (const option of kind.type === 'choice' ? kind.values : []) {
         const isNamed = scopes.some((scope) => has(`${scope}-${key}.${option}`));
         assert.ok(isNamed, `${key}=${option}`);

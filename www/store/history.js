@@ -1,7 +1,7 @@
 // The undo history: the scenarios that the user opened or edited, as an immutable list of steps.
 // Only the latest `STEPS_MAX` steps are kept.
 
-import { paramsOf, withoutParams } from '../trace/scenario.js';
+import { baseAlgorithm, paramsOf, withoutParams } from '../trace/scenario.js';
 
 /** @import { FaultEdit } from './fault-schedule.js' */
 
@@ -60,8 +60,8 @@ export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
 export function comparableStep(history) {
   const before = undoStep(history);
   const after = current(history);
-  const isSameAlgorithm = paramsOf(before?.text ?? '').alg === paramsOf(after?.text ?? '').alg;
-  return after?.madeHere && isSameAlgorithm ? before : null;
+  const [one, other] = [before, after].map((step) => baseAlgorithm(paramsOf(step?.text ?? '').alg));
+  return after?.madeHere && one === other ? before : null;
 }
 
 /**

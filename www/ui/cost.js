@@ -40,10 +40,18 @@ const countArgs = (count) => ({ count: formatCount(count), single: count === '1'
 /**
  * Renders one of an algorithm's conditions, of the form `left >= right`, and whether it holds.
  * @param {Condition} condition
+ * @param {string} algorithm
  */
-export function condition({ name, left, right, holds }) {
+function condition({ name, left, right, holds }, algorithm) {
   const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / MS));
-  const args = { left, right, leftMs, rightMs, below: right - 1 };
+  const args = {
+    left,
+    right,
+    leftMs,
+    rightMs,
+    below: right - 1,
+    algorithm: algorithm.toUpperCase(),
+  };
   const status = holds ? 'holds' : 'broken';
   return html`<li class="condition condition-${status}">${holds ? icons.verdict.held : icons.verdict.violated}
     <span>${t(`condition-${CONDITIONS[name]}.${status}`, args)}</span></li>`;
@@ -61,8 +69,8 @@ const aim = ({ left, right }) =>
  * Renders the algorithm's preconditions, such as n >= 3f + 1, and whether the scenario meets each.
  * @param {ParsedScenario} valid
  */
-export const conditionList = ({ conditions, has_program }) =>
-  html`<ul class="conditions">${conditions.map(has_program ? aim : condition)}</ul>`;
+export const conditionList = ({ algorithm, conditions, has_program }) =>
+  html`<ul class="conditions">${conditions.map((one) => (has_program ? aim(one) : condition(one, algorithm)))}</ul>`;
 
 /**
  * A sentence that says how many messages a run sends, exactly or as an estimate.

@@ -16,7 +16,7 @@ example-paper-figure-2 = Lamport, Abbildung 2: Der Befehlshaber lügt
 example-paper-figure-3 = Lamport, Abbildung 3: Eine Lüge wird überstimmt
     .text = General 2 hört zweimal Angriff und vom Verräter Rückzug, also greift er an.
 example-three-signed = Drei Generäle mit Signaturen
-    .text = General 2 ändert den signierten Befehl in Rückzug, und General 1 verwirft die Fälschung.
+    .text = General 2 ändert den signierten Befehl in Rückzug, und General 1 lehnt die Fälschung ab.
 example-paper-figure-5 = Lamport, Abbildung 5: zwei signierte Befehle
     .text = Der Befehlshaber signiert zwei verschiedene Befehle. Beide Generäle erhalten beide und
         ziehen sich zurück.

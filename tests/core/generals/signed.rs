@@ -132,6 +132,13 @@ fn the_network_cannot_change_or_invent_a_message_of_a_loyal_general() {
 }
 
 #[test]
+fn a_forgery_that_a_fault_changes_back_is_valid_and_names_no_forged_signer() {
+    let run = finish("v=2&alg=sm&n=3&t=1&schedule=alter-2-to-1-msg-1-says-a");
+    assert_eq!(letters(&run)[3], (Letter { signers: vec![0, 2], to: 1, order: "a" }, true));
+    assert_eq!(run.trace().descriptions().fields.at(3), "");
+}
+
+#[test]
 fn the_checker_breaks_sm_1_with_two_traitors_among_four_but_not_sm_2() {
     for (m, breaks) in [(1, "yes"), (2, "no")] {
         let text = format!("v=2&alg=sm&n=4&t=2&m={m}");

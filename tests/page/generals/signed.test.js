@@ -3,6 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { faultyMessages, setLies } from '../../../www/store/fault-schedule.js';
+import { byKind } from '../../../www/trace/events-by-kind.js';
+import { eventText } from '../../../www/ui/events.js';
 import { figuresOf } from '../../../www/views/figures.js';
 import { marksOf } from '../claims/observe.js';
 import { troublesOf } from '../support/placed.js';
@@ -58,4 +60,13 @@ test('the toggles follow the chains that exist, and a chosen lie returns with it
   assert.deepEqual(choose('3-to-2-via-0-1-3', 'a'), ['3-to-2-via-0-1-3 a']);
   assert.deepEqual(choose('0-to-1-round-1', 'a'), []);
   assert.deepEqual(choose('0-to-1-round-1', 'r'), ['3-to-2-via-0-1-3 a']);
+});
+
+test('a forgery whose fields were not recorded is not said to be early', () => {
+  const run = load('v=2&alg=sm&n=470&t=468&m=1');
+  const { header, events } = run.trace;
+  const event = byKind(run.trace)
+    .events('reject')
+    .find((one) => events.message[one] >= (header.fields_truncated ?? Infinity));
+  assert.match(eventText(run, Number(event)), /rejected \{r:retreat:0:\d+\}\.$/);
 });

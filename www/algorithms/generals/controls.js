@@ -114,7 +114,11 @@ const treasonControls = (army, { order, faulty }) => [
         : {
             order: commander,
             ...(faulty.includes(COMMANDER) &&
-              faultyChanges({ ...army.valid, faulty: faulty.slice(1) }, army.n, army.traitors)),
+              faultyChanges(
+                { ...army.valid, faulty: faulty.slice(1) },
+                army.n,
+                Math.min(army.traitors, army.n - 1),
+              )),
           },
   },
 ];

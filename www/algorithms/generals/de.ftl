@@ -370,6 +370,7 @@ sm-event-arrive = { CAPITALIZE($node) } erhielt { $chain }, mit gültigen Signat
 event-add_order = { CAPITALIZE($node) } nahm { $value } in seine Menge V auf.
 generals-event-reject =
     { CAPITALIZE($node) } lehnte eine Nachricht { INFLECT($peer, "von") } ab, die vor ihrer Runde kam.
+    .unexplained = { CAPITALIZE($node) } lehnte { $chain } ab.
     .forged =
         { CAPITALIZE($node) } lehnte { $chain } ab, denn die Signatur { INFLECT($signer, "von") } ist
         gefälscht.

@@ -377,6 +377,7 @@ sm-event-arrive = { CAPITALIZE($node) } received { $chain }, with valid signatur
 event-add_order = { CAPITALIZE($node) } added { $value } to its set V.
 generals-event-reject =
     { CAPITALIZE($node) } rejected a message from { $peer } that came before its round.
+    .unexplained = { CAPITALIZE($node) } rejected { $chain }.
     .forged = { CAPITALIZE($node) } rejected { $chain }, because { $signer }’s signature is forged.
 reason-sm =
     { $count ->

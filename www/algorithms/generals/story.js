@@ -270,7 +270,11 @@ export function event(run, { node, message, letter }) {
   if (isSigned(run) && message !== null) {
     const signer = forgedSigner(trace, message);
     return {
-      variants: [signer !== undefined && 'forged'],
+      // Beyond the limit on recorded fields, the reason for a rejection is unknown.
+      variants: [
+        signer !== undefined && 'forged',
+        message >= (header.fields_truncated ?? Infinity) && 'unexplained',
+      ],
       args: { chain: chainText(run, message, letter), signer: nodeText(header, signer ?? node) },
       hasFields: true,
     };

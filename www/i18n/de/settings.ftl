@@ -71,8 +71,8 @@ condition-generals =
     .holds = { $left } Generäle reichen für OM: n ≥ 3m + 1 = { $right }.
     .broken = { $left } Generäle sind zu wenige: 3m + 1 = { $right }. Nichts ist garantiert.
 condition-depth =
-    .holds = OM({ $left }) toleriert { $right } Verräter.
-    .broken = OM({ $left }) toleriert { $right } Verräter nicht. Nichts ist garantiert.
+    .holds = { $algorithm }({ $left }) toleriert { $right } Verräter.
+    .broken = { $algorithm }({ $left }) toleriert { $right } Verräter nicht. Nichts ist garantiert.
 condition-rule =
     .broken = Der Satz gilt für OM(m). Wenn jede Nachricht zählt, garantiert er nichts.
 condition-2f =

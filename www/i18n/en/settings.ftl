@@ -75,12 +75,12 @@ condition-generals =
     .broken = { $left } generals are too few: 3m + 1 = { $right }. Nothing is guaranteed.
 condition-depth =
     .holds =
-        OM({ $left }) tolerates { $right ->
+        { $algorithm }({ $left }) tolerates { $right ->
             [one] 1 traitor
            *[other] { $right } traitors
         }.
     .broken =
-        OM({ $left }) does not tolerate { $right ->
+        { $algorithm }({ $left }) does not tolerate { $right ->
             [one] 1 traitor
            *[other] { $right } traitors
         }. Nothing is guaranteed.

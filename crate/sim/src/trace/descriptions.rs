@@ -60,7 +60,7 @@ impl Trace {
         all.cost += fields.cost.max(json.len());
         if all.cost > BYTES_MAX && message as usize >= all.fields.count() {
             all.truncated = Some(message);
-        } else if !json.is_empty() {
+        } else if !json.is_empty() || (message as usize) < all.fields.count() {
             all.fields.set(message as usize, &json);
         }
     }
