@@ -162,6 +162,9 @@ export const GENERALS = {
     'Both generals have the same two orders in V. So both retreat.': ({ now }) => bothRetreat(now),
     'Watch what General 1 accepts in each world.': ({ worlds }) =>
       worlds.map((world) => brief(world.heard({ to: 1 }))).join() === '01a,01a 21r',
+    'General 1 has rejected retreat in world 1, and accepted it in world 2.': ({ worlds }) =>
+      worlds.map((world) => world.sent({ to: 1, value: 'r' })[0].outcome).join() ===
+      'reject,arrive',
     'The commander orders everybody to attack.': ({ now }) =>
       brief(now.sent({ from: 0 })) === '01a 02a 03a',
     'General 3 shows a signed retreat only to General 1.': ({ now }) =>
