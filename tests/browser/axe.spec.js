@@ -50,6 +50,11 @@ const STATES = {
     await page.keyboard.press('End');
     await choose(page, 2);
   },
+  'with a secret block, a broken link and a bad nonce': async (page) => {
+    await open(page, 'view=blocks&v=2&alg=lottery&n=8&t=1&strategy=private&power=0.4&at=2s');
+    await page.getByLabel('Nonce').first().fill('x');
+    await page.getByText('Verify').first().click();
+  },
   'with the execution graph': async (page) => {
     await page.keyboard.press('2');
   },

@@ -10,7 +10,7 @@ import * as generals from './claims/oracles/generals/index.js';
 import * as signed from './claims/oracles/generals/signed.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
-import { parse, reportTree } from './support/core.js';
+import { call, parse } from './support/core.js';
 import { LONG } from './support/long.js';
 import { chooser } from './support/random.js';
 import { storeAt } from './support/store.js';
@@ -20,7 +20,7 @@ import { storeAt } from './support/store.js';
 
 /** @type {any} */
 const commands = {
-  query: async (/** @type {any} */ { report_tree: { tick, node } }) => reportTree(tick, node),
+  query: async (/** @type {any} */ request) => call(request),
 };
 
 /**

@@ -14,9 +14,9 @@ const stateOf = (query) => ({
   ...readViewOptions(`https://host.example/?${query}`),
 });
 
-test('there are five tabs, and Story and Diagram have two views', () => {
+test('there are five tabs, of which Story has two views and Diagram three', () => {
   const counts = TABS.map((tab) => Object.values(VIEWS).filter((view) => view.tab === tab).length);
-  assert.deepEqual(counts, [2, 1, 2, 1, 1]);
+  assert.deepEqual(counts, [2, 1, 3, 1, 1]);
   for (const name of Object.keys(VIEWS)) assert.ok(viewTitle(INITIAL_STATE, name));
 });
 
@@ -34,7 +34,7 @@ test('Diagram has the algorithm’s picture where there is something to show', (
 });
 
 test('a link opens the view that it names, and Share writes the same name', () => {
-  for (const name of ['diagram', 'spacetime', 'events', 'many-runs', 'code']) {
+  for (const name of ['diagram', 'blocks', 'spacetime', 'events', 'many-runs', 'code']) {
     const state = stateOf(`view=${name}`);
     assert.deepEqual([activeView(state), viewOptionsOf(state)], [name, { view: name }]);
   }

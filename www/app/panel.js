@@ -1,5 +1,5 @@
 // The panel next to the stage: five tabs, the buttons that switch between the algorithm's own
-// diagram and the space-time diagram, and the active view.
+// diagrams and the space-time diagram, and the active view.
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
@@ -56,10 +56,12 @@ function tabList(store, active) {
  */
 function diagramChoice(store, active) {
   if (VIEWS[active].tab !== 'diagram') return nothing;
-  const names = ownDiagram(store) ? ['diagram', 'spacetime'] : [];
+  const own = ownDiagram(store) ? ['diagram'] : [];
+  const names = [...own, ...(store.run()?.ui.blocks ? ['blocks'] : []), 'spacetime'];
+  const shown = names.includes(active) ? active : (own[0] ?? 'spacetime');
   return html`<div class="view-choice" role="group" aria-labelledby="tab-diagram">
-    ${names.map(
-      (name) => html`<button id="view-${name}" aria-pressed=${name === active}
+    ${(names.length > 1 ? names : []).map(
+      (name) => html`<button id="view-${name}" aria-pressed=${name === shown}
         @click=${() => store.dispatch({ type: 'view', view: name })}>${viewTitle(store.state(), name)}</button>`,
     )}<button class="enlarge" aria-pressed="false" @click=${toggleEnlarged}
       >${icons.enlarge}${t('panel-enlarge')}</button></div>`;

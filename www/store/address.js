@@ -28,9 +28,9 @@ export function readLink(href) {
 
 /**
  * Query parameters that say how the page displays a run: the open tab, the stage's layout, the
- * payment that the stage shows, and the selected node. They do not affect the run itself.
+ * payment that the stage shows, and the selected block and node. They do not affect the run itself.
  */
-const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow', 'node']);
+const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow', 'around', 'node']);
 /** Keys of the query that do not belong to a scenario. */
 const PAGE_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
 
@@ -154,7 +154,7 @@ export function lessonIn(text) {
  */
 export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
 
-/** @typedef {{ view?: string, layout?: string, follow?: string, node?: string }} ViewOptions */
+/** @typedef {Partial<Record<(typeof VIEW_OPTIONS)[number], string>>} ViewOptions */
 
 /**
  * Returns the URL query parameters that describe how the run is displayed: the open tab, the
@@ -162,11 +162,12 @@ export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
  * @param {State} state
  * @returns {ViewOptions}
  */
-export function viewOptionsOf({ view, selection, stage: { layout, follow } }) {
+export function viewOptionsOf({ view, selection, stage: { layout, follow, around } }) {
   return {
     ...(view === INITIAL_STATE.view ? {} : { view }),
     ...(layout ? { layout } : {}),
     ...(follow ? { follow } : {}),
+    ...(around ? { around } : {}),
     ...(selection?.kind === 'node' ? { node: String(selection.id) } : {}),
   };
 }
@@ -178,9 +179,13 @@ export function viewOptionsOf({ view, selection, stage: { layout, follow } }) {
  */
 export function readViewOptions(href) {
   const asked = new URL(href).searchParams;
-  const [view = INITIAL_STATE.view, layout, follow, node = ''] = VIEW_OPTIONS.map(
+  const [view = INITIAL_STATE.view, layout, follow, around, node = ''] = VIEW_OPTIONS.map(
     (key) => /^[a-z\d-]{1,40}$/.exec(asked.get(key) ?? '')?.[0],
   );
   const id = /^\d+$/.test(node) ? Number(node) : null;
-  return { view, stage: { layout, follow }, selection: id === null ? null : { kind: 'node', id } };
+  return {
+    view,
+    stage: { layout, follow, around },
+    selection: id === null ? null : { kind: 'node', id },
+  };
 }

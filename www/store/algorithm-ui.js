@@ -82,7 +82,8 @@
  *   the page offers no search for a failing run
  * @property {Details} [details] additions to the tab "Details" for a node and for a message
  * @property {(run: Run) => View | null} [diagram] the algorithm's own diagram; null if the run has
- *   only the space-time diagram
+ *   none
+ * @property {View} [blocks] the view "Blocks" in the tab "Diagram"
  * @property {import('../views/spacetime/scene.js').SpacetimeParts} [spacetime] additions to the
  *   space-time diagram
  * @property {(run: Run, block: number) => string} [blockName] the label of a mined block in the

@@ -21,7 +21,8 @@ import { clamp } from '../trace/clamp.js';
  *   Python program has an error
  */
 /**
- * @typedef {{ kind: 'node' | 'message', id: number }} Target what is selected or hovered
+ * @typedef {{ kind: 'node' | 'message', id: number, block?: string }} Target what is selected or
+ *   hovered. `block` is the name of the block through which the user points at its miner
  */
 /**
  * @typedef {{ now: number, entry?: number, isQuick?: boolean }} Stop where playback should pause: a
@@ -39,6 +40,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {string} [layout] `nodes` or `spacetime`, if the user has switched the stage from its
  *   default picture; saved in the URL
  * @property {string} [follow] the id of the payment whose spread the stage shows; saved in the URL
+ * @property {string} [around] the name of the block that is selected in the view "Blocks"; saved in
+ *   the URL
  * @property {{ nodes: number[], value: string }} [stroke] the nodes over which the user is dragging
  *   the brush, and the initial value that they will get
  * @property {import('../draw/arrow.js').Path} [edge] the edge that the user is drawing

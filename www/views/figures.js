@@ -105,8 +105,8 @@ function comparisonFigure(state, hasAnswers) {
 }
 
 /**
- * The figures that a run has, by name: `stage`, and perhaps `diagram`, `tree`, `spacetime` and
- * `comparison`.
+ * The figures that a run has, by name: `stage`, and perhaps `diagram`, `tree`, `blocks`,
+ * `spacetime` and `comparison`.
  * @param {Run} run
  * @param {State} state
  * @param {Commands} commands

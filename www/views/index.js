@@ -21,7 +21,7 @@ export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
  * @param {(state: State) => Promise<{ mount: View }>} load
  * @returns {View}
  */
-const lazy = (load) => (el, store, services) => {
+export const lazy = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
   let unmount = () => {};
   withRetry(() => load(store.state())).then(
@@ -61,6 +61,9 @@ export function ownDiagram(store) {
   return run?.ui.diagram?.(run) ?? null;
 }
 
+/** @type {View} */
+const diagram = switchView((_, store) => ownDiagram(store) ?? spacetime);
+
 /**
  * All views of the side panel, by name. The name appears in URLs (`?view=name`) and in the key of
  * the UI text for the view's title (`view-name`).
@@ -69,7 +72,11 @@ export function ownDiagram(store) {
 export const VIEWS = {
   story: { tab: 'story', mount: story.mount },
   details: { tab: 'details', mount: lazy(() => import('./details/view.js')) },
-  diagram: { tab: 'diagram', mount: switchView((_, store) => ownDiagram(store) ?? spacetime) },
+  diagram: { tab: 'diagram', mount: diagram },
+  blocks: {
+    tab: 'diagram',
+    mount: switchView(({ ui }, store) => (store.run()?.ui ?? ui)?.blocks ?? (ui && diagram)),
+  },
   spacetime: { tab: 'diagram', mount: spacetime },
   events: { tab: 'story', mount: lazy(() => import('./events.js')) },
   'many-runs': { tab: 'many-runs', mount: lazy(() => import('./many-runs/view.js')) },

@@ -57,7 +57,9 @@ export class Client {
 
   /** @param {Request} request */
   async #workerFor(request) {
-    if ('report_tree' in request) return this.#small ?? this.#whole;
+    // These go to the worker that has the run.
+    if (['report_tree', 'block_hashes', 'hash_block'].some((name) => name in request))
+      return this.#small ?? this.#whole;
     if ('random_seed' in request) return this.#preferred();
     const scenario = 'run' in request ? request.run : 'parse' in request && request.parse;
     return scenario && (await this.#fitsSmall?.(scenario.text)) ? this.#preferred() : this.#whole;

@@ -84,7 +84,9 @@ class Run:
         """Draws a figure of this run, as in `run.figure("tree", node=2).save("tree.pdf")`.
 
         The figure is the one that Share saves on the page. `view` is "stage", "diagram" (the
-        execution graph, or the values by round), "tree" (the reports of a general) or "spacetime".
+        execution graph, or the values by round), "tree" (the reports of a general), "blocks" (the
+        newest blocks of a lottery, with their hashes) or "spacetime".
+
         `at` is the moment to draw: milliseconds, a timedelta, a text such as "2s", or a name such
         as "first-lie". By default it is the end of the run. `node` is selected in the picture, and
         is the general whose tree is drawn. With answers=False, as for an exam, the figure has no

@@ -75,6 +75,12 @@ function parseCsv(csv) {
   return lines.map((cells) => Object.fromEntries(names.map((name, i) => [name, cells[i] || null])));
 }
 
+/**
+ * The `block`, `height`, `line` and `hash` of each block of a lottery, as the CLI prints them.
+ * @param {string} scenario
+ */
+export const hashedBlocksOf = (scenario) => parseCsv(String(print(scenario, 'blocks')));
+
 /** @type {(cell: string | null) => any} */
 const numberIn = (cell) => (cell === null ? null : Number(cell));
 /** @param {string | number} ms */

@@ -138,7 +138,7 @@ test('only a step without a task plays by itself, and not if the reader wants le
     return isPlaying;
   }
   assert.deepEqual(
-    [await plays(0, false), await plays(0, true), await plays(3, false)],
+    [await plays(0, false), await plays(0, true), await plays(4, false)],
     [true, false, false],
   );
 });

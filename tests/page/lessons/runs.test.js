@@ -126,15 +126,15 @@ test('the miners that a cheat invents share its three dice', () => {
       draw(sceneAt(runOf('lottery', step))).text.matchAll(/data-dice="(\d)"/g),
       ([, count]) => count,
     ).join();
-  assert.deepEqual([0, 1].map(dice), ['4,3,3', '4,3,1,1,1']);
+  assert.deepEqual([0, 2].map(dice), ['4,3,3', '4,3,1,1,1']);
 });
 
 test('every split of the four miners forks the chain, and healing leaves two stale blocks', () => {
   for (const group of ['0', '1', '2', '3', '0-1', '0-2', '0-3']) {
-    const text = withParams(scenarioOf('lottery', 2), { schedule: `isolate-${group}-at-1s` });
+    const text = withParams(scenarioOf('lottery', 3), { schedule: `isolate-${group}-at-1s` });
     assert.ok(measuresOf(text).forks > 0, text);
   }
-  const { scenario, goal } = lessonOf('lottery').steps[3];
+  const { scenario, goal } = lessonOf('lottery').steps[4];
   const healed = load(withParams(scenario, paramsOf(goal?.solution ?? '')));
   const moves = chainOf(healed).reorganisations.map(({ node, depth }) => [node, depth]);
   assert.deepEqual(moves?.map(String).sort(), ['0,2', '1,2']);

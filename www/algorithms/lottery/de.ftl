@@ -108,6 +108,60 @@ blocks-merchant-lost = Die Zahlung ist rückgängig gemacht: Der Händler verlie
 
 stage-merchant = Händler
 
+## The view “Blocks”
+
+hashes-about =
+    Der Hash eines Blocks ist der SHA-256 seines Inhalts und muss mit 000 beginnen. Der Lauf lost
+    seine Gewinner aus, und diese Nonces werden nachträglich gesucht.
+    .copy = Du änderst eine Kopie, der Lauf bleibt also, wie er ist.
+hashes-none = Bisher wurde kein Block geschürft.
+hashes-limit = Hashes werden nur bis zur Höhe { $max } berechnet.
+hashes-around = Bei Block
+hashes-newest = neuester
+hashes-block =
+    Block { $name }{ $isSecret ->
+        [true] , geheim
+       *[false] { "" }
+    }
+hashes-origin = Höhe { $height } · { $miner } · { $time }
+hashes-parent =
+    { $height ->
+        [1] Kettenanfang
+       *[other] Hash von { $name }
+    }
+hashes-field =
+    .payments = Zahlungen
+    .nonce = Nonce
+    .hash = Eigener Hash
+hashes-verdict =
+    .valid = ✓ Beginnt mit 000.
+    .target = ✗ Beginnt nicht mit 000.
+    .link = ✗ Kette gerissen: Block { $name } wurde geändert.
+    .ancestor = ✗ Folgt auf einen ungültigen Block.
+    .nonce = ✗ Die Nonce muss eine ganze Zahl von 0 bis { $max } sein.
+hashes-mine = Schürfen
+hashes-tries =
+    Nach { $tries ->
+        [one] 1 Versuch
+       *[other] { $tries } Versuchen
+    } gefunden.
+hashes-invalid =
+    In deiner Kopie { $count ->
+        [0] sind alle Blöcke gültig.
+        [one] ist 1 Block ungültig.
+       *[other] sind { $count } Blöcke ungültig.
+    }
+hashes-reset = Zurücksetzen
+hashes-verify = Prüfen
+hashes-copy = Befehl kopieren
+hashes-copied =
+    { $isCopied ->
+        [true] Der Befehl ist kopiert. Füge ihn in ein Terminal ein.
+       *[false] Der Browser erlaubt das Kopieren nicht. Markiere den Befehl und kopiere ihn selbst.
+    }
+hashes-progress = Frühere Blöcke
+hashes-continue = Fortsetzen
+
 ## These override the translations that have the same key without “lottery-”.
 
 lottery-table-title = Welcher Miner hat welche Version?
@@ -319,6 +373,9 @@ about-lottery = { core-algorithms.lottery }
     .assumption-1 = Die ehrlichen Knoten haben mehr als die Hälfte der Rechenleistung.
     .assumption-2 = Zwischen zwei Blöcken vergeht viel mehr Zeit, als ein Block zu allen Knoten
         braucht. Sonst gibt es viele [fork:Forks].
+    .assumption-3 = Dieses Modell lässt Bitcoins Anpassung der Schwierigkeit, Merkle-Bäume,
+        Transaktionsausgänge und Gebühren weg. Es lost die Gewinner aus und sucht die Nonces
+        nachträglich.
     .step-mine = Ein Knoten schürft einen Block: Er hängt die Zahlungen, die er hat, in einem neuen
         Block an das Ende seiner Kette.
     .step-spread = Die Knoten geben den Block weiter. Wem die Blöcke davor fehlen, der fragt den

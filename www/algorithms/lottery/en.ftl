@@ -107,6 +107,60 @@ blocks-merchant-lost = The payment was reversed: the merchant loses
 
 stage-merchant = merchant
 
+## The view “Blocks”
+
+hashes-about =
+    A block’s hash is the SHA-256 of its contents, and must start with 000. The run draws its
+    winners at random, and these nonces are found afterwards.
+    .copy = You edit a copy, so the run stays as it is.
+hashes-none = No block has been mined so far.
+hashes-limit = Hashes are computed only up to height { $max }.
+hashes-around = Around block
+hashes-newest = newest
+hashes-block =
+    Block { $name }{ $isSecret ->
+        [true] , secret
+       *[false] { "" }
+    }
+hashes-origin = height { $height } · { $miner } · { $time }
+hashes-parent =
+    { $height ->
+        [1] Start of chain
+       *[other] Hash of block { $name }
+    }
+hashes-field =
+    .payments = Payments
+    .nonce = Nonce
+    .hash = Own hash
+hashes-verdict =
+    .valid = ✓ Starts with 000.
+    .target = ✗ Does not start with 000.
+    .link = ✗ Broken link: block { $name } has changed.
+    .ancestor = ✗ Follows an invalid block.
+    .nonce = ✗ The nonce must be a whole number from 0 to { $max }.
+hashes-mine = Mine
+hashes-tries =
+    Found after { $tries ->
+        [one] 1 try.
+       *[other] { $tries } tries.
+    }
+hashes-invalid =
+    In your copy, { $count ->
+        [0] all blocks are valid.
+        [one] 1 block is invalid.
+       *[other] { $count } blocks are invalid.
+    }
+hashes-reset = Reset
+hashes-verify = Verify
+hashes-copy = Copy command
+hashes-copied =
+    { $isCopied ->
+        [true] The command is copied. Paste it into a terminal.
+       *[false] The browser does not allow copying. Select the command, and copy it yourself.
+    }
+hashes-progress = Earlier blocks
+hashes-continue = Continue
+
 ## These override the translations that have the same key without “lottery-”.
 
 lottery-table-title = Which miner has which version?
@@ -321,6 +375,8 @@ about-lottery = { core-algorithms.lottery }
     .assumption-1 = The honest nodes have more than half of the computing power.
     .assumption-2 = There is much more time between two blocks than a block needs to reach all
         nodes. If not, there are many [fork:forks].
+    .assumption-3 = This model leaves out Bitcoin’s difficulty adjustment, Merkle trees, transaction
+        outputs and fees. It draws the winners at random, and finds the nonces afterwards.
     .step-mine = A node mines a block: it adds the payments that it has in a new block at the end of
         its chain.
     .step-spread = The nodes pass the block on. A node that lacks the blocks before it asks the

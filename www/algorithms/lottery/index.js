@@ -1,7 +1,8 @@
-// The UI of the lottery (Nakamoto consensus). stage/ draws the miners and the tree of blocks.
-// Miners spread payments by gossip, so the table of payments and the toolbar are reused from
-// algorithms/gossip.
+// The UI of the lottery (Nakamoto consensus). stage/ draws the miners and the tree of blocks, and
+// blocks/ shows their hashes. Miners spread payments by gossip, so the table of payments and the
+// toolbar are reused from algorithms/gossip.
 
+import { lazy } from '../../views/index.js';
 import { queriesOf } from '../gossip/queries.js';
 import { paymentTable } from '../gossip/table/view.js';
 import * as toolbar from '../gossip/toolbar.js';
@@ -14,6 +15,15 @@ import { speedAt, status, story } from './story.js';
 import './pen-styles.js';
 
 const table = paymentTable(true);
+
+const blocks = lazy(async () => {
+  const [view] = await Promise.all([import('./blocks/view.js'), import('./blocks/style.css')]);
+  return view;
+});
+
+/** @type {import('../../views/figures.js').Figure} */
+const blocksFigure = async (scene, commands) =>
+  (await import('./blocks/figure.js')).blocksFigure(scene, commands);
 
 /** @param {import('../../trace/run.js').Run} run */
 const hasPayments = (run) => queriesOf(run).payments.list.length > 0;
@@ -40,6 +50,8 @@ export default {
   event,
   details,
   diagram: (run) => (hasPayments(run) ? table : null),
+  blocks,
+  figures: { own: () => ({ blocks: blocksFigure }) },
   blockName,
   toolbar: toolbar.mount,
 };

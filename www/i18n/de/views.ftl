@@ -17,6 +17,7 @@ view-diagram = { tab-diagram }
 view-code = Code
 view-spacetime = Raum-Zeit
 view-many-runs = Viele Läufe
+view-blocks = Blöcke
 view-tree = Baum der Berichte
 view-comparison = Vergleich
 view-events = Alle Ereignisse

@@ -17,6 +17,7 @@ view-diagram = { tab-diagram }
 view-code = Code
 view-spacetime = Space-time
 view-many-runs = Many runs
+view-blocks = Blocks
 view-tree = Tree of reports
 view-comparison = Comparison
 view-events = All events

@@ -94,12 +94,15 @@ function currentScene(store) {
 
 /**
  * Handles a click on the stage. It selects the target, or, while the user is picking nodes for an
- * action such as a partition, toggles the clicked node in that set.
+ * action such as a partition, toggles the clicked node in that set. While the view "Blocks" is
+ * open, a click on a block shows that block there.
  * @param {Store} store
  * @param {State['selection']} target
  */
 export function chooseOnStage({ state, dispatch }, target) {
-  if (!state().picked) dispatch({ type: 'select', target, isOnStage: true });
+  if (target?.block && state().view === 'blocks' && !state().lesson)
+    dispatch({ type: 'stage', options: { ...state().stage, around: target.block } });
+  else if (!state().picked) dispatch({ type: 'select', target, isOnStage: true });
   else if (target?.kind === 'node') dispatch({ type: 'pick', node: target.id });
 }
 

@@ -1,6 +1,7 @@
 // The predicates of the remarks in the lessons on gossip and on the lottery. The record calls the
 // second block of miner 3 `3_2`.
 
+import { hashedBlocksOf } from '../../claims/record.js';
 import { brief, count, momentOf } from './moment.js';
 
 /** @import { Moment, Predicates } from './moment.js' */
@@ -99,6 +100,15 @@ export const PAYMENTS = {
       chainOf(now, 0).length === 3 &&
       allHave(now, chainOf(now, 0).join(' ')) &&
       now.sent({}).every(({ kind }) => kind === 'block'),
+    'Miner 1 has won block 1. Its nonce takes 1,794 tries to find, but only one hash to check.': ({
+      now,
+    }) =>
+      mined(now) === '1_1' && hashedBlocksOf(now.record.scenario)[0].line.endsWith(' nonce=1793'),
+    'Block 1 pays the merchant, and two more blocks build on it.': ({ now }) =>
+      chainTo(now, '0_1').join(' ') === '1_1 1_2 0_1' &&
+      mined(now) === '1_1 1_2 0_1' &&
+      hasPayment(now, '1_1') &&
+      confirmed(now, 0) === 'a',
     'The cheat’s three miners have one die each. Together they still have three of ten.': ({
       now,
     }) => now.record.faulty.map((miner) => dice(now)[miner]).join() === '1,1,1',

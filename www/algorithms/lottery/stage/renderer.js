@@ -52,13 +52,16 @@ export const lottery = {
  * @param {number} y
  */
 function targetAt(frame, x, y) {
-  const { blocks, mined, grid } = placeTree(frame);
+  const { blocks, mined, grid, chain } = placeTree(frame);
   const { width, height } = grid.block;
   const [position = GENESIS] =
     [...blocks].find(
       ([, at]) => 2 * Math.abs(at.x - x) < width && 2 * Math.abs(at.y - y) < height,
     ) ?? [];
-  return mined[position] && { kind: /** @type {const} */ ('node'), id: mined[position].miner };
+  const block = chain.nameOf(position);
+  return (
+    mined[position] && { kind: /** @type {const} */ ('node'), id: mined[position].miner, block }
+  );
 }
 
 /**

@@ -1,0 +1,86 @@
+// Chooses the few blocks that the view "Blocks" and its figure show, and fetches their hashes.
+
+import { max, range, sort } from 'd3-array';
+import { t } from '../../../i18n/index.js';
+import { nodeText, timeText } from '../../../ui/names.js';
+import { chainOf } from '../chain.js';
+import { minersOf } from '../miners.js';
+
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { Block } from '../chain.js' */
+
+/** The core computes no hashes above this height (`HEIGHT_MAX` in proof_of_work.rs). */
+export const HEIGHT_MAX = 1000;
+/** How many consecutive heights are shown, and how many blocks of each. */
+const HEIGHTS = 3;
+const RIVALS = 2;
+
+/**
+ * The blocks around the selected one. Where a height has too many, the selected block's own chain
+ * comes first, and then the blocks that branch off from that chain.
+ * @param {Run} run
+ * @param {number} now
+ * @param {string} [around] the name of the selected block, such as 3a. If no such block exists at
+ *   the tick `now`, the newest one is selected
+ * @returns {{ mined: Block[], levels: Block[][], note: string }} all blocks so far, the shown
+ *   blocks of each height, and the reason why blocks are missing, if there is one
+ */
+export function excerptOf(run, now, around) {
+  const { blocks, countMinedUntil, nameOf, isAncestorOrSelf } = chainOf(run);
+  const mined = blocks.slice(0, countMinedUntil(now));
+  const selected = mined.find(({ position }) => nameOf(position) === around) ?? mined.at(-1);
+  if (!selected) return { mined, levels: [], note: t('hashes-none') };
+  /** @param {number} position */
+  const isOffChain = (position) =>
+    !isAncestorOrSelf(position, selected.position) &&
+    !isAncestorOrSelf(selected.position, position);
+  /** @param {number} height */
+  function levelAt(height) {
+    const nearestFirst = sort(
+      mined.filter((block) => block.height === height),
+      ({ position }) => isOffChain(position),
+      ({ parent }) => isOffChain(parent),
+    );
+    return sort(nearestFirst.slice(0, RIVALS), ({ position }) => nameOf(position));
+  }
+  const top = Number(max(mined, ({ height }) => height));
+  const last = Math.min(top, Math.max(selected.height + 1, HEIGHTS));
+  const heights = range(Math.max(1, last - HEIGHTS + 1), Math.min(last, HEIGHT_MAX) + 1);
+  const note = last > HEIGHT_MAX ? t('hashes-limit', { max: HEIGHT_MAX }) : '';
+  return { mined, levels: heights.map(levelAt), note };
+}
+
+/**
+ * The texts of a block that do not depend on hashes.
+ * @param {Run} run
+ * @param {number} now
+ * @param {Block} block
+ */
+export function labelsOf(run, now, { position, parent, height, miner, tick }) {
+  const { nameOf } = chainOf(run);
+  const isSecret = minersOf(run).isSecret(now, position);
+  return {
+    isSecret,
+    title: t('hashes-block', { name: nameOf(position), isSecret }),
+    origin: t('hashes-origin', {
+      height,
+      miner: nodeText(run.trace.header, miner),
+      time: timeText(tick),
+    }),
+    parent: t('hashes-parent', { name: nameOf(parent), height }),
+  };
+}
+
+/**
+ * Lets the core mine a few more ancestors of some blocks. Repeat this until the answer is `done`.
+ * @param {import('../../../store/commands/index.js').Commands} commands
+ * @param {Block[]} blocks
+ */
+export const requestHashes = (commands, blocks) =>
+  commands.query({ block_hashes: { ids: blocks.map(({ id }) => id) } });
+
+/**
+ * The first digits of a hash, which suffice to tell it from the others.
+ * @param {string} hash
+ */
+export const shortHash = (hash) => `${hash.slice(0, 10)}…`;

@@ -1,0 +1,169 @@
+// The view "Blocks": a few consecutive blocks with their real hashes and nonces, as cards that the
+// user can edit and mine again.
+
+import { html } from 'lit';
+import { live } from 'lit/directives/live.js';
+import { t } from '../../../i18n/index.js';
+import { copyText } from '../../../platform/browser.js';
+import { showNotice } from '../../../store/state.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { button } from '../../../ui/buttons.js';
+import { dropDown, options } from '../../../ui/fields.js';
+import { defineView, onValue } from '../../../ui/view.js';
+import { chainOf } from '../chain.js';
+import { minersOf } from '../miners.js';
+import { BlockCopy, commandFor, NONCE_MAX } from './copy.js';
+import { excerptOf, HEIGHT_MAX, labelsOf, shortHash } from './excerpt.js';
+
+/** @import { Store } from '../../../store/store.js' */
+/** @import { Run } from '../../../trace/run.js' */
+/** @import { Block } from '../chain.js' */
+/** @import { Flaw } from './copy.js' */
+
+/** @typedef {{ store: Store, run: Run, copy: BlockCopy, flaws: Map<number, Flaw> }} Context */
+
+/**
+ * A hash with its leading zeros in bold. Its last digits choose a tint other than red, so that
+ * equal hashes look alike.
+ * @param {string} hash
+ */
+function hashChip(hash) {
+  const [, zeros, rest] = /^(0*)(.*)/.exec(shortHash(hash)) ?? [];
+  return html`<code class="hash" .style=${`--hue: ${50 + parseInt(hash.slice(-2), 16)}`} title=${hash}
+    ><b>${zeros}</b>${rest}</code>`;
+}
+
+/**
+ * @param {string} name
+ * @param {string} value
+ * @param {(value: string) => unknown} change
+ * @param {boolean} [isInvalid]
+ */
+const field = (name, value, change, isInvalid = false) =>
+  html`<label class="block-${name}"><span>${t(`hashes-field.${name}`)}</span><input class="field"
+    autocomplete="off" spellcheck="false" aria-invalid=${isInvalid} .value=${live(value)}
+    @input=${onValue(change)}></label>`;
+
+/**
+ * The command that hashes a block's line, and the whole hash that it prints.
+ * @param {Store} store
+ * @param {import('../../../pkg/types.js').HashedBlock} hashed
+ */
+function verification(store, { line, hash }) {
+  const command = commandFor(line);
+  const copy = async () =>
+    store.dispatch(showNotice('COPIED', t('hashes-copied', { isCopied: await copyText(command) })));
+  return html`<details><summary>${t('hashes-verify')}</summary><kbd>${command}</kbd>
+    <samp>${hash}</samp>${button('copy-command', t('hashes-copy'), copy)}</details>`;
+}
+
+/**
+ * @param {Context} context
+ * @param {Block} block
+ * @param {Block} [neighbour] the block next to it at the previous height. An arrow joins the two if
+ *   that is its parent
+ */
+function card({ store, run, copy, flaws }, block, neighbour) {
+  const { position } = block;
+  const draft = copy.get(position);
+  if (!draft) return null;
+  const { content, nonce, hashed, tries } = draft;
+  const { title, origin, parent, isSecret } = labelsOf(run, store.state().now, block);
+  const verdict = flaws.get(position) ?? 'valid';
+  const name = chainOf(run).nameOf(block.parent);
+  return html`<div class="block-card" role="group" aria-label=${title} data-validity=${verdict}
+    ?data-secret=${isSecret} ?data-joined=${neighbour?.position === block.parent}>
+    <p><b>${title}</b> <span>${origin}</span></p>
+    <p class="block-parent"><span>${parent}</span> ${hashChip(content.parent)}</p>
+    ${field('payments', content.payments, (payments) => copy.edit(position, { payments }))}
+    ${field('nonce', nonce, (typed) => copy.edit(position, {}, typed), !hashed)}
+    ${button('mine', t('hashes-mine'), () => copy.mine(block))}
+    <p aria-live=${copy.edits.has(position) ? 'polite' : 'off'} aria-atomic="true"
+      ><span>${t('hashes-field.hash')}</span> ${hashed && hashChip(hashed.hash)}
+      <strong>${t(`hashes-verdict.${verdict}`, { name, max: String(NONCE_MAX) })}</strong>
+      ${tries && t('hashes-tries', { tries })}</p>
+    ${hashed && verification(store, hashed)}</div>`;
+}
+
+/**
+ * The choice of a block, the button "Reset" and the number of invalid blocks.
+ * @param {Context} context
+ * @param {Block[]} mined
+ */
+function toolbar({ store, run, copy, flaws }, mined) {
+  const { stage } = store.state();
+  const names = mined
+    .filter(({ height }) => height <= HEIGHT_MAX)
+    .map(({ position }) => chainOf(run).nameOf(position));
+  const items = options(['', ...names], stage.around ?? '', (name) => name || t('hashes-newest'));
+  /** @param {string} around */
+  const choose = (around) => store.dispatch({ type: 'stage', options: { ...stage, around } });
+  function reset() {
+    copy.edits.clear();
+    copy.onChange();
+  }
+  return html`<div class="buttons">${dropDown('around', t('hashes-around'), items, choose)}
+    ${button('reset-blocks', t('hashes-reset'), reset)}
+    <p role="status">${copy.edits.size > 0 ? t('hashes-invalid', { count: flaws.size }) : null}</p></div>`;
+}
+
+/**
+ * The progress of hashing a long chain, with a button that stops or continues it.
+ * @param {BlockCopy} copy
+ * @param {Block[]} blocks the blocks to show, by height
+ */
+function progress(copy, blocks) {
+  const { isStopped } = copy;
+  if (copy.has(blocks) || !(copy.progress || isStopped)) return null;
+  function toggle() {
+    copy.isStopped = !isStopped;
+    copy.onChange();
+  }
+  return html`<div class="buttons"><label>${t('hashes-progress')}
+    <progress max=${blocks.at(-1)?.height} value=${copy.progress}></progress></label>
+    ${button('stop-hashing', t(isStopped ? 'hashes-continue' : 'notice-stop'), toggle)}</div>`;
+}
+
+/**
+ * Renders the view, and requests the hashes that it lacks. Touching a card pauses playback if a new
+ * block could take the card's place.
+ * @param {Store} store
+ * @param {Run} run
+ * @param {BlockCopy} copy
+ */
+export function blocksView(store, run, copy) {
+  const { now, stage, isOpening } = store.state();
+  const { mined, levels, note } = excerptOf(run, now, stage.around);
+  const context = { store, run, copy, flaws: copy.flawsOf(mined) };
+  // While another run is opening, the worker may no longer have this one.
+  if (!isOpening) copy.load(levels.flat());
+  const cards = levels.map((level, i) => {
+    const before = levels[i - 1] ?? [];
+    return html`<div>${level.map((block, lane) => card(context, block, before[lane] ?? before[0]))}</div>`;
+  });
+  const isGrowing = mined.length < chainOf(run).blocks.length;
+  const pause = () => isGrowing && store.dispatch({ type: 'play', on: false });
+  return html`<div class="blocks small">${toolbar(context, mined)}${progress(copy, levels.flat())}
+    ${note}<div class="block-levels" @focusin=${pause}>${cards}</div>
+    <p class="quiet">${t('hashes-about')} ${t('hashes-about.copy')}</p></div>`;
+}
+
+/**
+ * Counts the blocks that have been mined or published. The view changes only when this count does.
+ * @param {Run | null} run
+ * @param {number} now
+ */
+const changesUntil = (run, now) =>
+  run &&
+  chainOf(run).countMinedUntil(now) +
+    [...minersOf(run).secrets.values()].filter((tick) => tick <= now).length;
+
+/** @type {import('../../../store/algorithm-ui.js').View} */
+export const mount = defineView(({ store, update }, { commands }) => {
+  /** @type {(run: Run) => BlockCopy} */
+  const copyOf = memoizeWeak(() => new BlockCopy(commands, update));
+  return {
+    reads: ['stage', 'isOpening', store.run, ({ now }) => changesUntil(store.run(), now)],
+    render: (_, run) => run && blocksView(store, run, copyOf(run)),
+  };
+});
