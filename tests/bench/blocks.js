@@ -1,5 +1,5 @@
-// How soon the view "Blocks" shows its first blocks, and how fast the worker hashes. Both are ratios
-// of times, and should be at most 1.
+// How soon the view "Blocks" shows its first blocks, and how fast the worker hashes. Both are
+// ratios of times, and should be at most 1.
 
 import { execFileSync } from 'node:child_process';
 import { serve } from '../browser/support/site.js';

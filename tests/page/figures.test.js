@@ -147,7 +147,7 @@ test('without answers, a tree has its messages and none of its majorities', asyn
 
 test('a lottery without payments has space-time with the names of its blocks', async () => {
   const figures = await marksByFigure(storeAt('v=2&alg=lottery&n=4&blocks=6', 1), true);
-  assert.deepEqual(Object.keys(figures), ['stage', 'spacetime']);
+  assert.deepEqual(Object.keys(figures), ['stage', 'blocks', 'spacetime']);
   const texts = textsOf(figures.spacetime.filter(({ style }) => style === 'count-strong'));
   assert.deepEqual([...new Set(texts)].sort(), ['1', '2', '3', '4', '5', '6']);
   assert.match(textsOf(figures.spacetime).join(' '), /a block, where and when it is mined/);

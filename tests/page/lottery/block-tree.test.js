@@ -59,7 +59,11 @@ for (const [name, text] of Object.entries(RUNS)) {
         assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: node });
       }
       for (const [position, { x, y }] of [...shown].filter(([one]) => one >= 0))
-        assert.deepEqual(hitTest(frame, x, y), { kind: 'node', id: blocks[position].miner });
+        assert.deepEqual(hitTest(frame, x, y), {
+          kind: 'node',
+          id: blocks[position].miner,
+          block: chainOf(run).nameOf(position),
+        });
     }
   });
 }

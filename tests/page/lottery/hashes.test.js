@@ -1,4 +1,4 @@
-// The oracles of the view "Blocks" and its figure. Every card is read from the markup, and its whole
+// The oracles of the view "Blocks" and its figure. Each card is read from the markup, and its whole
 // text is compared with one that follows from the record of the run and from Node's own SHA-256.
 
 import assert from 'node:assert/strict';

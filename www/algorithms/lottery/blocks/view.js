@@ -58,12 +58,25 @@ function verification(store, { line, hash }) {
 }
 
 /**
+ * Where the arrow to its parent leaves a card, in percent of its edge; 0 if the parent is not
+ * next to the card.
+ * @param {Block[]} level the one or two blocks of a height
+ * @param {number} lane the card's index in `level`
+ * @param {Block[]} [before] the blocks of the previous height
+ */
+function arrowOf(level, lane, before = []) {
+  const parentLane = before.findIndex(({ position }) => position === level[lane].parent);
+  if (parentLane < 0) return 0;
+  if (level.length < before.length) return 25 + 50 * parentLane;
+  return before.length === 1 || parentLane === lane ? 50 : 0;
+}
+
+/**
  * @param {Context} context
  * @param {Block} block
- * @param {Block} [neighbour] the block next to it at the previous height. An arrow joins the two if
- *   that is its parent
+ * @param {number} arrow from `arrowOf`
  */
-function card({ store, run, copy, flaws }, block, neighbour) {
+function card({ store, run, copy, flaws }, block, arrow) {
   const { position } = block;
   const draft = copy.get(position);
   if (!draft) return null;
@@ -72,7 +85,7 @@ function card({ store, run, copy, flaws }, block, neighbour) {
   const verdict = flaws.get(position) ?? 'valid';
   const name = chainOf(run).nameOf(block.parent);
   return html`<div class="block-card" role="group" aria-label=${title} data-validity=${verdict}
-    ?data-secret=${isSecret} ?data-joined=${neighbour?.position === block.parent}>
+    ?data-secret=${isSecret} ?data-joined=${arrow > 0} .style=${`--arrow: ${arrow}%`}>
     <p><b>${title}</b> <span>${origin}</span></p>
     <p class="block-parent"><span>${parent}</span> ${hashChip(content.parent)}</p>
     ${field('payments', content.payments, (payments) => copy.edit(position, { payments }))}
@@ -137,10 +150,12 @@ export function blocksView(store, run, copy) {
   const context = { store, run, copy, flaws: copy.flawsOf(mined) };
   // While another run is opening, the worker may no longer have this one.
   if (!isOpening) copy.load(levels.flat());
-  const cards = levels.map((level, i) => {
-    const before = levels[i - 1] ?? [];
-    return html`<div>${level.map((block, lane) => card(context, block, before[lane] ?? before[0]))}</div>`;
-  });
+  const cards = levels.map(
+    (level, i) =>
+      html`<div>${level.map((block, lane) =>
+        card(context, block, arrowOf(level, lane, levels[i - 1])),
+      )}</div>`,
+  );
   const isGrowing = mined.length < chainOf(run).blocks.length;
   const pause = () => isGrowing && store.dispatch({ type: 'play', on: false });
   return html`<div class="blocks small">${toolbar(context, mined)}${progress(copy, levels.flat())}
