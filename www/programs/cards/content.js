@@ -285,7 +285,6 @@ export const gridOf = memoizeWeak((/** @type {Trace} */ trace) => {
     heads,
     isByNode: isByNode(lists),
     headWidth: columnWidth(['about', ...rows.map(({ head }) => head)]),
-    cellWidth: columnWidth([...heads, ...lists.flat()]),
   };
 });
 

@@ -53,8 +53,8 @@ export const TALLY = { full: 38, short: 17 };
  * of cards that show their state.
  */
 export const CARDS_MAX = 9;
-/** The width in px to which the cells of a grid shrink on a small stage. */
-const NARROW_CELL = 24;
+/** The widths of a grid's cells in px. They ignore the content, so that a fault moves no card. */
+const CELL = { wide: 62, narrow: 24 };
 const LINES = { least: 2, most: 5 };
 /**
  * The height in px to keep free above and below a node's card, for small labels such as "restart"
@@ -231,15 +231,20 @@ function formsOf(most) {
  * @param {Scene['trace']} trace
  */
 function gridFormsOf(trace) {
-  const { rows: all, heads, headWidth, cellWidth } = gridOf(trace);
+  const { rows: all, heads, headWidth } = gridOf(trace);
   const { needed, hasRole } = formatOf(trace);
   const others = needed.length + Number(hasRole) - all.filter(({ i }) => !i).length;
   const lines = Math.max(others, trace.header.program?.wake ? LARGE.beside : LINES.least);
   return [all, all.filter(({ i }) => i === undefined)]
     .filter((rows) => rows.length > 0)
     .flatMap((rows) =>
-      [{ ...LARGE, gap: SMALL.gap }, MEDIUM, TINY].map((form) => {
-        const cells = heads.length * (form === TINY ? NARROW_CELL : cellWidth);
+      [
+        { ...LARGE, gap: SMALL.gap, cell: CELL.wide },
+        { ...MEDIUM, cell: CELL.wide },
+        { ...MEDIUM, cell: CELL.narrow },
+        { ...TINY, cell: CELL.narrow },
+      ].map((form) => {
+        const cells = heads.length * form.cell;
         const width = Math.max(form.width, 2 * form.padding + headWidth + cells);
         return { ...form, width, rows, lines, tally: TALLY.full };
       }),

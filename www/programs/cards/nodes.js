@@ -151,7 +151,11 @@ function drawGrid(pen, { trace, layout }, { fields }, bottom) {
   const pitch = (width - 2 * padding - headWidth) / heads.length;
   const xOf = (/** @type {number} */ column) => padding + headWidth + (column + 0.5) * pitch;
   const shortened = (/** @type {string} */ text) =>
-    columnWidth([text]) <= pitch + 4 ? text : text === 'unknown' ? '?' : clipped(text, 2);
+    columnWidth([text]) <= pitch + 4
+      ? text
+      : text === 'unknown'
+        ? '?'
+        : clipped(text, Math.floor(pitch / 10));
   let y = bottom - rows.length * line;
   pen.rect(padding, y - 14, width - 2 * padding, 1.5).paint('ground');
   pen.text(t(isByNode ? 'stage-card.about' : 'stage-card.index'), padding, y, 'note');

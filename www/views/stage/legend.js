@@ -12,6 +12,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
 import { drawGroupMark, groupsOf } from './partition.js';
 import { crossbar } from './route.js';
+import { reachOf } from './messages.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -214,7 +215,8 @@ export const falseKeyOf = ({ lies, falseMessages }) =>
  * @param {boolean} hasRoutes whether the renderer draws the routes of messages
  * @returns {(Entry | false)[]}
  */
-function faultEntries({ run, index, trace, renderer, layout, now }, hasRoutes) {
+function faultEntries(frame, hasRoutes) {
+  const { run, index, trace, renderer, layout, now } = frame;
   /**
    * @param {string} id
    * @param {Entry['draw']} draw
@@ -235,7 +237,7 @@ function faultEntries({ run, index, trace, renderer, layout, now }, hasRoutes) {
     hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
     hasLines &&
       hasRoutes &&
-      index.falseMessages.length > 0 &&
+      index.falseMessages.some((id) => reachOf(frame, id) === 1) &&
       fault(falseKeyOf(index), lineSymbol('lie')),
     hasLines && hasRoutes && index.hasWithheld && fault('stage-missing', lineSymbol('silence')),
   ];
