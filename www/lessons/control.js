@@ -9,6 +9,7 @@ import { maxIndex } from 'd3-array';
 import { listOf, paramsOf, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { typeset } from '../markdown/parse.js';
+import { stepShows } from '../store/lesson-state.js';
 import { fnv1a } from '../store/share-link.js';
 import { showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds.js';
@@ -109,7 +110,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
         settings: {},
         problem: '',
         show,
-        solutionTicks: solutionTicksOf(goal),
+        solutionTicks: show.parts.includes('winners') ? [] : solutionTicksOf(goal),
         runs: [],
         attempts: [],
         phase: (question ?? trial) ? 'asking' : goal ? 'trying' : 'done',
@@ -383,10 +384,13 @@ export function createControl(store, { commands, progress, opener, names, firstR
      */
     watch: (scenario) => showRun(scenario, true),
     /** Plays the step's run again, without the faults that the user has added. */
-    playAgain: () => showRun(step().scenario, true),
+    playAgain: () =>
+      stepShows(store.state(), 'winners')
+        ? opener.go(state().step)
+        : showRun(step().scenario, true),
     attempt,
     showSolution,
-    editRun: commands.editRun,
+    commands,
     /** The name of the lesson after the open one, or null. */
     next() {
       const index = names.indexOf(store.state().lesson?.name ?? '');

@@ -11,8 +11,9 @@ import { programIn } from '../programs/library.js';
 import { errorText } from '../i18n/core.js';
 import { drawText, problemList } from '../markdown/draw.js';
 import { nextActionTick, stepShows } from '../store/lesson-state.js';
-import { lessonTimers } from '../ui/fault-menus.js';
-import { defineView, onSubmit, onValue } from '../ui/view.js';
+import { lessonButtons } from '../ui/fault-menus.js';
+import { defineView, onSubmit, onValue, switchView } from '../ui/view.js';
+import { VIEWS } from '../views/index.js';
 import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
 import { createLies } from './lies.js';
 import { answerButton, outcome } from './templates.js';
@@ -247,7 +248,10 @@ function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tr
  */
 function goalPart(goal, store, lesson, control, tools) {
   const { preview } = store.state();
-  const tried = Object.keys(lesson.settings).length > 0 || hasActed(store.state());
+  const hasSettings = Object.keys(lesson.settings).length > 0;
+  const tried = hasSettings || hasActed(store.state());
+  // Choosing a winner is one move of many: it is no failed attempt, and leaves nothing to watch.
+  const isMidGame = stepShows({ lesson }, 'winners') && !hasSettings;
   const valueOf = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.valid?.values[key] ?? '');
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
@@ -255,8 +259,8 @@ function goalPart(goal, store, lesson, control, tools) {
     ${goal.settings
       .filter(({ range, choices: all }) => range || all.length > 0)
       .map((one) => (one.range ? stepper : choices)(one, valueOf(one.key), control))}
-    ${lesson.phase === 'playing' ? watchPart(store) : nothing}
-    <div role="status">${isWaiting(store.state()) ? waiting() : goalStatus(goal, lesson, tried)}</div>`;
+    ${lesson.phase === 'playing' && !isMidGame ? watchPart(store) : nothing}
+    <div role="status">${isWaiting(store.state()) ? waiting() : goalStatus(goal, lesson, tried && !isMidGame)}</div>`;
 }
 
 /**
@@ -345,11 +349,24 @@ function runsPart([runs], { opened }, { watch }) {
   return html`<div class="lesson-runs">${until(part)}</div>`;
 }
 
+/** The chart of "Many runs", for a step that shows it. */
+const mountChart = switchView((state) =>
+  stepShows(state, 'chart') && state.lesson?.phase !== 'asking' ? VIEWS['many-runs'].mount : null,
+);
+
 /** @type {Mount<LessonControl>} */
 export const mount = defineView(({ el, store }, control) => {
   let shown = '';
   const lies = createLies(store, control);
   const actions = document.createElement('div');
+  const chart = document.createElement('div');
+  const settingKey = () =>
+    control.lesson()?.steps[store.state().lesson?.step ?? 0]?.goal?.settings[0]?.key ?? '';
+  const services = { commands: control.commands, task: { settingKey, change: control.change } };
+  const mounted = [
+    lessonButtons(actions, store, control.commands),
+    mountChart(chart, store, services),
+  ];
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
@@ -362,7 +379,8 @@ export const mount = defineView(({ el, store }, control) => {
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, trial } = step;
     const program = goal?.against ? lies(state, goal) : programPart(step, lesson, control);
-    const tools = [stepShows(state, 'timeouts') ? actions : nothing, program];
+    const hasButtons = stepShows(state, 'timeouts') || stepShows(state, 'winners');
+    const tools = [hasButtons ? actions : nothing, program];
     const failure = store.run()?.report.output?.error;
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');
     return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
@@ -371,14 +389,14 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal ? nothing : tools}
       ${question && questionPart(question, lesson, control, store)}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
-      ${runsPart(lesson.runSets, state, control)}
+      ${stepShows(state, 'chart') ? chart : runsPart(lesson.runSets, state, control)}
       ${trial && trialPart(trial, store, lesson, control)}
       ${foot(lesson, text.steps.length, control, store)}</div>`;
   };
   return {
     reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],
     render: template,
-    dispose: lessonTimers(actions, store, control),
+    dispose: () => mounted.forEach((unmount) => unmount()),
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // When the step changes, move the focus to the new heading, but not when the lesson first
@@ -398,9 +416,9 @@ export const mount = defineView(({ el, store }, control) => {
         if (el.scrollHeight > el.clientHeight)
           el.querySelector('.lesson-runs')?.scrollIntoView({ block: 'nearest' });
       }
-      // Scroll to the outcome when the step is done, or after a typed line of code, whose feedback
-      // is below the whole program.
-      if (lesson?.phase !== 'done' && !el.querySelector('.missing-line')) return;
+      // Scroll to the outcome when the step is done, or after a typed line of code or a move,
+      // whose feedback is below the program or the buttons.
+      if (lesson?.phase !== 'done' && !el.querySelector('.missing-line, .winners')) return;
       el.querySelector('.outcome')?.scrollIntoView({ block: 'nearest' });
     },
   };

@@ -8,6 +8,7 @@
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { EventWords, RunEvent } from '../ui/events.js' */
+/** @import { Menu } from '../ui/fault-menus.js' */
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Details } from '../views/details/parts.js' */
@@ -58,6 +59,8 @@
  * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
  *   [actions] renders additional buttons for a selected node. In a lesson they replace the standard
  *   buttons, such as the one that crashes the node
+ * @property {(menu: Menu, node: number) => unknown} [moves] renders the buttons that a running node
+ *   has in place of "Time out"; false if it has none
  * @property {(valid: ParsedScenario) => string | false} [firstStrategy] the strategy to set when
  *   the user makes a node faulty on the stage and no other node is faulty; false keeps the default
  *   strategy
@@ -107,6 +110,7 @@
  * @typedef {object} LessonParts
  * @property {(state: State) => View | null} [beside] returns the view that a step shows beside the
  *   stage, if any. Its title has the key `lesson-picture-<family>`
+ * @property {(menu: Menu) => unknown} [winners] renders the buttons of the step's part `winners`
  * @property {WorldParts} [world] how a lesson shows runs side by side
  * @property {number} [extraPlayTime] how long a lesson keeps playing after the run ends, as a
  *   fraction of the run's duration

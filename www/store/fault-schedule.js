@@ -24,6 +24,7 @@ import { literalOf, sentValue, valueCode } from '../trace/votes.js';
  * ticks, the name of a new value, or the command of a request, depending on `kind`.
  * @typedef {{ kind: 'heal' }
  *   | { kind: 'corrupt' | 'restore' | 'crash' | 'restart' | 'timeout', node: number }
+ *   | { kind: 'win' | 'publish', node: number }
  *   | { kind: 'isolate', nodes: number[] }
  *   | { kind: 'cut', node: number, peer: number }
  *   | { kind: 'request', node: number, value: string }
@@ -138,10 +139,16 @@ const keptEntries = ({ run, now }) =>
     .map(({ text }) => text);
 
 /**
+ * Whether a schedule, or a kind of entry, chooses a lottery's winner or publishes a secret chain.
+ * @param {string} [schedule]
+ */
+export const hasMoves = (schedule = '') => /(^|,)(win|publish)\b/.test(schedule);
+
+/**
  * A fault that the user adds at the end of a run normally applies from the start. These kinds
  * instead apply at the end, and make the run continue.
  */
-const CONTINUING = ['heal', 'restart', 'request'];
+const CONTINUING = ['heal', 'restart', 'request', 'win', 'publish'];
 
 /**
  * Whether the playhead is at the end of the run.
@@ -184,9 +191,11 @@ export function addFault(moment, fault) {
   const tick = tickFor(moment, fault);
   const latest = { ...moment, now: Math.max(now, tick) };
   const schedule = [...keptEntries(latest), entryOf({ ...moment, now: tick }, fault)];
-  // If the run ended at its time limit, double the limit so that the run can continue.
+  // If the run ended at its time limit, double the limit so that the run can continue. A
+  // lottery that is idle long before its limit keeps it, because more time would add random wins.
   const { limit } = run.report;
-  const needsTime = isOver(moment) && CONTINUING.includes(fault.kind) && limit?.code === 'until';
+  const isAtLimit = isOver(moment) && CONTINUING.includes(fault.kind) && limit?.code === 'until';
+  const needsTime = isAtLimit && (!hasMoves(fault.kind) || 2 * now > tickOf(limit));
   return {
     text: withParams(scenario, {
       schedule,

@@ -52,7 +52,16 @@ import { listOf, paramsOf } from '../trace/scenario.js';
  * The optional elements of the page that a lesson step can show with `::show{parts="…"}`, such as
  * the nodes' ids, the program's source, or the buttons for faults.
  */
-export const STEP_PARTS = ['ids', 'program', 'tools', 'actions', 'timeouts', 'diagram'];
+export const STEP_PARTS = [
+  'ids',
+  'program',
+  'tools',
+  'actions',
+  'timeouts',
+  'winners',
+  'diagram',
+  'chart',
+];
 
 /**
  * The default for a step that does not specify what to show. The user cannot edit the run, and the
@@ -130,9 +139,9 @@ export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.
 
 /**
  * The entries of `STEP_PARTS` with which a lesson step lets the user act on nodes: `actions` allows
- * every action, and `timeouts` only allows firing a node's timer early.
+ * every action, `timeouts` only firing a node's timer early, and `winners` only a lottery's moves.
  */
-export const ACTING_PARTS = ['actions', 'timeouts'];
+export const ACTING_PARTS = ['actions', 'timeouts', 'winners'];
 
 /**
  * Whether the lesson step currently lets the user act on nodes. Any question must be answered

@@ -2,6 +2,8 @@
 // page treats each. This is also the one place that decides at which tick a run starts after an
 // edit, and whether it plays.
 
+import { stepShows } from './lesson-state.js';
+
 /** @import { OpenRequest, Opened, State, Target } from './state.js' */
 
 /**
@@ -29,11 +31,11 @@
 /**
  * After any edit, the run plays from the moment at which the edit takes effect. If the user prefers
  * reduced motion, the run pauses there instead, except in a lesson, whose task waits for the
- * run's end.
+ * run's end. A step in which the user chooses the winners shows the result of each move at once.
  * @type {Source['start']}
  */
 const fromChange = ({ edit, reducesMotion }, { lesson }) => ({
-  at: edit?.tick ?? 0,
+  at: stepShows({ lesson }, 'winners') ? Infinity : (edit?.tick ?? 0),
   play: !reducesMotion || lesson !== null,
 });
 

@@ -54,6 +54,8 @@ const KINDS = [
   'inject',
   'fire_early',
   'request',
+  'win',
+  'publish',
 ];
 
 /**

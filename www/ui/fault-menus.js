@@ -303,7 +303,7 @@ export function nodeFaultMenu(store, run, node, commands) {
   // The clients of a program never fail. Only their messages can.
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
   // For a Python program, the timeout button is already among the main actions on the stage.
-  const hasTimer = !header.program && canTimeOut(menu, node);
+  const hasTimer = !header.program && !run.ui.moves?.(menu, node) && canTimeOut(menu, node);
   const body = html`${requestForm(menu, node)}${messagesInTransit(menu, node)}
     <details class="more-faults"><summary>${t('fault-more')}</summary>
       ${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}${cutForm(menu, node)}</details>`;
@@ -311,13 +311,14 @@ export function nodeFaultMenu(store, run, node, commands) {
 }
 
 /**
- * The timeout buttons for a lesson step in which the user fires the nodes' timers.
+ * The buttons for a lesson step in which the user fires the nodes' timers, or chooses winners.
  * @type {Mount<Pick<Commands, 'editRun'>>}
  */
-export const lessonTimers = defineView(({ store }, commands) => ({
+export const lessonButtons = defineView(({ store }, commands) => ({
   reads: ['lesson', 'now', store.run],
   render(state) {
     const menu = invitesActions(state) && menuOf(store, commands);
+    if (menu && stepShows(state, 'winners')) return menu.run.ui.lesson?.winners?.(menu);
     return menu && stepShows(state, 'timeouts') ? timeoutButtons(menu) : nothing;
   },
 }));

@@ -167,15 +167,14 @@ test('even a low tree shows the reports that the remark counts', () => {
 });
 
 test('while a remark is read, the block tree already shows what it tells', () => {
-  const run = runOf('attacks', 0);
-  const { remarks, show } = lessonOf('attacks').steps[0];
+  const run = runOf('attacks', 3);
+  const { remarks, show } = lessonOf('attacks').steps[3];
   const lesson = changedLesson(null, { remarks, show, phase: 'done' });
   const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
-  const shown = momentsOf('attacks', 0).map(
-    (now) =>
-      draw(sceneAt(run, { ...state, now })).text.match(/merchant (waits|has shipped|loses)/)?.[1],
+  const shown = momentsOf('attacks', 3).map(
+    (now) => draw(sceneAt(run, { ...state, now })).text.match(/leads by \d/)?.[0],
   );
-  assert.deepEqual(shown.slice(2), ['waits', 'has shipped', 'loses']);
+  assert.deepEqual(shown.slice(1), ['leads by 1', 'leads by 2', 'leads by 1', undefined]);
 });
 
 test('the tasks among neighbours can be solved as their texts say', () => {

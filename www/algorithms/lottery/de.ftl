@@ -162,6 +162,12 @@ hashes-copied =
 hashes-progress = Frühere Blöcke
 hashes-continue = Fortsetzen
 
+winners = Wer gewinnt den nächsten Block?
+    .hint = Der Angreifer veröffentlicht von selbst, sobald das den Händler betrügt. Und wenn du es früher tust?
+    .diverted =
+        Zu früh! Der Händler hat nicht geliefert und sieht jetzt, dass die Münze an jemand anderen geht.
+        Nimm den Zug zurück oder beginne von vorn.
+
 ## These override the translations that have the same key without “lottery-”.
 
 lottery-table-title = Welcher Miner hat welche Version?
@@ -189,6 +195,8 @@ lottery-reason-faulty = Ein Angreifer steuert ihn.
 lottery-event-corrupt = { CAPITALIZE($node) } wurde zum Angreifer.
 lottery-fault-edited =
     .corrupt = { CAPITALIZE($node) } wird zum Angreifer
+    .win = { CAPITALIZE($node) } gewinnt einen Block
+    .publish = { CAPITALIZE($node) } veröffentlicht seine geheime Kette
 lottery-fault-make =
     .faulty = Zum Angreifer machen
 lottery-story-wrong =
@@ -200,6 +208,10 @@ lottery-violation =
 
 ## Events and messages about blocks
 
+event-win = { CAPITALIZE($node) } wurde ausgewählt, { $block } für den Pool { INFLECT($peer, "von") } zu gewinnen.
+    .alone = { CAPITALIZE($node) } wurde ausgewählt, { $block } zu gewinnen.
+event-publish = Der Pool { INFLECT($node, "von") } wurde angewiesen, seine geheime Kette zu veröffentlichen.
+    .alone = { CAPITALIZE($node) } wurde angewiesen, seine geheime Kette zu veröffentlichen.
 payments-event-mine = { CAPITALIZE($node) } schürfte { $block }.
 payments-event-head = Die Kette von { $node } endete dann mit { $block }.
 payments-event-reorganise =

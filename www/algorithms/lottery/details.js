@@ -14,9 +14,9 @@ import { reasonOf } from './reason.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * The event kinds and message types whose field `about` refers to a block rather than a payment.
+ * The event kinds and message types that are about a block rather than a payment.
  */
-const ABOUT_BLOCK = ['mine', 'head', 'reorganise', 'block', 'block_request'];
+const ABOUT_BLOCK = ['win', 'mine', 'head', 'reorganise', 'block', 'block_request'];
 
 /**
  * The name of the block with an id, such as 5a; empty if there is no such block.
@@ -62,7 +62,9 @@ export const details = {
 
 /** @type {NonNullable<AlgorithmUi['event']>} */
 export function event(run, event) {
-  const { kind, message, about } = event;
+  const { id, kind, message } = event;
+  // The block of a chosen winner is mined in the next event.
+  const about = kind === 'win' ? run.trace.events.about[id + 1] : event.about;
   const words = gossip.event(run, event);
   const isBlock = ABOUT_BLOCK.includes(message === null ? kind : kindOf(run.trace, message));
   return isBlock ? { ...words, args: { ...words.args, block: blockText(run, about) } } : words;

@@ -161,6 +161,14 @@ hashes-copied =
 hashes-progress = Earlier blocks
 hashes-continue = Continue
 
+## A lesson step in which the user chooses the winners
+
+winners = Who wins the next block?
+    .hint = The attacker publishes by itself once that cheats the merchant. What if you do it sooner?
+    .diverted =
+        Too early! The merchant has not shipped, and now sees the coin go to somebody else. Undo, or
+        start over.
+
 ## These override the translations that have the same key without “lottery-”.
 
 lottery-table-title = Which miner has which version?
@@ -195,6 +203,8 @@ lottery-reason-faulty = An attacker controls it.
 lottery-event-corrupt = { CAPITALIZE($node) } became an attacker.
 lottery-fault-edited =
     .corrupt = { CAPITALIZE($node) } becomes an attacker
+    .win = { CAPITALIZE($node) } wins a block
+    .publish = { CAPITALIZE($node) } publishes its secret chain
 lottery-fault-make =
     .faulty = Make it an attacker
 lottery-story-wrong =
@@ -206,6 +216,10 @@ lottery-violation =
 
 ## Events and messages about blocks
 
+event-win = { CAPITALIZE($node) } was chosen to win { $block } for the pool of { $peer }.
+    .alone = { CAPITALIZE($node) } was chosen to win { $block }.
+event-publish = The pool of { $node } was told to publish its secret chain.
+    .alone = { CAPITALIZE($node) } was told to publish its secret chain.
 payments-event-mine = { CAPITALIZE($node) } mined { $block }.
 payments-event-head = The chain of { $node } grew to { $block }.
 payments-event-reorganise =

@@ -9,6 +9,7 @@ import * as toolbar from '../gossip/toolbar.js';
 import { controls } from './controls.js';
 import { blockName, details, event, merchantLabel } from './details.js';
 import { manyRuns } from './many-runs.js';
+import { moves, winners } from './moves.js';
 import { describeMiner } from './stage/miners.js';
 import { lottery } from './stage/renderer.js';
 import { speedAt, status, story } from './story.js';
@@ -43,6 +44,7 @@ export default {
   controls,
   renderer: () => lottery,
   describe: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
+  moves,
   story,
   speedAt,
   status,
@@ -54,4 +56,5 @@ export default {
   figures: { own: () => ({ blocks: blocksFigure }) },
   blockName,
   toolbar: toolbar.mount,
+  lesson: { winners },
 };

@@ -4,6 +4,7 @@
 import { bisectLeft } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
 import { axis } from '../../store/controls.js';
+import { hasMoves } from '../../store/fault-schedule.js';
 import { attackerPower } from './controls.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -71,6 +72,9 @@ export function manyRuns(valid) {
     valid.safe_confirmations,
     blocksFor,
   );
+  // Theory assumes that chance chooses the winners, and that attackers follow their strategy.
+  const hasTheory = !hasMoves(values.schedule);
+  if (!hasTheory) delete confirmations.note;
   const shared = { fixed: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
   if (faulty.length === 0 && values.client === 'conflicting') {
     const blockTime = axis('block_time', [100, 250, 500, 1000, 2000], {
@@ -92,11 +96,14 @@ export function manyRuns(valid) {
   const spendsTwice = values.strategy === 'private';
   const show = spendsTwice ? 'shipped_lost=1' : 'faulty_blocks';
   return {
-    question: t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker'),
+    question: hasTheory ? t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker') : '',
     first: { show, keys: ['power'] },
     measures: [show, ...measures],
     axes: [power, ...(spendsTwice ? [confirmations] : []), delay],
-    baseline: spendsTwice ? undefined : { label: t('runs-honest'), at: (share) => share * blocks },
+    baseline:
+      spendsTwice || !hasTheory
+        ? undefined
+        : { label: t('runs-honest'), at: (share) => share * blocks },
     ...shared,
   };
 }

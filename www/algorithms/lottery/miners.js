@@ -22,6 +22,8 @@ import { chainOf, GENESIS } from './chain.js';
  * @property {Map<number, number>} secrets for the position of each secretly mined block, the tick
  *   of its publication, or Infinity if it stays secret
  * @property {(tick: number, position: number) => boolean} isSecret
+ * @property {Map<number, number>} chosen for the id of each block whose winner the schedule chose,
+ *   the event `win`
  * @property {(block: Block) => boolean} isOfAttacker whether the block's miner was an attacker when
  *   mining it
  * @property {(block: Block) => boolean} isHeadStart whether this is the free block that a
@@ -58,6 +60,18 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const share = (tick, node) => (powers.millionths[powerRow(tick, node)] ?? 0) / MILLION;
   /** @type {Miners['isSecret']} */
   const isSecret = (tick, position) => tick < (secrets.get(position) ?? -Infinity);
+  // The block of a chosen winner is mined in the next event.
+  const wins = faults.all.filter(({ kind }) => kind === 'win');
+  const chosen = new Map(wins.map(({ event }) => [trace.events.about[event + 1], event]));
+  const turns = faults.all.filter(({ kind }) => kind === 'corrupt' || kind === 'restore');
+  /** @type {Miners['isOfAttacker']} */
+  function isOfAttacker({ id, tick, miner }) {
+    // Within a tick, a random win comes before the entries of the schedule (except at tick 0).
+    const win = chosen.get(id);
+    if (win === undefined) return faults.faulty(Math.max(0, tick - 1), miner);
+    const turn = turns.findLast(({ node, event }) => node === miner && event < win);
+    return turn ? turn.kind === 'corrupt' : faults.faulty(-1, miner);
+  }
   const candidates = chain.blocks.toSorted((one, other) => one.height - other.height);
   return {
     ids: range(n - clients),
@@ -67,11 +81,12 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     isRelay: (tick, node) => powers.relay[powerRow(tick, node)] === 1,
     secrets,
     isSecret,
-    // Check the previous tick, because within a tick mining happens before scheduled faults (except
-    // at tick 0).
-    isOfAttacker: ({ tick, miner }) => faults.faulty(Math.max(0, tick - 1), miner),
-    isHeadStart: ({ tick, miner }) =>
-      settings.strategy === 'private' && (tick === 0 || faults.crashed(tick - 1, miner)),
+    chosen,
+    isOfAttacker,
+    isHeadStart: ({ id, tick, miner }) =>
+      !chosen.has(id) &&
+      settings.strategy === 'private' &&
+      (tick === 0 || faults.crashed(tick - 1, miner)),
     publicTip: (tick, secretAt = tick) =>
       candidates.findLast((block) => block.tick <= tick && !isSecret(secretAt, block.position))
         ?.position ?? GENESIS,

@@ -54,10 +54,11 @@ export function speedAt(run, tick) {
  */
 function minersText(run) {
   const { header } = run.trace;
-  const { ids, share, isRelay } = minersOf(run);
+  const { ids, share, isRelay, chosen } = minersOf(run);
   const count = tFor(header, 'story-participants', { n: ids.length });
   const attackers = ids.filter((node) => run.index.faults.faulty(0, node));
-  if (attackers.length === 0) return sentences(t('story-lottery'), count);
+  const rule = t(chosen.size > 0 ? 'blocks-legend' : 'story-lottery');
+  if (attackers.length === 0) return sentences(rule, count);
   const isPool = attackers.some((node) => isRelay(0, node));
   const kind = isPool ? 'pool' : attackers.length > 1 ? 'rivals' : 'attacker';
   return sentences(

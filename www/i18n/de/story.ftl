@@ -73,6 +73,7 @@ story-assumption =
     .rare_forks =
         Forks müssen selten sein, mit nur einem Gewinner zugleich und im Mittel zehn Laufzeiten einer
         Nachricht zwischen zwei Blöcken.
+    .random_winners = Der Zufall muss jeden Gewinner bestimmen.
     .timely_blocks =
         Jeder öffentliche Block muss alle ehrlichen Miner innerhalb der Zeit für einen Block erreichen.
     .connected = Keine Verbindung darf fehlen oder getrennt sein.

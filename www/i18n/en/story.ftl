@@ -79,6 +79,7 @@ story-assumption =
     .honest_majority = Honest miners must have more than half of the computing power.
     .rare_forks =
         Forks must be rare, with one winner at a time and on average ten message delays between blocks.
+    .random_winners = Chance must choose every winner.
     .timely_blocks = Each public block must reach all honest miners within the time for a block.
     .connected = No connection may be missing or cut.
     .online = Nobody may be offline for a while.

@@ -12,7 +12,7 @@ import { defineView } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
 import { choiceOf, currentCell, factsOf, planOf, positionsOf } from './plan.js';
 import { runsPart } from './runs.js';
-import { cellName, settingsText, shownName } from './texts.js';
+import { cellName, settingsText, shownName, summaryOf } from './texts.js';
 
 /** @import { RunSet, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -135,8 +135,29 @@ function start({ sweep }, commands, update) {
   return work;
 }
 
-/** @type {Mount<{ commands: Commands }>} */
-export const mount = defineView(({ update }, { commands }) => {
+/**
+ * The goal of a lesson step, whose setting is on the chart's axis.
+ * @typedef {{ settingKey: () => string, change: (changes: Record<string, string>) => unknown }} Task
+ */
+
+/**
+ * The chart as a lesson shows it. Choosing a point changes the setting of the step's goal.
+ * @param {Task} task
+ * @param {ParsedScenario} valid
+ * @param {Plan} plan
+ * @param {Work} work
+ */
+function lessonChart(task, valid, plan, { cells }) {
+  const [key, values] = plan.sweep.axes[0].split('=');
+  const pick = (/** @type {number} */ index) =>
+    key === task.settingKey() && task.change({ [key]: values.split(',')[index] });
+  const chosen = currentCell(plan.axes, valid);
+  return html`<p class="small">${cells[chosen] && summaryOf(cells[chosen]).join(': ')}</p>
+    ${chart(plan, cells, chosen, pick)}`;
+}
+
+/** @type {Mount<{ commands: Commands, task?: Task }>} */
+export const mount = defineView(({ update }, { commands, task }) => {
   /**
    * The index of the chart point that the user selected, and the scenario that was displayed at
    * that time. The selection is ignored once the scenario changes.
@@ -183,7 +204,8 @@ export const mount = defineView(({ update }, { commands }) => {
       if (!valid || !offer) return noRunNote();
       if (kept.algorithm !== valid.algorithm)
         Object.assign(kept, { algorithm: valid.algorithm, choice: null });
-      const choice = choiceOf(offer, valid, kept.choice);
+      const wanted = task ? { ...offer.first, keys: [task.settingKey()] } : kept.choice;
+      const choice = choiceOf(offer, valid, wanted);
       const staying = state.opened?.text === kept.opened && kept.plan;
       const plan = staying || planOf(state.scenario, valid, offer, choice);
       const isCurrent = kept.work?.key === JSON.stringify(plan.sweep);
@@ -194,6 +216,9 @@ export const mount = defineView(({ update }, { commands }) => {
         work.controller.abort();
         update();
       };
+      if (task)
+        return html`${lessonChart(task, valid, plan, work)}
+          ${work.phase === 'done' ? nothing : status(plan, work, toggle)}`;
       return html`<div class="many-runs">${selects(offer, valid, choice, choose)}
         ${status(plan, work, toggle)}${results(state, valid, plan, work)}</div>`;
     },

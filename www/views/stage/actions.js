@@ -112,6 +112,7 @@ function nodeButtons(menu, node, isInLesson) {
     addFault(moment, { kind: 'request', node, value: nextCommand(moment) });
   return [
     own,
+    isUp && run.ui.moves?.(menu, node),
     actionButton(menu, { kind: isUp ? 'crash' : 'restart' }, () =>
       menu.editRun((moment) => toggleCrashed(moment, node)),
     ),

@@ -136,27 +136,9 @@ export const PAYMENTS = {
   },
   attacks: {
     'The attacker has mined one secret block before it pays.': ({ now }) =>
-      mined(now) === '3_1' &&
-      !isPublic(now, '3_1') &&
+      mined(now) === '2_1' &&
+      !isPublic(now, '2_1') &&
       now.record.all('mine', 'produce')[0].kind === 'mine',
-    // The attacker confirms the version of its own chain once it has published that chain.
-    'In its secret chain, the coin goes to the attacker itself.': ({ now, end }) =>
-      mined(now) === '3_1 3_2' &&
-      !isPublic(now, '3_2') &&
-      hasPayment(now, '3_2') &&
-      confirmed(end, 3).endsWith('b'),
-    'In the public chain, the same coin goes to the merchant. A line joins the two payments.': ({
-      now,
-      end,
-    }) =>
-      isPublic(now, '0_1') &&
-      hasPayment(now, '0_1') &&
-      !isPublic(now, '3_2') &&
-      end.values('ship') === 'a---',
-    'The payment has two confirmations. The merchant ships.': ({ now }) =>
-      allHave(now, '0_1 1_1', [0]) && hasPayment(now, '0_1') && now.values('ship') === 'a---',
-    'The attacker has published its longer chain. The merchant’s payment is gone.': ({ now }) =>
-      allHave(now, '3_1 3_2 3_3') && confirmed(now, 0) === 'ab',
     'The attacker starts with one secret block.': ({ now }) =>
       now.record.at(0, 'mine').length === 1 &&
       now.record.at(0, 'mine')[0].node === Number(now.liars()) &&

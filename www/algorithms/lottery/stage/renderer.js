@@ -18,7 +18,7 @@ import { layOut, placeTree } from './layout.js';
 import { drawMiners, panelBox } from './miners.js';
 import { drawConfirmation, drawNotes } from './notes.js';
 
-/** @import { Pen } from '../../../draw/pen.js' */
+/** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Renderer } from '../../../views/stage/scene.js' */
 /** @import { LotteryFrame } from './layout.js' */
 
@@ -46,7 +46,7 @@ export const lottery = {
 };
 
 /**
- * A click on a block of the tree selects its miner.
+ * A click on a block of the tree, or on a panel with dice, selects its miner.
  * @param {LotteryFrame} frame
  * @param {number} x
  * @param {number} y
@@ -54,14 +54,14 @@ export const lottery = {
 function targetAt(frame, x, y) {
   const { blocks, mined, grid, chain } = placeTree(frame);
   const { width, height } = grid.block;
+  const isHit = (/** @type {Box} */ box) =>
+    x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
   const [position = GENESIS] =
-    [...blocks].find(
-      ([, at]) => 2 * Math.abs(at.x - x) < width && 2 * Math.abs(at.y - y) < height,
-    ) ?? [];
-  const block = chain.nameOf(position);
-  return (
-    mined[position] && { kind: /** @type {const} */ ('node'), id: mined[position].miner, block }
-  );
+    [...blocks].find(([, at]) => isHit(boxAround(at, width / 2, height / 2))) ?? [];
+  const id =
+    mined[position]?.miner ??
+    minersOf(frame.run).ids.find((node) => isHit(panelBox(frame.layout, node)));
+  return id === undefined ? undefined : { kind: /** @type {const} */ ('node'), id };
 }
 
 /**

@@ -108,7 +108,7 @@ export function treeOf(scene) {
   const lanes = lanesOf(scene.run);
   const mined = chain.blocks.slice(0, chain.countMinedUntil(scene.now));
   const teams = teamsOf(scene);
-  const { isSecret, isHeadStart, publicTip } = minersOf(scene.run);
+  const { isSecret, isHeadStart, chosen, publicTip } = minersOf(scene.run);
   const best = publicTip(scene.now);
   const tips = [...teams.map(({ tip }) => tip), best];
   const purchase = purchaseOf(scene);
@@ -120,8 +120,10 @@ export function treeOf(scene) {
     teams,
     purchase,
     best,
-    /** The miner that has won the latest draw since the start, if any. */
-    winner: mined.findLast((block) => block.tick > 0 && !isHeadStart(block))?.miner,
+    /** The miner that was chosen or drawn as the latest winner, if any. */
+    winner: mined.findLast(
+      (block) => chosen.has(block.id) || (block.tick > 0 && !isHeadStart(block)),
+    )?.miner,
     /** The blocks that must stay visible, the most important first. */
     pinned: [tips[0], purchase?.block ?? best, ...tips, ...pinnedBlocks(scene, purchase), highest],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),

@@ -54,4 +54,5 @@ export const oracles = assumptionOracles(['lottery'], {
   'Forks must be rare, with one winner at a time and on average ten message delays between blocks.':
     hasFrequentForks,
   'Each public block must reach all honest miners within the time for a block.': hasLateBlock,
+  'Chance must choose every winner.': (run) => run.all('win').length > 0,
 });

@@ -183,8 +183,11 @@ function read(run) {
   const mined = (tick) => blocks.filter((one) => one.tick <= tick);
   /** @type {(tick: number, payment: string) => Event | undefined} */
   const shipment = (tick, payment) => run.upTo(tick, 'ship').find((one) => one.subject === payment);
+  /** @type {(one: Block) => Event | undefined} the chosen win that caused a block */
+  const choiceOf = (one) => run.all('win').find(({ row }) => row === run.events[one.row]?.cause);
   return {
     blocks,
+    choiceOf,
     genesis,
     powers,
     merchant,
@@ -215,8 +218,10 @@ function read(run) {
     /**
      * Whether a block was won in a draw, which ends when its miner's timer fires. The first block of
      * an attacker that spends twice may instead be there from the moment at which that miner starts.
+     * A miner also wins if the schedule chooses it.
      */
     isWon(one = genesis) {
+      if (choiceOf(one)) return true;
       const own = run.changes.filter(({ node }) => node === one.miner);
       const isFirst = blocks.find(({ miner }) => miner === one.miner) === one;
       const isAtStart = isFirst && own[0]?.tick === one.tick && isOfAttacker(one);

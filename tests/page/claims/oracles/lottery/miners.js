@@ -99,9 +99,9 @@ const miners = [
   }),
 
   fact('only the newest winner has a star', (moment, run, expect) => {
-    const { mined, isWon, mining } = lotteryOf(run);
+    const { mined, isWon, choiceOf, mining } = lotteryOf(run);
     const { tick } = moment;
-    const wins = mined(tick).filter((block) => block.tick > 0 && isWon(block));
+    const wins = mined(tick).filter((block) => choiceOf(block) || (block.tick > 0 && isWon(block)));
     // A slot can have several winners, and any of them is the newest.
     const newest = wins.filter((one) => one.tick === wins.at(-1)?.tick).map(({ miner }) => miner);
     const starred = run.nodes.filter((node) =>

@@ -40,6 +40,19 @@ function randomNetwork(pick, n) {
   );
 }
 
+/**
+ * Chosen wins and publications, often at the same moment as each other or as a fault.
+ * @param {Pick} pick
+ * @param {number} n
+ * @param {number} ms about how long the run takes
+ */
+const randomMoves = (pick, n, ms) =>
+  Array.from({ length: pick(0, 0, 0, 1, 3, 8) }, () => {
+    const node = pick(0, n - 1, n - 1, pick(...Array(n).keys()));
+    const at = Math.round(ms * pick(0, 0.05, 0.15, 0.25, 0.4, 0.6, 0.8));
+    return `${pick('win', 'win', 'publish')}-${node}-at-${at}ms`;
+  });
+
 /** @param {Pick} pick */
 export function randomScenario(pick) {
   const n = pick(2, 3, 3, 4, 4, 4, 5, 5, 8, 10, pick(1, 1, 6, 42));
@@ -63,7 +76,7 @@ export function randomScenario(pick) {
     `isolate-0-${n}-at-0ms,heal-at-${ms / 2}ms`,
   );
   const own = client !== 'none' && ofClient;
-  return [
+  const scenario = [
     `v=2&alg=lottery&n=${n}&strategy=${strategy}&block_time=${time}ms&blocks=${blocks}`,
     `&confirmations=${pick(1, 1, 2, 2, 3, 6)}&client=${client}`,
     t === 1 ? pick('&t=1', '&t=1', '&faulty=0') : `&t=${t}`,
@@ -77,4 +90,8 @@ export function randomScenario(pick) {
     // Without a limit, a run in which few blocks spread may take a hundred times as long.
     faults.includes('until') ? '' : `&until=${3 * ms}ms`,
   ].join('');
+  const moves = randomMoves(pick, n, ms);
+  if (moves.length === 0) return scenario;
+  if (!scenario.includes('schedule')) return `${scenario}&schedule=${moves}`;
+  return scenario.replace(/(?<=schedule=)[^&]*/, pick(`$&,${moves}`, `${moves},$&`));
 }

@@ -49,9 +49,10 @@ const largestGroup = (heads) =>
   Math.max(...heads.map((head) => heads.filter((one) => one === head).length));
 
 const start = [
-  ...labels(
+  ...labels('The longest chain counts.'),
+  claim(
     'Chance decides who mines the next block, and the longest chain counts.',
-    'The longest chain counts.',
+    ({ run }) => run.all('win').length === 0,
   ),
   claim('It is {node}.', ({ run }, node) => areNodes([node], attackersAtStart(run))),
   claim('{nodes} are attackers.', ({ run }, nodes) => areNodes(nodes, attackersAtStart(run))),
@@ -82,6 +83,26 @@ const start = [
 ];
 
 const blocks = [
+  claim(
+    '{node} was chosen to win block {block}[ for the pool of {node}|].',
+    (context, node, block, miner = node) => {
+      const win = context.lottery.choiceOf(block);
+      Object.assign(context, { event: win });
+      return win?.node === node && win?.tick === context.tick && block.miner === miner;
+    },
+  ),
+  claim(
+    '[The pool of {node}|{node}] was told to publish its secret chain.',
+    (context, member, miner) => {
+      const { run, lottery, tick } = context;
+      const event = run
+        .at(tick, 'publish')
+        .find(({ node, peer }) => node === (peer === node ? miner : member));
+      Object.assign(context, { event });
+      const own = lottery.mined(tick).filter((block) => block.miner === event?.peer);
+      return own.some((block) => lottery.isSecret(tick - 1, block));
+    },
+  ),
   claim('{node} won block {block}.', hasJustWon),
   claim(
     '{node} won block {block}, and kept it secret.',
@@ -222,14 +243,14 @@ const merchant = [
     },
   ),
   fact(
-    'the Story has the shipment before the double spender publishes',
+    'the Story has the shipment before the double spender publishes by itself',
     ({ story }, run, expect) => {
       if (run.settings.strategy !== 'private' || lotteryOf(run).payments.length !== 1) return;
       const [before, after] = story
         .map(({ text }) => text)
         .join(' ')
         .split('published its secret chain');
-      if (after) expect(before.includes('shipped the goods'), true);
+      if (after) expect(/shipped the goods|told to publish/.test(before), true);
     },
   ),
   claim(

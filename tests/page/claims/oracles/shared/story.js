@@ -24,6 +24,8 @@ const FAULT_WORDS = {
   duplicate: /duplicated/,
   inject: /injected/,
   fire_early: /fired early/,
+  win: /chosen to win/,
+  publish: /told to publish/,
   offline: /offline/,
 };
 

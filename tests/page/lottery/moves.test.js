@@ -1,0 +1,47 @@
+// Chosen wins and publications: how they extend a run, and that theory says nothing about them.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { manyRuns } from '../../../www/algorithms/lottery/many-runs.js';
+import { momentOf } from '../../../www/store/commands/edits.js';
+import { addFault } from '../../../www/store/fault-schedule.js';
+import { withoutMoment } from '../../../www/trace/scenario.js';
+import { lessonOf } from '../support/lessons.js';
+import { storeAt } from '../support/store.js';
+
+/** @param {string} scenario */
+function endOf(scenario) {
+  const moment = momentOf(storeAt(scenario));
+  assert.ok(moment);
+  return { ...moment, now: moment.run.trace.header.ticks };
+}
+
+test('a win at the end extends a run that has reached its blocks or its time limit', () => {
+  for (const limit of ['blocks=3', 'until=5s']) {
+    const before = endOf(`v=2&alg=lottery&n=3&${limit}`);
+    const { run, now } = endOf(addFault(before, { kind: 'win', node: 1 }).text);
+    assert.equal(run.index.faults.all[0].tick, before.now);
+    assert.ok(now > before.now);
+  }
+});
+
+test('in the lesson, nobody wins by chance, however long the student plays', () => {
+  let moment = endOf(withoutMoment(lessonOf('attacks').steps[0].scenario).plain);
+  for (let wins = 1; wins <= 40; wins++) {
+    moment = endOf(addFault(moment, { kind: 'win', node: wins % 3 }).text);
+    assert.equal(moment.run.trace.blocks.length, wins + 1, 'with the head start');
+  }
+});
+
+test('charts predict nothing if the schedule has a move', () => {
+  for (const strategy of ['private', 'selfish']) {
+    const predicts = ['crash', 'win', 'publish'].map((kind) => {
+      const { valid } = endOf(
+        `v=2&alg=lottery&n=4&t=1&strategy=${strategy}&schedule=${kind}-3-at-1s`,
+      );
+      const { baseline, axes } = manyRuns(valid);
+      return Boolean(baseline) || axes.some(({ note }) => note);
+    });
+    assert.deepEqual(predicts, [true, false, false]);
+  }
+});

@@ -1,0 +1,82 @@
+// The user's moves in a lottery: letting a miner win a block, and publishing a secret chain.
+
+import { html, nothing } from 'lit';
+import { capitalize, t } from '../../i18n/index.js';
+import { addFault, isOver, removeFault } from '../../store/fault-schedule.js';
+import { MS } from '../../trace/time.js';
+import { actionButton, faultSection } from '../../ui/fault-menus.js';
+import { ledgerOf } from './ledger.js';
+import { minersOf } from './miners.js';
+import { isDoubleSpend } from './stage/blocks.js';
+
+/** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
+/** @import { Menu } from '../../ui/fault-menus.js' */
+
+/**
+ * The double spender or selfish miner that has a secret chain at the playhead, if any.
+ * @param {RunMoment} moment
+ */
+function publisher({ run, now, valid }) {
+  const { ids, tip, isSecret, isRelay } = minersOf(run);
+  const { faulty, crashed } = run.index.faults;
+  if (!['private', 'selfish'].includes(valid.values.strategy)) return undefined;
+  return ids.find(
+    (id) =>
+      faulty(now, id) && !crashed(now, id) && !isRelay(now, id) && isSecret(now, tip(now, id)),
+  );
+}
+
+/**
+ * Adds a move. At the end of a run it comes a little later, so that each has its own moment.
+ * @param {RunMoment} moment
+ * @param {'win' | 'publish'} kind
+ * @param {number} [node]
+ */
+function addMove(moment, kind, node) {
+  const now = moment.now + (isOver(moment) ? MS : 0);
+  return node === undefined ? null : addFault({ ...moment, now }, { kind, node });
+}
+
+/** @type {(node: number) => (moment: RunMoment) => EditedRun | null} */
+const win = (node) => (moment) => addMove(moment, 'win', node);
+/** @param {RunMoment} moment */
+const publish = (moment) => addMove(moment, 'publish', publisher(moment));
+/** @param {RunMoment} moment */
+const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?.text ?? '');
+
+/**
+ * The buttons for a selected miner.
+ * @param {Menu} menu
+ * @param {number} node
+ */
+export const moves = (menu, node) =>
+  node < menu.valid.n && [
+    actionButton(menu, { kind: 'win' }, () => menu.editRun(win(node))),
+    publisher(menu) === node
+      ? actionButton(menu, { kind: 'publish' }, () => menu.editRun(publish))
+      : nothing,
+  ];
+
+/**
+ * The buttons for a lesson step in which the user chooses the winners. They stay in place and keep
+ * the focus while they cannot be used.
+ * @param {Menu} menu
+ */
+export function winners(menu) {
+  const { run, now, name, editRun } = menu;
+  /** @type {(label: string, edit: typeof undo) => unknown} */
+  const button = (label, edit) =>
+    html`<button aria-disabled=${!edit(menu)} @click=${() => editRun(edit)}>${label}</button>`;
+  const miners = minersOf(run).ids.map((node) => button(capitalize(name(node)), win(node)));
+  const isTooEarly = ledgerOf(run)
+    ?.entries(now)
+    .some((entry) => entry.isDiverted);
+  const advice = isTooEarly
+    ? html`<p class="outcome" data-wrong>${t('winners.diverted')}</p>`
+    : html`<p class="quiet small">${t('winners.hint')}</p>`;
+  const body = html`<div class="buttons">${miners}</div>
+    <div class="buttons">
+      ${button(t('fault-action.publish'), publish)}${button(t('fault-remove'), undo)}</div>
+    <div role="status">${isDoubleSpend(run) ? advice : nothing}</div>`;
+  return faultSection('winners', t('winners'), body);
+}
