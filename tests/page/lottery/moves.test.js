@@ -2,7 +2,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { nothing } from 'lit';
 import { manyRuns } from '../../../www/algorithms/lottery/many-runs.js';
+import { moves } from '../../../www/algorithms/lottery/moves.js';
 import { momentOf } from '../../../www/store/commands/edits.js';
 import { addFault } from '../../../www/store/fault-schedule.js';
 import { withoutMoment } from '../../../www/trace/scenario.js';
@@ -31,6 +33,19 @@ test('in the lesson, nobody wins by chance, however long the student plays', () 
     moment = endOf(addFault(moment, { kind: 'win', node: wins % 3 }).text);
     assert.equal(moment.run.trace.blocks.length, wins + 1, 'with the head start');
   }
+});
+
+test('Publish is offered exactly when it has an effect', () => {
+  for (const strategy of ['private', 'selfish', 'withhold'])
+    for (const draw of ['exponential', 'normal', 'slots']) {
+      const end = endOf(`v=2&alg=lottery&n=4&t=2&blocks=8&strategy=${strategy}&draw=${draw}`);
+      for (const now of new Set(end.run.trace.blocks.tick)) {
+        const menu = /** @type {any} */ ({ ...end, now: now + 1 });
+        const [, button] = moves(menu, 2) || [];
+        const { run, scenario } = endOf(addFault(menu, { kind: 'publish', node: 2 }).text);
+        assert.equal(button !== nothing, run.report.schedule?.[0].missed === null, scenario);
+      }
+    }
 });
 
 test('charts predict nothing if the schedule has a move', () => {

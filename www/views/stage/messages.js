@@ -178,7 +178,7 @@ function assignBoxes(scene, layout, renderer, messages) {
     const box = renderer.messageBox(scene, layout, message);
     const mayCover = renderer.detailed || message.isHighlighted;
     if (mayCover) taken.push(box);
-    if (mayCover || placeLabel([box], taken)) message.box = box;
+    if (mayCover || placeLabel([box], taken, layout.size)) message.box = box;
   }
 }
 
