@@ -25,6 +25,8 @@ const FAULTS = [
   'v=2&alg=gossip&n=4&gossip=flood&client=conflicting&payments=120&until=9s',
   'v=2&alg=lottery&n=9&block_time=60ms&network=p2psimpy&client=conflicting&payments=5&blocks=30' +
     '&schedule=isolate-0-1-2-at-300ms,heal-at-5s&confirmations=2',
+  'v=2&alg=lottery&n=4&t=2&strategy=private&blocks=2' +
+    '&schedule=win-2-at-1ms,publish-2-at-2ms,win-3-at-3ms,publish-3-at-4ms',
   ...['om&n=5&m=2', 'majority&n=5', 'ben-or&n=6', 'floodset&n=4'].map(
     (one) => `v=2&alg=${one}&churn=0.5&delay=1s&until=20s`,
   ),

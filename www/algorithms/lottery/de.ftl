@@ -243,7 +243,7 @@ reason-chain =
     .switch = Bei { $time } gab er { story-switch.change } auf.
     .relay = Er leitet Blöcke nur weiter. Seine Rechenleistung gehört seinem Pool.
     .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $name }.
-    .picked = Er schürft noch auf Block { $name }, den er zu Beginn des Wartens wählte.
+    .picked = Er schürft noch auf Block { $name }, den er beim letzten Gewinn oder zu Beginn des Wartens wählte.
 reason-payment =
     Seine Kette enthält { $version }, mit { $depth ->
         [one] 1 Bestätigung

@@ -250,7 +250,7 @@ reason-chain =
     .switch = At { $time } it { story-switch.change }.
     .relay = It only passes blocks on. Its power belongs to its pool.
     .own-branch = But it mines a branch of its own, on block { $name }.
-    .picked = It still mines on block { $name }, which it chose when it began to wait.
+    .picked = It still mines on block { $name }, which it chose when it last won or began to wait.
 reason-payment =
     Its chain has { $version }, with { $depth ->
         [one] 1 confirmation

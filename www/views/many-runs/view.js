@@ -1,6 +1,6 @@
 // The tab "Many runs" charts a property or a measurement against one or two settings, and shows the
 // individual runs of the selected point. The sweep starts automatically, and restarts when the
-// scenario changes.
+// scenario changes. A lesson can show the chart alone.
 
 import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';

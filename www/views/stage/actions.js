@@ -112,7 +112,6 @@ function nodeButtons(menu, node, isInLesson) {
     addFault(moment, { kind: 'request', node, value: nextCommand(moment) });
   return [
     own,
-    isUp && run.ui.moves?.(menu, node),
     actionButton(menu, { kind: isUp ? 'crash' : 'restart' }, () =>
       menu.editRun((moment) => toggleCrashed(moment, node)),
     ),
@@ -125,6 +124,8 @@ function nodeButtons(menu, node, isInLesson) {
       takesRequests(run) &&
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
     !isInLesson && !isClient(header, node) && roleButton(menu, node),
+    // These come and go during playback, so they are last, where they shift no other button.
+    isUp && run.ui.moves?.(menu, node),
   ];
 }
 

@@ -33,6 +33,7 @@ export const lottery = {
       boxAround(layout.nodes[id], layout.r),
       panelBox(layout, id),
     ]),
+  reserved: ({ run }, layout) => minersOf(run).ids.map((id) => panelBox(layout, id)),
   ...blocksInTransit,
   drawBackground(pen, frame) {
     const links = drawTree(pen, placeTree(frame));

@@ -89,9 +89,9 @@ const chain = [
     },
   ),
   ofNode(
-    '[But it mines a branch of its own, on block {block}|It still mines on block {block}, which it chose when it began to wait].',
+    '[But it mines a branch of its own, on block {block}|It still mines on block {block}, which it chose when it last won or began to wait].',
     ({ run, lottery, tick, node }, own, chosen) => {
-      const { tick: since = NaN } =
+      const { tick: began = NaN } =
         run.changes.findLast(
           (one) =>
             one.node === node &&
@@ -99,6 +99,8 @@ const chain = [
             one.kind === 'timer_set' &&
             one.name === 'mine',
         ) ?? {};
+      const won = run.upTo(tick, 'win').findLast(({ peer }) => peer === node)?.tick ?? 0;
+      const since = Math.max(began, won);
       const wasHead = [since - 1, since].some((when) => lottery.head(when, node) === chosen);
       return (
         lottery.mining(tick).includes(node) &&
