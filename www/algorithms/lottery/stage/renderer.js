@@ -62,7 +62,7 @@ function targetAt(frame, x, y) {
   const id =
     mined[position]?.miner ??
     minersOf(frame.run).ids.find((node) => isHit(panelBox(frame.layout, node)));
-  return id === undefined ? undefined : { kind: /** @type {const} */ ('node'), id };
+  return id === undefined ? null : { kind: /** @type {const} */ ('node'), id };
 }
 
 /**
