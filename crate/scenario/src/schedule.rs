@@ -83,7 +83,9 @@ impl ParamReader<'_> {
             self.refuse_value(KEY, entry, allowed);
             return Vec::new();
         }
-        all.sort_by_key(ScheduleEntry::order);
+        // A miner can act only once the nodes have started, and by then its pool must be complete.
+        let starts_miner = |it: &_| matches!(it, &ScheduleEntry::At(0, Action::Miner(..)));
+        all.sort_by_key(|entry| (entry.order(), starts_miner(entry)));
         let texts: Vec<String> = all.iter().map(|one| text(one, alphabet)).collect();
         self.settings.put(KEY, ParamValue::Schedule(texts.join(",")));
         all

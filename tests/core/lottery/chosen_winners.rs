@@ -111,3 +111,18 @@ fn an_entry_without_effect_says_why() {
     let generals = finish("v=2&alg=om&n=4&schedule=win-1-at-1ms").report();
     assert_eq!(generals.schedule[0].missed, Some(Missed::NoMiner));
 }
+
+#[test]
+fn a_published_chain_leaves_the_verdict_open_only_while_others_follow_another() {
+    for (moves, verdict) in
+        [("win-0 win-1 win-2 publish-2", Verdict::Open), ("publish-2", Verdict::Held)]
+    {
+        assert_eq!(play("t=1", moves).report().verdict["finality"], verdict);
+    }
+}
+
+#[test]
+fn a_win_at_the_start_goes_to_the_complete_pool() {
+    let run = finish(&format!("{QUIET}&schedule=win-2-at-0ms,corrupt-1-at-0ms"));
+    assert_eq!(blocks(&run).replace('+', ""), "1_1@1 1_2@2");
+}

@@ -206,7 +206,7 @@ impl<'a> Miners<'a> {
         let mut races = Vec::new();
         if self
             .all()
-            .all(|miner| miner.attack.branch_height() == 0 && miner.attack.double_spend.is_none())
+            .all(|miner| miner.attack.private_height() == 0 && miner.attack.published().is_none())
         {
             return races;
         }
@@ -218,8 +218,8 @@ impl<'a> Miners<'a> {
             };
             let public_power = self.effective_power(&group);
             let attackers = group.iter().filter_map(|&node| self.get(node)).filter(|miner| {
-                miner.attack.branch_height() > 0
-                    || miner.attack.double_spend.as_deref().is_some_and(is_contested)
+                miner.attack.private_height() > 0
+                    || miner.attack.published().is_some_and(is_contested)
             });
             races.extend(attackers.map(|attacker| Race { attacker, public, public_power }));
         }

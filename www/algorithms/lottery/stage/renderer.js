@@ -62,7 +62,8 @@ function targetAt(frame, x, y) {
   const id =
     mined[position]?.miner ??
     minersOf(frame.run).ids.find((node) => isHit(panelBox(frame.layout, node)));
-  return id === undefined ? null : { kind: /** @type {const} */ ('node'), id };
+  const block = mined[position] && { block: chain.nameOf(position) };
+  return id === undefined ? null : { kind: /** @type {const} */ ('node'), id, ...block };
 }
 
 /**

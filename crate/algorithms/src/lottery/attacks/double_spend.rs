@@ -114,7 +114,7 @@ impl Miner {
         self.policy = Policy::Publish;
         let blocks = std::mem::take(&mut self.attack.private);
         self.attack.with_payments.clear();
-        self.attack.published_early = 0;
+        self.attack.published_early = None;
         self.publish(node, &blocks, cx);
         self.attack.double_spend = Some(double_spend);
     }

@@ -24,9 +24,9 @@ pub(super) struct Attack {
     with_payments: Vec<Rc<Block>>,
     /// The public block on which the private chain of a double spend is built.
     base: BlockId,
-    /// The height of the branch that the schedule has made a double spender publish, and that it now
-    /// continues in secret; otherwise 0.
-    published_early: u32,
+    /// The tip of the branch that the schedule has made a double spender publish, and that it now
+    /// continues in secret.
+    published_early: Option<Rc<Block>>,
     /// The published block that contains the double spend, as long as it is in the miner's main
     /// chain.
     pub(super) double_spend: Option<Rc<Block>>,
@@ -50,7 +50,12 @@ impl Attack {
 
     /// The height of the branch with which the miner races against the others; 0 if there is none.
     pub(super) fn branch_height(&self) -> u32 {
-        self.private_height().max(self.published_early)
+        self.private_height().max(self.published_early.as_ref().map_or(0, |tip| tip.height))
+    }
+
+    /// The public block that a double spender wants all others to adopt, if there is one.
+    pub(super) fn published(&self) -> Option<&Block> {
+        self.double_spend.as_deref().or(self.published_early.as_deref())
     }
 
     /// Whether the block `id` is secret, so that a request for it gets no answer.
@@ -129,7 +134,7 @@ impl Miner {
         let attack = &mut self.attack;
         if self.policy == Policy::Private {
             attack.base = attack.tip();
-            attack.published_early = attack.private_height();
+            attack.published_early = attack.private.last().cloned();
         }
         attack.public = attack.public.max(attack.private_height());
         let blocks = std::mem::take(&mut attack.private);
