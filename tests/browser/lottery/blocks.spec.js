@@ -50,7 +50,7 @@ test('the keyboard edits, mines, copies and resets', async ({ page, context }) =
   await expect(page.locator('.blocks img')).toHaveCount(0);
   await page.getByRole('button', { name: 'Reset' }).press('Enter');
   await expect(cards(page)).toContainText(['✓', '✓', '✓']);
-  await expect(cards(page).first().getByLabel('Payments')).toHaveValue('1A to merchant');
+  await expect(cards(page).first().getByLabel('Payments')).toHaveValue('no. 1 to merchant');
 });
 
 test('typing pauses playback, and another run discards the edits', async ({ page }) => {

@@ -120,7 +120,7 @@ function assertText({ text, line, hash }, lines, verdict) {
 function assertContent(card, { height, miner, tick, payments }, lottery) {
   const paid = payments.map(
     ([id, version]) =>
-      `${lottery.payments.indexOf(id) + 1}${version.toUpperCase()} to ${version === 'a' ? 'merchant' : 'other'}`,
+      `no. ${lottery.payments.indexOf(id) + 1} to ${version === 'a' ? 'merchant' : 'other'}`,
   );
   assert.equal(card.payments.replace(/ \(\d+\)/g, ''), paid.join(' + ') || 'none');
   assert.ok(card.line.includes(` height=${height} miner=${miner} time=${tick / 1000}ms `));

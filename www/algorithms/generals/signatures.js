@@ -52,7 +52,9 @@ export const forgeriesOf = memoizeWeak((/** @type {Trace} */ trace) =>
 export function shownFate({ trace, index }, id) {
   const fate = fateOf(trace, id);
   const isHidden =
-    fate === 'rejected' && !index.isFalse(id) && forgedSigner(trace, id) !== undefined;
+    fate === 'rejected' &&
+    index.falseMessages.length === 0 &&
+    forgedSigner(trace, id) !== undefined;
   return isHidden ? 'delivered' : fate;
 }
 

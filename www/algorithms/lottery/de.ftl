@@ -111,8 +111,8 @@ stage-merchant = Händler
 ## The view “Blocks”
 
 hashes-about =
-    Der Hash eines Blocks ist der SHA-256 seines Inhalts und muss mit 000 beginnen. Der Lauf lost
-    seine Gewinner aus, und diese Nonces werden nachträglich gesucht.
+    Der Hash eines Blocks ist der SHA-256 seines Inhalts und muss mit 000 beginnen. Um Zeit zu
+    sparen, lost der Lauf seine Gewinner aus, und diese Nonces werden nachträglich gesucht.
     .copy = Du änderst eine Kopie, der Lauf bleibt also, wie er ist.
 hashes-none = Bisher wurde kein Block geschürft.
 hashes-limit = Hashes werden nur bis zur Höhe { $max } berechnet.
@@ -162,8 +162,8 @@ hashes-copied =
 hashes-progress = Frühere Blöcke
 hashes-continue = Fortsetzen
 
-winners = Wer gewinnt den nächsten Block?
-    .hint = Der Angreifer veröffentlicht von selbst, sobald das den Händler betrügt. Und wenn du es früher tust?
+winners = Den nächsten Block bekommt
+    .hint = Nach der Lieferung wird eine längere geheime Kette für dich veröffentlicht. Du darfst es auch früher tun.
     .diverted =
         Zu früh! Der Händler hat nicht geliefert und sieht jetzt, dass die Münze an jemand anderen geht.
         Nimm den Zug zurück oder beginne von vorn.

@@ -110,8 +110,8 @@ stage-merchant = merchant
 ## The view “Blocks”
 
 hashes-about =
-    A block’s hash is the SHA-256 of its contents, and must start with 000. The run draws its
-    winners at random, and these nonces are found afterwards.
+    A block’s hash is the SHA-256 of its contents, and must start with 000. To save time, the run
+    draws its winners at random, and these nonces are found afterwards.
     .copy = You edit a copy, so the run stays as it is.
 hashes-none = No block has been mined so far.
 hashes-limit = Hashes are computed only up to height { $max }.
@@ -163,8 +163,8 @@ hashes-continue = Continue
 
 ## A lesson step in which the user chooses the winners
 
-winners = Who wins the next block?
-    .hint = The attacker publishes by itself once that cheats the merchant. What if you do it sooner?
+winners = Give the next block to
+    .hint = After the shipment, a longer secret chain is published for you. You may also publish sooner.
     .diverted =
         Too early! The merchant has not shipped, and now sees the coin go to somebody else. Undo, or
         start over.

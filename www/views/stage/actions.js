@@ -125,7 +125,7 @@ function nodeButtons(menu, node, isInLesson) {
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
     !isInLesson && !isClient(header, node) && roleButton(menu, node),
     // These come and go during playback, so they are last, where they shift no other button.
-    isUp && run.ui.moves?.(menu, node),
+    isUp && !isInLesson && run.ui.moves?.(menu, node),
   ];
 }
 

@@ -4,7 +4,7 @@
 //! so they are no part of the trace. Each block is one line of text, whose SHA-256 anybody can check
 //! with `sha256sum`.
 
-use crate::gossip::ledger::{self, A, B, Block, BlockId, GENESIS, Payment};
+use crate::gossip::ledger::{self, A, Block, BlockId, GENESIS, Payment};
 use bivouac_sim::trace::Trace;
 use bivouac_sim::{NodeId, Tick, milliseconds};
 use serde::{Deserialize, Serialize};
@@ -30,7 +30,8 @@ pub struct BlockContent {
     pub miner: NodeId,
     /// When the block was mined, such as `1267.576ms`.
     pub time: String,
-    /// The payments, such as `1A to merchant + 2B to other`, or `none`. A user may type any text.
+    /// The payments, such as `no. 1 to merchant + no. 2 to other`, or `none`. A user may type
+    /// any text.
     pub payments: String,
 }
 
@@ -84,15 +85,11 @@ fn meets_target(hash: &[u8]) -> bool {
     hash[0] == 0 && hash[1] < 0x10
 }
 
-/// The payment's number and version, its amount if the run has amounts, and whom it pays.
+/// The payment's number, its amount if the run has amounts, and whom this version of it pays.
 fn payment_text(payment: &Payment) -> String {
-    let (version, payee) = match payment.version {
-        A => ('A', "merchant"),
-        B => ('B', "other"),
-        _ => ('T', "other"),
-    };
+    let payee = if payment.version == A { "merchant" } else { "other" };
     let amount = if payment.is_plain() { String::new() } else { format!(" ({})", payment.amount) };
-    format!("{}{version}{amount} to {payee}", ledger::sequence_of(payment.id))
+    format!("no. {}{amount} to {payee}", ledger::sequence_of(payment.id))
 }
 
 /// The answer to a request for the hashes of some blocks.

@@ -100,10 +100,8 @@ export const PAYMENTS = {
       chainOf(now, 0).length === 3 &&
       allHave(now, chainOf(now, 0).join(' ')) &&
       now.sent({}).every(({ kind }) => kind === 'block'),
-    'Miner 1 has won block 1. Its nonce takes 1,794 tries to find, but only one hash to check.': ({
-      now,
-    }) =>
-      mined(now) === '1_1' && hashedBlocksOf(now.record.scenario)[0].line.endsWith(' nonce=1793'),
+    'Miner 1 has won block 1 with a hash that starts with 000.': ({ now }) =>
+      mined(now) === '1_1' && hashedBlocksOf(now.record.scenario)[0].hash.startsWith('000'),
     'Block 1 pays the merchant, and two more blocks build on it.': ({ now }) =>
       chainTo(now, '0_1').join(' ') === '1_1 1_2 0_1' &&
       mined(now) === '1_1 1_2 0_1' &&

@@ -67,7 +67,8 @@ export function drawShares(pen, { run, trace, now }, box) {
    * @param {number[]} counts
    * @param {number} value
    */
-  const edge = (counts, value) => bottom - (height * sum(counts.slice(0, value + 1))) / (sum(counts) || 1);
+  const edge = (counts, value) =>
+    bottom - (height * sum(counts.slice(0, value + 1))) / (sum(counts) || 1);
   const bands = [...valueNames(trace.header).entries()].reverse();
   for (const [value, name] of bands) {
     pen.move(box.x, bottom);
