@@ -50,7 +50,7 @@ const SCREENSHOTS = [
   },
   {
     path: 'www/preview.png',
-    address: 'embed.html?controls=none#v=2&alg=om&n=7&t=2&messengers=lockstep&at=15ms',
+    address: 'embed.html?controls=none#v=2&alg=om&n=7&t=2&at=154ms',
     viewport: { width: 1200, height: 630 },
   },
   {
