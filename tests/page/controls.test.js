@@ -11,7 +11,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { strategiesOf } from './claims/strategies.js';
 import { pageWith as opened } from './support/commands.js';
-import { describe } from './support/core.js';
+import { describe, parse } from './support/core.js';
 import { LONG } from './support/long.js';
 
 /** @import { ParsedScenario } from '../../www/pkg/types.js' */
@@ -147,6 +147,14 @@ test('oral and signed messages keep the army and its lies, and lower only a dept
     ['alg=om&n=15&t=12', 'sm', 'alg=sm&n=15&m=11&t=12'],
   ])
     assert.equal(await after(before, ['alg', alg]), expected);
+});
+
+test('signed messages are offered for exactly the armies that the core accepts', async () => {
+  for (const n of [700, 701]) {
+    const page = await pageWith(`v=2&alg=om&n=${n}`);
+    const control = page.controls().find(({ name }) => name === 'alg');
+    assert.equal(control?.positions.includes('sm'), parse(`v=2&alg=sm&n=${n}`).ok);
+  }
 });
 
 test('the commander can be made loyal even if all generals are traitors', async () => {

@@ -80,15 +80,15 @@ test('there is no formula for runs that do not meet its assumptions', () => {
   assert.equal(formulaOf(LOSSES.replace('=1', '=0'), MERCHANT, {}), undefined);
 });
 
-test('the merchant needs three confirmations, by the runs and by the formula', () => {
+test('the merchant needs five confirmations, by the runs and by the formula', () => {
   const { goal, scenario } = lessonOf('attacks').steps[2];
-  for (const confirmations of [2, 3]) {
+  for (const confirmations of [4, 5]) {
     const found = ask(goal?.want ?? '', withParams(scenario, { confirmations }));
-    assert.equal(found.answer, confirmations === 3 ? 'yes' : 'no');
-    assert.equal((found.runs[0].formula?.mean_pm ?? NaN) <= 30, confirmations === 3);
+    assert.equal(found.answer, confirmations === 5 ? 'yes' : 'no');
+    assert.equal((found.runs[0].formula?.mean_pm ?? NaN) <= 50, confirmations === 5);
     assert.equal(
       measuresOf(found.scenario).shipped_lost,
-      confirmations === 3 ? 0 : 1,
+      confirmations === 5 ? 0 : 1,
       'the run shown',
     );
   }

@@ -23,6 +23,8 @@ import { COMMANDER } from './orders.js';
 const GENERALS_MAX = 13;
 /** @type {Record<string, number>} */
 const DEPTH_MAX = { om: 4, sm: 11 };
+/** The core refuses SM(m) with more generals, although a link to OM(m) can have them. */
+const SIGNED_GENERALS_MAX = 700;
 /** At least this many generals stay loyal, so that agreement means something. */
 const LOYAL_MIN = 2;
 const MESSENGERS_MAX = 12;
@@ -152,7 +154,7 @@ const messagesControl = ({ n, m, valid }) => ({
   form: 'select',
   label: t('control-messages'),
   value: valid.algorithm,
-  positions: ['om', 'sm'],
+  positions: n > SIGNED_GENERALS_MAX ? ['om'] : ['om', 'sm'],
   textOf: (alg) => t(`control-messages.${alg}`),
   change(alg) {
     let depth = Math.min(m, DEPTH_MAX[alg]);

@@ -10,6 +10,7 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { button } from '../../../ui/buttons.js';
 import { dropDown, options } from '../../../ui/fields.js';
 import { defineView, onValue } from '../../../ui/view.js';
+import { noRunNote } from '../../../views/placeholder.js';
 import { chainOf } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { BlockCopy, commandFor, NONCE_MAX } from './copy.js';
@@ -179,6 +180,6 @@ export const mount = defineView(({ store, update }, { commands }) => {
   const copyOf = memoizeWeak(() => new BlockCopy(commands, update));
   return {
     reads: ['stage', 'isOpening', store.run, ({ now }) => changesUntil(store.run(), now)],
-    render: (_, run) => run && blocksView(store, run, copyOf(run)),
+    render: (_, run) => (run ? blocksView(store, run, copyOf(run)) : noRunNote()),
   };
 });

@@ -87,8 +87,14 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
  */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
-  const { mined, teams, winner, purchase, isStale } = placeTree(frame);
-  const { secrets } = minersOf(frame.run);
+  const { chain, mined, teams, winner, purchase, isSecret, isStale } = placeTree(frame);
+  const { secrets, isMining } = minersOf(frame.run);
+  // Nobody builds on the blocks of a chosen winner without power, so they may look stale at once.
+  const hasSecret = [...secrets.keys()].some((position) => {
+    const { tick, miner } = chain.blocks[position];
+    return isMining(tick, miner) || (tick <= frame.now && isSecret(position) && !isStale(position));
+  });
+  const hasStar = winner !== undefined && (form === 'dots' || isMining(frame.now, winner));
   const hasStale =
     frame.run.report.measures.forks > 0 && mined.findLast(({ position }) => isStale(position));
   const isPaid = (/** @type {number} */ version) =>
@@ -109,8 +115,8 @@ function legend(frame) {
     form === 'dots'
       ? symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g'))
       : teams.length > 0 && symbol('dice', (pen) => die(pen, 2), true),
-    secrets.size > 0 && symbol('secret', block('block-secret')),
-    winner !== undefined && symbol('win', (pen) => die(pen, 'win')),
+    hasSecret && symbol('secret', block('block-secret')),
+    hasStar && symbol('win', (pen) => die(pen, 'win')),
     isPaid(VERSION.b) && symbol('attacker', (pen) => drawPayee(pen, false)),
     isPaid(VERSION.a) && symbol('merchant', (pen) => drawPayee(pen, true)),
     frame.hasAnswers &&

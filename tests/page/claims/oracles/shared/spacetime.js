@@ -55,7 +55,9 @@ export const timeAxis = fact(
       const along = from.x === to.x ? 'x' : 'y';
       const time = parseFloat(text.replaceAll(',', '')) * (text.endsWith('ms') ? 1e3 : 1e6);
       for (const { data, points } of arrows) {
-        const { departed } = run.messages[data.message];
+        // A message that is cut off while it waits for its messenger is marked at that moment.
+        const message = run.messages[data.message];
+        const departed = Math.min(message.departed, message.ended);
         if (isTime(text, departed)) continue;
         expect(
           Math.sign(points[0][along] - from[along]),
