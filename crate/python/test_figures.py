@@ -107,7 +107,7 @@ class Figures(InAFolder):
         gif = self.folder / "a.gif"
         lottery = bivouac.run("lottery", n=4, blocks=6)
         cases = {
-            "no figure “tree”. Allowed: stage, spacetime": lambda: lottery.figure("tree"),
+            "no figure “tree”. Allowed: stage, blocks, spacetime": lambda: lottery.figure("tree"),
             "Allowed: 0 to 3": lambda: SMALL.figure(node=4),
             "first-lie": lambda: SMALL.figure(at="first-kiss"),
             "at.*-5": lambda: SMALL.figure(at=-5),

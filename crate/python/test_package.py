@@ -87,7 +87,7 @@ class SignedMessages(unittest.TestCase):
         army = {"n": 4, "faulty": [0, 3], "strategy": "equivocate"}
         self.assertEqual(bivouac.run("sm", **army).verdict["agreement"], "held")
         table = bivouac.sweep("sm", **army, vary={"m": [1, 2]}, seeds=200)
-        self.assertEqual(list(table.agreement_violated > 0), [True, False])
+        self.assertEqual(set(table.m[table.agreement == "violated"]), {1})
 
 
 class Programs(unittest.TestCase):
