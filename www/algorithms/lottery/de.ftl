@@ -112,7 +112,8 @@ stage-merchant = Händler
 
 hashes-about =
     Der Hash eines Blocks ist der SHA-256 seines Inhalts und muss mit 000 beginnen. Um Zeit zu
-    sparen, lost der Lauf seine Gewinner aus, und diese Nonces werden nachträglich gesucht.
+    sparen, lost der Lauf seine Gewinner aus, sofern sie nicht vorgegeben sind. Diese Nonces
+    werden nachträglich gesucht.
     .copy = Du änderst eine Kopie, der Lauf bleibt also, wie er ist.
 hashes-none = Bisher wurde kein Block geschürft.
 hashes-limit = Hashes werden nur bis zur Höhe { $max } berechnet.

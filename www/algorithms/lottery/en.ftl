@@ -111,7 +111,7 @@ stage-merchant = merchant
 
 hashes-about =
     A block’s hash is the SHA-256 of its contents, and must start with 000. To save time, the run
-    draws its winners at random, and these nonces are found afterwards.
+    draws its winners at random, unless they were set by hand. These nonces are found afterwards.
     .copy = You edit a copy, so the run stays as it is.
 hashes-none = No block has been mined so far.
 hashes-limit = Hashes are computed only up to height { $max }.
