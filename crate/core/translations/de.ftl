@@ -37,6 +37,7 @@ core-notices =
     .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
     .INEFFECTIVE = { $key }: Diese Einstellung ändert hier nichts, weil { $reason ->
         [one_round] alle korrekten Knoten dieselben Stimmen zählen und sich in Runde 1 einigen.
+        [one_vote] ein Knoten nur eine Stimme zählt.
         [no_forgery] niemand eine Zahlung fälscht. Ein fehlerhafter Knoten mit strategy=tamper tut
             das nur, wenn er eine Zahlung an mehrere Knoten zugleich weitergibt, etwa bei
             gossip=push oder gossip=flood.
@@ -466,7 +467,7 @@ core-measures =
     .heard_attack = Wie viele Nachrichten mit Angriff ankamen, bei allen Generälen zusammen.
     .heard_retreat = Wie viele Nachrichten mit Rückzug ankamen, bei allen Generälen zusammen.
     .winner = Der Wert, den am Ende die meisten korrekten Knoten haben. Es gibt keinen, wenn mehrere
-        gleich häufig sind.
+        gleich häufig sind oder eine Abstimmung mit „sample“ nicht fertig wird.
     .winner_pm = Der Anteil der korrekten Knoten, die am Ende den häufigsten Wert haben.
     .lost_rounds = Nachdem alle korrekten Knoten denselben Wert hatten: in wie vielen späteren Runden
         nicht.
@@ -689,6 +690,7 @@ core-violation =
         { $other } begonnen, und nichts ist ausgefallen.
     .not_largest = Knoten { $first } hat sich für { $one } entschieden. Der Leader muss eine Eingabe
         sein, und nicht kleiner als { $other }.
+    .not_an_input = Die korrekten Knoten halten { $one }, aber keiner von ihnen hat damit begonnen.
     .not_most_common = Die korrekten Knoten halten { $one }, aber am Anfang war { $other } unter
         ihnen häufiger.
     .undecided = Die Nummern der korrekten Knoten, die sich nicht entschieden haben: { $nodes }.

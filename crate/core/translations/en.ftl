@@ -33,6 +33,7 @@ core-notices =
     .OVERRIDDEN = { $key }: this setting changes nothing with this value of { $by }.
     .INEFFECTIVE = { $key }: this setting changes nothing here, because { $reason ->
         [one_round] all correct nodes count the same votes, and agree in round 1.
+        [one_vote] a node counts only one vote.
         [no_forgery] nobody forges a payment. A faulty node with strategy=tamper does that only when
             it relays a payment to several nodes at once, as with gossip=push or gossip=flood.
         [warm_up] the last round ends before nodes of this network begin to go offline.
@@ -429,7 +430,7 @@ core-measures =
     .heard_attack = How many messages with attack arrived, at all generals together.
     .heard_retreat = How many messages with retreat arrived, at all generals together.
     .winner = The value that most correct nodes hold at the end. There is none if several are
-        equally common.
+        equally common, or if a vote with “sample” is unfinished.
     .winner_pm = The share of the correct nodes that hold the most common value at the end.
     .lost_rounds = After all correct nodes had the same value: in how many later rounds they did not.
     .stuck_period = If the nodes never agree: after how many rounds the same values return. 1 means
@@ -648,6 +649,7 @@ core-violation =
         nothing has failed.
     .not_largest = Node { $first } has decided { $one }. The leader must be an input, and no less
         than { $other }.
+    .not_an_input = The correct nodes hold { $one }, but none of them started with it.
     .not_most_common = The correct nodes hold { $one }, but { $other } was more common among them at
         the start.
     .undecided = The ids of the correct nodes that have not decided: { $nodes }.

@@ -63,6 +63,8 @@ pub enum ViolationReason {
     /// The correct nodes ended with the value `one`, although `other` was more common among their
     /// inputs.
     NotMostCommon,
+    /// The correct nodes ended with the value `one`, with which none of them started.
+    NotAnInput,
     /// The listed nodes have not decided.
     Undecided,
     /// Node `first` holds the value `one`, and node `last` holds the different value `other`.

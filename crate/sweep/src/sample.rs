@@ -35,7 +35,7 @@ pub struct RunSet {
     /// For `percent`, the value that is counted. For `greatest`, the maximum.
     pub marked: Option<String>,
     /// If `statistic` is `percent`, the share of runs whose value equals `marked`. Runs with the
-    /// verdict `vacuous` are not counted.
+    /// verdict `vacuous` are not counted, and neither are runs whose `winner` is still `open`.
     pub share: Option<Share>,
     /// The mean of the values that are numbers.
     pub mean: Option<f64>,
@@ -58,7 +58,8 @@ impl RunSet {
     ) -> Self {
         let (seeds, values): (Vec<_>, Vec<_>) = runs.into_iter().unzip();
         let count = |wanted: &str| values.iter().filter(|value| *value == wanted).count() as u64;
-        let judged = values.len() as u64 - count(Verdict::Vacuous.name());
+        let unfinished = if fact == "winner" { count(Verdict::Open.name()) } else { 0 };
+        let judged = values.len() as u64 - count(Verdict::Vacuous.name()) - unfinished;
         let numbers: Vec<f64> = values.iter().filter_map(|value| value.parse().ok()).collect();
         let scenario = Scenario::parse(registry, text).ok();
         // A published formula predicts a mean. It can be compared with a share of runs only for
@@ -88,8 +89,8 @@ impl RunSet {
 
 /// Executes the runs numbered `runs`, and returns each seed with the run's verdict or number called
 /// `name`. A run without that result gives `vacuous`. The value is `open` for the `rounds` of a run
-/// that does not terminate, and for `shipped_lost` if the run ended while a double spend was still
-/// possible.
+/// that does not terminate, for the `winner` if a limit ended the run before it had one, and for
+/// `shipped_lost` if the run ended while a double spend was still possible.
 pub fn sample(
     registry: &'static Registry,
     text: &str,
@@ -101,6 +102,9 @@ pub fn sample(
             return Some(value_of(worst(result), result));
         }
         if name == "rounds" && !result.terminated && result.error.is_none() {
+            return Some(Verdict::Open.name().into());
+        }
+        if name == "winner" && result.limit.is_some() && !result.measures.contains_key(name) {
             return Some(Verdict::Open.name().into());
         }
         let is_cut_off = result.verdict.get("no_double_spend") == Some(Verdict::Open);

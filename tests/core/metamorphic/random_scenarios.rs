@@ -39,7 +39,9 @@ impl Generator {
             "sm" => self.choose(&["order"]),
             "majority" => self.choose(&["rule", "tie"]) + "&rounds=30",
             "neighbours" => {
-                self.choose(&["rule", "tie", "update", "own_vote", "graph"]) + "&rounds=30"
+                self.choose(&["rule", "tie", "update", "own_vote", "graph"])
+                    + self.pick.one_of(&["", "", "", "", "&sample=1", "&sample=3"])
+                    + "&rounds=30"
             }
             "ben-or" => self.choose(&["variant", "coin"]) + "&rounds=6",
             "gossip" => self.choose(&["gossip", "client", "signatures", "graph"]) + "&ttl=2",

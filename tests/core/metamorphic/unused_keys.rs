@@ -22,7 +22,7 @@ const OTHER_VALUES: &str = "n=7 m=1 t=1 faulty=1 delay=70ms jitter=0.7 regions=0
     loss=0.3 churn=0.5 schedule=crash-1-at-0ms seed=1000 until=3ms values=4 stable=2 rounds=1 \
     inputs=a,b,b,a,b,a shares=9,1,1 p=0.9 degree=2 edges=0-1,1-2,2-3,3-4,4-5 graph_seed=1000 \
     power=9,1,1,1,1,1 blocks=3 block_time=70ms winners=2 confirmations=9 gamma=1 payments=2 \
-    interval=70ms fanout=1 ttl=0 f=1 miss=1";
+    interval=70ms fanout=1 ttl=0 f=1 miss=1 sample=2";
 
 /// The digest, the verdicts and the nodes that they are about; `None` if the text is refused.
 fn result(text: &str) -> Option<Value> {

@@ -24,6 +24,15 @@ fn rules_of_votes(pick: &mut Pick) -> String {
     format!("rule={rule}&tie={tie}&stop={stop}&stable={stable}&rounds={rounds}&strategy={strategy}")
 }
 
+/// Whose votes a node counts: those of all neighbours or of a sample, and perhaps its own.
+fn whom_to_ask(pick: &mut Pick) -> String {
+    let own_vote = format!("own_vote={}", pick.one_of(&["off", "on"]));
+    match pick.one_of(&["", "", "", "", "1", "1", "2", "3", "20"]) {
+        "" => own_vote,
+        size => format!("{own_vote}&sample={size}"),
+    }
+}
+
 /// Mostly nothing, or else a time limit within so many turns. It is often just beside a turn, which
 /// takes 20,002 ticks.
 fn any_until(pick: &mut Pick, turns: u32) -> String {
@@ -51,8 +60,7 @@ fn any_vote(seed: u64) -> String {
     }
     let graph = pick.one_of(&["random", "random", "ring", "grid", "complete"]);
     let (update, p) = (pick.one_of(&["sync", "in_place"]), pick.between(0, 100));
-    let own_vote = pick.one_of(&["off", "on"]);
-    let settings = format!("graph={graph}&p={p}%&update={update}&own_vote={own_vote}");
+    let settings = format!("graph={graph}&p={p}%&update={update}&{}", whom_to_ask(&mut pick));
     format!("alg=neighbours&{shared}{network}&{settings}")
 }
 
@@ -89,9 +97,10 @@ fn any_large_vote(seed: u64) -> String {
     let values = pick.between(2, 4);
     let rules = rules_of_votes(&mut pick);
     let until = any_until(&mut pick, if update == "sync" { 5 } else { 3 * n });
+    let asked = whom_to_ask(&mut pick);
     format!(
         "alg=neighbours&n={n}&t={liars}&faulty=random&graph={graph}&update={update}\
-         &values={values}&{rules}{until}&seed={seed}"
+         &values={values}&{rules}&{asked}{until}&seed={seed}"
     )
 }
 

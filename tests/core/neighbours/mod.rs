@@ -4,3 +4,4 @@ mod fast_evaluation;
 mod large_graphs;
 mod own_vote;
 mod reference_results;
+mod sampling;

@@ -9,3 +9,6 @@ neighbours-help =
     .own_vote =
         Ob ein Knoten seinen eigenen Wert als eine Stimme zählt, neben denen seiner Nachbarn. Viele
         Arbeiten definieren die Mehrheit so.
+    .sample =
+        Wie viele Nachbarn ein Knoten in jeder Runde fragt. Sie werden zufällig und mit Zurücklegen
+        gezogen. Ohne Angabe zählt er alle. 1 ist das Voter-Modell, und 3 ist 3-Majority.

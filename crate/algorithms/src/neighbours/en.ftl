@@ -9,3 +9,6 @@ neighbours-help =
     .own_vote =
         Whether a node counts its own value as one vote, beside those of its neighbours. Many papers
         define the majority in this way.
+    .sample =
+        How many neighbours a node asks in each round. They are drawn at random, with replacement.
+        Without this setting, it counts all. 1 is the voter model, and 3 is 3-majority.

@@ -4,10 +4,12 @@
 //!
 //! This requires a network that loses no messages. A round lasts longer than any message takes, so
 //! no vote is late. A worklist makes a node vote again only if that can change something: it has
-//! heard a different value, it broke a tie at random, or it has yet to decide.
+//! heard a different value, it broke a tie at random, it may draw a neighbour that disagrees, or it
+//! has yet to decide.
 
 use super::params::{Stop, Update, VotingConfig};
 use super::records::{Count, Turn};
+use super::sampling::Sampler;
 use super::vote_counts::VoteCounts;
 use super::voter::{TIE_BREAK_DRAWS, observer, turn_order};
 use bivouac_protocol::Scenario;
@@ -24,6 +26,9 @@ use std::ops::Range;
 /// The maximum number of times that nodes change their value in one run. The run ends after the
 /// round that reaches it, because a longer trace would not fit into the page's memory.
 const CHANGES_MAX: u32 = 1_000_000;
+/// A sampled vote also records the neighbours that were drawn for each change. This is their
+/// maximum number, which lowers the limit on changes for large samples.
+const DRAWN_MAX: u32 = 3 * CHANGES_MAX;
 /// The maximum number of messages, which bounds the computing time. The run ends after the round
 /// that reaches it. Even the largest grid network with the most `rounds` stays below this limit.
 const MESSAGES_MAX: u32 = 500_000_000;
@@ -41,6 +46,11 @@ pub(super) struct VoteEvaluation {
     /// The nodes in the order in which they vote.
     order: Vec<NodeId>,
     voters: Vec<VoterState>,
+    /// The sampler of each node in a sampled vote. `drawn` is the buffer for their draws.
+    samplers: Vec<Sampler>,
+    drawn: Vec<usize>,
+    /// Whether [`Self::copy_values`] computes the rounds.
+    only_copies: bool,
     /// The nodes that must count their votes again because the result may have changed, as indices
     /// into `order`.
     due: BitSet,
@@ -68,7 +78,7 @@ pub(super) struct VoteEvaluation {
 
 /// The bookkeeping for one node, apart from its value.
 struct VoterState {
-    /// A record of each vote count that changed a node's value. Filled only if there is a trace.
+    /// The node's position in the order of turns.
     turn: u32,
     /// The number of neighbours. `agreeing` counts those whose latest vote equals this node's
     /// value.
@@ -117,6 +127,11 @@ impl Adjacency {
     fn of(&self, node: NodeId) -> Range<usize> {
         self.first[node as usize] as usize..self.first[node as usize + 1] as usize
     }
+
+    /// How many neighbours of `node` have last voted for `value`.
+    fn count(&self, node: NodeId, value: Value) -> u32 {
+        self.heard[self.of(node)].iter().map(|&vote| u32::from(vote == value)).sum()
+    }
 }
 
 /// A set of small integers, stored as one bit each.
@@ -153,6 +168,13 @@ impl BitSet {
     }
 }
 
+/// Whether `scenario` is the voter model without liars, decisions or a time limit.
+fn is_plain_voter_model(scenario: &Scenario) -> bool {
+    let voting: &VotingConfig = scenario.config();
+    let is_observed = voting.stop == Stop::Agreed && scenario.until.is_none();
+    voting.is_voter_model() && is_observed && scenario.faulty.is_empty()
+}
+
 impl VoteEvaluation {
     /// Starts the vote of a scenario without network faults, and lets every node send its input. If
     /// `trace` is given, value changes are recorded in it.
@@ -176,7 +198,11 @@ impl VoteEvaluation {
         for (turn, &node) in (0..).zip(&order) {
             voters[node as usize].turn = turn;
         }
+        let sampler = |node| Sampler::new(scenario.seed, node, links.of(node).len());
         let mut vote = Self {
+            samplers: voting.sample.map_or(Vec::new(), |_| (0..scenario.n).map(sampler).collect()),
+            drawn: Vec::new(),
+            only_copies: trace.is_none() && is_plain_voter_model(scenario),
             voting: voting.clone(),
             adversary: scenario.adversary(),
             observer: observer(scenario),
@@ -232,20 +258,10 @@ impl VoteEvaluation {
         self.round += 1;
         // In a synchronous vote, nodes send only after all have voted, so collect the senders here.
         let mut senders = Vec::new();
-        let mut from = 0;
-        while let Some(turn) = self.due.take_next(from) {
-            from = turn + 1;
-            self.now = self.tick_of(turn, begin);
-            if self.now >= self.until {
-                break;
-            }
-            let node = self.order[turn as usize];
-            let has_news = self.vote(node) || !self.adversary.is_honest(node);
-            match self.voting.update {
-                Update::InPlace if has_news => self.send(node),
-                Update::Sync if has_news => senders.push(node),
-                _ => {}
-            }
+        if self.only_copies {
+            self.copy_values();
+        } else {
+            self.count_votes(begin, &mut senders);
         }
         self.now = begin + self.observer.first;
         if self.now >= self.until {
@@ -262,12 +278,52 @@ impl VoteEvaluation {
         if is_over {
             return true;
         }
-        if self.changes >= CHANGES_MAX {
-            self.limit = Some(Limit::Changes { max: CHANGES_MAX });
+        if let Some(max) = self.changes_max().filter(|&max| self.changes >= max) {
+            self.limit = Some(Limit::Changes { max });
         } else if self.sent >= MESSAGES_MAX.into() {
             self.limit = Some(Limit::Messages { max: MESSAGES_MAX });
         }
         self.limit.is_some()
+    }
+
+    /// Gives a turn to each node on the worklist, in the round that begins at the tick `begin`. Nodes
+    /// that must send after the round are added to `senders`.
+    fn count_votes(&mut self, begin: Tick, senders: &mut Vec<NodeId>) {
+        let mut from = 0;
+        while let Some(turn) = self.due.take_next(from) {
+            from = turn + 1;
+            self.now = self.tick_of(turn, begin);
+            if self.now >= self.until {
+                break;
+            }
+            let node = self.order[turn as usize];
+            let has_news = self.vote(node) || !self.adversary.is_honest(node);
+            match self.voting.update {
+                Update::InPlace if has_news => self.send(node),
+                Update::Sync if has_news => senders.push(node),
+                _ => {}
+            }
+        }
+    }
+
+    /// Computes a round of the voter model directly on the nodes' values. So many nodes change in
+    /// each round that delivering their votes would take most of the time.
+    fn copy_values(&mut self) {
+        let before = (self.voting.update == Update::Sync).then(|| self.held.clone());
+        let held = &mut self.held[..];
+        let round = self.round;
+        for &node in &self.order {
+            let node = node as usize;
+            let Some(index) = self.samplers[node].draw_one(round) else { continue };
+            let asked = self.links.neighbour[self.links.first[node] as usize + index];
+            held[node] = before.as_deref().unwrap_or(held)[asked as usize];
+        }
+    }
+
+    /// The limit on changes of values. A sampled vote has one only if it records them.
+    fn changes_max(&self) -> Option<u32> {
+        let Some(size) = self.voting.sample else { return Some(CHANGES_MAX) };
+        self.trace.as_ref().map(|_| CHANGES_MAX.min(DRAWN_MAX / u32::from(size)))
     }
 
     /// The tick at which the node at position `turn` of the voting order counts its votes, in the
@@ -309,18 +365,14 @@ impl VoteEvaluation {
     /// its value changed.
     fn vote(&mut self, node: NodeId) -> bool {
         let index = node as usize;
-        let voter = &mut self.voters[index];
-        if voter.is_crashed || self.decided[index].is_some() {
+        if self.voters[index].is_crashed || self.decided[index].is_some() {
             return false;
         }
         let own = self.held[index];
+        let counts = self.votes_of(node);
+        let voter = &mut self.voters[index];
+        let is_sampled = self.voting.sample.is_some();
         let mut is_random = false;
-        let heard = &self.links.heard[self.links.of(node)];
-        let mut counts = VoteCounts::default();
-        heard.iter().filter(|&&vote| vote != NOTHING).for_each(|&vote| counts.add(vote));
-        if self.voting.own_vote {
-            counts.add(own);
-        }
         let winner = counts.winner(&self.voting, || {
             is_random = true;
             voter.tie_draw.then(Counter::new(self.round.into())).bits()
@@ -329,11 +381,13 @@ impl VoteEvaluation {
         let has_changed = value != own;
         if has_changed {
             voter.changed_in = self.round;
-            voter.agreeing = counts.count(value);
+            voter.agreeing =
+                if is_sampled { self.links.count(node, value) } else { counts.count(value) };
         }
         let may_decide = self.voting.stop == Stop::Decided;
         let decides = may_decide && self.round - voter.changed_in >= self.voting.stable;
-        if is_random || may_decide || (has_changed && self.voting.own_vote) {
+        let may_draw_other = is_sampled && voter.agreeing < voter.degree;
+        if is_random || may_draw_other || may_decide || (has_changed && self.voting.own_vote) {
             self.due.insert(voter.turn);
         }
         let is_honest = self.adversary.is_honest(node);
@@ -361,6 +415,23 @@ impl VoteEvaluation {
             self.note(EventKind::DECIDE, node, value);
         }
         has_changed
+    }
+
+    /// The votes that `node` counts in this round.
+    #[inline]
+    fn votes_of(&mut self, node: NodeId) -> VoteCounts {
+        let heard = &self.links.heard[self.links.of(node)];
+        let is_vote = |vote: &Value| *vote != NOTHING;
+        let mut counts = if let Some(size) = self.voting.sample {
+            self.samplers[node as usize].draw(size, self.round, &mut self.drawn);
+            VoteCounts::of(self.drawn.iter().map(|&index| heard[index]).filter(is_vote))
+        } else {
+            VoteCounts::of(heard.iter().copied().filter(is_vote))
+        };
+        if self.voting.own_vote {
+            counts.add(self.held[node as usize]);
+        }
+        counts
     }
 
     /// Sends a node's value to its neighbours. The caller counts the messages of honest nodes.
@@ -408,8 +479,8 @@ impl VoteEvaluation {
         let voter = &mut self.voters[receiver];
         voter.agreeing = voter.agreeing + u32::from(vote == own) - u32::from(before == own);
         // Under every rule, a node that agrees with more than half of its neighbours keeps its
-        // value.
-        let may_change = 2 * voter.agreeing <= voter.degree;
+        // value, unless it asks only some of them.
+        let may_change = self.voting.sample.is_some() || 2 * voter.agreeing <= voter.degree;
         self.due.insert_if(may_change && vote != before, voter.turn);
     }
 

@@ -48,7 +48,7 @@ impl TracedRun for LargeRun {
         ProtocolReport { held, ..report::of_evaluation(scenario, &self.vote) }
     }
 
-    fn columns(&self, _scenario: &Scenario) -> Vec<NamedColumn<'static>> {
-        trace_tables::turn_columns(&Vec::from_iter(&self.vote.turns), self.trace())
+    fn columns(&self, scenario: &Scenario) -> Vec<NamedColumn<'static>> {
+        trace_tables::turn_columns(scenario, &Vec::from_iter(&self.vote.turns), self.trace())
     }
 }

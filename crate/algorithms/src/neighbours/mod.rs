@@ -5,7 +5,8 @@
 //! In each round every node sends its value to its neighbours, and adopts the most common value
 //! that they sent (`vote_counts.rs`, `ties.rs`). Nodes vote either all at once, as in the paper, or
 //! one after another. A node without neighbours keeps its value. The nodes must converge on a value
-//! that was among the most common ones at the start.
+//! that was among the most common ones at the start. In a sampled vote, a node counts only a few
+//! random neighbours (`sampling.rs`), and the input of any correct node may win.
 //!
 //! `params.rs` lists what liars can do. `full_majority.rs` is the case of a complete graph. Sweeps
 //! and large runs use `fast_evaluation.rs` in place of the engine.
@@ -17,6 +18,7 @@ mod params;
 mod properties;
 mod records;
 mod report;
+mod sampling;
 mod ties;
 mod trace_tables;
 mod vote_counts;
@@ -136,6 +138,8 @@ impl Protocol for MajorityVote {
         let mut preview = ProtocolPreview::default();
         if full_majority::ends_in_one_round(scenario) {
             preview.notices = scenario.ineffective(&["rounds", "churn"], "one_round");
+        } else if scenario.config::<VotingConfig>().is_voter_model() {
+            preview.notices = scenario.ineffective(&["rule", "tie"], "one_vote");
         }
         preview
     }
@@ -152,13 +156,16 @@ impl Protocol for MajorityVote {
         if !scenario.is_reliable() {
             return None;
         }
-        let is_large = self.is_large(scenario);
+        // The voter model needs many rounds. So that its sweeps finish, sampled votes are exempt
+        // from the limits that only keep a trace small.
+        let is_sampled = scenario.config::<VotingConfig>().sample.is_some();
+        let has_engine_limit = !is_sampled && !self.is_large(scenario);
         let mut vote = VoteEvaluation::new(scenario, None);
         loop {
             let is_over = vote.next_round();
             // The vote has reached the message limit. Return `None` so that the engine simulates
             // it, because only the engine can tell at which message the run stops.
-            if !is_large && u128::from(vote.sent) >= MESSAGES_MAX {
+            if has_engine_limit && u128::from(vote.sent) >= MESSAGES_MAX {
                 return None;
             }
             if is_over {

@@ -41,6 +41,8 @@ pub struct VotingConfig {
     pub update: Update,
     /// Whether a node's own value counts as a vote.
     pub own_vote: bool,
+    /// How many random neighbours a node asks in a round, or `None` if it counts all.
+    pub sample: Option<u8>,
     /// Whether the run ends as soon as all correct nodes hold the same value, or only when each has
     /// decided by itself.
     pub stop: Stop,
@@ -50,6 +52,13 @@ pub struct VotingConfig {
     pub stable: Round,
     /// The maximum number of rounds.
     pub rounds: Round,
+}
+
+impl VotingConfig {
+    /// Whether each node simply copies the vote of one random neighbour.
+    pub(super) fn is_voter_model(&self) -> bool {
+        self.sample == Some(1) && !self.own_vote
+    }
 }
 
 choice! {
@@ -123,6 +132,8 @@ pub(super) const PARAMS: &[Param] = &[
         .needs(&[("rule", &["plurality"])]).prominent(),
     param("update", Algorithm, choice(Update::NAMES), Value("in_place")).prominent(),
     param("own_vote", Algorithm, choice(SWITCH), Value("off")).prominent(),
+    param("sample", Algorithm, ParamType::Int { min: 1, max: 100 }, Nothing).unit("neighbours")
+        .prominent(),
     graph("grid").prominent(),
     param("positions", Label, ParamType::Numbers { max: POSITION_MAX }, Nothing),
 ];
@@ -152,6 +163,7 @@ pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool
         tie: Tie::named(reader.word("tie")),
         update: if among_all { Update::Sync } else { Update::named(reader.word("update")) },
         own_vote: among_all || reader.word("own_vote") == "on",
+        sample: reader.settings.int("sample").map(|size| size as u8),
         stop: Stop::named(reader.word("stop")),
         stable: reader.int("stable") as Round,
         rounds: rounds.unwrap_or_else(|| default_rounds(members)),

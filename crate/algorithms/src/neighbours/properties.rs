@@ -21,34 +21,36 @@ fn name(value: Value) -> String {
 
 fn value_properties(scenario: &Scenario) -> Vec<Property<Values>> {
     let inputs = scenario.inputs.clone();
+    let is_sampled = scenario.config::<VotingConfig>().sample.is_some();
+    let kind = if is_sampled { "some_input" } else { "majority" };
     vec![
         Property::eventually("convergence", "convergence", |nodes: &Values, is_over| {
             nodes.convergence(is_over, &name)
         }),
-        Property::always("validity", "majority", move |nodes, is_over| {
-            validity(nodes, &inputs, is_over)
+        Property::always("validity", kind, move |nodes, is_over| {
+            validity(nodes, &inputs, is_sampled, is_over)
         }),
     ]
 }
 
 /// Checks validity: the value on which the correct nodes end must have been among the most common
-/// of their inputs.
-fn validity(nodes: &Values, inputs: &[Value], is_over: bool) -> Finding {
+/// of their inputs. In a sampled vote, a rare value wins now and then by design, so it only must have
+/// been one of their inputs.
+fn validity(nodes: &Values, inputs: &[Value], is_sampled: bool, is_over: bool) -> Finding {
     let [(_, Some(value))] = nodes.distinct()[..] else {
         return if is_over { Finding::Vacuous } else { Finding::Open };
     };
-    let leaders = VoteCounts::of(nodes.correct().map(|(node, _)| inputs[node as usize])).leaders();
-    if leaders.contains(&value) {
+    let counts = VoteCounts::of(nodes.correct().map(|(node, _)| inputs[node as usize]));
+    let leaders = counts.leaders();
+    if leaders.contains(&value) || (is_sampled && counts.count(value) > 0) {
         Finding::Held
-    } else if is_over {
-        Violation::new(
-            ViolationReason::NotMostCommon,
-            Vec::new(),
-            vec![name(value), name(leaders[0])],
-        )
-        .into()
-    } else {
+    } else if !is_over {
         Finding::Open
+    } else if is_sampled {
+        Violation::new(ViolationReason::NotAnInput, Vec::new(), vec![name(value)]).into()
+    } else {
+        let values = vec![name(value), name(leaders[0])];
+        Violation::new(ViolationReason::NotMostCommon, Vec::new(), values).into()
     }
 }
 

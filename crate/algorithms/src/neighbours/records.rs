@@ -57,7 +57,7 @@ impl Count {
 pub(super) struct TurnLog {
     pub(super) turns: Vec<Turn>,
     /// For each count and each neighbour, the message that was counted, as an index into all
-    /// messages that this node has received. [`NONE`] marks a missing vote.
+    /// messages that this node has received. [`NONE`] marks a vote that is missing or was not drawn.
     pub(super) ballots: Vec<u32>,
     /// For each neighbour, the index of its latest message among all that the voter has received.
     pub(super) latest: Vec<u32>,
@@ -85,11 +85,11 @@ impl TurnLog {
         self.received += 1;
     }
 
-    /// Records that the node counted its votes once. `heard` holds the vote that it counted for
-    /// each neighbour.
-    pub(super) fn add_turn(&mut self, turn: Turn, heard: &[Option<Value>]) {
+    /// Records that the node counted its votes once. `is_counted` says whether the vote of the
+    /// neighbour with a given index was among them.
+    pub(super) fn add_turn(&mut self, turn: Turn, is_counted: impl Fn(usize) -> bool) {
         self.turns.push(turn);
-        let ballots = heard.iter().zip(&self.latest);
-        self.ballots.extend(ballots.map(|(vote, &index)| vote.map_or(NONE, |_| index)));
+        let ballot = |(neighbour, &message)| if is_counted(neighbour) { message } else { NONE };
+        self.ballots.extend(self.latest.iter().enumerate().map(ballot));
     }
 }

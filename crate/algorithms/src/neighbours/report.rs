@@ -81,7 +81,10 @@ fn measures(
     }
     let counts = VoteCounts::of(scenario.correct_nodes().filter_map(|node| held[node as usize]));
     let leaders = counts.leaders();
-    if let [winner] = leaders[..] {
+    // In a sampled vote the lead changes by chance, so the leader of an unfinished run has not won.
+    let is_open =
+        scenario.config::<VotingConfig>().sample.is_some() && observation.reached.is_none();
+    if !is_open && let [winner] = leaders[..] {
         measures.insert("winner".into(), winner.0.into());
     }
     if let Some(&leader) = leaders.first() {

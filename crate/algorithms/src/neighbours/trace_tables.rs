@@ -1,8 +1,10 @@
-//! Builds two tables of an encoded trace. `turns` says when each node counted its votes and with
-//! what result, and `ballots` says which messages it counted. `www/algorithms/neighbours/turns.js`
-//! reads them.
+//! Builds the tables of an encoded trace. `turns` says when each node counted its votes and with
+//! what result, `ballots` says which messages it counted, and `asked` which neighbours it drew in a
+//! sampled vote. `www/algorithms/neighbours/turns.js` reads them.
 
+use super::params::VotingConfig;
 use super::records::Turn;
+use super::sampling::Sampler;
 use super::voter::Voter;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::encode::{Cells, NamedColumn, each};
@@ -30,16 +32,20 @@ pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
             messages.extend(ballots.iter().map(message));
         }
     }
-    let mut columns = turn_columns(&turns, trace);
+    let mut columns = turn_columns(scenario, &turns, trace);
     columns.push(("turns", "ballots", Cells::Numbers(starts.into())));
     columns.push(("ballots", "message", Cells::Numbers(messages.into())));
     columns
 }
 
 /// Builds the columns of the table `turns`, which has one row for each time that a node counted its
-/// votes. The column that links to the counted messages is not included.
-pub(super) fn turn_columns(turns: &[&Turn], trace: &Trace) -> Vec<NamedColumn<'static>> {
-    vec![
+/// votes, and of `asked`. The column that links to the counted messages is not included.
+pub(super) fn turn_columns(
+    scenario: &Scenario,
+    turns: &[&Turn],
+    trace: &Trace,
+) -> Vec<NamedColumn<'static>> {
+    let mut columns = vec![
         ("turns", "tick", Cells::of_ticks(turns.iter().map(|turn| turn.tick), trace)),
         ("turns", "node", Cells::Nodes(each(turns, |turn| turn.node))),
         ("turns", "round", Cells::Shorts(each(turns, |turn| turn.round))),
@@ -48,5 +54,33 @@ pub(super) fn turn_columns(turns: &[&Turn], trace: &Trace) -> Vec<NamedColumn<'s
         ("turns", "outcome", Cells::Bytes(each(turns, |turn| turn.count.outcome as u8))),
         ("turns", "most", Cells::Shorts(each(turns, |turn| turn.count.most))),
         ("turns", "total", Cells::Shorts(each(turns, |turn| turn.count.total))),
+    ];
+    if let Some(size) = scenario.config::<VotingConfig>().sample {
+        columns.extend(asked_columns(scenario, turns, size));
+    }
+    columns
+}
+
+/// Builds the table `asked` by repeating the draws. Each turn has one row per distinct drawn
+/// neighbour, in id order, starting at the row that `turns.asked` gives.
+fn asked_columns(scenario: &Scenario, turns: &[&Turn], size: u8) -> [NamedColumn<'static>; 3] {
+    let graph = scenario.neighbours();
+    let mut starts = Vec::new();
+    let mut nodes = Vec::new();
+    let mut times = Vec::new();
+    let mut drawn = Vec::new();
+    for turn in turns {
+        let neighbours = &graph[turn.node as usize];
+        Sampler::new(scenario.seed, turn.node, neighbours.len()).draw(size, turn.round, &mut drawn);
+        starts.push(nodes.len() as u32);
+        for same in drawn.chunk_by(usize::eq) {
+            nodes.push(neighbours[same[0]]);
+            times.push(same.len() as u8);
+        }
+    }
+    [
+        ("turns", "asked", Cells::Numbers(starts.into())),
+        ("asked", "node", Cells::Nodes(nodes.into())),
+        ("asked", "times", Cells::Bytes(times.into())),
     ]
 }

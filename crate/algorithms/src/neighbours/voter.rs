@@ -2,6 +2,7 @@
 
 use super::params::{Stop, Update, VotingConfig};
 use super::records::{Count, Turn, TurnLog};
+use super::sampling::Sampler;
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Alphabet;
@@ -90,6 +91,7 @@ pub struct Voter {
 #[derive(Clone, PartialEq, Eq, Hash, Debug)]
 struct VoterConfig {
     voting: VotingConfig,
+    seed: u64,
     /// The ticks that it takes for all votes to arrive.
     slot: Tick,
     /// If nodes vote one after another, this node's position in the order. `turns` is the number of
@@ -116,6 +118,7 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
         me: me as NodeId,
         config: VoterConfig {
             voting: voting.clone(),
+            seed: scenario.seed,
             slot: scenario.slot_ticks(),
             turn: turns[me],
             turns: Tick::from(scenario.n),
@@ -170,7 +173,7 @@ fn constant_lies(scenario: &Scenario) -> bool {
 fn can_detect_cycles(scenario: &Scenario) -> bool {
     let constant = constant_lies(scenario) || scenario.faulty.is_empty();
     let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
-    constant && is_steady
+    constant && is_steady && scenario.config::<VotingConfig>().sample.is_none()
 }
 
 /// Creates the observer that checks the nodes' values after each round, and ends the vote when they
@@ -312,7 +315,14 @@ impl Voter {
             return;
         }
         let voting = &self.config.voting;
-        let votes = self.votes();
+        let drawn = self.draw_sample();
+        let mut votes = match &drawn {
+            Some(drawn) => VoteCounts::of(drawn.iter().filter_map(|&index| self.heard[index])),
+            None => VoteCounts::of(self.heard.iter().flatten().copied()),
+        };
+        if voting.own_vote {
+            votes.add(self.value);
+        }
         let winner = votes.winner(voting, || {
             cx.note_chance();
             cx.draw(TIE_BREAK_DRAWS, &[u64::from(self.me), u64::from(self.round)])
@@ -327,7 +337,8 @@ impl Voter {
                 after: value,
                 count: Count::new(&votes, voting, winner),
             };
-            log.add_turn(turn, &self.heard);
+            let is_asked = |index| drawn.as_ref().is_none_or(|drawn| drawn.contains(&index));
+            log.add_turn(turn, |index| self.heard[index].is_some() && is_asked(index));
         }
         if value == self.value {
             self.stable += 1;
@@ -342,10 +353,12 @@ impl Voter {
         }
     }
 
-    /// Counts the latest votes of the neighbours in id order, plus the node's own value if
-    /// `own_vote` is on.
-    fn votes(&self) -> VoteCounts {
-        let own = self.config.voting.own_vote.then_some(self.value);
-        VoteCounts::of(self.heard.iter().flatten().copied().chain(own))
+    /// In a sampled vote, the neighbours that this node asks now, as indices into `neighbours`.
+    fn draw_sample(&self) -> Option<Vec<usize>> {
+        let size = self.config.voting.sample?;
+        let sampler = Sampler::new(self.config.seed, self.me, self.neighbours.len());
+        let mut drawn = Vec::new();
+        sampler.draw(size, self.round, &mut drawn);
+        Some(drawn)
     }
 }
