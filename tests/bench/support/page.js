@@ -106,6 +106,8 @@ The tools do not work in the same way:
   interprets them, counts their steps and memory, and simulates the network. CPython has a list in place of the network.
 * **A grid** of 32 by 32 nodes votes until it freezes, one node after the other. The plain loop knows only this graph and
   this rule, and draws other random numbers.
+* **The voter model** has 1,000 nodes of degree 10, which vote at once. Bivouac's time includes the start of the process and
+  the graphs, while numpy's is that of its loops alone. After 300 rounds, the more common value must lead by about as much in both.
 
 The times of the grid are wall time. The others are the processor time of a process, divided by its runs. The other
 tools' code is in \`tests/bench/peers\` and \`tests/bench/grid.rs\`.

@@ -97,6 +97,6 @@ fn a_sweep_of_the_voter_model_outlasts_the_messages_of_a_trace() {
 fn rules_for_a_single_vote_get_a_notice() {
     let notices = |text| preview(&REGISTRY, text, Source::File).notices;
     let notice = Notice::Ineffective { key: "tie", reason: "one_vote" };
-    assert_eq!(notices("alg=neighbours&sample=1&tie=own"), [notice]);
-    assert_eq!(notices("alg=neighbours&sample=1&tie=own&own_vote=on"), []);
+    assert_eq!(notices("alg=neighbours&n=9&sample=1&tie=own"), [notice]);
+    assert_eq!(notices("alg=neighbours&n=9&sample=1&tie=own&own_vote=on"), []);
 }
