@@ -224,9 +224,8 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
 }) => {
   const wrong = troubles(page);
   const next = () => page.keyboard.press('PageDown');
-  const title = page.locator('.slides > section.present h2');
   await page.goto('./docs/slides.html');
-  await page.locator('iframe[data-src]').evaluate(
+  await page.locator('iframe[data-src*=lesson]').evaluate(
     (frame, text) => {
       frame.dataset.src = frame.dataset.src?.replace(/lesson=.*/, `lesson-text=${text}.1`);
     },
@@ -262,7 +261,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
     await expect(lesson.locator('.outcome')).toContainText(outcome);
     await next();
   }
-  await expect(title).toHaveText('Back to the slides');
+  await expect(page.locator('section.present iframe')).toHaveAttribute('title', /outvoted/);
   expect(wrong).toEqual([]);
 });
 

@@ -183,7 +183,7 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   page,
 }) => {
   await page.goto('./docs/slides.html#/2');
-  const frame = page.frameLocator('iframe[data-src*=hold]');
+  const frame = page.frameLocator('iframe[data-src*=lesson]');
   await frame.locator('[data-lesson=asking]').waitFor();
   const opening = page.waitForEvent('popup');
   await page.evaluate("Reveal.getPlugin('notes').open()");
@@ -191,7 +191,7 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   await speaker.frameLocator('#current-slide iframe').locator('.reveal.ready').waitFor();
   await speaker.keyboard.press('PageDown');
   await expect(frame.locator('body')).not.toHaveAttribute('data-lesson', 'asking');
-  await expect(page.locator('section.present iframe[data-src*=hold]')).toBeVisible();
+  await expect(page.locator('section.present iframe[data-src*=lesson]')).toBeVisible();
   await speaker.keyboard.press('PageUp');
   await expect(page.locator('section.present iframe[src*="n=7"]')).toBeVisible();
 });
@@ -231,7 +231,7 @@ test('no focused control takes the keys of a presenter @firefox', async ({ page 
 async function showLateFrame(page, address) {
   await page.goto('./docs/slides.html');
   await page.locator('.reveal.ready').waitFor();
-  const frame = page.locator('iframe[data-src]');
+  const frame = page.locator('iframe[data-src]').first();
   const loading = await frame.evaluateHandle((el, hash) => {
     el.removeAttribute('sandbox');
     el.dataset.src = `../#lang=de&controls=basic&${hash}`;
@@ -254,13 +254,13 @@ test('a frame that starts after its slide still plays', async ({ page }) => {
 test('Page Down leaves a lesson that starts after its slide', async ({ page }) => {
   await showLateFrame(page, 'slide=hold&lesson=three-generals.5');
   const press = () =>
-    page.keyboard.press('PageDown').then(() => page.evaluate('Reveal.isLastSlide()'));
+    page.keyboard.press('PageDown').then(() => page.evaluate('Reveal.getIndices().h > 2'));
   await expect.poll(press, { intervals: [200] }).toBe(true);
 });
 
 test('the arrows of the deck cover no button of a frame', async ({ page }) => {
   await page.goto('./docs/slides.html#/2');
-  const frame = page.frameLocator('iframe[data-src]');
+  const frame = page.frameLocator('iframe[data-src*=lesson]');
   await frame.locator('[data-action=lesson-next]').waitFor();
   const edgesOf = (/** @type {Element[]} */ all) =>
     all.map((el) => el.getBoundingClientRect().toJSON());
