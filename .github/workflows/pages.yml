@@ -13,11 +13,7 @@ concurrency:
   group: pages
 
 jobs:
-  test:
-    uses: ./.github/workflows/test.yml
-
   publish:
-    needs: test
     runs-on: ubuntu-latest
     permissions:
       contents: read
@@ -30,6 +26,10 @@ jobs:
       - uses: actions/checkout@v4
       - uses: ./.github/actions/setup
       - run: cargo xtask build
+      - name: Open the site in a browser
+        run: |
+          node crate/xtask/scripts/get-browser.js chromium
+          npm run test:browser -- --project=chromium --grep @smoke
       - uses: actions/upload-pages-artifact@v3
         with:
           path: dist

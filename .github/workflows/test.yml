@@ -1,12 +1,12 @@
-# Tests pull requests. Pages calls this workflow for the branch main, and Release for a tag. Each
-# Monday, it runs the long tests with new seeds.
+# Tests pull requests and the branch main. Each Monday, it runs the long tests with new seeds.
 name: Tests
 
 on:
+  push:
+    branches: [main]
   pull_request:
   schedule:
     - cron: "17 3 * * 1"
-  workflow_call:
   workflow_dispatch:
     inputs:
       long:

@@ -4,7 +4,8 @@
 import { expect, test } from './support/test.js';
 import { REFUSED, goldens } from '../page/support/scenarios.js';
 
-test('the page requests nothing from other servers and has no errors', async ({
+// The workflow Pages runs only this test before it publishes the site.
+test('the page requests nothing from other servers and has no errors @smoke', async ({
   page,
   baseURL,
 }) => {

@@ -12,6 +12,8 @@ const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'crate/python/'];
 /** The view, the language and the workflow that readers of the guides add. */
 const EXAMPLES = /\/(sent\.\w+|fr|classroom\.yml)$/;
+/** File names that are generated, that readers add, or that are names of libraries. */
+const FOREIGN_NAMES = ['types.js', 'bivouac_wasm.js', 'fr.ftl', 'Node.js', 'reveal.js'];
 /** The scenario of docs/origins.md that has too many messages to run. */
 const TOO_LARGE = 'v=2&alg=om&n=15&t=10&rule=flat&tie=first';
 
@@ -84,6 +86,29 @@ test('every file that is named is there', () => {
   );
 });
 
+test('every source file that a comment or a document names without its full path is there', () => {
+  const files = ['crate', 'tests', 'www']
+    .flatMap((folder) =>
+      readdirSync(new URL(folder, ROOT), { recursive: true }).map((path) =>
+        `${folder}/${path}`.replaceAll('\\', '/'),
+      ),
+    )
+    .filter((path) => !/\/(pkg|target|node_modules)\//.test(path))
+    .concat(
+      readdirSync(ROOT),
+      documents.map(({ path }) => path),
+    );
+  const names = new Set([...files.map((path) => path.split('/').at(-1)), ...FOREIGN_NAMES]);
+  const sources = files.filter((path) => /\.(rs|js|ftl|md)$/.test(path) && path !== 'CHANGELOG.md');
+  const missing = sources.flatMap((path) => {
+    const text = read(new URL(path, ROOT));
+    const prose = path.endsWith('.md') ? text : String(text.match(/^ *(\/\/|\/?\*|#).*/gm));
+    const named = prose.match(/\w[\w.-]*\.(rs|js|ftl)\b/g) ?? [];
+    return named.filter((name) => !names.has(name)).map((name) => `${path}: ${name}`);
+  });
+  assert.deepEqual(missing, []);
+});
+
 test('every scenario runs', () => {
   // Where a moment has a name, the page finds its tick.
   const texts = new Set(
@@ -106,6 +131,13 @@ test('each result of the two notebooks links to runs on the same site', () => {
   for (const link of lastCells.flatMap(([, cell]) => cell.split(', '))) {
     assert.match(link, /^<a href="\.\.\/index\.html(\?view=[a-z-]+)?#v=2&/);
   }
+});
+
+test('the example deck has a slide for each link in the outline of the generals', () => {
+  const outline = guide('teaching').split('id="a-lecture-on-the-generals"')[1].split('</table>')[0];
+  const links = outline.match(/(?<=index\.html#)[^"]*/g) ?? assert.fail();
+  const deck = read(new URL('docs/slides.html', ROOT)).replaceAll('slide=hold&amp;', '');
+  assert.deepEqual(deck.match(/(?<=controls=basic&amp;)[^"]*/g), links);
 });
 
 test('the build driver and Cargo have every command that the documents name', () => {

@@ -11,7 +11,7 @@ const ROOT = new URL('../../', import.meta.url);
  * The URL with which the guides link to runs. In the built site, it is replaced by the site's own
  * page.
  */
-const LOCAL_PAGE = 'http://127.0.0.1:5173/';
+const LINKED_PAGE = JSON.parse(readFileSync(new URL('package.json', ROOT), 'utf8')).homepage;
 /** The files that the guides link to. Their pictures are found in their HTML. */
 const FILES = ['notebooks/agreement.ipynb', 'slides.html'];
 /** The files of reveal.js that the example slide deck needs. */
@@ -67,7 +67,7 @@ export const groupsOfGuides = () =>
 export const guide = (name) =>
   toHtml(read(`docs/${name}.md`))
     .replace(/(href="\w+)\.md(?=["#])/g, '$1.html')
-    .replaceAll(`href="${LOCAL_PAGE}`, 'href="../index.html')
+    .replaceAll(`href="${LINKED_PAGE}`, 'href="../index.html')
     .replace(/<table>[^]*?<\/table>/g, '<div class="table">$&</div>')
     .replace(/<(h[123])>(.*?)<\/\1>/g, (_, tag, title) => {
       const id = idOf(title.replace(/<[^>]*>|&\w+;/g, ''));

@@ -3,10 +3,12 @@
 //! [`Program`] is a parsed source, and a [`Machine`] is one running copy of it. Values cross the
 //! boundary as [`Data`]. This crate knows nothing about the simulation.
 //!
-//! A program that runs here gives the same result in Python. If a program uses a feature that is
-//! missing here, the error names it. A program has no clock, no files and no randomness of its own:
-//! it asks its [`Host`]. Steps, memory and depth are counted by fixed rules and never measured
-//! (`cost.rs`), so their limits are hit at the same point on every machine.
+//! The interpreter follows Python, apart from the differences that `docs/programs.md` lists under
+//! "Which Python". If a program uses a feature that is missing here, the error names it.
+//!
+//! A program has no clock, no files and no randomness of its own: it asks its [`Host`]. Steps,
+//! memory and depth are counted by fixed rules and never measured (`cost.rs`), so their limits are
+//! hit at the same point on every machine.
 //!
 //! The interpreter walks the syntax tree with a single evaluator (`evaluator.rs`). Its speed comes
 //! from work done before a run: the resolver puts variables on a stack unless a closure or a

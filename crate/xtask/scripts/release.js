@@ -1,14 +1,15 @@
-// Packs the files of a release: node crate/xtask/scripts/release.js COMMAND LICENCES PLATFORM FOLDER.
-// The site is that in dist/. The wheel is already in the folder, and gets a checksum too. The same
-// files give the same bytes on every machine.
+// Packs the files of a release beside its wheel: node crate/xtask/scripts/release.js WHEEL PLATFORM.
+// The site is that in dist/, and the command is that in the wheel. The same files give the same
+// bytes on every machine.
 
 import { createHash } from 'node:crypto';
 import { copyFileSync, readFileSync, readdirSync, writeFileSync } from 'node:fs';
-import { basename, join, relative } from 'node:path';
-import { zipSync } from 'fflate';
+import { basename, dirname, join, relative } from 'node:path';
+import { unzipSync, zipSync } from 'fflate';
 
 const ROOT = join(import.meta.dirname, '../../..');
-const [COMMAND, LICENCES, PLATFORM, FOLDER] = process.argv.slice(2);
+const [WHEEL, PLATFORM] = process.argv.slice(2);
+const FOLDER = dirname(WHEEL);
 /** The earliest date that a zip can hold. All files have it, so that the bytes do not depend on the
  * day. */
 const MADE = new Date(1980, 0, 1);
@@ -21,12 +22,12 @@ const { version } = JSON.parse(readFileSync(join(ROOT, 'package.json'), 'utf8'))
 
 /**
  * @param {string} name
- * @param {Record<string, string>} files paths by their name in the archive
+ * @param {Record<string, Uint8Array>} files by their name in the archive
  */
 function zip(name, files, bits = 0o644) {
   const entries = Object.keys(files)
     .sort()
-    .map((key) => [key, [readFileSync(files[key]), { level: 9, mtime: MADE, ...mode(bits) }]]);
+    .map((key) => [key, [files[key], { level: 9, mtime: MADE, ...mode(bits) }]]);
   writeFileSync(join(FOLDER, name), zipSync(Object.fromEntries(entries)));
 }
 
@@ -40,7 +41,7 @@ function below(folder) {
     .filter((entry) => entry.isFile())
     .map((entry) => join(entry.parentPath, entry.name));
   return Object.fromEntries(
-    paths.map((path) => [relative(folder, path).replaceAll('\\', '/'), path]),
+    paths.map((path) => [relative(folder, path).replaceAll('\\', '/'), readFileSync(path)]),
   );
 }
 
@@ -60,7 +61,11 @@ function checksum(name) {
   return `${hash.digest('hex')}  ${name}\n`;
 }
 
-const command = { [basename(COMMAND)]: COMMAND, [basename(LICENCES)]: LICENCES };
+const command = Object.fromEntries(
+  Object.entries(unzipSync(readFileSync(WHEEL)))
+    .filter(([path]) => /\/scripts\/bivouac(\.exe)?$|\/LICENSES\.txt$/.test(path))
+    .map(([path, bytes]) => [basename(path), bytes]),
+);
 zip(`bivouac-site-${version}.zip`, below(join(ROOT, 'dist')));
 zip(`bivouac-${version}-${PLATFORM}.zip`, command, 0o755);
 copyFileSync(join(ROOT, 'dist/embed.html'), join(FOLDER, 'embed.html'));

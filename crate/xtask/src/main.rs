@@ -33,6 +33,8 @@ cargo xtask test                 tests the core, the command, the package and th
                  [AREA]          only generals, neighbours, lottery or programs
                  [--all]         adds lints, the slower tests, Firefox and WebKit; a skip is a failure
                  [--long]        tests the optimised site, a release, and all cases instead of a sample
+cargo xtask wheel                builds the Python package for this machine, and says how to install it
+cargo xtask links ADDRESS        points the links of the README and the guides at a published site
 cargo xtask release              packs the site, the command and the wheel for Python into
                                  target/release-files/, and tests them as people install them
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
@@ -62,6 +64,8 @@ fn dispatch(args: &[&str]) -> Result<()> {
             let options = test::Options::parse(flags)?;
             run_steps(|tally| test::run(tally, options))
         }
+        ["wheel"] => build::site(Profile::Full, None).and_then(|()| package::local_wheel()),
+        ["links", address] => shell::run(&["node", "crate/xtask/scripts/links.js", address]),
         ["release"] => build::site(Profile::Full, None).and_then(|()| run_steps(release::make)),
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),

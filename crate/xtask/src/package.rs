@@ -8,9 +8,10 @@ use std::{env, fs};
 use anyhow::{Context, Result};
 
 use crate::tally::{self, Tally};
-use crate::{bindings, python, setup, shell};
+use crate::{bindings, notices, python, setup, shell};
 
 const SOURCES: &str = "crate/python";
+const TOOLS_WITH_ZIG: &str = "crate/xtask/zig-requirements.txt";
 /// The date of all files in the wheel, in Unix time: the earliest that a zip can store.
 const MADE: &str = "315532800";
 
@@ -22,21 +23,56 @@ fn add(file: &Path) -> Result<()> {
     copied.map(drop).with_context(|| format!("cannot copy {}", file.display()))
 }
 
-/// Builds the wheel into `folder`. The wheel contains the CLI, which embeds the site from `dist/`.
-/// Returns the path of the CLI's executable, which contains no local paths.
-pub(crate) fn wheel(licences: &Path, folder: &Path) -> Result<PathBuf> {
+/// The machines on which a wheel must run.
+#[derive(Clone, Copy, PartialEq)]
+pub(crate) enum Audience {
+    /// This machine.
+    Local,
+    /// Also older versions of this system: on Linux, all with glibc 2.28 or newer.
+    Release,
+}
+
+/// `cargo xtask wheel`: builds the wheel without testing it, and prints how to install it.
+pub(crate) fn local_wheel() -> Result<()> {
+    let wheel = wheel(Audience::Local, &shell::target_dir()?.join("wheel"))?;
+    println!("Install it in your Python environment with:");
+    println!("pip install \"{}[figures]\"", wheel.display());
+    Ok(())
+}
+
+/// Empties `folder`, builds the wheel into it, and returns the wheel's path. The wheel contains the
+/// CLI, which embeds the site from `dist/` and contains no local paths.
+pub(crate) fn wheel(audience: Audience, folder: &Path) -> Result<PathBuf> {
+    println!("Compiling the command");
+    if folder.exists() {
+        fs::remove_dir_all(folder).with_context(|| format!("cannot empty {}", folder.display()))?;
+    }
     let site = shell::root().join("dist");
+    let licences = shell::target_dir()?.join("LICENSES.txt");
+    notices::of_command(&shell::platform()?, &licences)?;
     add(&site.join("embed.html"))?;
-    add(licences)?;
+    add(&licences)?;
     // Use a separate target folder. This build has different flags, and would otherwise force other
     // builds to recompile.
     let target = shell::target_dir()?.join("release-command");
-    let mut maturin = in_python(python::TOOLS)?;
-    maturin.args(["-m", "maturin", "build", "--quiet", "--release", "--out"]).arg(folder);
+    let mut maturin = maturin(audience)?;
     maturin.env("CARGO_ENCODED_RUSTFLAGS", bindings::remaps().join("\u{1f}"));
     maturin.env("BIVOUAC_SITE", site).env("CARGO_TARGET_DIR", &target);
-    shell::complete(maturin.env("SOURCE_DATE_EPOCH", MADE))?;
-    Ok(target.join("release/bivouac").with_extension(env::consts::EXE_EXTENSION))
+    shell::complete(maturin.env("SOURCE_DATE_EPOCH", MADE).arg("--out").arg(folder))?;
+    Ok(folder.read_dir()?.next().context("maturin wrote no wheel")??.path())
+}
+
+/// The command that builds the wheel. Only a release for Linux needs zig, which is a large download.
+fn maturin(audience: Audience) -> Result<Command> {
+    let needs_zig = audience == Audience::Release && cfg!(target_os = "linux");
+    let mut command = in_python(if needs_zig { TOOLS_WITH_ZIG } else { python::TOOLS })?;
+    command.args(["-m", "maturin", "build", "--quiet", "--release"]);
+    if needs_zig {
+        let python = command.get_program().to_owned();
+        command.args(["--zig", "--compatibility", "manylinux_2_28"]);
+        command.env("CARGO_ZIGBUILD_PYTHON_PATH", python);
+    }
+    Ok(command)
 }
 
 /// A command that starts Python with the package importable from its sources. The package uses the

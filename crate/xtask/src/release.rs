@@ -1,14 +1,13 @@
 //! `cargo xtask release`: makes and tests the files that people download. These are the site as a
 //! zip for any web host, embed.html, the CLI and the wheel for this platform, checksums and notes.
 
-use std::fs;
 use std::path::PathBuf;
 
-use anyhow::{Context, Result};
+use anyhow::Result;
 
 use crate::shell::{self, text};
 use crate::tally::{self, Tally};
-use crate::{notices, package, setup};
+use crate::{package, setup};
 
 /// Makes a release of the site in `dist/`, and tests it.
 pub(crate) fn make(tally: &mut Tally) {
@@ -30,14 +29,6 @@ fn folder() -> Result<PathBuf> {
 }
 
 fn pack() -> Result<()> {
-    let folder = folder()?;
-    if folder.exists() {
-        fs::remove_dir_all(&folder).context("cannot empty the folder of the release")?;
-    }
-    let platform = shell::capture(&["rustc", "--print", "host-tuple"])?.trim().to_owned();
-    let licences = shell::target_dir()?.join("LICENSES.txt");
-    notices::of_command(&platform, &licences)?;
-    let command = package::wheel(&licences, &folder)?;
-    let script = "crate/xtask/scripts/release.js";
-    shell::run(&["node", script, text(&command)?, text(&licences)?, &platform, text(&folder)?])
+    let wheel = package::wheel(package::Audience::Release, &folder()?)?;
+    shell::run(&["node", "crate/xtask/scripts/release.js", text(&wheel)?, &shell::platform()?])
 }

@@ -22,6 +22,11 @@ pub(crate) fn target_dir() -> Result<PathBuf> {
     Ok(folder)
 }
 
+/// Rust's name for this system, such as `x86_64-unknown-linux-gnu`.
+pub(crate) fn platform() -> Result<String> {
+    Ok(capture(&["rustc", "--print", "host-tuple"])?.trim().into())
+}
+
 /// Converts `path` to a string for use as a command argument. Fails if it is not UTF-8.
 pub(crate) fn text(path: &Path) -> Result<&str> {
     path.to_str().with_context(|| format!("the path {} is not UTF-8", path.display()))

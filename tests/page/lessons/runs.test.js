@@ -1,6 +1,6 @@
 // The runs behind the questions of lessons, the formulas beside them, and what the lessons state
 // about their runs. lessons.test.js checks the answers that the core computes, and
-// lesson-remarks.test.js the remarks.
+// remarks.test.js the remarks.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';

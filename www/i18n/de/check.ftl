@@ -1,4 +1,4 @@
-# Check, and “Find a run that fails”. The sentences of a result are in core.ftl.
+# Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Einen Lauf finden, der scheitert
 check-folded = Weitere Schritte, die dazu geführt haben
