@@ -261,7 +261,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
     await expect(lesson.locator('.outcome')).toContainText(outcome);
     await next();
   }
-  await expect(page.locator('section.present iframe')).toHaveAttribute('title', /outvoted/);
+  await expect(page.locator('section.present h2')).toHaveText('Oral messages, OM(m)');
   expect(wrong).toEqual([]);
 });
 
