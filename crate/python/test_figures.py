@@ -60,21 +60,32 @@ class Figures(InAFolder):
     def test_it_is_the_drawing_that_share_saves(self):
         playwright = self.enterContext(sync_playwright())
         browser = playwright.chromium.launch(executable_path=os.environ["BIVOUAC_BROWSER"])
-        page = self.enterContext(browser).new_page(locale="en-US", color_scheme="dark")
-        page.goto(f"{PAGE.as_uri()}#node=2&{GENERALS.scenario}&at=200ms")
+        self.enterContext(browser)
+        for at, answers in [("200ms", True), ("99s", False)]:
+            page = browser.new_page(locale="en-US", color_scheme="dark")
+            self.compare_with_share(page, at, answers)
+
+    def compare_with_share(self, page, at, answers):
+        page.goto(f"{PAGE.as_uri()}#node=2&{GENERALS.scenario}&at={at}")
         page.locator("[data-digest]").wait_for(state="attached")
         page.get_by_role("button", name="Share").click()
         page.get_by_text("Save as a file").click()
         for view in ("stage", "diagram", "tree", "spacetime"):
-            for answers in (True, False):
-                page.locator("[data-export-figure]").select_option(view)
-                page.get_by_label("Without answers").set_checked(not answers)
-                with page.expect_download() as download:
-                    page.get_by_role("button", name="Figure (SVG)").click()
-                saved = Path(download.value.path()).read_text("utf-8")
-                made = GENERALS.figure(view, at=200, node=2, answers=answers).svg
-                self.assertEqual(drawing_of(made), drawing_of(saved), (view, answers))
-                self.assertEqual(["alg=om" in svg for svg in (made, saved)], [answers] * 2)
+            page.locator("[data-export-figure]").select_option(view)
+            page.get_by_label("Without answers").set_checked(not answers)
+            if not answers and view != "tree":
+                # Only the tree shows each report of OM(2).
+                with self.assertRaisesRegex(bivouac.BivouacError, "fair question") as refusal:
+                    GENERALS.figure(view, answers=False)
+                page.get_by_role("alert").get_by_text(str(refusal.exception)).wait_for()
+                self.assertEqual(page.get_by_role("button", name="Figure (").count(), 0)
+                continue
+            with page.expect_download() as download:
+                page.get_by_role("button", name="Figure (SVG)").click()
+            saved = Path(download.value.path()).read_text("utf-8")
+            made = GENERALS.figure(view, at=at, node=2, answers=answers).svg
+            self.assertEqual(drawing_of(made), drawing_of(saved), (view, answers))
+            self.assertEqual(["alg=om" in svg for svg in (made, saved)], [answers] * 2)
 
     def test_png_and_pdf_have_the_size_of_the_svg(self):
         figure = GENERALS.figure("tree")
@@ -95,19 +106,31 @@ class Figures(InAFolder):
 
         self.assertEqual(Image.open(io.BytesIO(asyncio.run(cell()))).format, "PNG")
 
-    def test_the_script_of_the_guide_writes_four_figures(self):
+    def exam(self, seed):
+        """Runs the script of the guide, and returns the run of each question."""
         script = re.search(r"```python\n(.*?)```", GUIDE.read_text("utf-8"), re.DOTALL)[1]
         names = {}
         with chdir(self.folder):
-            exec(script, names)
-        self.assertEqual(len(list(self.folder.glob("*.pdf"))), 4)
-        self.assertGreater(names["miners"].measures["forks"], 0)
+            exec(script.replace("seed = 1", f"seed = {seed}").replace(".pdf", ".svg"), names)
+        return {name: run for name, (_, run) in names["questions"].items()}
+
+    def test_the_script_of_the_guide_makes_another_exam_with_solutions_for_each_seed(self):
+        # An unfair question would raise an error. tests/page/exams.test.js solves the fair ones.
+        seeds = range(100 if "LONG_TESTS" in os.environ else 6)
+        exams = [self.exam(seed) for seed in seeds]
+        for name in ("graph", "reports", "vote"):
+            self.assertEqual(len({exam[name].decisions[1] for exam in exams}), 2, name)
+        for seed in seeds:
+            for name, answer in [("forks", 'data-kind="stale"'), ("vote", "Agreement")]:
+                paths = [self.folder / it / f"{seed}-{name}.svg" for it in ("sheets", "solutions")]
+                self.assertEqual([answer in it.read_text("utf-8") for it in paths], [False, True])
+        self.assertEqual(len(list(self.folder.glob("*/*.svg"))), 8 * len(seeds))
 
     def test_wrong_arguments_get_an_error_that_says_what_is_allowed(self):
         gif = self.folder / "a.gif"
         lottery = bivouac.run("lottery", n=4, blocks=6)
         cases = {
-            "no figure “tree”. Allowed: stage, blocks, spacetime": lambda: lottery.figure("tree"),
+            "no figure “map”. Allowed: stage, tree, blocks, space": lambda: lottery.figure("map"),
             "Allowed: 0 to 3": lambda: SMALL.figure(node=4),
             "first-lie": lambda: SMALL.figure(at="first-kiss"),
             "at.*-5": lambda: SMALL.figure(at=-5),

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { axis, sizeControls } from '../../www/store/controls.js';
-import { figuresOf } from '../../www/views/figures.js';
+import { examObstacle, figuresOf } from '../../www/views/figures.js';
 import { algorithmPage } from '../../www/views/how-it-works/view.js';
 import { ownDiagram } from '../../www/views/index.js';
 import { dots } from '../../www/views/stage/dots/renderer.js';
@@ -58,6 +58,6 @@ test('a UI with only the required members presents a run', async () => {
   const figures = figuresOf(run, state, page);
   assert.deepEqual(Object.keys(figures), ['stage', 'spacetime']);
   for (const figure of Object.values(figures))
-    for (const hasAnswers of [true, false])
-      assert.match(svgOf(await figure(hasAnswers), LIGHT), /<text/);
+    assert.match(svgOf(await figure(true), LIGHT), /<text/);
+  assert.match(String(examObstacle(run, state, 'stage')), /cannot be a fair question/);
 });

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { addressOf, readViewOptions, viewOptionsOf } from '../../www/store/address.js';
-import { figuresOf } from '../../www/views/figures.js';
+import { examObstacle, figuresOf } from '../../www/views/figures.js';
 import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';
 import * as signed from './claims/oracles/generals/signed.js';
@@ -26,14 +26,16 @@ const commands = {
 /**
  * @param {Store} store
  * @param {boolean} hasAnswers
- * @returns {Promise<Record<string, Mark[]>>} by the name of the figure
+ * @returns {Promise<Record<string, Mark[]>>} by the name of the figure, unless it is refused
  */
 async function marksByFigure(store, hasAnswers) {
-  const figures = figuresOf(/** @type {any} */ (store.run()), store.state(), commands);
+  const run = /** @type {any} */ (store.run());
+  const figures = figuresOf(run, store.state(), commands);
   /** @type {Record<string, Mark[]>} */
   const marks = {};
   for (const [name, draw] of Object.entries(figures))
-    marks[name] = marksOf((await draw(hasAnswers)).draw);
+    if (hasAnswers || !examObstacle(run, store.state(), name))
+      marks[name] = marksOf((await draw(hasAnswers)).draw);
   return marks;
 }
 
@@ -60,6 +62,7 @@ const ANSWERS = {
   'the counts of a round': ({ text = '' }) => /^\d+×[A-H]$/.test(text),
   'the end of a vote': ({ data }) => 'ending' in data,
   'a stale block': ({ style }) => style.includes('stale'),
+  'the rule for forks': ({ text = '' }) => /longest/.test(text),
   'the choice of a miner': ({ data }) => 'builds' in data || 'tip' in data,
   'the fate of a payment': ({ text = '' }) => /merchant (ships|loses|has)|reversed/i.test(text),
 };
@@ -84,7 +87,8 @@ test('no figure has an instruction, and without answers none has an answer', asy
     for (const hasAnswers of [true, false]) {
       for (const [name, marks] of Object.entries(await marksByFigure(store, hasAnswers))) {
         const context = `${name} of ${where}`;
-        assert.doesNotMatch(textsOf(marks).join(' '), /click|choose|drag|zoom|NaN/i, context);
+        assert.doesNotMatch(textsOf(marks).join(' '), /click|choose|drag|zoom/i, context);
+        assert.doesNotMatch(textsOf(marks).join(' '), /NaN/, context);
         const answers = Object.keys(ANSWERS).filter((kind) =>
           marks.some((mark) => ANSWERS[kind](mark, name)),
         );
@@ -122,15 +126,14 @@ test('space-time ends at the playhead, and its axis has the times of its arrows'
 
 test('the figure of a vote has only the rounds up to its moment', async () => {
   /** @param {number} share */
-  async function rowsAt(share, hasAnswers = true) {
+  async function rowsAt(share) {
     const store = storeAt('v=2&alg=neighbours&n=9&seed=2', share);
-    const texts = textsOf((await marksByFigure(store, hasAnswers)).diagram);
+    const texts = textsOf((await marksByFigure(store, true)).diagram);
     const letters = texts.filter((text) => /^[AB]$/.test(text)).length;
     return [texts.filter((text) => /^(start|round \d+)$/.test(text)).length, letters];
   }
   assert.deepEqual(await rowsAt(0), [1, 9]);
   assert.deepEqual(await rowsAt(1), [4, 36]);
-  assert.deepEqual(await rowsAt(1, false), [4, 9]);
 });
 
 test('without answers, a tree has its messages and none of its majorities', async () => {
@@ -147,10 +150,19 @@ test('without answers, a tree has its messages and none of its majorities', asyn
 
 test('a lottery without payments has space-time with the names of its blocks', async () => {
   const figures = await marksByFigure(storeAt('v=2&alg=lottery&n=4&blocks=6', 1), true);
-  assert.deepEqual(Object.keys(figures), ['stage', 'blocks', 'spacetime']);
+  assert.deepEqual(Object.keys(figures), ['stage', 'tree', 'blocks', 'spacetime']);
   const texts = textsOf(figures.spacetime.filter(({ style }) => style === 'count-strong'));
   assert.deepEqual([...new Set(texts)].sort(), ['1', '2', '3', '4', '5', '6']);
   assert.match(textsOf(figures.spacetime).join(' '), /a block, where and when it is mined/);
+});
+
+test('the block tree has the blocks of the stage, and no miners', async () => {
+  const store = storeAt('v=2&alg=lottery&n=4&blocks=5&block_time=20ms', 1);
+  const { stage, tree } = await marksByFigure(store, true);
+  const blocksIn = (/** @type {Mark[]} */ marks) =>
+    marks.flatMap(({ data, style, text }) => ('kind' in data ? [style, text] : []));
+  assert.deepEqual(blocksIn(tree), blocksIn(stage));
+  assert.doesNotMatch(String(textsOf(tree)), /Miner|dice|winner/);
 });
 
 test('a link keeps the selected node', () => {

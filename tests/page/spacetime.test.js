@@ -31,7 +31,6 @@ function sceneOf(text) {
     now: run.trace.header.ticks,
     selection: null,
     hover: null,
-    hasAnswers: true,
   };
 }
 

@@ -6,7 +6,7 @@ import { t } from '../i18n/index.js';
 import { withParams } from '../trace/scenario.js';
 import { asPng, asSvg } from '../ui/picture.js';
 import { plainText } from '../ui/values.js';
-import { figuresOf } from '../views/figures.js';
+import { examObstacle, figuresOf } from '../views/figures.js';
 import { sentenceOf } from '../views/story/headline.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -48,6 +48,8 @@ export function automation(store, commands) {
       const figures = figuresOf(run, store.state(), commands);
       const allowed = Object.keys(figures).join(', ');
       if (!Object.hasOwn(figures, view)) throw new Error(t('export-no-figure', { view, allowed }));
+      const obstacle = !answers && examObstacle(run, store.state(), view);
+      if (obstacle) throw new Error(obstacle);
       return asSvg(await figures[view](answers), answers ? scenario : '');
     },
 

@@ -12,7 +12,7 @@
 /** @import { Picture } from '../ui/picture.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Details } from '../views/details/parts.js' */
-/** @import { Figure } from '../views/figures.js' */
+/** @import { Exam, Figure } from '../views/figures.js' */
 /** @import { Entry } from '../views/story/entries.js' */
 /** @import { Scene, Renderer } from '../views/stage/scene.js' */
 /** @import { WorldParts } from '../views/worlds.js' */
@@ -92,17 +92,10 @@
  * @property {(run: Run, block: number) => string} [blockName] the label of a mined block in the
  *   space-time diagram
  * @property {Question[]} [questions] the questions that the tab "How it works" lists and answers
- * @property {FigureParts} [figures]
+ * @property {(run: Run) => Record<string, Figure>} [figures] the algorithm's own printable figures,
+ *   by name
+ * @property {Exam} [exam] which figures can be saved without answers; by default, none
  * @property {LessonParts} [lesson]
- */
-
-/**
- * What only printable figures need.
- * @typedef {object} FigureParts
- * @property {(run: Run) => Record<string, Figure>} own the algorithm's own figures, by name
- * @property {boolean} [showsOnlyResults] true if every value that the stage shows after tick 0 is
- *   the result of a vote. A figure for an exam then shows the stage at tick 0, so as not to give
- *   away answers
  */
 
 /**

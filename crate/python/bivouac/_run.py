@@ -84,17 +84,17 @@ class Run:
         """Draws a figure of this run, as in `run.figure("tree", node=2).save("tree.pdf")`.
 
         The figure is the one that Share saves on the page. `view` is "stage", "diagram" (the
-        execution graph, or the values by round), "tree" (the reports of a general), "blocks" (the
-        newest blocks of a lottery, with their hashes) or "spacetime".
+        execution graph, or the values by round), "tree" (the reports of a general, or the block
+        tree), "blocks" (the newest blocks of a lottery, with their hashes) or "spacetime".
 
         `at` is the moment to draw: milliseconds, a timedelta, a text such as "2s", or a name such
         as "first-lie". By default it is the end of the run. `node` is selected in the picture, and
-        is the general whose tree is drawn. With answers=False, as for an exam, the figure has no
-        decisions, vote results or verdicts, and does not mark lies or stale blocks. `lang` is "en"
-        or "de".
+        is the general whose tree is drawn. With answers=False, the figure is an exam question: it
+        has the task and its rules, but no results or marks on lies. `lang` is "en" or "de".
 
         Needs the extra `figures`, and Chrome, Chromium or Edge. Raises `BivouacError` if one of
-        them is missing, if an argument is invalid, or if the run is too large for the page.
+        them is missing, if an argument is invalid, if the run is too large for the page, or if a
+        question could not be solved from its figure, as when nodes toss coins.
         """
         return figure(self, view, at, node, answers, lang)
 

@@ -28,10 +28,13 @@ test('a commander who signs two orders gives the four messages and the sets of f
   assert.deepEqual(textsOf(stage, /^count/), Array(2).fill('V = {attack, retreat}'));
 });
 
-test('a forgery is rejected in the last picture, but looks genuine without answers', () => {
+test('a forgery is rejected in the last picture, but looks genuine without answers', async () => {
   assert.equal(textsOf(figureOf('n=3&t=1', 'stage'), /^tag/).at(-1), 'retreat:0:2 rejected');
-  assert.equal(textsOf(figureOf('n=3&t=1', 'stage', false), /^tag/).at(-1), 'retreat:0:2');
-  assert.doesNotMatch(String(textsOf(figureOf('n=3&t=1', 'diagram', false), /./)), /×|rejected/);
+  assert.equal(textsOf(await figureOf('n=3&t=1', 'stage', false), /^tag/).at(-1), 'retreat:0:2');
+  assert.doesNotMatch(
+    String(textsOf(await figureOf('n=3&t=1', 'diagram', false), /./)),
+    /×|rejected/,
+  );
 });
 
 test('given names have the ids by which the generals sign', () => {

@@ -8,6 +8,7 @@ import { resultWithoutRun } from './stage/result.js';
 import { camps } from './stage/renderer.js';
 import { controls } from './controls.js';
 import { details } from './details.js';
+import { exam } from './exam.js';
 import * as graph from './graph/view.js';
 import { manyRuns } from './many-runs.js';
 import { COMMANDER, isOral, isSigned, orderHeld } from './orders.js';
@@ -51,12 +52,11 @@ export default {
   event,
   details,
   diagram: () => graph.mount,
-  figures: {
-    own: (run) => ({
-      diagram: graph.figure,
-      ...(isOral(run) && run.trace.header.n > 1 && { tree: reports.figure }),
-    }),
-  },
+  figures: (run) => ({
+    diagram: graph.figure,
+    ...(isOral(run) && run.trace.header.n > 1 && { tree: reports.figure }),
+  }),
+  exam,
   resultWithoutRun,
   lesson: {
     beside: ({ lesson, preview }) =>

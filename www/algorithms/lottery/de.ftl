@@ -61,6 +61,12 @@ blocks-pool = Pool
 blocks-builds = baut auf
     .share = { $percent } bauen darauf
 blocks-payment = Zahlung { $name }:
+payments-view-tree = Blockbaum
+exam-forks = Welche Blöcke sind verwaist?
+    .long = Das ist keine faire Aufgabe: Die Abbildung hat nicht für alle Blöcke Platz. Bitte einen
+        früheren Zeitpunkt wählen.
+    .open = Das ist keine faire Aufgabe: Ein Fork ist noch offen, und der Baum zeigt nicht, welchem
+        Zweig jeder Miner folgt. Bitte einen anderen Zeitpunkt wählen.
 blocks-legend = Die längste Kette zählt.
     .win = hat zuletzt gewonnen
     .dice = mehr Leistung, mehr Würfel

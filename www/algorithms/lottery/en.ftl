@@ -60,6 +60,11 @@ blocks-pool = pool
 blocks-builds = builds on
     .share = { $percent } build on it
 blocks-payment = Payment { $name }:
+payments-view-tree = Block tree
+exam-forks = Which blocks are stale?
+    .long = This is no fair question: the figure has no room for all blocks. Choose an earlier moment.
+    .open = This is no fair question: a fork is still open, and the tree does not show which branch
+        each miner follows. Choose another moment.
 blocks-legend = The longest chain counts.
     .win = newest winner
     .dice = more power, more dice

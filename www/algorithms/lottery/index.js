@@ -13,6 +13,7 @@ import { moves, winners } from './moves.js';
 import { describeMiner } from './stage/miners.js';
 import { lottery } from './stage/renderer.js';
 import { speedAt, status, story } from './story.js';
+import { exam, treeFigure } from './tree-figure.js';
 import './pen-styles.js';
 
 const table = paymentTable(true);
@@ -53,7 +54,8 @@ export default {
   details,
   diagram: (run) => (hasPayments(run) ? table : null),
   blocks,
-  figures: { own: () => ({ blocks: blocksFigure }) },
+  figures: () => ({ tree: treeFigure, blocks: blocksFigure }),
+  exam,
   blockName,
   toolbar: toolbar.mount,
   lesson: { winners },

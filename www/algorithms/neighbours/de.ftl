@@ -20,6 +20,33 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .click = Klicke auf ein Feld, um dorthin zu springen.
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
     .some = Es ist nur Platz für { $count } der { $n } Knoten.
+exam-chance = Das ist keine faire Aufgabe: Die Knoten werfen Münzen oder losen Nachbarn aus, und das kann niemand ausrechnen.
+exam-vote =
+    Gesucht sind die Werte nach jeder Runde, bis alle einig sind oder sich eine Zeile wiederholt.
+    { $update ->
+        [sync] Alle Knoten stimmen gleichzeitig ab, mit den Werten der vorigen Runde.
+       *[in_place] In jeder Runde stimmen die Knoten in der Reihenfolge { $order } ab, und ein neuer Wert gilt sofort.
+    } Ein Knoten zählt die Werte seiner Nachbarn{ $own_vote ->
+        [on] {" "}und seinen eigenen.
+       *[off] , aber nicht seinen eigenen.
+    } { $rule ->
+        [strict] Er übernimmt einen Wert mit mehr als der Hälfte der Stimmen, sonst behält er seinen.
+        [two_thirds] Er übernimmt einen Wert mit mindestens zwei Dritteln der Stimmen, sonst behält er seinen.
+       *[plurality] Er übernimmt den häufigsten Wert. Bei Gleichstand { $tie ->
+            [own] behält er seinen Wert.
+            [lowest] nimmt er von den häufigsten Werten den ersten im Alphabet.
+           *[first] folgt er dem Nachbarn mit der kleinsten Nummer, der einen der häufigsten Werte hat.
+        }
+    } { $stop ->
+        [decided] Nach einem Zug hört er für immer auf, wenn sein Wert in seinen letzten { $stable } Zügen gleich blieb.
+       *[agreed] {""}
+    } { $liars ->
+        [0] {""}
+       *[other] Ein Knoten mit Maske nennt immer seinen Anfangswert.
+    } { $edges ->
+        [all] Alle Knoten sind Nachbarn.
+       *[other] Kanten: { $edges }.
+    }
 
 ## The controls above the stage.
 

@@ -9,6 +9,7 @@ import { sentences } from '../../ui/events.js';
 import { defineView, paint, pointIn, roomOf } from '../../ui/view.js';
 import { withLegend } from '../../views/stage/legend.js';
 import { sceneOf } from '../../views/stage/scene.js';
+import { stageFigure } from '../../views/stage/view.js';
 import { hasRoundTable } from './stage-choice.js';
 import {
   COUNTS,
@@ -33,6 +34,8 @@ const ROW_HEIGHT = 24;
 const TOP = 34;
 /** The number of rows that fill an A4 page. */
 const FIGURE_ROWS_MAX = 42;
+/** At this size the stage has rows for five rounds, however many the vote takes. */
+const QUESTION_SIZE = { width: 750, height: 700 };
 /** If columns would be narrower than this many px, some nodes are left out. */
 const COLUMN_MIN = 4;
 const COLUMN_MAX = 96;
@@ -85,33 +88,29 @@ const pictureOf = (scene, table) => ({
  * @param {Run | null} run
  * @param {number} width
  */
-export function noteText(run, width, hasAnswers = true) {
+export function noteText(run, width) {
   if (!run) return '';
   const { nodes, hasCounts } = layOutDiagram(run, width);
   const { n } = run.trace.header;
   return sentences(
-    t(hasCounts && hasAnswers ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
-    (hasAnswers ? run.index.lies : run.trace.header.byzantine).length > 0 &&
-      t('votes-diagram.liars'),
+    t(hasCounts ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
+    run.index.lies.length > 0 && t('votes-diagram.liars'),
     nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
   );
 }
 
 /**
  * Returns the table of each node's value by round, up to the current tick, as a printable figure.
- * If there are too many rounds it shows the latest. A figure for an exam (`hasAnswers` is false)
- * shows the earliest instead, because the exercise needs the initial values.
+ * If there are too many rounds it shows the latest. An exam question needs the network too, so it
+ * is the stage at tick 0 with empty rows. It omits names, because its rules refer to ids.
  * @param {Scene} scene
  */
 export function figure(scene) {
-  const { run, hasAnswers } = scene;
-  const now = hasAnswers
-    ? scene.now
-    : Math.min(scene.now, run.index.votes.endOf(FIGURE_ROWS_MAX - 1));
+  if (!scene.hasAnswers) return stageFigure({ ...scene, now: 0, names: [] }, QUESTION_SIZE);
+  const { run } = scene;
   const rows = Math.min(currentRound(scene) + 1, FIGURE_ROWS_MAX);
   const table = { ...layOutDiagram(run, FIGURE_SIZE.width, rows), showsLater: false };
-  const text = noteText(run, FIGURE_SIZE.width, hasAnswers);
-  return withLegend(pictureOf({ ...scene, now }, table), [{ text }]);
+  return withLegend(pictureOf(scene, table), [{ text: noteText(run, FIGURE_SIZE.width) }]);
 }
 
 export const mount = defineView(({ el, store, query }) => {

@@ -20,6 +20,33 @@ votes-diagram = The value of each node after each round
     .click = Click a cell to go there.
     .liars = A cell without a colour shows what a liar last said, not its value.
     .some = There is room for only { $count } of the { $n } nodes.
+exam-chance = This is no fair question: the nodes toss coins or draw neighbours, which nobody can work out.
+exam-vote =
+    Fill in the values after each round. You may stop when all agree or a row repeats.
+    { $update ->
+        [sync] All nodes vote at once, with the values of the previous round.
+       *[in_place] In each round the nodes vote in the order { $order }, and a new value counts at once.
+    } A node counts the values of its neighbours, { $own_vote ->
+        [on] and its own.
+       *[off] but not its own.
+    } { $rule ->
+        [strict] It takes a value with more than half of the votes, or else keeps its value.
+        [two_thirds] It takes a value with at least two thirds of the votes, or else keeps its value.
+       *[plurality] It takes the most common value. In a tie, { $tie ->
+            [own] it keeps its value.
+            [lowest] it takes the tied value that is first in the alphabet.
+           *[first] it follows the lowest-numbered neighbour that has a tied value.
+        }
+    } { $stop ->
+        [decided] It stops for good after a turn, if its value has not changed in its last { $stable } turns.
+       *[agreed] {""}
+    } { $liars ->
+        [0] {""}
+       *[other] A node with a mask always says its starting value.
+    } { $edges ->
+        [all] All nodes are neighbours.
+       *[other] Edges: { $edges }.
+    }
 
 ## The controls above the stage.
 

@@ -10,6 +10,7 @@ import { actions } from './actions.js';
 import { controls } from './controls.js';
 import * as diagram from './diagram.js';
 import * as dragging from './dragging.js';
+import { exam } from './exam.js';
 import { hearingText } from './field/hearing.js';
 import { field } from './field/renderer.js';
 import { hasRoundTable, isField } from './stage-choice.js';
@@ -66,7 +67,8 @@ export default {
     // Messages get no round subtitle: in a majority vote only an outside observer counts rounds.
   },
   diagram: () => diagram.mount,
-  figures: { own: () => ({ diagram: diagram.figure }), showsOnlyResults: true },
+  figures: () => ({ diagram: diagram.figure }),
+  exam,
   toolbar: dragging.mount,
   actions,
 };

@@ -124,6 +124,7 @@ const atEnd = (scene) => ({ ...scene, now: scene.trace.header.ticks });
  * @param {Table} table
  */
 function roundsIn(scene, { nodes, rows, showsLater }) {
+  if (!scene.hasAnswers) return { current: 0, rounds: range(rows) };
   const current = currentRound(scene, nodes);
   // Later rounds are shown a page at a time, so that a row stays where it was clicked.
   const pageEnd = (Math.floor(current / rows) + 1) * rows - 1;
@@ -184,6 +185,7 @@ export function drawTable(pen, scene, table, marked) {
   );
   const over = cells.filter(({ isOver }) => isOver);
   const later = cells.filter(({ isLater }) => isLater);
+  if (!scene.hasAnswers) for (const { box } of cells) rect(pen, box).paint('label-plate');
   drawCells(pen, scene, over);
   if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
   rounds.forEach((round, row) => {
@@ -194,7 +196,7 @@ export function drawTable(pen, scene, table, marked) {
     const counted = ofRound.filter(({ isHonest }) => isHonest);
     // Show the counts only once all nodes have finished the round. Partial counts could suggest a
     // false lead.
-    if (scene.hasAnswers && table.hasCounts && ofRound.every(({ isOver }) => isOver))
+    if (table.hasCounts && ofRound.every(({ isOver }) => isOver))
       drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
   });
   drawColumns(pen, scene, table, rounds.length, marked);
@@ -239,8 +241,7 @@ function drawCells(pen, scene, cells) {
     const r = Math.min(box.width, box.height) / 2;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
     else rect(pen, box);
-    const isBlank = !scene.hasAnswers && name === null;
-    pen.paint(!isHonest ? 'cell-faulty' : isBlank ? 'label-plate' : `cell.${name ?? 'u'}`);
+    pen.paint(!isHonest ? 'cell-faulty' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
       rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => drawCross(pen, r / 2, 'crashed', { width: r / 5 }));
@@ -309,8 +310,8 @@ function drawKey(pen, _, { rows, cell, left, top, width }) {
  * @returns {{id: string, since: number} | null} how the run ends (agreement, a fixed point or a
  *   cycle) and since which round; null before its end
  */
-function endingOf({ run, trace, index, now, hasAnswers }) {
-  if (!hasAnswers || now < trace.header.ticks || index.votes.correct.length === 0) return null;
+function endingOf({ run, trace, index, now }) {
+  if (now < trace.header.ticks || index.votes.correct.length === 0) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
   if (lost === 0 && run.report.verdict.convergence === 'held')
     return { id: 'agreement', since: run.report.rounds };

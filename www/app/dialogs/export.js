@@ -11,7 +11,7 @@ import { options } from '../../ui/fields.js';
 import { titleOf } from '../../ui/names.js';
 import { asPng, asSvg } from '../../ui/picture.js';
 import { figureIn, onValue } from '../../ui/view.js';
-import { figuresOf } from '../../views/figures.js';
+import { examObstacle, figuresOf } from '../../views/figures.js';
 import { viewTitle } from '../../views/index.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -161,14 +161,16 @@ export function exportPart(store, commands, redraw) {
       hasAnswers = !(/** @type {HTMLInputElement} */ (target).checked);
       redraw();
     }
-    const answers = html`<label><input type="checkbox" .checked=${!hasAnswers} @change=${toggle}>
-      ${t('export-without-answers')}</label>`;
+    const run = store.run();
+    const obstacle = !hasAnswers && run && examObstacle(run, state, view);
     const nameOf = (/** @type {string} */ name) =>
       name === 'stage' ? t('export-figure.stage') : viewTitle(state, name);
     return html`<div class="buttons export-figure">
       <select class="field" data-export-figure aria-label=${t('export-figure')} @change=${choose}
         >${options(names, view, nameOf)}</select>
-      ${view === 'many-runs' ? nothing : answers}${offers.map(button)}</div>`;
+      <label><input type="checkbox" .checked=${!hasAnswers} @change=${toggle}>
+        ${t('export-without-answers')}</label>
+      ${obstacle ? html`<p role="alert" class="small">${obstacle}</p>` : offers.map(button)}</div>`;
   }
 
   return (link) => html`${figurePart(link)}<div class="buttons">${textsOf(store).map(button)}</div>

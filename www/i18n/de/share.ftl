@@ -30,6 +30,13 @@ export-file =
 export-figure = Abbildung
     .stage = Bild dieses Zeitpunkts
 export-without-answers = Ohne Lösungen, für eine Klausur
+exam-obstacle = Diese Abbildung ergibt keine faire Aufgabe. Geeignet sind: Ausführungsgraph und Baum
+    der Berichte von OM(m), der Ausführungsgraph von SM(m), das Diagramm einer Mehrheitsabstimmung
+    und der Blockbaum.
+    .faults = Das ist keine faire Aufgabe: Das Ergebnis hängt von Fehlern, Verzögerungen oder
+        Grenzen ab, die die Abbildung nicht zeigt.
+    .size = Das ist keine faire Aufgabe: Die Abbildung würde zusammenfassen oder weglassen, was man
+        zum Lösen braucht. Bitte eine andere Abbildung oder einen kleineren Lauf wählen.
 export-no-figure = Dieser Lauf hat keine Abbildung „{ $view }“. Erlaubt: { $allowed }.
 export-writing = Wird gespeichert…
 export-done = Gespeichert als { $file }.

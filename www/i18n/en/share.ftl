@@ -29,6 +29,13 @@ export-file =
 export-figure = Figure
     .stage = Picture of this moment
 export-without-answers = Without answers, for an exam
+exam-obstacle = This figure cannot be a fair question. These can: the execution graph and the tree
+    of reports of OM(m), the execution graph of SM(m), the diagram of a majority vote, and the
+    block tree.
+    .faults = This is no fair question: the result depends on faults, delays or limits that the
+        figure does not show.
+    .size = This is no fair question: the figure would merge or omit what is needed to solve it.
+        Choose another figure or a smaller run.
 export-no-figure = This run has no figure “{ $view }”. Allowed: { $allowed }.
 export-writing = Saving…
 export-done = Saved as { $file }.

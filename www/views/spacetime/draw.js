@@ -65,7 +65,7 @@ export function drawSpacetime(pen, scene, layout) {
   const isSent = (/** @type {number} */ id) =>
     id < scene.trace.messages.length && fateOf(scene.trace, id) !== 'withheld';
   const shown = ids ?? focused(scene, 'message').filter(isSent);
-  const notes = ids && scene.hasAnswers ? placeNotes(scene, layout) : { tallies: [], captions: [] };
+  const notes = ids ? placeNotes(scene, layout) : { tallies: [], captions: [] };
   const tallyBoxes = notes.tallies.map(({ box }) => box);
   drawBands(pen, scene, layout);
   drawLifelines(pen, scene, layout);

@@ -87,7 +87,7 @@ function drawCommand(pen, scene, layout, command, covered) {
     return boxAt(layout, along, { start: middle - half, end: middle + half });
   };
   const unviolated = command.answered <= known ? 'answered' : 'open';
-  const state = scene.hasAnswers && command.violated <= known ? 'violated' : unviolated;
+  const state = command.violated <= known ? 'violated' : unviolated;
   drawBar(pen, boxUntil(last), state);
 
   const lines = layout.isSideways

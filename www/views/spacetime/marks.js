@@ -61,8 +61,6 @@ export function drawMarks(pen, scene, layout) {
         pen.group({ ...at, opacity }, () => drawBlockName(pen, name));
       }
       if (value === null || kind === 'silence') continue;
-      const isGiven = kind === 'toss' || (kind === 'hold' && tick === 0);
-      if (!scene.hasAnswers && !isGiven) continue;
       if (!holdsValues && kind !== 'decide' && kind !== 'toss') continue;
       if (kind === 'decide' && scene.index.faults.byzantine(tick, node)) continue;
       // If the number of a counterexample's step is drawn at this point of the lifeline, draw the

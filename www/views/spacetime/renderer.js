@@ -151,8 +151,7 @@ const hasLosses = memoizeWeak((/** @type {Run} */ { trace, index }) =>
 /** @param {SpacetimeFrame} frame */
 function legend(frame) {
   const { run, trace } = frame;
-  const { epochName, quorum } = formatOf(run);
-  const hasTallies = formatOf(run).hasTallies && frame.hasAnswers;
+  const { epochName, quorum, hasTallies } = formatOf(run);
   /**
    * @param {string} id
    * @param {(pen: Pen) => void} draw
@@ -172,8 +171,7 @@ function legend(frame) {
   const history = historyOf(run);
   const entries = [
     history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
-    frame.hasAnswers &&
-      history.some(({ violated }) => violated <= frame.now) &&
+    history.some(({ violated }) => violated <= frame.now) &&
       symbol('spacetime-violating', bar('violated'), 26),
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),

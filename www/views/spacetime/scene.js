@@ -14,7 +14,6 @@
  * @property {number} now
  * @property {Target | null} selection
  * @property {Target | null} hover
- * @property {boolean} hasAnswers false in a figure for an exam
  * @property {number | null} [remarked] the node that the current story entry is about
  * @property {Set<number>} [told] the ids of the messages that the steps of the checker's
  *   counterexample mention; they are highlighted

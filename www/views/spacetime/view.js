@@ -58,7 +58,6 @@ export function sceneOf(store, run) {
     selection,
     hover,
     told: new Set(told),
-    hasAnswers: true,
   };
 }
 

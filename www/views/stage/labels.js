@@ -97,8 +97,7 @@ function pathText({ trace, index, names }, id) {
  * @param {boolean} isFalse
  * @returns {string[]}
  */
-function faultTexts({ trace, index, hasAnswers }, id, isFalse) {
-  if (!hasAnswers) return [];
+function faultTexts({ trace, index }, id, isFalse) {
   if (fateOf(trace, id) === 'late') return [t('stage-late')];
   const applied = index.faults
     .to(id)

@@ -359,7 +359,7 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
   });
   if (!isSigned(frame)) return;
   // The seals follow the flag, as the signers follow the order in `attack:0:2`.
-  const forged = frame.hasAnswers && forgedSigner(frame.trace, id);
+  const forged = forgedSigner(frame.trace, id);
   frame.index.path(id).forEach((signer, i) => {
     const at = { x: pole + 32 * flagScale + 9 + 15 * i, y: top + 9 * flagScale };
     pen.group(at, () => seal(pen, signer === forged));

@@ -137,15 +137,16 @@ export function layOut(scene, size) {
  * between columns. They stay the same throughout a run.
  * @param {Scene} scene
  * @param {Size} size the part of the stage above the miners
+ * @param {number} columnsMax blocks shrink until a wide tree has this many columns
  */
-function gridOf(scene, size) {
+export function gridOf(scene, size, columnsMax = 8.5) {
   const { width, height } = size;
   const { publicLanes, secret, byHeight } = lanesOf(scene.run);
   const isWide = width >= WIDE_FROM;
   const margin = isWide ? 20 : 10;
   const length = width - 2 * margin - (isWide ? NOTE.long : NOTE.short);
   // The distance between columns. A short chain gets larger blocks.
-  const pitch = clamp(length / Math.min(byHeight.size + 1, isWide ? 8.5 : 6.5), 45, 130);
+  const pitch = clamp(length / Math.min(byHeight.size + 1, isWide ? columnsMax : 6.5), 45, 130);
   const side = 0.78 * pitch;
   /** The height of the merchant's row. */
   const merchant = ledgerOf(scene) ? clamp(0.17 * height, 28, isWide ? 60 : 36) : 8;

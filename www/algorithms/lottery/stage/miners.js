@@ -60,7 +60,7 @@ function drawDisc(pen, tree, node) {
   const { form, r } = scene.layout;
   const isAttacker = isByzantine(scene, node);
   const { plate, ink } =
-    form === 'dots' && scene.hasAnswers
+    form === 'dots'
       ? stylesOf(tree, minersOf(scene.run).tip(scene.now, node))
       : minerStyles(tree, node);
   pen.ellipse(0, 0, r).paint(plate);
@@ -130,7 +130,6 @@ function drawPanel(pen, tree, node, hasWon) {
     drawDice(pen, scene, node, { count, pitch, hasWon }),
   );
 
-  if (!scene.hasAnswers) return;
   const block = tip(now, node);
   const chip = chipBox(ORIGIN, chain.nameOf(block), line - 2);
   const words = textWidth(t('blocks-builds'), TEXT_MIN) + 2;

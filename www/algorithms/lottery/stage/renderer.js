@@ -82,7 +82,8 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
 }
 
 /**
- * The legend grows with the tree: a symbol is explained once a block has it.
+ * The legend grows with the tree: a symbol is explained once a block has it. The figure of the
+ * tree alone has no miners, and so its layout has no `form`.
  * @param {LotteryFrame} frame
  */
 function legend(frame) {
@@ -94,7 +95,7 @@ function legend(frame) {
     const { tick, miner } = chain.blocks[position];
     return isMining(tick, miner) || (tick <= frame.now && isSecret(position) && !isStale(position));
   });
-  const hasStar = winner !== undefined && (form === 'dots' || isMining(frame.now, winner));
+  const hasStar = form && winner !== undefined && (form === 'dots' || isMining(frame.now, winner));
   const hasStale =
     frame.run.report.measures.forks > 0 && mined.findLast(({ position }) => isStale(position));
   const isPaid = (/** @type {number} */ version) =>
@@ -114,7 +115,7 @@ function legend(frame) {
   const entries = [
     form === 'dots'
       ? symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g'))
-      : teams.length > 0 && symbol('dice', (pen) => die(pen, 2), true),
+      : form && teams.length > 0 && symbol('dice', (pen) => die(pen, 2), true),
     hasSecret && symbol('secret', block('block-secret')),
     hasStar && symbol('win', (pen) => die(pen, 'win')),
     isPaid(VERSION.b) && symbol('attacker', (pen) => drawPayee(pen, false)),

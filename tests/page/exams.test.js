@@ -1,0 +1,156 @@
+// Every figure without answers is refused, or is a fair question: a student who sees only the
+// figure (support/student.js) arrives at the result of the run.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { examObstacle, figuresOf } from '../../www/views/figures.js';
+import { marksOf } from './claims/observe.js';
+import * as benOr from './claims/oracles/ben_or/index.js';
+import * as oral from './claims/oracles/generals/index.js';
+import * as signed from './claims/oracles/generals/signed.js';
+import * as gossip from './claims/oracles/gossip/index.js';
+import * as lottery from './claims/oracles/lottery/index.js';
+import * as neighbours from './claims/oracles/neighbours/index.js';
+import { call, parse } from './support/core.js';
+import { LONG } from './support/long.js';
+import { chooser, FIRST_SEED } from './support/random.js';
+import { storeAt } from './support/store.js';
+import { solveArmy, solveForks, solveTree, solveVote } from './support/student.js';
+
+/** @import { Run } from '../../www/trace/run.js' */
+/** @import { Mark } from './claims/observe.js' */
+/** @import { Pick } from './support/random.js' */
+
+/** @typedef {{ name: string, run: Run, question: Mark[], solution: Mark[] }} Sheet */
+
+/** @type {any} */
+const commands = { query: async (/** @type {any} */ request) => call(request) };
+
+/**
+ * The figures of a run that can be saved without answers.
+ * @param {string} scenario
+ * @param {number} share of the run that is over
+ * @returns {Promise<Sheet[]>}
+ */
+async function sheetsOf(scenario, share = 1) {
+  const store = storeAt(scenario, share);
+  const run = /** @type {Run} */ (store.run());
+  const sheets = [];
+  for (const [name, figure] of Object.entries(figuresOf(run, store.state(), commands))) {
+    if (examObstacle(run, store.state(), name)) continue;
+    const [question, solution] = [await figure(false), await figure(true)];
+    sheets.push({ name, run, question: marksOf(question.draw), solution: marksOf(solution.draw) });
+  }
+  return sheets;
+}
+
+/** @type {(run: Run, value: number | null) => string | undefined} */
+const letterOf = (run, value) => run.trace.header.values[value ?? -1]?.toUpperCase();
+
+/** @param {Sheet} sheet */
+function gradeGenerals({ name, run, question }) {
+  const tree = name === 'tree' && solveTree(question);
+  const orders = tree ? { [tree.node]: tree.order } : solveArmy(question);
+  for (const id of run.index.votes.correct.filter((one) => (tree ? one === tree.node : one > 0)))
+    assert.equal(orders[id], letterOf(run, run.index.decision(Infinity, id)), `general ${id}`);
+}
+
+/** @param {Sheet} sheet */
+function gradeVote({ run, question }) {
+  const { correct, rounds, held, endOf } = run.index.votes;
+  const rows = solveVote(question);
+  assert.equal(rows.length, 6, 'the number of rows is no hint');
+  for (const [round, row] of rows.slice(0, rounds + 1).entries())
+    for (const id of correct)
+      assert.equal(row[id], letterOf(run, held(endOf(round), id)), `node ${id}, round ${round}`);
+}
+
+/** @param {Sheet} sheet */
+function gradeForks({ question, solution }) {
+  const stale = solution.filter(
+    ({ style, text = '' }) => style === 'title-stale' && /^\d/.test(text),
+  );
+  assert.deepEqual(
+    solveForks(question),
+    stale.map(({ text }) => text),
+  );
+}
+
+/**
+ * Most random scenarios have faults, and are refused. So half of them lose their faults here.
+ * @param {(pick: Pick) => string} randomScenario
+ * @param {number} count
+ */
+function* scenariosOf(randomScenario, count) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + count * (LONG ? 20 : 1); seed++) {
+    const pick = chooser(seed);
+    const full = `${randomScenario(pick)}&seed=${seed}`;
+    const calm = full.replace(/&(schedule|loss|churn|until)=[^&]*/g, '');
+    const scenario = pick(
+      full,
+      calm + pick('', '', '&network=p2psimpy', '&latency=2ms,90ms,90ms,2ms'),
+    );
+    const { errors, valid } = parse(scenario);
+    if (errors.length === 0 && valid?.cost.band === 'draw' && valid.n < 100)
+      yield { scenario, share: pick(1, 1, 1, 0.4) };
+  }
+}
+
+for (const [algorithm, { randomScenario }, grade, names] of /** @type {const} */ ([
+  ['OM(m)', oral, gradeGenerals, ['diagram', 'stage', 'tree']],
+  ['SM(m)', signed, gradeGenerals, ['diagram', 'stage']],
+  ['a vote', neighbours, gradeVote, ['diagram']],
+  ['a lottery', lottery, gradeForks, ['tree']],
+])) {
+  test(`each question on ${algorithm} can be solved from its figure`, async () => {
+    const solved = new Set();
+    for (const { scenario, share } of scenariosOf(randomScenario, 150)) {
+      for (const sheet of await sheetsOf(scenario, share)) {
+        assert.doesNotThrow(() => grade(sheet), `${sheet.name} of ${scenario} at ${share}`);
+        solved.add(sheet.name);
+      }
+    }
+    assert.deepEqual([...solved].sort(), names);
+  });
+}
+
+test('the largest armies that a figure accepts can be solved, and larger ones are refused', async () => {
+  for (const [name, n, m] of /** @type {const} */ ([
+    ['stage', 4, 1],
+    ['diagram', 25, 1],
+    ['tree', 80, 1],
+    ['tree', 10, 2],
+    ['tree', 6, 3],
+  ])) {
+    const army = `v=2&alg=om&m=${m}&faulty=0,2&strategy=equivocate`;
+    const sheetOf = async (/** @type {number} */ size) =>
+      (await sheetsOf(`${army}&n=${size}`)).find((sheet) => sheet.name === name);
+    gradeGenerals((await sheetOf(n)) ?? assert.fail(`${name} with ${n} generals is refused`));
+    assert.ok(!(await sheetOf(n + 1)), name);
+  }
+});
+
+test('the question of a vote is the same, however and whenever the vote ends', async () => {
+  const vote = 'v=2&alg=neighbours&n=9&seed=2';
+  const [{ question }] = await sheetsOf(vote, 0);
+  for (const ending of ['', '&rounds=1', '&stable=50'])
+    assert.deepEqual((await sheetsOf(vote + ending))[0].question, question, ending);
+});
+
+test('coins, samples, gossip and programs make no questions', async () => {
+  const others = [
+    'neighbours&tie=random',
+    'neighbours&sample=1',
+    'floodset',
+    'consistency',
+    'signed-messages',
+  ];
+  const scenarios = [
+    ...[benOr, gossip].flatMap(({ randomScenario }) =>
+      Array.from(scenariosOf(randomScenario, 5), ({ scenario }) => scenario),
+    ),
+    ...others.map((name) => `v=2&n=4&alg=${name}`),
+    'v=2&alg=two-generals&n=2',
+  ];
+  for (const scenario of scenarios) assert.equal((await sheetsOf(scenario)).length, 0, scenario);
+});

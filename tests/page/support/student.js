@@ -1,0 +1,234 @@
+// Solves exam questions as a student would: from the texts and lines of a figure, without the run.
+
+import assert from 'node:assert/strict';
+import { greatest, least, range } from 'd3-array';
+import { distanceBetween } from '../../../www/draw/points.js';
+
+/** @import { Point } from '../../../www/draw/pen.js' */
+/** @import { Mark } from '../claims/observe.js' */
+
+/** @typedef {Mark & { text: string }} Label */
+/** @typedef {{ from: number, to: number, order: string, signers: number[] }} Message */
+
+/** @type {(marks: Mark[], style: RegExp) => Mark[]} */
+const styled = (marks, style) => marks.filter((mark) => style.test(mark.style));
+/** @type {(marks: Mark[], style: RegExp) => Label[]} */
+const labels = (marks, style) =>
+  /** @type {Label[]} */ (styled(marks, style).filter(({ text }) => text));
+/** @type {<T extends Point>(marks: T[], point: Point) => T} */
+const nearest = (marks, point) =>
+  least(marks, (mark) => distanceBetween(mark, point)) ?? assert.fail('nothing is drawn');
+/** @type {(votes: string[], value: string) => number} */
+const count = (votes, value) => votes.filter((vote) => vote === value).length;
+/** @param {string} text */
+const numbersIn = (text) => (text.match(/\d+/g) ?? []).map(Number);
+/** @param {Label} name of a general; that of the commander may have no number */
+const idOf = ({ text }) => numbersIn(text)[0] ?? 0;
+
+/** @param {Mark[]} marks */
+export const captionOf = (marks) =>
+  labels(marks, /^caption/)
+    .map(({ text }) => text)
+    .join(' ');
+
+/**
+ * @param {string} rules
+ * @param {string[]} votes
+ * @param {string} [direct] what the commander said
+ */
+function majority(rules, votes, direct = 'R') {
+  const lead = count(votes, 'A') - count(votes, 'R');
+  if (lead !== 0) return lead > 0 ? 'A' : 'R';
+  if (rules.includes('obeys the commander’s message')) return direct;
+  assert.match(rules, /A tie .*counts as retreat/);
+  return 'R';
+}
+
+/** @type {(from: number, to: number, label: Label) => Message[]} empty for a lost message */
+const messageOf = (from, to, { text }) =>
+  /^(A|R|attack|retreat)\b/.test(text)
+    ? [{ from, to, order: text[0].toUpperCase(), signers: numbersIn(text) }]
+    : [];
+
+/** @param {Mark[]} panel one round of an execution graph, as a matrix or as a ring */
+function messagesOfRound(panel) {
+  const names = labels(panel, /^graph-(name|traitor)/);
+  const rows = names.filter(({ text }) => text.startsWith('to '));
+  const columns = names.filter((name) => !rows.includes(name));
+  const spots = styled(panel, /^(trail|silence)/)
+    .filter(({ points }) => points.length === 2)
+    .flatMap(({ points: [from, to] }) =>
+      range(0, 1, 0.02).map((share) => ({
+        x: from.x + share * (to.x - from.x),
+        y: from.y + share * (to.y - from.y),
+        ends: [nearest(names, from), nearest(names, to)],
+      })),
+    );
+  return labels(panel, /^(letter|tag)-/).flatMap((label) => {
+    const [from, to] =
+      rows.length > 0
+        ? [nearest(columns, label), nearest(rows, label)]
+        : nearest(spots, { x: label.x, y: label.y - 4.25 }).ends;
+    return messageOf(idOf(from), idOf(to), label);
+  });
+}
+
+/** @param {Mark[]} marks an execution graph, or the stage of the generals */
+function readArmy(marks) {
+  const names = labels(marks, /^(name|graph-name|graph-traitor)/).filter(({ text }) =>
+    /^C|\d/.test(text),
+  );
+  const onStage = labels(marks, /^tag-/)
+    .filter(({ data }) => 'arrow' in data)
+    .flatMap((tag) => {
+      const [from, to] = numbersIn(String(tag.data.arrow));
+      return messageOf(from, to, tag);
+    });
+  const inGraph = range(1, 6).flatMap((round) =>
+    messagesOfRound(
+      marks.filter(({ data, text }) => data.round === round || /^to \d/.test(`${text}`)),
+    ),
+  );
+  return {
+    n: new Set(names.map(idOf)).size,
+    traitors: labels(names, /traitor|faulty|lie/).map(idOf),
+    messages: [...onStage, ...inGraph],
+  };
+}
+
+/**
+ * What each general decides if it is a loyal lieutenant: A or R, by id.
+ * @param {Mark[]} marks an execution graph, or the stage of the generals
+ */
+export function solveArmy(marks) {
+  const rules = captionOf(marks);
+  const { n, traitors, messages } = readArmy(marks);
+  /** @param {Message} message */
+  const isValid = ({ order, signers }) =>
+    signers.every(
+      (signer, i) =>
+        traitors.includes(signer) ||
+        messages.some(
+          (one) => one.order === order && `${one.signers}` === `${signers.slice(0, i + 1)}`,
+        ),
+    );
+  return range(n).map((id) => {
+    const inbox = messages.filter((message) => message.to === id && isValid(message));
+    const orders = inbox.map(({ order }) => order);
+    const said = (/** @type {number} */ sender) =>
+      inbox.find(({ from }) => from === sender)?.order ?? 'R';
+    if (rules.includes('only valid order')) return new Set(orders).size === 1 ? orders[0] : 'R';
+    if (rules.includes('all messages')) return majority(rules, orders, said(0));
+    if (rules.includes('OM(0)')) return said(0);
+    return majority(
+      rules,
+      range(n)
+        .filter((other) => other !== id)
+        .map(said),
+    );
+  });
+}
+
+/**
+ * Whose tree of reports this is, and what that general decides.
+ * @param {Mark[]} marks
+ */
+export function solveTree(marks) {
+  const rules = captionOf(marks);
+  const tree = marks.slice(
+    0,
+    marks.findIndex(({ style }) => style === 'caption'),
+  );
+  const circles = styled(tree, /^(sure|empty-disc)/);
+  const edges = styled(tree, /^(branch|silence)/).map(({ points }) =>
+    points.map((end) => nearest(circles, end)),
+  );
+  /** @param {Mark} circle */
+  const orderIn = ({ style }) => style.split('.')[1]?.toUpperCase();
+  /** @type {(circle: Mark) => string} */
+  function resolve(circle) {
+    const votes = edges.filter(([parent]) => parent === circle).map(([, child]) => resolve(child));
+    return votes.length > 0
+      ? majority(rules, votes)
+      : (orderIn(circle) ?? assert.fail('an empty leaf'));
+  }
+  const order = rules.includes('all messages')
+    ? majority(rules, circles.map(orderIn), orderIn(circles[0]))
+    : resolve(circles[0]);
+  return { node: numbersIn(rules)[0], order };
+}
+
+/**
+ * The value that a node takes, or undefined if it keeps its own.
+ * @param {string} rules
+ * @param {string[]} votes in the order of the neighbours' ids
+ */
+function winnerOf(rules, votes) {
+  const most = Math.max(...votes.map((vote) => count(votes, vote)));
+  const tied = [...new Set(votes)].filter((vote) => count(votes, vote) === most);
+  if (rules.includes('more than half')) return tied.find(() => 2 * most > votes.length);
+  if (rules.includes('at least two thirds')) return tied.find(() => 3 * most >= 2 * votes.length);
+  if (tied.length < 2 || rules.includes('lowest-numbered neighbour')) return tied[0];
+  if (rules.includes('first in the alphabet')) return tied.sort()[0];
+  assert.match(rules, /In a tie, it keeps its value/);
+  return undefined;
+}
+
+/**
+ * The rows of a vote's table, from the start. A liar that has no neighbour has no value.
+ * @param {Mark[]} marks
+ */
+export function solveVote(marks) {
+  const rules = captionOf(marks);
+  const columns = labels(marks, /^axis-text/);
+  const cells = columns.map(({ x }) =>
+    labels(marks, /^cell-text/).find((cell) => Math.abs(cell.x - x) < 1),
+  );
+  const ids = range(cells.length);
+  /** @type {(one: number, other: number) => boolean} */
+  const isEdge = (one, other) =>
+    one !== other &&
+    new RegExp(`All nodes are neighbours| (${one}–${other}|${other}–${one})\\b`).test(rules);
+  const isSync = rules.includes('All nodes vote at once');
+  const order = isSync ? ids : numbersIn(rules.match(/in the order [\d, ]*/)?.[0] ?? '');
+  const stable = Number(rules.match(/last (\d+) turns/)?.[1] ?? Infinity);
+  const rows = [cells.map((cell) => cell?.text ?? '')];
+  const hasStopped = (/** @type {number} */ id) =>
+    rows.length > Math.max(1, stable) &&
+    new Set(rows.slice(-stable - 1).map((row) => row[id])).size === 1;
+  while (marks.some(({ text }) => text === `round ${rows.length}`)) {
+    const before = rows[rows.length - 1];
+    const row = [...before];
+    for (const id of order) {
+      if (cells[id]?.style !== 'cell-text' || hasStopped(id)) continue;
+      const votes = (isSync ? before : row).filter((_, other) => isEdge(id, other));
+      if (rules.includes('and its own')) votes.push(row[id]);
+      row[id] = winnerOf(rules, votes) ?? row[id];
+    }
+    rows.push(row);
+  }
+  return rows;
+}
+
+/**
+ * The names of the blocks that are not in the longest chain.
+ * @param {Mark[]} marks a block tree
+ */
+export function solveForks(marks) {
+  const blocks = labels(marks, /^(cell-text|title-)/).filter(({ text }) =>
+    /^\d+[a-z]*$/.test(text),
+  );
+  const parents = new Map(
+    styled(marks, /^link-/).map(({ points: [from, to] }) => [
+      nearest(blocks, to),
+      nearest(blocks, from),
+    ]),
+  );
+  /** @type {(block?: Label) => Label[]} */
+  const chainTo = (block) => (block ? [block, ...chainTo(parents.get(block))] : []);
+  const chains = blocks.map(chainTo);
+  const longest = greatest(chains, ({ length }) => length) ?? [];
+  assert.equal(chains.filter(({ length }) => length === longest.length).length, 1, 'a tie');
+  assert.deepEqual(styled(marks, /^block-gap/), [], 'blocks are omitted');
+  return blocks.filter((block) => !longest.includes(block)).map(({ text }) => text);
+}
