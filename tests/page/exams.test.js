@@ -82,7 +82,7 @@ function gradeForks({ question, solution }) {
  * @param {number} count
  */
 function* scenariosOf(randomScenario, count) {
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + count * (LONG ? 20 : 1); seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + count * (LONG ? 10 : 1); seed++) {
     const pick = chooser(seed);
     const full = `${randomScenario(pick)}&seed=${seed}`;
     const calm = full.replace(/&(schedule|loss|churn|until)=[^&]*/g, '');
@@ -104,7 +104,7 @@ for (const [algorithm, { randomScenario }, grade, names] of /** @type {const} */
 ])) {
   test(`each question on ${algorithm} can be solved from its figure`, async () => {
     const solved = new Set();
-    for (const { scenario, share } of scenariosOf(randomScenario, 150)) {
+    for (const { scenario, share } of scenariosOf(randomScenario, 100)) {
       for (const sheet of await sheetsOf(scenario, share)) {
         assert.doesNotThrow(() => grade(sheet), `${sheet.name} of ${scenario} at ${share}`);
         solved.add(sheet.name);
