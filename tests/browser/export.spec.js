@@ -75,6 +75,7 @@ const FIGURES = {
   generals: ['#v=2&alg=om&n=7&t=2&at=last-decision', 'traitor'],
   neighbours: ['#v=2&alg=neighbours&n=16&graph=grid&at=40ms', 'round'],
   lottery: ['#v=2&alg=lottery&n=4&blocks=8&at=900s', 'more dice'],
+  forks: ['#v=2&alg=lottery&n=4&blocks=6&block_time=20ms&at=9s', 'stale', 'tree'],
   graph: ['#view=diagram&v=2&alg=om&n=7&t=2&at=last-decision', 'lie'],
   tree: ['#v=2&alg=om&n=7&t=2&at=last-decision', 'majority', 'tree'],
   comparison: ['#v=2&alg=om&n=4&t=1&at=9s&compare=v%3D2%26alg%3Dom%26n%3D3%26t%3D1', 'before'],

@@ -103,6 +103,8 @@ function readArmy(marks) {
 export function solveArmy(marks) {
   const rules = captionOf(marks);
   const { n, traitors, messages } = readArmy(marks);
+  if (rules.includes('signers'))
+    for (const { from, signers } of messages) assert.equal(signers.at(-1), from, 'the last signer');
   /** @param {Message} message */
   const isValid = ({ order, signers }) =>
     signers.every(

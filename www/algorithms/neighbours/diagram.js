@@ -106,7 +106,8 @@ export function noteText(run, width) {
  * @param {Scene} scene
  */
 export function figure(scene) {
-  if (!scene.hasAnswers) return stageFigure({ ...scene, now: 0, names: [] }, QUESTION_SIZE);
+  if (!scene.hasAnswers)
+    return stageFigure({ ...scene, now: 0, names: [], isSpacetime: false }, QUESTION_SIZE);
   const { run } = scene;
   const rows = Math.min(currentRound(scene) + 1, FIGURE_ROWS_MAX);
   const table = { ...layOutDiagram(run, FIGURE_SIZE.width, rows), showsLater: false };
