@@ -131,10 +131,12 @@ test('the largest armies that a figure accepts can be solved, and larger ones ar
 });
 
 test('the question of a vote is the same, however and whenever the vote ends', async () => {
-  const vote = 'v=2&alg=neighbours&n=9&seed=2';
-  const [{ question }] = await sheetsOf(vote, 0);
-  for (const ending of ['', '&rounds=1', '&stable=50'])
-    assert.deepEqual((await sheetsOf(vote + ending))[0].question, question, ending);
+  for (const stop of ['agreed', 'decided']) {
+    const vote = `v=2&alg=neighbours&n=9&seed=2&stop=${stop}`;
+    const [{ question }] = await sheetsOf(vote, 0);
+    for (const ending of ['', '&rounds=1', '&rounds=2'])
+      assert.deepEqual((await sheetsOf(vote + ending))[0].question, question, vote + ending);
+  }
 });
 
 test('coins, samples, gossip and programs make no questions', async () => {

@@ -34,8 +34,8 @@ import { stageFigure } from './stage/view.js';
 const SIDE = { height: 400, line: 18 };
 
 /**
- * Returns a copy of a scene whose queries hide decisions and lies. The drawing code hides any other
- * answers when `scene.hasAnswers` is false.
+ * Returns a copy of a scene whose queries hide decisions, lies and messages in transit. The drawing
+ * code hides any other answers when `scene.hasAnswers` is false.
  * @param {Scene} scene
  * @returns {Scene}
  */
@@ -44,8 +44,9 @@ function withoutAnswers(scene) {
   const index = {
     ...scene.index,
     decision: () => null,
+    decidedAt: () => null,
+    inFlight: () => [],
     isFalse: () => false,
-    isLie: () => false,
     falseMessages: none,
     lies: none,
   };

@@ -31,7 +31,7 @@ export-figure = Abbildung
     .stage = Bild dieses Zeitpunkts
 export-without-answers = Ohne Lösungen, für eine Klausur
 exam-obstacle = Diese Abbildung ergibt keine faire Aufgabe. Geeignet sind: Ausführungsgraph und Baum
-    der Berichte von OM(m), der Ausführungsgraph von SM(m), das Diagramm einer Mehrheitsabstimmung
+    der Berichte von OM(m), der Ausführungsgraph von SM(m), „Stimmen“ einer Mehrheitsabstimmung
     und der Blockbaum.
     .faults = Das ist keine faire Aufgabe: Das Ergebnis hängt von Fehlern, Verzögerungen oder
         Grenzen ab, die die Abbildung nicht zeigt.

@@ -30,7 +30,7 @@ export-figure = Figure
     .stage = Picture of this moment
 export-without-answers = Without answers, for an exam
 exam-obstacle = This figure cannot be a fair question. These can: the execution graph and the tree
-    of reports of OM(m), the execution graph of SM(m), the diagram of a majority vote, and the
+    of reports of OM(m), the execution graph of SM(m), “Votes” of a majority vote, and the
     block tree.
     .faults = This is no fair question: the result depends on faults, delays or limits that the
         figure does not show.
