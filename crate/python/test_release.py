@@ -203,6 +203,12 @@ class TheCommand(unittest.TestCase):
             self.assertTrue(release.read(command.name) == command.read_bytes())
             self.assertRegex(release.read("LICENSES.txt").decode(), r"\n  clap \d")
 
+    @unittest.skipUnless(sys.platform == "linux", "only Linux has glibc")
+    def test_it_needs_no_newer_glibc_than_2_28(self):
+        [wheel] = RELEASE.glob("*manylinux_2_28*.whl")
+        shown = subprocess.check_output([SCRIPTS / "auditwheel", "show", wheel], text=True)
+        self.assertLessEqual(int(re.search(r'tag:\s+"manylinux_2_(\d+)', shown)[1]), 28, shown)
+
 
 class OnDask(unittest.TestCase):
     def setUp(self):
@@ -248,21 +254,6 @@ class TheGuideToSweeps(unittest.TestCase):
                 Path(folder, "minimum.py").write_text(block, encoding="utf-8")
             program = ["sh", "-ec"] if language == "sh" else [sys.executable, "-c"]
             subprocess.run([*program, block], cwd=folder, env=env, check=True, capture_output=True)
-
-
-class TheCommand(unittest.TestCase):
-    def test_its_zip_has_the_executable_of_the_wheel(self):
-        [path] = RELEASE.glob("bivouac-[0-9]*.zip")
-        installed = Path(executable())
-        with zipfile.ZipFile(path) as files:
-            self.assertEqual(files.namelist(), ["LICENSES.txt", installed.name])
-            self.assertTrue(files.read(installed.name) == installed.read_bytes())
-
-    @unittest.skipUnless(sys.platform == "linux", "only Linux has glibc")
-    def test_it_needs_no_newer_glibc_than_2_28(self):
-        [wheel] = RELEASE.glob("*manylinux_2_28*.whl")
-        shown = subprocess.check_output([SCRIPTS / "auditwheel", "show", wheel], text=True)
-        self.assertLessEqual(int(re.search(r'tag:\s+"manylinux_2_(\d+)', shown)[1]), 28, shown)
 
 
 class TheZipOfTheSite(unittest.TestCase):

@@ -690,9 +690,9 @@ core-violation =
         { $other } begonnen, und nichts ist ausgefallen.
     .not_largest = Knoten { $first } hat sich für { $one } entschieden. Der Leader muss eine Eingabe
         sein, und nicht kleiner als { $other }.
-    .not_an_input = Die korrekten Knoten halten { $one }, aber keiner von ihnen hat damit begonnen.
     .not_most_common = Die korrekten Knoten halten { $one }, aber am Anfang war { $other } unter
         ihnen häufiger.
+    .not_an_input = Die korrekten Knoten halten { $one }, aber keiner von ihnen hat damit begonnen.
     .undecided = Die Nummern der korrekten Knoten, die sich nicht entschieden haben: { $nodes }.
     .different = Knoten { $first } hält { $one }, und Knoten { $last } hält { $other }.
     .missing = Eine der Zahlungen fehlt bei diesen korrekten Knoten: { $nodes }.

@@ -649,9 +649,9 @@ core-violation =
         nothing has failed.
     .not_largest = Node { $first } has decided { $one }. The leader must be an input, and no less
         than { $other }.
-    .not_an_input = The correct nodes hold { $one }, but none of them started with it.
     .not_most_common = The correct nodes hold { $one }, but { $other } was more common among them at
         the start.
+    .not_an_input = The correct nodes hold { $one }, but none of them started with it.
     .undecided = The ids of the correct nodes that have not decided: { $nodes }.
     .different = Node { $first } holds { $one }, and node { $last } holds { $other }.
     .missing = One of the payments is missing at these correct nodes: { $nodes }.
