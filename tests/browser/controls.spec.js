@@ -54,7 +54,7 @@ for (const algorithm of BUILT_IN) {
   }) => {
     await open(page, 'v=2&alg=leader&n=3');
     await openAlgorithm(page, algorithm);
-    // Neighbours also have controls for the tie, the own vote and how liars lie, and generals have
+    // Neighbours also have controls for the tie, whom to ask and how liars lie, and generals have
     // one for signatures.
     const most = { neighbours: 9, om: 7 }[algorithm] ?? 6;
     const fields = page.locator('[data-control] :is(input, select)');

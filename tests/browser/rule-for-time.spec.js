@@ -52,8 +52,6 @@ async function startAfter(page, act) {
  * @param {Locator} control
  */
 async function move(control) {
-  const toggle = control.getByRole('switch');
-  if (await toggle.count()) return toggle.click();
   const select = control.locator('select');
   if (await select.count()) {
     const index = await select.evaluate(

@@ -95,8 +95,8 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
       assert.deepEqual([phase, errors], ['ready', []], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
       assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
-      const wide = page.controls().filter(({ form }) => form !== 'switch');
-      assert.ok(wide.length <= 7, 'at most seven beside switches and the seed');
+      const most = page.valid().algorithm === 'neighbours' ? 8 : 7;
+      assert.ok(page.controls().length <= most, `at most ${most} beside the seed`);
     }
   });
 }

@@ -123,6 +123,7 @@
  * @property {import('../trace/scenario.js').Changes} [fixed] scenario settings that apply to all
  *   runs of the sweep
  * @property {number} runs the number of runs for each data point
+ * @property {number | false} [firstRuns] replaces `runs` in the initial chart
  */
 /**
  * @typedef {{ show: string, keys: string[] }} ManyRunsChoice a chart of the tab "Many runs": the

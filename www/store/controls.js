@@ -15,7 +15,7 @@ import { MS, SECOND } from '../trace/time.js';
  * @typedef {object} Control
  * @property {string} name
  * @property {string} [key] the scenario key that the control shows, if it differs from `name`
- * @property {'stepper' | 'select' | 'slider' | 'switch'} form a switch has the positions `off` and `on`
+ * @property {'stepper' | 'select' | 'slider'} form
  * @property {string} label
  * @property {boolean} [isMain] true if the control matters most in this run. A phone shows two
  *   controls: the main ones, or else the first

@@ -101,12 +101,7 @@ function slider({ name, value, positions, textOf = String }, move) {
     <b aria-hidden="true">${textOf(value)}</b></span>`;
 }
 
-/** @type {Form} */
-const toggle = ({ name, value }, move) => html`<input id="control-${name}" type="checkbox"
-  role="switch" .checked=${live(value === 'on')}
-  @change=${() => move(() => (value === 'on' ? 'off' : 'on'))}>`;
-
-const FORMS = { stepper, select, slider, switch: toggle };
+const FORMS = { stepper, select, slider };
 
 /**
  * @param {State} state

@@ -20,6 +20,17 @@ const FIELD_GRAPHS = ['grid', 'ring'];
  */
 const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
+/**
+ * The settings for each position of `askedControl`.
+ * @type {Record<string, Record<string, string>>}
+ */
+const ASKED = {
+  all: { own_vote: 'off' },
+  'all-own': { own_vote: 'on' },
+  voter: { sample: '1', own_vote: 'off' },
+  'two-choices': { sample: '2', own_vote: 'on', rule: 'plurality', tie: 'own' },
+  'three-majority': { sample: '3', own_vote: 'off', rule: 'plurality', tie: 'random' },
+};
 
 /**
  * The control for the number of values to vote on. Changing it clears the setting `inputs`, because
@@ -69,6 +80,31 @@ const graphControl = ({ n, values, faulty }) => ({
 });
 
 /**
+ * The control for whose votes a node counts. It describes a combination that has no name.
+ * @param {ParsedScenario} valid
+ * @returns {Control}
+ */
+function askedControl({ values }) {
+  const positions = Object.keys(ASKED);
+  // Three votes on two values cannot be tied.
+  const ignored = values.values === '2' && 'tie';
+  const fits = (/** @type {string} */ name) =>
+    Object.entries({ sample: undefined, ...ASKED[name] }).every(
+      ([key, value]) => key === ignored || values[key] === value,
+    );
+  return {
+    name: 'asked',
+    form: 'select',
+    label: t('control-asked'),
+    isMain: 'sample' in values,
+    value: positions.find(fits) ?? 'other',
+    positions,
+    textOf: (name) => t(`control-asked.${name}`, values),
+    change: (name) => ({ sample: null, ...ASKED[name] }),
+  };
+}
+
+/**
  * The control for the faulty nodes' strategy. Choosing one adds a faulty node if there is none.
  * @param {ParsedScenario} valid
  * @returns {Control}
@@ -90,17 +126,19 @@ function controlsAmongNeighbours(valid) {
     faultyMost: Math.max(n, NODES_MAX) - 1,
   });
   const squares = FIELD_GRAPHS.includes(values.graph) ? FIELD_SIDES.map((side) => side ** 2) : [];
+  const asked = askedControl(valid);
   const all = [
     { ...nodes, positions: [...nodes.positions, ...squares.map(String)] },
     graphControl(valid),
     valuesControl(valid),
-    values.rule === 'plurality' && {
-      ...choiceControl(valid, 'tie', ['first', 'own', 'random', 'lowest']),
-      textOf: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
-      label: t('control-tie'),
-    },
+    asked,
+    values.rule === 'plurality' &&
+      asked.value !== 'voter' && {
+        ...choiceControl(valid, 'tie', ['first', 'own', 'random', 'lowest']),
+        textOf: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
+        label: t('control-tie'),
+      },
     choiceControl(valid, 'update', ['in_place', 'sync']),
-    { ...choiceControl(valid, 'own_vote', ['off', 'on']), form: /** @type {const} */ ('switch') },
     {
       ...liars,
       isMain: faulty.length > 0,

@@ -2,6 +2,8 @@
 
 runs-question-votes = Wie viele Runden brauchen die Knoten, um sich zu einigen?
     .lasting = Wie oft einigen sich die ehrlichen Knoten und sind auch { $rounds } Runden später einig?
+    .sampled = Wie hängt die Chance, dass A gewinnt, von seinem Anteil am Anfang ab?
+runs-proportional = Chance = Anteil am Anfang, wie im Voter-Modell, wenn alle Läufe fertig werden
 runs-setting-values = Werte
 runs-setting-shares = Anteil von A am Anfang
 runs-setting-liars = Lügner
@@ -9,6 +11,7 @@ runs-setting-degree = zufällige Nachbarn
 runs-fact-winner = der häufigste Wert am Ende
     .is = { $value } ist am Ende der häufigste Wert
     .is-vacuous = mehrere Werte sind am Ende gleich häufig
+    .is-open = unfertig
 runs-fact-winner_pm = Knoten mit dem häufigsten Wert, in Promille
 ## The table of nodes by rounds.
 
@@ -52,6 +55,17 @@ exam-vote =
 
 control-strategy = Was sie tun
 control-liars = Lügner
+control-asked = Ein Knoten fragt
+    .all = alle Nachbarn
+    .all-own = alle und sich
+    .voter = Voter-Modell
+    .two-choices = 2-Choices
+    .three-majority = 3-Majority
+    .other =
+        { $sample } per Zufall{ $own_vote ->
+            [on] {" "}und sich
+           *[off] {""}
+        }
 control-tie = Bei Gleichstand
     .first = erster Nachbar
     .own = Wert behalten
@@ -73,6 +87,7 @@ details-no-messages =
     Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
 
 neighbours-heard = Knoten { $name } hörte
+neighbours-asked = Knoten { $name } fragte { $who }
 neighbours-flaw =
     .lie =
         { $count ->
@@ -136,6 +151,7 @@ field-neighbours =
         [0] Er hat keine Nachbarn.
        *[other] Seine Nachbarn: { $parts }.
     }
+    .asked = In Runde { $round } zog er { $parts }.
     .part =
         { $state ->
             [liar] { $count } Lügner
@@ -154,10 +170,23 @@ story-enough =
         [two_thirds] zwei Dritteln der Stimmen
        *[plurality] den meisten Stimmen
     }
+story-sample =
+    { $sample } { $sample ->
+        [one] zufälligen
+       *[other] zufällige
+    } Nachbarn. Er nimmt den Wert mit { story-enough }.
 story-rule =
     .majority = Jeder Knoten hört alle anderen und nimmt den Wert mit { story-enough }.
     .neighbours =
         Jeder Knoten hört nur seine Nachbarn und nimmt den Wert mit { story-enough }.
+    .sampled =
+        Jeder Knoten { $own_vote ->
+            [on] fragt in jeder Runde sich selbst und { story-sample }
+           *[off] { $sample ->
+                [one] übernimmt in jeder Runde die Stimme eines zufälligen Nachbarn.
+               *[other] fragt in jeder Runde { story-sample }
+            }
+        }
     .ben-or =
         In jeder Runde schlägt jeder Knoten einen Wert vor, den er oft genug gehört hat. Schlagen zu
         wenige einen vor, wirft er eine Münze.
@@ -237,12 +266,27 @@ reason-vote =
         [0] Er hört niemanden
        *[other] { $votes }
     }.
+    .sampled =
+        In Runde { $round } fragt er { $asked }{ $count ->
+            [0] , bekommt aber keine Stimme
+           *[other] {"."} { CAPITALIZE($votes) }
+        }.
+    .times =
+        { $who } { $times ->
+            [1] einmal
+            [2] zweimal
+           *[other] { $times }-mal
+        }
     .silent = Nicht gehört hat er { $who }.
     .own = Sein eigenes { $value } zählt auch als Stimme.
     .keeps = Also behält er { $is }.
     .changes = Also wechselt er von { $was } zu { $is }.
     .unchanged = Keine Abstimmung hat seinen Anfangswert { $input } geändert.
-    .last-change = Zuletzt hat er seinen Wert in Runde { $round } geändert.
+    .last-change =
+        Zuletzt hat er seinen Wert in Runde { $round } geändert{ $isSampled ->
+            [true] , als er { $asked } fragte
+           *[false] {""}
+        }.
     .decided = Er hat sich für diesen Wert entschieden.
 reason-rule =
     { $value } hat { $rule ->
@@ -260,6 +304,7 @@ param-update = Knoten stimmen ab
 param-own_vote = Eigene Stimme
     .on = zählt
     .off = zählt nicht
+param-sample = Zufällig gefragte Nachbarn
 param-stable = Runden ohne Änderung
 
 ## How it works. A word in brackets links to the glossary.
@@ -284,24 +329,35 @@ about-majority = { core-algorithms.majority }
 about-neighbours = { core-algorithms.neighbours }
     .summary = Jeder Knoten hört nur seine Nachbarn. Trotzdem einigen sich oft alle Knoten auf einen
         Wert.
-    .guarantee-1 = Es gibt keinen Satz darüber. Das Ergebnis hängt von den Verbindungen ab und von
+    .guarantee-1 = Im Allgemeinen nichts. Das Ergebnis hängt von den Verbindungen ab und von
         der Reihenfolge der Stimmen.
-    .guarantee-2 = Wenn alle gleichzeitig abstimmen, mit zwei Werten und ohne fehlerhafte Knoten,
-        dann ändert sich irgendwann nichts mehr, oder die Abstimmung wechselt zwischen zwei
-        Zuständen.
+    .guarantee-2 = Wenn alle gleichzeitig alle ihre Nachbarn zählen, mit zwei Werten und ohne
+        fehlerhafte Knoten, dann ändert sich irgendwann nichts mehr, oder die Abstimmung wechselt
+        zwischen zwei Zuständen.
+    .guarantee-3 = Stimmen im Voter-Modell alle gleichzeitig ab, auf einem zusammenhängenden Graphen
+        ohne Fehler, dann ist die Gewinnchance eines Werts der Anteil seiner Knoten an allen Graden
+        am Anfang (Hassin und Peleg). Die Ausnahme ist ein bipartiter Graph, etwa ein Gitter: Seine
+        zwei Seiten können ihre Werte für immer tauschen.
+    .guarantee-4 = Auf einem großen vollständigen Graphen mit zwei Werten und ohne Fehler lassen
+        2-Choices (Cooper et al.) und 3-Majority (Becchetti et al.) eine klare Mehrheit fast immer
+        gewinnen, in O(log n) Runden.
     .assumption-1 = Eine [round:Runde] dauert länger als jede Nachricht.
     .step-tell = Jeder Knoten sagt seinen Nachbarn, welchen Wert er hält. Wenn die Knoten nacheinander
         abstimmen, hören spätere Knoten die neuen Werte der früheren. Wenn alle gleichzeitig
         abstimmen, hören sie die Werte der letzten Runde.
     .step-choose = Jeder Knoten nimmt den Wert, den genug seiner Nachbarn halten.
-        Bei [tie:Gleichstand] entscheidet eine Regel.
+        Bei [tie:Gleichstand] entscheidet eine Regel. Ein Knoten kann auch nur wenige Nachbarn fragen,
+        die er in jeder Runde zufällig zieht; wer zweimal gezogen wird, zählt zweimal. Im
+        Voter-Modell übernimmt er den Wert eines Nachbarn. Bei 2-Choices fragt er zwei und nimmt ihren
+        Wert, wenn sie übereinstimmen. Bei 3-Majority fragt er drei und nimmt den häufigsten Wert,
+        oder zufällig einen der drei, wenn alle verschieden sind.
     .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Knoten
         denselben Wert halten. Kein Knoten kann das sehen. Ein Knoten kann aufhören, wenn sich eine Zeit
         lang nichts geändert hat, aber das ist manchmal zu früh.
 
 question-rounds = Wie viele Runden dauert es?
     .answer = Die Mehrheit aller Knoten braucht eine Runde, wenn die fehlerhaften Knoten allen
-        dasselbe sagen. Die Mehrheit der Nachbarn braucht meist zwei oder drei, manchmal viele. Beim
+        dasselbe sagen. Die Mehrheit aller Nachbarn braucht meist zwei oder drei, manchmal viele. Beim
         Ben-Or-Algorithmus entscheidet der Zufall: Es kann eine Runde dauern oder sehr viele.
     .see = Zwei Runden sehen
 

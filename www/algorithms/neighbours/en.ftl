@@ -2,6 +2,8 @@
 
 runs-question-votes = How many rounds do the nodes need to agree?
     .lasting = How often do the honest nodes agree, and also agree { $rounds } rounds later?
+    .sampled = How does the chance that A wins depend on its starting share?
+runs-proportional = chance = starting share, as in the voter model if all runs finish
 runs-setting-values = values
 runs-setting-shares = starting share of A
 runs-setting-liars = liars
@@ -9,6 +11,7 @@ runs-setting-degree = random neighbours
 runs-fact-winner = the most common value at the end
     .is = { $value } is the most common value at the end
     .is-vacuous = several values are equally common at the end
+    .is-open = unfinished
 runs-fact-winner_pm = nodes with the most common value, per mille
 ## The table of nodes by rounds.
 
@@ -52,6 +55,17 @@ exam-vote =
 
 control-strategy = What they do
 control-liars = Liars
+control-asked = A node asks
+    .all = all neighbours
+    .all-own = all, and itself
+    .voter = voter model
+    .two-choices = 2-choices
+    .three-majority = 3-majority
+    .other =
+        { $sample } at random{ $own_vote ->
+            [on] , and itself
+           *[off] {""}
+        }
 control-tie = In a tie
     .first = first neighbour
     .own = keep the value
@@ -75,6 +89,7 @@ details-no-messages =
 ## What a node hears, the table of nodes by rounds, and the buttons over the stage
 
 neighbours-heard = Node { $name } heard
+neighbours-asked = Node { $name } asked { $who }
 neighbours-flaw =
     .lie =
         { $count ->
@@ -140,6 +155,7 @@ field-neighbours =
         [0] It has no neighbours.
        *[other] Its neighbours: { $parts }.
     }
+    .asked = In round { $round }, it drew { $parts }.
     .part =
         { $state ->
             [liar] { $count } { $count ->
@@ -163,11 +179,24 @@ story-enough =
         [two_thirds] at least two thirds of the votes
        *[plurality] the most votes
     }
+story-sample =
+    { $sample } random { $sample ->
+        [one] neighbour
+       *[other] neighbours
+    } in each round. It takes the value with { story-enough }.
 story-rule =
     .majority = Every node hears all others, and takes the value with { story-enough }.
     .neighbours =
         Every node hears only its neighbours, and takes the value with
         { story-enough }.
+    .sampled =
+        Every node { $own_vote ->
+            [on] asks itself and { story-sample }
+           *[off] { $sample ->
+                [one] copies the vote of one random neighbour in each round.
+               *[other] asks { story-sample }
+            }
+        }
     .ben-or =
         In each round, every node proposes a value that it heard often enough. If too few propose
         one, it tosses a coin.
@@ -245,12 +274,27 @@ reason-vote =
         [0] it hears nobody
        *[other] { $votes }
     }.
+    .sampled =
+        In round { $round }, it asks { $asked }{ $count ->
+            [0] , but gets no vote
+           *[other] {"."} { CAPITALIZE($votes) }
+        }.
+    .times =
+        { $who } { $times ->
+            [1] once
+            [2] twice
+           *[other] { $times } times
+        }
     .silent = It has no vote from { $who }.
     .own = Its own { $value } is a vote, too.
     .keeps = So it keeps { $is }.
     .changes = So it changes from { $was } to { $is }.
     .unchanged = No vote has changed its starting value { $input }.
-    .last-change = It last changed its value in round { $round }.
+    .last-change =
+        It last changed its value in round { $round }{ $isSampled ->
+            [true] , when it asked { $asked }
+           *[false] {""}
+        }.
     .decided = It has decided on this value.
 reason-rule = { $value } has { story-enough }: { $count } of { $all }.
 
@@ -263,6 +307,7 @@ param-update = Nodes vote
 param-own_vote = Own vote
     .on = counts
     .off = does not count
+param-sample = Random neighbours to ask
 param-stable = Rounds without a change
 
 ## How it works. A word in brackets links to the glossary.
@@ -284,23 +329,32 @@ about-majority = { core-algorithms.majority }
 
 about-neighbours = { core-algorithms.neighbours }
     .summary = Every node hears only its neighbours. All nodes still often agree on one value.
-    .guarantee-1 = There is no theorem. The result depends on the connections and on the order of
+    .guarantee-1 = In general, nothing. The result depends on the connections and on the order of
         the votes.
-    .guarantee-2 = If all vote at the same time, with two values and no faulty node, the vote stops
-        changing or alternates between two states.
+    .guarantee-2 = If all count all their neighbours at the same time, with two values and no faulty
+        node, the vote stops changing or alternates between two states.
+    .guarantee-3 = In the voter model, if all vote at the same time on a connected graph without
+        faults, a value’s chance to win is its nodes’ share of all degrees at the start (Hassin and
+        Peleg). The exception is a bipartite graph, such as a grid: its two sides can swap their
+        values for ever.
+    .guarantee-4 = On a large complete graph with two values and no faults, 2-choices (Cooper et al.)
+        and 3-majority (Becchetti et al.) almost always let a clear majority win, in O(log n) rounds.
     .assumption-1 = A [round] takes longer than any message.
     .step-tell = Each node tells its neighbours which value it holds. If the nodes vote one by one,
         later nodes hear the new values of earlier ones. If all vote at the same time, they hear the
         values of the last round.
     .step-choose = Each node takes the value that enough of its neighbours hold. A rule decides
-        a [tie].
+        a [tie]. A node can also ask only a few neighbours, which it draws at random in each round;
+        one that is drawn twice counts twice. In the voter model, it copies one neighbour. In
+        2-choices, it asks two, and takes their value if they agree. In 3-majority, it asks three,
+        and takes the most common value, or a random one of the three if all differ.
     .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
         value. No node can see this. A node can stop when nothing has changed for some time, but
         that is sometimes too early.
 
 question-rounds = How many rounds does it take?
     .answer = A majority of all nodes takes one round, if the faulty nodes say the same to all. A
-        majority of neighbours usually takes two or three, sometimes many. With Ben-Or’s algorithm
+        majority of all neighbours usually takes two or three, sometimes many. With Ben-Or’s algorithm
         chance decides: it may take one round or very many.
     .see = See two rounds
 

@@ -46,6 +46,11 @@ export default {
       'Computer Science 282(2), 2002.',
     'Barros, Krapivsky, Redner: Freezing into stripe states in two-dimensional ferromagnets ' +
       'and crossing probabilities in critical percolation. Physical Review E 80, 2009.',
+    'Hassin, Peleg: Distributed probabilistic polling and applications to proportionate ' +
+      'agreement. Information and Computation 171, 2001.',
+    'Cooper, Elsässer, Radzik: The power of two choices in distributed voting. ICALP 2014.',
+    'Becchetti, Clementi, Natale, Pasquale, Silvestri, Trevisan: Simple dynamics for plurality ' +
+      'consensus. SPAA 2014.',
     'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
       'JACM 32(2), 1985.',
   ],

@@ -1,5 +1,6 @@
 // The charts that the tab "Many runs" offers for votes. The initial chart shows whether agreement
-// lasts despite liars, or, if the nodes decide by themselves, how many rounds they need.
+// lasts despite liars, or, if the nodes decide by themselves, how many rounds they need. For a
+// sampled vote without liars, it shows how the chance to win depends on the starting share.
 
 import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
@@ -24,6 +25,11 @@ const LARGE_FROM = 256;
  * this many rounds.
  */
 const LASTING_ROUNDS = 10;
+/**
+ * Up to `nodesMax` nodes, the chance to win gets this many runs for each point. Its standard error
+ * is then at most 1.6 %, so that a straight line looks straight.
+ */
+const PRECISE = { runs: 1000, nodesMax: 36 };
 /** The values of `n` in a sweep over the number of nodes. */
 export const SIZES = [4, 6, 8, 11, 16, 21];
 /** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
@@ -101,5 +107,12 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     axes: axes.filter((one) => one !== false),
     fixed: { ...limits, until: null },
     runs: n > 100 ? 20 : 100,
+    ...(values.sample &&
+      faulty.length === 0 && {
+        question: t('runs-question-votes.sampled'),
+        first: { show: 'winner=a', keys: ['shares'] },
+        baseline: { label: t('runs-proportional'), at: (share) => share },
+        firstRuns: n <= PRECISE.nodesMax && PRECISE.runs,
+      }),
   };
 }

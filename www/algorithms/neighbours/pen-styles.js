@@ -3,6 +3,7 @@
 import { addStyles } from '../../draw/styles.js';
 
 addStyles({
+  'link-asked': { stroke: 'gold', width: 9 },
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },

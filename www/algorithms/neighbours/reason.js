@@ -1,13 +1,14 @@
 // Explains a node's value in a vote, for the tab "Details": the votes that it counted, and the
 // result. Both are read from the trace.
 
-import { t } from '../../i18n/index.js';
+import { groups } from 'd3-array';
+import { formatList, t } from '../../i18n/index.js';
 import { neighboursOf } from '../../trace/run.js';
 import { sentences } from '../../ui/events.js';
 import { nodesText } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { votesText } from '../../views/details/reason.js';
-import { lastTurn, notesOn } from './turns.js';
+import { lastTurn, notesOn, timesOf } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Vote } from '../../views/details/reason.js' */
@@ -25,18 +26,38 @@ export const voteIn = ({ trace: { messages } }, id) => ({
 });
 
 /**
- * Describes the votes that a node counted when it updated its value in one round, and which
- * neighbours were silent.
+ * Names the neighbours that a node drew, such as "node 1 twice and node 4 once".
+ * @param {Run} run
+ * @param {Turn} turn
+ */
+function askedText({ trace: { header } }, { asked }) {
+  const counts = timesOf(asked);
+  if (counts.size === asked.length) return nodesText(header, asked);
+  const parts = groups(counts.keys(), (node) => counts.get(node)).map(([times, nodes]) =>
+    t('reason-vote.times', { who: nodesText(header, nodes), times }),
+  );
+  return formatList(parts);
+}
+
+/**
+ * Describes whom a node asked in a turn, the votes that it counted, and whose votes it lacked.
  * @param {Run} run
  * @param {number} node
  * @param {Turn} turn
  */
 function countedText(run, node, turn) {
   const { header } = run.trace;
+  const isSampled = turn.asked.length > 0;
   const votes = turn.heard.map((id) => voteIn(run, id));
-  const silent = neighboursOf(header, node).filter((id) => votes.every(({ from }) => from !== id));
+  const args = { round: turn.round, isSampled, asked: askedText(run, turn), count: votes.length };
+  if (!header.has_messages) return t('reason-vote.last-change', args);
+  const expected = isSampled ? [...new Set(turn.asked)] : neighboursOf(header, node);
+  const silent = expected.filter((id) => votes.every(({ from }) => from !== id));
   return sentences(
-    t('reason-vote', { round: turn.round, count: votes.length, votes: votesText(header, votes) }),
+    t(isSampled ? 'reason-vote.sampled' : 'reason-vote', {
+      ...args,
+      votes: votesText(header, votes),
+    }),
     votes.length > 0 &&
       silent.length > 0 &&
       t('reason-vote.silent', { who: nodesText(header, silent) }),
@@ -56,10 +77,10 @@ export function reasonOf(run, tick, node) {
   const decided = run.index.decision(tick, node) !== null && t('reason-vote.decided');
   const input = valueText(header, header.inputs[node]);
   if (!turn) return sentences(t('reason-vote.unchanged', { input }), decided);
-  const { round, outcome, most: count, total: all, before, after } = turn;
+  const { outcome, most: count, total: all, before, after } = turn;
   const [was, is] = [before, after].map((value) => valueText(header, value));
   return sentences(
-    header.has_messages ? countedText(run, node, turn) : t('reason-vote.last-change', { round }),
+    countedText(run, node, turn),
     ...notesOn(run, turn),
     outcome === 'winner' && t('reason-rule', { rule: header.settings.rule, value: is, count, all }),
     t(before === after ? 'reason-vote.keeps' : 'reason-vote.changes', { was, is }),

@@ -39,7 +39,13 @@ export const story = defineStory((run) => {
   const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
   return {
-    start: sentences(t(`story-rule.${algorithm}`, { rule: settings.rule }), inputsText(run)),
+    start: sentences(
+      t(`story-rule.${settings.sample ? 'sampled' : algorithm}`, {
+        ...settings,
+        sample: Number(settings.sample),
+      }),
+      inputsText(run),
+    ),
     events: [
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),

@@ -3,6 +3,7 @@
 // (crate/algorithms/src/neighbours/trace_tables.rs). A trace without messages has only the turns
 // that change a value, and no individual votes.
 
+import { rollup } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { groupBy, groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { absent } from '../../trace/decode.js';
@@ -19,6 +20,8 @@ import { valueText } from '../../ui/values.js';
  * @typedef {object} Turn
  * @property {number} tick
  * @property {number} round the round, as counted by the outside observer
+ * @property {number[]} asked in a sampled vote, the neighbour of each draw, in ascending order. A
+ *   neighbour can occur several times. Empty in other votes
  * @property {number[]} heard the messages whose votes were counted, ordered by sender
  * @property {number} before the node's value before the turn
  * @property {number} after
@@ -56,13 +59,16 @@ export function roundsOver({ index: { votes }, report: { limit } }, tick) {
  * @returns {Turn | null} null if the node has not counted any votes yet
  */
 export function lastTurn({ trace, index }, tick, node) {
-  const { turns, ballots } = trace;
+  const { turns, ballots, asked } = trace;
   const row = lastUpTo(turnsByNode(trace), node, turns.tick, tick);
   if (row === undefined) return null;
   const own = ballots.message.subarray(turns.ballots[row], turns.ballots[row + 1]);
+  const first = turns.asked[row];
+  const drawn = [...asked.node.subarray(first, turns.asked[row + 1])];
   return {
     tick: turns.tick[row],
     round: index.votes.roundOf(turns.tick[row]) || 1,
+    asked: drawn.flatMap((node, i) => Array(asked.times[first + i]).fill(node)),
     heard: [...own].filter((id) => id !== absent(own)),
     before: turns.before[row],
     after: turns.after[row],
@@ -71,6 +77,20 @@ export function lastTurn({ trace, index }, tick, node) {
     total: turns.total[row],
   };
 }
+
+/**
+ * The tick that has the state just before a turn. At the end of the run this is the turn's own tick,
+ * because later turns are recorded with the tick of the last event.
+ * @param {Run} run
+ * @param {Turn} turn
+ */
+export const tickBefore = ({ trace }, { tick }) => (tick < trace.header.ticks ? tick - 1 : tick);
+
+/**
+ * How often each neighbour was drawn, by its id.
+ * @param {number[]} asked
+ */
+export const timesOf = (asked) => rollup(asked, ({ length }) => length, Number);
 
 /**
  * Why a counted vote differs from its sender's current value: `lie`, `altered`, `late` or
@@ -94,23 +114,18 @@ export function flawOf({ trace: { messages }, index }, turn, id) {
  */
 export function notesOn(run, turn) {
   const { header, messages } = run.trace;
-  const { tie, rule } = header.settings;
+  const { tie, rule, own_vote } = header.settings;
   const flaws = [...groupBy(turn.heard, (id) => flawOf(run, turn, id))].map(([flaw, ids]) => {
     const senders = ids.map((id) => messages.from[id]);
     const args = { who: nodesText(header, senders), count: ids.length };
     return flaw && t(`neighbours-flaw.${flaw}`, args);
   });
-  // Look for senders that were down one tick before the node counted the votes. At the end of the
-  // run use the recorded tick itself, because later counts are recorded with the tick of the last
-  // event.
-  const before = turn.tick < header.ticks ? turn.tick - 1 : turn.tick;
   const down = turn.heard
     .map((id) => messages.from[id])
-    .filter((node) => run.index.faults.offline(before, node));
+    .filter((node) => run.index.faults.offline(tickBefore(run, turn), node));
   return [
-    header.has_messages &&
-      turn.total > turn.heard.length &&
-      t('reason-vote.own', { value: valueText(header, turn.before) }),
+    // The majority among all has no such setting, and always counts the own vote.
+    own_vote !== 'off' && t('reason-vote.own', { value: valueText(header, turn.before) }),
     ...flaws,
     down.length > 0 && t('neighbours-down', { who: nodesText(header, down), count: down.length }),
     turn.outcome === 'tie' && t(`neighbours-tie.${tie}`),

@@ -27,8 +27,16 @@ runs-legend =
     .vacuous = – nichts zu beurteilen
     .error = ! ein Lauf hat einen Fehler
     .bound = die Schranke: { $bound }
-    .open = Ein blasser Balken zeigt die Läufe, die bei offenem Ergebnis endeten.
-    .at-least = ≥ einige Läufe endeten bei offenem Ergebnis
+    .open =
+        { $isOmitted ->
+            [true] Ein grauer Balken zeigt den Anteil der unfertigen Läufe. Die Punkte lassen sie aus.
+           *[false] Ein blasser Balken zeigt die Läufe, die bei offenem Ergebnis endeten.
+        }
+    .at-least =
+        { $isOmitted ->
+            [true] * ohne die unfertigen Läufe
+           *[false] ≥ einige Läufe endeten bei offenem Ergebnis
+        }
 runs-beyond = Jenseits der Schranke: { $bound }
 runs-setting-n = Knoten
 runs-setting-t = fehlerhafte Knoten
@@ -65,7 +73,11 @@ runs-value =
     .vacuous = nichts zu beurteilen
     .error = der Lauf hat einen Fehler
 runs-count = { $count } von { $all } Läufen
-    .open = { $result }; noch offen: { $count }
+    .open =
+        { $result }; { $isOmitted ->
+            [true] unfertig und nicht mitgezählt
+           *[false] noch offen
+        }: { $count }
 runs-interval = 95-%-Konfidenzintervall: { $low } bis { $high }
 runs-statistic =
     .mean = { $fact }, im Mittel

@@ -27,8 +27,16 @@ runs-legend =
     .vacuous = – nothing to judge
     .error = ! a run has an error
     .bound = the bound: { $bound }
-    .open = A pale bar shows the runs that were cut off while the result was open.
-    .at-least = ≥ some runs were cut off while the result was open
+    .open =
+        { $isOmitted ->
+            [true] A grey bar shows the share of unfinished runs. The points leave them out.
+           *[false] A pale bar shows the runs that were cut off while the result was open.
+        }
+    .at-least =
+        { $isOmitted ->
+            [true] * leaves out unfinished runs
+           *[false] ≥ some runs were cut off while the result was open
+        }
 runs-beyond = Beyond the bound: { $bound }
 runs-setting-n = nodes
 runs-setting-t = faulty nodes
@@ -65,7 +73,11 @@ runs-value =
     .vacuous = nothing to judge
     .error = the run has an error
 runs-count = { $count } of { $all } runs
-    .open = { $result }; still open: { $count }
+    .open =
+        { $result }; { $isOmitted ->
+            [true] unfinished and not counted
+           *[false] still open
+        }: { $count }
 runs-interval = 95 % confidence interval: { $low } to { $high }
 runs-statistic =
     .mean = { $fact }, on average

@@ -11,6 +11,7 @@ import { isWrong } from './runs.js';
 import {
   axisValue,
   boundText,
+  omitsOpen,
   openCount,
   cellName,
   cellText,
@@ -42,6 +43,20 @@ const LOGARITHMIC_FROM = 100;
  * A setting's axis is logarithmic if its largest value is at least this many times its smallest.
  */
 const LOGARITHMIC_AXIS_FROM = 8;
+
+/**
+ * The bar for the runs whose result is open: on top of their point, or on the axis if the point
+ * leaves them out.
+ * @type {Record<string, import('@observablehq/plot').RuleXOptions>}
+ */
+const OPEN_BARS = {
+  stacked: {
+    y1: 'value',
+    y2: ({ runs }) => (runs.share.count + openCount(runs)) / runs.share.of,
+    stroke: 'var(--accent)',
+  },
+  separate: { y: ({ runs }) => openCount(runs) / runs.values.length },
+};
 
 /**
  * Returns the Observable Plot scale for the axis of a setting that the sweep varies. The scale is
@@ -128,9 +143,7 @@ function points(plan, cells) {
     line(expected, { curve: 'monotone-x' }),
     ruleX(withOpenRuns, {
       x: 'x',
-      y1: 'value',
-      y2: ({ runs }) => (runs.share.count + openCount(runs)) / runs.share.of,
-      stroke: 'var(--accent)',
+      ...(omitsOpen(sweep) ? OPEN_BARS.separate : OPEN_BARS.stacked),
       strokeOpacity: 0.25,
       strokeWidth: 10,
     }),
@@ -195,8 +208,9 @@ function shadeOf({ runs, value }, most) {
 function heatMap(plan, cells) {
   const [across, up] = plan.axes;
   const most = Math.max(...cells.map(({ value }) => value ?? 0));
+  const openSign = omitsOpen(plan.sweep) ? '*' : '≥';
   const figureText = (/** @type {Cell} */ { runs, value }) =>
-    (openCount(runs) > 0 ? '≥' : '') + shortFormat(plan)(Number(value));
+    (openCount(runs) > 0 ? openSign : '') + shortFormat(plan)(Number(value));
   const x = scaleOf(across);
   /**
    * The text in a cell. It is empty if the cell is too narrow.
@@ -236,12 +250,13 @@ function legendOf({ axes, baseline, sweep }, cells) {
   const isPartial = cells.some(({ runs, value }) => value !== null && withoutNumber(runs) > 0);
   const signs = cells.map(signOf);
   const isHeatMap = axes.length > 1;
+  const isOmitted = omitsOpen(sweep);
   const entries = {
     held: isHeatMap && sweep.marked === 'held' && t('runs-legend.held'),
     unproven: isHeatMap && signs.includes('?') && t('runs-legend.unproven'),
     interval: !isHeatMap && sweep.marked && t('runs-legend.interval'),
     partial: !isHeatMap && !sweep.marked && isPartial && t('runs-legend.partial'),
-    open: hasOpenRuns && t(isHeatMap ? 'runs-legend.at-least' : 'runs-legend.open'),
+    open: hasOpenRuns && t(isHeatMap ? 'runs-legend.at-least' : 'runs-legend.open', { isOmitted }),
     endless: signs.includes('∞') && t('runs-legend.endless'),
     vacuous: signs.includes('–') && t('runs-legend.vacuous'),
     error: signs.includes('!') && t('runs-legend.error'),

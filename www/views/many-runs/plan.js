@@ -137,6 +137,7 @@ export function planOf(scenario, valid, offer, choice) {
   const text = withoutParams(shared, [...UNSHARED, ...keys]);
   const [fact, marked = null] = show.split('=');
   const isOwnQuestion = show === offer.first.show && `${keys}` === `${offer.first.keys}`;
+  const runs = (isOwnQuestion && offer.firstRuns) || offer.runs;
   const [given, own] = [scenario, text].map(paramsOf);
   const strategy = keys.includes('t') ? (own.strategy ?? valid.values.strategy) : '';
   const placement = keys.includes('t') ? (own.faulty ?? 'last') : '';
@@ -145,7 +146,7 @@ export function planOf(scenario, valid, offer, choice) {
     algorithm: valid.algorithm,
     family: valid.family,
     axes,
-    sweep: { text, axes: axes.map(axisText).reverse(), fact, marked, runs: offer.runs },
+    sweep: { text, axes: axes.map(axisText).reverse(), fact, marked, runs },
     settings: Object.entries(own).filter(
       ([key, value]) =>
         !unlisted.includes(key) &&

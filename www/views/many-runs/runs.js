@@ -65,7 +65,7 @@ function squares(runs, { shown, open }) {
 
 /**
  * Bins results for a histogram: equally wide bars for the numbers, then one bar for each other
- * result, such as `open` or `error`.
+ * result, such as `a`, `open` or `error`.
  * @param {string[]} values
  * @returns {Bar[]}
  */
@@ -81,9 +81,9 @@ export function barsOf(values) {
     const runs = where((value) => from <= Number(value) && Number(value) <= to);
     return { value: tick, tick, runs };
   });
-  const others = [...new Set(values)].filter((value) => SIGNS[value]);
+  const others = [...new Set(values)].filter((value) => SIGNS[value] ?? letterOf(value)).sort();
   const other = (/** @type {string} */ value) => {
-    const tick = value === 'open' ? '∞' : (SIGNS[value] ?? '');
+    const tick = value === 'open' ? '∞' : (SIGNS[value] ?? letterOf(value));
     return { value, tick, runs: where((one) => one === value) };
   };
   return [...bars, ...others.map(other)];
@@ -141,13 +141,13 @@ const FORMS = { squares, bars: histogram, same: sameRuns };
 
 /**
  * Chooses how to display runs that differ only in their seed: as one square each if the chart shows
- * a fraction of runs, as a histogram if their results are varying numbers, or as a single link if
- * all results are the same.
+ * a fraction of runs, as a histogram if their results are varying numbers or the winners of votes,
+ * or as a single link if all results are the same.
  * @param {RunSet} runs
  * @returns {keyof typeof FORMS}
  */
-export function formOf({ statistic, values }) {
-  if (statistic === 'percent') return 'squares';
+export function formOf({ fact, statistic, values }) {
+  if (statistic === 'percent' && fact !== 'winner') return 'squares';
   return new Set(values).size > 1 ? 'bars' : 'same';
 }
 

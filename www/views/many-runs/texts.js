@@ -122,6 +122,13 @@ export const openCount = ({ share, values, marked }) =>
   share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
 
 /**
+ * Whether a fraction leaves out the runs of `openCount`. It does for the winner of a vote, which
+ * such a run may never have. Other fractions include them, and so are lower bounds.
+ * @param {{ fact: string }} runs
+ */
+export const omitsOpen = ({ fact }) => fact === 'winner';
+
+/**
  * Summarizes in words the results of the runs for one combination of settings.
  * @param {RunSet} runs
  * @returns {[string, string]} the formatted number, and a text that says what it measures
@@ -138,7 +145,8 @@ export function summaryOf(runs) {
   if (share) {
     const result = resultText(fact, marked ?? '');
     const count = openCount(runs);
-    const meaning = count > 0 ? t('runs-count.open', { result, count }) : result;
+    const meaning =
+      count > 0 ? t('runs-count.open', { result, count, isOmitted: omitsOpen(runs) }) : result;
     return [t('runs-count', { count: share.count, all: share.of }), meaning];
   }
   const count = values.length - withoutNumber(runs);

@@ -1,6 +1,6 @@
 // When a large vote is drawn as one square per node, this panel shows the neighbours of one node,
-// as a picture and a sentence. It uses the neighbours' current values, because the trace of a large
-// vote has no messages.
+// as a picture and a sentence. It uses the neighbours' values, because the trace of a large vote
+// has no messages.
 
 import { drawArrow } from '../../../draw/arrow.js';
 import { drawCross } from '../../../draw/figures.js';
@@ -14,6 +14,7 @@ import { nodeText } from '../../../ui/names.js';
 import { drawMasked } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawVote } from '../stage/figures.js';
+import { lastTurn, tickBefore, timesOf } from '../turns.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -44,17 +45,34 @@ export function stateOf({ trace, index: { faults, votes } }, tick, node) {
 }
 
 /**
- * A sentence that counts a node's neighbours by their value or fault.
+ * The neighbours that the panel shows, and the tick of their states: all neighbours as they are now,
+ * or, in a sampled vote, the draws of the node's last recorded turn as they were then.
  * @param {Run} run
- * @param {number} tick
+ * @param {number} now
  * @param {number} node
  */
-export function hearingText(run, tick, node) {
-  const states = neighboursOf(run.trace.header, node).map((id) => stateOf(run, tick, id));
+function shownOf(run, now, node) {
+  const { header } = run.trace;
+  const turn = header.settings.sample && lastTurn(run, now, node);
+  return turn
+    ? { ids: turn.asked, tick: tickBefore(run, turn), round: turn.round }
+    : { ids: neighboursOf(header, node), tick: now };
+}
+
+/**
+ * A sentence that counts the neighbours of `shownOf` by their value or fault.
+ * @param {Run} run
+ * @param {number} now
+ * @param {number} node
+ */
+export function hearingText(run, now, node) {
+  const { ids, tick, round } = shownOf(run, now, node);
+  const states = ids.map((id) => stateOf(run, tick, id));
   const parts = [...groupBy(states.sort(), String)].map(([state, { length: count }]) =>
     t('field-neighbours.part', { state, count, letter: valueStyle(state).letter }),
   );
-  return t('field-neighbours', { parts: parts.join(', '), count: states.length });
+  const args = { parts: parts.join(', '), count: states.length, round };
+  return t(round ? 'field-neighbours.asked' : 'field-neighbours', args);
 }
 
 /**
@@ -67,7 +85,8 @@ export function hearingText(run, tick, node) {
 export function drawHearing(pen, { run, trace: { header }, now, layout }, node) {
   const { hearing: box, nodes } = layout;
   pen.text(capitalize(nodeText(header, node)), box.x, box.y + 13, 'heading');
-  const neighbours = neighboursOf(header, node);
+  const { ids, tick } = shownOf(run, now, node);
+  const neighbours = [...timesOf(ids)];
   const lines = wrapText(hearingText(run, now, node), box.width, 12.5);
   // Reserve two lines for the sentence, so that the figure does not move when the text changes.
   const room = Math.min(box.width, box.height - TITLE_HEIGHT - 2 * LINE_HEIGHT);
@@ -91,14 +110,16 @@ export function drawHearing(pen, { run, trace: { header }, now, layout }, node) 
       else drawVote(pen, state, 0, 0, r);
     });
   }
-  neighbours.forEach((from, i) => {
+  neighbours.forEach(([from, times], i) => {
     const angle =
       header.settings.graph === 'grid'
         ? angleBetween(nodes[node], nodes[from])
         : (2 * Math.PI * i) / neighbours.length;
     const at = pointAround(center, angle, DISTANCE * r);
     drawArrow(pen, straightRoute(at, center, r - 3, center, 0), 'link-dark');
-    drawNode(stateOf(run, now, from), at);
+    drawNode(stateOf(run, tick, from), at);
+    const beside = pointAround(at, angle + Math.PI / 2, r + 12);
+    if (times > 1) pen.text(`×${times}`, beside.x, beside.y + 4, 'node-text');
   });
   drawNode(stateOf(run, now, node), center);
 }

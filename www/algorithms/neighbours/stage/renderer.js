@@ -54,6 +54,10 @@ export const neighbours = {
   drawNodes(pen, frame) {
     const { focus, arrows, bubble } = explanationOf(frame);
     const { nodes, r } = frame.layout;
+    // The edges to the neighbours that were asked stay marked even if they have no arrow.
+    focus?.turn.asked.forEach((asked) =>
+      along(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked'),
+    );
     for (const id of arrows) drawHeard(pen, frame, id);
     if (bubble)
       along(pen, { from: nodes[bubble.node], to: centerOf(bubble.box) }).paint('link-related');
@@ -195,23 +199,30 @@ function drawClaims(pen, frame) {
 
 /**
  * The texts and the box of the speech bubble; undefined if it would cover a node or one of the
- * edges on which the votes came.
+ * edges on which the votes came. In a sampled vote, `votes` has the message of each draw, or
+ * undefined if that neighbour had no vote.
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
  */
 function bubbleOf(frame, { node, turn }) {
   const { nodes, r, rest } = frame.layout;
-  const { heard, before, after, outcome } = turn;
-  if (heard.length === 0) return;
-  const heading = t('neighbours-heard', { name: nodeName(frame.names, node) });
+  const { asked, heard, before, after, outcome } = turn;
+  const { from, value } = frame.trace.messages;
+  const [name, ...names] = [node, ...asked].map((id) => nodeName(frame.names, id));
+  const who = names.join(', ');
+  const votes = who
+    ? asked.map((sender) => heard.find((id) => from[id] === sender))
+    : sort(heard, (id) => value[id]);
+  if (votes.length === 0) return;
+  const heading = t(who ? 'neighbours-asked' : 'neighbours-heard', { name, who });
   const is = valueStyle(nameOf(frame, after)).letter;
   const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', { is, outcome });
-  const widths = [textWidth(heading, 12), textWidth(result, 14), VOTE.pitch * heard.length];
+  const widths = [textWidth(heading, 12), textWidth(result, 14), VOTE.pitch * votes.length];
   const size = { width: 14 + Math.max(...widths), height: 64 };
   const onEdges = heard.flatMap((id) => [0.3, 0.5, 0.7].map(routeOf(frame, frame.layout, id).at));
   const taken = [...nodeBoxes(frame.layout), ...onEdges.map((point) => boxAround(point, 4))];
   const box = placeLabel(boxesBeside(boxAround(nodes[node], r), size, rest, GAPS), taken, rest);
-  return box && { node, turn, box, heading, result };
+  return box && { node, turn, votes, box, heading, result };
 }
 
 /**
@@ -219,14 +230,15 @@ function bubbleOf(frame, { node, turn }) {
  * @param {NeighbourFrame} frame
  * @param {NonNullable<ReturnType<typeof bubbleOf>>} bubble
  */
-function drawBubble(pen, frame, { node, turn, box, heading, result }) {
+function drawBubble(pen, frame, { node, turn, votes, box, heading, result }) {
   const { value } = frame.trace.messages;
   const center = centerOf(box);
   pen.group({ data: { explains: node } }, () => {
     roundedRect(pen, box, 8).paint('bubble');
     pen.text(heading, center.x, box.y + 15, 'axis-text');
-    sort(turn.heard, (id) => value[id]).forEach((id, i, { length }) => {
+    votes.forEach((id, i, { length }) => {
       const x = center.x + VOTE.pitch * (i - (length - 1) / 2);
+      if (id === undefined) return pen.ellipse(x, box.y + 31, 8).paint('silence');
       const isFlawed = flawOf(frame.run, turn, id) !== null;
       drawVote(pen, nameOf(frame, value[id]), x, box.y + 31, 9, isFlawed);
     });

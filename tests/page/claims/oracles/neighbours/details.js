@@ -1,7 +1,7 @@
 // What is said about one node of a majority vote: in Details, for screen readers, and in the bubble
 // or caption that explains its turn.
 
-import { areCounts, areNodes, countOf, fact, labels, sentence } from '../oracle.js';
+import { areCounts, areIds, areNodes, countOf, fact, labels, sentence } from '../oracle.js';
 import {
   countsIn,
   countsOwnVote,
@@ -10,12 +10,13 @@ import {
   flawOf,
   isTieBroken,
   isWithoutMessages,
+  lastChange,
+  lastDraw,
   lastTurn,
   lookOf,
   neighboursOf,
   roundAt,
   ruleIn,
-  turnsOf,
   valueAt,
   winnerOf,
 } from './vote.js';
@@ -37,9 +38,18 @@ const nodeOf = ({ node, mark }) => node ?? mark?.data.explains;
 const downSenders = (run, { votes, tick }) =>
   votes.map(({ from }) => from).filter((node) => run.isDown(tick - 1, node));
 
-/** @param {Context} context */
-const lastChange = ({ run, tick, node = -1 }) =>
-  turnsOf(run, node).findLast((turn) => turn.tick <= tick && turn.before !== turn.after);
+/**
+ * Whether a list such as "2 × A, 1 liar" counts some nodes at a tick.
+ * @type {(list: string, run: Context['run'], tick: number, nodes: number[]) => boolean}
+ */
+function areLooks(list, run, tick, nodes) {
+  const looks = nodes.flatMap((one) => lookOf(run, tick, one) ?? []);
+  const faulty = Array.from(list.matchAll(/(\d+) (liar|crashed)/g), ([, count, look]) => [
+    look,
+    Number(count),
+  ]);
+  return areCounts({ ...countsIn(list), ...Object.fromEntries(faulty) }, looks);
+}
 
 /**
  * A sentence about the last turn of the node. It is false if there has been none.
@@ -56,22 +66,25 @@ const aboutTurn = (pattern, isTrue) =>
 const isInRound = (turn, { run }, round) => Math.max(1, roundAt(run, turn.tick)) === round;
 
 const reasons = [
-  sentence('No vote has changed its starting value {value}[.|,|]', (context, value) => {
-    return context.run.inputs[nodeOf(context)] === value && !lastChange(context);
-  }),
-  sentence('It last changed its value in round {number}.', (context, round) => {
-    context.turn = lastChange(context);
+  sentence(
+    'No vote has changed its starting value {value}[.|,|]',
+    ({ run, tick, node = -1 }, value) => {
+      return run.inputs[node] === value && !lastChange(run, tick, node);
+    },
+  ),
+  sentence('It last changed its value in round {number}[.|,]', (context, round) => {
+    context.turn = lastChange(context.run, context.tick, nodeOf(context));
     return context.turn && isInRound(context.turn, context, round);
   }),
   aboutTurn('In round {number},', isInRound),
-  aboutTurn('it hears nobody.', ({ votes }) => votes.length === 0),
+  aboutTurn('it hears nobody.', ({ votes }, { run }) => !run.settings.sample && votes.length === 0),
   aboutTurn('{nodes} say[s|] {value}{[;.]}', ({ votes }, context, nodes, value, end) => {
     const senders = votes.filter((vote) => vote.value === value).map(({ from }) => from);
     context.listed = (context.listed ?? 0) + senders.length;
     return areNodes(nodes, senders) && (end === '.') === (context.listed === votes.length);
   }),
-  aboutTurn('It has no vote from {nodes}.', ({ node, votes }, { run }, nodes) => {
-    const silent = neighboursOf(run, node).filter((one) => votes.every(({ from }) => from !== one));
+  aboutTurn('It has no vote from {nodes}.', ({ asked, votes }, _, nodes) => {
+    const silent = asked.filter((one) => votes.every(({ from }) => from !== one));
     return areNodes(nodes, silent);
   }),
   aboutTurn('Its own {value} is a vote, too.', ({ before }, { run }, value) => {
@@ -148,19 +161,51 @@ const explanations = [
   ),
   sentence(
     `Its neighbours: {${NEIGHBOURS}(?:, ${NEIGHBOURS})*}[.|,|]`,
-    ({ run, tick, node = -1 }, list) => {
-      const looks = neighboursOf(run, node).flatMap((one) => lookOf(run, tick, one) ?? []);
-      const faulty = Array.from(list.matchAll(/(\d+) (liar|crashed)/g), ([, count, look]) => [
-        look,
-        Number(count),
-      ]);
-      return areCounts({ ...countsIn(list), ...Object.fromEntries(faulty) }, looks);
-    },
+    ({ run, tick, node = -1 }, list) => areLooks(list, run, tick, neighboursOf(run, node)),
   ),
   sentence(
     'It has no neighbours[.|,|]',
     ({ run, node = -1 }) => neighboursOf(run, node).length === 0,
   ),
+];
+
+const draws = [
+  aboutTurn('[it asks|when it asked] {nodes}[.|,]', ({ asked }, { run }, nodes) => {
+    return areNodes(nodes, asked) && nodes.length === Number(run.settings.sample);
+  }),
+  aboutTurn(
+    '[it asks |when it asked |]{nodes} {once|twice|\\d+ times}{\\.|,(?= but)|}[,| and|]',
+    ({ asked }, context, nodes, often, end) => {
+      const times = often === 'once' ? 1 : often === 'twice' ? 2 : parseInt(often);
+      const meant = asked.filter((node) => countOf(node, asked) === times);
+      context.draws = (context.draws ?? 0) + meant.length;
+      const isComplete = context.draws === Number(context.run.settings.sample);
+      return areNodes(nodes, meant) && Boolean(end) === isComplete;
+    },
+  ),
+  aboutTurn('but gets no vote.', ({ votes }) => votes.length === 0),
+  aboutTurn('Node {number} asked {ids}', (turn, { run }, node, ids) => {
+    return run.settings.sample && turn.node === node && areIds(ids, turn.asked);
+  }),
+  sentence(
+    `In round {number}, it drew {${NEIGHBOURS}(?:, ${NEIGHBOURS})*}[.|,|]`,
+    (context, round, list) => {
+      const { run, tick } = context;
+      const turn = lastDraw(run, tick, nodeOf(context));
+      return (
+        turn && isInRound(turn, context, round) && areLooks(list, run, turn.tick - 1, turn.asked)
+      );
+    },
+  ),
+  fact('Details say whom a node asked, and if a vote was missing', (moment, run, expect) => {
+    for (const { view, node, text } of moment.passages) {
+      const turn = view === 'details' && node !== undefined && lastDraw(run, moment.tick, node);
+      if (!turn) continue;
+      expect(/ it ask(s|ed) /.test(text), true, text);
+      const isMissing = turn.votes.length < new Set(turn.asked).size;
+      if (!isWithoutMessages(run)) expect(/ no vote/.test(text), isMissing, text);
+    }
+  }),
 ];
 
 const descriptions = [
@@ -174,4 +219,4 @@ const descriptions = [
   }),
 ];
 
-export const oracles = [...reasons, ...explanations, ...descriptions];
+export const oracles = [...draws, ...reasons, ...explanations, ...descriptions];

@@ -6,6 +6,7 @@ import {
   followsRule,
   isFinished,
   isWithoutMessages,
+  lastDraw,
   lookOf,
   neighboursOf,
   roundAt,
@@ -127,8 +128,14 @@ const surroundings = fact('the panel has a node and its neighbours', (moment, ru
   const discs = take(stage, /^(decided\.|disc-faulty|crashed)/, isInPanel);
   if (discs.length === 0) return;
   const shown = discs.map((disc) => colourOf(disc) ?? disc.style.replace('disc-faulty', 'liar'));
-  const looks = [...neighboursOf(run, node), node].map((one) => lookOf(run, moment.tick, one));
-  expect(shown, looks, `node ${node}`);
+  const turn = lastDraw(run, moment.tick, node);
+  const asked = turn?.asked ?? neighboursOf(run, node);
+  const around = [...new Set(asked)];
+  const looks = around.map((one) => lookOf(run, turn ? turn.tick - 1 : moment.tick, one));
+  expect(shown, [...looks, lookOf(run, moment.tick, node)], `node ${node}`);
+  const repeats = take(stage, /^node-text/, isInPanel).map(({ text }) => text);
+  const times = around.map((one) => `×${countOf(one, asked)}`).filter((text) => text !== '×1');
+  expect(repeats, times, 'the repeated draws');
   const values = shown.filter((look) => look.length === 1);
   const letters = take(stage, /^disc-letter/, isInPanel).map(({ text }) => text?.toLowerCase());
   if (letters.length > 0) expect(letters, values, 'the letters');

@@ -1,4 +1,5 @@
-// Random majority votes: every rule, graph, strategy and kind of fault, in each form of the stage.
+// Random majority votes: every rule, graph, strategy and kind of fault, with and without `sample`,
+// in each form of the stage.
 
 import { randomFaults } from '../../faults.js';
 import { strategiesOf } from '../../strategies.js';
@@ -53,6 +54,7 @@ export function randomScenario(pick) {
     `v=2&alg=${isAmongAll ? 'majority' : 'neighbours'}&n=${n}${graph}`,
     `&values=${values.length}&rounds=${rounds}`,
     isAmongAll ? '' : `&update=${isSync ? 'sync' : 'in_place'}${pick('', '', '&own_vote=on')}`,
+    isAmongAll ? '' : pick('', '', `&sample=${pick(1, 1, 2, 3, 3, 7, 40)}`),
     pick('&rule=strict', '&rule=two_thirds', '', '&tie=own', '&tie=random', '&tie=lowest'),
     pick('', '', '', '&stable=3', '&stable=3', `&stop=decided&stable=${pick(0, 1, 2)}`),
     t > 0 ? `&t=${t}${pick('', '&faulty=random')}` : '',

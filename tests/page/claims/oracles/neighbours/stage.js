@@ -4,9 +4,18 @@
 import { areCounts, colourOf, fact, labels, sentence, take } from '../oracle.js';
 import { isFalse } from '../shared/stage.js';
 import { isField } from './field.js';
-import { decisionAt, flawOf, lastSaid, lastTurn, runningAt, valueAt, valuesAt } from './vote.js';
+import {
+  decisionAt,
+  flawOf,
+  lastDraw,
+  lastSaid,
+  lastTurn,
+  runningAt,
+  valueAt,
+  valuesAt,
+} from './vote.js';
 
-/** @import { Mark } from '../../observe.js' */
+/** @import { Mark, Moment } from '../../observe.js' */
 
 /** With more nodes, a liar has only its mask. */
 const TABLE_NODES_MAX = 60;
@@ -65,15 +74,39 @@ const messages = fact(
   },
 );
 
+/**
+ * The node whose turn the stage explains.
+ * @param {Moment} moment
+ */
+function explainedNode({ pictures: { stage }, selection, nodes }) {
+  if (selection?.kind === 'node') return selection.id;
+  const ring = stage.find(({ style, data }) => style === 'selected' && data.node === undefined);
+  return nodes.findIndex(({ x, y }) => ring && Math.hypot(x - ring.x, y - ring.y) < 1);
+}
+
+const edges = fact(
+  'the marked edges lead to the neighbours that were drawn',
+  (moment, run, expect) => {
+    const { stage } = moment.pictures;
+    const marks = take(stage, /^link-asked/);
+    if (marks.length === 0 && !stage.some(({ data }) => 'explains' in data || 'heard' in data))
+      return;
+    const node = explainedNode(moment);
+    const ends = marks.map(({ points }) =>
+      [points[0], points[points.length - 1]].map((end) =>
+        moment.nodes.findIndex(({ x, y }) => x === end.x && y === end.y),
+      ),
+    );
+    const drawn = (lastDraw(run, moment.tick, node)?.asked ?? []).map((from) => [from, node]);
+    expect(ends, drawn, `the draws of node ${node}`);
+  },
+);
+
 const arrows = fact('the arrows have the votes of a turn', (moment, run, expect) => {
   const { stage } = moment.pictures;
   const heard = take(stage, /./, ({ data }) => data.heard !== undefined);
   if (heard.length === 0) return;
-  const ring = stage.find(({ style, data }) => style === 'selected' && data.node === undefined);
-  const node =
-    moment.selection?.kind === 'node'
-      ? moment.selection.id
-      : moment.nodes.findIndex(({ x, y }) => ring && Math.hypot(x - ring.x, y - ring.y) < 1);
+  const node = explainedNode(moment);
   const turn = lastTurn(run, moment.tick, node);
   if (!turn) return expect('arrows', 'none', `node ${node} before its first turn`);
   const senders = turn.votes.map(({ from }) => from);
@@ -98,16 +131,19 @@ const arrows = fact('the arrows have the votes of a turn', (moment, run, expect)
 const bubble = fact('the bubble has the votes of a turn', ({ pictures, tick }, run, expect) => {
   const marks = take(
     pictures.stage,
-    /^(decided|disc-letter|flag-lie)/,
+    /^(decided|disc-letter|flag-lie|silence)/,
     ({ data }) => 'explains' in data,
   );
   if (marks.length === 0) return;
   const turn = lastTurn(run, tick, marks[0].data.explains);
   if (!turn) return expect('a bubble', 'none', 'before the first turn');
-  const values = marks.filter(({ style }) => style.startsWith('decided')).map(colourOf);
-  expect(values.toSorted(), turn.votes.map(({ value }) => value).sort(), 'the bubble');
+  const values = marks.filter(({ style }) => /^(decided|silence)/.test(style)).map(colourOf);
+  const votes = turn.asked.map((node) => turn.votes.find(({ from }) => from === node));
+  // Each draw has a place, in the order of the heading. It is empty if there was no vote.
+  const drawn = votes.map((vote) => vote?.value);
+  expect(values, run.settings.sample ? drawn : drawn.filter(Boolean).sort(), 'the bubble');
   const rings = marks.filter(({ style }) => style === 'flag-lie');
-  const flawed = turn.votes.filter((vote) => flawOf(run, turn, vote));
+  const flawed = votes.filter((vote) => vote && flawOf(run, turn, vote));
   expect(rings.length, flawed.length, 'the marks in the bubble');
 });
 
@@ -124,6 +160,7 @@ const tally = fact('the bar counts the values of the honest nodes', (moment, run
 
 export const oracles = [
   discs,
+  edges,
   arrows,
   bubble,
   tally,

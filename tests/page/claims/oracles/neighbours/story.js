@@ -4,6 +4,7 @@ import { ticksIn } from '../../record.js';
 import { areCounts, areNodes, countOf, fact, labels, sentence } from '../oracle.js';
 import { correctSoFar, fitsVerdict } from '../shared/verdicts.js';
 import {
+  countsOwnVote,
   decisionAt,
   endOf,
   ENOUGH,
@@ -87,8 +88,20 @@ const start = [
     `Every node hears {all others|only its neighbours}, and takes the value with ${ENOUGH}.`,
     ({ run }, whom, enough) =>
       (whom === 'all others') === (run.algorithm === 'majority') &&
+      !run.settings.sample &&
       ruleIn(enough) === run.settings.rule,
   ),
+  sentence('Every node copies the vote of one random neighbour in each round.', ({ run }) => {
+    return run.settings.sample === '1' && !countsOwnVote(run);
+  }),
+  sentence(
+    'Every node asks {itself and |}{number} random neighbour[s|] in each round.',
+    ({ run }, itself, count) =>
+      count === Number(run.settings.sample) && Boolean(itself) === countsOwnVote(run),
+  ),
+  sentence(`It takes the value with ${ENOUGH}.`, ({ run }, enough) => {
+    return ruleIn(enough) === run.settings.rule;
+  }),
 ];
 
 const rounds = [
@@ -201,6 +214,13 @@ const ending = [
     'The correct nodes hold {value}, but {value} was more common among them at the start.',
     ({ run }, winner, other) => hasRarerWon(run, winner, other),
   ),
+  sentence(
+    'The correct nodes hold {value}, but none of them started with it.',
+    ({ run }, value) => {
+      const hasWon = areAll(valuesAt(run, run.end, run.correct), value);
+      return hasWon && run.correct.every((node) => run.inputs[node] !== value);
+    },
+  ),
   sentence('The rarer value won:', (context) => {
     const isNeutral = context.verdict !== 'violated' && context.run.faulty.length === 0;
     return isNeutral && isViolated(context, 'validity');
@@ -219,12 +239,15 @@ const ending = [
     const haveDecided = run.correct.every((node) => decisionAt(run, run.end, node));
     return ticksIn(ms) === run.end && (haveDecided || run.settings.stop === 'agreed');
   }),
-  fact('the Story says if the rarer value has won', ({ story, tick }, run, expect) => {
+  fact('the Story says if an invalid value has won', ({ story, tick }, run, expect) => {
     const [winner, ...others] = new Set(valuesAt(run, run.end, run.correct));
-    const leaders = leadersOf(run.correct.map((node) => run.inputs[node]));
+    const inputs = run.correct.map((node) => run.inputs[node]);
+    const valid = run.settings.sample ? inputs : leadersOf(inputs);
     if (tick < run.end || run.report.limit || !winner || others.length > 0) return;
-    const isTold = /won, although|more common/.test(story[story.length - 1].text);
-    expect(isTold, !leaders.includes(winner));
+    const isTold = /won, although|more common|none of them started/.test(
+      story[story.length - 1].text,
+    );
+    expect(isTold, !valid.includes(winner));
   }),
 ];
 

@@ -12,8 +12,9 @@ import { isFalse } from '../shared/stage.js';
  * @typedef {object} Turn
  * @property {number} tick
  * @property {number} node
- * @property {Message[]} votes the latest of each neighbour, by sender
- * @property {string[]} values of these votes, and its own if that counts
+ * @property {number[]} asked all neighbours, or with `sample` the neighbour of each draw
+ * @property {Message[]} votes the latest of each neighbour that was asked, by sender
+ * @property {string[]} values of these votes, as often as they were asked for, and its own if that counts
  * @property {string} before
  * @property {string} after
  */
@@ -144,6 +145,18 @@ export const simulated = cached((run) =>
   isWithoutMessages(run) ? recordOf(`${run.scenario}&schedule=heal-at-100000s`) : run,
 );
 
+/** For each node and each of its turns, the neighbour of each draw. The core's tests verify them. */
+const drawsOf = cached(({ column, nodes }) => {
+  const times = column('asked', 'times');
+  const rows = column('asked', 'node').map((node, row) => Array(times[row]).fill(node));
+  const starts = column('turns', 'asked');
+  /** @type {number[][][]} */
+  const draws = nodes.map(() => []);
+  for (const [turn, node] of column('turns', 'node').entries())
+    draws[node].push(rows.slice(starts[turn], starts[turn + 1]).flat());
+  return draws;
+});
+
 /**
  * The turns of a node with neighbours, until it decides. Nodes that vote at the same time forget the votes of earlier
  * turns.
@@ -165,7 +178,8 @@ export function turnsOf(record, node) {
     if (kind !== 'field' || name !== 'round' || value === 0 || tick > decided) continue;
     const since = (isSync(run) ? turns.at(-1)?.tick : undefined) ?? -1;
     const recent = arrivals.filter((event) => since < event.tick && event.tick <= tick);
-    const votes = neighbours
+    const asked = run.settings.sample ? drawsOf(run)[node][turns.length] : neighbours;
+    const votes = asked
       .flatMap((from) => recent.findLast(({ peer }) => peer === from) ?? [])
       .map(({ message }) => run.messages[message]);
     const before = turns.at(-1)?.after ?? run.inputs[node];
@@ -173,7 +187,8 @@ export function turnsOf(record, node) {
     turns.push({
       tick,
       node,
-      votes,
+      asked,
+      votes: [...new Set(votes)],
       values: [...votes.map((one) => one.value), ...own],
       before,
       after,
@@ -185,6 +200,18 @@ export function turnsOf(record, node) {
 /** @type {(run: RunRecord, tick: number, node: number) => Turn | undefined} */
 export const lastTurn = (run, tick, node) =>
   turnsOf(run, node).findLast((turn) => turn.tick <= horizonOf(run, tick));
+
+/** @type {(run: RunRecord, tick: number, node: number) => Turn | undefined} */
+export const lastChange = (run, tick, node) =>
+  turnsOf(run, node).findLast((turn) => turn.tick <= tick && turn.before !== turn.after);
+
+/**
+ * The last turn that the trace of a sampled vote has. Without messages, it has only the changes.
+ * @type {(run: RunRecord, tick: number, node: number) => Turn | undefined}
+ */
+export function lastDraw(run, tick, node) {
+  if (run.settings.sample) return (isWithoutMessages(run) ? lastChange : lastTurn)(run, tick, node);
+}
 
 /**
  * @param {string[]} values
