@@ -101,6 +101,36 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
   });
 }
 
+test('one control sets whom a node asks, and names a rule only if the settings are that rule', async () => {
+  for (const [keys, text] of Object.entries({
+    'rule=strict': 'all neighbours',
+    'own_vote=on': 'all, and itself',
+    'sample=1': 'voter model',
+    'sample=1&own_vote=on': '1 at random, and itself',
+    'sample=2': '2 at random',
+    'sample=2&own_vote=on': '2-choices',
+    'sample=2&own_vote=on&values=3': '2 at random, and itself',
+    'sample=3': '3-majority',
+    'sample=3&values=3&rule=strict': '3 at random',
+    'sample=7': '7 at random',
+  })) {
+    const page = await pageWith(`v=2&alg=neighbours&n=4&rounds=3&${keys}`);
+    assert.equal(page.shown('asked'), text, keys);
+    for (const [position, expected] of Object.entries({
+      'two-choices': /^2 on plurality own$/,
+      'three-majority': /^3 off plurality random$/,
+      voter: /^1 off/,
+      'all-own': /^all on/,
+      all: /^all off/,
+    })) {
+      await page.move('asked', position);
+      const { sample = 'all', own_vote: own, rule, tie } = page.valid().values;
+      assert.match(`${sample} ${own} ${rule} ${tie}`, expected);
+      assert.deepEqual(page.store.state().notices, []);
+    }
+  }
+});
+
 test('the attacker’s power is the chosen one, also with a long list of small powers', async () => {
   const powers = Array(75).fill(1);
   const page = await pageWith(`v=2&alg=lottery&n=75&t=1&blocks=1&power=${powers}`);

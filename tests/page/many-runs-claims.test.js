@@ -58,6 +58,7 @@ const GENERATORS = {
     stable: pick(null, null, 2, 12),
     stop: pick(null, null, null, 'decided'),
     tie: pick(null, 'random'),
+    sample: pick(null, null, 1, 3),
   }),
   lottery: (pick) => ({
     n: pick(4, 5),
@@ -94,10 +95,11 @@ function assertNamesOverrides(plan, page, cell) {
  * @param {any} report
  * @returns {string}
  */
-function valueIn(fact, { verdict, measures, rounds }) {
+function valueIn(fact, { verdict, measures, rounds, limit }) {
   const verdicts = Object.values(verdict);
   if (fact === 'all')
     return ['violated', 'open', 'held'].find((one) => verdicts.includes(one)) ?? 'vacuous';
+  if (fact === 'winner') return 'abcdefgh'[measures.winner] ?? (limit ? 'open' : 'vacuous');
   if (fact === 'rounds') return verdict.convergence === 'held' ? `${rounds}` : 'open';
   if (fact === 'shipped_lost' && verdict.no_double_spend === 'open' && !measures[fact])
     return 'open';
@@ -116,8 +118,9 @@ function assertNumbers(plan, page, cell) {
   const reports = texts.map((text) => run(text).report);
   const values = reports.map((report) => valueIn(fact, report));
   assert.deepEqual(cell.values, values);
+  const uncounted = fact === 'winner' ? ['vacuous', 'open'] : ['vacuous'];
   const numbers = marked
-    ? values.filter((one) => one !== 'vacuous').map((one) => Number(one === marked))
+    ? values.filter((one) => !uncounted.includes(one)).map((one) => Number(one === marked))
     : values.map(Number).filter(Number.isFinite);
   const mean = numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
   assert.equal(figureOf(cell) ?? NaN, mean);
