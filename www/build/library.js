@@ -46,7 +46,8 @@ function tables() {
   /** @type {Record<string, Record<string, 0>>} */
   const all = {};
   for (const { name } of call({ describe: {} }).algorithms) {
-    const text = `v=2&alg=${name}&n=4`;
+    // Only a sampled vote has the table `asked`.
+    const text = `v=2&alg=${name}&n=4${name === 'neighbours' ? '&sample=1' : ''}`;
     if (call({ parse: { text, file: false } }).valid?.has_program) continue;
     const buffer = Buffer.from(call({ run: { text } }).buffer);
     /** @type {import('../pkg/types.js').Header} */

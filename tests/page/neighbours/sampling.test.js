@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range, sum } from 'd3-array';
+import { scaleOf } from '../../../www/views/many-runs/chart.js';
 import { planOf } from '../../../www/views/many-runs/plan.js';
 import { barsOf } from '../../../www/views/many-runs/runs.js';
 import { figureOf, openCount, summaryOf } from '../../../www/views/many-runs/texts.js';
@@ -74,6 +75,7 @@ for (const [keys, takesA] of Object.entries(RULES))
   test(`with ${keys}, the points have the chances of the Markov chain, and the line those of the voter model`, async () => {
     const { plan, points } = await firstChart(`n=${NODES}&graph=complete&${keys}`);
     assert.equal(points.length, 9);
+    assert.doesNotMatch(scaleOf(plan.axes[0]).label, /logarithmic/);
     for (const { share, runs } of points) {
       assert.equal(runs.share?.of, 1000);
       assertNear(figureOf(runs), exactChance(share, takesA), 1000);

@@ -55,7 +55,7 @@ exam-vote =
 
 control-strategy = Was sie tun
 control-liars = Lügner
-control-asked = Ein Knoten fragt
+control-asked = Wen fragen
     .all = alle Nachbarn
     .all-own = alle und sich
     .voter = Voter-Modell
@@ -337,7 +337,8 @@ about-neighbours = { core-algorithms.neighbours }
     .guarantee-3 = Stimmen im Voter-Modell alle gleichzeitig ab, auf einem zusammenhängenden Graphen
         ohne Fehler, dann ist die Gewinnchance eines Werts der Anteil seiner Knoten an allen Graden
         am Anfang (Hassin und Peleg). Die Ausnahme ist ein bipartiter Graph, etwa ein Gitter: Seine
-        zwei Seiten können ihre Werte für immer tauschen.
+        zwei Seiten können ihre Werte für immer tauschen. Das kommt auch bei 2-Choices und
+        3-Majority vor.
     .guarantee-4 = Auf einem großen vollständigen Graphen mit zwei Werten und ohne Fehler lassen
         2-Choices (Cooper et al.) und 3-Majority (Becchetti et al.) eine klare Mehrheit fast immer
         gewinnen, in O(log n) Runden.

@@ -55,7 +55,7 @@ exam-vote =
 
 control-strategy = What they do
 control-liars = Liars
-control-asked = A node asks
+control-asked = Whom to ask
     .all = all neighbours
     .all-own = all, and itself
     .voter = voter model
@@ -336,7 +336,7 @@ about-neighbours = { core-algorithms.neighbours }
     .guarantee-3 = In the voter model, if all vote at the same time on a connected graph without
         faults, a value’s chance to win is its nodes’ share of all degrees at the start (Hassin and
         Peleg). The exception is a bipartite graph, such as a grid: its two sides can swap their
-        values for ever.
+        values for ever. That can also happen with 2-choices and 3-majority.
     .guarantee-4 = On a large complete graph with two values and no faults, 2-choices (Cooper et al.)
         and 3-majority (Becchetti et al.) almost always let a clear majority win, in O(log n) rounds.
     .assumption-1 = A [round] takes longer than any message.

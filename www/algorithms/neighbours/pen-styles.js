@@ -3,7 +3,7 @@
 import { addStyles } from '../../draw/styles.js';
 
 addStyles({
-  'link-asked': { stroke: 'accent', width: 11, opacity: 0.2 },
+  'link-asked': { stroke: 'accent', width: 11, opacity: 0.25 },
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },

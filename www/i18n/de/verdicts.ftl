@@ -43,6 +43,8 @@ property-all-or-none = Alle korrekten Knoten entscheiden sich. Ist Knoten 0 fehl
 property-convergence = Am Ende halten alle korrekten Knoten denselben Wert.
 property-majority = Wenn sich die korrekten Knoten einigen, dann auf einen Wert, der unter ihnen am
     Anfang am häufigsten war.
+property-some_input = Wenn sich die korrekten Knoten einigen, dann auf einen Wert, mit dem einer von
+    ihnen begonnen hat.
 property-unanimous = Wenn alle ehrlichen Knoten mit demselben Wert beginnen, entscheidet sich keiner
     von ihnen für einen anderen.
 property-all-unanimous = Wenn alle Knoten mit demselben Wert beginnen, entscheidet sich kein

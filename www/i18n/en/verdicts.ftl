@@ -42,6 +42,7 @@ property-all-or-none = All correct nodes decide. If node 0 is faulty or ever cra
 property-convergence = In the end all correct nodes hold the same value.
 property-majority = If the correct nodes converge, then on a value that was most common among them
     at the start.
+property-some_input = If the correct nodes converge, then on a value that one of them started with.
 property-unanimous = If all honest nodes start with the same value, no honest node decides another.
 property-all-unanimous = If all nodes start with the same value, no honest node decides another.
 property-any-value = Honest nodes decide only one of me.values, or a requested command.

@@ -41,6 +41,7 @@ const LOGARITHMIC_FROM = 100;
 
 /**
  * A setting's axis is logarithmic if its largest value is at least this many times its smallest.
+ * Shares are always linear, so that a proportional result is a straight line.
  */
 const LOGARITHMIC_AXIS_FROM = 8;
 
@@ -64,9 +65,10 @@ const OPEN_BARS = {
  * @param {Axis} axis
  */
 export function scaleOf(axis) {
-  const { values, label } = axis;
+  const { values, label, unit } = axis;
   const last = values.length - 1;
-  const isLog = values[0] > 0 && values[last] >= LOGARITHMIC_AXIS_FROM * values[0];
+  const isLog =
+    unit !== 'share' && values[0] > 0 && values[last] >= LOGARITHMIC_AXIS_FROM * values[0];
   const amounts = isLog ? values.map(Math.log) : values;
   const range = amounts[last] - amounts[0] || 1;
   return steps(

@@ -18,7 +18,7 @@ import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { entry } from '../../../views/stage/legend.js';
 import { drawLinks, linkPath } from '../../../views/stage/links.js';
-import { drawDots, routeOf } from '../../../views/stage/messages.js';
+import { drawDots } from '../../../views/stage/messages.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
@@ -55,9 +55,9 @@ export const neighbours = {
     const { focus, arrows, bubble } = explanationOf(frame);
     const { nodes, r } = frame.layout;
     // The edges to the neighbours that were asked stay marked even if they have no arrow.
-    focus?.turn.asked.forEach((asked) =>
-      along(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked'),
-    );
+    if (focus)
+      for (const asked of new Set(focus.turn.asked))
+        along(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
     for (const id of arrows) drawHeard(pen, frame, id);
     if (bubble)
       along(pen, { from: nodes[bubble.node], to: centerOf(bubble.box) }).paint('link-related');
@@ -205,7 +205,7 @@ function drawClaims(pen, frame) {
  * @param {Focus} focus
  */
 function bubbleOf(frame, { node, turn }) {
-  const { nodes, r, rest } = frame.layout;
+  const { nodes, r, rest, route } = frame.layout;
   const { asked, heard, before, after, outcome } = turn;
   const { from, value } = frame.trace.messages;
   const [name, ...names] = [node, ...asked].map((id) => nodeName(frame.names, id));
@@ -213,13 +213,15 @@ function bubbleOf(frame, { node, turn }) {
   const votes = who
     ? asked.map((sender) => heard.find((id) => from[id] === sender))
     : sort(heard, (id) => value[id]);
-  if (votes.length === 0) return;
+  // At tick 0 no vote has arrived, and the first messages surround the node.
+  if (votes.length === 0 || frame.now === 0) return;
   const heading = t(who ? 'neighbours-asked' : 'neighbours-heard', { name, who });
   const is = valueStyle(nameOf(frame, after)).letter;
   const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', { is, outcome });
   const widths = [textWidth(heading, 12), textWidth(result, 14), VOTE.pitch * votes.length];
   const size = { width: 14 + Math.max(...widths), height: 64 };
-  const onEdges = heard.flatMap((id) => [0.3, 0.5, 0.7].map(routeOf(frame, frame.layout, id).at));
+  const senders = who ? asked : heard.map((id) => from[id]);
+  const onEdges = senders.flatMap((sender) => [0.3, 0.5, 0.7].map(route(sender, node).at));
   const taken = [...nodeBoxes(frame.layout), ...onEdges.map((point) => boxAround(point, 4))];
   const box = placeLabel(boxesBeside(boxAround(nodes[node], r), size, rest, GAPS), taken, rest);
   return box && { node, turn, votes, box, heading, result };

@@ -97,7 +97,7 @@ const edges = fact(
         moment.nodes.findIndex(({ x, y }) => x === end.x && y === end.y),
       ),
     );
-    const drawn = (lastDraw(run, moment.tick, node)?.asked ?? []).map((from) => [from, node]);
+    const drawn = [...new Set(lastDraw(run, moment.tick, node)?.asked)].map((from) => [from, node]);
     expect(ends, drawn, `the draws of node ${node}`);
   },
 );

@@ -270,6 +270,17 @@ const definitions = [
       return isViolated(context, 'validity') ? !holds : fitsVerdict(context, { holds, applies });
     },
   ),
+  sentence(
+    'If the correct nodes converge, then on a value that one of them started with.',
+    (context) => {
+      const { run, tick } = context;
+      const nodes = correctSoFar(run, tick);
+      const values = valuesAt(run, tick, nodes);
+      const applies = areAll(values, values[0]);
+      const holds = !applies || nodes.some((node) => run.inputs[node] === values[0]);
+      return fitsVerdict(context, { holds, applies });
+    },
+  ),
   ...labels('No two honest nodes decide differently, even if one of them crashes later.'),
 ];
 
