@@ -130,6 +130,14 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     neighbours,
     'neighbours&n=9&t=1&strategy=crash&update=sync&tie=own&inputs=a,a,a,b,b,b,b,b,b',
   ],
+  ['the last draws in a field', neighbours, 'neighbours&n=66&rounds=3&update=sync&sample=7'],
+  ['the draws of a large vote', neighbours, 'neighbours&n=289&rounds=2&sample=2&own_vote=on'],
+  ['draws without a vote', neighbours, 'neighbours&n=4&t=1&strategy=silent&sample=2&stable=3'],
+  [
+    'a liar whose value wins a sampled vote',
+    neighbours,
+    'neighbours&n=3&t=1&strategy=stubborn&inputs=a,a,b&sample=1&stable=9',
+  ],
   ['a vote on many values', neighbours, 'neighbours&n=64&values=8&update=sync&rounds=3'],
   [
     'a field in which a node gets its first value late',

@@ -79,14 +79,6 @@ export function lastTurn({ trace, index }, tick, node) {
 }
 
 /**
- * The tick that has the state just before a turn. At the end of the run this is the turn's own tick,
- * because later turns are recorded with the tick of the last event.
- * @param {Run} run
- * @param {Turn} turn
- */
-export const tickBefore = ({ trace }, { tick }) => (tick < trace.header.ticks ? tick - 1 : tick);
-
-/**
  * How often each neighbour was drawn, by its id.
  * @param {number[]} asked
  */
@@ -120,9 +112,13 @@ export function notesOn(run, turn) {
     const args = { who: nodesText(header, senders), count: ids.length };
     return flaw && t(`neighbours-flaw.${flaw}`, args);
   });
+  // Look for senders that were down one tick before the node counted the votes. At the end of the
+  // run use the recorded tick itself, because later counts are recorded with the tick of the last
+  // event.
+  const before = turn.tick < header.ticks ? turn.tick - 1 : turn.tick;
   const down = turn.heard
     .map((id) => messages.from[id])
-    .filter((node) => run.index.faults.offline(tickBefore(run, turn), node));
+    .filter((node) => run.index.faults.offline(before, node));
   return [
     // The majority among all has no such setting, and always counts the own vote.
     own_vote !== 'off' && t('reason-vote.own', { value: valueText(header, turn.before) }),

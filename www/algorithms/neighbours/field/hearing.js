@@ -14,7 +14,7 @@ import { nodeText } from '../../../ui/names.js';
 import { drawMasked } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawVote } from '../stage/figures.js';
-import { lastTurn, tickBefore, timesOf } from '../turns.js';
+import { lastTurn, timesOf } from '../turns.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -54,9 +54,10 @@ export function stateOf({ trace, index: { faults, votes } }, tick, node) {
 function shownOf(run, now, node) {
   const { header } = run.trace;
   const turn = header.settings.sample && lastTurn(run, now, node);
-  return turn
-    ? { ids: turn.asked, tick: tickBefore(run, turn), round: turn.round }
-    : { ids: neighboursOf(header, node), tick: now };
+  if (!turn) return { ids: neighboursOf(header, node), tick: now };
+  // Neighbours that vote at the same time already have their new values at the turn's tick.
+  const tick = header.settings.update === 'sync' ? Math.max(0, turn.tick - 1) : turn.tick;
+  return { ids: turn.asked, tick, round: turn.round };
 }
 
 /**

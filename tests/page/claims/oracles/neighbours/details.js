@@ -10,6 +10,7 @@ import {
   flawOf,
   isTieBroken,
   isWithoutMessages,
+  justBefore,
   lastChange,
   lastDraw,
   lastTurn,
@@ -193,7 +194,7 @@ const draws = [
       const { run, tick } = context;
       const turn = lastDraw(run, tick, nodeOf(context));
       return (
-        turn && isInRound(turn, context, round) && areLooks(list, run, turn.tick - 1, turn.asked)
+        turn && isInRound(turn, context, round) && areLooks(list, run, justBefore(turn), turn.asked)
       );
     },
   ),

@@ -6,6 +6,7 @@ import {
   followsRule,
   isFinished,
   isWithoutMessages,
+  justBefore,
   lastDraw,
   lookOf,
   neighboursOf,
@@ -131,7 +132,7 @@ const surroundings = fact('the panel has a node and its neighbours', (moment, ru
   const turn = lastDraw(run, moment.tick, node);
   const asked = turn?.asked ?? neighboursOf(run, node);
   const around = [...new Set(asked)];
-  const looks = around.map((one) => lookOf(run, turn ? turn.tick - 1 : moment.tick, one));
+  const looks = around.map((one) => lookOf(run, turn ? justBefore(turn) : moment.tick, one));
   expect(shown, [...looks, lookOf(run, moment.tick, node)], `node ${node}`);
   const repeats = take(stage, /^node-text/, isInPanel).map(({ text }) => text);
   const times = around.map((one) => `×${countOf(one, asked)}`).filter((text) => text !== '×1');

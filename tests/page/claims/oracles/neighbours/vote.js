@@ -205,6 +205,9 @@ export const lastTurn = (run, tick, node) =>
 export const lastChange = (run, tick, node) =>
   turnsOf(run, node).findLast((turn) => turn.tick <= tick && turn.before !== turn.after);
 
+/** @type {(turn: Turn) => number} a turn at tick 0 finds the starting values */
+export const justBefore = ({ tick }) => Math.max(0, tick - 1);
+
 /**
  * The last turn that the trace of a sampled vote has. Without messages, it has only the changes.
  * @type {(run: RunRecord, tick: number, node: number) => Turn | undefined}
