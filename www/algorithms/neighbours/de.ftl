@@ -87,7 +87,7 @@ details-no-messages =
     Nachrichten und Lügen zu sehen oder Fehler hinzuzufügen und zu suchen.
 
 neighbours-heard = Knoten { $name } hörte
-neighbours-asked = Knoten { $name } fragte { $who }
+neighbours-asked = fragte { $who }
 neighbours-flaw =
     .lie =
         { $count ->

@@ -89,7 +89,7 @@ details-no-messages =
 ## What a node hears, the table of nodes by rounds, and the buttons over the stage
 
 neighbours-heard = Node { $name } heard
-neighbours-asked = Node { $name } asked { $who }
+neighbours-asked = asked { $who }
 neighbours-flaw =
     .lie =
         { $count ->

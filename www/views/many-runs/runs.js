@@ -25,6 +25,8 @@ import { linkButton } from '../../ui/buttons.js';
 
 /** The maximum number of numeric bars. More would be too narrow to touch. */
 const BARS_MAX = 10;
+/** The winners of more votes than this are shown as bars, because squares would fill the tab. */
+const WINNER_SQUARES_MAX = 100;
 /** @type {Record<string, string | undefined>} */
 const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
 
@@ -141,13 +143,14 @@ const FORMS = { squares, bars: histogram, same: sameRuns };
 
 /**
  * Chooses how to display runs that differ only in their seed: as one square each if the chart shows
- * a fraction of runs, as a histogram if their results are varying numbers or the winners of votes,
+ * a fraction of runs, as a histogram if their results are varying numbers or many winners,
  * or as a single link if all results are the same.
  * @param {RunSet} runs
  * @returns {keyof typeof FORMS}
  */
 export function formOf({ fact, statistic, values }) {
-  if (statistic === 'percent' && fact !== 'winner') return 'squares';
+  const areMany = fact === 'winner' && values.length > WINNER_SQUARES_MAX;
+  if (statistic === 'percent' && !areMany) return 'squares';
   return new Set(values).size > 1 ? 'bars' : 'same';
 }
 

@@ -185,8 +185,8 @@ const draws = [
     },
   ),
   aboutTurn('but gets no vote.', ({ votes }) => votes.length === 0),
-  aboutTurn('Node {number} asked {ids}', (turn, { run }, node, ids) => {
-    return run.settings.sample && turn.node === node && areIds(ids, turn.asked);
+  aboutTurn('asked {ids}', (turn, { run }, ids) => {
+    return run.settings.sample && areIds(ids, turn.asked);
   }),
   sentence(
     `In round {number}, it drew {${NEIGHBOURS}(?:, ${NEIGHBOURS})*}[.|,|]`,
