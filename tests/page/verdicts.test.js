@@ -124,7 +124,14 @@ test('Raft has a badge for each of its invariants, and a new invariant gets one'
 
 test('every definition of a property has its sentence', () => {
   const problems = suffixesOf('check-model-problem.').map((it) => `alg=program&problem=${it}`);
-  const builtIn = ['om', 'ben-or', 'majority&stop=decided', 'lottery', 'gossip'];
+  const builtIn = [
+    'om',
+    'ben-or',
+    'majority&stop=decided',
+    'neighbours&sample=1',
+    'lottery',
+    'gossip',
+  ];
   const others = [...builtIn, 'ben-or&variant=crash', 'raft', 'abd', 'abd&retry=on'];
   const definitions = [...problems, ...others.map((it) => `alg=${it}`)].flatMap((text) =>
     parse(`v=2&${text}&n=4`).valid.properties.map((/** @type {any} */ it) => it.definition),
