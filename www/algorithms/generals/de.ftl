@@ -207,14 +207,14 @@ graph-message =
     .lost = { $path }: { graph-lost }
 exam-unfinished = Das ist noch keine faire Aufgabe, denn es fehlen Nachrichten. Bitte ans Ende des Laufs gehen.
 exam-oral =
-    Was wird entschieden? { $rule ->
+    Ergänze jede fehlende Entscheidung. { $rule ->
         [flat] Ein loyaler Leutnant folgt der Mehrheit aller Nachrichten, die ihn erreicht haben. { $tie ->
             [first] Bei Gleichstand gilt die Nachricht des Befehlshabers, und ohne sie Rückzug.
            *[retreat] Ein Gleichstand zählt als Rückzug.
         }
        *[recursive] Loyale Leutnants bilden Mehrheiten wie in OM({ $m }). Ein Gleichstand oder eine fehlende Nachricht zählt als Rückzug.
     }
-exam-signed = Was wird entschieden? Wie in SM({ $m }) befolgt ein loyaler Leutnant seinen einzigen gültigen
+exam-signed = Ergänze jede fehlende Entscheidung. Wie in SM({ $m }) befolgt ein loyaler Leutnant seinen einzigen gültigen
     Befehl, sonst zieht er sich zurück. Die Zahlen hinter einem Befehl sind seine Unterzeichner.
     Verräter können nur für Verräter unterschreiben.
 tree-title = Der Baum der Nachrichten.

@@ -206,14 +206,14 @@ graph-message =
     .lost = { $path }: { graph-lost }
 exam-unfinished = This is no fair question yet, because messages are missing. Go to the end of the run.
 exam-oral =
-    What is decided? { $rule ->
+    Fill in each missing decision. { $rule ->
         [flat] A loyal lieutenant takes the majority of all messages that reached it. { $tie ->
             [first] In a tie it obeys the commander’s message, or retreats if there is none.
            *[retreat] A tie counts as retreat.
         }
        *[recursive] Loyal lieutenants take majorities as in OM({ $m }). A tie or a missing message counts as retreat.
     }
-exam-signed = What is decided? As in SM({ $m }), a loyal lieutenant obeys its only valid order, or else
+exam-signed = Fill in each missing decision. As in SM({ $m }), a loyal lieutenant obeys its only valid order, or else
     retreats. The numbers after an order are its signers. Traitors can sign only for traitors.
 tree-title = The tree of messages.
 tree-source = from { $node }
