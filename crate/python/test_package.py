@@ -20,6 +20,7 @@ from types import MappingProxyType, SimpleNamespace
 from unittest.mock import patch
 
 import bivouac
+import networkx
 import numpy
 import pandas
 from bivouac._command import call, executable
@@ -38,11 +39,6 @@ def outputs_of(run, allow_stdin=True):
         with patch("bivouac._notebook.get_ipython", lambda: SimpleNamespace(kernel=kernel)):
             run._ipython_display_()
     return [one.args[0] for one in display.call_args_list]
-
-
-def graph_of(nodes, edges, is_directed=False):
-    """What the package uses of a graph of networkx."""
-    return SimpleNamespace(nodes=nodes, edges=edges.copy, is_directed=lambda: is_directed)
 
 
 class Check(unittest.TestCase):
@@ -156,21 +152,15 @@ class Settings(unittest.TestCase):
         self.assertEqual(generals.duration_ms.tolist(), [7])
 
     def test_edges_may_be_a_graph_of_networkx(self):
-        for nodes, edges in [
-            ([2, 0, 1], [(2, 0), (1, 2)]),
-            ("201", [("2", "0"), ("1", "2")]),
-            ("xyz", [("x", "z"), ("z", "y")]),
-        ]:
-            graph = graph_of(nodes, edges)
-            scenario = bivouac.run("neighbours", edges=graph).scenario
-            self.assertIn("&n=3&", scenario)
-            self.assertIn("edges=0-2,1-2", scenario)
-        pair = graph_of([0, 1], [(0, 1)])
+        graph = networkx.Graph([(2, 0), (1, 2)])
+        scenario = bivouac.run("neighbours", edges=graph).scenario
+        self.assertEqual(scenario, "v=2&alg=neighbours&n=3&edges=0-2,1-2")
+        pair = networkx.path_graph(2)
         table = bivouac.sweep("neighbours", vary={"edges": [pair, graph]}, seeds=1)
         self.assertEqual(table.n.tolist(), [2, 3])
         with self.assertRaisesRegex(ValueError, "got 5, but the graph has 3 nodes"):
             bivouac.run("neighbours", n=5, edges=graph)
-        for edges in [[], graph_of([0], [])]:
+        for edges in [[], networkx.empty_graph(1)]:
             with self.assertRaisesRegex(ValueError, "no edges"):
                 bivouac.run("neighbours", n=1, edges=edges)
 
@@ -187,16 +177,36 @@ class Settings(unittest.TestCase):
         with self.assertRaisesRegex(TypeError, "edges: got"):
             bivouac.run("neighbours", n=3, edges={0: [1], 1: [2]})
 
-    def test_a_directed_graph_is_refused(self):
-        graph = graph_of([0, 1], [(0, 1)], is_directed=True)
-        with self.assertRaisesRegex(ValueError, "got a directed graph.*to_undirected"):
-            bivouac.run("neighbours", edges=graph)
+    def test_edges_of_a_graph_are_cleaned_and_its_labels_kept(self):
+        graph = networkx.MultiDiGraph([("5%", (0, 1)), ((0, 1), "5%"), (7, 7), (7, "5%")])
+        graph.add_node("# a b")
+        with self.assertWarnsRegex(bivouac.BivouacWarning, "parts: 2. Loops dropped: 1.*: 1.$"):
+            scenario = bivouac.run("neighbours", edges=graph).scenario
+        self.assertIn("n=4&edges=0-1,1-2&names=7,5%25,%280%2C%201%29,%23%20a%20b", scenario)
 
-    def test_a_graph_whose_ids_would_change_is_refused(self):
-        for nodes in ([1, 2, 3], "123", numpy.arange(1.0, 4.0), [-1, 0, 1], ["hub", 0, 1]):
-            graph = graph_of(nodes, [nodes[:2], nodes[1:]])
-            with self.assertRaisesRegex(ValueError, "got .*1.* 0 to 2.*convert_node_labels"):
-                bivouac.run("neighbours", edges=graph)
+    def test_edges_of_a_file_give_the_same_run_through_networkx(self):
+        """The list of edge-list.spec.js, and the same with words as labels."""
+        for prefix in ["", "user"]:
+            labels = [f"{prefix}{node * 7919 % 100_003}" for node in range(5000)]
+            lines = ["# Undirected graph"]
+            for node, own in enumerate(labels):
+                for other in (labels[(node + step) % 5000] for step in [1, 17, 290]):
+                    lines += [f"{own}\t{other}", f"{other}\t{own}"]
+                if node % 100 == 0:
+                    lines += ["# A loop", f"{own}\t{own}"]
+            with tempfile.TemporaryDirectory() as folder:
+                path = Path(folder) / "network.txt"
+                path.write_text("\n".join(lines))
+                report = json.loads(call("run", "neighbours", "--edges", path, "--format=json").output)
+                with self.assertWarnsRegex(bivouac.BivouacWarning, "5000 nodes and 15000"):
+                    run = bivouac.run("neighbours", edges=networkx.read_edgelist(path))
+            self.assertEqual(run.digest, report["digest"])
+
+    def test_edges_and_sides_of_the_karate_club_are_those_of_networkx(self):
+        club = networkx.karate_club_graph()
+        sides = ["a" if side == "Mr. Hi" else "b" for _, side in club.nodes(data="club")]
+        run = bivouac.run("neighbours", edges=club, inputs=sides, tie="own")
+        self.assertEqual(run.digest, bivouac.run("karate-club").digest)
 
     def test_weights_are_rounded(self):
         thirds = [1 / 3, 2 / 3]

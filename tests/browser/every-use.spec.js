@@ -117,7 +117,7 @@ for (const { name, program } of CASES) {
       const link = await share(page);
       if (!program) expect(link).toMatch(new RegExp(`&alg=${name}&.{0,40}$`));
       await expect(page.locator('[data-share-long]')).toHaveCount(link.length > 2000 ? 1 : 0);
-      await page.locator('[data-action=export]').click();
+      if (link.length <= 2000) await page.locator('[data-action=export]').click();
       const file = await saved(page, () => page.locator('[data-take=bivouac]').click());
       await page.locator('[data-action=embed]').click();
       return { link, file, embedCode: await page.locator('#embed-code').inputValue() };

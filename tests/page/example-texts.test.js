@@ -93,6 +93,19 @@ const PREDICATES = {
     run.faulty.length === 0 &&
     run.report.violations[0].end.code === 'cycle' &&
     !run.events.some(({ tick }) => agreeAt(run, tick)),
+  'karate-club'(run) {
+    const sides = run.settings.inputs.split(',');
+    const edges = run.settings.edges.split(',').map((edge) => edge.split('-').map(Number));
+    const torn = run.nodes.filter((node) => {
+      const own = edges.filter((ends) => ends.includes(node));
+      return 2 * own.filter(([one, two]) => sides[one] !== sides[two]).length > own.length;
+    });
+    const changes = run.all('hold').filter(({ node, value }) => value !== sides[node]);
+    return (
+      sides.length === 34 && edges.length === 78 && countOf('a', sides) === 17 &&
+      String(torn) === '8' && String(changes.map(({ node }) => node)) === '8'
+    );
+  },
   'neighbours-field': ({ nodes, settings }) =>
     nodes.length === 4096 && settings.graph === 'grid' && settings.tie === 'random',
   'four-miners': (run) => run.nodes.length === 4 && forksOf(run).length === 1,

@@ -25,7 +25,7 @@ import { stepShows } from './lesson-state.js';
 
 /**
  * @typedef {'link' | 'file' | 'example' | 'lesson' | 'payment' | 'checker' | 'controls' | 'settings'
- *   | 'faults' | 'comparison' | 'history'} SourceName
+ *   | 'faults' | 'comparison' | 'history' | 'network'} SourceName
  */
 
 /**
@@ -57,6 +57,7 @@ export const SOURCES = {
   file: { isExternal: true },
   example: { isSeamless: true },
   lesson: {},
+  network: { isMadeHere: true },
   payment: { isMadeHere: true, start: fromChange },
   checker: { isEdit: true, isMadeHere: true, keeps: ['node'] },
   controls: { ...CHANGE, isSeamless: true },

@@ -1,4 +1,4 @@
-// Reads a scenario, a program, a lesson or an assignment from a file.
+// Reads a scenario, a program, a lesson, an assignment or an edge list from a file.
 
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
@@ -8,6 +8,21 @@ import { showNotice } from '../store/state.js';
 
 /** The maximum size of a file to open, in bytes. */
 export const FILE_MAX = 1024 * 1024;
+/** An edge list may be larger. */
+const EDGE_LIST_MAX = 10_000_000;
+
+/**
+ * @param {string} name
+ * @param {string} text
+ * @returns {OpenedFile['kind']}
+ */
+function kindOf(name, text) {
+  if (/\.py$/i.test(name)) return 'python';
+  if (/\.toml$/i.test(name)) return 'assignment';
+  // A heading (`# Title`) looks like a comment of an edge list, but only a lesson has directives.
+  if (/\.md$/i.test(name) || /^:{2,}run\b/m.test(text)) return 'lesson';
+  return /\.bivouac$/i.test(name) || /^\S*\b(v|alg)=/.test(text) ? 'scenario' : 'edges';
+}
 
 /**
  * Reads a file, and detects its kind from its extension and content.
@@ -16,16 +31,15 @@ export const FILE_MAX = 1024 * 1024;
  * @throws {Error} with a message for the user, if the file is too large, empty or binary
  */
 export async function readFile(file) {
-  if (file.size > FILE_MAX) throw new Error(t('file-too-long', { name: file.name, max: FILE_MAX }));
   const { name } = file;
-  // `file.text()` already strips a byte order mark.
-  const text = (await file.text().catch(() => '')).replace(/\r\n?/g, '\n');
+  const start = file.slice(0, EDGE_LIST_MAX);
+  // `text()` already strips a byte order mark.
+  const text = (await start.text().catch(() => '')).replace(/\r\n?/g, '\n');
+  const kind = kindOf(name, text.trim());
+  const max = kind === 'edges' ? EDGE_LIST_MAX : FILE_MAX;
+  if (file.size > max) throw new Error(t('file-too-long', { name, max }));
   if (!text.trim() || text.includes('\0')) throw new Error(t('file-unreadable', { name }));
-  if (/\.py$/i.test(name)) return { kind: 'python', text };
-  if (/\.toml$/i.test(name)) return { kind: 'assignment', text };
-  // A lesson begins with a Markdown heading (`# Title`), whereas a scenario may begin with `#v=2`.
-  if (/\.md$/i.test(name) || /^\s*#\W/.test(text)) return { kind: 'lesson', text };
-  return { kind: 'scenario', text: text.trim().replace(/^#/, '') };
+  return { kind, text: kind === 'scenario' ? text.trim().replace(/^#/, '') : text };
 }
 
 /**
@@ -35,7 +49,7 @@ export async function readFile(file) {
  * @param {Commands} commands
  */
 export const openFile = (file, store, commands) =>
-  readFile(file).then(commands.openFile, ({ message }) =>
+  readFile(file).then(commands.openFile).catch(({ message }) =>
     store.dispatch(showNotice('E_FILE', message)),
   );
 
@@ -54,6 +68,5 @@ export function fileInput(store, commands) {
     /** @type {HTMLElement | null} */ (input.closest('[popover]'))?.hidePopover();
   };
   return html`<label class="file-choice"><span>${t('file-open')}</span>
-    <input type="file" accept=".bivouac,.py,.md,.toml,text/plain,text/markdown"
-      @change=${choose}></label>`;
+    <input type="file" @change=${choose}></label>`;
 }

@@ -1,9 +1,9 @@
-//! Scenarios from arguments, share links and standard input. All subcommands read and check them
-//! in the same way.
+//! Scenarios from arguments, files, share links and standard input. All subcommands read and check
+//! them in the same way.
 
 use crate::error::{Error, Result};
 use crate::output::file_error;
-use crate::{list, texts};
+use crate::{edges, list, texts};
 use bivouac::check::complete;
 use bivouac::scenario::params::{Param, Role};
 use bivouac::scenario::{Allowed, Pairs, ParamType, Reason, SCENARIO, escape, unescape};
@@ -12,23 +12,34 @@ use bivouac::{
 };
 use std::borrow::Cow;
 use std::fs;
-use std::io::{self, BufRead};
-use std::path::Path;
+use std::io::{self, BufRead, Read};
+use std::path::{Path, PathBuf};
+use std::sync::OnceLock;
 
 /// The default number of nodes, for a program or an algorithm name that comes without `n`.
 const DEFAULT_N: &str = "n=4";
 
+/// A summary omits the value of a setting, such as `edges`, that has more bytes than this.
+const DISPLAYED_MAX: usize = 10_000;
+
 /// A scenario, a program and settings. Each of them is optional.
-#[derive(clap::Args)]
+#[derive(Clone, clap::Args)]
 pub(crate) struct InputArguments {
     /// Settings such as alg=om n=7 delay=10ms loss=5%. The first argument may also be a name from
-    /// `bivouac list`, a scenario such as 'alg=om&n=7', or a share link. Settings that follow
-    /// override the ones it contains.
+    /// `bivouac list`, a scenario such as 'alg=om&n=7', a share link, or a file that contains one.
+    /// Settings that follow override the ones it contains.
     ///
     /// An argument NAME.py is a Python program, which every node runs. The default is four nodes. A
     /// setting in capitals, such as TIMEOUT=200, overrides a constant of the program.
     #[arg(required = true, value_name = "SCENARIO")]
     words: Vec<String>,
+    /// Take the network from an edge list: a file with two node labels on each line, separated by
+    /// spaces, a tab or a comma. This sets n, edges and names.
+    #[arg(long, value_name = "FILE")]
+    edges: Option<PathBuf>,
+    /// The settings from the edge list, cached because each line of standard input needs them.
+    #[arg(skip)]
+    network: OnceLock<String>,
 }
 
 impl InputArguments {
@@ -42,21 +53,43 @@ impl InputArguments {
     ///
     /// # Errors
     ///
-    /// If the program's file cannot be read, or an argument names a file that is not a program.
+    /// If a file cannot be read, or does not contain what it should.
     pub(crate) fn text(&self) -> Result<String> {
-        text_of(self.words.iter().map(String::as_str))
+        self.with_edges(text_of(self.words.iter().map(String::as_str))?)
     }
 
-    /// The files of programs that the arguments name.
+    /// Replaces the network of the scenario `text` with that of `--edges`, if it is given.
+    fn with_edges(&self, text: String) -> Result<String> {
+        let Some(path) = &self.edges else { return Ok(text) };
+        let is_argument = |key: &str| {
+            self.words.iter().any(|word| !word.contains('&') && Pairs::of(word).has(key))
+        };
+        if let Some(key) = ["n", "edges", "graph"].into_iter().find(|key| is_argument(key)) {
+            return Err(Error::Usage(format!("--edges sets the network, so leave out {key}.")));
+        }
+        let network = self.network.get().cloned().map_or_else(|| edges::read(path), Ok)?;
+        let network = Pairs::of(self.network.get_or_init(|| network));
+        let text = with_settings(&text, &network.without(|key, _| is_argument(key)).to_string());
+        let is_stale =
+            |key: &str| ["graph", "positions", "title"].contains(&key) && !is_argument(key);
+        let pairs = Pairs::of(&text).without(|key, _| is_stale(key));
+        Ok(pairs.or(Pairs::of("alg=neighbours")).to_string())
+    }
+
+    /// The input files that the arguments name.
     pub(crate) fn files(&self) -> Vec<&Path> {
-        self.words.iter().filter(|word| is_program(word)).map(Path::new).collect()
+        let named = self.words.iter().filter(|word| is_program(word) || is_scenario_file(word));
+        named.map(Path::new).chain(self.edges.as_deref()).collect()
     }
 
     /// Splits the arguments into one set per program file, each with all the settings and the
     /// file's name. Without a program, returns the arguments unchanged.
     pub(crate) fn each_program(&self) -> Vec<(Option<&str>, Self)> {
         let (files, settings): (Vec<_>, Vec<_>) = self.words.iter().partition(|it| is_program(it));
-        let with = |file| Self { words: settings.iter().copied().chain(file).cloned().collect() };
+        let with = |file| Self {
+            words: settings.iter().copied().chain(file).cloned().collect(),
+            ..self.clone()
+        };
         if files.is_empty() {
             return vec![(None, with(None))];
         }
@@ -70,7 +103,10 @@ impl InputArguments {
         }
         // `scenario` omits settings that have their default value. Add back those that the user
         // gave, because they must still override the program's `# bivouac:` line.
-        let settings = self.words.iter().filter(|word| !is_program(word) && !word.contains('&'));
+        let settings = self
+            .words
+            .iter()
+            .filter(|word| !is_program(word) && !is_scenario_file(word) && !word.contains('&'));
         let given = settings.fold(Pairs::default(), |all, word| all.with(Pairs::of(word)));
         self.display(&Pairs::of(scenario).or(given.without(|key, _| key == "t")).to_string())
     }
@@ -78,7 +114,7 @@ impl InputArguments {
     /// Combines one `line` of standard input with the settings from the command line into a
     /// scenario.
     pub(crate) fn text_of_line(&self, line: &str) -> Result<String> {
-        combined(line, self.words[1..].iter().map(String::as_str))
+        self.with_edges(combined(line, self.words[1..].iter().map(String::as_str))?)
     }
 
     /// Formats `scenario` for display, without the source of its program. If the program came from
@@ -87,7 +123,9 @@ impl InputArguments {
         let pairs = Pairs::of(scenario);
         let has_role = |key: &str, role| REGISTRY.params.role(key) == Some(role);
         let Some(file) = self.words.iter().find(|word| is_program(word)) else {
-            let short = |(key, value)| (key, if has_role(key, Role::Code) { "…" } else { value });
+            let is_long =
+                |key, value: &str| has_role(key, Role::Code) || value.len() > DISPLAYED_MAX;
+            let short = |(key, value)| (key, if is_long(key, value) { "…" } else { value });
             return pairs.iter().map(short).collect::<Pairs>().to_string();
         };
         let shown = pairs.without(|key, _| key == "py" || has_role(key, Role::Text));
@@ -109,18 +147,13 @@ pub(crate) fn for_shell(word: &str) -> String {
 
 fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> Result<String> {
     let (programs, others): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
-    if let Some(file) = others.iter().find(|word| !word.contains('=') && Path::new(word).is_file())
-    {
-        let advice = match Path::new(file).extension().and_then(|it| it.to_str()) {
-            Some("toml" | "md") => format!(
-                "{file} is no scenario. For an assignment or a lesson, run `bivouac open`, and \
-                 drop the file onto the page."
-            ),
-            _ => format!("{file} is a file. To run the scenario in it, write \"$(cat {file})\""),
-        };
-        return Err(Error::Usage(advice));
+    if let Some(file) = others.iter().skip(1).find(|word| is_scenario_file(word)) {
+        return Err(misplaced(file));
     }
     let mut others = others.into_iter().peekable();
+    if let Some(file) = others.next_if(|word| is_scenario_file(word)) {
+        return combined(&read_scenario(file)?, others.chain(programs));
+    }
     let is_scenario = |word: &&str| word.contains(['&', '#', '?']) || is_name(word);
     let scenario = others.next_if(is_scenario).unwrap_or_default();
     if !is_name(scenario) {
@@ -136,6 +169,43 @@ fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> Result<String> {
     // For a library program, take the number of nodes from its `# bivouac:` line.
     let size = Pairs::of(&complete(&REGISTRY, &text)).without(|key, _| key != "n");
     Ok(Pairs::of(&text).or(size).or(Pairs::of(DEFAULT_N)).to_string())
+}
+
+/// Whether a word names a file to read a scenario from. A file cannot hide an algorithm or example.
+fn is_scenario_file(word: &str) -> bool {
+    let is_file = Path::new(word).is_file() || word.ends_with(".bivouac");
+    is_file && !word.contains('=') && list::names().all(|name| name != word)
+}
+
+/// Reads a file whose only line is a scenario or a share link.
+fn read_scenario(file: &str) -> Result<String> {
+    let limit = bivouac::TEXT_MAX + ADDRESS_MAX;
+    let bytes = read_start(Path::new(file), limit)?;
+    let is_whole = bytes.len() < limit;
+    let text = decode(bytes).ok().map(|text| text.trim().to_owned());
+    text.filter(|it| is_whole && it.contains('=') && !it.contains('\n'))
+        .ok_or_else(|| misplaced(file))
+}
+
+/// The error for a file that is given as an argument, but cannot be used as the scenario.
+fn misplaced(file: &str) -> Error {
+    Error::Usage(match Path::new(file).extension().and_then(|it| it.to_str()) {
+        Some("toml" | "md") => format!(
+            "{file} is no scenario. For an assignment or a lesson, run `bivouac open`, and drop \
+             the file onto the page."
+        ),
+        _ => format!(
+            "{file}: the file of a scenario must be the first argument, and have one line of \
+             settings of at most 1 MiB. For an edge list, write --edges {file}"
+        ),
+    })
+}
+
+/// Reads at most `limit` bytes of a file.
+pub(crate) fn read_start(path: &Path, limit: usize) -> io::Result<Vec<u8>> {
+    let mut bytes = Vec::new();
+    let read = fs::File::open(path).and_then(|it| it.take(limit as u64).read_to_end(&mut bytes));
+    read.map(|_| bytes).map_err(|error| file_error(path, &error))
 }
 
 /// Whether a word can be the name of an algorithm or a scenario.

@@ -5,6 +5,7 @@
 mod cells;
 mod check;
 mod describe;
+mod edges;
 mod error;
 mod grade;
 mod input;
@@ -77,6 +78,9 @@ enum Command {
     /// Print a script that sets up tab completion for this command in a shell.
     #[command(after_help = "For example, in ~/.bashrc: source <(bivouac completions bash)")]
     Completions { shell: Shell },
+    /// Convert a graph to settings, for the Python package.
+    #[command(hide = true)]
+    Networkx { graph: String },
 }
 
 /// The command-line arguments. The Python package passes only `--from-python`, and writes the real
@@ -150,6 +154,7 @@ fn execute() -> ExitCode {
         Command::Check(arguments) => check::check(&arguments),
         Command::Grade(arguments) => grade::grade(&arguments),
         Command::Sweep(arguments) => sweep::sweep(&arguments),
+        Command::Networkx { graph } => edges::convert(&graph),
         Command::Describe => Ok(describe::describe()?),
         Command::Completions { shell } => Ok(completions(shell)?),
     });

@@ -31,6 +31,9 @@ const RUN: &str = "run";
 /// through a redirect.
 const PRINTED_MAX: usize = 300;
 
+/// A longer scenario is redirected to by HTML, because Chrome refuses headers above 256 KiB.
+const HEADER_MAX: usize = 60_000;
+
 /// What to open.
 #[derive(clap::Args)]
 #[command(mut_arg("words", |words| words.required(false)))]
@@ -116,6 +119,11 @@ fn answer(request: &Request, scenario: &str) -> ResponseBox {
         path += "index.html";
     }
     match path.strip_prefix('/').filter(|_| *request.method() == Method::Get) {
+        Some(RUN) if scenario.len() > HEADER_MAX => {
+            let fragment = in_header(scenario).replace('&', "&amp;").replace('"', "%22");
+            let page = format!(r#"<meta http-equiv="refresh" content="0;url=/#{fragment}">"#);
+            Response::from_data(page).with_header(header("Content-Type", "text/html")).boxed()
+        }
         Some(RUN) => {
             let location = format!("/#{}", in_header(scenario));
             Response::empty(302).with_header(header("Location", &location)).boxed()

@@ -1,6 +1,7 @@
 //! Turns the core's codes for errors, notices and violations into English text. The page uses the
 //! same Fluent files.
 
+use bivouac::edge_list::EdgeListError;
 use bivouac::scenario::params::Param;
 use bivouac::{FaultReport, InputError, Limit, Notice, Violation, milliseconds};
 use fluent_bundle::concurrent::FluentBundle;
@@ -30,6 +31,11 @@ pub(crate) fn error(error: &InputError) -> String {
     };
     let calls: Vec<_> = calls.iter().map(|call| filled("traceback", "call", call)).collect();
     format!("{text} {}", filled("traceback", "calls", &json!({ "calls": calls })))
+}
+
+/// The English message that says why an edge list is rejected.
+pub(crate) fn edge_list_error(error: &EdgeListError) -> String {
+    sentence("edge-list", "code", error)
 }
 
 /// The title of the property with this name.

@@ -40,6 +40,9 @@ example-neighbours-sync = Mehrheit der Nachbarn: alle gleichzeitig
 example-neighbours-ring = Ein Ring, der sich nie einigt
     .text = Zwölf Knoten stehen in einem Ring und stimmen gleichzeitig ab. Niemand lügt, und doch
         halten sie nie denselben Wert.
+example-karate-club = Zacharys Karateklub
+    .text = Ein echter Klub mit 34 Mitgliedern zerfiel in zwei (Zachary, 1977). Alle beginnen auf
+        ihrer Seite. Nur Knoten 8 hat mehr Freunde auf der anderen, darum bleibt die Spaltung.
 example-neighbours-field = Gebiete wachsen auf einem großen Gitter
     .text = Jeder von 4.096 Knoten folgt den vier neben sich und wirft bei Gleichstand eine Münze.
         Sieh zu, wie Gebiete entstehen und wachsen.

@@ -38,6 +38,9 @@ example-neighbours-sync = Majority of neighbours: all at once
 example-neighbours-ring = A ring that never agrees
     .text = Twelve nodes stand in a ring, and all vote at the same time. Nobody lies, and yet they
         never hold the same value.
+example-karate-club = Zachary’s karate club
+    .text = A real club of 34 members split in two (Zachary, 1977). Each starts on the side that
+        they joined. Only node 8 has more friends on the other side, so the split stays.
 example-neighbours-field = Regions grow on a large grid
     .text = Each of 4,096 nodes follows the four beside it, and tosses a coin in a tie. Watch how
         regions form and grow.

@@ -20,6 +20,7 @@
 //! ```
 
 mod describe;
+pub mod edge_list;
 pub mod questions;
 mod registry;
 mod request;

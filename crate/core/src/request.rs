@@ -16,6 +16,8 @@ pub enum Request {
     /// Validates a scenario without running it, and returns its settings, errors and estimated
     /// cost. If `file` is true, the text need not start with its version.
     Parse { text: String, file: bool },
+    /// Converts the edge list `text` to settings.
+    EdgeList { text: String },
     /// Runs a scenario and records its trace.
     Run { text: String },
     /// Divides the random runs of a check into batches (`Series`), starting with the run number

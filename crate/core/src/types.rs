@@ -32,6 +32,7 @@ type Roots = (
     (crate::questions::QuestionAnswer, bivouac_interpreter::Problem),
     (bivouac_interpreter::TracebackEntry, protocol::theorem::Assumption),
     (preview::ParsedScenario, lottery::proof_of_work::Hashing),
+    (crate::edge_list::EdgeList, crate::edge_list::EdgeListError),
     Extensions,
 );
 

@@ -61,6 +61,27 @@ core-notices =
             ist er von Anfang an ein Angreifer.
     }
 
+core-edge-list =
+    .size = Das Netz hat { $n } Knoten und { $edges ->
+        [one] eine ungerichtete Kante.
+       *[other] { $edges } ungerichtete Kanten.
+    }
+    .named = Die Knoten wurden ab 0 neu nummeriert und behalten ihre Bezeichnungen als Namen.
+    .unnamed = Die Knoten wurden ab 0 neu nummeriert. Ihre Bezeichnungen passen nicht als Namen.
+    .parts = Unverbundene Teile: { $parts }.
+    .loops = Entfernte Schleifen: { $loops }.
+    .repeats = Entfernte wiederholte oder umgekehrte Kanten: { $repeats }.
+    .columns = Zeilen, deren weitere Spalten entfernt wurden: { $columns }.
+    .no_edges = Es gibt keine Kanten zwischen verschiedenen Knoten.
+    .not_text = Zeile { $line } ist kein Text in UTF-8. Wenn die Datei komprimiert ist, entpacke sie
+        zuerst.
+    .no_pair = Zeile { $line } lautet „{ $got }“. Erlaubt: zwei Bezeichnungen, getrennt durch
+        Leerzeichen, einen Tabulator oder ein Komma.
+    .too_many_bytes = Die Datei ist zu groß. Erlaubt: höchstens { $max } Byte.
+    .too_many_nodes = Es gibt zu viele Knoten. Erlaubt: höchstens { $max }.
+    .too_many_edges = { $edges } Kanten passen nicht in ein Szenario. Erlaubt: höchstens { $max }
+        Byte.
+
 # Why an intervention had no effect.
 core-missed =
     .unreached = { $text } hat nichts geändert, weil der Lauf vorher endet.

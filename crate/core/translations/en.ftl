@@ -53,6 +53,26 @@ core-notices =
             payment that is already in its chain. Use t or faulty to let it attack from the start.
     }
 
+# The sentences of the notice about an edge list, and its errors.
+core-edge-list =
+    .size = The network has { $n } nodes and { $edges ->
+        [one] one undirected edge.
+       *[other] { $edges } undirected edges.
+    }
+    .named = The nodes were renumbered from 0, and keep their labels as names.
+    .unnamed = The nodes were renumbered from 0. Their labels do not fit as names.
+    .parts = Disconnected parts: { $parts }.
+    .loops = Loops dropped: { $loops }.
+    .repeats = Repeated or reversed edges dropped: { $repeats }.
+    .columns = Lines whose further columns were dropped: { $columns }.
+    .no_edges = There are no edges between different nodes.
+    .not_text = Line { $line } is not text in UTF-8. If the file is compressed, unpack it first.
+    .no_pair = Line { $line } is “{ $got }”. Allowed: two labels, separated by spaces, a tab or a
+        comma.
+    .too_many_bytes = The file is too large. Allowed: at most { $max } bytes.
+    .too_many_nodes = There are too many nodes. Allowed: at most { $max }.
+    .too_many_edges = { $edges } edges do not fit into a scenario. Allowed: at most { $max } bytes.
+
 # Why an entry of the schedule had no effect.
 core-missed =
     .unreached = { $text } changed nothing, because the run ends before.

@@ -1,18 +1,18 @@
 """Converts Python values to the `key=value` settings of a scenario."""
 
+import json
 import os
 import re
-import reprlib
 from collections.abc import Iterable, Mapping
 from datetime import timedelta
 from functools import cache
 from numbers import Real
 from pathlib import Path
-from urllib.parse import quote
+from urllib.parse import quote, unquote
 
 import numpy
 
-from ._command import describe
+from ._command import call, describe, warn
 
 # The decimal places of a share or a weight in a scenario.
 SHARE_DIGITS = 6
@@ -72,7 +72,7 @@ def _item(key, value):
             return f"{value // timedelta(microseconds=1)}us"
         case list() | tuple():
             return ("-" if "edges" in _types(key) else ",").join(_item(key, it) for it in value)
-        case str() if re.fullmatch(r"[\d.]+%", value):
+        case str() if re.fullmatch(r"[\d.]+%", value) and key != "names":
             return value
         case str() | int():
             return quote(str(value), safe="")
@@ -84,42 +84,29 @@ def is_graph(key, value):
     return "edges" in _types(key) and hasattr(value, "edges")
 
 
-def _is_number(node):
-    return isinstance(node, Real) or str(node).isdecimal()
+def graph_settings(graph):
+    """The settings `n`, `edges` and `names` of a networkx graph, as for a file with its edges.
 
-
-def _edges(graph):
-    """The sorted edges of a networkx graph, as pairs of node ids.
-
-    Nodes labelled 0 to n - 1 keep their ids, even if the labels are strings. Other labels, such as
-    names or coordinates, are numbered in the graph's order.
+    Warns if the graph was changed, or is not connected.
     """
-    if graph.is_directed():
-        raise ValueError(
-            "edges: got a directed graph; allowed is an undirected one. "
-            "Convert it with graph.to_undirected()"
-        )
-    ids = {node: id for id, node in enumerate(graph.nodes)}
-    if set(map(str, ids)) == set(map(str, ids.values())):
-        ids = {node: int(str(node)) for node in ids}
-    elif any(_is_number(node) and node != id for node, id in ids.items()):
-        raise ValueError(
-            f"edges: got a graph with the nodes {reprlib.repr(_plain(list(ids)))}; "
-            f"allowed are the ids 0 to {len(ids) - 1}, or names. "
-            "Convert it with networkx.convert_node_labels_to_integers(graph)"
-        )
-    return sorted({tuple(sorted((ids[one], ids[other]))) for one, other in graph.edges()})
+    index = {node: at for at, node in enumerate(graph.nodes)}
+    labels = [str(_plain(node)) for node in index]
+    ends = [(index[one], index[other]) for one, other in graph.edges()]
+    settings, notice = json.loads(call("networkx", json.dumps([labels, ends])).output)
+    if len(notice) > 1 or graph.is_directed():
+        warn([" ".join(["edges:", *notice])])
+    given = dict(pair.split("=") for pair in settings.split("&"))
+    return {**given, "n": int(given["n"]), "names": list(map(unquote, given["names"].split(",")))}
 
 
-def with_n(settings):
-    """Adds `n` to the settings if their `edges` are a networkx graph."""
-    graph = settings.get("edges")
-    if not is_graph("edges", graph):
+def _with_graph(settings):
+    """If `edges` is a networkx graph, replaces it with its settings. Given `names` are kept."""
+    if not is_graph("edges", settings.get("edges")):
         return settings
-    n = len(graph.nodes)
-    if settings.get("n") not in (None, n):
-        raise ValueError(f"n: got {settings['n']}, but the graph has {n} nodes; leave n out")
-    return {**settings, "n": n}
+    graph = graph_settings(settings["edges"])
+    if settings.get("n", graph["n"]) != graph["n"]:
+        raise ValueError(f"n: got {settings['n']}, but the graph has {graph['n']} nodes; leave n out")
+    return {**graph, **settings, "edges": graph["edges"]}
 
 
 def text(key, value):
@@ -130,7 +117,7 @@ def text(key, value):
         value = Path(value).read_text(encoding="utf-8")
     if is_edge_map(key, value):
         value = list(value)
-    value = _plain(_edges(value) if is_graph(key, value) else value)
+    value = _plain(value)
     if "edges" in types and is_list(value) and not value:
         raise ValueError(f"{key}: this graph has no edges; write graph='random', p=0")
     if isinstance(value, dict) and key == "constants":
@@ -149,8 +136,8 @@ def text(key, value):
 
 def pairs(settings):
     """`key=value` for each setting that is not None."""
-    given = with_n(settings).items()
-    return [f"{key}={text(key, value)}" for key, value in given if value is not None]
+    given = _with_graph({key: value for key, value in settings.items() if value is not None})
+    return [f"{key}={text(key, value)}" for key, value in given.items()]
 
 
 def options(**counts):

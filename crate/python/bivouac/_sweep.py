@@ -12,7 +12,7 @@ import pandas
 import pyarrow.json
 
 from ._command import call, describe, progress_bar, warn
-from ._settings import is_edge_map, is_graph, is_list, options, text, words
+from ._settings import graph_settings, is_edge_map, is_graph, is_list, options, text, words
 
 
 def sweep(
@@ -56,7 +56,7 @@ def sweep(
     for key, values in columns.items():
         # Show shares and paths as the caller gave them, or as strings if their types differ.
         plain = [
-            it for it in values if not (is_list(it) or is_graph(key, it) or is_edge_map(key, it))
+            it for it in values if not (is_list(it) or is_edge_map(key, it))
         ]
         labels = {text(key, value): value for value in plain}
         if key in table and not all(label.isdecimal() for label in labels):
@@ -78,15 +78,18 @@ def _axes(vary):
             axes.append(dict(zip(keys, zip(*values, strict=True), strict=True)))
         else:
             raise ValueError(f"vary: got {values} for {keys}; allowed are tuples of that length")
-    return [_with_n(axis) for axis in axes]
+    return [_with_graphs(axis) for axis in axes]
 
 
-def _with_n(axis):
-    """If the axis varies networkx graphs, makes `n` vary with their numbers of nodes."""
-    graphs = axis.get("edges", [])
-    if "n" in axis or not graphs or not all(is_graph("edges", graph) for graph in graphs):
+def _with_graphs(axis):
+    """Replaces networkx graphs with their edges. If all values are graphs, `n` varies with them."""
+    if not axis.get("edges"):
         return axis
-    return {**axis, "n": [len(graph.nodes) for graph in graphs]}
+    cells = [graph_settings(it) if is_graph("edges", it) else {"edges": it} for it in axis["edges"]]
+    axis = {**axis, "edges": [cell["edges"] for cell in cells]}
+    if all("n" in cell for cell in cells):
+        axis.setdefault("n", [cell["n"] for cell in cells])
+    return axis
 
 
 def _vary(axis):

@@ -23,6 +23,7 @@ import type { Description, InputError, Preview, ProgramCall, Progress, QuestionA
   RunReport, ReportTree, Request, Series, CheckReport } from './types.js';
 
 import type { Assignment, AssignmentError, Grade, HashedBlock, Hashing, RunSet } from './types.js';
+import type { EdgeList, EdgeListError } from './types.js';
 
 export type { Request };
 
@@ -30,6 +31,7 @@ export type { Request };
 export interface Answers {
   describe: Description;
   parse: Preview;
+  edge_list: { Ok: EdgeList } | { Err: EdgeListError };
   run: RunAnswer;
   check_plan: Series[];
   check_series: Series;

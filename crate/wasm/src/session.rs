@@ -7,6 +7,7 @@ use crate::trace_buffer::TraceBuffer;
 use bivouac::Request;
 use bivouac::assignment::{self, Assignment, Grader};
 use bivouac::check::{self, Checker, Job, Series};
+use bivouac::edge_list::EdgeList;
 use bivouac::generals;
 use bivouac::lottery::proof_of_work::BlockHashes;
 use bivouac::programs;
@@ -89,6 +90,7 @@ impl Session {
                 to_js(&seed.to_string())
             }
             _ if IS_SMALL => return Err(needs_whole_core()),
+            Request::EdgeList { text } => to_js(&EdgeList::parse(text.as_bytes())),
             Request::CheckPlan { from } => {
                 to_js(&Series::all(from..from.saturating_add(check::RUNS)))
             }

@@ -43,7 +43,9 @@ export async function runSettings(page, values) {
  */
 export async function openShare(page, part) {
   await page.locator('[data-action=share]').click();
-  await page.locator(`[data-action=${part}]`).click();
+  // With a long link, the files are offered at once.
+  const summary = page.locator(`[data-action=${part}]`);
+  if ((await summary.locator('..').getAttribute('open')) === null) await summary.click();
 }
 
 /**

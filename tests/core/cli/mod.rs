@@ -2,6 +2,7 @@
 
 mod documented_commands;
 mod grade;
+mod input_files;
 mod overwriting;
 mod reports;
 mod run_table;

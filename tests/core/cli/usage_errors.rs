@@ -32,16 +32,6 @@ fn output_that_cannot_be_written_is_an_error() {
     }
 }
 
-#[test]
-fn the_name_of_a_file_instead_of_a_text_is_recognised() {
-    let folder = Folder::new("careless-name");
-    let path = folder.file("four.bivouac");
-    fs::write(&path, FOUR).expect("it can be written");
-    for verb in ["run", "sweep"] {
-        refused(&[verb, &path], 2, &format!("{path} is a file. To run the scenario in it, write"));
-    }
-}
-
 /// The text may be in the fragment of the address or in its query, which remains where tools remove
 /// fragments.
 #[test]

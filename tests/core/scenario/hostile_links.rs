@@ -84,6 +84,7 @@ fn the_fuzz_targets_pass_with_kept_inputs() {
     for (name, target) in [
         ("link", fuzzed::link as fn(&[u8])),
         ("file", fuzzed::file),
+        ("edge_list", fuzzed::edge_list),
         ("message", fuzzed::message),
         ("run", fuzzed::run),
         ("python", fuzzed::python),

@@ -1,5 +1,6 @@
 //! The tests of the text of a scenario, and of links.
 
+mod edge_lists;
 mod hostile_links;
 mod round_trips;
 mod stored_links;

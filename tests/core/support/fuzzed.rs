@@ -2,6 +2,7 @@
 //! any bytes, none of them may panic, run without end or use much more memory than the input.
 //! `tests/fuzz` includes this file and `written.rs`, so they use no other support of the tests.
 
+use bivouac::edge_list::EdgeList;
 use bivouac::generals;
 use bivouac::scenario::checksum;
 use bivouac::sweep::Grid;
@@ -50,6 +51,18 @@ fn read(bytes: &[u8], source: Source) {
         );
         assert_eq!(again.scenario.map(|same| same.text()).as_ref(), Some(&canonical), "{text:?}");
     }
+}
+
+/// Reads an edge list. Its settings must be valid, and its own edges must need no cleaning.
+pub(crate) fn edge_list(bytes: &[u8]) {
+    let Ok(EdgeList { settings, counts, .. }) = EdgeList::parse(bytes) else { return };
+    let seen = preview(&REGISTRY, &format!("alg=neighbours&rounds=1&{settings}"), Source::File);
+    assert!(seen.ok, "{settings} {:?}", seen.errors);
+    let valid = seen.valid.expect("it is valid");
+    assert_eq!(valid.n, counts.n);
+    let lines = valid.values["edges"].replace(',', "\n").replace('-', " ");
+    let again = EdgeList::parse(lines.as_bytes()).expect("it has edges").counts;
+    assert_eq!((again.edges, again.loops, again.repeats), (counts.edges, 0, 0), "{settings}");
 }
 
 /// Reads the other messages of a page: a moment of a run, or the axes of a sweep.

@@ -105,7 +105,9 @@ test('a file is known by its name, and is read without BOM and carriage returns'
   for (const [name, text, kind] of [
     ['a.PY', `\n# Title\n${ONE}`, 'python'],
     ['a.md', 'No title\n', 'lesson'],
-    ['a.txt', '# Title\n', 'lesson'],
+    ['a.txt', '# Title\n::run{}\n', 'lesson'],
+    ['a.txt', '# Title, v=2\n0 1\n', 'edges'],
+    ['a.txt', RUN, 'scenario'],
     ['a.bivouac', RUN, 'scenario'],
   ]) {
     const file = new File([`\uFEFF${text.replaceAll('\n', '\r\n')}`], name);

@@ -77,7 +77,7 @@ control-graph = Graph
     .random = zufällig
     .regular = zufällig, regulär
     .complete = alle verbunden
-    .edges = von Hand gewählt
+    .edges = Kantenliste
 
 ## The messages of phase 2.
 
@@ -139,6 +139,7 @@ neighbours-fixed-point = Fixpunkt
 neighbours-cycle = Zyklus der Periode 2
 neighbours-input = beginnt mit
 neighbours-drag = Ziehe zwischen Knoten, um Kanten zu ändern
+neighbours-no-drag = Kanten ziehen geht mit bis zu { $max } Knoten
 neighbours-remove-edge = Kante { $from }–{ $to } entfernen
 pick-edges = Kanten…
     .hint = Wähle die anderen Enden (Tasten: Pfeile und Enter).

@@ -21,7 +21,7 @@ import { linkPath } from '../../views/stage/links.js';
 import { sceneOf } from '../../views/stage/scene.js';
 import { nextInput, toggleEdges, valueChoice } from './actions.js';
 import { field } from './field/renderer.js';
-import { hasRoundTable, isField } from './stage-choice.js';
+import { COLUMNS_MAX, hasRoundTable, isField } from './stage-choice.js';
 import { neighbours } from './stage/renderer.js';
 
 /** @import { Point, Size } from '../../draw/pen.js' */
@@ -265,10 +265,11 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
     reads: ['lesson', 'comparison', 'stage', store.run],
     render(state, run) {
       const tool = toolOf(state, run);
-      if (!run || !tool) return nothing;
+      if (!run || !isEditable(state, run) || (state.lesson && !tool)) return nothing;
       if (state.stage.clickedEdge) return removeButton(run, commands, state.stage.clickedEdge);
-      if (tool === 'edges')
-        return html`<p class="stage-tools drag-hint">${t('neighbours-drag')}</p>`;
+      const hint = tool ? t('neighbours-drag') : t('neighbours-no-drag', { max: COLUMNS_MAX });
+      if (tool !== 'brush')
+        return html`<p class="stage-tools drag-hint">${hint}</p>`;
       return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), chosen, choose)}</div>`;
     },
   };

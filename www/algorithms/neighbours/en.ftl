@@ -77,7 +77,7 @@ control-graph = Graph
     .random = random
     .regular = random, regular
     .complete = all connected
-    .edges = chosen by hand
+    .edges = edge list
 
 ## The messages of phase 2.
 
@@ -141,6 +141,7 @@ neighbours-fixed-point = Fixed point
 neighbours-cycle = Cycle of period 2
 neighbours-input = starts with
 neighbours-drag = Drag between nodes to add or remove an edge
+neighbours-no-drag = You can drag edges with up to { $max } nodes
 neighbours-remove-edge = Remove the edge { $from }–{ $to }
 pick-edges = Edges…
     .hint = Pick the other ends (keys: arrows and Enter).

@@ -51,6 +51,8 @@ export default {
     'Cooper, Elsässer, Radzik: The power of two choices in distributed voting. ICALP 2014.',
     'Becchetti, Clementi, Natale, Pasquale, Silvestri, Trevisan: Simple dynamics for plurality ' +
       'consensus. SPAA 2014.',
+    'Zachary: An information flow model for conflict and fission in small groups. Journal of ' +
+      'Anthropological Research 33(4), 1977.',
     'Fischer, Lynch, Paterson: Impossibility of Distributed Consensus with One Faulty Process. ' +
       'JACM 32(2), 1985.',
   ],

@@ -6,7 +6,7 @@
 /**
  * The maximum number of nodes for the table of rounds. With more, its columns would be too narrow.
  */
-const COLUMNS_MAX = 60;
+export const COLUMNS_MAX = 60;
 /**
  * The maximum number of nodes to draw as discs with edges. With more, the edges would hide the
  * nodes.

@@ -35,7 +35,7 @@ function qrCode(link) {
   return html`<img class="qr" alt=${t('share-code')} src=${picture}>`;
 }
 
-/** The dialog warns about longer links, because some mail and chat programs truncate them. */
+/** The dialog offers a file for longer links, because some mail and chat programs cut them. */
 const MAIL_MAX = 2000;
 
 /**
@@ -59,8 +59,9 @@ function fragmentOf(store) {
 /**
  * @param {string} name
  * @param {unknown} content
+ * @param {boolean} [isOpen]
  */
-const section = (name, content) => html`<details name="share">
+const section = (name, content, isOpen) => html`<details name="share" ?open=${isOpen}>
   <summary data-action=${name}>${t(`share-part.${name}`)}</summary>${content}</details>`;
 
 /**
@@ -113,11 +114,12 @@ export function shareDialog(store, { href, commands }, redraw) {
       const state = store.state();
       const link = linkOf(state);
       const digest = store.run()?.report.digest;
+      const isLong = link ? link.length > MAIL_MAX : hasAddress();
       const noLink = hasAddress()
         ? html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`
         : nothing;
       return html`${link ? linkPart(link) : noLink}
-        ${state.lesson ? nothing : section('export', files(link ?? fragmentOf(store)))}
+        ${state.lesson ? nothing : section('export', files(link ?? fragmentOf(store)), isLong)}
         ${link && section('embed', embed(href(), fragmentOf(store)))}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },

@@ -99,14 +99,19 @@ notice-failure =
 notice-no-moment =
     Dieser Lauf hat keinen Moment namens { $moment }. Er hat { $allowed } oder eine Zahl.
 
-file-drop = Ziehe ein Szenario, ein Programm oder eine Lektion zum Öffnen auf die Seite.
+file-drop = Ziehe ein Szenario, ein Programm, eine Lektion oder eine Kantenliste zum Öffnen
+    auf die Seite.
 file-only-one = Du kannst nur eine Datei auf einmal öffnen.
 file-sandboxed =
      Wenn es keine Datei gibt, öffne den Lauf in einem eigenen Fenster und versuche es noch einmal.
 file-too-long = { $name } ist zu groß. Erlaubt sind höchstens { $max } Byte.
 file-unreadable =
     { $name } ist leer oder kein Text in UTF-8. Die Seite öffnet Szenarien (.bivouac), Programme
-    (.py), Lektionen (.md) und Aufgaben (.toml).
+    (.py), Lektionen (.md), Aufgaben (.toml) und Kantenlisten.
+file-edges =
+    .refused = Diese Datei lässt sich nicht als Kantenliste öffnen. { $reason }
+    .neighbours = Der vorige Algorithmus nimmt keine Kantenliste an, darum stimmen hier Nachbarn ab.
+    .removed = Diese Einstellungen des alten Netzes wurden entfernt: { $keys }.
 file-open = Datei öffnen
 
 drafts-title = Deine Entwürfe

@@ -104,13 +104,17 @@ notice-no-moment = This run has no moment called { $moment }. It has { $allowed 
 
 ## Opening and saving files.
 
-file-drop = Drop a scenario, a program or a lesson anywhere on the page to open it.
+file-drop = Drop a scenario, a program, a lesson or an edge list anywhere on the page to open it.
 file-only-one = You can only open one file at a time.
 file-sandboxed =  If there is no file, open the run in its own window and try again.
 file-too-long = { $name } is too large. A file may have at most { $max } bytes.
 file-unreadable =
     { $name } is empty or is not text in UTF-8. The page opens scenarios (.bivouac), programs (.py),
-    lessons (.md) and assignments (.toml).
+    lessons (.md), assignments (.toml) and edge lists.
+file-edges =
+    .refused = This file cannot be opened as an edge list. { $reason }
+    .neighbours = The previous algorithm takes no edge list, so this is a vote among neighbours.
+    .removed = These settings of the old network were removed: { $keys }.
 file-open = Open a file
 
 ## What the browser stores for the reader.

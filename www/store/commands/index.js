@@ -10,6 +10,7 @@ import { createOpenRun } from './open-run.js';
 import { createQueries } from './queries.js';
 import { createComputeRuns } from './worlds.js';
 import { sleep } from '../../platform/browser.js';
+import { withRetry } from '../../platform/loading.js';
 import { runSweep } from '../../worker/sweep.js';
 
 /** @import { Client } from '../../worker/client.js' */
@@ -17,7 +18,8 @@ import { runSweep } from '../../worker/sweep.js';
 /** @import { Store } from '../store.js' */
 
 /**
- * @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'assignment', text: string }} OpenedFile
+ * @typedef {{ kind: 'scenario' | 'python' | 'lesson' | 'assignment' | 'edges',
+ *   text: string }} OpenedFile
  */
 /** @typedef {ReturnType<typeof createCommands>} Commands */
 /** @typedef {ReturnType<typeof import('../../programs/services.js').createPrograms>} Programs */
@@ -60,6 +62,11 @@ export function createCommands(parts) {
     async openFile({ kind, text }) {
       if (kind === 'scenario') return queue.openRun(text, { from: 'file' });
       if (kind === 'lesson') return openLesson(text);
+      if (kind === 'edges') {
+        const { openEdgeList } = await withRetry(() => import('./edge-list.js'));
+        const list = await client.request({ edge_list: { text } });
+        return queue.afterEdits((open) => openEdgeList(list, store, client, open));
+      }
       const { openAssignmentFile, openProgramText, showEditor } = await programs();
       return kind === 'python' ? openProgramText(text).then(showEditor) : openAssignmentFile(text);
     },

@@ -1,0 +1,31 @@
+//! Real networks: the file of `--edges`, and the networkx graphs of the Python package.
+
+use crate::error::{Error, Result};
+use crate::input::read_start;
+use crate::texts;
+use bivouac::edge_list::{EdgeList, FILE_MAX};
+use serde_json::json;
+use std::io::{self, Write};
+use std::path::Path;
+
+/// Reads an edge list, prints its notice, and returns its settings.
+pub(crate) fn read(path: &Path) -> Result<String> {
+    let file = path.display();
+    let list = EdgeList::parse(&read_start(path, FILE_MAX + 1)?)
+        .map_err(|error| Error::Usage(format!("{file}: {}", texts::edge_list_error(&error))))?;
+    eprintln!("bivouac: {file}: {}", notice(&list).join(" "));
+    Ok(list.settings)
+}
+
+/// Prints the settings and the notice for a `graph` such as `[["x", "y"], [[0, 1]]]`, as JSON.
+pub(crate) fn convert(graph: &str) -> Result<u8> {
+    let (labels, pairs): (Vec<_>, Vec<_>) = serde_json::from_str(graph).map_err(io::Error::from)?;
+    let list = EdgeList::new(&labels, &pairs, 0)
+        .map_err(|error| Error::Usage(format!("edges: {}", texts::edge_list_error(&error))))?;
+    writeln!(io::stdout(), "{}", json!([list.settings, notice(&list)]))?;
+    Ok(0)
+}
+
+fn notice(list: &EdgeList) -> Vec<String> {
+    list.notice.iter().map(|code| texts::filled("edge-list", code, &json!(list.counts))).collect()
+}

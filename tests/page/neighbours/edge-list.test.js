@@ -1,0 +1,59 @@
+// What an opened edge list does to the current scenario, and what its notice says.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { paramsOf } from '../../../www/trace/scenario.js';
+import { openFile } from '../../../www/ui/open-file.js';
+import { pageWith } from '../support/commands.js';
+
+/**
+ * @param {string} settings of the run that is open before
+ * @param {BlobPart} content
+ */
+async function open(settings, content) {
+  const page = await pageWith(`v=2&${settings}`);
+  const before = page.store.run();
+  await openFile(new File([content], 'net.txt'), page.store, page);
+  const { scenario, notices } = page.store.state();
+  const notice = notices[0].message.replace(/[\u2068\u2069]/g, '');
+  return { given: paramsOf(scenario), notice, isSameRun: page.store.run() === before };
+}
+
+test('the notice counts what was dropped, and names each setting that was removed', async () => {
+  const { given, notice } = await open(
+    'alg=neighbours&n=2&graph=ring&tie=own&inputs=a,b&faulty=1&schedule=crash-0-at-5ms' +
+      '&positions=0,0,9,9&names=p,q',
+    `# A title\nx y 7\n${'y x\n'.repeat(4)}${'z z\n'.repeat(5)}`,
+  );
+  assert.deepEqual(given, paramsOf('v=2&alg=neighbours&n=3&tie=own&edges=0-1&names=x,y,z'));
+  assert.match(notice, /3 nodes and one .* as names.*parts: 2\. Loops dropped: 5\./);
+  assert.match(notice, /edges dropped: 4\..*columns were dropped: 1\./);
+  const removed = notice.split('removed: ')[1].match(/\w+/g)?.sort();
+  assert.deepEqual(removed, ['faulty', 'inputs', 'names', 'positions', 'schedule']);
+});
+
+test('the algorithm stays if it has edges, and otherwise the notice says so', async () => {
+  for (const alg of ['gossip', 'lottery', 'floodset', 'om', 'majority', 'ben-or']) {
+    const stays = ['gossip', 'lottery', 'floodset'].includes(alg);
+    const { given, notice } = await open(`alg=${alg}&n=6`, '0 1\n1 2');
+    assert.deepEqual([given.alg, given.edges], [stays ? alg : 'neighbours', '0-1,1-2']);
+    assert.equal(notice.includes('vote among neighbours'), !stays);
+  }
+});
+
+test('a file that cannot be used leaves the run alone', async () => {
+  const star = Array.from({ length: 10_000 }, (_, id) => `0 ${id}`).join('\n');
+  for (const [content, reason] of /** @type {[BlobPart, RegExp][]} */ ([
+    ['', /is empty/],
+    [new Uint8Array([31, 139, 8, 0]), /not text/],
+    [new Uint8Array([65, 32, 228]), /Line 1 is not text/],
+    [new Uint8Array(100_000_000), /too large.*10,000,000/],
+    ['\n1 2\n3', /Line 3 is “3”/],
+    [`${star}\n0 x`, /too many nodes.*10000/],
+    [star, /messages/],
+  ])) {
+    const { notice, isSameRun } = await open('alg=lottery&n=4&blocks=500', content);
+    assert.match(notice, reason);
+    assert.ok(isSameRun);
+  }
+});

@@ -1,0 +1,34 @@
+// Runs the current algorithm on the network of an edge list. This module is loaded on demand.
+
+import { errorText, fieldsOf } from '../../i18n/core.js';
+import { t } from '../../i18n/index.js';
+import { keysOf, paramsOf, withoutParams, withoutSize } from '../../trace/scenario.js';
+import { newestScenario } from '../history.js';
+import { showNotice } from '../state.js';
+
+/**
+ * Replaces the network, and removes the settings about the old nodes. An error keeps the old run.
+ * @param {import('../../pkg/bivouac_wasm.js').Answers['edge_list']} list
+ * @param {import('../store.js').Store} store
+ * @param {import('../../worker/client.js').Client} client
+ * @param {import('./open-run.js').OpenRun} open
+ */
+export async function openEdgeList(list, store, client, open) {
+  const refuse = (/** @type {string} */ reason) =>
+    store.dispatch(showNotice('E_FILE', t('file-edges.refused', { reason })));
+  if ('Err' in list) return refuse(t(`core-edge-list.${list.Err.code}`, fieldsOf(list.Err)));
+  const { settings, counts, notice } = list.Ok;
+
+  const old = withoutParams(newestScenario(store.state()), ['n', 'title', 'd', ...keysOf('graph')]);
+  const kept = withoutParams(withoutSize(old), ['schedule', 'names']);
+  const hasEdges = (await client.parse(`${kept}&n=2&edges=0-1`, true)).valid?.values.edges;
+  const scenario = `${hasEdges ? kept : 'alg=neighbours'}&${settings}`;
+  const [error] = (await client.parse(scenario, true)).errors;
+  if (error) return refuse(errorText(error));
+
+  const sentences = notice.map((code) => t(`core-edge-list.${code}`, counts));
+  const removed = Object.keys(paramsOf(old)).filter((key) => !(key in paramsOf(kept)));
+  if (!hasEdges) sentences.push(t('file-edges.neighbours'));
+  else if (removed.length > 0) sentences.push(t('file-edges.removed', { keys: removed.join(', ') }));
+  await open(scenario, { from: 'network', notice: { code: 'EDGES', message: sentences.join(' ') } });
+}
