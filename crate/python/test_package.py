@@ -197,7 +197,9 @@ class Settings(unittest.TestCase):
             with tempfile.TemporaryDirectory() as folder:
                 path = Path(folder) / "network.txt"
                 path.write_text("\n".join(lines))
-                report = json.loads(call("run", "neighbours", "--edges", path, "--format=json").output)
+                report = json.loads(
+                    call("run", "neighbours", "--edges", path, "--format=json").output
+                )
                 with self.assertWarnsRegex(bivouac.BivouacWarning, "5000 nodes and 15000"):
                     run = bivouac.run("neighbours", edges=networkx.read_edgelist(path))
             self.assertEqual(run.digest, report["digest"])

@@ -102,8 +102,11 @@ const PREDICATES = {
     });
     const changes = run.all('hold').filter(({ node, value }) => value !== sides[node]);
     return (
-      sides.length === 34 && edges.length === 78 && countOf('a', sides) === 17 &&
-      String(torn) === '8' && String(changes.map(({ node }) => node)) === '8'
+      sides.length === 34 &&
+      edges.length === 78 &&
+      countOf('a', sides) === 17 &&
+      String(torn) === '8' &&
+      String(changes.map(({ node }) => node)) === '8'
     );
   },
   'neighbours-field': ({ nodes, settings }) =>

@@ -2,6 +2,7 @@
 // chat tool has truncated it, and it is compressed if that makes it much shorter.
 
 import { pack } from '../platform/packed-text.js';
+import { memoizeLast } from '../trace/memoize.js';
 import {
   atTick,
   decodeValue,
@@ -17,6 +18,8 @@ import {
 const PACK_FROM = 400;
 /** Compression is used only if it shrinks the text to at most this fraction of its length. */
 const PACKED_SHARE = 0.8;
+/** The dialog needs the link several times, and a large network is slow to compress. */
+const packCached = memoizeLast(pack);
 
 /**
  * The hash FNV-1a with 32 bits.
@@ -44,7 +47,7 @@ export function shareText({ scenario, now }) {
   if (plain.length <= PACK_FROM) return plain;
   // The checksum comes last here, because base64url may end in punctuation, which chat tools strip
   // from links.
-  const packed = scenarioWith({ z: pack(rest), c: checksum(rest) });
+  const packed = scenarioWith({ z: packCached(rest), c: checksum(rest) });
   return packed.length <= PACKED_SHARE * plain.length ? packed : plain;
 }
 

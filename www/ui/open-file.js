@@ -49,9 +49,9 @@ export async function readFile(file) {
  * @param {Commands} commands
  */
 export const openFile = (file, store, commands) =>
-  readFile(file).then(commands.openFile).catch(({ message }) =>
-    store.dispatch(showNotice('E_FILE', message)),
-  );
+  readFile(file)
+    .then(commands.openFile)
+    .catch(({ message }) => store.dispatch(showNotice('E_FILE', message)));
 
 /**
  * The button that opens a file.

@@ -105,7 +105,9 @@ def _with_graph(settings):
         return settings
     graph = graph_settings(settings["edges"])
     if settings.get("n", graph["n"]) != graph["n"]:
-        raise ValueError(f"n: got {settings['n']}, but the graph has {graph['n']} nodes; leave n out")
+        raise ValueError(
+            f"n: got {settings['n']}, but the graph has {graph['n']} nodes; leave n out"
+        )
     return {**graph, **settings, "edges": graph["edges"]}
 
 

@@ -55,9 +55,7 @@ def sweep(
     columns = {key: values for axis in axes for key, values in axis.items()}
     for key, values in columns.items():
         # Show shares and paths as the caller gave them, or as strings if their types differ.
-        plain = [
-            it for it in values if not (is_list(it) or is_edge_map(key, it))
-        ]
+        plain = [it for it in values if not (is_list(it) or is_edge_map(key, it))]
         labels = {text(key, value): value for value in plain}
         if key in table and not all(label.isdecimal() for label in labels):
             column = table[key].astype(object).map(lambda it, by=labels: by.get(it, it))

@@ -27,7 +27,9 @@ function digestOf(...words) {
   return JSON.parse(String(output)).digest;
 }
 
-test('a large edge list runs as in the CLI, is shared as a file, and can be undone', async ({ page }) => {
+test('a large edge list runs as in the CLI, is shared as a file, and can be undone', async ({
+  page,
+}) => {
   const path = test.info().outputPath('network.txt');
   writeFileSync(path, largeList());
   const digest = digestOf('neighbours', '--edges', path);

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { controls } from '../../../www/algorithms/neighbours/controls.js';
 import { paramsOf } from '../../../www/trace/scenario.js';
 import { openFile } from '../../../www/ui/open-file.js';
 import { pageWith } from '../support/commands.js';
@@ -41,6 +42,12 @@ test('the algorithm stays if it has edges, and otherwise the notice says so', as
   }
 });
 
+test('switching from a large edge list to a complete graph reduces the nodes', async () => {
+  const page = await pageWith('v=2&alg=neighbours&n=300&edges=0-1');
+  await page.changeControl((valid) => controls(valid)[1].change('complete'));
+  assert.equal(page.store.run()?.trace.header.n, 36);
+});
+
 test('a file that cannot be used leaves the run alone', async () => {
   const star = Array.from({ length: 10_000 }, (_, id) => `0 ${id}`).join('\n');
   for (const [content, reason] of /** @type {[BlobPart, RegExp][]} */ ([
@@ -52,7 +59,7 @@ test('a file that cannot be used leaves the run alone', async () => {
     [`${star}\n0 x`, /too many nodes.*10000/],
     [star, /messages/],
   ])) {
-    const { notice, isSameRun } = await open('alg=lottery&n=4&blocks=500', content);
+    const { notice, isSameRun } = await open('alg=gossip&n=2&payments=2000&gossip=flood', content);
     assert.match(notice, reason);
     assert.ok(isSameRun);
   }

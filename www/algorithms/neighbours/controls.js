@@ -67,10 +67,10 @@ const graphControl = ({ n, values, faulty }) => ({
     graph,
     edges: null,
     positions: null,
-    // When the user switches from a large grid or ring to another network graph, reduce the number
-    // of nodes, because a large dense graph would be slow to simulate.
+    // When the user switches from a large grid, ring or edge list to another graph, reduce the
+    // number of nodes, because a large dense graph would be slow to simulate.
     ...(!FIELD_GRAPHS.includes(graph) &&
-      FIELD_GRAPHS.includes(values.graph) &&
+      (values.edges || FIELD_GRAPHS.includes(values.graph)) &&
       n > NODES_MAX && {
         n: NODES_MAX,
         t: Math.round((faulty.length * NODES_MAX) / n) || null,

@@ -268,8 +268,7 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
       if (!run || !isEditable(state, run) || (state.lesson && !tool)) return nothing;
       if (state.stage.clickedEdge) return removeButton(run, commands, state.stage.clickedEdge);
       const hint = tool ? t('neighbours-drag') : t('neighbours-no-drag', { max: COLUMNS_MAX });
-      if (tool !== 'brush')
-        return html`<p class="stage-tools drag-hint">${hint}</p>`;
+      if (tool !== 'brush') return html`<p class="stage-tools drag-hint">${hint}</p>`;
       return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), chosen, choose)}</div>`;
     },
   };

@@ -14,7 +14,7 @@ share-link = Link
 share-local = Dieser Link funktioniert nur auf diesem Computer. Um mit anderen zu teilen, veröffentliche
     die Seite auf einem Webserver, oder schicke ihnen den Lauf als Datei.
 share-long = Dieser Link hat { $count } Zeichen. Manche Mail- und Chatprogramme schneiden solche
-    Links ab. Du kannst stattdessen die Datei senden.
+    Links ab. Du kannst stattdessen das Szenario als Datei senden.
 share-code = Der Link als QR-Code
 share-no-code = Dieser Link ist zu lang für einen QR-Code. Verwende den Link oder die Datei.
 share-too-long = Dieser Lauf ist zu lang für einen Link von { $max } Zeichen. Speichere ihn als

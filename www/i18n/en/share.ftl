@@ -14,7 +14,7 @@ share-link = Link
 share-local = This link works only on this computer. To share with others, publish the page on a web
     host, or send them the run as a file.
 share-long = This link has { $count } characters. Some mail and chat programs cut such links.
-    You can send the file instead.
+    You can send the scenario as a file instead.
 share-code = The link as a QR code
 share-no-code = This link is too long for a QR code. Use the link or the file.
 share-too-long = This run is too long for a link of { $max } characters. Save it as a file. Drop the

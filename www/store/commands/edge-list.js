@@ -29,6 +29,10 @@ export async function openEdgeList(list, store, client, open) {
   const sentences = notice.map((code) => t(`core-edge-list.${code}`, counts));
   const removed = Object.keys(paramsOf(old)).filter((key) => !(key in paramsOf(kept)));
   if (!hasEdges) sentences.push(t('file-edges.neighbours'));
-  else if (removed.length > 0) sentences.push(t('file-edges.removed', { keys: removed.join(', ') }));
-  await open(scenario, { from: 'network', notice: { code: 'EDGES', message: sentences.join(' ') } });
+  else if (removed.length > 0)
+    sentences.push(t('file-edges.removed', { keys: removed.join(', ') }));
+  await open(scenario, {
+    from: 'network',
+    notice: { code: 'EDGES', message: sentences.join(' ') },
+  });
 }

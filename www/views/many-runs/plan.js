@@ -100,7 +100,7 @@ function resizable(scenario, { n, faulty }, keys) {
     t: faulty.length || null,
     faulty: isRandom && (faulty.length > 0 || keys.includes('t')) ? 'random' : null,
     ...(isListed && { t: null, faulty }),
-    edges: keys.includes('n') ? null : given.edges,
+    ...(keys.includes('n') ? { names: null } : { edges: given.edges }),
   });
 }
 

@@ -18,7 +18,7 @@ export const LINKS_MAX = 1500;
  * Up to this many links are drawn dark. More are drawn faintly, so that they do not hide the
  * messages.
  */
-export const DARK_MAX = 60;
+export const DARK_MAX = 80;
 const LIES_MAX = 60;
 const ARROWS_MAX = 24;
 
