@@ -31,8 +31,10 @@ core-notices =
         Geändert
         oder entfallen ist: { $differences }.
     .GROUPS = { $key }: Die ehrlichen Knoten bilden { $groups } Gruppen ohne Verbindung zueinander
-        und einigen sich deshalb vielleicht nicht. Wähle einen anderen Graphen oder einen anderen
-        graph_seed.
+        und einigen sich deshalb vielleicht nicht.{ $key ->
+            [edges] {""}
+           *[graph] {" "}Wähle einen anderen Graphen oder einen anderen graph_seed.
+        }
     .UNUSED = { $key }: Diese Einstellung ändert hier nichts. Sie braucht eines davon: { $needs }.
     .OVERRIDDEN = { $key }: Diese Einstellung ändert bei diesem Wert von { $by } nichts.
     .INEFFECTIVE = { $key }: Diese Einstellung ändert hier nichts, weil { $reason ->

@@ -28,7 +28,10 @@ core-notices =
     .CONVERTED = This scenario is from version 1, and its run may differ now. What has
         changed or is gone: { $differences }.
     .GROUPS = { $key }: the honest nodes form { $groups } groups with no connection between them, so
-        they may not agree. Choose another graph or another graph_seed.
+        they may not agree.{ $key ->
+            [edges] {""}
+           *[graph] {" "}Choose another graph or another graph_seed.
+        }
     .UNUSED = { $key }: this setting changes nothing here. It needs one of these: { $needs }.
     .OVERRIDDEN = { $key }: this setting changes nothing with this value of { $by }.
     .INEFFECTIVE = { $key }: this setting changes nothing here, because { $reason ->

@@ -333,7 +333,7 @@ about-neighbours = { core-algorithms.neighbours }
     .guarantee-1 = Im Allgemeinen nichts. Das Ergebnis hängt von den Verbindungen ab und von
         der Reihenfolge der Stimmen.
     .guarantee-2 = Wenn alle gleichzeitig alle ihre Nachbarn zählen, mit zwei Werten und ohne
-        fehlerhafte Knoten, dann ändert sich irgendwann nichts mehr, oder die Abstimmung wechselt
+        Fehler oder Münzen, dann ändert sich irgendwann nichts mehr, oder die Abstimmung wechselt
         zwischen zwei Zuständen.
     .guarantee-3 = Stimmen im Voter-Modell alle gleichzeitig ab, auf einem zusammenhängenden Graphen
         ohne Fehler, dann ist die Gewinnchance eines Werts der Anteil seiner Knoten an allen Graden

@@ -332,8 +332,8 @@ about-neighbours = { core-algorithms.neighbours }
     .summary = Every node hears only its neighbours. All nodes still often agree on one value.
     .guarantee-1 = In general, nothing. The result depends on the connections and on the order of
         the votes.
-    .guarantee-2 = If all count all their neighbours at the same time, with two values and no faulty
-        node, the vote stops changing or alternates between two states.
+    .guarantee-2 = If all count all their neighbours at the same time, with two values, no faults
+        and no coins, the vote stops changing or alternates between two states.
     .guarantee-3 = In the voter model, if all vote at the same time on a connected graph without
         faults, a value’s chance to win is its nodes’ share of all degrees at the start (Hassin and
         Peleg). The exception is a bipartite graph, such as a grid: its two sides can swap their
