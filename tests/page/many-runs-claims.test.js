@@ -80,6 +80,7 @@ const GENERATORS = {
  */
 function assertNamesOverrides(plan, page, cell) {
   const text = settingsText(plan);
+  assert.equal(text.includes('Each run repeats'), Boolean(cell.values.schedule), text);
   const axes = plan.axes.flatMap(({ key, tied }) => (tied ? [key, 'n', 't'] : key));
   const ignored = [...axes, ...keysOf('seed', 'label', 'text')];
   for (const key of new Set([...page.given, ...cell.given])) {

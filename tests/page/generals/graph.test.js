@@ -3,11 +3,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { cross } from 'd3-array';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { arrangeCamps } from '../../../www/algorithms/generals/stage/layout.js';
 import { bundleAt, drawGraph } from '../../../www/algorithms/generals/graph/draw.js';
 import { layOutGraph } from '../../../www/algorithms/generals/graph/layout.js';
+import { marksOf } from '../claims/observe.js';
 import { measure, troublesOf } from '../support/placed.js';
 import { scenarios } from '../support/scenarios.js';
 import { sceneAt } from '../support/stage.js';
@@ -130,5 +132,35 @@ test('panels wrap, and their texts have 12 px and stay apart', () => {
         `${size} in ${width}`,
       );
     }
+  }
+});
+
+test('no message of a crowded graph covers the middle of another', () => {
+  const injections = ['', 'inject-0-to-1-round-1-says-r-at-1ms', 'duplicate-2-to-1-msg-1-by-1ms'];
+  const armies = [
+    'n=3',
+    'n=4&m=2',
+    'n=5&m=2',
+    'n=4&faulty=0,3',
+    'n=5&faulty=0,3',
+    'n=5&faulty=0,1,4',
+  ];
+  for (const [[algorithm, army], [schedule, width]] of cross(
+    cross(['om', 'sm'], armies),
+    cross(injections, [350, 476, 900]),
+  )) {
+    const scenario = `v=2&alg=${algorithm}&${army}&strategy=split&schedule=${schedule}`;
+    const { graph } = graphAt(scenario, undefined, { ...PANEL, width });
+    const labels = marksOf((pen) => drawGraph(pen, graph)).filter(
+      ({ text, data }) => text && 'message' in data,
+    );
+    const covered = labels.filter((one, i) =>
+      labels.slice(i + 1).some(({ x, y }) => Math.abs(x - one.x) < 12 && Math.abs(y - one.y) < 10),
+    );
+    assert.deepEqual(
+      covered.map(({ text }) => text),
+      [],
+      `${scenario} at ${width} px`,
+    );
   }
 });

@@ -190,7 +190,7 @@ graph-column =
     .heard = alles Gehörte
     .votes = Stimmen
     .majority = je Zeile gilt die Mehrheit
-    .own = erhaltener Befehl
+    .own = vom Befehlshaber (sonst R)
     .decision = Entschluss
     .legend = Stimme: was der General der Zeile für den der Spalte zählt
 graph-lost = kam nicht rechtzeitig an
@@ -286,7 +286,7 @@ reason-om =
         Bisher { $count ->
             [one] hat ihn 1 Nachricht
            *[other] haben ihn { $count } Nachrichten
-        } erreicht.
+        } pünktlich erreicht.
     .silent =
         { CAPITALIZE($who) } { $count ->
             [one] war nicht zu hören. Das zählt
@@ -375,8 +375,8 @@ stage-signature = eine Signatur
     .chain = Angriff:0:1 ist signiert von 0, dann von 1
 stage-forgery = abgelehnte Fälschung
     .rejected = hat eine Fälschung abgelehnt
-stage-set = V: erhaltene gültige Befehle
-    .shapes = neben dem Zelt: erhaltene gültige Befehle
+stage-set = V: angenommene Befehle
+    .shapes = neben dem Zelt: angenommene Befehle
 sm-event-send = { CAPITALIZE($node) } schickte { $chain } an { INFLECT($peer, "den") }.
 sm-event-arrive = { CAPITALIZE($node) } erhielt { $chain }, mit gültigen Signaturen.
 event-add_order = { CAPITALIZE($node) } nahm { $value } in seine Menge V auf.
@@ -418,8 +418,8 @@ story-signed =
         }.
     .choice =
         { CAPITALIZE($node) } hatte { $count ->
-            [0] keinen gültigen Befehl
-            [1] genau einen gültigen Befehl
+            [0] keinen Befehl angenommen
+            [1] genau einen Befehl angenommen
            *[other] zwei widersprüchliche Befehle
         }, also wählte er { $value }.
 sm-story-assumption =

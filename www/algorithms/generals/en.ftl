@@ -189,7 +189,7 @@ graph-column =
     .heard = heard in all
     .votes = Votes
     .majority = a row’s majority decides
-    .own = the order it got
+    .own = from C (R if none)
     .decision = decides
     .legend = vote: what the row’s general counts for the column’s
 graph-lost = did not arrive in time
@@ -294,7 +294,7 @@ reason-om =
         So far, { $count ->
             [one] 1 message has
            *[other] { $count } messages have
-        } reached it.
+        } reached it on time.
     .silent =
         { CAPITALIZE($who) } { $count ->
             [one] was not heard. That counts
@@ -381,8 +381,8 @@ stage-signature = a signature
     .chain = attack:0:1 is signed by 0, then by 1
 stage-forgery = a rejected forgery
     .rejected = has rejected a forgery
-stage-set = V: the valid orders received
-    .shapes = beside a tent: the valid orders received
+stage-set = V: the accepted orders
+    .shapes = beside a tent: the accepted orders
 sm-event-send = { CAPITALIZE($node) } sent { $chain } to { $peer }.
 sm-event-arrive = { CAPITALIZE($node) } received { $chain }, with valid signatures.
 event-add_order = { CAPITALIZE($node) } added { $value } to its set V.
@@ -419,8 +419,8 @@ story-signed =
         } a traitor.
     .choice =
         { CAPITALIZE($node) } had { $count ->
-            [0] no valid order
-            [1] exactly one valid order
+            [0] accepted no order
+            [1] accepted exactly one order
            *[other] two conflicting orders
         }, so it decided to { $value }.
 sm-story-assumption =

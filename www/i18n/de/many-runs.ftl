@@ -11,6 +11,7 @@ runs-status =
 runs-stop = Anhalten
 runs-again = Neu starten
 runs-left-out = In diesen Läufen fehlt: { $settings }.
+runs-schedule = Jeder Lauf wiederholt die von Hand gesetzten Fehler und Züge.
 runs-settings = Einstellungen dieser Läufe: { $settings }.
 runs-strategy = { $who } in diesen Läufen: { $does }. Wenn sie etwas anderes tun, kann es schlechter ausgehen.
 runs-placement =

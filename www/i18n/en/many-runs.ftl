@@ -11,6 +11,7 @@ runs-status =
 runs-stop = Stop
 runs-again = Start again
 runs-left-out = These runs leave out: { $settings }.
+runs-schedule = Each run repeats the faults and moves that were set by hand.
 runs-settings = Settings of these runs: { $settings }.
 runs-strategy = { $who } in these runs: { $does }. If they do something else, the results can be worse.
 runs-placement =

@@ -153,6 +153,7 @@ export function planOf(scenario, valid, offer, choice) {
         (LIMITS.includes(key) || value !== (given[key] ?? valid.values[key])),
     ),
     leftOut: Object.keys(given).filter((key) => !(key in own) && !unlisted.includes(key)),
+    hasSchedule: Boolean(own.schedule),
     strategy,
     placement,
     question: isOwnQuestion ? offer.question : '',

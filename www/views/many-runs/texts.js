@@ -91,6 +91,7 @@ export function settingsText(plan) {
     strategy && t('runs-strategy', { who: labelOf(plan, 'strategy'), does }),
     placement && t(`runs-placement.${placement}`),
     settings.length > 0 && t('runs-settings', { settings: settings.map(named).join('; ') }),
+    plan.hasSchedule && t('runs-schedule'),
     labels.length > 0 && t('runs-left-out', { settings: labels.join('; ') }),
   );
 }

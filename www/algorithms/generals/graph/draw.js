@@ -1,9 +1,10 @@
 // Draws the execution graph, a diagram of who sent what to whom in each round, up to the
 // current tick. Also finds the messages under the pointer.
 
+import { maxIndex, min } from 'd3-array';
 import { distanceTo, drawArrow } from '../../../draw/arrow.js';
 import { rect, roundedRect } from '../../../draw/figures.js';
-import { ORIGIN, pointAround } from '../../../draw/points.js';
+import { distanceBetween, ORIGIN, pointAround } from '../../../draw/points.js';
 import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { lockstepRound } from '../../../trace/lockstep.js';
@@ -38,6 +39,8 @@ const DISC = 9;
  * arrow's length. The first position that is free is used.
  */
 const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
+/** If an arrow has no free position, its label moves up or down by this many px. */
+const LABEL_SHIFTS = [0, -10, 10, -20, 20];
 /** A tag has whole words if its panel has at least this many px for each general. */
 const WORDS_FROM = 96;
 /** How close the pointer must be to an arrow to hit it, in px. */
@@ -131,6 +134,24 @@ function drawRing(pen, graph, round) {
 }
 
 /**
+ * Finds the centre for a label of an arrow, and adds the label to `taken`. If no place is free, it
+ * takes the one that is farthest from the other labels, so that it hides none of them.
+ * @param {(share: number) => Point} at the points of the arrow
+ * @param {Box[]} taken
+ * @param {(center: Point) => Box} boxAt
+ */
+function placeOnArrow(at, taken, boxAt) {
+  const boxes = LABEL_SHIFTS.flatMap((shift) =>
+    LABEL_POSITIONS.map(at).map(({ x, y }) => boxAt({ x, y: y + shift })),
+  );
+  const room = (/** @type {Box} */ box) =>
+    min(taken, (other) => distanceBetween(centerOf(box), centerOf(other)));
+  const box = placeLabel(boxes, [...taken]) ?? boxes[maxIndex(boxes, room)];
+  taken.push(box);
+  return centerOf(box);
+}
+
+/**
  * @param {Pen} pen
  * @param {Graph} graph
  * @param {Bundle} bundle
@@ -141,10 +162,9 @@ function drawDiscs(pen, graph, bundle, taken) {
   const { angle } = at(0);
   const step = pointAround(ORIGIN, angle, 2 * DISC);
   const half = (bundle.ids.length - 1) / 2;
-  const candidates = LABEL_POSITIONS.map((share) =>
-    boxAround(at(share), DISC + half * Math.abs(step.x), DISC + half * Math.abs(step.y)),
+  const center = placeOnArrow(at, taken, (point) =>
+    boxAround(point, DISC + half * Math.abs(step.x), DISC + half * Math.abs(step.y)),
   );
-  const center = centerOf(placeLabel(candidates, taken) ?? candidates[0]);
   endedIn(graph, bundle).forEach((id, i) => {
     const outcome = outcomeOf(graph, id);
     const { x, y } = pointAround(center, angle, 2 * DISC * (i - half));
@@ -164,8 +184,7 @@ function drawChains(pen, graph, bundle, taken) {
   const { at } = graph.layout.route(bundle.from, bundle.to);
   for (const id of bundle.ids) {
     const word = tagOf(graph, id, graph.layout.side >= WORDS_FROM * graph.trace.header.n);
-    const boxes = LABEL_POSITIONS.map((share) => tagBox(at(share), word, TEXT_MIN));
-    const center = centerOf(placeLabel(boxes, taken) ?? boxes[0]);
+    const center = placeOnArrow(at, taken, (point) => tagBox(point, word, TEXT_MIN));
     if (endedIn(graph, bundle).includes(id))
       pen.group({ data: { message: id } }, () => drawTag(pen, center, word, TEXT_MIN));
   }

@@ -68,7 +68,7 @@ const reason = [
   aboutGeneral('It has received the order to {value}.', ({ order }, value) => order === value),
   aboutGeneral('It has not decided.', (general) => !decision(general)),
   aboutGeneral(
-    'So far, {number} message[ has|s have] reached it.',
+    'So far, {number} message[ has|s have] reached it on time.',
     ({ run, tick, node }, count) => arrivalsAt(run, tick, node).length === count,
   ),
   aboutGeneral(

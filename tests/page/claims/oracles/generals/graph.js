@@ -321,7 +321,7 @@ export const oracles = [
     'from',
     'heard in all',
     'Votes',
-    'the order it got',
+    'from C (R if none)',
     'decides',
     'C: commander',
     'vote: what the row’s general counts for the column’s',

@@ -90,14 +90,15 @@ const story = [
       );
     },
   ),
-  ...['no valid order', 'exactly one valid order', 'two conflicting orders'].map((words, count) =>
-    sentence(
-      `{node} had ${words}, so it decided to {value}.`,
-      (context, node, value) =>
-        isChoice({ ...context, node }, count, value) &&
-        isLabelled(context, depthOf(context.run) + 1) &&
-        happened(context, 'decide', { node, value }),
-    ),
+  ...['accepted no order', 'accepted exactly one order', 'two conflicting orders'].map(
+    (words, count) =>
+      sentence(
+        `{node} had ${words}, so it decided to {value}.`,
+        (context, node, value) =>
+          isChoice({ ...context, node }, count, value) &&
+          isLabelled(context, depthOf(context.run) + 1) &&
+          happened(context, 'decide', { node, value }),
+      ),
   ),
   fact('the Story reports the first forgery, accepted lie and proof', ({ story }, run, expect) => {
     const accepted = lieutenantsOf(run).map((node) => acceptedBy(run, run.end, node));
@@ -251,7 +252,7 @@ const pictures = [
   ...labels(
     'a signature',
     'attack:0:1 is signed by 0, then by 1',
-    '[V|beside a tent]: the valid orders received',
+    '[V|beside a tent]: the accepted orders',
     'valid orders',
     '0: commander',
   ),
