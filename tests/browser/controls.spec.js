@@ -148,6 +148,13 @@ test('All settings explains a run that is too large, and offers a smaller one', 
   await expect(page.locator('[data-action=run]')).toHaveText('Run anyway');
 });
 
+test('a large run opens at the moment of its link after the user has agreed', async ({ page }) => {
+  await page.goto('./#v=2&alg=neighbours&n=300&graph=complete&at=7ms');
+  await page.getByRole('button', { name: 'Run anyway' }).first().click();
+  await expect(page.locator('.track')).toHaveAttribute('aria-valuenow', '7000');
+  await expect(page.locator('.tool-play')).toHaveAttribute('aria-label', 'Play');
+});
+
 test('the button of the open algorithm keeps the reader’s edges', async ({ page }) => {
   await open(page, 'v=2&alg=neighbours&n=4&edges=0-1,1-2,2-3');
   await openAlgorithm(page, 'neighbours');

@@ -4,6 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { isMistake } from '../store/state.js';
+import { paramsOf } from '../trace/scenario.js';
 import { button } from '../ui/buttons.js';
 import { defineView, paint, roomOf } from '../ui/view.js';
 
@@ -62,7 +63,11 @@ export const mount = defineView(({ store, query }, { commands }) => ({
     }
     const again = () => {
       const { scenario, opened } = store.state();
-      commands.openRun(scenario || (opened?.text ?? ''), { from: 'settings', confirmed: true });
+      // A link that names a moment still opens there. Other runs play from the start.
+      if (opened?.from === 'link' && paramsOf(opened.text).at)
+        commands.openRun(opened.text, { from: 'link', compare: opened.compare, confirmed: true });
+      else
+        commands.openRun(scenario || (opened?.text ?? ''), { from: 'settings', confirmed: true });
     };
     const label = t(phase === 'asking' ? 'settings-run-anyway' : 'settings-run-again');
     return button('again', label, again, 'primary');

@@ -49,6 +49,11 @@ test('a large edge list runs as in the CLI, is shared as a file, and can be undo
   await expect(shown).toHaveAttribute('data-digest', digestOf('om'));
 });
 
+test('Details of a large network tells the label of a node from its id', async ({ page }) => {
+  await page.goto('./#view=details&node=1&v=2&alg=neighbours&n=1001&names=40,70');
+  await expect(page.getByRole('spinbutton', { name: /Node \D?70\D?, id/ })).toHaveValue('1');
+});
+
 test('the stage says when a network is too large for dragging edges', async ({ page }) => {
   await page.goto('./#v=2&alg=neighbours&n=60&graph=ring');
   await expect(page.locator('.drag-hint')).toContainText('Drag between nodes');

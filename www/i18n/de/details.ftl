@@ -1,5 +1,6 @@
 details-choice = Wessen Details gezeigt werden
     .number = Knoten
+    .named = { CAPITALIZE($node) }, Nummer
 details-role =
     .honest = Ehrlich
     .faulty = Fehlerhaft

@@ -2,6 +2,7 @@
 
 details-choice = Whose details to show
     .number = Node
+    .named = { CAPITALIZE($node) }, id
 details-role =
     .honest = Honest
     .faulty = Faulty

@@ -71,7 +71,11 @@ function nodeChoice({ store, run }, node) {
     store.dispatch(select('node', id));
   });
   if (header.n > LISTED_NODES_MAX) {
-    return html`<label class="node-choice">${t('details-choice.number')}
+    // The labels of an edge list are often numbers too, so tell the name from the id.
+    const label = t(`details-choice.${header.names[node] ? 'named' : 'number'}`, {
+      node: name(node),
+    });
+    return html`<label class="node-choice">${label}
       <input class="field" type="number" min="0" max=${header.n - 1} .value=${String(node)}
         @change=${choose}></label>`;
   }
