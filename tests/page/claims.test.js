@@ -154,6 +154,12 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     lottery,
     'lottery&n=4&strategy=private&blocks=4&faulty=0&network=p2psimpy&graph=complete&schedule=crash-0-to-1-msg-1',
   ],
+  [
+    'a chain that all miners have left',
+    lottery,
+    'lottery&n=3&t=1&strategy=selfish&gamma=1&blocks=7&schedule=win-2-at-10ms,win-2-at-20ms,win-2-at-30ms,win-0-at-40ms',
+    70_000,
+  ],
   ['a run that begins with a pause', lottery, 'lottery&n=2&blocks=2'],
   [
     'a pool without power whose miner leaves',

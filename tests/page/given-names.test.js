@@ -1,9 +1,14 @@
-// With `names`, the pictures call a node by its name instead of its id.
+// With `names`, the pictures and sentences call a node by its name instead of its id.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { range } from 'd3-array';
+import { withParams } from '../../www/trace/scenario.js';
 import { marksOf, open } from './claims/observe.js';
 import { draw, sceneAt } from './support/stage.js';
+import { parse } from './support/core.js';
+import { LONG } from './support/long.js';
+import { chooser } from './support/random.js';
 import { load } from './support/store.js';
 import { drawFrame } from '../../www/views/stage/frame.js';
 
@@ -48,3 +53,31 @@ test('blocks and miners have names on a phone too', () => {
     }
   }
 });
+
+// The labels of an edge list are often numbers, so an id in a sentence would mean another node.
+for (const folder of ['generals', 'neighbours', 'lottery', 'gossip', 'ben_or']) {
+  test(`no sentence about random runs of ${folder} calls a named node by its id`, async () => {
+    const { randomScenario } = await import(`./claims/oracles/${folder}/index.js`);
+    for (const seed of range(LONG ? 300 : 20)) {
+      const plain = `${randomScenario(chooser(seed))}&seed=${seed}`;
+      const { errors, valid } = parse(plain);
+      if (errors.length > 0 || valid.n > 100) continue;
+      const scenario = withParams(plain, { names: String(range(valid.n).map((id) => `x${id}`)) });
+      const { header, events, messages } = load(scenario).trace;
+      const { story, passages, pictures } = open(scenario)({
+        tick: header.ticks,
+        selection: { kind: 'node', id: 0 },
+        size: 0,
+        nodes: [0, valid.n - 1],
+        messages: range(Math.min(3, messages.length)),
+        rows: range(0, events.length, Math.ceil(events.length / 20)),
+      });
+      for (const { text = '' } of [story, passages, ...Object.values(pictures)].flat())
+        assert.doesNotMatch(
+          text,
+          /(?<!\d |of all )\b(node|general|miner)s?:? \d/i,
+          `${scenario}\n${text}`,
+        );
+    }
+  });
+}

@@ -84,15 +84,20 @@ export const storyText = (step) =>
 /**
  * Describes how a property is violated, and by when.
  * @param {Violation} violation
+ * @param {string[]} [names] the custom names of the nodes
  * @returns {string}
  */
-export function violationText({ property, ms, reason, nodes, values, end, error }) {
+export function violationText(
+  { property, ms, reason, nodes: ids, values, end, error },
+  names = [],
+) {
+  const nodes = ids.map((id) => names[id] || String(id));
   const text = t(`core-violation.${reason}`, {
     ms,
     name: titleOfProperty(property),
     nodes: (nodes.length > LISTED_MAX ? [...nodes.slice(0, LISTED_MAX), '…'] : nodes).join(', '),
-    first: nodes[0]?.toString(),
-    last: nodes.at(-1)?.toString(),
+    first: nodes[0],
+    last: nodes.at(-1),
     one: values[0],
     other: values.at(-1),
     error: error ? errorText(error) : '',

@@ -6,7 +6,7 @@ import { textWidth } from '../draw/pen.js';
 import { has, idFor, t } from '../i18n/index.js';
 import { hasCome } from '../trace/timeline.js';
 import { TAMPERED } from '../trace/votes.js';
-import { nodeNamer } from '../ui/names.js';
+import { namesIn, nodeNamer } from '../ui/names.js';
 import { plainText, valueText } from '../ui/values.js';
 import { failureText, sentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
@@ -34,7 +34,7 @@ export function reasonText(header, violation) {
     return index < 0 ? text : valueText(header, index);
   });
   const own = idFor(header, `violation.${violation.reason}`);
-  if (!has(own)) return violationText({ ...violation, values });
+  if (!has(own)) return violationText({ ...violation, values }, namesIn(header));
   const names = violation.nodes.map(nodeNamer(header));
   const args = { first: names[0], last: names.at(-1), one: values[0], other: values.at(-1) };
   return withEnd(t(own, { ...args, faulty: header.faulty.length }), violation);

@@ -716,7 +716,7 @@ core-violation =
     .not_most_common = Die korrekten Knoten halten { $one }, aber am Anfang war { $other } unter
         ihnen häufiger.
     .not_an_input = Die korrekten Knoten halten { $one }, aber keiner von ihnen hat damit begonnen.
-    .undecided = Die Nummern der korrekten Knoten, die sich nicht entschieden haben: { $nodes }.
+    .undecided = Die korrekten Knoten, die sich nicht entschieden haben: { $nodes }.
     .different = Knoten { $first } hält { $one }, und Knoten { $last } hält { $other }.
     .missing = Eine der Zahlungen fehlt bei diesen korrekten Knoten: { $nodes }.
     .fork = Die Ketten der Knoten { $first } und { $last } unterscheiden sich in einem bestätigten
@@ -730,7 +730,7 @@ core-violation =
         Knoten { $first } { $one } festgeschrieben hat.
     .removed = Bei { $ms } ms entfernt Knoten { $first } den festgeschriebenen Eintrag { $one } aus
         seinem Log.
-    .uncommitted = Die Nummern der korrekten Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
+    .uncommitted = Die korrekten Knoten, die nicht alle Befehle festgeschrieben haben: { $nodes }.
     .not_linearizable = Bei { $ms } ms erklärt keine Reihenfolge der Operationen diese: { $one }.
     .unanswered = Befehle ohne Antwort: { $one }.
     .false = Bei { $ms } ms gilt „{ $name }“ nicht. { $error }

@@ -675,7 +675,7 @@ core-violation =
     .not_most_common = The correct nodes hold { $one }, but { $other } was more common among them at
         the start.
     .not_an_input = The correct nodes hold { $one }, but none of them started with it.
-    .undecided = The ids of the correct nodes that have not decided: { $nodes }.
+    .undecided = The correct nodes that have not decided: { $nodes }.
     .different = Node { $first } holds { $one }, and node { $last } holds { $other }.
     .missing = One of the payments is missing at these correct nodes: { $nodes }.
     .fork = The chains of nodes { $first } and { $last } differ in a confirmed block.
@@ -686,7 +686,7 @@ core-violation =
     .logs_differ = At { $ms } ms, node { $last } commits { $other } at the index where node
         { $first } committed { $one }.
     .removed = At { $ms } ms, node { $first } removes the committed entry { $one } from its log.
-    .uncommitted = The ids of the correct nodes that have not committed all commands: { $nodes }.
+    .uncommitted = The correct nodes that have not committed all commands: { $nodes }.
     .not_linearizable = At { $ms } ms, no order of the operations explains these: { $one }.
     .unanswered = Commands without an answer: { $one }.
     .false = At { $ms } ms, “{ $name }” does not hold. { $error }

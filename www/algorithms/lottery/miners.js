@@ -29,7 +29,7 @@ import { chainOf, GENESIS } from './chain.js';
  * @property {(block: Block) => boolean} isHeadStart whether this is the free block that a
  *   double-spending attacker gets when it starts
  * @property {(tick: number, secretAt?: number) => number} publicTip the tip of the longest
- *   public chain; on a tie, the newest
+ *   public chain; on a tie, the newest on which somebody builds
  */
 
 const MILLION = 1e6;
@@ -73,11 +73,27 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     return turn ? turn.kind === 'corrupt' : faults.faulty(-1, miner);
   }
   const candidates = chain.blocks.toSorted((one, other) => one.height - other.height);
+  const ids = range(n - clients);
+  /** @type {Miners['tip']} */
+  const tip = (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS;
+  /** @type {Miners['isMining']} */
+  const isMining = (tick, node) => share(tick, node) > 0 && !faults.crashed(tick, node);
+  /** @type {Miners['publicTip']} */
+  function publicTip(tick, secretAt = tick) {
+    const isPublic = (/** @type {Block} */ block) =>
+      block.tick <= tick && !isSecret(secretAt, block.position);
+    const newest = candidates.findLast(isPublic);
+    if (!newest) return GENESIS;
+    const tied = candidates.filter((block) => block.height === newest.height && isPublic(block));
+    const isFollowed = (/** @type {Block} */ { position }) =>
+      ids.some((id) => isMining(tick, id) && chain.isAncestorOrSelf(position, tip(tick, id)));
+    return ((tied.length > 1 && tied.findLast(isFollowed)) || newest).position;
+  }
   return {
-    ids: range(n - clients),
+    ids,
     share,
-    tip: (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS,
-    isMining: (tick, node) => share(tick, node) > 0 && !faults.crashed(tick, node),
+    tip,
+    isMining,
     isRelay: (tick, node) => powers.relay[powerRow(tick, node)] === 1,
     secrets,
     isSecret,
@@ -87,8 +103,6 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
       !chosen.has(id) &&
       settings.strategy === 'private' &&
       (tick === 0 || faults.crashed(tick - 1, miner)),
-    publicTip: (tick, secretAt = tick) =>
-      candidates.findLast((block) => block.tick <= tick && !isSecret(secretAt, block.position))
-        ?.position ?? GENESIS,
+    publicTip,
   };
 });

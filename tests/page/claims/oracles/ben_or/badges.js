@@ -87,7 +87,7 @@ const reasons = [
         return hasDecided && commonInput(context.run, honest) === input;
       }),
   ),
-  sentence('The ids of the correct nodes that have not decided: {ids}.', ({ run, tick }, ids) =>
+  sentence('The correct nodes that have not decided: {ids}.', ({ run, tick }, ids) =>
     areIds(
       ids,
       run.correct.filter((node) => !decisionAt(run, tick, node)),
