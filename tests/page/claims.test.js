@@ -147,6 +147,7 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
   ['reports through many generals', generals, 'om&n=6&m=4&t=1&messengers=each'],
   ['offline generals', generals, 'om&n=6&faulty=4&strategy=equivocate&churn=0.3&seed=8', 55_000],
   ['late orders', generals, 'om&n=3&m=1&schedule=crash-0-at-0ms,restart-0-at-50ms', 55_000],
+  ['a late copy', signed, 'sm&n=3&m=1&schedule=duplicate-0-to-2-msg-1-by-8ms'],
   ['the copy of a forgery', signed, 'sm&n=3&t=1&schedule=duplicate-2-to-1-msg-1-by-1ms'],
   ['a second traitor', generals, 'om&n=4&t=1&schedule=corrupt-0-at-1ms'],
   [

@@ -217,3 +217,10 @@ test('the examples have their stories in German, too', async (context) => {
   for (const { text } of sampleOf(PLAYABLE, 4))
     assert.doesNotMatch(storyTexts(load(text)).join(' '), /\b(the|is|of|and)\b/, text);
 });
+
+test('the Story says that a message was rejected because it came before its round', () => {
+  const run = load(
+    'v=2&alg=om&n=4&t=1&messengers=lockstep&schedule=inject-3-to-2-round-2-says-r-at-0ms',
+  );
+  assert.match(storyTexts(run).join(' '), /General 2 rejected a message .* before its round/);
+});

@@ -90,6 +90,7 @@ function variantsOf({ trace, index }, { id, node, peer, message }, own) {
   return [
     index.faults.detail(id)?.payload && 'payload',
     message !== null && nameOf(trace, message) && 'named',
+    message !== null && index.faults.isExtra(message) && 'extra',
     ...(own?.variants ?? []),
     trace.events.round[id] === 0 && 'start',
     index.votes.hasRounds && 'round',

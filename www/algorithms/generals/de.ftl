@@ -118,7 +118,7 @@ generals-event-arrive = { event-arrive }
     .relay = { CAPITALIZE($node) } hörte { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
 generals-event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
     .commander = { CAPITALIZE($node) } wählte { $value }.
-generals-event-cut = Die Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kam zu spät.
+generals-event-cut = Eine Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kam zu spät.
 generals-event-corrupt = { CAPITALIZE($node) } wurde zum Verräter.
 generals-event-restore =
     { CAPITALIZE($node) } wurde loyal, zählt für die Urteile aber weiter als Verräter.

@@ -114,7 +114,7 @@ generals-event-arrive = { event-arrive }
     .relay = { CAPITALIZE($node) } heard from { $peer }: “{ CAPITALIZE($claim) }”.
 generals-event-decide = { CAPITALIZE($node) } decided to { $value }.
     .commander = { CAPITALIZE($node) } chose { $value }.
-generals-event-cut = The message from { $node } to { $peer } came too late.
+generals-event-cut = A message from { $node } to { $peer } came too late.
 generals-event-corrupt = { CAPITALIZE($node) } became a traitor.
 generals-event-restore =
     { CAPITALIZE($node) } became loyal, but the verdicts still count it as a traitor.

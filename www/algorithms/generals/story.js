@@ -118,6 +118,7 @@ function relayEntries(run) {
     })),
     ...silenceEntries(run),
     ...(isSigned(run) ? signatureEntries(run) : []),
+    ...firstEvent(run, earlyRejections(run)),
     ...[...lateArrivals(run.trace).values()].slice(0, 1).map((event) => eventEntry(run, event)),
     ...decisionEntries(run, generalsDecisions(run), (event) =>
       (isSigned(run) ? choiceText : voteText)(run, event),
@@ -201,6 +202,15 @@ function choiceText({ trace }, event) {
     value: valueText(trace.header, value[event]),
   });
 }
+
+/**
+ * The events in which a general in lockstep rejects a message that is no forgery, but came early.
+ * @param {Run} run
+ */
+const earlyRejections = (run) =>
+  byKind(run.trace)
+    .events('reject')
+    .filter((event) => isOutOfStep(run, event) && !forgeriesOf(run.trace).includes(event));
 
 /**
  * What signatures do in a run of SM(m): the first rejected forgery, the first relayed lie that a

@@ -45,8 +45,7 @@ payments-event-produce =
        *[other] { CAPITALIZE($node) } machte Zahlung { $payment } und zahlte { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } betrog: Er machte Zahlung { $payment } in zwei Versionen. Version { $a }
-        zahlt { $amountA }, Version { $b } zahlt { $amountB }.
+        { CAPITALIZE($node) } betrog: Er machte Zahlung { $payment } in zwei Versionen, { $a } und { $b }.
 payments-event-skip = { CAPITALIZE($node) } zahlte nicht, weil er zu wenig Geld hatte.
 payments-event-store = { CAPITALIZE($node) } behielt { $value } von { $peer }.
     .alone = { CAPITALIZE($node) } behielt { $value }.

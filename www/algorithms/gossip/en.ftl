@@ -43,8 +43,7 @@ payments-event-produce =
        *[other] { CAPITALIZE($node) } made payment { $payment } and paid { $amountA }.
     }
     .conflict =
-        { CAPITALIZE($node) } cheated: it made payment { $payment } in two versions. Version { $a }
-        pays { $amountA }, version { $b } pays { $amountB }.
+        { CAPITALIZE($node) } cheated: it made payment { $payment } in two versions, { $a } and { $b }.
 payments-event-skip = { CAPITALIZE($node) } did not pay, because it had too little money.
 payments-event-store = { CAPITALIZE($node) } kept { $value } from { $peer }.
     .alone = { CAPITALIZE($node) } kept { $value }.

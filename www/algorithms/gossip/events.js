@@ -43,7 +43,6 @@ export function event(run, { kind, tick, message, about, letter, held }) {
       a: markedValue(header, 'a'),
       b: markedValue(header, 'b'),
       amountA: payment?.versions[0].amount,
-      amountB: payment?.versions[1]?.amount,
     },
     hasFields: true,
   };

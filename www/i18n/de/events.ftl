@@ -7,8 +7,11 @@ event-lose =
 event-late =
     Die Nachricht { INFLECT($peer, "von") } kam erst nach Runde { $round } { INFLECT($node, "zu") }.
     { details-outcome.late }
+    .extra =
+        Eine zusätzliche Nachricht { INFLECT($peer, "von") } kam erst nach Runde { $round }
+        { INFLECT($node, "zu") }. { details-outcome.late }
 event-miss =
-    { CAPITALIZE($node) } war nicht erreichbar und verpasste die Nachricht { INFLECT($peer, "von") }.
+    { CAPITALIZE($node) } war nicht erreichbar und verpasste eine Nachricht { INFLECT($peer, "von") }.
 event-reject =
     { CAPITALIZE($node) } verwarf { $message } { INFLECT($peer, "von") }: Eine Signatur ist nicht
     echt.

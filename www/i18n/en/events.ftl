@@ -10,7 +10,10 @@ event-arrive = { CAPITALIZE($node) } heard { $content } from { $peer }.
 event-lose = { CAPITALIZE($message) } from { $node } to { $peer } was lost.
 event-late =
     The message from { $peer } reached { $node } after round { $round } had ended. { details-outcome.late }
-event-miss = { CAPITALIZE($node) } was down and missed the message from { $peer }.
+    .extra =
+        An extra message from { $peer } reached { $node } after round { $round } had ended.
+        { details-outcome.late }
+event-miss = { CAPITALIZE($node) } was down and missed a message from { $peer }.
 event-reject =
     { CAPITALIZE($node) } rejected { $message } from { $peer }: a signature is not genuine.
 event-withhold = { CAPITALIZE($node) } should have told { $peer } { $content }, but sent nothing.

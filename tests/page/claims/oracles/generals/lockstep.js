@@ -69,10 +69,16 @@ export const oracles = [
     return round !== undefined && run.all('send').every((one) => one.round !== round);
   }),
   sentence(
-    'The message from {node} reached {node} after round {number} had ended.',
-    (context, peer, node, round) =>
-      happened(context, 'late', { node, peer, round }) &&
-      context.tick >= round * roundLength(context.run),
+    '{The|An extra} message from {node} reached {node} after round {number} had ended.',
+    (context, which, peer, node, round) =>
+      happened(
+        context,
+        'late',
+        { node, peer, round },
+        ({ message }) =>
+          context.run.all('duplicate', 'inject').some((one) => one.message === message) ===
+          (which !== 'The'),
+      ) && context.tick >= round * roundLength(context.run),
   ),
   sentence(
     '{node} rejected a message from {node} that came before its round.',

@@ -362,7 +362,7 @@ const definitions = [
 const events = [
   ofNode('{node} became a traitor.', 'corrupt'),
   ofNode('{node} became loyal, but the verdicts still count it as a traitor.', 'restore'),
-  ofPair('The message from {node} to {node} came too late.', 'cut'),
+  ofPair('A message from {node} to {node} came too late.', 'cut'),
   sentence('{node} decided to {value}.', (context, node, value) =>
     happened(context, 'decide', { node, value }),
   ),

@@ -143,13 +143,8 @@ const payments = [
   ),
   event(
     'produce',
-    '{node} cheated: it made payment {number} in two versions.[ Version A pays {number}, version B pays {number}.|]',
-    (one, run, number, ...amounts) =>
-      isPayment(one, run, number) &&
-      hasTwoVersions(one) &&
-      ['amount_a', 'amount_b'].every((column, i) =>
-        [undefined, amountOf(run, one, column)].includes(amounts[i]),
-      ),
+    '{node} cheated: it made payment {number} in two versions, A and B.',
+    (one, run, number) => isPayment(one, run, number) && hasTwoVersions(one),
   ),
   event('skip', '{node} did not pay, because it had too little money.'),
   event(

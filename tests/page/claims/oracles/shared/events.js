@@ -104,7 +104,7 @@ export const oracles = [
   ofPair('The message from {node} to {node} was duplicated.', 'duplicate'),
   ofPair('A message from {node} to {node} was injected.', 'inject'),
   ofPair('The message from {node} to {node} was changed to {value}.', 'alter'),
-  ofPair('{node} was down and missed the message from {node}.', 'miss'),
+  ofPair('{node} was down and missed a message from {node}.', 'miss'),
   ofPair('{node} noticed that no message came from {node}.', 'silence'),
   sentence('{node} told {node}: {value}.', isSent),
   sentence('{node} heard {value} from {node}.', (context, node, value, peer) =>
