@@ -70,7 +70,7 @@ test('at 1366 x 768 no menu of Neighbours is cut off', async ({ page }) => {
       return menu.clientWidth - clientWidth;
     }),
   );
-  expect(lacking).toEqual([0, 0, 0, 0]);
+  expect(lacking).toEqual([0, 0, 0, 0, 0]);
 });
 
 test.describe('on a phone', () => {
