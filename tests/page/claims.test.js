@@ -92,6 +92,14 @@ for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
   });
 }
 
+test('the numeral of a partition does not cover what the next node of a tight ring said', () => {
+  const liars = 'v=2&alg=neighbours&n=25&graph=complete&t=7&faulty=random&strategy=equivocate';
+  assert.deepEqual(
+    overlapsIn(`${liars}&rounds=6&update=sync&tie=lowest&schedule=isolate-7-at-9ms&seed=1132`),
+    [],
+  );
+});
+
 test('a node that only crashes is not called a liar when one of its messages is dropped', () => {
   const scenario = 'v=2&alg=neighbours&n=3&faulty=0&strategy=crash&schedule=drop-0-to-1-round-1';
   checker.check(scenario, [...neighbours.oracles, ...shared.oracles]);
@@ -137,6 +145,11 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     'a liar whose value wins a sampled vote',
     neighbours,
     'neighbours&n=3&t=1&strategy=stubborn&inputs=a,a,b&sample=1&stable=9',
+  ],
+  [
+    'a vote that arrives in the tick of a turn',
+    neighbours,
+    'neighbours&n=16&graph=random&values=2&rounds=4&update=sync&own_vote=on&rule=two_thirds&t=1&strategy=stubborn&schedule=delay-5-to-11-msg-1-by-18ms,timeout-0-at-9ms&loss=0.15&seed=545',
   ],
   ['a vote on many values', neighbours, 'neighbours&n=64&values=8&update=sync&rounds=3'],
   [

@@ -3,7 +3,7 @@
 
 import { roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { ORIGIN } from '../../draw/points.js';
+import { distanceBetween, ORIGIN } from '../../draw/points.js';
 import { boxAround, TEXT_MIN } from '../../draw/text-layout.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -58,7 +58,7 @@ export function drawGroupTints(pen, frame) {
 }
 
 /**
- * Draws each node's group numeral at its upper left.
+ * Draws each node's group numeral at its upper left, or at its lower left if only that is free.
  * @param {Pen} pen
  * @param {Frame} frame
  */
@@ -66,15 +66,19 @@ export function drawGroupMarks(pen, frame) {
   const { nodes, centers = nodes, outline } = frame.layout;
   const hasNumerals = outline.rx >= NUMERAL_FROM && !frame.layout.columns;
   const reach = outline.isBox ? 1 : 0.8;
+  const clearance = outline.isBox ? 0 : outline.rx + MARK_RADIUS;
   groupsOf(frame).forEach((ids, group) => {
     for (const id of ids) {
       const { x, y } = centers[id];
       if (x > frame.layout.size.width) continue; // A client that is not drawn.
-      const corner = {
+      const corners = [-1, 1].map((side) => ({
         x: Math.max(MARK_RADIUS, x - reach * outline.rx - 2),
-        y: Math.max(MARK_RADIUS, y - reach * outline.ry - 2),
-      };
-      if (hasNumerals) pen.group(corner, () => drawGroupMark(pen, group));
+        y: Math.max(MARK_RADIUS, y + side * (reach * outline.ry + 2)),
+      }));
+      const isFree = (/** @type {typeof ORIGIN} */ corner) =>
+        centers.every((other, i) => i === id || distanceBetween(corner, other) > clearance);
+      if (hasNumerals)
+        pen.group(corners.find(isFree) ?? corners[0], () => drawGroupMark(pen, group));
       else if (group > 0) pen.ellipse(x, y, 0.6 * outline.rx).paint(`group-mark.${hueOf(group)}`);
     }
   });

@@ -158,6 +158,20 @@ const drawsOf = cached(({ column, nodes }) => {
 });
 
 /**
+ * Whether a vote arrives before the turn at `tick`. Within a tick, events happen in the order in
+ * which they were scheduled, and entries of the schedule come last. A turn is scheduled at the
+ * `previous` one, or a tick later.
+ * @type {(run: RunRecord, arrival: RunRecord['events'][0], tick: number, previous?: number) => boolean}
+ */
+function arrivesBefore(run, arrival, tick, previous = 0) {
+  if (arrival.tick !== tick) return arrival.tick < tick;
+  const isForced = run
+    .all('fire_early', 'restart')
+    .some((one) => one.tick === tick && one.node === arrival.node);
+  return isForced || run.events[arrival.cause].tick <= previous + 1;
+}
+
+/**
  * The turns of a node with neighbours, until it decides. Nodes that vote at the same time forget the votes of earlier
  * turns.
  * @param {RunRecord} record
@@ -173,11 +187,13 @@ export function turnsOf(record, node) {
   /** @type {Turn[]} */
   const turns = [];
   let after = run.inputs[node];
+  let forgotten = 0;
   for (const { tick, kind, name, value } of run.changes.filter((one) => one.node === node)) {
     if (kind === 'field' && name === 'value') after = value;
     if (kind !== 'field' || name !== 'round' || value === 0 || tick > decided) continue;
-    const since = (isSync(run) ? turns.at(-1)?.tick : undefined) ?? -1;
-    const recent = arrivals.filter((event) => since < event.tick && event.tick <= tick);
+    const known = arrivals.filter((event) => arrivesBefore(run, event, tick, turns.at(-1)?.tick));
+    const recent = known.slice(forgotten);
+    if (isSync(run)) forgotten = known.length;
     const asked = run.settings.sample ? drawsOf(run)[node][turns.length] : neighbours;
     const votes = asked
       .flatMap((from) => recent.findLast(({ peer }) => peer === from) ?? [])
