@@ -62,10 +62,14 @@ export const mount = defineView(({ store, query }, { commands }) => ({
       return [result, button('repair', t('settings-repair'), repair, 'primary')];
     }
     const again = () => {
-      const { scenario, opened } = store.state();
+      const { scenario, opened, comparison } = store.state();
       // A link that names a moment still opens there. Other runs play from the start.
       if (opened?.from === 'link' && paramsOf(opened.text).at)
-        commands.openRun(opened.text, { from: 'link', compare: opened.compare, confirmed: true });
+        commands.openRun(opened.text, {
+          from: 'link',
+          compare: comparison?.scenario,
+          confirmed: true,
+        });
       else
         commands.openRun(scenario || (opened?.text ?? ''), { from: 'settings', confirmed: true });
     };
