@@ -9,6 +9,7 @@
 
 use crate::limit::Limit;
 use crate::violation::{RunEnd, Violation};
+use bivouac_sim::sorting::sort_by_number;
 use bivouac_sim::{SubjectId, Tick};
 use serde::{Serialize, Serializer};
 use std::borrow::Cow;
@@ -212,7 +213,7 @@ impl Judgement {
         self.verdicts.0.extend(other.verdicts.0);
         self.terminated &= other.terminated;
         self.events.extend(other.events);
-        self.events.sort_by_key(|event| event.tick);
+        sort_by_number(&mut self.events, |event| event.tick);
         self
     }
 
@@ -225,7 +226,7 @@ impl Judgement {
             self.events.extend(part.events.into_iter().map(about));
             self.subjects.entry(id).or_default().0.extend(part.verdicts.0);
         }
-        self.events.sort_by_key(|event| event.tick);
+        sort_by_number(&mut self.events, |event| event.tick);
         self
     }
 
@@ -255,7 +256,7 @@ impl Judgement {
             let own = judgement.events.iter().filter(|event| event.property == *name);
             events.extend(own.map(|event| (part, event)));
         }
-        events.sort_by_key(|(_, event)| event.tick);
+        sort_by_number(&mut events, |(_, event)| event.tick);
 
         // Track the current verdict on each item, such as a payment, and how many items have each
         // verdict.

@@ -12,6 +12,7 @@ use crate::units::{millionths_text, time_text};
 use crate::{Allowed, Notice, P2PSIMPY, ParamType};
 use bivouac_sim::NodeId;
 use bivouac_sim::network::topology::client_draws;
+use bivouac_sim::sorting::sort_by_number;
 
 /// Each version 1 key with the version 2 key that replaces it.
 #[rustfmt::skip]
@@ -441,7 +442,11 @@ impl<'a> Old<'a> {
         let mut list = |key| unescape(&self.take(key, "")).unwrap_or_default();
         let [old, lies, side, offline] = ["do", "say", "part", "down_list"].map(&mut list);
         let mut old: Vec<&str> = entries(&old, '.').filter(|it| !it.is_empty()).collect();
-        old.sort_by_key(|entry| entry.split('-').next().and_then(|tick| tick.parse::<u64>().ok()));
+        sort_by_number(&mut old, |entry| {
+            let tick = entry.split('-').next().and_then(|tick| tick.parse::<u64>().ok());
+            // Entries without a tick come first.
+            tick.map_or(0, |tick| tick.saturating_add(1))
+        });
         let mut new: Vec<String> = old.iter().map(|it| entry(it, algorithm, &mut faulty)).collect();
         // In version 1, a scripted lie had no effect while its sender was honest.
         if !lies.is_empty() && old.iter().any(|entry| entry.contains("-turn-")) {

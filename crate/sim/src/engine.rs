@@ -19,6 +19,7 @@ mod nodes;
 mod observer;
 mod queued;
 
+use crate::sorting::sort_by_number;
 use faults::Deferred;
 pub use faults::Faults;
 use hooks::Hooks;
@@ -387,7 +388,9 @@ impl Engine {
         let mut left = self.queue.drain();
         // Record the undelivered messages in the order in which they were sent, not in the order in
         // which they would have arrived.
-        left.sort_by_key(|(_, event)| event.delivery().map_or(0, |delivery| delivery.sequence));
+        sort_by_number(&mut left, |(_, event)| {
+            event.delivery().map_or(0, |delivery| delivery.sequence.into())
+        });
         for (_, event) in left {
             let Queued::Message(delivery) = event else { continue };
             let trace = &mut self.trace;

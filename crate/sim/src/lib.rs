@@ -93,6 +93,7 @@ pub mod omissions;
 mod queue;
 pub mod rng;
 pub mod schedule;
+pub mod sorting;
 pub mod trace;
 
 /// The id of a node. A run with `n` nodes uses the ids `0..n`.

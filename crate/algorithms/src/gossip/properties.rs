@@ -10,6 +10,7 @@ use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
+use bivouac_sim::sorting::map_of;
 use bivouac_sim::trace::{EventKind, Trace};
 use std::collections::BTreeMap;
 
@@ -55,7 +56,7 @@ pub(crate) fn changes(
 ) -> BTreeMap<PaymentId, Vec<ValueChange<Value>>> {
     let made = ledger::payments(trace).into_iter().map(|payment| (payment.a.id, Vec::new()));
     let events = trace.events();
-    let mut found = made.collect::<BTreeMap<_, _>>();
+    let mut found = map_of(made);
     for (kind, event) in trace.events_of(kinds) {
         if let Some(changes) = found.get_mut(&events.subject_id[event]) {
             let version = (kind != ledger::REVERSE).then_some(Value(events.value[event]));

@@ -4,7 +4,7 @@
 use super::ending::{Miners, Race};
 use super::miner::Miner;
 use super::params::{BLOCKS_MAX, LotteryConfig};
-use crate::gossip::ledger::{self, A, Block, BlockId};
+use crate::gossip::ledger::{self, A, Block};
 use crate::gossip::properties::{Versions, changes, each_payment, name};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
@@ -13,8 +13,9 @@ use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
+use bivouac_sim::sorting::map_of;
 use bivouac_sim::trace::{EventKind, Trace};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 const SAME_CHAIN: &str = "same_chain";
 const FINALITY: &str = "finality";
@@ -193,7 +194,7 @@ fn judge_chains(
     can_agree: bool,
 ) -> Judgement {
     let blocks: Vec<&Block> = ledger::blocks(trace).into_iter().map(|(_, block)| block).collect();
-    let indices: BTreeMap<BlockId, usize> = blocks.iter().map(|it| it.id).zip(0..).collect();
+    let indices = map_of(blocks.iter().map(|it| it.id).zip(0..));
     let tree =
         Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
     let events = trace.events();

@@ -4,15 +4,16 @@
 use super::ending::leading_secret_chain;
 use super::miner::Miner;
 use super::params::LotteryConfig;
-use crate::gossip::ledger::{self, Block, BlockId, PaymentVersions, creator};
+use crate::gossip::ledger::{self, BlockId, PaymentVersions, creator};
 use crate::gossip::report::{Outcome, common_version, report_with};
 use crate::gossip::{GossipNode, PaymentsExtension, Settlement};
 use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::report::{Measure, Measures, measure};
 use bivouac_protocol::{ProtocolReport, Scenario};
 use bivouac_sim::engine::Engine;
+use bivouac_sim::sorting::map_of;
 use bivouac_sim::{Round, Tick};
-use std::collections::{BTreeMap, BTreeSet};
+use std::collections::BTreeSet;
 
 /// The measures of a lottery, beside those of payments.
 pub(super) const OF_CHAINS: &[Measure] = &[
@@ -86,7 +87,7 @@ fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], en
     let chains: Vec<_> = honest.map(|miner| &miner.chain).collect();
     let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
     let all = ledger::blocks(engine.trace()).into_iter();
-    let blocks: BTreeMap<BlockId, &Block> = all.map(|(_, block)| (block.id, block)).collect();
+    let blocks = map_of(all.map(|(_, block)| (block.id, block)));
     // Ignore the last height, because a competing block could still win there.
     let settled = best.height().saturating_sub(1);
     let mut at = vec![0_usize; settled as usize + 1];

@@ -9,6 +9,7 @@ use crate::gossip::ledger::{self, BlockId};
 use bivouac_protocol::encode::{Cells, NamedColumn, each};
 use bivouac_sim::MILLION;
 use bivouac_sim::engine::Engine;
+use bivouac_sim::sorting::map_of;
 use bivouac_sim::trace::{NONE, Outcome, Trace};
 use std::collections::BTreeMap;
 
@@ -54,7 +55,7 @@ fn secrets(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 2] {
 /// For each block that is published, the first message about it or about one of its descendants.
 fn publications(trace: &Trace) -> BTreeMap<BlockId, u32> {
     let blocks = ledger::blocks(trace).into_iter();
-    let mut unpublished: BTreeMap<_, _> = blocks.map(|(_, it)| (it.id, it.parent)).collect();
+    let mut unpublished = map_of(blocks.map(|(_, it)| (it.id, it.parent)));
     let mut published = BTreeMap::new();
     let messages = trace.messages();
     for (message, &subject) in messages.details.subject_id.iter().enumerate() {

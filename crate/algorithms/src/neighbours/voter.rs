@@ -15,6 +15,7 @@ use bivouac_sim::node::{Context, Message, Node, Timer};
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::Stream;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
+use bivouac_sim::sorting::sort_by_number;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value};
 
@@ -158,7 +159,7 @@ fn race_margin(scenario: &Scenario) -> Option<Tick> {
 pub(super) fn turn_order(scenario: &Scenario) -> Vec<NodeId> {
     let mut order: Vec<NodeId> = (0..scenario.n).collect();
     Stream::new(scenario.seed, TURN_ORDER_DRAWS).shuffle(&mut order);
-    order.sort_by_key(|&node| !scenario.is_honest(node));
+    sort_by_number(&mut order, |&node| u64::from(!scenario.is_honest(node)));
     order
 }
 
