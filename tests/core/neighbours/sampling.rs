@@ -100,3 +100,11 @@ fn rules_for_a_single_vote_get_a_notice() {
     assert_eq!(notices("alg=neighbours&n=9&sample=1&tie=own"), [notice]);
     assert_eq!(notices("alg=neighbours&n=9&sample=1&tie=own&own_vote=on"), []);
 }
+
+#[test]
+fn two_choices_on_a_complete_graph_is_not_said_to_end_in_one_round() {
+    let notices = |text: &str| preview(&REGISTRY, text, Source::File).notices;
+    let all = "alg=neighbours&n=5&graph=complete&update=sync&own_vote=on&rounds=30";
+    assert_eq!(notices(all), [Notice::Ineffective { key: "rounds", reason: "one_round" }]);
+    assert_eq!(notices(&format!("{all}&sample=2")), []);
+}

@@ -26,8 +26,9 @@ pub(super) fn ends_in_one_round(scenario: &Scenario) -> bool {
     use Strategy::{Flip, Honest, Random, Same, Silent, Stubborn};
     let voting: &VotingConfig = scenario.config();
     let has_liars = scenario.may_have_faulty();
+    let counts_all = voting.own_vote && voting.sample.is_none();
     let is_among_all =
-        scenario.graph == Graph::Complete && voting.update == Update::Sync && voting.own_vote;
+        scenario.graph == Graph::Complete && voting.update == Update::Sync && counts_all;
     let lies_alike = matches!(scenario.strategy, Honest | Same | Random | Flip | Silent | Stubborn);
     let count_the_same =
         is_among_all && delivers_first_round(scenario) && (lies_alike || !has_liars);
