@@ -9,7 +9,7 @@ import { load } from '../support/store.js';
 
 /**
  * @param {string} text a vote without faults, with three values and `tie=first`
- * @param {number} size its sample
+ * @param {number} size how many neighbours each node draws
  */
 function checkTurns(text, size) {
   const { trace, index } = load(text);

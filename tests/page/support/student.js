@@ -132,7 +132,7 @@ export function solveArmy(marks) {
 }
 
 /**
- * Whose tree of reports this is, and what that general decides.
+ * Reads a tree of reports, and returns the id of its general and the order that it decides.
  * @param {Mark[]} marks
  */
 export function solveTree(marks) {
