@@ -164,11 +164,11 @@ export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
  */
 export function viewOptionsOf({ view, selection, stage: { layout, follow, around } }) {
   return {
-    ...(view === INITIAL_STATE.view ? {} : { view }),
-    ...(layout ? { layout } : {}),
-    ...(follow ? { follow } : {}),
-    ...(around ? { around } : {}),
-    ...(selection?.kind === 'node' ? { node: String(selection.id) } : {}),
+    ...(view !== INITIAL_STATE.view && { view }),
+    ...(layout && { layout }),
+    ...(follow && { follow }),
+    ...(around && { around }),
+    ...(selection?.kind === 'node' && { node: String(selection.id) }),
   };
 }
 
@@ -182,10 +182,9 @@ export function readViewOptions(href) {
   const [view = INITIAL_STATE.view, layout, follow, around, node = ''] = VIEW_OPTIONS.map(
     (key) => /^[a-z\d-]{1,40}$/.exec(asked.get(key) ?? '')?.[0],
   );
-  const id = /^\d+$/.test(node) ? Number(node) : null;
   return {
     view,
     stage: { layout, follow, around },
-    selection: id === null ? null : { kind: 'node', id },
+    selection: /^\d+$/.test(node) ? { kind: 'node', id: Number(node) } : null,
   };
 }

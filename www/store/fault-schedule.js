@@ -113,7 +113,7 @@ export function withoutLies(text, node) {
   if (rest.length === all.length) return {};
   return {
     schedule: rest,
-    ...(strategy === 'honest' && !rest.some(lieIn) ? { strategy: null } : {}),
+    ...(strategy === 'honest' && !rest.some(lieIn) && { strategy: null }),
   };
 }
 
@@ -264,9 +264,10 @@ export function nextCommand({ run: { index }, now }) {
  * @param {number} message
  * @param {number} tick
  */
-export function isInTransit({ trace: { messages, header } }, message, tick) {
-  const isSent = header.outcomes[messages.outcome[message]] !== 'withheld';
-  return isSent && messages.queued[message] <= tick && tick < messages.arrived[message];
+export function isInTransit({ trace }, message, tick) {
+  const { queued, arrived } = trace.messages;
+  const isSent = recordedOutcome(trace, message) !== 'withheld';
+  return isSent && queued[message] <= tick && tick < arrived[message];
 }
 
 /**

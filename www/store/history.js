@@ -96,8 +96,7 @@ export function withPlayhead(history, tick) {
  * @param {{ text: string, edit?: FaultEdit | null, madeHere?: boolean }} opened
  * @returns {History}
  */
-export function withStep(history, opened) {
-  const { text, edit = null, madeHere = false } = opened;
+export function withStep(history, { text, edit = null, madeHere = false }) {
   if (current(history)?.text === text) return history;
   const added = { text, tick: 0, edit, madeHere };
   const steps = [...history.steps.slice(0, history.at + 1), added].slice(-STEPS_MAX);

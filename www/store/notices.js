@@ -25,10 +25,8 @@ const mismatch = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
 function fallbackText(key, valid) {
   if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario', 'py'].includes(key))
     return [];
-  const used = Object.hasOwn(valid.values, key) ? valid.values[key] : undefined;
-  return [
-    used === undefined ? t('notice-ignored') : t('notice-fallback', { value: decodeValue(used) }),
-  ];
+  if (!Object.hasOwn(valid.values, key)) return [t('notice-ignored')];
+  return [t('notice-fallback', { value: decodeValue(valid.values[key]) })];
 }
 
 /**
@@ -80,7 +78,7 @@ export function noticesAfterRun({ text, from, isEdited }, { valid }, report) {
     found.push({ code: 'CHANGED', message: t('notice-changed-run') });
   const noOp = schedule.find(({ missed }) => missed !== null);
   // After changing a control, users do not expect every earlier fault to apply, so do not warn.
-  if (noOp?.missed && from !== 'controls')
+  if (noOp && from !== 'controls')
     found.push({ code: 'E_MISSED', key: 'schedule', message: missedText(noOp) });
   return found;
 }

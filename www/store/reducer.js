@@ -24,7 +24,7 @@ function keptSelection({ opened, selection, picked, preview }, next) {
   // The first run keeps the selection that was read from the URL.
   if (!preview) return { selection };
   if (!opened || !selection || !SOURCES[opened.from].keeps?.includes(selection.kind)) return {};
-  return { selection, picked: next.valid?.algorithm === preview?.valid?.algorithm ? picked : null };
+  return { selection, picked: next.valid?.algorithm === preview.valid?.algorithm ? picked : null };
 }
 
 /**
@@ -58,7 +58,7 @@ const CHANGES = {
     const start = SOURCES[from].start?.(request, state) ?? { at: null, play };
     const isReplay = Boolean(SOURCES[from].replays && start.at === 0 && hasSeenEnd(state));
     return {
-      ...(staysInLesson ? {} : { lesson: null }),
+      lesson: staysInLesson ? state.lesson : null,
       opened: { text, from, edit, isReplay, ...start },
       comparison: compare ? { scenario: compare, runs: [] } : kept,
       isOpening: true,

@@ -39,7 +39,7 @@ export async function readComparison(client, comparison, second) {
   const { valid, errors, notices } = isNew
     ? await client.parse(comparison.scenario, true)
     : { valid: comparison.valid, errors: [], notices: [] };
-  const tooLarge = isNew ? second.errors.find(({ code }) => code === 'E_COST') : undefined;
+  const tooLarge = isNew && second.errors.find(({ code }) => code === 'E_COST');
   const error = errors[0] ?? tooLarge;
   const cut = notices.find(({ code }) => code === 'E_CUT');
   const reason = cut ? noticeText(cut) : error && errorText(error);

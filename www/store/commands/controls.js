@@ -3,9 +3,10 @@
 // leads to an error. A notice tells the user which hand-made lists (such as inputs or edges) were
 // removed.
 
+import { range } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { listOf, paramsOf, withParams } from '../../trace/scenario.js';
-import { nextSeed, wholeNumbers } from '../controls.js';
+import { nextSeed } from '../controls.js';
 import { baseScenario } from '../counterexample.js';
 import { withoutLies } from '../fault-schedule.js';
 import { newestScenario, withoutStaleLabels } from '../history.js';
@@ -52,11 +53,11 @@ function resizedLists(valid, n) {
     // In an election, no two nodes may have the same input.
     const mayRepeat = key !== 'inputs' || valid.values.problem !== 'election';
     if (items.length === valid.n && (n < valid.n || mayRepeat))
-      changes[key] = Array.from({ length: n }, (_, id) => items[id % valid.n]);
+      changes[key] = range(n).map((id) => items[id % valid.n]);
   }
   if (given.edges) {
     const kept = listOf(given.edges).filter((edge) => edge.split('-').every((id) => +id < n));
-    changes.edges = [...kept, ...wholeNumbers(valid.n, n - 1).map((id) => `${+id - 1}-${id}`)];
+    changes.edges = [...kept, ...range(valid.n, n).map((id) => `${id - 1}-${id}`)];
   }
   if (n < valid.n) changes.names = listOf(given.names).toSpliced(n, valid.n - n);
   return changes;

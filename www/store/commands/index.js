@@ -9,7 +9,6 @@ import { createEdits } from './edits.js';
 import { createOpenRun } from './open-run.js';
 import { createQueries } from './queries.js';
 import { createComputeRuns } from './worlds.js';
-import { sleep } from '../../platform/browser.js';
 import { withRetry } from '../../platform/loading.js';
 import { runSweep } from '../../worker/sweep.js';
 
@@ -74,7 +73,7 @@ export function createCommands(parts) {
     describe: createDescribe(store, client),
     changeControl: createChangeControl(store, client, queue),
     ...createEdits(store, client, queue),
-    ...createQueries(store, client, sleep),
+    ...createQueries(store, client),
     computeRuns: createComputeRuns(otherClient, loadUi),
     sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),

@@ -1,6 +1,7 @@
 // Queries to the core about the displayed run, for details that are not in its trace.
 
 import { latest } from './task.js';
+import { sleep } from '../../platform/browser.js';
 
 /** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */
 /** @import { Client } from '../../worker/client.js' */
@@ -16,9 +17,8 @@ const THROTTLE_MS = 120;
  * Creates the commands `createQuery` and `query`.
  * @param {Store} store
  * @param {Client} client
- * @param {(ms: number) => Promise<void>} sleep
  */
-export function createQueries(store, client, sleep) {
+export function createQueries(store, client) {
   /**
    * Creates a throttled, cached query function that a view can call on every render. It asks the
    * core only when the request or the run has changed, and calls `onAnswer` when the answer
