@@ -14,7 +14,7 @@ import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
 import { titleOf } from '../ui/names.js';
-import { isFramed, reducesMotion, setTimer, sleep } from '../platform/browser.js';
+import { byId, isFramed, reducesMotion, setTimer, sleep } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 import { createAnnouncer } from '../ui/live-region.js';
 import { allowTranslation } from '../ui/view.js';
@@ -75,9 +75,6 @@ const PARTS = {
 
 /** The longest wait for the first run before the page is shown without it. */
 const FIRST_RUN_MS = 100;
-
-/** @param {string} id */
-const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
 
 /**
  * Shows the title of the run as the title of the window.

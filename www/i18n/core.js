@@ -47,6 +47,13 @@ export function errorText(error) {
 }
 
 /**
+ * The message for the user about a request that the core refused or that failed.
+ * @param {{ errors?: InputError[], message: string }} failure
+ * @returns {string}
+ */
+export const reasonOf = ({ errors = [], message }) => errors.map(errorText).join(' ') || message;
+
+/**
  * Translates a notice from the core.
  * @param {Notice} notice
  */

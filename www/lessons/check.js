@@ -5,12 +5,12 @@
 import { t } from '../i18n/index.js';
 import { typeset } from '../markdown/parse.js';
 import { isEditable, withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
-import { errorText, noticeText } from '../i18n/core.js';
+import { errorText, noticeText, reasonOf } from '../i18n/core.js';
 import { LessonError, parseLesson } from './parse.js';
 import { worldScenario } from './show.js';
 import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from './tasks.js';
 
-/** @import { InputError, Preview, QuestionAnswer } from '../pkg/types.js' */
+/** @import { Preview, QuestionAnswer } from '../pkg/types.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
 /** @import { Goal, Lesson, Question, Step } from './parse.js' */
 
@@ -164,7 +164,7 @@ async function unpacked(scenario, preview) {
   if (!paramsOf(scenario).c && isEditable(scenario)) return scenario;
   const { plain, moment } = withoutMoment(scenario);
   const { valid } = await preview(plain);
-  return withParams(valid?.scenario ?? plain, { c: null, ...(moment ? { at: moment } : {}) });
+  return withParams(valid?.scenario ?? plain, { c: null, ...(moment && { at: moment }) });
 }
 
 /**
@@ -185,16 +185,6 @@ export async function readLesson(text, core) {
     if (error instanceof LessonError) return { lesson: null, problems: error.problems };
     throw error;
   }
-}
-
-/**
- * The message for the user about an error from the core.
- * @param {unknown} cause
- * @returns {string}
- */
-export function reasonOf(cause) {
-  const { errors, message } = /** @type {{ errors?: InputError[], message: string }} */ (cause);
-  return errors?.length ? errors.map(errorText).join(' ') : message;
 }
 
 /**

@@ -13,10 +13,11 @@ import { stepShows } from '../store/lesson-state.js';
 import { fnv1a } from '../store/share-link.js';
 import { showNotice } from '../store/state.js';
 import { violationIn } from '../views/worlds.js';
-import { problemsOfAnswers, readLesson, reasonOf } from './check.js';
+import { problemsOfAnswers, readLesson } from './check.js';
 import { worldScenario } from './show.js';
 import { answerTo, solutionTicksOf, withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
+import { reasonOf } from '../i18n/core.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -69,8 +70,7 @@ async function openStepRun(store, commands, step, scenario, play) {
   store.dispatch({ type: 'seek', now: 0 });
   const remarks = remarksFor(step, [withSettings(step.scenario, settings ?? {}), ...scenarios]);
   store.dispatch({ type: 'lesson', change: { runs, remarks } });
-  const ticks = runs.map(({ trace }) => trace.header.ticks);
-  const longest = scenarios[Math.max(0, maxIndex(ticks))];
+  const longest = scenarios[maxIndex(runs, ({ trace }) => trace.header.ticks)];
   const { moment } = withoutMoment(step.scenario);
   return commands.openRun(moment && !play ? withParams(longest, { at: moment }) : longest, {
     from: 'lesson',

@@ -2,7 +2,7 @@
 // app/lessons.js loads this module lazily.
 
 import { t } from '../i18n/index.js';
-import { reducesMotion } from '../platform/browser.js';
+import { byId, reducesMotion } from '../platform/browser.js';
 import { unpack } from '../platform/packed-text.js';
 import { advance } from './clicker.js';
 import { createControl, createOpener } from './control.js';
@@ -31,8 +31,6 @@ const TEXT_BYTES_MAX = 1024 * 1024;
  * @param {LessonServices} services
  */
 export function startLessons(el, store, { commands, documents, firstRun }) {
-  const byId = (/** @type {string} */ id) =>
-    /** @type {HTMLElement} */ (document.getElementById(id));
   const progress = createProgress(documents);
   const opener = createOpener(store, { commands, progress, loadLesson, reducesMotion });
   const control = createControl(store, { commands, progress, opener, names: LESSONS, firstRun });

@@ -29,6 +29,12 @@ export function attempt(use) {
 /** Whether the page is in a frame of another page. */
 export const isFramed = () => window.parent !== window;
 
+/**
+ * Finds an element that index.html always contains.
+ * @param {string} id
+ */
+export const byId = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+
 /** Whether the page has a URL that links can point to. A `srcdoc` iframe has none. */
 export const hasAddress = () => location.protocol !== 'about:';
 

@@ -14,10 +14,8 @@ import folders from '../pkg/library.json' with { type: 'json' };
  * @property {Record<string, { settings: string, digest: string }>} scenarios
  */
 
-/** The beginning of every scenario that runs a user's program. */
-export const PROGRAM = 'v=2&alg=program';
 /** The scenario for a program that comes without one. */
-export const DEFAULT_SCENARIO = `${PROGRAM}&n=4`;
+export const DEFAULT_SCENARIO = 'v=2&alg=program&n=4';
 
 /** All algorithms of the library, as the build collected them. */
 export const LIBRARY = /** @type {LibraryAlgorithm[]} */ (/** @type {unknown} */ (folders));

@@ -5,13 +5,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
-import { problemsOfAnswers, readLesson, reasonOf } from '../../../www/lessons/check.js';
+import { problemsOfAnswers, readLesson } from '../../../www/lessons/check.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { answerTo, isAnswer } from '../../../www/lessons/tasks.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors.js';
 import { ask, parse } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
+import { reasonOf } from '../../../www/i18n/core.js';
 
 const core = { preview: parse, ask };
 
@@ -183,7 +184,7 @@ test('an unknown property lists those of the run', () => {
   const refuses = (name, text, expected) =>
     assert.throws(
       () => ask(name, text),
-      (error) => (assert.match(reasonOf(error), expected), true),
+      (/** @type {Error} */ error) => (assert.match(reasonOf(error), expected), true),
     );
   refuses(
     'invariant_big',

@@ -8,12 +8,12 @@ import { CompletionContext } from '@codemirror/autocomplete';
 import { python } from '@codemirror/lang-python';
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
-import { PROGRAM } from '../../../www/programs/library.js';
 import { API, membersOf } from '../../../www/programs/editor/api.js';
 import { complete } from '../../../www/programs/editor/completion.js';
 import { parse, run } from '../support/core.js';
 
-const withProgram = (/** @type {string} */ py) => `${PROGRAM}&n=2&py=${encodeURIComponent(py)}`;
+const withProgram = (/** @type {string} */ py) =>
+  `v=2&alg=program&n=2&py=${encodeURIComponent(py)}`;
 const sorted = (/** @type {object} */ members) => Object.keys(members).sort();
 
 test('the list has exactly the members that the core gives to me and to a message', () => {

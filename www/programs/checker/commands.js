@@ -2,7 +2,7 @@
 // counterexample. The core does both exactly as for `bivouac check` and `bivouac grade`.
 
 import { sum } from 'd3-array';
-import { errorText } from '../../i18n/core.js';
+import { reasonOf } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
 import { runCheck } from './job.js';
@@ -12,7 +12,7 @@ import { checkText, isChecked, nextRun } from './fault-model.js';
 import { NO_CHECK, programOf, select } from '../../store/state.js';
 import { latest } from '../../store/commands/task.js';
 
-/** @import { Grade, InputError, Series } from '../../pkg/types.js' */
+/** @import { Grade, Series } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
 /** @import { Check, OpenAssignment } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -83,9 +83,9 @@ async function grade({ pool, signal, update }, assignment, program) {
  * @param {any} failure
  * @returns {string}
  */
-function failureText({ code, message, errors = /** @type {InputError[]} */ ([]) }) {
-  if (code === 'STOPPED') return t('core-check.stopped');
-  return t('check-failed', { reason: errors.map(errorText).join(' ') || message });
+function failureText(failure) {
+  if (failure.code === 'STOPPED') return t('core-check.stopped');
+  return t('check-failed', { reason: reasonOf(failure) });
 }
 
 /**

@@ -16,6 +16,7 @@ import { assignmentCases } from '../assignments/view.js';
 import { help } from './help.js';
 import { failure, locationOf, printed, refusal, variables } from './output.js';
 import { tools } from './tools.js';
+import { byId } from '../../platform/browser.js';
 
 /** @import { ProgramCall } from '../../pkg/types.js' */
 /** @import { Programs } from '../../store/commands/index.js' */
@@ -113,7 +114,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
    * @param {boolean} isShown
    */
   function showCounterexample(isShown) {
-    const place = /** @type {HTMLElement} */ (document.getElementById('counterexample'));
+    const place = byId('counterexample');
     if (isShown === (hideCounterexample !== null)) return;
     hideCounterexample?.();
     hideCounterexample = isShown ? spacetime.mount(place, store, services) : null;
