@@ -32,13 +32,6 @@ export const FRAME_CHOICES = { ...FRAME_PARAMETERS, view: VIEW_NAMES };
 const GOT_MAX = 40;
 
 /**
- * Whether the URL parameter `controls` hides some of the controls.
- * @param {URLSearchParams} query
- * @returns {boolean}
- */
-const hasFewControls = (query) => ['basic', 'none'].includes(query.get('controls') ?? '');
-
-/**
  * A notice for each parameter whose value is not allowed.
  * @param {URLSearchParams} query
  * @returns {Notice[]}
@@ -160,11 +153,11 @@ function followSlide(store, commands, lessons, holds) {
 function returnFocusAfterClicks(store) {
   document.addEventListener('click', ({ detail }) => {
     const isByKeyboard = detail === 0;
-    const { lesson, dialog } = store.state();
+    const { lesson, dialog, view } = store.state();
     const isTyping = document.activeElement?.matches('input, select, textarea');
     const hasSelectedText = getSelection()?.type === 'Range';
     if (isByKeyboard || isTyping || hasSelectedText || lesson || dialog) return;
-    if (store.state().view !== 'code') window.parent.focus();
+    if (view !== 'code') window.parent.focus();
   });
 }
 
@@ -193,8 +186,9 @@ function submitFormsByScript() {
  */
 export function followParameters(store, commands, lessons, query) {
   showNotices(store, query);
-  if (hasFewControls(query)) {
-    const controls = query.get('controls');
+  const controls = query.get('controls');
+  const hasFewControls = controls === 'basic' || controls === 'none';
+  if (hasFewControls) {
     const view = query.get('view') ?? 'stage';
     Object.assign(document.documentElement.dataset, { few: '', controls, view });
   }
@@ -205,6 +199,6 @@ export function followParameters(store, commands, lessons, query) {
   if (!isFramed()) return;
   const holds = query.get('slide') === 'hold';
   followSlide(store, commands, lessons, holds);
-  if (hasFewControls(query) && !holds) returnFocusAfterClicks(store);
+  if (hasFewControls && !holds) returnFocusAfterClicks(store);
   submitFormsByScript();
 }

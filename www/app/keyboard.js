@@ -129,7 +129,7 @@ function actionsOf(store, commands, lessons) {
  */
 function scrolls(target) {
   for (let el = /** @type {Element | null} */ (target); el; el = el.parentElement) {
-    const isRoot = el === el.ownerDocument.documentElement;
+    const isRoot = el === document.documentElement;
     const free = isRoot || /auto|scroll/.test(getComputedStyle(el).overflowY);
     if (free && el.scrollHeight > el.clientHeight) return true;
   }
@@ -174,7 +174,7 @@ function isTaken(event, shortcut, store) {
   }
   const pressed = key === ' ' && target.closest('button, a, summary');
   const moved = key.startsWith('Arrow') && target.closest('[role=tablist]');
-  const closes = key === 'Escape' && target.ownerDocument.querySelector(':popover-open');
+  const closes = key === 'Escape' && document.querySelector(':popover-open');
   return Boolean(pressed || moved || closes);
 }
 

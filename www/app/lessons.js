@@ -21,26 +21,24 @@ const FIRST = 'three-generals';
 export const currentLesson = (documents) =>
   (documents.read('visit', 'last') ?? { open: FIRST }).open;
 
-const loadModule = async () => {
-  const [module] = await withRetry(() =>
+const loadFiles = () =>
+  withRetry(() =>
     Promise.all([
       import('../lessons/index.js'),
       import('../lessons/style.css'),
       loadTranslations('lessons'),
     ]),
   );
-  return module;
-};
 
 /**
  * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets.
  * @param {Store} store
- * @param {Document} page
  */
-function followLesson(store, { body }) {
+function followLesson(store) {
+  const { dataset } = document.body;
   store.subscribe(({ lesson }) => {
-    if (lesson) body.dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
-    else delete body.dataset.lesson;
+    if (lesson) dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
+    else delete dataset.lesson;
   });
 }
 
@@ -54,11 +52,11 @@ export function createLessons(el, store, services) {
   /** @type {ReturnType<typeof import('../lessons/index.js').startLessons> | undefined} */
   let lessons;
   async function load() {
-    const { startLessons } = await loadModule();
+    const [{ startLessons }] = await loadFiles();
     return (lessons ??= startLessons(el, store, services));
   }
 
-  followLesson(store, el.ownerDocument);
+  followLesson(store);
   return {
     openAddress: async (/** @type {Partial<LessonAddress>} */ address) =>
       (await load()).openAddress(address),

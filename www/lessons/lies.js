@@ -54,11 +54,10 @@ export function createLies(store, control) {
   }
 
   return (state, { until = Infinity }) => {
-    lastRun = (state.phase === 'ready' ? store.run() : null) ?? lastRun;
+    if (state.phase === 'ready') lastRun = store.run() ?? lastRun;
     if (!lastRun || !state.lesson) return nothing;
     const run = lastRun;
-    const { settings } = state.lesson;
-    const lies = listOf(settings.schedule);
+    const lies = listOf(state.lesson.settings.schedule);
     const groups = run.trace.header.faulty
       .flatMap((node) => faultyMessages(run, node))
       .filter(({ tick }) => tick <= until);

@@ -25,8 +25,8 @@ const ON_STAGE = ['stage', 'spacetime'];
 function chosenView(state) {
   const { lesson, ui } = state;
   if (!lesson) return '';
-  const { view, worlds: all } = lesson.show;
-  if (all.length > 0) return '';
+  const { view, worlds } = lesson.show;
+  if (worlds.length > 0) return '';
   if (!ON_STAGE.includes(view) && lesson.phase !== 'asking') return view;
   return ui?.lesson?.beside?.(state) ? 'beside' : '';
 }

@@ -127,7 +127,6 @@ function epochText({ trace, index }, now, node) {
 function roleEntries(run) {
   const { trace } = run;
   const { epochName = '', usualRole } = formatOf(trace);
-  const name = nodeNamer(trace.header);
   const roles = changesOf(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
   const places = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
   const epochs = recordsOf(run, epochName).filter((one) => !places.has(`${one.tick} ${one.node}`));
@@ -139,7 +138,7 @@ function roleEntries(run) {
     (id) =>
     ({ tick, node, value }) => {
       const text = t(id, {
-        node: name(node),
+        node: nodeText(trace.header, node),
         role: clipped(shortText(value), TEXT_MAX),
         epoch: epochText(run, tick, node),
       });
@@ -160,11 +159,10 @@ function roleEntries(run) {
  * @returns {Entry[]}
  */
 function commitEntries(run) {
-  const name = nodeNamer(run.trace.header);
   const commits = recordsOf(run, 'committed');
   return firstAfterEachFault(run, commits, CHANGES_MAX, ({ tick, node, value }) => ({
     tick,
-    text: t('story-state.commit', { node: name(node), index: Number(value) }),
+    text: t('story-state.commit', { node: nodeText(run.trace.header, node), index: Number(value) }),
   }));
 }
 

@@ -34,7 +34,7 @@ export function glossary(store) {
     const id = `term-${key}`;
     return html`<div id=${id} class="term-entry ${classMap({ 'term-asked': id === asked })}"
       tabindex=${id === asked ? 0 : -1}><dt>${t(id)}</dt>
-      <dd>${t(`term-${key}.text`)}</dd></div>`;
+      <dd>${t(`${id}.text`)}</dd></div>`;
   });
   return html`<p class="quiet">${t('glossary-intro')}</p>
     <dl class="terms">${entries}</dl>`;

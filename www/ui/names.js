@@ -59,7 +59,7 @@ export function nodesText(header, nodes) {
   if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
   const [first, ...others] = sort(nodes);
   if (first === 0 && has(`${idFor(header, 'node-name')}.first`))
-    return formatList([nodesText(header, [first]), nodesText(header, others)]);
+    return formatList([nodeText(header, first), nodesText(header, others)]);
   const list = formatList([first, ...others].map((node) => nodeName(namesIn(header), node)));
   return tFor(header, 'node-list', { list });
 }

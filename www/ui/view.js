@@ -88,13 +88,13 @@ export function defineView(create) {
       // If the browser has auto-translated the text (leaving `font` elements), it may have moved
       // words between text nodes, so render from scratch.
       if (el.querySelector('font') && !isInUse(el)) render(null, el);
-      const focused = el.ownerDocument.activeElement;
+      const focused = document.activeElement;
       const groups = [focused?.closest(GROUP), el.closest(GROUP)];
       render(view.render(state, store.run()), el);
       // If rendering removed the focused element, move the focus to the group of controls that
       // contained it, or else to the group around the view. If the view is now empty, such as a
       // closed lesson, focus the sentence above the stage.
-      const headline = el.firstElementChild ? null : el.ownerDocument.getElementById('narration');
+      const headline = el.firstElementChild ? null : document.getElementById('narration');
       const group = groups.find((one) => one?.isConnected) ?? headline;
       if (focused?.isConnected === false && group instanceof HTMLElement)
         group.focus({ preventScroll: true });
@@ -155,7 +155,7 @@ const inputsOf = ({ reads }, state) =>
  * @param {Element} el
  */
 const isInUse = (el) =>
-  el.contains(el.ownerDocument.activeElement) ||
+  el.contains(document.activeElement) ||
   [...el.querySelectorAll('*')].some((child) => child.scrollTop > 0 || child.scrollLeft > 0);
 
 /**

@@ -10,7 +10,7 @@ import { memoizeLast } from '../trace/memoize.js';
 import { decodeValue, keysOf } from '../trace/scenario.js';
 import { faultText } from '../ui/fault-menus.js';
 import { labelOf, optionName } from '../ui/fields.js';
-import { nodeNamer, nodesText, timeText } from '../ui/names.js';
+import { nodesText, nodeText, timeText } from '../ui/names.js';
 import { markedValue, plainText } from '../ui/values.js';
 import { firstSentence } from './story/headline.js';
 import { badges, summaryOf } from './verdicts.js';
@@ -40,15 +40,11 @@ const COMPLETE_MAX = 100;
  */
 const LISTS = {
   edges: ({ run }) => edgesOf(run.trace.header).map((ends) => ends.join('–')),
-  inputs({
-    run: {
-      trace: { header },
-    },
-  }) {
-    const name = nodeNamer(header);
+  inputs({ run }) {
+    const { header } = run.trace;
     return header.inputs.map((value, node) =>
       t('comparison-input', {
-        node: name(node),
+        node: nodeText(header, node),
         value: plainText(markedValue(header, header.values[value])),
       }),
     );

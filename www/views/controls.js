@@ -46,7 +46,6 @@ function stepper(control, move) {
   const { name, label, value, positions } = control;
   const least = Number(positions[0]);
   const most = Number(positions.at(-1));
-  const within = (/** @type {number} */ number) => String(clamp(number, least, most));
   /**
    * Renders the minus or plus button. It uses `aria-disabled`, because a disabled button would lose
    * the focus.
@@ -59,7 +58,7 @@ function stepper(control, move) {
   const typed = (/** @type {Event} */ event) => {
     const field = /** @type {HTMLInputElement} */ (event.target);
     const got = Math.round(field.valueAsNumber);
-    const used = field.value === '' ? value : within(got);
+    const used = field.value === '' ? value : String(clamp(got, least, most));
     field.value = used;
     if (got < least || got > most)
       move(() => used, t('control-clamped', { label, got, used, least, most }));

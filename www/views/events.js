@@ -189,8 +189,8 @@ export const mount = defineView(({ el, store, query, update }) => {
     },
     updated(state, previous) {
       const { height, top } = measure();
-      query('.log-spacer').style.setProperty('block-size', `${height}px`);
-      query('.log-window').style.setProperty('transform', `translateY(${top}px)`);
+      query('.log-spacer').style.blockSize = `${height}px`;
+      query('.log-window').style.transform = `translateY(${top}px)`;
       const moved = state.now !== previous?.now || state.phase !== previous.phase;
       const resized = query('.log-list').clientHeight !== viewport;
       if (resized || (moved && !isHovered(el))) scrollToCurrent();

@@ -1,5 +1,6 @@
 // A store that stays at one moment of a run, for tests of views.
 
+import { nothing } from 'lit';
 import { UIS } from '../../../www/app/algorithms.js';
 import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
@@ -83,7 +84,12 @@ export function storeAt(text, share = 0.5, change = {}) {
  * @param {State['selection']} selection
  */
 export const inspect = (store, selection) =>
-  markupOf(card({ ...store.state(), selection }, store, /** @type {any} */ ({})));
+  markupOf(
+    card({ ...store.state(), selection }, store, /** @type {any} */ ({}), nothing, {
+      title: '',
+      pick() {},
+    }),
+  );
 
 /**
  * @param {{ text: string, wrongBefore?: string, wrong?: string }} entry of a story

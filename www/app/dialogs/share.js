@@ -19,7 +19,6 @@ import { scenarioToShare, shareText, withDigest } from '../../store/share-link.j
 import { embedPart } from './embed.js';
 import { exportPart } from './export.js';
 
-/** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 
 /** The longest link with a QR code. Beyond it, the squares are too small for a phone's camera. */
@@ -75,10 +74,11 @@ export function shareDialog(store, { href, commands }, redraw) {
   let copied = '';
   const files = exportPart(store, commands, redraw);
   const embed = embedPart(store, redraw, copyField);
-  const linkOf = (/** @type {State} */ state) =>
-    hasAddress()
-      ? addressOf(href(), fragmentOf(store), state.lesson ? {} : viewOptionsOf(state))
-      : null;
+  function currentLink() {
+    if (!hasAddress()) return null;
+    const state = store.state();
+    return addressOf(href(), fragmentOf(store), state.lesson ? {} : viewOptionsOf(state));
+  }
 
   /** @param {string | null} text */
   async function copy(text) {
@@ -109,17 +109,16 @@ export function shareDialog(store, { href, commands }, redraw) {
     ${section('qr', qrCode(link))}`;
 
   return {
-    open: () => copy(linkOf(store.state())),
+    open: () => copy(currentLink()),
     body() {
-      const state = store.state();
-      const link = linkOf(state);
+      const link = currentLink();
       const digest = store.run()?.report.digest;
       const isLong = link ? link.length > MAIL_MAX : hasAddress();
       const noLink = hasAddress()
         ? html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`
         : nothing;
       return html`${link ? linkPart(link) : noLink}
-        ${state.lesson ? nothing : section('export', files(link ?? fragmentOf(store)), isLong)}
+        ${store.state().lesson ? nothing : section('export', files(link ?? fragmentOf(store)), isLong)}
         ${link && section('embed', embed(href(), fragmentOf(store)))}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },

@@ -55,7 +55,10 @@ export function modelText(model) {
     model.rounds && 'rounds',
     model.uses_chance && 'chance',
   ];
-  return codes.flatMap((code) => (code ? t(`core-check.${code}`, fields) : [])).join(' ');
+  return codes
+    .filter(Boolean)
+    .map((code) => t(`core-check.${code}`, fields))
+    .join(' ');
 }
 
 /** @param {CheckReport} report */
@@ -71,17 +74,16 @@ function headline({ result, heading, runs, unjudged }) {
 export function result({ report, message }) {
   if (!report) return message;
   const { violation, model, early_end, unjudged } = report;
-  const warnings = [
+  const warnings = sentences(
     report.result === 'not_found' && model.t === 0 && t('core-check.no_faulty'),
     unjudged > 0 && t('core-check.unjudged', { unjudged }),
-  ];
+  );
   const isGood = !violation && unjudged < report.runs;
-  const notes = [modelText(model)];
-  if (early_end) notes.unshift(t(`core-check.${early_end}`));
+  const notes = sentences(early_end && t(`core-check.${early_end}`), modelText(model));
   return html`<details><summary>${resultLine(isGood, headline(report))}
-    <span class="small">${sentences(...warnings)}</span>
+    <span class="small">${warnings}</span>
     <span class="link small">${t('check-searched')}</span></summary>
-    <p class="small">${notes.join(' ')}</p></details>`;
+    <p class="small">${notes}</p></details>`;
 }
 
 /**

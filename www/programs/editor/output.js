@@ -2,7 +2,6 @@
 
 import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
-import { classMap } from 'lit/directives/class-map.js';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
@@ -95,7 +94,7 @@ export function variables({ node, variables: all }, run) {
   const sorted = sort(all, isBuiltIn).filter(({ name }) => name !== 'round');
   return html`<h3>${t('editor-variables', { who: nodeText(run.trace.header, node) })}</h3>
     <dl class="program-variables">${sorted.map(
-      ({ name, value, changed }) => html`<div class=${classMap({ changed })}><dt>me.${name}</dt>
+      ({ name, value, changed }) => html`<div class=${changed ? 'changed' : ''}><dt>me.${name}</dt>
         <dd>${value}${changed ? html` <b>${t('editor-changed')}</b>` : nothing}</dd></div>`,
     )}</dl>`;
 }

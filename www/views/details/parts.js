@@ -36,8 +36,9 @@ import { listenerOf } from '../../trace/run.js';
  * @param {Run} run
  */
 export function shownNode(state, run) {
-  const { kind, id = 0 } = state.selection ?? {};
-  const selected = kind === 'message' ? run.trace.messages.to[id] : kind && id;
+  const { selection } = state;
+  const selected =
+    selection?.kind === 'message' ? run.trace.messages.to[selection.id] : selection?.id;
   return followedNode(state, run) ?? selected ?? listenerOf(run);
 }
 

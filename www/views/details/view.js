@@ -274,26 +274,20 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
  * @param {State} state
  * @param {Store} store
  * @param {Commands} commands
- * @param {unknown} [algorithmView] the element in which the algorithm's own details view is mounted
- * @param {PickedLies} [picked]
+ * @param {unknown} algorithmView the element in which the algorithm's own details view is mounted
+ * @param {PickedLies} picked
  */
-export function card(
-  state,
-  store,
-  commands,
-  algorithmView = nothing,
-  picked = { title: '', pick() {} },
-) {
+export function card(state, store, commands, algorithmView, picked) {
   const run = store.run();
   if (state.phase !== 'ready' || !run)
     return html`<p class="quiet note">${t('panel-no-run')}</p>${algorithmView}`;
   const context = { state, store, run, commands };
-  const { kind, id = 0 } = state.selection ?? {};
-  return html`${
-    kind === 'message'
-      ? messageCard(context, id, algorithmView)
-      : nodeCard(context, shownNode(state, run), algorithmView, picked)
-  }${faultList(store, run, commands)}`;
+  const { selection } = state;
+  const selected =
+    selection?.kind === 'message'
+      ? messageCard(context, selection.id, algorithmView)
+      : nodeCard(context, shownNode(state, run), algorithmView, picked);
+  return html`${selected}${faultList(store, run, commands)}`;
 }
 
 /** @type {View} */

@@ -131,9 +131,10 @@ function histogram(runs, { shown, open }) {
 function figures(runs) {
   const { formula, share } = runs;
   const [result, meaning] = summaryOf(runs);
-  const interval = share && { low: formatPercent(share.low), high: formatPercent(share.high) };
+  const interval =
+    share && t('runs-interval', { low: formatPercent(share.low), high: formatPercent(share.high) });
   return html`<div class="run-figures">
-      <p data-figure="runs" title=${interval ? t('runs-interval', interval) : nothing}>
+      <p data-figure="runs" title=${interval ?? nothing}>
         <b>${result}</b> ${meaning}</p>
       ${formula && html`<p data-figure="formula"><b>${expectedText(runs)}</b> ${t('runs-formula')}</p>`}
     </div>`;

@@ -36,7 +36,8 @@ export const letterOf = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() 
  * @returns {string}
  */
 export function resultText(fact, value) {
-  if (has(`runs-fact-${fact}.is-${value}`)) return t(`runs-fact-${fact}.is-${value}`);
+  const own = `runs-fact-${fact}.is-${value}`;
+  if (has(own)) return t(own);
   if (letterOf(value)) return t(`runs-fact-${fact}.is`, { value: letterOf(value) });
   const id = has(`runs-value.${value}`) ? `runs-value.${value}` : 'runs-result';
   return t(id, { fact: factName(fact), value });

@@ -223,8 +223,9 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
   const { time, lanes, steps } = layout;
   const along = steps.find((one) => one.isCurrent && one.tick === now)?.along ?? layout.along(now);
   if (along < time.start - 1 || along > time.end + 1) return;
-  const start = pointAt(layout, along, layout.isSideways ? lanes.start : 0);
-  const end = pointAt(layout, along, layout.isSideways ? lanes.end : layout.size.width);
+  const breadth = layout.isSideways ? lanes : breadthOf(layout);
+  const start = pointAt(layout, along, breadth.start);
+  const end = pointAt(layout, along, breadth.end);
   pen.group({ opacity: isOnStage ? 0.35 : 1 }, () => segment(pen, start, end).paint('playhead'));
   // On the stage, omit the time label, because the timeline below already shows it.
   if (isOnStage) return;

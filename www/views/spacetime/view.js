@@ -135,8 +135,8 @@ function viewportOf(box, run, state, scale) {
  * @param {ReturnType<typeof viewportOf>} viewport
  */
 function resize({ style }, { layout: { isSideways }, room: { width, height, scale }, overflow }) {
-  style.setProperty('inline-size', isSideways ? `${width * scale + overflow}px` : '');
-  style.setProperty('block-size', isSideways ? '' : `${height * scale + overflow}px`);
+  style.inlineSize = isSideways ? `${width * scale + overflow}px` : '';
+  style.blockSize = isSideways ? '' : `${height * scale + overflow}px`;
 }
 
 /**
@@ -207,8 +207,8 @@ export const mount = defineView((host) => {
   /** @param {MouseEvent} event */
   function onClick(event) {
     const hit = targetAt(event);
-    if (hit) store.dispatch({ type: 'select', target: hit });
-    if (hit || !painted) return;
+    if (hit) return store.dispatch({ type: 'select', target: hit });
+    if (!painted) return;
     const { along } = placeOf(painted, pointOf(event));
     if (along > painted.time.start) store.dispatch({ type: 'seek', now: painted.moment(along) });
   }
