@@ -70,9 +70,7 @@ export function canvasPen(context, palette) {
       written = outer;
     },
     cached: (key, box, body) => {
-      const draw = (/** @type {CanvasRenderingContext2D} */ inside) =>
-        body(canvasPen(inside, palette));
-      if (!drawCached(context, palette, { key, box }, draw)) body(pen);
+      if (!drawCached(context, palette, { key, box }, body)) body(pen);
     },
   };
   return pen;
@@ -124,7 +122,6 @@ function fontOf({ italic, weight = 400, size = 12, face = 'sans' }, palette, ink
  */
 function write(context, palette, style, { text, x, y }) {
   context.textAlign = style.anchor === 'middle' ? 'center' : (style.anchor ?? 'start');
-  context.textBaseline = 'alphabetic';
   const alpha = context.globalAlpha;
   if (style.halo) {
     context.strokeStyle = palette[style.halo];
@@ -160,7 +157,7 @@ const cacheFor = memoizeWeak(() => ({ bitmaps: new Map(), pixels: 0 }));
  * @param {CanvasRenderingContext2D} context
  * @param {Palette} palette
  * @param {{key: string, box: Box}} part
- * @param {(context: CanvasRenderingContext2D) => void} draw
+ * @param {(pen: Pen) => void} draw
  * @returns {boolean}  false if no bitmap is possible; then nothing was drawn
  */
 function drawCached(context, palette, { key, box }, draw) {
@@ -187,7 +184,7 @@ function drawCached(context, palette, { key, box }, draw) {
     const inside = bitmap.getContext('2d');
     if (!inside) return false;
     inside.setTransform(a, 0, 0, d, e - begin + x / STEPS, f - over + y / STEPS);
-    draw(inside);
+    draw(canvasPen(inside, palette));
     addToCache(cache, name, bitmap);
   }
   context.setTransform(1, 0, 0, 1, 0, 0);

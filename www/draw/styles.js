@@ -39,7 +39,7 @@ const TABLE = {
   pole: { stroke: 'ink', width: 1.6 },
   mark: { fill: 'surface', stroke: 'ink', width: 1.4 },
   flag: { fill: 'value' },
-  'flag-text': { fill: 'surface', size: 13, weight: 700, anchor: 'middle' },
+  'flag-text': { fill: 'surface', weight: 700, anchor: 'middle' },
   crown: { fill: 'gold' },
   mask: { fill: 'surface', stroke: 'ink', width: 1.2 },
   'mask-line': { stroke: 'ink', width: 1.2 },
@@ -48,7 +48,7 @@ const TABLE = {
   'byzantine-ring': { stroke: 'ink', width: 1.3 },
   selected: { stroke: 'accent', width: 2.4 },
   hovered: { stroke: 'accent', width: 1.4, dash: [2, 4] },
-  name: { fill: 'ink', size: 13, weight: 600, anchor: 'middle', halo: 'paper' },
+  name: { fill: 'ink', weight: 600, anchor: 'middle', halo: 'paper' },
   count: { fill: 'ink-2', anchor: 'middle', halo: 'paper' },
   'count-strong': { fill: 'ink', weight: 700, anchor: 'middle', halo: 'paper' },
   scroll: { fill: 'surface', stroke: 'ink-2' },
@@ -125,7 +125,7 @@ const TABLE = {
   heading: { fill: 'ink', size: 13, weight: 650 },
   note: { fill: 'ink-2' },
   // Styles for annotations on the stage.
-  remark: { fill: 'ink-2', size: 13, halo: 'paper' },
+  remark: { fill: 'ink-2', halo: 'paper' },
   'remark-strong': { fill: 'ink', size: 14, weight: 650, halo: 'paper' },
   // The style for speech bubbles.
   bubble: { fill: 'surface', stroke: 'accent', width: 1.6 },

@@ -235,10 +235,7 @@ function outlined({ tag, attributes, children }) {
     'stroke-linejoin': join,
     'aria-hidden': 'true',
   };
-  return (
-    serialize({ tag, attributes: outline, children }) +
-    serialize({ tag, attributes: letters, children })
-  );
+  return serialize(branch(tag, outline, children)) + serialize(branch(tag, letters, children));
 }
 
 /**

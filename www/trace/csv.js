@@ -56,7 +56,7 @@ function writerOf({ header }, key, column) {
  * @returns {string}
  */
 function written(cell) {
-  const plain = cell === null ? '' : String(cell);
+  const plain = String(cell ?? '');
   const formula = /^[=+\-@\t\r]/.test(plain) && !Number.isFinite(Number(plain));
   const text = formula ? `'${plain}` : plain;
   return /[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;

@@ -132,6 +132,11 @@ export function voteHistory(trace, kinds) {
   // The phases of a Python program's messages can mean anything, so they are not read as proposals.
   const phases = !header.program && phase.includes(2) ? 2 : 1;
   const proposals = phases > 1 ? range(phase.length).filter((id) => phase[id] === 2) : [];
+  const decisionRounds = rollup(
+    kinds.events('decide'),
+    ([first]) => rounds[first],
+    (event) => events.node[event],
+  );
   return {
     correct,
     phases,
@@ -146,7 +151,7 @@ export function voteHistory(trace, kinds) {
     heldAfter: (round, node) => upTo(rounds, round, node),
     proposal: byRound(proposals, { round, node: from, value: held }, header.n),
     toss: byRound(kinds.events('toss'), events, header.n),
-    decidedIn: decisionRounds(trace, kinds.events('decide'), rounds),
+    decidedIn: (node) => decisionRounds.get(node) ?? null,
   };
 }
 
@@ -187,22 +192,6 @@ function byRound(rows, table, n) {
   const found = new Map();
   for (const row of rows) found.set(table.round[row] * n + table.node[row], table.value[row]);
   return (round, node) => found.get(round * n + node) ?? null;
-}
-
-/**
- * Builds a lookup for the round in which each node first decided.
- * @param {Trace} trace
- * @param {Uint32Array} list the decision events
- * @param {ArrayLike<number>} roundOf the round of each event
- * @returns {(node: number) => number | null}
- */
-function decisionRounds({ events }, list, roundOf) {
-  const rounds = rollup(
-    list,
-    ([first]) => roundOf[first],
-    (event) => events.node[event],
-  );
-  return (node) => rounds.get(node) ?? null;
 }
 
 /** The events in which a node that is not Byzantine takes a value; cached per run. */

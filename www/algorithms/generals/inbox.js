@@ -11,7 +11,7 @@ import * as icons from '../../ui/icons.js';
 import { nodeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { COMMANDER, hasRelays, isFlat, isSigned, messagesTo } from './orders.js';
-import { chainText, inboxAt, ordersAt, setText } from './signatures.js';
+import { chainText, inboxAt, orderName, ordersAt, setText } from './signatures.js';
 import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -29,7 +29,7 @@ export function valueChip(value, { isWord, remark } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;
   return html`<b class="order-chip" data-value=${value} ?data-lie=${remark} ?data-word=${isWord}
     ><span aria-hidden="true">${valueStyle(value).letter}</span
-    ><span class="world-long">${t(`value-${value}.inline`)}</span
+    ><span class="world-long">${orderName(value)}</span
     >${remark ? html`<span class="unseen">, ${remark}</span>` : nothing}</b>`;
 }
 

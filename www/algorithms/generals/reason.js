@@ -115,10 +115,13 @@ function signedReason(run, tick, node) {
 }
 
 /**
+ * Explains why a general holds or has decided its order, with markup for `coloredText`.
  * @param {Context} context
  * @param {number} node
+ * @returns {string}
  */
-function relayReason({ state, run }, node) {
+export function reasonOf({ state, run }, node) {
+  if (!hasRelays(run)) return receiptReason(run, state.now, node);
   const { trace, index } = run;
   if (node === COMMANDER) {
     const value = markedValue(trace.header, reportOf(run).order ?? null);
@@ -165,14 +168,3 @@ function receiptReason(run, tick, node) {
     t('reason-so', { value: valueText(header, value) }),
   );
 }
-
-/**
- * Explains why a general holds or has decided its order, with markup for `coloredText`.
- * @param {Context} context
- * @param {number} node
- * @returns {string}
- */
-export const reasonOf = (context, node) =>
-  hasRelays(context.run)
-    ? relayReason(context, node)
-    : receiptReason(context.run, context.state.now, node);

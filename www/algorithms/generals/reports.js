@@ -14,6 +14,7 @@ import { sceneOf } from '../../views/stage/scene.js';
 import { forecast } from './counts.js';
 import { inboxTable, resultLine } from './inbox.js';
 import { COMMANDER, hasRelays, hasTree, isFlat, tracedGeneral } from './orders.js';
+import { orderName } from './signatures.js';
 import { drawOrder, shownLevels, treePicture } from './tree.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
@@ -50,7 +51,7 @@ function treePart(scene, tree, height) {
     direct.complete[i] === '1' && !isFlat(scene)
       ? t('tree-vote', {
           node: nodeText(scene.trace.header, from),
-          value: t(`value-${direct.answer[i]}.inline`),
+          value: orderName(direct.answer[i]),
         })
       : [],
   );
@@ -90,21 +91,18 @@ export async function figure(scene, commands) {
   const tree = await commands.query({ report_tree: { tick: now, node } });
   const hidden = tree.levels.length - shownLevels(tree, FIGURE_TREE.height).length;
   const symbol = (/** @type {string} */ value) =>
-    entry(t(`value-${value}.inline`), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
-  return withLegend(
-    treePicture(scene, tree, FIGURE_TREE),
-    [
-      { text: `${t('inbox-of', { node: nodeText(header, node) })}.` },
-      { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
-      hidden > 0 && { text: t('tree-hidden', { count: hidden }) },
-      symbol('a'),
-      symbol('r'),
-      run.index.falseMessages.length > 0 &&
-        entry(tFor(header, falseKeyOf(run.index)), lineSymbol('lie', 10)),
-      tree.levels.some(({ heard }) => heard.includes('s')) &&
-        entry(t('stage-missing'), lineSymbol('silence', 10)),
-    ].flatMap((one) => one || []),
-  );
+    entry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
+  return withLegend(treePicture(scene, tree, FIGURE_TREE), [
+    { text: `${t('inbox-of', { node: nodeText(header, node) })}.` },
+    { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
+    hidden > 0 && { text: t('tree-hidden', { count: hidden }) },
+    symbol('a'),
+    symbol('r'),
+    run.index.falseMessages.length > 0 &&
+      entry(tFor(header, falseKeyOf(run.index)), lineSymbol('lie', 10)),
+    tree.levels.some(({ heard }) => heard.includes('s')) &&
+      entry(t('stage-missing'), lineSymbol('silence', 10)),
+  ]);
 }
 
 /** @type {import('../../store/algorithm-ui.js').View} */

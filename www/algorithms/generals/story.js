@@ -3,7 +3,7 @@
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { byKind } from '../../trace/events-by-kind.js';
-import { present } from '../../trace/decode.js';
+import { eventKind, present } from '../../trace/decode.js';
 import { isLockstep, lockstepRound } from '../../trace/lockstep.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
@@ -73,7 +73,7 @@ export function status(run, tick) {
 export function roundOf(run, event) {
   const { header, events } = run.trace;
   if (!hasRelays(run)) return undefined;
-  if (header.kinds[events.kind[event]] === 'decide') return Number(header.settings.m) + 1;
+  if (eventKind(run.trace, event) === 'decide') return Number(header.settings.m) + 1;
   return present(events.message, event) === null || isOutOfStep(run, event)
     ? undefined
     : events.round[event];
@@ -92,7 +92,7 @@ const isOutOfStep = ({ trace, index }, event) =>
  * @returns {Entry[]}
  */
 function relayEntries(run) {
-  const { events, messages } = run.trace;
+  const { header, events, messages } = run.trace;
   const regular = byKind(run.trace)
     .events('send', 'withhold')
     .filter((event) => !isOutOfStep(run, event));
@@ -106,10 +106,7 @@ function relayEntries(run) {
         eventEntry(
           run,
           first,
-          tFor(run.trace.header, 'story-relay', {
-            round,
-            isLockstep: isLockstep(run.trace.header),
-          }),
+          tFor(header, 'story-relay', { round, isLockstep: isLockstep(header) }),
         ),
       ),
     ...lieEntries(run, falseRelays).map((one, i) => ({
@@ -153,7 +150,7 @@ function orderEntries(run) {
     const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
     return tFor(header, id, {
       nodes: nodesText(header, to),
-      value: valueText(run.trace.header, value),
+      value: valueText(header, value),
     });
   });
   return [

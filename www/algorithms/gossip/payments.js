@@ -129,8 +129,7 @@ export function paymentsOf(trace, kinds) {
  * @param {number} position
  * @returns {Payment}
  */
-function paymentAt(trace, position) {
-  const { payments: table, hashes } = trace;
+function paymentAt({ payments: table, hashes }, position) {
   const amounts = [table.amount_a, table.amount_b];
   const balances = [table.balance_a, table.balance_b];
   const versions = range(table.versions[position]).map((value) => {

@@ -116,8 +116,7 @@ const buildChain = memoizeWeak((trace) => {
  * @param {Trace} trace
  * @returns {{blocks: Block[], positions: Map<number, number>}}
  */
-function growTree(trace) {
-  const { blocks: table, block_payments: payments } = trace;
+function growTree({ blocks: table, block_payments: payments }) {
   const order = sort(
     range(table.length),
     (entry) => table.tick[entry],

@@ -219,15 +219,14 @@ function merchantEntries(run, chain) {
   const [shipment, ...changes] = ledger.sales.filter(({ payment }) => payment === subject);
   const found = chain.depthIn(subject, shipment.head);
   if (!found) return [];
-  const block = chain.blocks[found.block];
   const args = {
     payment: nameInStory(payments, subject),
     merchant: nodeText(run.trace.header, ledger.shop),
     confirmations: found.depth,
-    name: chain.nameOf(block.position),
+    name: chain.nameOf(found.block),
   };
   return [
-    { tick: block.tick, text: t('story-payment.block', args) },
+    { tick: chain.blocks[found.block].tick, text: t('story-payment.block', args) },
     { tick: shipment.tick, text: t('story-payment.shipped', args), names: ['first-confirm'] },
     ...changes.map(({ tick, isPaid }) => ({
       tick,

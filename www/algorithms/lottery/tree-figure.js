@@ -29,7 +29,7 @@ export function treeFigure(scene) {
   const frame = treeFrame(scene);
   return withLegend(
     { size: frame.layout.grid.size, draw: (pen) => lottery.drawBackground?.(pen, frame) },
-    lottery.legend(frame).entries.flatMap((one) => one || []),
+    lottery.legend(frame).entries,
   );
 }
 

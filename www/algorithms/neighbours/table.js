@@ -339,8 +339,7 @@ function drawEnding(pen, scene, { nodes, cell, left, top }, rounds) {
     .line(x + 6, to - 2)
     .line(x, to - 2)
     .paint('route-strong');
-  const at = { x: left, y: to + 15 };
-  pen.group({ ...at, data: { ending: id } }, () =>
+  pen.group({ x: left, y: to + 15, data: { ending: id } }, () =>
     pen.text(t(`neighbours-${id}`), 0, 0, 'remark-strong'),
   );
 }

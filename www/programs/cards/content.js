@@ -279,10 +279,9 @@ export const gridOf = memoizeWeak((/** @type {Trace} */ trace) => {
     rows.push({ name, head: name });
     return all;
   });
-  const heads = headsOf(lists);
   return {
     rows,
-    heads,
+    heads: headsOf(lists),
     isByNode: isByNode(lists),
     headWidth: columnWidth(['about', ...rows.map(({ head }) => head)]),
   };

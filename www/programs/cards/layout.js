@@ -195,7 +195,7 @@ function contentsOf(trace) {
   const beside = trace.header.program?.wake
     ? LARGE.beside
     : Math.min(LARGE.beside, names.length + role);
-  const lines = Math.max(LINES.least, Math.min(Math.max(needed.length + role, beside), LINES.most));
+  const lines = Math.min(Math.max(needed.length + role, beside, LINES.least), LINES.most);
   const own = { lines, slots };
   if (!hasQuorum) return { own, room: own };
   const room = hasLog
@@ -286,10 +286,11 @@ function fit(trace, area) {
 export function layOut({ trace }, size) {
   const margin = Math.max(10, size.width / 40);
   const area = { x: margin, y: TAG, width: size.width - 2 * margin, height: size.height - 2 * TAG };
-  const arranged = fit(trace, area);
-  const { nodes, card } = arranged;
+  const { nodes, card, form } = fit(trace, area);
   return {
-    ...arranged,
+    nodes,
+    card,
+    form,
     size,
     boxes: nodes.map((node) => boxAround(node, card.width / 2, card.height / 2)),
     outline: { rx: card.width / 2, ry: card.height / 2, isBox: true },

@@ -5,7 +5,7 @@ import { along, drawArrow } from '../../draw/arrow.js';
 import { drawCross, roundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, centerOf, overlap, placeLabel } from '../../draw/text-layout.js';
+import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { KIND_MAX, messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
@@ -26,7 +26,7 @@ import { drawEntry, tagBoxes } from './nodes.js';
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
 /** The dimensions of a message label, in px. */
-const LABEL = { height: 22, size: 12, start: 5, answer: 14, entry: 29 };
+const LABEL = { height: 22, start: 5, answer: 14, entry: 29 };
 const ENTRIES_MAX = 2;
 /**
  * On a stage at least this wide, in px, a message's label spells out "term 2" (or view, or ballot)
@@ -79,7 +79,7 @@ function createLabel({ trace, index, names }, { size }, id) {
     .filter(Boolean)
     .join(' ');
   const entries = content.entries.slice(-ENTRIES_MAX);
-  const textEnd = LABEL.start + textWidth(text, LABEL.size, 700) + 8;
+  const textEnd = LABEL.start + textWidth(text, TEXT_MIN, 700) + 8;
   const more = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
   return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
 }
@@ -182,12 +182,12 @@ function drawAnswer(pen, isYes) {
  */
 export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
   const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
-  pen.group({ x: box.x, y: box.y + box.height / 2 }, () => {
+  pen.group({ x: box.x, y: centerOf(box).y }, () => {
     const outline = (by = 0) =>
       roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
     if (isHighlighted) outline(4).paint('halo');
     outline().paint(isFalse ? 'message-lie' : `message.${hue}`);
-    pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `value-text.${hue}`, { size: LABEL.size });
+    pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `value-text.${hue}`);
     entries.forEach((entry, i) => {
       const cell = { x: textEnd + 2 + i * LABEL.entry, y: -8, width: LABEL.entry - 3, height: 16 };
       drawEntry(pen, cell, entry, false);

@@ -329,8 +329,7 @@ function drawLog(pen, { trace }, { log, committed }, { width, height }) {
   for (let cell = 0; cell < cells; cell++) {
     const box = { x: left + cell * pitch, y: 0, width: pitch - 3, height };
     const at = skipped + cell;
-    if (skipped > 0 && cell === 0)
-      pen.text(`+${at + 1}`, box.x + box.width / 2, baseline, 'card-role');
+    if (skipped > 0 && cell === 0) pen.text(`+${at + 1}`, centerOf(box).x, baseline, 'card-role');
     else if (at >= log.length) roundedRect(pen, box, 4).paint('ground');
     else {
       const data = { entry: at + 1, committed: String(at < committed) };

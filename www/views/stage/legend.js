@@ -129,13 +129,14 @@ export function drawLegend(pen, entries, { width, height }) {
 /**
  * A picture with its whole legend below it, for a figure. Long texts are wrapped.
  * @param {Picture} picture
- * @param {Entry[]} entries
+ * @param {(Entry | false | undefined)[]} entries
  * @returns {Picture}
  */
 export function withLegend(picture, entries) {
   const { size } = picture;
   const width = size.width - 2 * MARGIN;
-  const lines = entries.flatMap((one) =>
+  const present = entries.flatMap((one) => one || []);
+  const lines = present.flatMap((one) =>
     wrapText(one.text, width - indentOf(one), TEXT_MIN).map((text, i) =>
       i === 0 ? { ...one, text } : { text },
     ),

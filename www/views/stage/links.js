@@ -29,17 +29,6 @@ const ARROWS_MAX = 24;
  * @param {typeof linkStyle} [styleOf] chooses the style of each link that is not cut
  */
 export function drawLinks(pen, frame, styleOf = linkStyle) {
-  drawTopology(pen, frame, styleOf);
-  drawRoutes(pen, frame);
-  for (const { route } of frame.withheld) along(pen, route).paint('silence');
-}
-
-/**
- * @param {Pen} pen
- * @param {Frame} frame
- * @param {typeof linkStyle} styleOf
- */
-function drawTopology(pen, frame, styleOf) {
   const { edges } = frame.trace.header;
   const shown = edges.length > LINKS_MAX ? edges.filter((edge) => isRelated(frame, edge)) : edges;
   const whole = shown.filter((edge) => !frame.index.faults.isCut(frame.now, ...edge));
@@ -47,6 +36,8 @@ function drawTopology(pen, frame, styleOf) {
     for (const ends of links) along(pen, linkPath(frame.layout, ends));
     pen.paint(style);
   }
+  drawRoutes(pen, frame);
+  for (const { route } of frame.withheld) along(pen, route).paint('silence');
 }
 
 /**
@@ -121,7 +112,7 @@ function drawRoutes(pen, frame) {
   /** @param {Message} message */
   const styleOf = ({ content, isFalse, isRelated }) => {
     if (content === 'other') return messages.length > FAINT_MAX ? null : 'route-faint';
-    if (!all && !isRelated) return isFalse && fewLies ? 'lie-faint' : null;
+    if (!all && !isRelated) return fewLies ? 'lie-faint' : null;
     if (isFalse) return all && isRelated ? 'lie-strong' : 'lie';
     return isRelated && fewRelated ? 'route-strong' : 'route';
   };

@@ -18,7 +18,7 @@ import {
 } from '../../../views/stage/legend.js';
 import { highlightOf } from '../../../views/stage/scene.js';
 import { isSigned } from '../orders.js';
-import { shownFate } from '../signatures.js';
+import { orderName, shownFate } from '../signatures.js';
 import { drawTag, tagBox, tagOf, trailStyle } from '../stage/arrows.js';
 import { hasVotes, LINE, MARGIN, NAMES, NODE_RADIUS, subtitleOf } from './layout.js';
 import { drawColumnName, drawFault, faultIn, letterOf, nameStyle, ORDERS } from './marks.js';
@@ -309,7 +309,7 @@ function legendOf({ run, trace: { header }, index, layout }) {
   const fates = failuresIn(run);
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
-    ...ORDERS.map((order) => symbol(t(`value-${order}.inline`), sample(order))),
+    ...ORDERS.map((order) => symbol(orderName(order), sample(order))),
     index.falseMessages.length > 0 && lie,
     fates.size > 0 &&
       symbol(

@@ -7,7 +7,7 @@ import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { formatNumber, t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { COMMANDER, isSigned } from '../orders.js';
-import { ordersAt, setText } from '../signatures.js';
+import { orderName, ordersAt, setText } from '../signatures.js';
 import { votesOf } from '../votes.js';
 import { COLUMN, hasVotes, LINE } from './layout.js';
 import { drawColumnName, drawFault, faultIn, letterOf, ORDERS } from './marks.js';
@@ -15,8 +15,6 @@ import { graphOf } from './rounds.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Graph } from './draw.js' */
-
-const SMALL = { size: TEXT_MIN };
 
 /**
  * Draws the table at the pen's origin.
@@ -33,7 +31,7 @@ export function drawTable(pen, graph, width) {
     const y = layout.row * (row + 0.5);
     const fault = faultIn(graph, id, null);
     const order = !fault && trace.header.values[index.decision(now, id) ?? -1];
-    if (order) pen.text(t(`value-${order}.inline`), x, y + 4, `tag-text.${order}`, SMALL);
+    if (order) pen.text(orderName(order), x, y + 4, `tag-text.${order}`);
     else drawFault(pen, fault, { x, y });
   });
 }
@@ -107,7 +105,7 @@ function drawCounts(pen, { run, trace, index, now, layout, hasAnswers }) {
   pen.text(t('graph-column.heard'), COLUMN.heard, -LINE - 4, 'graph-name');
   ORDERS.forEach((order, i) => {
     const x = COLUMN.heard * (i + 0.5);
-    pen.text(letterOf(order), x, -4, `tag-text.${order}`, SMALL);
+    pen.text(letterOf(order), x, -4, `tag-text.${order}`);
     if (!hasAnswers) return;
     const counts = heard.map((all) => all[trace.header.values.indexOf(order)] ?? 0);
     counts.forEach((count, row) =>

@@ -166,18 +166,6 @@ export function hueOf(values) {
 }
 
 /**
- * Returns the text and colour of the label on an arrow: the order that the message carried, or
- * "lost".
- * @param {string | null} value null for a message that did not arrive
- * @param {boolean} isWhole true for the whole word, false for its letter
- * @returns {Word}
- */
-export function wordOf(value, isWhole) {
-  if (value === null) return { value, text: t('stage-lost') };
-  return { value, text: orderName(value, isWhole) };
-}
-
-/**
  * The tag of a message that has ended: its order with any signers, or what became of it.
  * @param {Scene} scene
  * @param {number} id

@@ -99,14 +99,8 @@ export function city(pen) {
   roof(pen, 55, -30, 15, 20);
   pen.rect(-16, -52, 32, 26).paint('wall');
   pen.shape(DOME).paint('wall');
-  pen
-    .move(-9, -46)
-    .line(-9, -36)
-    .move(0, -46)
-    .line(0, -36)
-    .move(9, -46)
-    .line(9, -36)
-    .paint('hairline');
+  for (const x of [-9, 0, 9]) pen.move(x, -46).line(x, -36);
+  pen.paint('hairline');
   pen.move(0, -80).line(0, -93).move(-4, -88.5).line(4, -88.5).paint('cross');
   pen.rect(-68, -30, 136, 30).paint('wall');
   battlements(pen, -64, -30, 13, 10.6);
@@ -154,11 +148,12 @@ function battlements(pen, x, y, teeth, step) {
  */
 function roof(pen, x, foot, width, height) {
   const half = width / 2;
+  const eaves = foot - height * 0.55;
   pen
-    .rect(x - half, foot - height * 0.55, width, height * 0.55)
-    .move(x - half - 3, foot - height * 0.55)
+    .rect(x - half, eaves, width, height * 0.55)
+    .move(x - half - 3, eaves)
     .line(x, foot - height)
-    .line(x + half + 3, foot - height * 0.55)
+    .line(x + half + 3, eaves)
     .close()
     .paint('wall');
 }

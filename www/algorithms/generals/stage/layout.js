@@ -45,9 +45,9 @@ export const CAMP = Object.freeze({
 });
 /** Half the width of a tally with its numbers, in px at any scale. */
 const TALLY_HALF = 24;
-const CITY = Object.freeze({ half: 92, over: 92, under: 28 });
+const CITY = { half: 92, over: 92, under: 28 };
 /** The height of a written set V, and half its width in each form, in px. */
-const SET = Object.freeze({ height: 16, words: 74, letters: 32 });
+const SET = { height: 16, words: 74, letters: 32 };
 const LARGEST = 1.2;
 /** Up to this many generals, each rider of a camp starts at a place of its own. */
 const APART_MAX = 10;
@@ -205,10 +205,7 @@ function circumference({ rx, ry }) {
  * @returns {number} the scale at which the city fits well inside the ring
  */
 function cityScale({ rx, ry }, camp) {
-  return Math.max(
-    0.2,
-    Math.min(1.05, (rx * 0.34) / CITY.half, (ry * 0.38) / CITY.over, camp * 1.5),
-  );
+  return clamp(Math.min((rx * 0.34) / CITY.half, (ry * 0.38) / CITY.over, camp * 1.5), 0.2, 1.05);
 }
 
 /**

@@ -25,7 +25,7 @@ import {
   roleName,
   tracedGeneral,
 } from '../orders.js';
-import { forgedSigner, forgeriesOf } from '../signatures.js';
+import { forgedSigner, forgeriesOf, orderName } from '../signatures.js';
 import { votesOf } from '../votes.js';
 import { drawArmy, placeArmies } from './armies.js';
 import {
@@ -399,7 +399,7 @@ const symbolsIn = memoizeWeak((/** @type {Scene['run']} */ run) => {
     range(n).some((id) => isAtCamp(id, order)) ||
     (value.includes(order) && index.inFlightDuring(0, ticks).some((id) => value[id] === order));
   return {
-    orders: new Set(range(values.length).filter(occurs)),
+    orders: shownOrder(values).filter(occurs),
     hasQueues: queued.some((tick, id) => tick < departed[id] && departed[id] <= ticks),
   };
 });
@@ -424,8 +424,8 @@ function legend(frame) {
   return {
     entries: [
       // Without answers, a missing entry would give away the decisions.
-      ...shownOrder(header.values).map(
-        (order) => (orders.has(order) || !frame.hasAnswers) && valueEntry(header.values[order]),
+      ...(frame.hasAnswers ? orders : shownOrder(header.values)).map((order) =>
+        valueEntry(header.values[order]),
       ),
       hasByzantine(frame) && entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
       isSigned(frame) && frame.messages.some(({ box }) => box) && entry(t('stage-signature'), seal),
@@ -448,7 +448,7 @@ function legend(frame) {
 
 /** @param {string} value */
 function valueEntry(value) {
-  return entry(t(`value-${value}.inline`), (pen) => {
+  return entry(orderName(value), (pen) => {
     drawShape(pen, value, -6, 0, 5);
     pen.text(valueStyle(value).letter, 3, 4, `legend-value.${value}`);
   });

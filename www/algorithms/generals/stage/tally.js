@@ -21,7 +21,7 @@ const NUMBERS_FROM = 0.5;
 /** Where the scrolls lie, relative to the foot of their camp, in px at scale 1. */
 const QUEUE_AT = { x: 46, y: -40 };
 /** The box around five scrolls, at scale 1. */
-const QUEUE_BOX = Object.freeze({ x: -9, y: -32, width: 18, height: 34 });
+const QUEUE_BOX = { x: -9, y: -32, width: 18, height: 34 };
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
 
 /**

@@ -5,13 +5,14 @@
 import { crown, drawShape, flag, mask, roundedRect } from '../../../draw/figures.js';
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import { progress } from '../../../views/stage/messages.js';
+import { orderName } from '../signatures.js';
 import { banner, rider, tents } from '../stage/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { fateOf } from '../../../trace/messages.js';
 import { orderHeld, roleName } from '../orders.js';
-import { drawTag, drawTrail, textSize, wordOf } from '../stage/arrows.js';
+import { drawTag, drawTrail, textSize } from '../stage/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
 
 /** @import { Pen, Point, Size } from '../../../draw/pen.js' */
@@ -171,10 +172,11 @@ function drawSide(pen, triangle, from, to) {
   const differs = Boolean(other && other.value !== message.value);
   const route = routeOf(triangle, from, to);
   const at = route.at(0.48);
-  const values = [message.value];
-  drawTrail(pen, { route, values, hasFalse: message.isLie || differs });
+  const { value } = message;
+  drawTrail(pen, { route, values: [value], hasFalse: message.isLie || differs });
   const length = distanceBetween(route.from, route.to);
-  drawTag(pen, at, wordOf(values[0], hasWords && length > SHORT_ARROW_MAX), text);
+  const label = value ? orderName(value, hasWords && length > SHORT_ARROW_MAX) : t('stage-lost');
+  drawTag(pen, at, { value, text: label }, text);
   if (message.isLie && from > 0) {
     pen.text(t('worlds-lie'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }

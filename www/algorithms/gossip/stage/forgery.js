@@ -25,8 +25,9 @@ function paymentsOf(frame) {
   const followed = followedIn(frame);
   const { from, to } = trace.messages;
   const id = rejectedCopies(frame).find((one) => sentValue(trace, one) === 't');
-  const got = id === undefined ? null : followed?.by[from[id]];
-  if (id === undefined || !got || got.from === null) return [];
+  if (id === undefined) return [];
+  const got = followed?.by[from[id]];
+  if (!got || got.from === null) return [];
   const real = valueName(trace.header, got.value) ?? 'u';
   const { letter } = valueStyle(real);
   const signature = t('stage-payment.signature', { letter });
@@ -63,7 +64,7 @@ export function drawPayments(pen, frame) {
     lines.forEach(({ text, name }, i) => {
       const y = box.y + i * LINE;
       pen.rect(box.x, y, box.width, LINE).paint(`flag.${name}`);
-      pen.text(text, box.x + box.width / 2, y + 13, 'flag-text', { size: TEXT_MIN });
+      pen.text(text, box.x + box.width / 2, y + 13, 'flag-text');
     });
   }
 }

@@ -152,9 +152,7 @@ export function drawPie(pen, r, parts, total) {
  * @param {number} count
  */
 function drawInbox(pen, r, count) {
-  const x = r * 0.7;
-  const y = r * 0.8;
-  pen.group({ x, y, data: { inbox: count } }, () => {
+  pen.group({ x: r * 0.7, y: r * 0.8, data: { inbox: count } }, () => {
     pen.rect(0, -5, 14, 10).paint('scroll');
     pen.move(0, -5).line(7, 1).line(14, -5).paint('hairline');
     pen.text(String(count), 17, 4, 'inbox-text');
@@ -168,9 +166,9 @@ function drawInbox(pen, r, count) {
  * @returns {{title: string, segments: Segment[]}}
  */
 export function tallyOf(scene) {
-  const { payments } = queriesOf(scene);
+  const { payments, network } = queriesOf(scene);
   const followed = followedIn(scene);
-  const nodes = queriesOf(scene).network.correct;
+  const nodes = network.correct;
   const count = nodes.length;
   if (followed) {
     const payment = paymentName(followed);

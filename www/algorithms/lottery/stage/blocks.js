@@ -3,7 +3,7 @@
 import { drawShape, mask, roundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN, pointBetween } from '../../../draw/points.js';
-import { boxAround, fitted, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, centerOf, fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -75,7 +75,8 @@ export const chipBox = (at, name, height) =>
 export function drawChip(pen, tree, position, box) {
   const { plate, ink } = stylesOf(tree, position);
   roundedRect(pen, box, 4).paint(plate);
-  pen.text(tree.chain.nameOf(position), box.x + box.width / 2, box.y + box.height / 2 + 4.5, ink);
+  const { x, y } = centerOf(box);
+  pen.text(tree.chain.nameOf(position), x, y + 4.5, ink);
 }
 
 /**
@@ -206,7 +207,7 @@ export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === '
  * @param {Box} box
  */
 function drawPayments(pen, { purchase, scene }, { payments }, box) {
-  const middle = box.y + box.height / 2;
+  const middle = centerOf(box).y;
   const watched = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
   roundedRect(pen, box, 4).paint('surface');
   if (watched && isDoubleSpend(scene) && payments.length === 1) {

@@ -127,7 +127,7 @@ export function layOut(scene, size) {
         ? arcRoute(from, to, miners)
         : straightRoute(from, to, r - 6, client, 0),
     ),
-    nodesOnly: miners.nodes.length > RING_DOTS_MAX,
+    nodesOnly: count > RING_DOTS_MAX,
     figuresMax: form === 'dots' ? 0 : FIGURES_MAX,
   };
 }

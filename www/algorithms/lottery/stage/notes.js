@@ -149,7 +149,7 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }) {
   const short = t(`blocks-merchant-${state}.short`, args);
   const { margin, merchant: height } = grid;
   const { width } = grid.size;
-  pen.group({ x: margin + 0.45 * height, y: height - 2, scale: height / 58 }, () => shop(pen));
+  pen.group({ x: margin + 0.45 * height, y: height - 2, scale: height / 58 }, shop);
   const x = margin + 1.1 * height;
   const size = Math.max(TEXT_SIZE, 0.28 * height);
   const text = [name + t(`blocks-merchant-${state}`, args), name + short].find(

@@ -4,7 +4,7 @@
 import { along } from '../../../draw/arrow.js';
 import { roundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { boxAround } from '../../../draw/text-layout.js';
+import { boxAround, overlap } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { entry } from '../../../views/stage/legend.js';
 import { GENESIS } from '../chain.js';
@@ -55,8 +55,7 @@ export const lottery = {
 function targetAt(frame, x, y) {
   const { blocks, mined, grid, chain } = placeTree(frame);
   const { width, height } = grid.block;
-  const isHit = (/** @type {Box} */ box) =>
-    x > box.x && x < box.x + box.width && y > box.y && y < box.y + box.height;
+  const isHit = (/** @type {Box} */ box) => overlap(box, boxAround({ x, y }, 0));
   const [position = GENESIS] =
     [...blocks].find(([, at]) => isHit(boxAround(at, width / 2, height / 2))) ?? [];
   const id =

@@ -50,7 +50,7 @@ export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   for (const { position, parent, height } of blocks) {
     const secret = secrets.has(position);
     const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
-    lanes[position] = freeLane(lanes[parent] ?? 0, secret, (one) => !taken.includes(one));
+    lanes[position] = freeLane(lanes[parent] ?? 0, secret, taken);
   }
   const [lowest = 0, highest = 0] = extent([0, ...lanes]);
   return {
@@ -64,12 +64,12 @@ export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
 /**
  * @param {number} wanted
  * @param {boolean} secret
- * @param {(lane: number) => boolean} isFree
+ * @param {number[]} taken
  */
-function freeLane(wanted, secret, isFree) {
-  if (wanted < 0 === secret && isFree(wanted)) return wanted;
+function freeLane(wanted, secret, taken) {
+  if (wanted < 0 === secret && !taken.includes(wanted)) return wanted;
   let lane = secret ? -1 : 0;
-  while (!isFree(lane)) lane += secret ? -1 : 1;
+  while (taken.includes(lane)) lane += secret ? -1 : 1;
   return lane;
 }
 

@@ -77,12 +77,9 @@ function drawMessage(pen, frame, message, box) {
   const center = centerOf(box);
   if (message.isHighlighted) pen.ellipse(center.x, center.y, box.width / 2 + 10, 17).paint('halo');
   if (isTag(frame.trace, id, value)) {
-    for (const style of ['flag-rim', `flag.${value}`, ...(isFalse ? ['flag-lie'] : [])]) {
-      rect(pen, box).paint(style);
-    }
-    pen.text(messageLabel(frame.trace, id), center.x, box.y + 12.5, 'flag-text', {
-      size: TEXT_MIN,
-    });
+    for (const style of ['flag-rim', `flag.${value}`]) rect(pen, box).paint(style);
+    if (isFalse) rect(pen, box).paint('flag-lie');
+    pen.text(messageLabel(frame.trace, id), center.x, box.y + 12.5, 'flag-text');
   } else pen.group({ x, y, scale: FLAG_SCALE_MIN }, () => drawFlag(pen, message));
 }
 

@@ -95,8 +95,8 @@ export function drawTally(pen, { x, y, width: whole, height }, title, segments) 
       if (padding < TEXT_PADDING_MIN) return;
       const hasShape = value && padding > SHAPE_WIDTH;
       if (hasShape) drawShape(pen, value, padding - 4, height / 2, 5, 'surface');
-      const textStyle = style === 'tally-none' ? 'tally-text' : 'bar-text';
-      pen.text(text, width / 2 + (hasShape ? 6 : 0), height / 2 + 5, textStyle, { size });
+      const textStyle = value ? 'bar-text' : 'tally-text';
+      pen.text(text, width / 2 + (hasShape ? 6 : 0), height / 2 + 5, textStyle);
     });
     x += width;
   }
