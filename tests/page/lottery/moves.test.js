@@ -4,12 +4,16 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nothing } from 'lit';
 import { manyRuns } from '../../../www/algorithms/lottery/many-runs.js';
-import { moves } from '../../../www/algorithms/lottery/moves.js';
+import { moves, winners } from '../../../www/algorithms/lottery/moves.js';
 import { momentOf } from '../../../www/store/commands/edits.js';
 import { addFault } from '../../../www/store/fault-schedule.js';
 import { withoutMoment } from '../../../www/trace/scenario.js';
+import { lotteryOf } from '../claims/oracles/lottery/lottery.js';
+import { recordOf } from '../claims/record.js';
 import { lessonOf } from '../support/lessons.js';
+import { chooser } from '../support/random.js';
 import { storeAt } from '../support/store.js';
+import { markupOf } from '../support/template.js';
 
 /** @param {string} scenario */
 function endOf(scenario) {
@@ -33,6 +37,31 @@ test('in the lesson, nobody wins by chance, however long the student plays', () 
     moment = endOf(addFault(moment, { kind: 'win', node: wins % 3 }).text);
     assert.equal(moment.run.trace.blocks.length, wins + 1, 'with the head start');
   }
+});
+
+test('in the lesson, "Too early!" means that the merchant has not shipped and sees version B', () => {
+  const start = endOf(withoutMoment(lessonOf('attacks').steps[0].scenario).plain);
+  /** @type {Parameters<typeof addFault>[1][]} */
+  const choices = [
+    { kind: 'win', node: 0 },
+    { kind: 'win', node: 1 },
+    { kind: 'win', node: 2 },
+    { kind: 'publish', node: 2 },
+  ];
+  const answers = new Set();
+  for (let seed = 1; seed <= 12; seed++) {
+    const pick = chooser(seed);
+    let moment = start;
+    for (let move = 0; move < 6; move++) {
+      moment = endOf(addFault({ ...moment, now: moment.now + 1 }, pick(...choices)).text);
+      const { payments, isDiverted } = lotteryOf(recordOf(moment.scenario));
+      const expected = isDiverted(moment.now, payments[0]);
+      const shown = markupOf(winners(/** @type {any} */ ({ ...moment, name: String })));
+      assert.equal(shown.includes('Too early!'), expected, moment.scenario);
+      answers.add(expected);
+    }
+  }
+  assert.equal(answers.size, 2, 'both answers occur');
 });
 
 test('Publish is offered exactly when it has an effect', () => {
