@@ -40,9 +40,10 @@ pub(crate) fn packages() -> Result<()> {
 /// installed first if it is missing. The error says what went wrong and how to fix it.
 pub(crate) fn browser(name: &str) -> Result<String> {
     let mut script = shell::command(&["node", "crate/xtask/scripts/get-browser.js", name]);
-    let (output, is_found) = shell::tee(&mut script)?;
-    let answer = output.trim().to_owned();
-    ensure!(is_found, answer);
+    let (output, status) = shell::tee(&mut script)?;
+    // Any earlier lines are those of an installer.
+    let answer = output.lines().last().unwrap_or_default().to_owned();
+    ensure!(status.success(), answer);
     Ok(answer)
 }
 

@@ -1,8 +1,11 @@
 //! Runs other programs from the root of the repository. An error names the program.
+//!
+//! A program shares our output only if that is a terminal. Node makes an inherited pipe
+//! non-blocking for all its writers, which then fail whenever the reader of the log falls behind.
 
-use std::io::{BufRead, BufReader, Write};
+use std::io::{self, BufRead, BufReader, IsTerminal, Write};
 use std::path::{Path, PathBuf};
-use std::process::{Command, Stdio};
+use std::process::{Command, ExitStatus, Stdio};
 
 use anyhow::{Context, Result, ensure};
 
@@ -50,7 +53,11 @@ pub(crate) fn run(words: &[&str]) -> Result<()> {
 /// Runs a prepared `command`, for example one with environment variables. It is an error if the
 /// command fails.
 pub(crate) fn complete(command: &mut Command) -> Result<()> {
-    let status = command.status().with_context(|| cannot_start(command))?;
+    let status = if io::stdout().is_terminal() {
+        command.status().with_context(|| cannot_start(command))?
+    } else {
+        tee(command)?.1
+    };
     ensure!(status.success(), "{command:?} failed ({status})");
     Ok(())
 }
@@ -58,25 +65,30 @@ pub(crate) fn complete(command: &mut Command) -> Result<()> {
 /// Runs a program and returns its standard output.
 pub(crate) fn capture(words: &[&str]) -> Result<String> {
     let mut command = command(words);
-    let output =
-        command.stderr(Stdio::inherit()).output().with_context(|| cannot_start(&command))?;
+    if io::stderr().is_terminal() {
+        command.stderr(Stdio::inherit());
+    }
+    let output = command.output().with_context(|| cannot_start(&command))?;
+    io::stderr().write_all(&output.stderr)?;
     ensure!(output.status.success(), "{command:?} failed ({})", output.status);
     Ok(String::from_utf8(output.stdout)?)
 }
 
-/// Runs `command`, echoing its standard output line by line. Returns that output, and whether the
-/// command succeeded.
-pub(crate) fn tee(command: &mut Command) -> Result<(String, bool)> {
-    let mut child =
-        command.stdout(Stdio::piped()).spawn().with_context(|| cannot_start(command))?;
+/// Runs `command`, echoing its standard output and standard error line by line. Returns those lines
+/// and its exit status.
+pub(crate) fn tee(command: &mut Command) -> Result<(String, ExitStatus)> {
+    let (reader, writer) = io::pipe()?;
+    command.stdout(writer.try_clone()?).stderr(writer);
+    let mut child = command.spawn().with_context(|| cannot_start(command))?;
+    // The reader reaches the end only after our own copies of the writer are closed.
+    command.stdout(Stdio::null()).stderr(Stdio::null());
     let mut output = String::new();
-    let lines = BufReader::new(child.stdout.take().expect("standard output is piped")).split(b'\n');
-    for line in lines {
+    for line in BufReader::new(reader).split(b'\n') {
         let line = format!("{}\n", String::from_utf8_lossy(&line?));
-        std::io::stdout().write_all(line.as_bytes())?;
+        io::stdout().write_all(line.as_bytes())?;
         output.push_str(&line);
     }
-    Ok((output, child.wait()?.success()))
+    Ok((output, child.wait()?))
 }
 
 fn cannot_start(command: &Command) -> String {
@@ -94,4 +106,16 @@ pub(crate) fn scripts(folder: &str, ending: &str) -> Result<Vec<String>> {
     files.retain(|file| file.ends_with(ending));
     files.sort();
     Ok(files)
+}
+
+#[cfg(test)]
+mod tests {
+    use super::*;
+
+    #[test]
+    fn a_runner_writes_both_of_its_streams_into_its_own_pipe() {
+        let script = "fs.writeSync(1, 'out\\n'); fs.writeSync(2, 'err\\n'); process.exitCode = 1";
+        let (text, status) = tee(&mut command(&["node", "--eval", script])).expect("Node starts");
+        assert_eq!((text.as_str(), status.code()), ("out\nerr\n", Some(1)));
+    }
 }

@@ -108,15 +108,15 @@ impl Tally {
 
 /// Runs a test runner and reads its counts from what it printed.
 pub(crate) fn printed(command: &mut Command, read: fn(&str) -> Counts) -> Result<Counts> {
-    let (text, success) = shell::tee(command)?;
-    Ok(with_status(read(&text), success))
+    let (text, status) = shell::tee(command)?;
+    Ok(with_status(read(&text), status.success()))
 }
 
 /// Runs Playwright and reads its counts from the report that it leaves at `report`.
 pub(crate) fn reported(command: &mut Command, report: &Path) -> Result<Counts> {
-    let (_, success) = shell::tee(command)?;
+    let (_, status) = shell::tee(command)?;
     let text = std::fs::read(report).context("Playwright left no report")?;
-    Ok(with_status(playwright(&serde_json::from_slice(&text)?), success))
+    Ok(with_status(playwright(&serde_json::from_slice(&text)?), status.success()))
 }
 
 /// Reads the totals of Playwright's JSON report.
