@@ -71,7 +71,9 @@ function layoutProblems() {
 }
 
 for (const lang of ['en', 'de']) {
-  test(`header, two controls, playback and verdict each fit one row: ${lang}`, async ({ page }) => {
+  test(`header, two controls, playback and verdict each fit one row: ${lang} @audit`, async ({
+    page,
+  }) => {
     for (const [run, controls] of Object.entries(RUNS)) {
       await open(page, run, lang);
       for (const screen of SCREENS) {
@@ -120,7 +122,7 @@ test('tapping a tab brings its content into view', async ({ page }) => {
   }
 });
 
-test('all actions of a node are in sight', async ({ page }) => {
+test('all actions of a node are in sight @audit', async ({ page }) => {
   for (const lang of ['en', 'de']) {
     for (const run of ['om&n=4', 'neighbours&n=9', 'lottery&n=4']) {
       await open(page, run, lang);

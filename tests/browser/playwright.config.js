@@ -15,7 +15,7 @@ const firefoxPreferences = { 'security.fileuri.strict_origin_policy': true };
 const EXTENDED_SPECS = [
   // Audits, which try one rule on many pages, controls or inputs. The tag `@audit` marks further ones.
   ...['accessibility', 'axe', 'every-use', 'hostile', 'idle', 'overlap', 'random-moves'],
-  ...['reduced-motion', 'rule-for-time', 'typing'],
+  ...['cancelled-drags', 'reduced-motion', 'rule-for-time', 'typing'],
   // Unusual screens, hosts and failures.
   ...['course-material', 'hosts', 'presenting', 'recovery', 'small-screens', 'stage-size'],
   ...['loading', 'translators-and-remotes'],

@@ -1,5 +1,5 @@
-// The legend of the stage has no entry for what a run never shows. The test draws every moment of
-// random runs, and looks for the style of each symbol.
+// The legend of the stage has no entry for what a run never shows. The test draws the moments of
+// random runs until it has found the style of each symbol.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
@@ -27,15 +27,16 @@ const meaningOf = ({ style }) => style.replace(/^lie.*/, 'lie').replace(/^(flag|
 function needlessEntries(scenario) {
   const run = load(scenario);
   const arrangement = layOut(sceneAt(run), { width: 874, height: 492 });
-  const shown = new Set();
-  const explained = new Map();
-  for (const now of new Set([0, ...run.trace.events.time, run.trace.header.ticks])) {
-    const frame = frameOf(sceneAt(run, { now }), arrangement);
-    for (const mark of marksOf((pen) => drawFrame(pen, frame))) shown.add(meaningOf(mark));
-    for (const { text, draw } of legendOf(frame))
-      if (draw) explained.set(text, meaningOf(marksOf(draw)[0]));
+  const ticks = new Set([0, run.trace.header.ticks, ...run.trace.events.time]);
+  const frames = Array.from(ticks, (now) => frameOf(sceneAt(run, { now }), arrangement));
+  const unseen = new Map();
+  for (const { text, draw } of frames.flatMap((frame) => legendOf(frame)))
+    if (draw) unseen.set(meaningOf(marksOf(draw)[0]), text);
+  for (const frame of frames) {
+    if (unseen.size === 0) break;
+    for (const mark of marksOf((pen) => drawFrame(pen, frame))) unseen.delete(meaningOf(mark));
   }
-  return [...explained.keys()].filter((text) => !shown.has(explained.get(text)));
+  return [...unseen.values()];
 }
 
 for (const [name, { randomScenario }] of Object.entries({ generals, lottery })) {

@@ -14,12 +14,14 @@ const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
 
 /// Slow tests of `tests/core` that run only with `--all` or `--long`. Most of them check or
 /// grade whole collections of Python programs.
-const EXTENDED_CORE_TESTS: [&str; 6] = [
+const EXTENDED_CORE_TESTS: [&str; 8] = [
     "checker::corpus::",
     "checker::fairness::",
     "checker::mutants::",
     "cli::grade::",
     "model_checking::ben_or",
+    "random_agreement_takes",
+    "of_the_replicated_store",
     "same_verdicts::",
 ];
 
