@@ -1,7 +1,7 @@
-// A reader makes random moves in each family. After each, no node has moved unless the network has
-// changed, nothing covers the stage or a text, and the verdicts are those of the scenario in the
-// address. A failure lists the moves, and the seed in the title repeats them. LONG_TESTS=1 makes
-// more moves, in more runs and on more screens.
+// A reader makes random moves in each family. After each, no node has moved unless the network or
+// the algorithm has changed, nothing covers the stage or a text, and the verdicts are those of the
+// scenario in the address. A failure lists the moves, and the seed in the title repeats them.
+// LONG_TESTS=1 makes more moves, in more runs and on more screens.
 
 import { troubles } from './support/covered-texts.js';
 import { expect, test } from './support/test.js';
@@ -187,8 +187,9 @@ async function check(page) {
   const { stage, nodes, covers } = await page.evaluate(lookAtStage);
   expect(covers, 'what covers the stage').toEqual([]);
   expect(await page.evaluate(troubles), 'texts').toEqual([]);
-  const { n, edges, settings } = trace.header;
-  return { stage, nodes, network: JSON.stringify([n, edges, settings.graph]) };
+  // SM(m) needs a line below each camp for its set V, which OM(m) cannot spare on a small screen.
+  const { algorithm, n, edges, settings } = trace.header;
+  return { stage, nodes, system: JSON.stringify([algorithm, n, edges, settings.graph]) };
 }
 
 // The long cases take minutes, so both workers share them.
@@ -217,7 +218,7 @@ for (const [index, { name, screen }] of cases.entries()) {
         made.push(move);
         const after = await check(page);
         expect(after.stage, 'the place of the stage').toEqual(before.stage);
-        if (after.network === before.network) expect(after.nodes, 'the nodes').toBe(before.nodes);
+        if (after.system === before.system) expect(after.nodes, 'the nodes').toBe(before.nodes);
         before = after;
       }
     } catch (cause) {

@@ -11,8 +11,14 @@ const PHONES = [
   { width: 390, height: 844 },
   { width: 740, height: 330 },
 ];
-/** A run with an inbox, two worlds, three worlds, and a run with a toolbar. */
-const SAMPLE = ['oral-messages.3', 'three-generals.2', 'three-generals.3', 'neighbours.2'];
+/** A run with an inbox, two worlds, three worlds, a run with a toolbar, and blocks. */
+const SAMPLE = [
+  'oral-messages.3',
+  'three-generals.2',
+  'three-generals.3',
+  'neighbours.2',
+  'lottery.2',
+];
 
 /**
  * @param {string} file
@@ -61,7 +67,7 @@ for (const screen of PHONES) {
     await page.setViewportSize(screen);
     const sideMin = (2 / 3) * Math.min(screen.width, screen.height);
     const picture = page.locator(
-      '#stage :is(canvas:not(.legend), .inbox, .step-body:has(.replicated-logs)):visible',
+      '#stage :is(canvas:not(.legend), .inbox, .step-body:has(.replicated-logs, .block-card)):visible',
     );
     for (const step of LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
       await page.goto('about:blank');
