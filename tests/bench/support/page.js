@@ -34,8 +34,10 @@ const time = (ms) =>
 /** @param {Cost} cost */
 const cost = ({ ms, megabytes }) => [time(ms), `${short(megabytes, 2)} MB`];
 /** @param {{ ours: number, theirs: number }} row */
-const factor = ({ ours, theirs }) =>
-  ours > theirs ? `${short(ours / theirs, 2)} × slower` : `${short(theirs / ours, 2)} × faster`;
+function factor({ ours, theirs }) {
+  const times = short(Math.max(ours / theirs, theirs / ours), 2);
+  return times === '1' ? 'as fast' : `${times} × ${ours > theirs ? 'slower' : 'faster'}`;
+}
 /** @param {string[][]} rows */
 const lines = (rows) => rows.map((cells) => `| ${cells.join(' | ')} |`).join('\n');
 /**
