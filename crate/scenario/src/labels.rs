@@ -6,6 +6,8 @@ use crate::unicode::{composed, is_mark};
 
 /// The maximum number of combining marks on one character. No writing system needs more.
 const MARKS_MAX: usize = 3;
+/// The zero-width non-joiner and joiner, which Persian, Indic scripts and emoji need.
+const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
 
 /// Returns `text` normalised to NFC. Returns `None` if the result is longer than `max` characters,
 /// or contains invisible characters or too many combining marks.
@@ -16,7 +18,21 @@ pub fn checked(text: &str, max: usize) -> Option<String> {
     }
     let text = composed(text);
     let short = text.chars().count() <= max;
-    (short && !text.chars().any(invisible) && !has_piles(&text)).then_some(text)
+    let is_visible = visible_characters(&text).all(|c| c.is_some());
+    (short && is_visible && !has_piles(&text)).then_some(text)
+}
+
+/// The characters of `text`, with `None` for each invisible one. A joiner counts as visible where
+/// it can change a shape: after a character outside ASCII, or between two letters.
+fn visible_characters(text: &str) -> impl Iterator<Item = Option<char>> {
+    text.char_indices().map(|(at, c)| {
+        let joins = |before: char| {
+            let is_letter = |it: char| it.is_ascii_alphabetic() || !it.is_ascii();
+            let is_inside = is_letter(before) && text[at + c.len_utf8()..].starts_with(is_letter);
+            !invisible(before) && (!before.is_ascii() || is_inside)
+        };
+        (!invisible(c) || (JOINERS.contains(&c) && text[..at].ends_with(joins))).then_some(c)
+    })
 }
 
 /// Whether `c` is a control character, a direction override or isolate, a zero-width character, a
@@ -36,8 +52,8 @@ fn invisible(c: char) -> bool {
 /// invisible ones with U+FFFD, and drops excess combining marks.
 pub fn shown(input: &str, max: usize) -> String {
     let mut marks = 0;
-    let mut seen = input.chars().map(|c| if invisible(c) { '\u{fffd}' } else { c }).filter(|&c| {
-        marks = if is_mark(c) { marks + 1 } else { 0 };
+    let mut seen = visible_characters(input).map(|c| c.unwrap_or('\u{fffd}')).filter(|&c| {
+        marks = count_marks(marks, c);
         marks <= MARKS_MAX
     });
     let mut short: String = seen.by_ref().take(max).collect();
@@ -48,10 +64,19 @@ pub fn shown(input: &str, max: usize) -> String {
     short
 }
 
+/// The number of combining marks on the current character after `c`, if there were `marks` before.
+fn count_marks(marks: usize, c: char) -> usize {
+    match c {
+        _ if is_mark(c) => marks + 1,
+        _ if JOINERS.contains(&c) => marks,
+        _ => 0,
+    }
+}
+
 fn has_piles(text: &str) -> bool {
     let mut marks = 0;
     text.chars().any(|c| {
-        marks = if is_mark(c) { marks + 1 } else { 0 };
+        marks = count_marks(marks, c);
         marks > MARKS_MAX
     })
 }
@@ -74,6 +99,19 @@ mod tests {
         }
         assert!(checked(&format!("a{}", "\u{336}".repeat(3)), 80).is_some());
         assert_eq!(checked("abcd", 3), None);
+    }
+
+    #[test]
+    fn joiners_are_allowed_where_they_shape_the_text() {
+        for text in ["علی\u{200c}رضا", "👩\u{200d}💻", "ന്\u{200d}", "Auf\u{200c}lage"]
+        {
+            assert_eq!(checked(text, 24).as_deref(), Some(text));
+            assert_eq!(shown(text, 24), text);
+        }
+        let stacked = format!("a{}", "\u{336}\u{200d}".repeat(4));
+        for text in ["\u{200d}", "a\u{200c}", "1\u{200c}2", "é\u{200d}\u{200d}é", &stacked] {
+            assert_eq!(checked(text, 24), None, "{text:?}");
+        }
     }
 
     #[test]
