@@ -19,9 +19,12 @@ const EDGE_LIST_MAX = 10_000_000;
 function kindOf(name, text) {
   if (/\.py$/i.test(name)) return 'python';
   if (/\.toml$/i.test(name)) return 'assignment';
+  if (/\.(csv|tsv)$/i.test(name)) return 'edges';
   // A heading (`# Title`) looks like a comment of an edge list, but only a lesson has directives.
   if (/\.md$/i.test(name) || /^:{2,}run\b/m.test(text)) return 'lesson';
-  return /\.bivouac$/i.test(name) || /^\S*\b(v|alg)=/.test(text) ? 'scenario' : 'edges';
+  // The labels of an edge list may be addresses such as `watch?v=1`, but they name no algorithm.
+  const isScenario = /^(\S*[#&;=])?(alg=|v=\d+&(amp;)?z=)|^#?v=\d/.test(text);
+  return /\.bivouac$/i.test(name) || isScenario ? 'scenario' : 'edges';
 }
 
 /**

@@ -4,7 +4,7 @@ use crate::error::{Error, Result};
 use crate::input::read_start;
 use crate::texts;
 use bivouac::edge_list::{EdgeList, FILE_MAX};
-use serde_json::json;
+use serde_json::{Value, json};
 use std::io::{self, Write};
 use std::path::Path;
 
@@ -17,15 +17,17 @@ pub(crate) fn read(path: &Path) -> Result<String> {
     Ok(list.settings)
 }
 
-/// Prints the settings and the notice for a `graph` such as `[["x", "y"], [[0, 1]]]`, as JSON.
+/// Prints the settings, the notice and the id of each label for a `graph` such as `[["x", "y"], [[0, 1]]]`, as JSON.
 pub(crate) fn convert(graph: &str) -> Result<u8> {
     let (labels, pairs): (Vec<_>, Vec<_>) = serde_json::from_str(graph).map_err(io::Error::from)?;
-    let list = EdgeList::new(&labels, &pairs, 0)
+    let list = EdgeList::new(&labels, &pairs)
         .map_err(|error| Error::Usage(format!("edges: {}", texts::edge_list_error(&error))))?;
-    writeln!(io::stdout(), "{}", json!([list.settings, notice(&list)]))?;
+    writeln!(io::stdout(), "{}", json!([list.settings, notice(&list), list.ids]))?;
     Ok(0)
 }
 
 fn notice(list: &EdgeList) -> Vec<String> {
-    list.notice.iter().map(|code| texts::filled("edge-list", code, &json!(list.counts))).collect()
+    let parts = [json!(list.counts), json!(list.quotes)];
+    let fields: Value = parts.iter().filter_map(Value::as_object).flat_map(Clone::clone).collect();
+    list.notice.iter().map(|code| texts::filled("edge-list", code, &fields)).collect()
 }

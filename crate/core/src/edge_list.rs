@@ -1,17 +1,30 @@
 //! Turns an edge list, as SNAP, KONECT, networkx or a spreadsheet writes it, into the settings `n`,
 //! `edges` and `names`. `docs/scenarios.md` describes the format.
+//!
+//! A file is read as its author meant it, or refused. Where it has two valid readings, the notice
+//! says which one was chosen.
+
+mod columns;
+mod comments;
+mod formats;
+mod header;
+mod table;
 
 use crate::scenario::params::NODES_MAX;
 use crate::scenario::{ParamType, ParamValue, labels};
 use crate::{NodeId, REGISTRY, TEXT_MAX, topology};
+use columns::Layout;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
+use table::{Row, Table, has_comment_marker};
 
 /// The maximum size of an edge list, in bytes.
 pub const FILE_MAX: usize = 10_000_000;
+/// The maximum number of lines, which bounds the memory for a file of very short ones.
+const LINES_MAX: usize = 2_000_000;
 /// Names are kept only if they leave this many bytes of a scenario for its other settings.
 const RESERVED_BYTES: usize = 65_536;
-/// The maximum number of characters of a line that an error quotes.
+/// The maximum number of characters of a line that an error or a notice quotes.
 const QUOTED_MAX: usize = 60;
 
 /// A simple undirected graph, and what was changed to obtain it.
@@ -22,12 +35,17 @@ pub struct EdgeList {
     pub settings: String,
     /// The numbers that the notice reports.
     pub counts: EdgeCounts,
+    /// The parts of the file that the notice quotes.
+    pub quotes: EdgeQuotes,
+    /// The id of each label, in the order in which the labels were given.
+    #[serde(skip)]
+    pub ids: Vec<NodeId>,
     /// The sentences of the notice, as attributes of the translation `core-edge-list`.
     pub notice: Vec<&'static str>,
 }
 
 /// What an edge list contains.
-#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub struct EdgeCounts {
     /// The nodes, including those that have only loops.
@@ -40,11 +58,51 @@ pub struct EdgeCounts {
     pub loops: usize,
     /// The other pairs that occurred before, in either direction.
     pub repeats: usize,
-    /// The pairs that were followed by further columns.
+    /// The pairs whose rows had further columns.
     pub columns: usize,
+    /// The lines that were skipped as comments.
+    pub comments: usize,
+    /// The labels that had to be changed to serve as names.
+    pub shortened: usize,
 }
 
-/// Why an edge list is rejected. Lines count from 1, and `max` is the limit that was exceeded.
+/// How a file was read, in its own words.
+#[derive(Clone, Debug, Default, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct EdgeQuotes {
+    /// The line that was skipped as the header, or an empty text.
+    pub header: String,
+    /// One label of the first edge.
+    pub source: String,
+    /// The other label of the first edge.
+    pub target: String,
+}
+
+/// The line of a file that an error is about.
+#[derive(Clone, Debug, PartialEq, Eq, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS), ts(rename = "EdgeListLine"))]
+pub struct Line {
+    /// Its number, from 1.
+    pub line: usize,
+    /// The start of its text.
+    pub got: String,
+}
+
+impl Line {
+    /// The line that begins at the byte `offset` of `file`.
+    fn at(file: &str, offset: usize) -> Self {
+        let (before, rest) = file.split_at(offset);
+        let got = quote(rest.lines().next().unwrap_or_default());
+        Self { line: before.matches('\n').count() + 1, got }
+    }
+}
+
+fn quote(text: &str) -> String {
+    labels::shown(&text.trim().replace('\t', " "), QUOTED_MAX)
+}
+
+/// Why an edge list is rejected. `max` is the limit that was exceeded, and `python` is one line
+/// that converts the file `FILE` to the edge list `edges.csv`.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -52,7 +110,16 @@ pub struct EdgeCounts {
 pub enum EdgeListError {
     NoEdges,
     NotText { line: usize },
-    NoPair { line: usize, got: String },
+    NoPair(Line),
+    MissingValue(Line),
+    Uneven(Line),
+    OpenQuote(Line),
+    UnclearHeader(Line),
+    UnclearColumns(Line),
+    UnclearComment(Line),
+    ConvertibleFormat { format: &'static str, python: String },
+    OtherFormat { format: &'static str },
+    TooManyLines { max: usize },
     TooManyBytes { max: usize },
     TooManyNodes { max: u64 },
     TooManyEdges { edges: usize, max: usize },
@@ -63,28 +130,64 @@ impl EdgeList {
     ///
     /// # Errors
     ///
-    /// If a line is not a pair of labels in UTF-8, or the graph has no edges or exceeds a limit.
+    /// If the file is not clearly an edge list in UTF-8, or the graph has no edges or exceeds a limit.
     pub fn parse(bytes: &[u8]) -> Result<Self, EdgeListError> {
-        if bytes.len() > FILE_MAX {
-            return Err(EdgeListError::TooManyBytes { max: FILE_MAX });
+        let file = decode(bytes)?;
+        let table = Table::split(&file)?;
+        let (marked, mut rows): (Vec<_>, Vec<_>) =
+            table.rows().partition(|row| has_comment_marker(row.text()));
+        if rows.is_empty() {
+            return Err(EdgeListError::NoEdges);
         }
-        let file = String::from_utf8_lossy(bytes).replace("\r\n", "\n");
+        let named = Layout::from_names(&rows);
+        let layout = if let Some(layout) = named {
+            layout
+        } else if formats::is_coordinate_list(&file) {
+            Layout { header: Some(rows[0]), columns: [0, 1] }
+        } else {
+            formats::detect_matrix(&table, &rows).map_or(Ok(()), Err)?;
+            formats::detect_adjacency_list(&table, &rows).map_or(Ok(()), Err)?;
+            Layout::from_shape(&rows)?
+        };
+        rows.drain(..usize::from(layout.header.is_some()));
+        layout.check_widths(&rows)?;
+        let marked_edges = comments::find_edges(layout, &marked, &rows, table.delimiter.is_some())?;
+        rows.extend(&marked_edges);
+        rows.sort_unstable_by_key(|row| row.index);
+
+        let mut list = Self::from_rows(&rows, layout)?;
+        let [source, target] = layout.edge(rows[0])?.map(quote);
+        let header = layout.header.map(|row| quote(row.text())).unwrap_or_default();
+        list.quotes = EdgeQuotes { header, source, target };
+        list.counts.columns = rows.iter().filter(|&&row| layout.has_further_fields(row)).count();
+        list.counts.comments = marked.len() - marked_edges.len();
+        let remarks = [
+            ("header", layout.header.is_some()),
+            ("first_columns", named.is_none() && layout.columns == [0, 1]),
+            ("first_edge", true),
+            ("columns", list.counts.columns > 0),
+            ("comments", list.counts.comments > 0),
+        ];
+        list.notice.extend(remarks.iter().filter(|(_, applies)| *applies).map(|(code, _)| code));
+        Ok(list)
+    }
+
+    fn from_rows<'a>(rows: &[Row<'a>], layout: Layout<'a>) -> Result<Self, EdgeListError> {
         let mut labels = Vec::new();
         let mut indices = BTreeMap::new();
         let mut pairs = Vec::new();
-        let mut columns = 0;
-        for (line, text) in (1..).zip(file.trim_start_matches('\u{feff}').split(['\n', '\r'])) {
-            if text.trim().is_empty() || text.trim().starts_with(['#', '%']) {
-                continue;
-            }
-            let (pair, has_more) = pair_in(text, line)?;
-            if pairs.is_empty() && is_header(&pair) {
-                continue;
-            }
-            columns += usize::from(has_more);
-            pairs.push(pair.map(|label| {
-                *indices.entry(label).or_insert_with_key(|label| {
-                    labels.push(label.clone());
+        // pandas writes the id 2 as `2.0` in a column that once had a missing value.
+        let is_float_id =
+            |label: &str| label.strip_suffix(".0").is_some_and(|id| id.parse::<u64>().is_ok());
+        let float_columns =
+            layout.columns.map(|column| rows.iter().all(|row| is_float_id(row.field(column))));
+        for &row in rows {
+            pairs.push(layout.edge(row)?.map(|mut label| {
+                if float_columns[0] != float_columns[1] && is_float_id(label) {
+                    label = label.trim_end_matches(".0");
+                }
+                *indices.entry(label).or_insert_with(|| {
+                    labels.push(label.to_owned());
                     labels.len() - 1
                 })
             }));
@@ -92,25 +195,20 @@ impl EdgeList {
                 break;
             }
         }
-        Self::new(&labels, &pairs, columns)
+        Self::new(&labels, &pairs)
     }
 
-    /// Numbers the nodes, and drops loops and repeated edges. `pairs` has indices into `labels`,
-    /// and `columns` is [`EdgeCounts::columns`].
+    /// Numbers the nodes, and drops loops and repeated edges. `pairs` has indices into `labels`.
     ///
     /// # Errors
     ///
     /// If the graph has no edges or exceeds a limit.
-    pub fn new(
-        labels: &[String],
-        pairs: &[[usize; 2]],
-        columns: usize,
-    ) -> Result<Self, EdgeListError> {
+    pub fn new(labels: &[String], pairs: &[[usize; 2]]) -> Result<Self, EdgeListError> {
         if labels.len() as u64 > NODES_MAX {
             return Err(EdgeListError::TooManyNodes { max: NODES_MAX });
         }
         let n = labels.len() as u32;
-        let (ids, names) = numbered(labels);
+        let (ids, labels) = assign_ids(labels);
         let links = pairs.iter().filter(|[one, two]| one != two);
         let loops = pairs.len() - links.clone().count();
         let mut distinct = BTreeSet::new();
@@ -125,29 +223,61 @@ impl EdgeList {
         }
 
         let mut notice = vec!["size"];
-        if names.iter().enumerate().any(|(id, name)| *name != id.to_string()) {
-            let room = TEXT_MAX.saturating_sub(settings.len() + RESERVED_BYTES);
-            let names = names_text(&names).filter(|text| text.len() <= room);
-            notice.push(if names.is_some() { "named" } else { "unnamed" });
-            settings.extend(names);
+        let mut shortened = 0;
+        if labels.iter().enumerate().any(|(id, label)| *label != id.to_string()) {
+            let (names, changed) = fit_names(&labels);
+            let names = ParamValue::Texts(names).text();
+            if settings.len() + names.len() + RESERVED_BYTES <= TEXT_MAX {
+                notice.push("named");
+                settings += &names;
+                shortened = changed;
+            } else {
+                notice.push("unnamed");
+            }
         }
         let neighbours = topology::neighbours(&topology::Graph::Listed(list), n, 0, 0);
         let parts = topology::groups(&neighbours, n).len();
         let repeats = pairs.len() - loops - edges;
-        let remarks =
-            [("parts", parts - 1), ("loops", loops), ("repeats", repeats), ("columns", columns)];
+        let remarks = [
+            ("shortened", shortened),
+            ("parts", parts - 1),
+            ("loops", loops),
+            ("repeats", repeats),
+        ];
         notice.extend(remarks.iter().filter(|(_, count)| *count > 0).map(|(code, _)| code));
-        Ok(Self {
-            settings,
-            counts: EdgeCounts { n, edges, parts, loops, repeats, columns },
-            notice,
-        })
+        let counts =
+            EdgeCounts { n, edges, parts, loops, repeats, shortened, ..EdgeCounts::default() };
+        Ok(Self { settings, counts, quotes: EdgeQuotes::default(), ids, notice })
+    }
+}
+
+/// Returns the text of a file, with `\n` at the ends of its lines.
+///
+/// # Errors
+///
+/// If the file is too large, has the keywords of another format, or is not UTF-8 outside its comments.
+fn decode(bytes: &[u8]) -> Result<String, EdgeListError> {
+    if bytes.len() > FILE_MAX {
+        return Err(EdgeListError::TooManyBytes { max: FILE_MAX });
+    }
+    let file = String::from_utf8_lossy(bytes);
+    let file = file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
+    if file.lines().count() > LINES_MAX {
+        return Err(EdgeListError::TooManyLines { max: LINES_MAX });
+    }
+    formats::detect_by_keywords(&file).map_or(Ok(()), Err)?;
+    let is_binary = |line: &str| {
+        line.contains(['\0', char::REPLACEMENT_CHARACTER]) && !has_comment_marker(line)
+    };
+    match file.lines().position(is_binary) {
+        Some(index) => Err(EdgeListError::NotText { line: index + 1 }),
+        None => Ok(file),
     }
 }
 
 /// The id for each label, and the label for each id. Numbers come first, in ascending order, and
 /// the other labels keep their order.
-fn numbered(labels: &[String]) -> (Vec<NodeId>, Vec<&str>) {
+fn assign_ids(labels: &[String]) -> (Vec<NodeId>, Vec<&str>) {
     let number = |label: &str| label.parse().ok().filter(|it: &f64| it.is_finite());
     // The integer separates ids of 64 bits, which can round to the same float.
     let key = |label: &String| (number(label).unwrap_or(f64::INFINITY), label.parse::<i128>().ok());
@@ -160,55 +290,31 @@ fn numbered(labels: &[String]) -> (Vec<NodeId>, Vec<&str>) {
     (ids, order.iter().map(|&(_, index)| labels[index].as_str()).collect())
 }
 
-/// The value of the setting `names`, or `None` if one of the names is not allowed.
-fn names_text(names: &[&str]) -> Option<String> {
-    let ParamType::Labels { max } = REGISTRY.params.find("names", "neighbours")?.kind else {
-        return None;
-    };
-    let names: Option<_> = names.iter().map(|name| labels::checked(name, max)).collect();
-    Some(ParamValue::Texts(names?).text())
-}
-
-fn is_header(pair: &[String; 2]) -> bool {
-    matches!(&*pair.join(",").to_ascii_lowercase(), "source,target" | "from,to")
-}
-
-/// The first two labels of a line, and whether further columns follow.
-fn pair_in(text: &str, line: usize) -> Result<([String; 2], bool), EdgeListError> {
-    if text.contains(['\0', char::REPLACEMENT_CHARACTER]) {
-        return Err(EdgeListError::NotText { line });
-    }
-    // Labels between tabs or commas may contain spaces. But KONECT mixes spaces and tabs, so
-    // two integers at the start are always the pair.
-    let is_numeric = text.split_whitespace().take(2).all(|word| word.parse::<u64>().is_ok());
-    let separates = |&mark: &char| !is_numeric && fields(text.trim(), Some(mark)).nth(1).is_some();
-    let mut fields = fields(text, ['\t', ','].into_iter().find(separates));
-    let pair = [fields.next(), fields.next()].map(|field| unquoted(field.unwrap_or_default()));
-    if pair.iter().any(String::is_empty) {
-        return Err(EdgeListError::NoPair { line, got: labels::shown(text.trim(), QUOTED_MAX) });
-    }
-    // networkx writes `{}` after an edge without attributes.
-    Ok((pair, fields.any(|field| !matches!(field, "" | "{}"))))
-}
-
-/// Splits a line at `separator`, or else at white space. Text in double quotes stays together, and
-/// so do the tuples and dictionaries that networkx writes.
-fn fields(text: &str, separator: Option<char>) -> impl Iterator<Item = &str> {
-    let mut is_quoted = false;
-    let mut depth = 0_u32;
-    let ends_field = move |mark: char| {
-        match mark {
-            '"' => is_quoted = !is_quoted,
-            '(' | '{' if !is_quoted => depth += 1,
-            ')' | '}' if !is_quoted => depth = depth.saturating_sub(1),
-            _ => {}
+/// Returns a different name for each label, and how many labels had to be changed. A label that is
+/// too long is cut, and ends in a number if it would otherwise equal another name.
+fn fit_names(labels: &[&str]) -> (Vec<String>, usize) {
+    let kind = REGISTRY.params.find("names", "neighbours").map(|param| param.kind);
+    let Some(ParamType::Labels { max }) = kind else { unreachable!("names are labels") };
+    let mut taken = BTreeSet::new();
+    let mut claim = |name: &str| labels::checked(name, max).filter(|it| taken.insert(it.clone()));
+    // Labels that fit come first, so that a shortened one cannot take their name.
+    let fitting: Vec<_> = labels.iter().map(|label| claim(label)).collect();
+    let changed = fitting.iter().filter(|name| name.is_none()).count();
+    let mut number = 1;
+    let mut shorten = |label: &str| {
+        let mut name = labels::shown(label, max);
+        let mut length = max;
+        loop {
+            if let Some(name) = claim(&name) {
+                return name;
+            }
+            number += 1;
+            let suffix = format!(" {number}");
+            length = length.saturating_sub(suffix.len());
+            name = labels::shown(label, length) + &suffix;
         }
-        !is_quoted && depth == 0 && separator.map_or(mark.is_whitespace(), |it| it == mark)
     };
-    text.split(ends_field).map(str::trim).filter(move |it| separator.is_some() || !it.is_empty())
-}
-
-fn unquoted(field: &str) -> String {
-    let inner = field.strip_prefix('"').and_then(|rest| rest.strip_suffix('"'));
-    inner.map_or_else(|| field.into(), |inner| inner.replace("\"\"", "\""))
+    let names =
+        fitting.into_iter().zip(labels).map(|(name, label)| name.unwrap_or_else(|| shorten(label)));
+    (names.collect(), changed)
 }

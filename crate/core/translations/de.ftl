@@ -12,7 +12,7 @@ core-errors =
         { $allowed }.
     .damaged = { $key }: Dieser Link ist beschädigt. Kopiere den ganzen Link noch einmal. Erlaubt:
         { $allowed }.
-    .too_many_messages = Dieser Lauf würde { $got } Nachrichten senden. Erlaubt: { $allowed }.
+    .too_many_messages = Dieser Lauf braucht Platz für { $got } Nachrichten. Erlaubt: { $allowed }.
     .probably_too_many_messages = Dieser Lauf würde meist etwa { $got } Nachrichten senden. Erlaubt:
         { $allowed }.
     .program_error = { $key ->
@@ -70,15 +70,47 @@ core-edge-list =
     }
     .named = Die Knoten wurden ab 0 neu nummeriert und behalten ihre Bezeichnungen als Namen.
     .unnamed = Die Knoten wurden ab 0 neu nummeriert. Ihre Bezeichnungen passen nicht als Namen.
+    .shortened = Dafür gekürzte Bezeichnungen: { $shortened }.
     .parts = Unverbundene Teile: { $parts }.
     .loops = Entfernte Schleifen: { $loops }.
     .repeats = Entfernte wiederholte oder umgekehrte Kanten: { $repeats }.
+    .header = Die Zeile „{ $header }“ wurde als Kopfzeile übersprungen.
+    .first_columns = Die ersten beiden Spalten wurden als Kanten gelesen.
+    .first_edge = Die erste Kante verbindet „{ $source }“ und „{ $target }“.
+    .comments = Als Kommentar übersprungene Zeilen: { $comments }.
     .columns = Zeilen, deren weitere Spalten entfernt wurden: { $columns }.
     .no_edges = Es gibt keine Kanten zwischen verschiedenen Knoten.
-    .not_text = Zeile { $line } ist kein Text in UTF-8. Wenn die Datei komprimiert ist, entpacke sie
-        zuerst.
-    .no_pair = Zeile { $line } lautet „{ $got }“. Erlaubt: zwei Bezeichnungen, getrennt durch
-        Leerzeichen, einen Tabulator oder ein Komma.
+    .not_text = Zeile { $line } ist kein Text in UTF-8. Speichere die Datei in dieser Kodierung, oder
+        entpacke sie, wenn sie komprimiert ist.
+    .no_pair = Zeile { $line } lautet „{ $got }“. Lösche sie, wenn sie keine Kante ist. Erlaubt: Zeilen
+        wie a,b, alle mit demselben Trennzeichen: Leerzeichen, Tabulator, Komma, Semikolon oder |.
+    .missing_value = Zeile { $line } lautet „{ $got }“, und ein Knoten scheint zu fehlen. Lösche die
+        Zeile, oder setze ihre Bezeichnungen in doppelte Anführungszeichen, wenn beide Knoten sind.
+    .uneven = Zeile { $line } lautet „{ $got }“. Ihre Spalten passen nicht zu denen der anderen
+        Zeilen. Eine Kopfzeile muss jede Spalte benennen, und eine Bezeichnung, die das Trennzeichen
+        enthält, braucht doppelte Anführungszeichen.
+    .open_quote = Zeile { $line } lautet „{ $got }“. Eines ihrer Anführungszeichen wird nicht
+        geschlossen.
+    .unclear_header = Zeile { $line } lautet „{ $got }“ und kann eine Kopfzeile oder eine Kante sein.
+        Wenn sie eine Kopfzeile ist, lösche sie. Füge sonst eine erste Zeile ein, die die Spalten
+        source und target nennt.
+    .unclear_columns = Zeile { $line } lautet „{ $got }“. Die ersten beiden Spalten sehen nicht nach
+        Kanten aus. Erlaubt: Zeilen wie a,b oder eine Kopfzeile, die jede Spalte benennt, zwei davon
+        source und target.
+    .unclear_comment = Zeile { $line } lautet „{ $got }“ und kann ein Kommentar oder eine Kante sein.
+        Wenn sie ein Kommentar ist, lösche sie. Setze sonst ihre erste Bezeichnung in doppelte
+        Anführungszeichen.
+    .convertible_format = Die Datei { $format ->
+        [matrix] sieht aus wie eine Matrix (wenn sie Kanten auflistet, ergänze eine Kopfzeile mit
+            source und target)
+        [adjacency_list] sieht aus wie eine Adjazenzliste (wenn sie Kanten auflistet, ergänze eine
+            Kopfzeile mit source und target)
+       *[other] hat das Format { $format }
+    }. Um sie in die Kantenliste edges.csv umzuwandeln, führe dies in Python aus, mit ihrem Namen
+        anstelle von FILE: { $python }
+    .other_format = Die Datei hat das Format { $format }. Erlaubt: eine Kantenliste mit zwei
+        Bezeichnungen in jeder Zeile.
+    .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt: höchstens { $max }.
     .too_many_bytes = Die Datei ist zu groß. Erlaubt: höchstens { $max } Byte.
     .too_many_nodes = Es gibt zu viele Knoten. Erlaubt: höchstens { $max }.
     .too_many_edges = { $edges } Kanten passen nicht in ein Szenario. Erlaubt: höchstens { $max }

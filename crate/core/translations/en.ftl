@@ -11,7 +11,7 @@ core-errors =
     .newer = { $key }: “{ $got }” needs a newer version of Bivouac. This version knows:
         { $allowed }.
     .damaged = { $key }: this link is damaged. Copy the whole link again. Allowed: { $allowed }.
-    .too_many_messages = This run would send { $got } messages. Allowed: { $allowed }.
+    .too_many_messages = This run needs room for { $got } messages. Allowed: { $allowed }.
     .probably_too_many_messages = This run would usually send about { $got } messages. Allowed:
         { $allowed }.
     .program_error = { $key ->
@@ -64,14 +64,41 @@ core-edge-list =
     }
     .named = The nodes were renumbered from 0, and keep their labels as names.
     .unnamed = The nodes were renumbered from 0. Their labels do not fit as names.
+    .shortened = Labels shortened to fit: { $shortened }.
     .parts = Disconnected parts: { $parts }.
     .loops = Loops dropped: { $loops }.
     .repeats = Repeated or reversed edges dropped: { $repeats }.
+    .header = The line “{ $header }” was skipped as a header.
+    .first_columns = The first two columns were read as the edges.
+    .first_edge = The first edge joins “{ $source }” and “{ $target }”.
+    .comments = Lines skipped as comments: { $comments }.
     .columns = Lines whose further columns were dropped: { $columns }.
     .no_edges = There are no edges between different nodes.
-    .not_text = Line { $line } is not text in UTF-8. If the file is compressed, unpack it first.
-    .no_pair = Line { $line } is “{ $got }”. Allowed: two labels, separated by spaces, a tab or a
-        comma.
+    .not_text = Line { $line } is not text in UTF-8. Save the file in that encoding, or unpack it
+        if it is compressed.
+    .no_pair = Line { $line } is “{ $got }”. Delete it if it is no edge. Allowed: lines like a,b, all
+        with the same separator: spaces, a tab, a comma, a semicolon or |.
+    .missing_value = Line { $line } is “{ $got }”, which seems to lack a node. Delete the line, or put
+        its labels in double quotes if both are nodes.
+    .uneven = Line { $line } is “{ $got }”. Its columns do not match those of the other lines. A
+        header must name every column, and a label that contains the separator needs double quotes.
+    .open_quote = Line { $line } is “{ $got }”. One of its double quotes is not closed.
+    .unclear_header = Line { $line } is “{ $got }”, which could be a header or an edge. If it is a
+        header, delete it. Otherwise, add a first line that names the columns source and target.
+    .unclear_columns = Line { $line } is “{ $got }”. The first two columns do not look like edges.
+        Allowed: lines like a,b, or a header that names every column, two of them source and target.
+    .unclear_comment = Line { $line } is “{ $got }”, which could be a comment or an edge. If it is a
+        comment, delete it. Otherwise, put its first label in double quotes.
+    .convertible_format = The file { $format ->
+        [matrix] looks like a matrix (if it lists edges, add a header with source and target)
+        [adjacency_list] looks like an adjacency list (if it lists edges, add a header with source
+            and target)
+       *[other] has the format { $format }
+    }. To convert it to the edge list edges.csv, run this in Python, with its name in place of FILE:
+        { $python }
+    .other_format = The file has the format { $format }. Allowed: an edge list, with two labels in
+        each line.
+    .too_many_lines = The file has too many lines. Allowed: at most { $max }.
     .too_many_bytes = The file is too large. Allowed: at most { $max } bytes.
     .too_many_nodes = There are too many nodes. Allowed: at most { $max }.
     .too_many_edges = { $edges } edges do not fit into a scenario. Allowed: at most { $max } bytes.

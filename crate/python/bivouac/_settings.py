@@ -1,18 +1,19 @@
 """Converts Python values to the `key=value` settings of a scenario."""
 
-import json
 import os
 import re
-from collections.abc import Iterable, Mapping
+from collections.abc import Mapping
 from datetime import timedelta
 from functools import cache
 from numbers import Real
 from pathlib import Path
-from urllib.parse import quote, unquote
+from urllib.parse import quote
 
 import numpy
 
-from ._command import call, describe, warn
+from ._command import describe
+from ._network import Network
+from ._values import is_list, to_builtin
 
 # The decimal places of a share or a weight in a scenario.
 SHARE_DIGITS = 6
@@ -25,24 +26,9 @@ class ScenarioText(str):
         return repr(re.sub(r"(^|&)py=[^&]+", r"\1py=…", str(self)))
 
 
-def is_list(value):
-    return isinstance(value, Iterable) and not isinstance(value, str | Mapping)
-
-
 def is_edge_map(key, value):
     """Whether this is a mapping from edges to their attributes, as `graph.edges` of networkx is."""
     return "edges" in _types(key) and isinstance(value, Mapping) and all(map(is_list, value))
-
-
-def _plain(value):
-    """Converts numpy values in `value` to built-in types, so that their reprs are literals."""
-    if isinstance(value, numpy.generic | numpy.ndarray):
-        return value.tolist()
-    if isinstance(value, Mapping):
-        return {_plain(key): _plain(item) for key, item in value.items()}
-    if is_list(value):
-        return (tuple if isinstance(value, tuple) else list)(map(_plain, value))
-    return value
 
 
 @cache
@@ -84,33 +70,6 @@ def is_graph(key, value):
     return "edges" in _types(key) and hasattr(value, "edges")
 
 
-def graph_settings(graph):
-    """The settings `n`, `edges` and `names` of a networkx graph, as for a file with its edges.
-
-    Warns if the graph was changed, or is not connected.
-    """
-    index = {node: at for at, node in enumerate(graph.nodes)}
-    labels = [str(_plain(node)) for node in index]
-    ends = [(index[one], index[other]) for one, other in graph.edges()]
-    settings, notice = json.loads(call("networkx", json.dumps([labels, ends])).output)
-    if len(notice) > 1 or graph.is_directed():
-        warn([" ".join(["edges:", *notice])])
-    given = dict(pair.split("=") for pair in settings.split("&"))
-    return {**given, "n": int(given["n"]), "names": list(map(unquote, given["names"].split(",")))}
-
-
-def _with_graph(settings):
-    """If `edges` is a networkx graph, replaces it with its settings. Given `names` are kept."""
-    if not is_graph("edges", settings.get("edges")):
-        return settings
-    graph = graph_settings(settings["edges"])
-    if settings.get("n", graph["n"]) != graph["n"]:
-        raise ValueError(
-            f"n: got {settings['n']}, but the graph has {graph['n']} nodes; leave n out"
-        )
-    return {**graph, **settings, "edges": graph["edges"]}
-
-
 def text(key, value):
     """Formats `value` as the text that follows `key=` in a scenario."""
     types = _types(key)
@@ -119,7 +78,7 @@ def text(key, value):
         value = Path(value).read_text(encoding="utf-8")
     if is_edge_map(key, value):
         value = list(value)
-    value = _plain(value)
+    value = to_builtin(value)
     if "edges" in types and is_list(value) and not value:
         raise ValueError(f"{key}: this graph has no edges; write graph='random', p=0")
     if isinstance(value, dict) and key == "constants":
@@ -138,8 +97,9 @@ def text(key, value):
 
 def pairs(settings):
     """`key=value` for each setting that is not None."""
-    given = _with_graph({key: value for key, value in settings.items() if value is not None})
-    return [f"{key}={text(key, value)}" for key, value in given.items()]
+    if is_graph("edges", settings.get("edges")):
+        settings = Network(settings["edges"]).replace_in(settings)
+    return [f"{key}={text(key, value)}" for key, value in settings.items() if value is not None]
 
 
 def options(**counts):

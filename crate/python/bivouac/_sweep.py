@@ -12,7 +12,9 @@ import pandas
 import pyarrow.json
 
 from ._command import call, describe, progress_bar, warn
-from ._settings import graph_settings, is_edge_map, is_graph, is_list, options, text, words
+from ._network import Network
+from ._settings import is_edge_map, is_graph, options, text, words
+from ._values import is_list
 
 
 def sweep(
@@ -44,6 +46,13 @@ def sweep(
     if (tasks if executor is None else threads) is not None:
         raise TypeError("threads is allowed only without an executor, and tasks only with one")
     axes = _axes({} if vary is None else vary)
+    if is_graph("edges", settings.get("edges")):
+        network = Network(settings["edges"])
+        settings = network.replace_in(settings)
+        axes = [
+            {key: [network.by_id(key, it) for it in values] for key, values in axis.items()}
+            for axis in axes
+        ]
     grid = [*options(seeds=seeds), "--each=run", "--format=json", *map(_vary, axes)]
     grid += ["--measures=duration_ms"] * duration
     given = words(scenario, settings)
@@ -83,7 +92,9 @@ def _with_graphs(axis):
     """Replaces networkx graphs with their edges. If all values are graphs, `n` varies with them."""
     if not axis.get("edges"):
         return axis
-    cells = [graph_settings(it) if is_graph("edges", it) else {"edges": it} for it in axis["edges"]]
+    cells = [
+        Network(it).settings if is_graph("edges", it) else {"edges": it} for it in axis["edges"]
+    ]
     axis = {**axis, "edges": [cell["edges"] for cell in cells]}
     if all("n" in cell for cell in cells):
         axis.setdefault("n", [cell["n"] for cell in cells])
@@ -156,4 +167,7 @@ def _read_runs(lines):
     fixed = {
         name: frame[name].cat.set_categories(words) for name, words in categories.items() if words
     }
-    return frame.assign(**fixed)
+    # A missing value would turn the other integers of its column into floats.
+    nullable = {"int64": "Int64", "bool": "boolean"}
+    gaps = [name for name in types if types[name] in nullable and table[name].null_count]
+    return frame.assign(**fixed).astype({name: nullable[types[name]] for name in gaps})

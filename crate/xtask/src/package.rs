@@ -91,7 +91,7 @@ pub(crate) fn from_sources() -> Result<Command> {
 pub(crate) fn test(tally: &mut Tally, words: &[&str], python: impl Fn() -> Result<Command>) {
     tally.count("the Python package", || {
         let mut command = python()?;
-        command.arg("test_package.py");
+        command.args(["-m", "unittest", "test_package", "test_network_files"]);
         if !words.is_empty() {
             command.args(words.iter().chain(&["every_algorithm"]).flat_map(|word| ["-k", word]));
         }

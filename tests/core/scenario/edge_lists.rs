@@ -1,6 +1,8 @@
 //! The formats, limits and counts of edge lists.
 
-use bivouac::edge_list::{EdgeCounts, EdgeList, EdgeListError, FILE_MAX};
+use std::collections::BTreeSet;
+
+use bivouac::edge_list::{EdgeCounts, EdgeList, EdgeListError, FILE_MAX, Line};
 use bivouac::{Draws, Purpose, TEXT_MAX, below};
 
 use crate::support::fuzzed;
@@ -16,13 +18,17 @@ fn joined(lines: impl Iterator<Item = String>) -> String {
 #[test]
 fn each_format_gives_the_same_path() {
     for (text, names, notice) in [
-        ("# From\tTo\n2\t1\n\n0\t1\n", "", "size"),
-        ("% sym\n 1 2\t1 99\n2  3\t1 98", "1,2,3", "size named columns"),
+        ("# From\tTo\n2\t1\n\n0\t1\n", "", "size comments"),
+        ("% sym\n 1 2\t1 99\n2  3\t1 98", "1,2,3", "size named columns comments"),
         ("0 1 {}\r1 2 {}", "", "size"),
         ("z y {'a': 1, 'b': 2}\ny x", "z,y,x", "size named columns"),
         ("(0, 1) y {}\ny x {}", "%280%2C%201%29,y,x", "size named"),
-        ("\u{feff}Source,TARGET,Weight\r\n100, 20,\r\n20,-3,\r\n", "-3,20,100", "size named"),
-        ("\"from\",\"to\"\n\"a,\"\"b\",c d\nc d,e", "a%2C%22b,c%20d,e", "size named"),
+        (
+            "\u{feff}Source,TARGET,Weight\r\n100, 20,\r\n20,-3,\r\n",
+            "-3,20,100",
+            "size named header",
+        ),
+        ("\"from\",\"to\"\n\"a,\"\"b\",c d\nc d,e", "a%2C%22b,c%20d,e", "size named header"),
         ("a, b\tfrom\nfrom\tto", "a%2C%20b,from,to", "size named"),
         ("x 1e1\n1e1 2.5", "2.5,1e1,x", "size named"),
         (
@@ -30,24 +36,82 @@ fn each_format_gives_the_same_path() {
             "9007199254740992,9007199254740993,x",
             "size named",
         ),
-        ("a b\nb abcdefghijklmnopqrstuvwxy", "", "size unnamed"),
+        (
+            "a b\nb abcdefghijklmnopqrstuvwxy",
+            "a,b,abcdefghijklmnopqrstuvw%E2%80%A6",
+            "size named shortened",
+        ),
+        ("node_1,node_2\n0,1\n1,2", "", "size header"),
+        ("node_1,node_2\nx,y\ny,z", "x,y,z", "size named header"),
+        ("node_1,node_2\nnode_2,node_3", "node_1,node_2,node_3", "size named"),
+        ("who whom\n0 1\n1 2", "", "size header"),
+        ("who,whom,calls\nx,y,3\ny,z,4", "x,y,z", "size named header columns"),
+        ("id,source,target\n1,x,y\n2,y,z", "x,y,z", "size named header columns"),
+        (",source,target\n0,x,y\n1,y,z", "x,y,z", "size named header columns"),
+        ("day,FromId,kind,ToId\n5,0,a,1\n5,1,a,2", "", "size header columns"),
+        ("p1,p2,from,to\nx,y,1990,1995\ny,z,1990,1999", "x,y,z", "size named header columns"),
+        (
+            "\"V1\" \"V2\"\n\"1\" \"x\" \"y\"\n\"2\" \"y\" \"z\"",
+            "x,y,z",
+            "size named header columns",
+        ),
+        ("3 4\n0 1\n1 0\n1 2\n2 1", "", "size repeats header"),
+        ("Source;Target\nx;y\n;\ny;z", "x,y,z", "size named header"),
+        ("0;1;0,5\n1;2;0,5", "", "size columns"),
+        ("x y 0,5\ny z 0,5", "x,y,z", "size named columns"),
+        ("x,y,a;b\ny,z,a;c", "x,y,z", "size named columns"),
+        ("x y\ny\tz # a remark", "x,y,z", "size named"),
+        ("\"x\", \"y\"\n\"y\", \"z, 1\"", "x,y,z%2C%201", "size named"),
+        ("from,to,text\nx,y,\"a,\nb,c\"\ny,z,d", "x,y,z", "size named header columns"),
+        ("source,target\n#x,y\ny,z", "%23x,y,z", "size named header"),
+        ("x #y\n#y z", "x,%23y,z", "size named"),
+        ("#who whom\n0 1\n#0 2\n1 2", "", "size comments"),
+        ("x -> y\ny -> z", "x,y,z", "size named"),
+        ("#my network\nx y\ny z", "x,y,z", "size named comments"),
+        ("Name,Friend\nx,y\ny,z", "x,y,z", "size named header"),
+        ("from,to\nDE,NA\nNA,ZA", "DE,NA,ZA", "size named header"),
+        ("u,v\n0,1.0\n1,2.0", "", "size header"),
+        (
+            "%%MatrixMarket matrix coordinate\n3 3 2\n2 1\n3 2",
+            "1,2,3",
+            "size named header comments",
+        ),
+        ("0 1 2\n1 2 0", "", "size columns"),
     ] {
         let list = parse(text).expect(text);
         assert_eq!(list.settings, format!("n=3&edges=0-1,1-2&names={names}"), "{text}");
-        assert_eq!(list.notice.join(" "), notice, "{text}");
+        let remarks = list.notice.iter().filter(|code| !code.starts_with("first_"));
+        assert_eq!(remarks.copied().collect::<Vec<_>>().join(" "), notice, "{text}");
         fuzzed::edge_list(text.as_bytes());
     }
 }
 
 #[test]
 fn an_error_gives_the_line_or_the_limit() {
+    let line = |line, got: &str| Line { line, got: got.into() };
     let star = |n| joined((1..n).map(|id| format!("0 {id}")));
     let dense = joined((0..160_000).map(|at| format!("{} {}", at / 400, 400 + at % 400)));
     assert!(parse(&star(10_000)).is_ok());
     for (text, error) in [
         ("# none\n1 1", EdgeListError::NoEdges),
-        ("# one\r\n\r\n1 2\r\n3", EdgeListError::NoPair { line: 4, got: "3".into() }),
-        ("a,,b", EdgeListError::NoPair { line: 1, got: "a,,b".into() }),
+        ("# one\r\n\r\n1 2\r\n3", EdgeListError::NoPair(line(4, "3"))),
+        ("a,,b", EdgeListError::NoPair(line(1, "a,,b"))),
+        ("a,b\n\nb c\nc,d", EdgeListError::NoPair(line(3, "b c"))),
+        ("Rome Paris\nRome New York", EdgeListError::Uneven(line(2, "Rome New York"))),
+        ("from,to\nDoe, J,x", EdgeListError::Uneven(line(2, "Doe, J,x"))),
+        ("a,b,\"c\nb,c,d", EdgeListError::OpenQuote(line(1, "a,b,\"c"))),
+        ("hero,comic\nx,p\ny,p\ny,q", EdgeListError::UnclearHeader(line(1, "hero,comic"))),
+        ("4 3\n0 1\n1 2\n2 3", EdgeListError::UnclearHeader(line(1, "4 3"))),
+        ("0,x,y\n1,y,z", EdgeListError::UnclearColumns(line(1, "0,x,y"))),
+        ("x-y 4\nx-z 5", EdgeListError::UnclearColumns(line(1, "x-y 4"))),
+        ("0 1 1 2 2 3", EdgeListError::UnclearColumns(line(1, "0 1 1 2 2 3"))),
+        ("from to\n1 1 2\n2 1 3", EdgeListError::Uneven(line(2, "1 1 2"))),
+        ("from,to\nx,y\nz,NA", EdgeListError::MissingValue(line(3, "z,NA"))),
+        ("x knows y\ny likes z", EdgeListError::UnclearColumns(line(1, "x knows y"))),
+        ("id,name\n1,x\n2,y\n3,z", EdgeListError::UnclearColumns(line(1, "id,name"))),
+        ("time,i,j\n1,1,2\n1,2,3", EdgeListError::UnclearColumns(line(1, "time,i,j"))),
+        ("#x y\ny z", EdgeListError::UnclearComment(line(1, "#x y"))),
+        (&"\n".repeat(2_000_001), EdgeListError::TooManyLines { max: 2_000_000 }),
         ("1 2\n3 \0", EdgeListError::NotText { line: 2 }),
         (&star(10_001), EdgeListError::TooManyNodes { max: 10_000 }),
         (&dense, EdgeListError::TooManyEdges { edges: 160_000, max: TEXT_MAX }),
@@ -57,10 +121,44 @@ fn an_error_gives_the_line_or_the_limit() {
     }
 }
 
+/// `crate/python/test_network_files.py` tries the formats that networkx and pandas write.
+#[test]
+fn other_formats_are_refused_by_name() {
+    for (text, name) in [
+        ("*Vertices 2\n1 \"x\"\n2 \"y\"\n*Edges 1\n1 2", "Pajek"),
+        ("Creator \"x\"\ngraph\n[\nnode\n[\nid 1\n]\n]", "GML"),
+        ("0 1 1\n1 0 1\n1 1 0", "matrix"),
+        (";a;b\na;;x\nb;x;", "matrix"),
+        ("a b c d\nb c", "adjacency_list"),
+        ("0 1 2 3\n1 2", "adjacency_list"),
+        ("a,b,c,d\nb,c,,", "adjacency_list"),
+        ("0: 1 2\n1: 0 2\n2: 0 1", "adjacency_list"),
+        ("4 4\n2 3 4\n1 3\n1 2\n1", "METIS"),
+        ("DL n=2\nformat = edgelist1\ndata:\n1 2", "UCINET DL"),
+        ("# a\nb 1\nc 2\n# b\nc 3", "LGL"),
+        ("1 a\n2 b\n#\n1 2", "TGF"),
+        ("| from | to |\n|--|--|\n| a | b |", "Markdown"),
+    ] {
+        let error = serde_json::json!(parse(text).expect_err(text));
+        assert_eq!(error["format"], name, "{text}: {error}");
+    }
+}
+
+#[test]
+fn shortened_names_differ_from_all_others() {
+    let prefix = "x".repeat(23);
+    let text = joined((0..200).map(|id| format!("{prefix}long{id} {prefix}…")));
+    let list = parse(&text).expect("it is a star");
+    let names: Vec<_> = list.settings.split_once("names=").expect("names").1.split(',').collect();
+    assert_eq!(names[1], format!("{prefix}%E2%80%A6"), "a label that fits keeps its name");
+    assert_eq!((BTreeSet::from_iter(names).len(), list.counts.shortened), (201, 200));
+    fuzzed::edge_list(text.as_bytes());
+}
+
 #[test]
 fn names_that_would_overfill_the_scenario_are_dropped() {
     let list = parse(&joined((1..9_000).map(|id| format!("0 {id:ä>24}")))).expect("it fits");
-    assert_eq!(list.notice, ["size", "unnamed"]);
+    assert_eq!(list.notice[..2], ["size", "unnamed"]);
 }
 
 /// The second method fills an adjacency matrix, and merges components by relabelling them.
@@ -70,11 +168,13 @@ fn the_counts_of_random_lists_agree_with_a_second_method() {
     for seed in 0..500 {
         let mut draws = Draws::new(seed, Purpose::CLIENT_LINKS, &[]);
         let mut pick = |count: usize| below(count as u64, draws.next_u64()) as usize;
-        let mut counts = EdgeCounts { n: 0, edges: 0, parts: 0, loops: 0, repeats: 0, columns: 0 };
+        let mut counts = EdgeCounts::default();
+        let separators = [[" ", "\t"], [",", ", "], [";", ";"]][pick(3)];
+        let more = pick(3);
         let mut linked = [[false; SIZE]; SIZE];
         let mut part: [usize; SIZE] = std::array::from_fn(|node| node);
         let text = joined((0..pick(30)).map(|_| {
-            let [one, two, more] = [SIZE, SIZE, 3].map(&mut pick);
+            let [one, two] = [SIZE, SIZE].map(&mut pick);
             counts.loops += usize::from(one == two);
             counts.repeats += usize::from(one != two && linked[one][two]);
             counts.edges += usize::from(one != two && !linked[one][two]);
@@ -82,8 +182,7 @@ fn the_counts_of_random_lists_agree_with_a_second_method() {
             linked[one][two] = true;
             linked[two][one] = true;
             part = part.map(|it| if it == part[one] { part[two] } else { it });
-            [one, two, 1, 2].map(|it| (7 * it).to_string())[..2 + more]
-                .join([" ", "\t", ","][pick(3)])
+            [one, two, 1, 2].map(|it| (7 * it).to_string())[..2 + more].join(separators[pick(2)])
         }));
         let nodes = (0..SIZE).filter(|&node| linked[node].contains(&true));
         counts.n = nodes.clone().count() as u32;

@@ -61,7 +61,8 @@ pub(crate) fn edge_list(bytes: &[u8]) {
     let valid = seen.valid.expect("it is valid");
     assert_eq!(valid.n, counts.n);
     let lines = valid.values["edges"].replace(',', "\n").replace('-', " ");
-    let again = EdgeList::parse(lines.as_bytes()).expect("it has edges").counts;
+    let again =
+        EdgeList::parse(format!("source target\n{lines}").as_bytes()).expect("it has edges").counts;
     assert_eq!((again.edges, again.loops, again.repeats), (counts.edges, 0, 0), "{settings}");
 }
 

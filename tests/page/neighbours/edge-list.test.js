@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controls } from '../../../www/algorithms/neighbours/controls.js';
 import { paramsOf } from '../../../www/trace/scenario.js';
-import { openFile } from '../../../www/ui/open-file.js';
+import { openFile, readFile } from '../../../www/ui/open-file.js';
 import { pageWith } from '../support/commands.js';
 
 /**
@@ -55,6 +55,7 @@ test('a file that cannot be used leaves the run alone', async () => {
     [new Uint8Array([31, 139, 8, 0]), /not text/],
     [new Uint8Array([65, 32, 228]), /Line 1 is not text/],
     [new Uint8Array(100_000_000), /too large.*10,000,000/],
+    ['*Vertices 2\n*Edges\n1 2', /format Pajek.*nx\.read_pajek\('FILE'/],
     ['\n1 2\n3', /Line 3 is “3”/],
     [`${star}\n0 x`, /too many nodes.*10000/],
     [star, /messages/],
@@ -63,4 +64,21 @@ test('a file that cannot be used leaves the run alone', async () => {
     assert.match(notice, reason);
     assert.ok(isSameRun);
   }
+});
+
+test('the notice quotes the skipped header and the first edge', async () => {
+  const { notice } = await open('alg=neighbours&n=2', 'id,source,target\n1,x,y');
+  assert.match(notice, /“id,source,target” was skipped.* joins “x” and “y”/);
+});
+
+test('addresses as labels do not make a file a scenario', async () => {
+  for (const [name, text, kind] of [
+    ['links.csv', 'w?v=1,w?v=2', 'edges'],
+    ['links.csv', 'v=1,v=2', 'edges'],
+    ['links.txt', 'https://example.org/w?v=1&t=2 https://example.org/w?v=2', 'edges'],
+    ['run.txt', 'https://example.org/#view=events&v=2&alg=om&n=4', 'scenario'],
+    ['run.txt', 'https://example.org/#v=2&z=abc', 'scenario'],
+    ['run.txt', 'n=4&alg=om', 'scenario'],
+  ])
+    assert.equal((await readFile(new File([text], name))).kind, kind, text);
 });

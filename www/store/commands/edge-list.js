@@ -17,7 +17,7 @@ export async function openEdgeList(list, store, client, open) {
   const refuse = (/** @type {string} */ reason) =>
     store.dispatch(showNotice('E_FILE', t('file-edges.refused', { reason })));
   if ('Err' in list) return refuse(t(`core-edge-list.${list.Err.code}`, fieldsOf(list.Err)));
-  const { settings, counts, notice } = list.Ok;
+  const { settings, counts, quotes, notice } = list.Ok;
 
   const old = withoutParams(newestScenario(store.state()), ['n', 'title', 'd', ...keysOf('graph')]);
   const kept = withoutParams(withoutSize(old), ['schedule', 'names']);
@@ -26,7 +26,7 @@ export async function openEdgeList(list, store, client, open) {
   const [error] = (await client.parse(scenario, true)).errors;
   if (error) return refuse(errorText(error));
 
-  const sentences = notice.map((code) => t(`core-edge-list.${code}`, counts));
+  const sentences = notice.map((code) => t(`core-edge-list.${code}`, { ...counts, ...quotes }));
   const removed = Object.keys(paramsOf(old)).filter((key) => !(key in paramsOf(kept)));
   if (!hasEdges) sentences.push(t('file-edges.neighbours'));
   else if (removed.length > 0)
