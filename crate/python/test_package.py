@@ -1,5 +1,6 @@
 """The functions of the package. Its tables must be those of the command."""
 
+import csv
 import functools
 import io
 import json
@@ -13,6 +14,7 @@ import tempfile
 import tomllib
 import unittest
 import urllib.request
+import warnings
 from concurrent.futures import ProcessPoolExecutor
 from datetime import timedelta
 from pathlib import Path
@@ -275,14 +277,111 @@ class LongWork(unittest.TestCase):
             self.assertRaises(ProcessLookupError, os.kill, int(command), 0)
 
 
-class ThePackage(unittest.TestCase):
-    def test_a_sweep_has_the_commands_rows(self):
-        words = ["sweep", SPLIT, "--vary", "t=0,1,2", "--seeds", "20", "--each", "run"]
-        printed = subprocess.run([executable(), *words], capture_output=True, check=True).stdout
-        table = bivouac.sweep(SPLIT, vary={"t": range(3)}, seeds=20)
-        rows = pandas.read_csv(io.BytesIO(printed), dtype=table.dtypes.to_dict())
-        pandas.testing.assert_frame_equal(table, rows)
+class SameAsTheCli(unittest.TestCase):
+    """Compares reprs, because 1, 1.0 and True are equal, but differ in type."""
 
+    SETTINGS = {
+        "om": "n=4&t=1",
+        "sm": "n=4&faulty=0&strategy=split",
+        "majority": "n=5&t=1",
+        "neighbours": "n=9&seed=2",
+        "ben-or": "n=6&t=1",
+        "gossip": "n=5&client=conflicting",
+        "lottery": "n=3&t=1&strategy=private&blocks=8",
+    }
+
+    def scenarios(self):
+        library = {path.name for path in (README.parents[1] / "programs/library").iterdir()}
+        names = {it["name"] for it in bivouac.describe()["algorithms"]} - library - {"program"}
+        self.assertEqual(names, set(self.SETTINGS))
+        return [f"v=2&alg={name}&{settings}" for name, settings in self.SETTINGS.items()]
+
+    def printed(self, *words):
+        return subprocess.run(
+            [executable(), *words], capture_output=True, check=True
+        ).stdout.decode()
+
+    def assert_rows(self, table, rows):
+        records = table.astype(object).where(table.notna(), None).to_dict("records")
+        self.assertTrue(rows)
+        for record, row in zip(records, rows, strict=True):
+            self.assertEqual(repr(record), repr(row))
+
+    def test_a_run_of_every_algorithm(self):
+        types = dict.fromkeys(["row", "node", "peer", "message", "cause", "round"], int)
+        types["ms"] = float
+        for scenario in self.scenarios():
+            with self.subTest(scenario):
+                run = bivouac.run(scenario)
+                report = json.loads(self.printed("run", scenario, "--format=json"))
+                self.assertEqual(run.messages, report["messages"]["sent"])
+                for key in ("verdict", "decisions", "rounds", "duration_ms", "digest", "measures"):
+                    self.assertEqual(repr(getattr(run, key)), repr(report[key]))
+                events = csv.DictReader(io.StringIO(self.printed("run", scenario, "--format=csv")))
+                rows = [
+                    {name: types.get(name, str)(it) if it else None for name, it in event.items()}
+                    for event in events
+                ]
+                self.assert_rows(run.trace.iloc[:, : len(events.fieldnames)], rows)
+
+    def test_a_sweep_of_every_algorithm_and_the_runs_of_its_rows(self):
+        grid = ["--vary=n=4,9", "--seeds=4", "--each=run", "--format=json"]
+        for scenario in self.scenarios():
+            with self.subTest(scenario):
+                rows = [
+                    json.loads(it) for it in self.printed("sweep", scenario, *grid).splitlines()
+                ]
+                self.assert_rows(bivouac.sweep(scenario, vary={"n": [4, 9]}, seeds=4), rows)
+                for row in rows:
+                    run = bivouac.run(row["scenario"], seed=row["seed"])
+                    results = dict(
+                        run.verdict | run.measures, rounds=run.rounds, messages=run.messages
+                    )
+                    self.assertEqual(repr(results), repr({name: row[name] for name in results}))
+
+
+class NodesOfAGraph(unittest.TestCase):
+    """Numbers get the first ids, so the nodes 1, 2 and "x" have the ids 0, 1 and 2."""
+
+    GRAPH = networkx.Graph([("x", 2), (2, 1)])
+
+    def setUp(self):
+        self.warned = self.enterContext(warnings.catch_warnings(record=True, action="always"))
+
+    def run_with(self, **settings):
+        """The scenario, and the warnings apart from the one about the graph."""
+        self.warned.clear()
+        scenario = bivouac.run("neighbours", edges=self.GRAPH, **settings).scenario
+        return scenario, " ".join(str(it.message) for it in self.warned[1:])
+
+    def test_settings_name_nodes_and_a_doubtful_list_gets_a_warning(self):
+        for settings, text, warning in [
+            ({"faulty": ["x"]}, "faulty=2&", "^$"),
+            ({"faulty": {"x", 1}}, "faulty=0,2&", "^$"),
+            ({"faulty": ["1"]}, "faulty=0&", "^$"),
+            ({"faulty": [1]}, "faulty=1&", r"are the nodes \[2\].*write \['1'\]"),
+            ({"inputs": {"x": "b", 2: "a", 1: "a"}}, "inputs=a,a,b", "^$"),
+            ({"positions": {"x": (5, 6), 2: (3, 4), 1: (1, 2)}}, "positions=1,2,3,4,5,6", "^$"),
+            ({"inputs": ["b", "a", "a"]}, "inputs=b,a,a", r"order of the ids \(1, 2, 'x'"),
+        ]:
+            with self.subTest(settings):
+                scenario, warned = self.run_with(**settings)
+                self.assertIn(text, scenario)
+                self.assertRegex(warned, warning)
+
+    def test_a_sweep_varies_nodes(self):
+        vary = {"faulty": [["x"], ["1"]]}
+        table = bivouac.sweep("neighbours", edges=self.GRAPH, vary=vary, seeds=1)
+        self.assertEqual(table.faulty.tolist(), [2, 0])
+
+    def test_an_unknown_or_missing_node_is_named(self):
+        self.assertRaisesRegex(
+            ValueError, "got 'y'; allowed are nodes", self.run_with, faulty=["y"]
+        )
+        self.assertRaisesRegex(ValueError, "node 1 is missing", self.run_with, inputs={"x": "a"})
+
+
+class ThePackage(unittest.TestCase):
     def test_a_table_of_runs_has_exact_seeds_categories_and_missing_values(self):
         with self.assertWarnsRegex(UserWarning, "2 of 4 runs were refused"):
             runs = bivouac.sweep(SPLIT, vary={"t": [0, 7]}, seeds=2)

@@ -115,14 +115,19 @@ test('a scenario that cannot run has a reason', () => {
   assert.match(refusalOf(parse('v=2&alg=om&n=4&strategy=crash')), /^strategy: /);
   assert.match(
     refusalOf(parse('v=2&alg=om&n=15&t=10')),
-    /^This run needs 19,029,436,804 messages\. The page can compute [\d,]+\.$/,
+    /^This run needs room for 19,029,436,804 messages\. The page can compute [\d,]+\.$/,
   );
 });
 
 test('an estimated number of messages is not said as a fact', () => {
   const said = (/** @type {string} */ text) => messageCount(parse(text).valid.cost);
   assert.match(said('v=2&alg=lottery&n=3'), /^Usually about \d+ messages\.$/);
-  assert.match(said('v=2&alg=om&n=4&t=1'), /^Exactly 9 messages\.$/);
+  for (const keys of ['t=1&strategy=silent', 'until=1ms', 'schedule=crash-1-at-0ms']) {
+    const text = `v=2&alg=om&n=4&m=1&${keys}`;
+    assert.ok(load(text).report.messages.sent < 9, text);
+    assert.equal(said(text), 'Without faults, a complete run sends 9 messages.');
+  }
+  assert.equal(load('v=2&alg=om&n=4&m=1').report.messages.sent, 9);
 });
 
 test('nothing is said about how many messages a small run needs', () => {

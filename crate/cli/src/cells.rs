@@ -93,9 +93,11 @@ fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
 fn mean(summary: Option<&Summary>) -> String {
     match summary {
         Some(Summary { mean: Some(mean), p90: Some(most), .. }) => {
+            // A mean below 1 is often the share of the runs in which something happened.
+            let places = if *mean < 1.0 { 3 } else { usize::from(*mean < 100.0) };
             // Never round to 0, 1 or 1000: for a measure that is 0 or 1, or in thousandths, that
             // would suggest "none" or "all".
-            let mean = decimal(*mean, usize::from(*mean < 100.0), &[0.0, 1.0, 1_000.0]);
+            let mean = decimal(*mean, places, &[0.0, 1.0, 1_000.0]);
             format!("{mean} ({most})")
         }
         _ => MISSING.into(),

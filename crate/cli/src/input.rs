@@ -34,7 +34,7 @@ pub(crate) struct InputArguments {
     #[arg(required = true, value_name = "SCENARIO")]
     words: Vec<String>,
     /// Take the network from an edge list: a file with two node labels on each line, separated by
-    /// spaces, a tab or a comma. This sets n, edges and names.
+    /// spaces, a tab, a comma or a semicolon. This sets n, edges and names.
     #[arg(long, value_name = "FILE")]
     edges: Option<PathBuf>,
     /// The settings from the edge list, cached because each line of standard input needs them.
@@ -56,6 +56,12 @@ impl InputArguments {
     /// If a file cannot be read, or does not contain what it should.
     pub(crate) fn text(&self) -> Result<String> {
         self.with_edges(text_of(self.words.iter().map(String::as_str))?)
+    }
+
+    /// The moment that the arguments name, such as `first-lie`. [`Self::text`] leaves it out.
+    pub(crate) fn moment(&self) -> Option<String> {
+        let at = |word: &String| Pairs::of(&in_address(word)).get("at").map(String::from);
+        self.words.iter().rev().find_map(at).filter(|name| names_moment(name))
     }
 
     /// Replaces the network of the scenario `text` with that of `--edges`, if it is given.
@@ -218,7 +224,8 @@ fn is_name(word: &str) -> bool {
 /// the words is a Python file.
 fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> Result<String> {
     let (programs, settings): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
-    let text = with_settings(&scenario_in_link(scenario), &settings.join("&"));
+    let text =
+        with_settings(&without_moment(&in_address(scenario)), &without_moment(&settings.join("&")));
     let text = match programs[..] {
         [] => text,
         [file] => with_program(&text, file)?,
@@ -311,16 +318,12 @@ fn without_faulty(preview: &Preview) -> Option<Notice> {
     is_unused.then_some(Notice::Unused { key: "strategy", needs })
 }
 
-/// Extracts the scenario from an argument or input line. In a share link, it is the part after `#`
-/// or, for tools that strip that part, the value of `?s=`.
-///
-/// A link may name the moment that the page shows, as in `at=first-lie`. The CLI always shows the
-/// whole run, so it drops that name.
-fn scenario_in_link(text: &str) -> Cow<'_, str> {
-    let text = in_address(text);
-    let pairs = Pairs::of(&text);
+/// Removes the name of the moment that the page shows first, as in `at=first-lie`. The core takes
+/// only times.
+fn without_moment(text: &str) -> Cow<'_, str> {
+    let pairs = Pairs::of(text);
     if !pairs.get("at").is_some_and(names_moment) {
-        return text;
+        return text.into();
     }
     // Drop the link's checksum too, because it covered the removed `at` and would no longer match.
     pairs.without(|key, _| key == "at" || key == "c").to_string().into()
@@ -333,25 +336,33 @@ fn names_moment(name: &str) -> bool {
     name.contains('-') && name.split('-').all(is_word)
 }
 
+/// Extracts the scenario from an argument or input line. In a link, it is the part after `#` or,
+/// for tools that strip that part, the value of `?s=`. The page's own keys are left out.
 fn in_address(text: &str) -> Cow<'_, str> {
     let (address, fragment) = text.split_once('#').unwrap_or((text, ""));
-    if !fragment.is_empty() && (address.is_empty() || address.contains("://")) {
-        return fragment.into();
+    if !fragment.is_empty() && (!address.contains('=') || address.contains("://")) {
+        return without_page_keys(fragment).into();
     }
     let query = address.split_once('?').filter(|(page, _)| page.contains("://"));
     query.and_then(|(_, query)| of_query(query)).unwrap_or(text.into())
 }
 
-/// The URL query keys that configure the page and are not part of the scenario. The same list is
-/// `PAGE_KEYS` in `www/store/address.js`.
-const PAGE_KEYS: [&str; 6] = ["theme", "lang", "view", "layout", "follow", "node"];
+/// The keys of a link that configure the page and are not part of the scenario. The same list is
+/// `LEADING_PARAMETERS` in `www/platform/browser.js`.
+const PAGE_KEYS: [&str; 10] = [
+    "theme", "lang", "view", "layout", "follow", "around", "node", "controls", "autoplay", "slide",
+];
+
+fn without_page_keys(text: &str) -> String {
+    Pairs::of(text).without(|key, _| PAGE_KEYS.contains(&key)).to_string()
+}
 
 /// Extracts the scenario from the parameter `s` of a URL's query. The scenario may be
 /// percent-encoded as a whole; if not, the pairs after `s` belong to it too.
 fn of_query(query: &str) -> Option<Cow<'_, str>> {
     let start = query.strip_prefix("s=").or_else(|| Some(query.split_once("&s=")?.1))?;
     let value = start.split_once('&').map_or(start, |(value, _)| value);
-    let text = Pairs::of(start).without(|key, _| PAGE_KEYS.contains(&key)).to_string();
+    let text = without_page_keys(start);
     let is_escaped = value.contains("%26") || text == value;
     Some(if is_escaped { unescape(value).map_or(value.into(), Cow::from) } else { text.into() })
 }

@@ -5,6 +5,7 @@
 use crate::error::{EXIT_INPUT, Result};
 use crate::input::{self, InputArguments};
 use crate::texts;
+use bivouac::scenario::Pairs;
 use bivouac::{REGISTRY, Source, preview};
 use std::borrow::Cow;
 use std::io::{self, Write};
@@ -51,7 +52,10 @@ pub(crate) struct OpenArguments {
 
 /// Serves the page until the process is stopped.
 pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
-    let Some(scenario) = scenario(&arguments.input.text()?) else { return Ok(EXIT_INPUT) };
+    let Some(mut scenario) = scenario(&arguments.input.text()?) else { return Ok(EXIT_INPUT) };
+    if let Some(moment) = arguments.input.moment() {
+        scenario = Pairs::of(&scenario).with(Pairs::of(&format!("at={moment}"))).to_string();
+    }
     if SITE.read("index.html").is_none() {
         return Err(
             io::Error::other("the page is not built. To build it: cargo xtask build").into()

@@ -52,8 +52,8 @@ pub fn count_text(count: Option<u128>) -> String {
 pub struct Cost {
     /// The number of messages, or `None` if it overflows 128 bits.
     pub messages: Option<u128>,
-    /// Whether `messages` is exact. If not, it is an estimate, and a run usually sends between a
-    /// tenth and ten times as many.
+    /// Whether `messages` is exact for a complete run without faults. If not, it is an estimate, and
+    /// a run usually sends between a tenth and ten times as many.
     pub exact: bool,
 }
 

@@ -98,7 +98,7 @@ pub struct ProtocolPreview {
 pub struct CostPreview {
     /// The number of messages as a string, because it may exceed JavaScript's integers.
     pub messages: String,
-    /// Whether `messages` is exact rather than an estimate.
+    /// Whether `messages` is exact for a complete run without faults, rather than an estimate.
     pub exact: bool,
     /// The size class, which says whether the run starts at once, needs confirmation or is refused.
     pub band: Band,

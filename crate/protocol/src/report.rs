@@ -8,6 +8,7 @@ use bivouac_scenario::{Alphabet, Extension, InputError, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{Missed, Tally, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value, milliseconds};
+use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
 
@@ -59,7 +60,8 @@ pub struct RunReport {
     pub nodes: Vec<NodeReport>,
     /// Named numbers that the algorithm reports about the run, such as the count of forks in a
     /// lottery.
-    #[cfg_attr(feature = "types", ts(as = "std::collections::BTreeMap<&'static str, u32>"))]
+    #[serde(serialize_with = "with_winner_as_letter")]
+    #[cfg_attr(feature = "types", ts(type = "Record<string, number> & { winner?: string }"))]
     pub measures: Measures,
     /// For each entry of the fault schedule, in order, the event that it caused or why it had no
     /// effect.
@@ -184,6 +186,20 @@ pub fn as_optional_milliseconds<S: Serializer>(
     out: S,
 ) -> Result<S::Ok, S::Error> {
     ticks.map(milliseconds).serialize(out)
+}
+
+/// Serializes measures as the tables of a sweep have them: the winner as a letter, the others as
+/// numbers.
+fn with_winner_as_letter<S: Serializer>(measures: &Measures, out: S) -> Result<S::Ok, S::Error> {
+    let mut map = out.serialize_map(Some(measures.len()))?;
+    for (name, &number) in measures {
+        if &**name == WINNER.name {
+            map.serialize_entry(name, &WINNER.letter(number))?;
+        } else {
+            map.serialize_entry(name, &number)?;
+        }
+    }
+    map.end()
 }
 
 /// Converts numeric `values` to the names that `scenario` shows for them, such as `a` and `b`. An
@@ -318,15 +334,15 @@ pub struct Measure {
     pub algorithms: &'static [&'static str],
 }
 
-/// The unit of a measure whose number identifies one of the run's values, such as the winner of a
-/// vote, instead of being a quantity. Tables show the value's letter, such as `a` for 0.
-pub const VALUE: &str = "value";
+/// The winner of a vote. It is the only measure whose number identifies one of the run's values,
+/// instead of being a quantity. Reports and tables show the value's letter, such as `a` for 0.
+pub const WINNER: Measure = measure("winner", "value");
 
 impl Measure {
     /// Whether this measure's number identifies one of the run's values, such as the winner of a
     /// vote, instead of being a quantity.
     pub fn is_value(&self) -> bool {
-        self.unit == VALUE
+        self.unit == WINNER.unit
     }
 
     /// If this measure identifies one of the run's values, returns the letter that `number` stands

@@ -51,7 +51,7 @@ class Run:
     """The number of messages that were sent."""
     duration_ms: float = field(repr=False)
     digest: str = field(repr=False)
-    measures: dict[str, int] = field(repr=False)
+    measures: dict[str, int | str] = field(repr=False)
     """Measures by name; see `describe()["measures"]`. A program's own start with `measure_`."""
     violations: list[Violation] = field(repr=False)
     """The violations of properties, the earliest first."""
@@ -67,7 +67,7 @@ class Run:
 
     @cached_property
     def trace(self) -> pandas.DataFrame:
-        """A DataFrame with one row per event, and a column for each field of the messages."""
+        """A DataFrame with one row per event: the columns of the CSV, and each message field."""
         return trace(self.scenario)
 
     @cached_property

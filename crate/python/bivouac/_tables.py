@@ -15,12 +15,11 @@ from ._command import call, warn
 def trace(scenario):
     """The events of a run."""
     ids = dict.fromkeys(["node", "peer", "message", "cause"], "Int64")
-    texts = dict.fromkeys(["message_kind", "value", "fields"], "string")
-    # Drop the CLI's columns after `fields`, so that message fields with the same names can keep
-    # them.
-    events = _read(scenario, "csv", ids | texts).loc[:, :"fields"].copy()
-    events["value"] = _column([value_of(name) for name in events.value])
-    fields = [json.loads(text) for text in events.pop("fields").fillna("{}")]
+    texts = ["message_kind", "value", "fields", "held", "path", "subject", "parent"]
+    events = _read(scenario, "csv", ids | dict.fromkeys(texts, "string"))
+    for column in ("value", "held"):
+        events[column] = _column([value_of(name) for name in events[column]])
+    fields = [json.loads(text) for text in events.fields.fillna("{}")]
     return _with_fields(events, fields, "message_")
 
 

@@ -395,10 +395,20 @@ fn a_replay_that_differs_from_its_digest_says_so() {
 
 /// The page shows a link at this moment; the command shows all of the run.
 #[test]
-fn a_link_may_name_a_moment() {
+fn a_link_may_name_a_moment_and_configure_the_page() {
     let whole = call(&["run", "v=2&alg=om&n=4&t=1"], "");
-    let named = call(&["run", "https://example.org/#v=2&alg=om&n=4&t=1&at=first-lie"], "");
-    assert_eq!((named.code, &named.out), (0, &whole.out), "{}", named.err);
+    let page_keys = "controls=none&autoplay=on&slide=hold&theme=dark&lang=de&view=details&node=1\
+                     &layout=network&follow=1&around=2a";
+    for arguments in [
+        "https://example.org/#v=2&alg=om&n=4&t=1&at=first-lie",
+        &format!("https://example.org/#{page_keys}&v=2&alg=om&n=4&t=1&at=first-lie"),
+        &format!("https://example.org/?s=v=2&alg=om&n=4&t=1&at=first-lie&{page_keys}"),
+        "embed.html#v=2&alg=om&n=4&t=1&at=first-lie",
+        "om t=1 at=first-lie",
+    ] {
+        let named = call(&[vec!["run"], arguments.split(' ').collect()].concat(), "");
+        assert_eq!((named.code, &named.out), (0, &whole.out), "{arguments}: {}", named.err);
+    }
     assert!(refused("v=2&alg=om&n=4&at=soon", 2).contains("at: “soon”"));
 }
 
@@ -412,7 +422,7 @@ fn each_line_has_its_report_and_the_highest_exit_code_counts() {
     assert!(out[0].contains("\"digest\""), "{}", out[0]);
     assert!(out[1].contains("E_VALUE") && out[2].contains("E_COST"), "{}\n{}", out[1], out[2]);
     assert!(answer.err.contains("line 2: n: “0”"), "{}", answer.err);
-    assert!(answer.err.contains("line 4: This run would send"), "{}", answer.err);
+    assert!(answer.err.contains("line 4: This run needs room for"), "{}", answer.err);
 }
 
 /// A line that is not UTF-8 and one that is too long are errors with the number of the line. The

@@ -54,9 +54,7 @@ fn every_row_equals_the_report_of_its_scenario_and_seed() {
                 );
             }
             for (name, value) in report["measures"].as_object().expect("measures") {
-                let letter = |letter: &str| f64::from(letter.as_bytes()[0] - b'a');
-                let number = row[name].as_f64().or(row[name].as_str().map(letter));
-                assert_eq!(number, value.as_f64(), "{name} of {said}");
+                assert_eq!(&row[name], value, "{name} of {said}");
             }
         }
     }

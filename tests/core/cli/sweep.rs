@@ -241,3 +241,14 @@ fn a_sweep_has_the_duration_of_all_runs_of_a_cell_or_of_none() {
         assert_eq!(first(&[generals, named, "--each=run"])["duration_ms"], 10);
     }
 }
+
+#[test]
+fn the_table_for_the_terminal_keeps_the_digits_of_a_share() {
+    let attack = "alg=lottery&n=3&t=1&strategy=private&power=0.3";
+    let print =
+        |format| call(&["sweep", attack, "--seeds=200", "--measures=shipped_lost", format], "").out;
+    let rows: serde_json::Value = serde_json::from_str(&print("--format=json")).expect("JSON");
+    let table = print("--format=table");
+    let shown = table.split_whitespace().nth(3).and_then(|mean| mean.parse().ok());
+    assert_eq!(shown, rows[0]["measures"]["shipped_lost"]["mean"].as_f64(), "{table}");
+}

@@ -49,7 +49,7 @@ settings-group =
     .label = Beschriftung
 
 cost-refused-exact =
-    Dieser Lauf braucht { $count } Nachrichten. Die Seite kann { $limit } berechnen.
+    Dieser Lauf braucht Platz für { $count } Nachrichten. Die Seite kann { $limit } berechnen.
 cost-refused-estimate =
     Dieser Lauf braucht meist etwa { $count } Nachrichten. Die Seite kann { $limit } berechnen.
 cost-offers = Das würde gehen:
@@ -57,8 +57,8 @@ cost-too-many = Das sind zu viele Nachrichten für diese Seite.
 cost-slow = Das kann einige Sekunden dauern und viel Speicher brauchen.
 cost-exact =
     { $single ->
-        [true] Genau 1 Nachricht.
-       *[false] Genau { $count } Nachrichten.
+        [true] Ohne Fehler sendet ein ganzer Lauf 1 Nachricht.
+       *[false] Ohne Fehler sendet ein ganzer Lauf { $count } Nachrichten.
     }
 cost-estimate = Meist etwa { $count } Nachrichten.
 cost-offer =

@@ -50,7 +50,7 @@ settings-group =
 
 ## How many messages a run needs.
 
-cost-refused-exact = This run needs { $count } messages. The page can compute { $limit }.
+cost-refused-exact = This run needs room for { $count } messages. The page can compute { $limit }.
 cost-refused-estimate =
     This run usually needs about { $count } messages. The page can compute { $limit }.
 cost-offers = This would work:
@@ -58,8 +58,8 @@ cost-too-many = These are too many messages for this page.
 cost-slow = This may take some seconds and much memory.
 cost-exact =
     { $single ->
-        [true] Exactly 1 message.
-       *[false] Exactly { $count } messages.
+        [true] Without faults, a complete run sends 1 message.
+       *[false] Without faults, a complete run sends { $count } messages.
     }
 cost-estimate = Usually about { $count } messages.
 cost-offer =

@@ -6,14 +6,14 @@ use super::properties::judge_evaluation;
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::Judgement;
-use bivouac_protocol::report::{Measure, Measures, VALUE, measure};
+use bivouac_protocol::report::{Measure, Measures, WINNER, measure};
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{ProtocolReport, Scenario, rounding};
 use bivouac_sim::engine::{Engine, Observation};
 use bivouac_sim::{Round, Value};
 
 pub(crate) const MEASURES: &[Measure] = &[
-    measure("winner", VALUE),
+    WINNER,
     measure("winner_pm", "per_mille"),
     measure("lost_rounds", "rounds"),
     measure("stuck_period", "rounds"),
