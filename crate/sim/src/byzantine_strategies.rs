@@ -26,6 +26,8 @@ pub enum Strategy {
     /// Sends the true value to receivers with an even id, and the next value in the list to the
     /// others.
     Alternate,
+    /// Like `Alternate`, but lies to the receivers with an even id.
+    AlternateEven,
     /// Sends the first value to receivers with an even id, and the second value to the others.
     Split(Value, Value),
     /// Draws one random value for each broadcast (identified by its `MessageKey`), and sends that
@@ -100,8 +102,11 @@ impl Adversary {
     /// Whether the strategy chooses its lie from the receiver and the true value alone. If true,
     /// the lie is the same in every round and for every relay path.
     pub fn ignores_path(&self) -> bool {
-        use Strategy::{Alternate, Constant, Flip, Honest, Silent, Split};
-        matches!(self.strategy, Honest | Constant(_) | Flip | Alternate | Split(..) | Silent)
+        use Strategy::{Alternate, AlternateEven, Constant, Flip, Honest, Silent, Split};
+        matches!(
+            self.strategy,
+            Honest | Constant(_) | Flip | Alternate | AlternateEven | Split(..) | Silent
+        )
     }
 
     /// The value that a Byzantine sender sends to `to` in place of the true value `held`, or `None`
@@ -117,9 +122,12 @@ impl Adversary {
         Some(match self.strategy {
             Strategy::Tamper => return Self::tampered(key, held),
             Strategy::Alternate if to.is_multiple_of(2) => held,
+            Strategy::AlternateEven if !to.is_multiple_of(2) => held,
             Strategy::Honest | Strategy::Crash => held,
             Strategy::Constant(value) => value,
-            Strategy::Flip | Strategy::Alternate => self.next_value(held, &[one, two, to_all]),
+            Strategy::Flip | Strategy::Alternate | Strategy::AlternateEven => {
+                self.next_value(held, &[one, two, to_all])
+            }
             Strategy::Split(even, _) if to.is_multiple_of(2) => even,
             Strategy::Split(_, odd) => odd,
             Strategy::Course if key.phase() == 1 => self.random_value(&[from]),

@@ -75,6 +75,9 @@ fn follows(strategy: &str, run: &Run, node: NodeId) -> bool {
         "silent" => messages.all(|it| it.said.is_none()),
         "retreat" | "attack" => messages.all(|it| it.said == Some(&strategy[..1])),
         "flip" => messages.all(is_flipped),
+        "alternate_even" => {
+            messages.all(|it| if it.to % 2 == 0 { is_flipped(it) } else { is_true(it) })
+        }
         "alternate" => messages.all(|it| if it.to % 2 == 0 { is_true(it) } else { is_flipped(it) }),
         "split" => messages.all(|it| it.said == Some(values[it.to as usize % 2])),
         "random" => messages.all(is_any) && broadcasts.iter().all(say_one_value),

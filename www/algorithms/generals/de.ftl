@@ -10,7 +10,7 @@ runs-fact-heard_attack = Nachrichten „Angriff“
 runs-fact-heard_retreat = Nachrichten „Rückzug“
 runs-bound-n-3m-1 = mehr als drei Generäle je Verräter, der vertragen werden soll
 runs-bound-rule-recursive = der Satz gilt nur für die Regel von OM(m)
-runs-bound-m-traitors = höchstens m Verräter bei OM(m)
+runs-bound-m-traitors = höchstens m Verräter bei Tiefe m
 
 ## The controls above the stage.
 
@@ -46,7 +46,8 @@ param-om-strategy = Verräter sagen
     .retreat = immer Rückzug
     .attack = immer Angriff
     .flip = das Gegenteil
-    .alternate = manchen das Gegenteil
+    .alternate = das Gegenteil zu 1, 3, …
+    .alternate_even = das Gegenteil zu 2, 4, …
     .split = der Hälfte Angriff
     .equivocate = jedem irgendetwas
     .random = einen zufälligen Befehl

@@ -10,7 +10,7 @@ runs-fact-heard_attack = messages “attack”
 runs-fact-heard_retreat = messages “retreat”
 runs-bound-n-3m-1 = more than three generals for each traitor to tolerate
 runs-bound-rule-recursive = the theorem is only about the rule of OM(m)
-runs-bound-m-traitors = at most m traitors for OM(m)
+runs-bound-m-traitors = at most m traitors at depth m
 
 ## The controls above the stage.
 
@@ -46,7 +46,8 @@ param-om-strategy = Traitors say
     .retreat = always retreat
     .attack = always attack
     .flip = the opposite
-    .alternate = the opposite to some
+    .alternate = the opposite to 1, 3, …
+    .alternate_even = the opposite to 2, 4, …
     .split = attack to half
     .equivocate = anything to anybody
     .random = one random order

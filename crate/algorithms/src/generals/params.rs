@@ -17,12 +17,13 @@ use bivouac_sim::rng::draw;
 
 /// The strategies that traitors can follow, by their names in links. What each one sends is defined in
 /// `crate/sim/src/byzantine_strategies.rs`.
-pub(super) const STRATEGIES: [(&str, Strategy); 9] = [
+pub(super) const STRATEGIES: [(&str, Strategy); 10] = [
     ("honest", Strategy::Honest),
     ("retreat", Strategy::Constant(RETREAT)),
     ("attack", Strategy::Constant(ATTACK)),
     ("flip", Strategy::Flip),
     ("alternate", Strategy::Alternate),
+    ("alternate_even", Strategy::AlternateEven),
     ("split", Strategy::Split(ATTACK, RETREAT)),
     ("equivocate", Strategy::Equivocate),
     ("silent", Strategy::Silent),
