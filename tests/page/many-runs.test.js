@@ -2,6 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { cross, deviation } from 'd3-array';
+import { controls } from '../../www/algorithms/lottery/controls.js';
 import { loadUi } from '../../www/app/algorithms.js';
 import { has } from '../../www/i18n/index.js';
 import { paramsOf } from '../../www/trace/scenario.js';
@@ -11,6 +13,7 @@ import { barsOf, formOf } from '../../www/views/many-runs/runs.js';
 import { cellName, cellText, expectedText, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { call, describe, parse, sample } from './support/core.js';
+import { LONG } from './support/long.js';
 
 /** @import { ManyRunsChoice } from '../../www/store/algorithm-ui.js' */
 
@@ -252,4 +255,49 @@ test('two versions of a payment take more blocks to settle if blocks come quickl
   const means = Object.values(cells).map(({ mean }) => Number(mean));
   assert.equal(Object.values(cells)[0].fact, 'settled_blocks');
   assert.ok(means[0] > means[means.length - 1] + 1, `${means}`);
+});
+
+test('every formula agrees with the runs, over the whole range of the controls and beyond', async () => {
+  const attack = 'v=2&alg=lottery&n=2&t=1';
+  const { valid } = parse(`${attack}&strategy=private`);
+  const positions = (/** @type {string} */ name) =>
+    controls(valid).find((control) => control.name === name)?.positions ?? assert.fail(name);
+  const depths = LONG ? positions('confirmations') : ['1', '24'];
+  const strategies = [
+    ...valid.strategies,
+    ...depths.map((depth) => `private&confirmations=${depth}`),
+    'selfish&gamma=1',
+  ];
+  const runs = LONG ? 400 : 20;
+  const compared = new Set();
+  for (const [strategy, power] of cross(strategies, [...positions('power'), '0.7', '0.9'])) {
+    const { offer } = await planFor(`${attack}&strategy=${strategy}&power=${power}`);
+    const text = `${attack}&strategy=${strategy}&power=${power}&blocks=${offer.fixed?.blocks}`;
+    const [fact] = offer.first.show.split('=');
+    const { formula } = sample(text, fact, 0);
+    if (!formula) continue;
+    const { values, mean } = sample(text, fact, runs);
+    const expected = formula.mean_pm / 1000;
+    const isChance = fact === 'shipped_lost';
+    const spread = isChance
+      ? Math.sqrt(expected * (1 - expected))
+      : Number(deviation(values, Number));
+    // Four standard errors, plus one run, or the two blocks by which the end of a run can distort.
+    const tolerance = (4 * spread) / Math.sqrt(runs) + (isChance ? 1 / runs : 2);
+    assert.ok(Math.abs(Number(mean) - expected) <= tolerance, `${text}: ${mean}, not ${expected}`);
+    compared.add(formula.name);
+  }
+  assert.deepEqual([...compared].sort(), ['eyal-sirer', 'power', 'rosenfeld']);
+});
+
+test('an attacker with most of the power cheats for certain', async () => {
+  const cells = await cellsFor('v=2&alg=lottery&n=4&t=1&strategy=private&power=0.7', null, 1);
+  assert.match(expectedText(Object.values(cells).at(-1) ?? assert.fail()), /^100\s%$/);
+});
+
+test('the chart of signed messages does not speak of OM(m)', async () => {
+  const cells = Object.values(await cellsFor('v=2&alg=sm&n=4&t=1&m=0', null, 1));
+  const texts = cells.map((cell) => cellText('', cell)).join();
+  assert.match(texts, /Beyond the bound/);
+  assert.doesNotMatch(texts, /OM/);
 });

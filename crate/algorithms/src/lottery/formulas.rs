@@ -87,7 +87,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
 pub(super) fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
     let lottery = scenario.config();
     let q = attacker_share(scenario, lottery);
-    (1..=CONFIRMATIONS_MAX).find(|&n| q < 0.5 && double_spend(q, n) < RISK_MAX)
+    (1..=CONFIRMATIONS_MAX).find(|&n| double_spend(q, n) < RISK_MAX)
 }
 
 /// The share of the computing power that the faulty miners have together, from 0 to 1.
@@ -106,11 +106,14 @@ fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
     libm::pow(4.0 * p * q, lottery.blocks.into())
 }
 
-/// The chance that an attacker with share `q` < 1/2 and one block mined in advance reverses a
+/// The chance that an attacker with share `q` and one block mined in advance reverses a
 /// payment with `n` confirmations (Rosenfeld, "Analysis of hashrate-based double spending", 2014,
-/// equation 1).
+/// equation 1). With half of the power or more, the attacker always catches up.
 fn double_spend(q: f64, n: u32) -> f64 {
     let p = 1.0 - q;
+    if q >= p {
+        return 1.0;
+    }
     let depth = f64::from(n);
     // The terms of the paper's sum, without binomial coefficients that would overflow.
     let mut honest = libm::pow(p, depth);
