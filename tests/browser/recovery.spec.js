@@ -28,7 +28,7 @@ async function runsSoundly(page) {
   await expect(page.locator('.notice')).toHaveCount(0);
 }
 
-for (const way of ['panic', 'overflow', 'memory']) {
+for (const way of ['panic', 'overflow']) {
   test(`after a run that ends in ${way} the scenario is kept and the next run works @firefox`, async ({
     page,
   }) => {
@@ -42,6 +42,14 @@ for (const way of ['panic', 'overflow', 'memory']) {
     await runsSoundly(page);
   });
 }
+
+test('a run that uses all memory names the limit, and the next run works @firefox', async ({
+  page,
+}) => {
+  await page.goto(`${site.url}#${failing('memory')}`);
+  await expect(page.locator('.notice')).toContainText('256 MB');
+  await runsSoundly(page);
+});
 
 test('a run that never ends is noticed after 5 s, waited for, and stopped @firefox', async ({
   page,

@@ -112,10 +112,10 @@ test('a core that fails is replaced, with the scenario kept and a report to copy
       await browser.open(`${broken.url}#${sound}&x_sabotage=${way}`);
       const report = String(
         await browser.until(
-          'return document.querySelector(".notice[data-code=CRASH] pre")?.textContent ?? ""',
+          'return document.querySelector(".notice:not([data-code=QUIET])")?.textContent ?? ""',
         ),
       );
-      assert.ok(report.includes(`x_sabotage=${way}`), report);
+      assert.ok(report.includes(way === 'memory' ? '256 MB' : `x_sabotage=${way}`), report);
       await browser.evaluate(`window.location.hash = "${sound}"`);
       assert.equal(await browser.until(DIGEST), run(sound).report.digest);
     }

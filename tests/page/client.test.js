@@ -169,7 +169,7 @@ test('a crash ends every open request, and the next one has a new worker', async
 
 test('a worker whose memory was not enough is replaced', async () => {
   const { worker, ran } = await running();
-  worker.fail('run', { code: 'E_MEMORY', message: 'too much', errors: [] });
+  worker.crash('Uncaught RuntimeError: unreachable');
   assert.deepEqual([await codeOf(ran), worker.ended], ['E_MEMORY', true]);
 });
 

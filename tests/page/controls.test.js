@@ -2,27 +2,29 @@
 // as the page does, and looks at the state that results.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
-import { parseTime } from '../../www/trace/time.js';
+import { after as afterAll, test } from 'node:test';
 import { nextSeed } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
+import { Client } from '../../www/worker/client.js';
 import { strategiesOf } from './claims/strategies.js';
 import { pageWith as opened } from './support/commands.js';
 import { describe, parse } from './support/core.js';
 import { LONG } from './support/long.js';
+import { threads } from './support/workers.js';
 
 /** @import { ParsedScenario } from '../../www/pkg/types.js' */
 
 /**
  * A page that shows a scenario.
  * @param {string} text
+ * @param {{ client?: Client }} [parts]
  */
-async function pageWith(text) {
+async function pageWith(text, parts) {
   const store = createStore(reduce, INITIAL_STATE, (notify) => notify());
-  const { changeControl, undo } = await opened(text, { store });
+  const { changeControl, undo } = await opened(text, { store, ...parts });
   const valid = () => /** @type {ParsedScenario} */ (store.state().preview?.valid);
   const controls = (of = valid()) => store.state().ui?.controls(of) ?? [];
   /**
@@ -69,28 +71,42 @@ function picker(seed) {
   return (items) => items[(seed = (seed * 48271) % 2147483647) % items.length];
 }
 
-/**
- * 75 or more miners whose blocks are less than ten delays apart fork often. With many confirmations
- * or a selfish miner they send over a million messages, and the page ends the run at its limit of
- * memory. It then replaces its worker, which these tests cannot do.
- * @param {Record<string, string | undefined>} values
- */
-const exceedsMemory = ({ n, block_time: blockTime, delay }) =>
-  Number(n) >= 75 && 10 * Number(parseTime(delay ?? '')) > (parseTime(blockTime ?? '') || Infinity);
+/** A real worker, which the page replaces if a run uses all its memory. */
+const workers = threads();
+const client = new Client(workers.environment);
+afterAll(workers.end);
+
+test('a change that needs too much memory names the limit, and brings the previous run back', async () => {
+  const page = await pageWith(
+    'v=2&alg=lottery&n=4&t=1&strategy=selfish&power=0.51&block_time=500ms&confirmations=12&delay=100ms',
+    { client },
+  );
+  const digest = page.store.run()?.report.digest;
+  // A slider passes other positions, whose runs are never shown.
+  await Promise.all([page.move('n', '75'), page.move('n', '100')]);
+  const { phase, notices } = page.store.state();
+  assert.deepEqual(
+    [phase, page.shown('n'), page.store.run()?.report.digest],
+    ['ready', '4', digest],
+  );
+  assert.match(notices.map(({ message }) => message).join(), /256 MB of memory.*previous run/);
+});
 
 for (const [index, { name, text }] of EXAMPLES.entries()) {
   test(`random changes of the controls of ${name} give runs without an error`, async () => {
-    const page = await pageWith(text);
+    const page = await pageWith(text, { client });
     const pick = picker(7919 * (index + 1));
     for (let step = 0; step < (LONG ? 100 : 4); step++) {
       const before = page.store.state().scenario;
       const control = pick(page.controls());
       const position = pick(control.positions);
-      if (exceedsMemory({ ...page.store.state().preview?.valid?.values, [control.name]: position }))
-        continue;
       await page.move(control.name, position);
       const { phase, notices, scenario } = page.store.state();
       const what = `${control.name}=${position} after ${before} gives ${scenario}`;
+      if (notices.some(({ code }) => code === 'E_MEMORY')) {
+        assert.deepEqual([phase, scenario], ['ready', before], what);
+        continue;
+      }
       const errors = notices.filter(({ code }) => !['REMOVED', 'GROUPS'].includes(code));
       assert.deepEqual([phase, errors], ['ready', []], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);

@@ -57,6 +57,11 @@ const STALL_SECONDS = 5;
 const SILENT_SECONDS = 20;
 /** A worker that has not stopped after this time is terminated. */
 const STOP_MS = 100;
+/**
+ * How browsers report the trap with which Rust ends a failed allocation. A panic does not trap: it
+ * throws its own message (crate/wasm/src/browser.rs).
+ */
+const OUT_OF_MEMORY = /^(Uncaught )?(RuntimeError: )?unreachable/i;
 
 /**
  * Sends requests to one worker, matches the answers to them, and restarts the worker after a
@@ -157,6 +162,8 @@ export class SupervisedWorker {
     };
     worker.onerror = (event) => {
       if (worker !== this.#worker) return;
+      if (this.#hasStarted && OUT_OF_MEMORY.test(event?.message))
+        return this.#fail(new EngineError({ code: 'E_MEMORY', message: 'Out of memory.' }));
       // If a security policy blocked the worker, no script has run and the error has no message.
       const code = this.#hasStarted ? 'CRASH' : event?.message ? 'NO_START' : 'NO_WORKER';
       this.#fail(new EngineError({ code, message: String(event?.message ?? event) }));
@@ -174,11 +181,7 @@ export class SupervisedWorker {
     if (response.type === 'progress') return pending?.onProgress?.(response.value);
     this.#pending.delete(id);
     if (response.type === 'answer') return pending?.resolve(response.value);
-    const error = new EngineError(response.error);
-    pending?.reject(error);
-    // WebAssembly never gives memory back, so after an out-of-memory error the next run needs a new
-    // worker.
-    if (error.code === 'E_MEMORY') this.#fail(error);
+    pending?.reject(new EngineError(response.error));
   }
 
   /**

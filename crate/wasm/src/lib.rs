@@ -20,7 +20,7 @@ use session::{SESSION, Session, SliceResult};
 use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
-/// How many events [`call`] simulates at a time. Memory use is checked after each such batch.
+/// How many events [`call`] simulates at a time.
 const AMOUNT: u32 = 100_000;
 
 /// Answers a request synchronously, blocking until a run or a search is over. This is for scripts

@@ -26,10 +26,6 @@ thread_local! {
 /// dead code, so the compiler leaves out the checker, sweeps and questions.
 const IS_SMALL: bool = cfg!(feature = "small");
 
-/// The memory limit in bytes, above which a run is aborted. The linker's maximum is higher, so that
-/// there is room for the report.
-const MEMORY_MAX: usize = 232 << 20;
-
 /// The worker measures work in events. To limit the work of a search in the same unit, one of its
 /// runs counts as this many events.
 const EVENTS_PER_RUN: u32 = 64;
@@ -176,8 +172,6 @@ impl Session {
                 #[cfg(feature = "sabotage")]
                 crate::sabotage::fail_as_asked(&run.scenario().text());
                 let progress = run.advance(amount);
-                self.check_memory()?;
-                let run = self.run()?;
                 (to_js(&progress), progress.done.then(|| Ok(run_answer(run))))
             }
             Some(_) if IS_SMALL => return Err(needs_whole_core()),
@@ -201,16 +195,6 @@ impl Session {
         let Some(answer) = answer else { return Ok(SliceResult::Progress(progress)) };
         self.stop();
         Ok(SliceResult::Done(answer?))
-    }
-
-    /// Aborts the run if it uses too much memory. That can happen when its number of messages was
-    /// only estimated.
-    fn check_memory(&mut self) -> Result<(), Failure> {
-        if memory_bytes() <= MEMORY_MAX {
-            return Ok(());
-        }
-        *self = Self::new();
-        Err(Failure::new("E_MEMORY", "the run needs more memory than a page may take"))
     }
 
     fn hashes(&mut self) -> Result<&mut BlockHashes, Failure> {
@@ -241,12 +225,4 @@ fn needs_whole_core() -> Failure {
 
 fn no_general() -> Failure {
     Failure::misuse("the scenario has no such general")
-}
-
-/// The size of the WebAssembly memory in bytes, or 0 on other targets.
-fn memory_bytes() -> usize {
-    #[cfg(target_arch = "wasm32")]
-    return core::arch::wasm32::memory_size(0) << 16;
-    #[cfg(not(target_arch = "wasm32"))]
-    return 0;
 }

@@ -23,7 +23,7 @@ export class ControlledWorker {
   ready() {
     this.onmessage?.({ data: { type: 'ready' } });
   }
-  crash(message = 'unreachable') {
+  crash(message = 'Uncaught Error: panicked: entered unreachable code') {
     this.onerror?.({ message });
   }
 

@@ -90,12 +90,15 @@ notice-failure =
         Die Simulation hat 20 Sekunden lang nicht geantwortet. Die Seite hat sie neu gestartet. Dein
         Szenario bleibt erhalten.
     .E_MEMORY =
-        Dieser Lauf braucht mehr Speicher, als eine Seite verwenden darf. Dein Szenario bleibt
-        erhalten. Du kannst es mit dem Befehl bivouac starten.
+        Dieser Lauf braucht mehr als die 256 MB Speicher, die eine Seite verwenden darf. Dein
+        Szenario bleibt erhalten. Du kannst es mit dem Befehl bivouac starten.
     .CRASH =
         Die Simulation ist abgestürzt. Die Seite hat sie neu gestartet. Dein Szenario bleibt
         erhalten.
     .other = Der Lauf ist fehlgeschlagen: { $detail }. Dein Szenario bleibt erhalten.
+notice-change-undone =
+    Mit dieser Änderung braucht der Lauf mehr als die 256 MB Speicher, die eine Seite verwenden
+    darf. Deshalb ist dies wieder der vorige Lauf.
 notice-no-moment =
     Dieser Lauf hat keinen Moment namens { $moment }. Er hat { $allowed } oder eine Zahl.
 

@@ -96,10 +96,13 @@ notice-failure =
         The simulation did not answer for 20 seconds. The page started it again. Your scenario is
         kept.
     .E_MEMORY =
-        This run needs more memory than a page may use. Your scenario is kept. You can run it with
-        the bivouac command.
+        This run needs more than the 256 MB of memory that a page may use. Your scenario is kept.
+        You can run it with the bivouac command.
     .CRASH = The simulation crashed. The page started it again. Your scenario is kept.
     .other = The run failed: { $detail }. Your scenario is kept.
+notice-change-undone =
+    With this change, the run needs more than the 256 MB of memory that a page may use. So this is
+    the previous run again.
 notice-no-moment = This run has no moment called { $moment }. It has { $allowed }, or a number.
 
 ## Opening and saving files.

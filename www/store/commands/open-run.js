@@ -8,6 +8,7 @@
 //
 // store/sources.js defines how these steps depend on where the scenario came from.
 
+import { t } from '../../i18n/index.js';
 import { sleep } from '../../platform/browser.js';
 import { whenDownloadFails } from '../../platform/loading.js';
 import { decode } from '../../trace/decode.js';
@@ -118,6 +119,8 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    *   timeouts: Promise<boolean>[], shown?: Promise<void> }}
    */
   let newest = { controller: new AbortController(), timeouts: [] };
+  /** The scenario of the last run that was shown. */
+  let lastShown = '';
 
   /**
    * Parses a scenario, runs it and shows the run. Failures are shown as notices.
@@ -151,7 +154,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
         const computed = await compute(request, parsed);
         show(request, parsed, computed);
       })
-      .catch((cause) => void (signal.aborted || fail(cause)));
+      .catch((cause) => (signal.aborted ? undefined : fail(request, cause)));
 
     const recorded = parsing.then(Boolean, () => false);
     const giveUp = () => wait(SEAMLESS_MS).then(whenOffline);
@@ -240,6 +243,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     // If the old run is still on the page, then so is its scenario.
     if (store.run()) dispatch(parsed);
     store.setRun(run);
+    lastShown = parsed.scenario;
     for (const notice of [...noticesAfterRun(request, parsed.preview, run.report), ...notices])
       dispatch({ type: 'notice', notice });
     const runs = comparison?.runs ?? [run];
@@ -268,12 +272,22 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     return found?.tick ?? 0;
   }
 
-  /** @param {unknown} cause */
-  function fail(cause) {
+  /**
+   * Shows why a run failed. If the user's change made it too large, the previous run comes back.
+   * @param {Request} request
+   * @param {unknown} cause
+   */
+  async function fail({ from }, cause) {
     const notice = failureNotice(cause);
     if (notice.code === 'STOPPED') return dispatch({ type: 'stop' });
     store.setRun(null);
     dispatch({ type: 'failed', notice });
+    const { history, lesson } = store.state();
+    const step = history.steps.findLastIndex(({ text }) => text === lastShown);
+    const isChange = (from === 'controls' || from === 'faults') && !lesson && step >= 0;
+    if (notice.code !== 'E_MEMORY' || !isChange) return;
+    const undone = { ...notice, message: t('notice-change-undone') };
+    await openRun(lastShown, { from: 'history', step, confirmed: true, notice: undone });
   }
 
   /**
