@@ -79,6 +79,44 @@ async function openStepRun(store, commands, step, scenario, play) {
 }
 
 /**
+ * Whether the step's run is shown, and no answer of the core is awaited.
+ * @param {State} state
+ */
+function isSettled({ lesson, phase, isOpening }) {
+  const isAwaited = lesson?.phase === 'checking' || (lesson?.phase === 'playing' && !lesson.answer);
+  return phase === 'ready' && !isOpening && !isAwaited;
+}
+
+/**
+ * Whether the user has answered or tried something in the step. An answer that a presenter has only
+ * revealed does not count, so that the question can be asked again.
+ * @param {State} state
+ */
+const hasInput = ({ lesson, opened }) =>
+  lesson?.guess !== null || Object.keys(lesson.settings).length > 0 || opened?.from === 'faults';
+
+/**
+ * Shows a step as the user left it.
+ * @param {Store} store
+ * @param {Commands} commands
+ * @param {Step} step
+ * @param {State} left
+ */
+async function resumeStep(store, commands, step, { lesson, opened, now, playing }) {
+  store.dispatch({
+    type: 'lesson',
+    change: { ...lesson, settings: { ...lesson?.settings }, runs: [] },
+  });
+  const { text = '', from } = opened ?? {};
+  const isOpen = await (from === 'faults'
+    ? commands.openRun(text, { from, confirmed: true })
+    : openStepRun(store, commands, step, text, false));
+  if (!isOpen) return;
+  store.dispatch({ type: 'seek', now });
+  if (playing) store.dispatch({ type: 'play', on: true });
+}
+
+/**
  * Creates the functions that open a lesson and go to one of its steps.
  * @param {Store} store
  * @param {Services} services
@@ -86,10 +124,16 @@ async function openStepRun(store, commands, step, scenario, play) {
 export function createOpener(store, { commands, loadLesson, progress, reducesMotion }) {
   /** @type {Lesson | null} the open lesson; null if its text has errors */
   let lesson = null;
+  /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
+  const lastStates = new Map();
+  store.subscribe((state) => {
+    if (!state.lesson) lastStates.clear();
+    else if (isSettled(state)) lastStates.set(`${state.lesson.name} ${state.lesson.step}`, state);
+  });
 
   /**
    * Goes to a step of the open lesson, and opens its run at the start. A step without a task starts
-   * playing.
+   * playing. A step that the user has worked on is resumed, unless it is the current one.
    * @param {number} at
    * @param {Partial<LessonState>} [change]
    */
@@ -97,6 +141,9 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     if (!lesson) return;
     const index = Math.min(at, lesson.steps.length - 1);
     const { question, goal, trial, scenario, show } = lesson.steps[index];
+    const current = store.state().lesson;
+    const key = `${change.name ?? current?.name} ${index}`;
+    if (key === `${current?.name} ${current?.step}`) lastStates.delete(key);
     // Close the previous run first, because the new step may name nodes that it does not have.
     commands.closeRun();
     store.dispatch({
@@ -118,6 +165,8 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     store.dispatch({ type: 'stage', options: {} });
+    const left = lastStates.get(key);
+    if (left && hasInput(left)) return resumeStep(store, commands, lesson.steps[index], left);
     const plays = !(question ?? goal ?? trial) && !reducesMotion();
     await openStepRun(store, commands, lesson.steps[index], scenario, plays);
   }
@@ -377,6 +426,8 @@ export function createControl(store, { commands, progress, opener, names, firstR
     ...opener,
     progress,
     answer,
+    /** @param {string} guess a number that is not submitted yet */
+    typeGuess: (guess) => update({ guess }),
     change,
     /**
      * Plays one of the many runs from which the answer to a lesson's question was computed.

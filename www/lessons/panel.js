@@ -114,7 +114,7 @@ function numberField({ name, step, guess, phase }, control) {
     html`<form class="number-answer" @submit=${submit}>
     <input class="field" name="number" required pattern=${NUMBER} autocomplete="off"
       aria-labelledby="lesson-question" title=${t('lesson-number.hint')} .value=${guess ?? ''}
-      ?readonly=${phase !== 'asking'}>
+      ?readonly=${phase !== 'asking'} @input=${onValue(control.typeGuess)}>
     <button class="primary" data-action="answer-number" ?disabled=${phase !== 'asking'}
       >${t('lesson-number.send')}</button></form>`,
   );

@@ -26,7 +26,7 @@ import { literalOf, sentValue, valueNames } from '../trace/votes.js';
 import { nodeNamer, nodesText } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
-import { defineView, onSubmit } from './view.js';
+import { defineView, onSubmit, onValue } from './view.js';
 import { MS, tickOf } from '../trace/time.js';
 import { linkButton } from './buttons.js';
 
@@ -128,6 +128,13 @@ export const faultButton = (menu, fault) =>
   actionButton(menu, fault, () => applyFault(menu, fault));
 
 /**
+ * What the user has last typed into the form for each kind of fault, so that another tab or
+ * selection does not clear it.
+ * @type {Map<string, string>}
+ */
+const typedValues = new Map();
+
+/**
  * A form for a fault that needs a value.
  * @param {Menu} menu
  * @param {unknown} field a form field named `value`
@@ -136,7 +143,8 @@ export const faultButton = (menu, fault) =>
 function faultForm(menu, field, faultWith) {
   const fault = faultWith('');
   const submit = onSubmit('value', (value) => applyFault(menu, faultWith(value)));
-  return html`<form class="fault-form" @submit=${submit}>
+  const remember = onValue((value) => typedValues.set(fault.kind, value));
+  return html`<form class="fault-form" @submit=${submit} @input=${remember}>
     ${field}<button data-fault=${fault.kind}
       >${withNote(t(`fault-add.${fault.kind}`), timeNote(menu, fault))}</button></form>`;
 }
@@ -220,7 +228,8 @@ export const takesRequests = ({ trace: { header } }) =>
 function requestForm(menu, node) {
   if (!takesRequests(menu.run)) return nothing;
   const field = html`<label for="request-command">${t('fault-label.request')}</label>
-    <input id="request-command" name="value" class="field" required maxlength="40" size="8">`;
+    <input id="request-command" name="value" class="field" required maxlength="40" size="8"
+      .value=${typedValues.get('request') ?? ''}>`;
   return faultForm(menu, field, (value) => ({ kind: 'request', node, value }));
 }
 
@@ -342,7 +351,8 @@ export const isChangeable = (run, message) =>
 function alterForm(menu, message) {
   if (!valueNames(menu.run.trace.header).some(literalOf)) return nothing;
   const field = html`<label for="alter-value">${t('fault-label.literal')}</label>
-    <input id="alter-value" name="value" class="field" required maxlength="200" size="8">`;
+    <input id="alter-value" name="value" class="field" required maxlength="200" size="8"
+      .value=${typedValues.get('alter') ?? ''}>`;
   return faultForm(menu, field, (text) => ({
     kind: 'alter',
     message,
@@ -367,7 +377,7 @@ function messageActions(menu, message) {
   const latency = Math.max(1, arrived[message] - sentAt);
   const field = html`<label for="delay-ms">${t('fault-label.delay')}</label>
     <input id="delay-ms" name="value" class="field" type="number" inputmode="decimal" required
-      min="0.001" max="1000000000" step="0.001" .value=${String(latency / MS)}>
+      min="0.001" max="1000000000" step="0.001" .value=${typedValues.get('delay') ?? String(latency / MS)}>
     <span class="quiet">ms</span>`;
   return html`<div class="buttons">
       ${faultButton(menu, { kind: 'duplicate', message, value: latency })}</div>

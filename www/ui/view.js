@@ -10,6 +10,7 @@ import { canvasPen } from '../draw/canvas.js';
 import { readPalette } from '../draw/palette.js';
 import { show, svgPen } from '../draw/svg.js';
 import { sameTarget } from '../store/state.js';
+import { memoize } from '../trace/memoize.js';
 
 /** @import { Size } from '../draw/pen.js' */
 /** @import { Picture } from './picture.js' */
@@ -45,6 +46,8 @@ const GROUP = '[role=group][tabindex]';
  * @property {(selector: string) => HTMLElement} query finds an element of the rendered template
  * @property {() => void} update renders the view immediately; call it after changing the view's
  *   local state
+ * @property {<T extends object>(initial: T) => T} keep returns an object for what the user has typed
+ *   or chosen. It is `initial` at first, and the same object when the view returns to this element
  * @property {AbortSignal} signal is aborted when the view is removed
  */
 /**
@@ -71,12 +74,19 @@ export const figureIn = (el) => mounted.get(el)?.figure;
  * @returns {Mount<Services>}
  */
 export function defineView(create) {
+  /** @type {WeakMap<Element, any>} */
+  const kept = new WeakMap();
   return (el, store, services) => {
     const controller = new AbortController();
     const { signal } = controller;
     /** @type {Host['query']} */
     const query = (selector) => /** @type {HTMLElement} */ (el.querySelector(selector));
-    const view = create({ el, store, query, update, signal }, /** @type {Services} */ (services));
+    /** @type {Host['keep']} */
+    const keep = (initial) => memoize(() => initial, kept)(el);
+    const view = create(
+      { el, store, query, update, keep, signal },
+      /** @type {Services} */ (services),
+    );
     /** @type {{ state: State, inputs: unknown[] } | null} */
     let rendered = null;
 

@@ -152,9 +152,8 @@ function eventRow(store, run, event, match) {
   </li>`;
 }
 
-export const mount = defineView(({ el, store, query, update }) => {
-  /** @type {Search} */
-  let search = { query: '', event: null, searched: 0 };
+export const mount = defineView(({ el, store, query, update, keep }) => {
+  const input = keep({ search: /** @type {Search} */ ({ query: '', event: null, searched: 0 }) });
   let viewport = 0;
   const rowHeight = () => ROW_PX * textScale();
   function measure() {
@@ -164,14 +163,14 @@ export const mount = defineView(({ el, store, query, update }) => {
   function scrollToCurrent() {
     const list = query('.log-list');
     viewport = list.clientHeight;
-    const middle = (currentEvent(store, search.event) + 0.5) * rowHeight();
+    const middle = (currentEvent(store, input.search.event) + 0.5) * rowHeight();
     list.scrollTop = (middle - viewport / 2) / measure().scale;
     update();
   }
   /** @param {Search} next */
   function setSearch(next) {
-    search = next;
-    if (search.event === null) update();
+    input.search = next;
+    if (input.search.event === null) update();
     else scrollToCurrent();
   }
   return {
@@ -180,8 +179,8 @@ export const mount = defineView(({ el, store, query, update }) => {
     render(_, run) {
       const { first, last } = measure();
       const rows =
-        run && range(first, last).map((event) => eventRow(store, run, event, search.event));
-      return html`${searchBar(store, search, setSearch)}
+        run && range(first, last).map((event) => eventRow(store, run, event, input.search.event));
+      return html`${searchBar(store, input.search, setSearch)}
         <div class="log-list" @scroll=${update}>
           ${run ? null : noRunNote()}
           <div class="log-spacer"><ol class="log-window">${rows}</ol></div>

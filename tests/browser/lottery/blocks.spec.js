@@ -53,7 +53,7 @@ test('the keyboard edits, mines, copies and resets', async ({ page, context }) =
   await expect(cards(page).first().getByLabel('Payments')).toHaveValue('no. 1 to merchant');
 });
 
-test('typing pauses playback, and another run discards the edits', async ({ page }) => {
+test('typing pauses playback, and another run has its own copy', async ({ page }) => {
   await page.goto('./#view=blocks&v=2&alg=lottery&n=3&blocks=900&at=5s');
   const field = cards(page).first().getByLabel('Payments');
   await field.waitFor();
@@ -143,4 +143,11 @@ test('in the lesson, a changed payment needs all three blocks to be mined again'
   }
   await expect(page.locator('.blocks [role=status]')).toContainText('all blocks are valid');
   await expect(page.getByText('The deeper a block')).toBeVisible();
+
+  await page.locator('[data-action=lesson-next]').click();
+  await expect(page.getByText('How many versions count')).toBeVisible();
+  await page.locator('[data-action=lesson-back]').click();
+  await expect(page.getByText('The deeper a block')).toBeVisible();
+  await expect(cards(page).first().getByLabel('Payments')).toHaveValue('none');
+  await expect(page.locator('.blocks [role=status]')).toContainText('all blocks are valid');
 });

@@ -157,17 +157,17 @@ function lessonChart(task, valid, plan, { cells }) {
 }
 
 /** @type {Mount<{ commands: Commands, task?: Task }>} */
-export const mount = defineView(({ update }, { commands, task }) => {
+export const mount = defineView(({ update, keep }, { commands, task }) => {
   /**
    * The index of the chart point that the user selected, and the scenario that was displayed at
    * that time. The selection is ignored once the scenario changes.
    */
-  let picked = { index: 0, scenario: '' };
+  const input = keep({ picked: { index: 0, scenario: '' } });
 
   /** @param {ManyRunsChoice} choice */
   function choose(choice) {
     Object.assign(kept, { choice, opened: '' });
-    picked = { index: 0, scenario: '' };
+    input.picked = { index: 0, scenario: '' };
     update();
   }
 
@@ -184,9 +184,10 @@ export const mount = defineView(({ update }, { commands, task }) => {
    * @param {Work} work
    */
   function results({ scenario, opened }, valid, plan, { cells }) {
-    const chosen = picked.scenario === scenario ? picked.index : currentCell(plan.axes, valid);
+    const chosen =
+      input.picked.scenario === scenario ? input.picked.index : currentCell(plan.axes, valid);
     const pick = (/** @type {number} */ index) => {
-      picked = { index, scenario };
+      input.picked = { index, scenario };
       update();
     };
     const name = cellName(plan.axes, positionsOf(plan.axes)[chosen]);

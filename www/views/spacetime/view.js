@@ -158,12 +158,11 @@ export const mount = defineView((host) => {
   /** @type {SpacetimeLayout | null} */
   let painted = null;
   let magnification = 1;
-  /** @type {Scale} */
-  let scale = { by: 'events', zoom: 0 };
+  const input = host.keep({ scale: /** @type {Scale} */ ({ by: 'events', zoom: 0 }) });
   const box = () => query('.canvas-scroll');
-  const viewport = (/** @type {Run} */ run) => viewportOf(box(), run, store.state(), scale);
+  const viewport = (/** @type {Run} */ run) => viewportOf(box(), run, store.state(), input.scale);
   const leastZoom = (/** @type {Run} */ run) =>
-    zoomToFit(run, painted?.size ?? FIRST_SIZE, scale.by);
+    zoomToFit(run, painted?.size ?? FIRST_SIZE, input.scale.by);
 
   /**
    * Changes the time scale or zoom. The diagram stays centred on the playhead if that was visible,
@@ -175,7 +174,7 @@ export const mount = defineView((host) => {
     const { now } = store.state();
     if (!run || !painted) return;
     const { from, until } = painted;
-    scale = { ...scale, ...change };
+    input.scale = { ...input.scale, ...change };
     update();
     viewport(run).scrollTo(now >= from && now <= until ? now : (from + until) / 2, 0.5);
   }
@@ -190,7 +189,7 @@ export const mount = defineView((host) => {
     if (!run || event.ctrlKey || event.metaKey || event.altKey || !(step || zoom)) return;
     event.preventDefault();
     event.stopPropagation();
-    if (zoom) setScale({ zoom: clamp(scale.zoom + zoom, leastZoom(run), ZOOM_MAX) });
+    if (zoom) setScale({ zoom: clamp(input.scale.zoom + zoom, leastZoom(run), ZOOM_MAX) });
     const id = step ? nextMessage(sceneOf(store, run), step) : null;
     if (id === null) return;
     store.dispatch(select('message', id));
@@ -222,7 +221,7 @@ export const mount = defineView((host) => {
       const steps = stepsOf(state, run);
       const report = steps.length > 0 && state.check.report;
       return html`<div class="spacetime">
-        ${report ? heading(steps, report) : tools(scale, run ? leastZoom(run) : 0, Boolean(run?.index.votes.hasRounds), setScale)}
+        ${report ? heading(steps, report) : tools(input.scale, run ? leastZoom(run) : 0, Boolean(run?.index.votes.hasRounds), setScale)}
         <div class="canvas-scroll" tabindex="-1" @scroll=${update}>
           ${run && report ? stepList(store, steps, run) : nothing}
           <div class="canvas-whole"><canvas class="canvas-view" role="img" tabindex="0"

@@ -231,12 +231,10 @@ export const paymentTable = (confirms) =>
     const { store, update } = host;
     /** @type {TableSettings} */
     const initial = { ...DEFAULT_TABLE, stage: confirms ? 'after' : 'before' };
-    let table = initial;
-    /** @type {Run | null} */
-    let shown = null;
+    const input = host.keep({ table: initial, digest: '' });
     /** @type {State['change']} */
     function change(settings) {
-      table = { ...table, ...settings };
+      input.table = { ...input.table, ...settings };
       update();
     }
     trackHover(host, (event) => {
@@ -268,7 +266,10 @@ export const paymentTable = (confirms) =>
       ],
       render(state, run) {
         if (!run) return null;
-        if (run !== shown) [table, shown] = [{ ...initial, show: table.show }, run];
+        if (run.report.digest !== input.digest)
+          input.table = { ...initial, show: input.table.show };
+        input.digest = run.report.digest;
+        const { table } = input;
         const own = { ...state, table, change, confirms, names: namesIn(run.trace.header) };
         return html`<div @click=${onClick}>${view(own, run)}</div>`;
       },

@@ -6,7 +6,7 @@ import { live } from 'lit/directives/live.js';
 import { t } from '../../../i18n/index.js';
 import { copyText } from '../../../platform/browser.js';
 import { showNotice } from '../../../store/state.js';
-import { memoizeWeak } from '../../../trace/memoize.js';
+import { memoize } from '../../../trace/memoize.js';
 import { button } from '../../../ui/buttons.js';
 import { dropDown, options } from '../../../ui/fields.js';
 import { defineView, onValue } from '../../../ui/view.js';
@@ -174,12 +174,22 @@ const changesUntil = (run, now) =>
   chainOf(run).countMinedUntil(now) +
     [...minersOf(run).secrets.values()].filter((tick) => tick <= now).length;
 
+/**
+ * The user's copy of each run, by its digest. The edits so survive another tab, another step of a
+ * lesson, and a change that is undone.
+ * @type {Map<string, BlockCopy>}
+ */
+const copies = new Map();
+/** Announces that a copy has changed. The panel and a lesson can both show the same one. */
+const changes = new EventTarget();
+
 /** @type {import('../../../store/algorithm-ui.js').View} */
-export const mount = defineView(({ store, update }, { commands }) => {
-  /** @type {(run: Run) => BlockCopy} */
-  const copyOf = memoizeWeak(() => new BlockCopy(commands, update));
+export const mount = defineView(({ store, update, signal }, { commands }) => {
+  const announce = () => changes.dispatchEvent(new Event('change'));
+  const copyOf = memoize(() => new BlockCopy(commands, announce), copies);
+  changes.addEventListener('change', update, { signal });
   return {
     reads: ['stage', 'isOpening', store.run, ({ now }) => changesUntil(store.run(), now)],
-    render: (_, run) => (run ? blocksView(store, run, copyOf(run)) : noRunNote()),
+    render: (_, run) => (run ? blocksView(store, run, copyOf(run.report.digest)) : noRunNote()),
   };
 });
