@@ -8,6 +8,8 @@ import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { countsAt, forecast } from '../../../www/algorithms/generals/counts.js';
 import { inboxTable, resultLine } from '../../../www/algorithms/generals/inbox.js';
+import { reasonOf } from '../../../www/algorithms/generals/reason.js';
+import { inboxContent } from '../../../www/algorithms/generals/reports.js';
 import { shownLevels, treePicture } from '../../../www/algorithms/generals/tree.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { shownNode } from '../../../www/views/details/parts.js';
@@ -175,4 +177,16 @@ test('Details is about the selected node, or else about the first loyal lieutena
   const shown = (/** @type {any} */ selection) => shownNode({ ...INITIAL_STATE, selection }, run);
   assert.deepEqual([null, { kind: 'node', id: 0 }, { kind: 'node', id: 3 }].map(shown), [2, 0, 3]);
   assert.equal(shown({ kind: 'message', id: 4 }), run.trace.messages.to[4]);
+});
+
+test('from OM(3) on, Details and lessons call a branch a majority of majorities', () => {
+  for (const [text, words] of /** @type {const} */ ([
+    ['v=2&alg=om&n=10&t=3', /a majority of majorities/],
+    [SEVEN, /the majority of its reports/],
+  ])) {
+    const scene = { ...sceneOf(text, 1), followedNode: 1, remarked: 2 };
+    const context = /** @type {any} */ ({ run: scene.run, state: { now: scene.now } });
+    assert.match(reasonOf(context, 1), words);
+    assert.match(markupOf(inboxContent(scene, 1, scene.reportTree, ROOM.height)), words);
+  }
 });

@@ -224,7 +224,12 @@ tree-source = von { $node }
 tree-legend =
     Ein Blatt ist eine Nachricht. Jeder andere Kreis ist die Mehrheit derer rechts von ihm.
     .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
-    .traced = Jeder Ast ergibt eine Stimme: die Mehrheit seiner Berichte.
+    .traced = Jeder Ast ergibt eine Stimme: { tree-legend.majority }.
+    .majority =
+        { $m ->
+            [2] die Mehrheit seiner Berichte
+           *[other] eine Mehrheit von Mehrheiten, Ebene für Ebene gebildet
+        }
 
 stage-city = die feindliche Stadt
 stage-receipt =
@@ -294,7 +299,8 @@ reason-om =
            *[other] waren nicht zu hören. Jeder zählt
         } als Rückzug.
     .branch =
-        Ein Zweig ist das, was ein General den anderen gesagt hat, nach den meisten ihrer Berichte.
+        Ein Zweig ist das, was ein General den anderen gesagt hat. Seine Stimme ist
+        { tree-legend.majority }.
     .flat = Er zählt jeden Bericht als eine Stimme.
     .votes = Das ergibt { $a } für { $attack } und { $r } für { $retreat }.
     .tie = Gleichstand bedeutet Rückzug.

@@ -221,7 +221,12 @@ tree-source = from { $node }
     .relayed = from { $node } via { $relay }
 tree-legend = A leaf is a message. Any other circle is the majority of those to its right.
     .flat = Each circle is a message, with the number of its sender. Each is one vote.
-    .traced = Each branch gives one vote: the majority of its reports.
+    .traced = Each branch gives one vote: { tree-legend.majority }.
+    .majority =
+        { $m ->
+            [2] the majority of its reports
+           *[other] a majority of majorities, taken level by level
+        }
 
 ## The stage
 
@@ -301,7 +306,7 @@ reason-om =
             [one] was not heard. That counts
            *[other] were not heard. Each counts
         } as retreat.
-    .branch = A branch is what one general has told the others, according to most of their reports.
+    .branch = A branch is what one general has told the others. Its vote is { tree-legend.majority }.
     .flat = It counts each report as a vote.
     .votes = That makes { $a } for { $attack } and { $r } for { $retreat }.
     .tie = A tie means retreat.

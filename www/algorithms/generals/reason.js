@@ -58,7 +58,7 @@ function recursiveTexts({ trace, index }, tick, node) {
       t('reason-om.silent', { who: nodesText(header, silent), count: silent.length }),
   );
   const remark = sentences(
-    isDeep && t('reason-om.branch'),
+    isDeep && t('reason-om.branch', { m: Number(header.settings.m) }),
     missing > 0 && t('story-vote.missing', { count: missing }),
   );
   return { text, remark };

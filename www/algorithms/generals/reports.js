@@ -44,6 +44,7 @@ function roomIn(el) {
 function treePart(scene, tree, height) {
   const isTraced = tracedGeneral(scene) !== null;
   const legend = isTraced ? 'tree-legend.traced' : 'tree-legend';
+  const m = Number(scene.trace.header.settings.m);
   const hidden = tree && !isTraced ? tree.levels.length - shownLevels(tree, height).length : 0;
   // The majority about each other general's order, as text for screen readers.
   const direct = tree?.levels[1];
@@ -55,7 +56,7 @@ function treePart(scene, tree, height) {
         })
       : [],
   );
-  return html`<p class="inbox-note">${t(isFlat(scene) ? 'tree-legend.flat' : legend)}
+  return html`<p class="inbox-note">${t(isFlat(scene) ? 'tree-legend.flat' : legend, { m })}
       ${hidden > 0 ? t('tree-hidden', { count: hidden }) : nothing}</p>
     <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
 }

@@ -133,8 +133,15 @@ const reason = [
     '[Waiting for its messenger: {number} message[s|]|{number} waiting for its messenger[,|]]',
     ({ run, tick, node }, count, described) => queueOf(run, tick, node) === (count ?? described),
   ),
-  ...labels(
-    'A branch is what one general has told the others, according to most of their reports.',
+  ...labels('A branch is what one general has told the others.'),
+  aboutGeneral(
+    'Its vote is {the majority of its reports|a majority of majorities, taken level by level}.',
+    ({ run, node, relaysOf }, words) => {
+      // The reports of a branch are majorities themselves if they were relayed once more.
+      const path = run.nodes.filter((id) => id !== node).slice(0, 3);
+      const isNested = relaysOf(path).length > 0;
+      return !isFlat(run) && words.includes('majorities') === isNested;
+    },
   ),
 
   aboutGeneral('decided: {value}[,|]', (general, value) => decision(general) === value),
