@@ -15,6 +15,26 @@ const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
 
 /** @type {Record<string, [string, RegExp]>} */
 const CASES = {
+  'a switch names the winning block and its miner': [
+    'n=4&t=1&strategy=selfish&power=0.4&blocks=8',
+    /gave up block 3b for block 3a of miner 3\. With block 4 of miner 3, that branch was longer/,
+  ],
+  'a selfish miner loses a tie': [
+    'n=4&t=1&strategy=selfish&power=0.4&blocks=8',
+    /had 6 blocks\. Miner 3 gave up block 6a for block 6b of miner 1\. With block 7 of miner 0/,
+  ],
+  'the only receiver of a payment has crashed': [
+    'n=4&client=honest&blocks=8&schedule=crash-3-at-0ms',
+    /Payment 1 did not spread to any miner\. Miner 3 was down and missed/,
+  ],
+  'the client is cut off': [
+    'n=4&client=conflicting&blocks=2&schedule=isolate-4-at-0ms',
+    /Payment 1 did not spread to any miner\.( Version . of payment 1 [^.]* was lost\.){2}/,
+  ],
+  'the only receiver of a payment is silent': [
+    'n=4&t=1&strategy=silent&client=honest&blocks=4',
+    /Payment 1 is not in the merchant’s chain\. Gossip spread it only to miner 3/,
+  ],
   'a former attacker publishes its secret chain with its next block': [
     'n=4&t=1&strategy=selfish&power=0.6&blocks=20&confirmations=2&client=honest&seed=5&schedule=restore-3-at-10s',
     /up to block 7\. The public chain had 2 blocks/,

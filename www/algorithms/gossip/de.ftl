@@ -217,6 +217,7 @@ story-gossip = Jeder Knoten behält die erste Version einer Zahlung, die er anni
     .end =
         Die korrekten Knoten haben { $share } der Zahlungen bekommen. Sie waren sich bei { $agreed }
         von { event-payments } einig.
+story-undelivered = Zahlung { $payment } verbreitete sich zu keinem Knoten.
 story-spread = Zahlung { $payment } hatte { $count } von { $n } Knoten erreicht: { $counts }.
 
 ## The names of settings and of their values

@@ -227,6 +227,7 @@ story-gossip = Each node keeps the first version of a payment that it accepts.
     .end =
         The correct nodes received { $share } of the payments. They agreed on { $agreed } of
         { event-payments }.
+story-undelivered = Payment { $payment } did not spread to any node.
 story-spread = Payment { $payment } had reached { $count } of { $n } nodes: { $counts }.
 
 ## The names of settings and of their values

@@ -4,11 +4,11 @@
 import { sum } from 'd3-array';
 import { html } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
-import { formatPercent, suffixesOf, t } from '../../i18n/index.js';
+import { formatPercent, suffixesOf, t, tFor } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
-import { sentences } from '../../ui/events.js';
+import { eventText, sentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
 import { silenceEntries } from '../../views/story/decisions.js';
 import { firstEvent, participantsText, defineStory } from '../../views/story/entries.js';
@@ -27,8 +27,8 @@ export const forgeriesIn = memoizeWeak((/** @type {Run['trace']} */ trace) =>
 );
 
 /**
- * Story entries for the first payment, the first forgery that a node stores, and the first that a
- * node rejects.
+ * Story entries for the first payment, the first that reaches nobody, the first forgery that a node
+ * stores, and the first that a node rejects.
  * @param {Run} run
  */
 export function paymentEntries(run) {
@@ -37,7 +37,28 @@ export function paymentEntries(run) {
     ...firstEvent(run, events('produce'), ['first-payment']),
     ...firstEvent(run, forgeriesIn(run.trace), ['first-tampered']),
     ...firstEvent(run, events('reject')),
+    ...undeliveredEntries(run),
   ];
+}
+
+/**
+ * A Story entry for the first payment that no node stores, with what became of its messages.
+ * @param {Run} run
+ * @returns {Entry[]}
+ */
+function undeliveredEntries(run) {
+  const { header, events, messages } = run.trace;
+  const { list, wave } = queriesOf(run).payments;
+  const payment = list.find(({ id }) => wave(id)?.order.length === 0);
+  if (!payment) return [];
+  const failures = [
+    ...byKind(run.trace).events('lose', 'miss', 'refuse', 'reject', 'withhold', 'cut'),
+  ].filter((event) => messages.about[events.message[event]] === payment.id);
+  const text = sentences(
+    tFor(header, 'story-undelivered', { payment: paymentName(payment) }),
+    ...failures.map((event) => eventText(run, event)),
+  );
+  return [{ tick: Math.max(payment.tick, ...failures.map((event) => events.time[event])), text }];
 }
 
 /** The story of a gossip run; cached per run. */

@@ -206,6 +206,7 @@ lottery-fault-edited =
     .publish = { CAPITALIZE($node) } veröffentlicht seine geheime Kette
 lottery-fault-make =
     .faulty = Zum Angreifer machen
+lottery-story-undelivered = Zahlung { $payment } verbreitete sich zu keinem Miner.
 lottery-story-wrong =
     .no_double_spend = Der Händler wurde betrogen: Eine Münze wurde zweimal ausgegeben.
 lottery-violation =
@@ -247,7 +248,7 @@ reason-chain =
     { $miner }.
     .empty = Seine Kette ist leer: Er hat keinen Block bekommen, den er anfügen könnte.
     .secret = Seine Kette ist noch geheim und endet mit Block { $name }.
-    .switch = Bei { $time } gab er { story-switch.change } auf.
+    .switch = Bei { $time } gab er { story-switch.change } auf. { story-switch.length }
     .relay = Er leitet Blöcke nur weiter. Seine Rechenleistung gehört seinem Pool.
     .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $name }.
     .picked = Er schürft noch auf Block { $name }, den er beim letzten Gewinn oder zu Beginn des Wartens wählte.
@@ -305,14 +306,16 @@ story-switch =
     { CAPITALIZE($nodes) } { $count ->
         [one] gab
        *[other] gaben
-    } { story-switch.change } auf.
+    } { story-switch.change } auf. { story-switch.length }
     .change =
-        für eine { $isLonger ->
-            [true] längere
-           *[false] gleich lange
-        } Kette { $depth ->
-            [one] Block { $name }
-           *[other] { $depth } Blöcke
+        { $depth ->
+            [one] Block { $name } für
+           *[other] { $depth } Blöcke zugunsten von
+        } Block { $winner } von { $miner }
+    .length =
+        { $isLonger ->
+            [true] Mit Block { $tip } von { $tipMiner } war dieser Zweig länger.
+           *[false] Dieser Zweig war gleich lang.
         }
 story-payment =
     { $payment ->
@@ -342,6 +345,7 @@ story-payment =
             [one] 1 Zahlung, die an jemand anderen ging,
            *[other] { $count } Zahlungen, die an jemand anderen gingen,
         } lieferte der Händler nichts; das ist keine Verletzung.
+    .stranded = Zahlung { $payment } fehlt in der Kette des Händlers. Per Gossip erreichte sie nur { $nodes }.
     .back = Die Kette des Händlers enthielt wieder { story-payment } an ihn.
     .settled =
         Es dauerte { $count ->
@@ -415,5 +419,6 @@ question-confirmations = Wie viele Bestätigungen reichen?
         bleibt nach sechs Bestätigungen eine Chance von weniger als eins zu tausend. Wenn er die
         Hälfte hat, reicht keine Zahl. Die Tabelle in Nakamotos Artikel ist eine Näherung und zu
         niedrig: Bei 30 % der Leistung und 10 Bestätigungen steht dort 4,2 %. Genau sind es 6,5 %
-        (Rosenfeld).
+        (Rosenfeld). Wie in diesen Läufen hat der Angreifer bei Rosenfeld einen Block Vorsprung. Bei
+        Nakamoto hat er keinen, gewinnt aber schon, wenn er gleichzieht.
     .see = Einen Double Spend sehen

@@ -212,6 +212,7 @@ lottery-fault-edited =
     .publish = { CAPITALIZE($node) } publishes its secret chain
 lottery-fault-make =
     .faulty = Make it an attacker
+lottery-story-undelivered = Payment { $payment } did not spread to any miner.
 lottery-story-wrong =
     .no_double_spend = The merchant was cheated: a coin was spent twice.
 lottery-violation =
@@ -252,7 +253,7 @@ reason-chain =
     { $miner } mined.
     .empty = Its chain is empty: it has not got a block that it could add.
     .secret = Its chain is still secret, and ends with block { $name }.
-    .switch = At { $time } it { story-switch.change }.
+    .switch = At { $time } it { story-switch.change }. { story-switch.length }
     .relay = It only passes blocks on. Its power belongs to its pool.
     .own-branch = But it mines a branch of its own, on block { $name }.
     .picked = It still mines on block { $name }, which it chose when it last won or began to wait.
@@ -308,14 +309,16 @@ story-publication =
         [one] 1 block.
        *[other] { $height } blocks.
     }
-story-switch = { CAPITALIZE($nodes) } { story-switch.change }.
+story-switch = { CAPITALIZE($nodes) } { story-switch.change }. { story-switch.length }
     .change =
-        changed to { $isLonger ->
-            [true] a longer
-           *[false] an equally long
-        } chain, and gave up { $depth ->
-            [one] block { $name }
-           *[other] { $depth } blocks
+        gave up { $depth ->
+            [one] block { $name } for
+           *[other] { $depth } blocks in favour of
+        } block { $winner } of { $miner }
+    .length =
+        { $isLonger ->
+            [true] With block { $tip } of { $tipMiner }, that branch was longer.
+           *[false] That branch was equally long.
         }
 story-payment =
     { $payment ->
@@ -345,6 +348,7 @@ story-payment =
             [one] 1 payment
            *[other] { $count } payments
         } that went to somebody else, which is no violation.
+    .stranded = Payment { $payment } is not in the merchant’s chain. Gossip spread it only to { $nodes }.
     .back = The merchant’s chain had { story-payment } to the merchant again.
     .settled =
         It took { $count ->
@@ -413,5 +417,7 @@ question-confirmations = How many confirmations are enough?
     .answer = It depends on the attacker’s share of the computing power. With a tenth of it, six
         confirmations leave a chance of less than one in a thousand. With half of it, no number is
         enough. The table in Nakamoto’s paper is an approximation and too low: with 30 % of the
-        power and 10 confirmations it says 4.2 %. The exact result is 6.5 % (Rosenfeld).
+        power and 10 confirmations it says 4.2 %. The exact result is 6.5 % (Rosenfeld). As in
+        these runs, Rosenfeld gives the attacker a head start of one block. Nakamoto gives it none,
+        but counts catching up as a win.
     .see = See a double spend

@@ -30,7 +30,7 @@ function chainReason(run, chain, tick, node) {
   return sentences(
     t('reason-chain', { name: chain.nameOf(last.position), miner }),
     change &&
-      t('reason-chain.switch', { ...switchArguments(chain, change), time: timeText(change.tick) }),
+      t('reason-chain.switch', { ...switchArguments(run, change), time: timeText(change.tick) }),
   );
 }
 

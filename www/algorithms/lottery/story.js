@@ -103,7 +103,8 @@ function chainEntries(run, chain) {
       .map((one) => mined(one, isHeadStart(one) ? 'story-block.given' : 'story-block.secret')),
     ...open.slice(0, 1).map((one) => mined(one, 'story-block')),
     ...forkEntries(run, chain, open),
-    ...switchEntries(run, chain),
+    ...switchEntries(run, ({ node }) => !run.trace.header.faulty.includes(node)),
+    ...switchEntries(run, (change) => isLostRace(run, change)),
     ...merchantEntries(run, chain),
     // A double spender may publish in the tick of the shipment, and in response to it.
     ...publicationEntries(run, chain, secret),
@@ -159,29 +160,51 @@ function publicationEntries(run, chain, secret) {
 }
 
 /**
- * Returns the arguments for the UI text that describes a chain reorganisation.
- * @param {Chain} chain
+ * Returns the arguments for the UI text that describes a chain reorganisation. The `winner` is the
+ * first block of the new chain after the fork.
+ * @param {Run} run
  * @param {Reorganisation} change
  */
-export const switchArguments = (chain, { old, head, depth }) => ({
-  depth,
-  name: chain.nameOf(old),
-  isLonger: chain.heightOf(head) > chain.heightOf(old),
-});
+export function switchArguments(run, { old, head, depth }) {
+  const { blocks, nameOf, heightOf, isAncestorOrSelf } = chainOf(run);
+  const name = nodeNamer(run.trace.header);
+  let winner = blocks[head];
+  while (!isAncestorOrSelf(winner.parent, old)) winner = blocks[winner.parent];
+  return {
+    depth,
+    name: nameOf(old),
+    isLonger: heightOf(head) > heightOf(old),
+    winner: nameOf(winner.position),
+    miner: name(winner.miner),
+    tip: nameOf(head),
+    tipMiner: name(blocks[head].miner),
+  };
+}
 
 /**
- * Story entries for reorganisations by correct miners. Miners that discard the same blocks share
+ * Whether a selfish miner gives up a block of its own. No honest miner need change its chain then,
+ * so nothing else would show that the attacker has lost a tie.
+ * @type {(run: Run, change: Reorganisation) => boolean}
+ */
+const isLostRace = (run, { tick, node, old }) =>
+  run.trace.header.settings.strategy === 'selfish' &&
+  run.index.faults.faulty(tick, node) &&
+  !run.index.faults.crashed(tick, node) &&
+  chainOf(run).blocks[old].miner === node;
+
+/**
+ * Story entries for some of the reorganisations. Miners that change between the same chains share
  * one entry. The entry has the time of the last of these reorganisations, unless one of them
  * coincides with the violation of a property.
  * @param {Run} run
- * @param {Chain} chain
+ * @param {(change: Reorganisation) => boolean} isWanted
  * @returns {Entry[]}
  */
-function switchEntries(run, chain) {
+function switchEntries(run, isWanted) {
   const { header } = run.trace;
   const violated = new Set(run.report.violations.map(tickOf));
-  const changes = chain.reorganisations.filter(({ node }) => !header.faulty.includes(node));
-  const alike = groupBy(changes, (change) => JSON.stringify(switchArguments(chain, change)));
+  const changes = chainOf(run).reorganisations.filter(isWanted);
+  const alike = groupBy(changes, ({ old, head }) => `${old} ${head}`);
   const switches = Array.from(alike.values(), (all) => {
     const told = all.find(({ tick }) => violated.has(tick)) ?? all[all.length - 1];
     const nodes = all.filter(({ tick }) => tick <= told.tick).map(({ node }) => node);
@@ -194,7 +217,7 @@ function switchEntries(run, chain) {
   const entryOf = (change) => ({
     tick: change.tick,
     text: t('story-switch', {
-      ...switchArguments(chain, change),
+      ...switchArguments(run, change),
       nodes: nodesText(header, change.nodes),
       count: change.nodes.length,
     }),
@@ -321,5 +344,25 @@ function chainsText(run) {
     diverted > 0 && t('story-payment.diverted', { count: diverted }),
     t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
     count > 0 && sentences(t('story-chains.secret', { count }), neverPublishesText(run)),
+    strandedText(run, entries),
   );
+}
+
+/**
+ * Describes the first payment that is missing from the merchant's chain and has spread to only some
+ * miners, for example because its first receiver is silent.
+ * @param {Run} run
+ * @param {import('./ledger.js').Entry[]} entries the merchant's ledger at the end
+ */
+function strandedText(run, entries) {
+  const { wave, nodeCount } = queriesOf(run).payments;
+  for (const { payment, depth, shipped } of entries) {
+    const nodes = wave(payment.id)?.order.map(({ node }) => node) ?? [];
+    if (depth > 0 || shipped || [0, nodeCount].includes(nodes.length)) continue;
+    return t('story-payment.stranded', {
+      payment: paymentName(payment),
+      nodes: nodesText(run.trace.header, sort(nodes)),
+    });
+  }
+  return '';
 }

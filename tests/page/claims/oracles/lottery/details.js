@@ -1,7 +1,7 @@
 // Details of a miner and of a message, and the description of a miner for screen readers.
 
 import { isTime, labels } from '../oracle.js';
-import { claim, forkOf, isShare, isValid, lotteryOf, placeOf } from './lottery.js';
+import { claim, isShare, isValid, lotteryOf, placeOf, isSwitch, SWITCH } from './lottery.js';
 
 /** @import { Context } from '../oracle.js' */
 /** @import { Lottery } from './lottery.js' */
@@ -70,24 +70,14 @@ const chain = [
     ({ lottery, tick, node }, block) =>
       block === lottery.tip(tick, node) && block.miner === node && lottery.isSecret(tick, block),
   ),
-  ofNode(
-    'At {time} it changed to {a longer|an equally long} chain, and gave up [block {block}|{number} blocks].',
-    ({ lottery, tick, node }, time, kind, block, count = 1) => {
-      const last = lottery.switches.findLast((one) => one.node === node && one.tick <= tick);
-      if (!last || !isTime(time, last.tick)) return false;
-      // Of several changes within one tick, the sentence may describe the last, or all together.
-      const olds = [last.old, lottery.head(last.tick - 1, node)];
-      const nexts = [last.next, lottery.head(last.tick, node)];
-      return olds.some((old) =>
-        nexts.some(
-          (next) =>
-            old.height - forkOf(old, next).height === count &&
-            old === (block ?? old) &&
-            Math.sign(next.height - old.height) === Number(kind === 'a longer'),
-        ),
-      );
-    },
-  ),
+  ofNode(`At {time} it ${SWITCH}`, ({ lottery, tick, node }, time, ...said) => {
+    const last = lottery.switches.findLast((one) => one.node === node && one.tick <= tick);
+    if (!last || !isTime(time, last.tick)) return false;
+    // Of several changes within one tick, the sentence may describe the last, or all together.
+    const olds = [last.old, lottery.head(last.tick - 1, node)];
+    const nexts = [last.next, lottery.head(last.tick, node)];
+    return olds.some((old) => nexts.some((next) => isSwitch(old, next, said)));
+  }),
   ofNode(
     '[But it mines a branch of its own, on block {block}|It still mines on block {block}, which it chose when it last won or began to wait].',
     ({ run, lottery, tick, node }, own, chosen) => {

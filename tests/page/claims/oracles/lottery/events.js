@@ -1,6 +1,6 @@
 // The sentences about single events of a lottery.
 
-import { isTime } from '../oracle.js';
+import { fact, isTime } from '../oracle.js';
 import { claim, forkOf, isIn, lotteryOf, placeOf } from './lottery.js';
 
 /** @import { Event, RunRecord } from '../../record.js' */
@@ -49,11 +49,14 @@ function contentOf(run, event) {
 
 /**
  * The events that a sentence may be about: that of its row, or in the Story those of its moment.
+ * The entry about an undelivered payment looks back on all messages with that payment.
  * @param {Context} context
  * @param {string} kind
  */
-const candidates = ({ run, row, tick }, kind) =>
-  run.at(tick, kind).filter((event) => event.row === (row ?? event.row));
+const candidates = ({ run, row, tick, undelivered }, kind) =>
+  undelivered
+    ? run.upTo(tick, kind).filter(({ subject }) => subject === undelivered)
+    : run.at(tick, kind).filter((event) => event.row === (row ?? event.row));
 
 /**
  * A sentence about one kind of event. The first placeholder that is a node is the event's node.
@@ -132,7 +135,26 @@ const messages = [
   event('unlink', '{node} ended its connection to {node}.', (one, _, peer) => one.peer === peer),
 ];
 
+/** @type {(run: RunRecord, payment: string) => boolean} */
+const hasSpread = (run, payment) => run.all('store').some(({ subject }) => subject === payment);
+
 const payments = [
+  claim('Payment {number} did not spread to any [node|miner].', (context, number) => {
+    const { run, tick } = context;
+    context.undelivered = run.upTo(tick, 'produce')[number - 1]?.subject;
+    return context.undelivered && !hasSpread(run, context.undelivered);
+  }),
+  fact('the Story explains the first payment that nobody gets', ({ story }, run, expect) => {
+    const { payments: ids } = lotteryOf(run);
+    const index = ids.findIndex((id) => !hasSpread(run, id));
+    if (index < 0) return;
+    const entry = story.find(({ text }) => text.startsWith(`Payment ${index + 1} did not spread`));
+    const failed = run.messages.filter(
+      ({ events, kind, outcome }) =>
+        kind === 'item' && events[0].subject === ids[index] && outcome !== 'arrive',
+    );
+    expect(entry?.text.split('. ').length, 1 + failed.length, entry?.text);
+  }),
   event(
     'produce',
     '{node} made payment {number}[ and paid {number}|].',

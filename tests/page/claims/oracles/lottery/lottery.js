@@ -273,3 +273,25 @@ export function claim(pattern, isTrue) {
   });
   return { ...oracle, name: pattern };
 }
+
+/** How the Story and Details describe a change to another branch. */
+export const SWITCH =
+  'gave up [block {block} for|{number} blocks in favour of] block {block} of {node}.' +
+  '[ With block {block} of {node}, that branch was longer.| That branch was {equally} long.|]';
+
+/**
+ * Whether the values of `SWITCH` describe the change from one chain to another.
+ * @type {(old: Block, next: Block, said: any[]) => boolean}
+ */
+export function isSwitch(old, next, said) {
+  const [lost = old, count = 1, winner, miner, tip, tipMiner, equally] = said;
+  const { height } = forkOf(old, next);
+  return (
+    lost === old &&
+    count === old.height - height &&
+    winner === next.chain[height + 1] &&
+    miner === winner.miner &&
+    (!tip || (tip === next && tipMiner === next.miner && next.height > old.height)) &&
+    (!equally || next.height === old.height)
+  );
+}

@@ -2,7 +2,18 @@
 
 import { ticksIn } from '../../record.js';
 import { areNodes, fact, labels } from '../oracle.js';
-import { claim, forkOf, isIn, isShare, isValid, lotteryOf, placeOf, sum } from './lottery.js';
+import {
+  claim,
+  forkOf,
+  isIn,
+  isShare,
+  isSwitch,
+  isValid,
+  lotteryOf,
+  placeOf,
+  sum,
+  SWITCH,
+} from './lottery.js';
 
 /** @import { RunRecord } from '../../record.js' */
 /** @import { Block, Lottery } from './lottery.js' */
@@ -154,28 +165,41 @@ const blocks = [
       .filter((end) => !lottery.isSecret(tick - 1, end));
     return Math.max(...others.map(({ height }) => height)) === count;
   }),
-  claim(
-    '{nodes} changed to {a longer|an equally long} chain, and gave up [block {block}|{number} blocks].',
-    ({ lottery, tick }, nodes, kind, block, count = 1) => {
-      const fitting = lottery.switches.filter(
-        ({ old, next, depth }) =>
-          depth === count &&
-          old === (block ?? old) &&
-          Math.sign(next.height - old.height) === Number(kind === 'a longer'),
-      );
-      return fitting.some((last) => {
-        const alike = fitting.filter(({ old, tick: when }) => old === last.old && when <= tick);
-        const ids = new Set(alike.map(({ node }) => node));
-        const areAll = Array.isArray(nodes)
-          ? nodes.every((id) => ids.has(id))
-          : ids.size >= nodes.length;
-        return last.tick === tick && areAll;
-      });
-    },
-  ),
+  claim(`{nodes} ${SWITCH}`, ({ lottery, tick }, nodes, ...said) => {
+    const fitting = lottery.switches.filter(({ old, next }) => isSwitch(old, next, said));
+    return fitting.some((last) => {
+      const alike = fitting.filter(({ old, tick: when }) => old === last.old && when <= tick);
+      const ids = new Set(alike.map(({ node }) => node));
+      const areAll = Array.isArray(nodes)
+        ? nodes.every((id) => ids.has(id))
+        : ids.size >= nodes.length;
+      return last.tick === tick && areAll;
+    });
+  }),
+  fact('the Story reports the first race that a selfish miner loses', ({ story }, run, expect) => {
+    const lost = lotteryOf(run).switches.find(
+      ({ tick, node, old }) => old.miner === node && run.followsStrategy(tick, node),
+    );
+    if (!lost || run.settings.strategy !== 'selfish' || run.isCrashed(lost.tick, lost.node)) return;
+    const words = `Miner ${lost.node} gave up`;
+    const isReported = story.some(({ tick, text }) => tick === lost.tick && text.startsWith(words));
+    expect(isReported, true, words);
+  }),
 ];
 
 const merchant = [
+  claim(
+    'Payment {number} is not in the merchant’s chain. Gossip spread it only to {nodes}.',
+    ({ run, lottery, tick }, number, nodes) => {
+      const id = paymentOf(lottery, number);
+      const ids = run
+        .all('store')
+        .filter(({ subject }) => subject === id)
+        .map(({ node }) => node);
+      const isMissing = !placeOf(lottery.head(tick, lottery.merchant), id);
+      return isMissing && areNodes(nodes, ids) && ids.length < run.nodes.length;
+    },
+  ),
   claim(
     `Block {block} has ${PAYMENT} to the merchant, {node}.`,
     ({ lottery, tick }, block, number, node) => {
