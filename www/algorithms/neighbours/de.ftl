@@ -216,6 +216,20 @@ votes-story-wrong =
             [rounds] Nach { story-rounds } sind sich die Knoten noch immer nicht einig.
            *[other] Am Ende sind sich die Knoten noch immer nicht einig.
         }
+story-deadlock = Nach { story-rounds } stecken die Knoten fest und werden sich nie einig.
+    .swaps =
+        Alle Nachbarn eines Knotens halten denselben Wert, also ist es egal, wen er zieht. Da alle
+        gleichzeitig abstimmen, tauschen Nachbarn ihre Werte für immer.
+    .apart = Keine Kante verbindet Knoten mit verschiedenen Werten, also kann sich kein Wert ändern.
+    .keeps = Die Stimme eines Nachbarn schlägt nie die eigene, also kann sich kein Wert ändern.
+story-relapse =
+    Die Einigkeit würde nicht halten: Irgendwann übernähme ein ehrlicher Knoten { $value } von { $node }.
+story-observer =
+    Der Beobachter beendete den Lauf, ohne zu prüfen, ob fehlerhafte Knoten die Einigkeit später
+    zerstören könnten.
+story-last-vote =
+    Stimmen die Knoten nacheinander ab, gilt die letzte Stimme eines Nachbarn, bis eine neue ankommt:
+    für immer, wenn er ausgefallen oder abgeschnitten bleibt.
 ben-or-story-votes = Jetzt halten { story-running } { $counts }{ story-votes.decided }
 votes-event-unanimous =
     Nach Runde { $round } sah ein Beobachter Einigkeit über { $value }. Er sagte es keinem Knoten.
@@ -346,7 +360,7 @@ about-neighbours = { core-algorithms.neighbours }
     .assumption-1 = Eine [round:Runde] dauert länger als jede Nachricht.
     .step-tell = Jeder Knoten sagt seinen Nachbarn, welchen Wert er hält. Wenn die Knoten nacheinander
         abstimmen, hören spätere Knoten die neuen Werte der früheren. Wenn alle gleichzeitig
-        abstimmen, hören sie die Werte der letzten Runde.
+        abstimmen, hören sie die Werte der letzten Runde. { story-last-vote }
     .step-choose = Jeder Knoten nimmt den Wert, den genug seiner Nachbarn halten.
         Bei [tie:Gleichstand] entscheidet eine Regel. Ein Knoten kann auch nur wenige Nachbarn fragen,
         die er in jeder Runde zufällig zieht; wer zweimal gezogen wird, zählt zweimal. Im
@@ -354,7 +368,8 @@ about-neighbours = { core-algorithms.neighbours }
         Wert, wenn sie übereinstimmen. Bei 3-Majority fragt er drei und nimmt den häufigsten Wert,
         oder zufällig einen der drei, wenn alle verschieden sind.
     .step-stop = Die Abstimmung endet, wenn ein [oracle:Beobachter] sieht, dass alle ehrlichen Knoten
-        denselben Wert halten. Kein Knoten kann das sehen. Ein Knoten kann aufhören, wenn sich eine Zeit
+        denselben Wert halten. Kein Knoten kann das sehen, und Lügner könnten es später ändern.
+        Ein Knoten kann aufhören, wenn sich eine Zeit
         lang nichts geändert hat, aber das ist manchmal zu früh.
 
 question-rounds = Wie viele Runden dauert es?

@@ -226,6 +226,19 @@ votes-story-wrong =
             [rounds] After { story-rounds }, the nodes still disagree.
            *[other] In the end, the nodes still disagree.
         }
+story-deadlock = After { story-rounds }, the nodes are stuck, and will never agree.
+    .swaps =
+        All neighbours of a node hold the same value, so the draws do not matter. As all vote at the
+        same time, neighbours swap their values for ever.
+    .apart = No edge connects nodes with different values, so no value can change.
+    .keeps = One neighbour’s vote never beats a node’s own, so no value can change.
+story-relapse =
+    The agreement would not last: sooner or later, an honest node would take { $value } from { $node }.
+story-observer =
+    The observer ended the run without checking whether faulty nodes could undo the agreement later.
+story-last-vote =
+    When nodes vote one by one, a neighbour’s last vote stays valid until a new one arrives: for ever,
+    if that neighbour stays crashed or cut off.
 ben-or-story-votes = Now { story-running } hold { $counts }{ story-votes.decided }
 votes-event-unanimous =
     After round { $round }, an observer saw agreement on { $value }. It told no node.
@@ -343,14 +356,15 @@ about-neighbours = { core-algorithms.neighbours }
     .assumption-1 = A [round] takes longer than any message.
     .step-tell = Each node tells its neighbours which value it holds. If the nodes vote one by one,
         later nodes hear the new values of earlier ones. If all vote at the same time, they hear the
-        values of the last round.
+        values of the last round. { story-last-vote }
     .step-choose = Each node takes the value that enough of its neighbours hold. A rule decides
         a [tie]. A node can also ask only a few neighbours, which it draws at random in each round;
         one that is drawn twice counts twice. In the voter model, it copies one neighbour. In
         2-choices, it asks two, and takes their value if they agree. In 3-majority, it asks three,
         and takes the most common value, or a random one of the three if all differ.
     .step-stop = The vote ends when an [oracle:observer] sees that all honest nodes hold the same
-        value. No node can see this. A node can stop when nothing has changed for some time, but
+        value. No node can see this, and liars might undo it later.
+        A node can stop when nothing has changed for some time, but
         that is sometimes too early.
 
 question-rounds = How many rounds does it take?

@@ -15,6 +15,7 @@ import {
 } from '../../views/story/decisions.js';
 import { firstEvent, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
+import { deadlockText, lastVoteText, observerText, relapseText } from './outlook.js';
 import { roundsOver } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -38,6 +39,8 @@ export const story = defineStory((run) => {
   const decides = settings.stop !== 'agreed';
   const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
+  const agreement = agreementText(run);
+  const deadlock = deadlockText(run);
   return {
     start: sentences(
       t(`story-rule.${settings.sample ? 'sampled' : algorithm}`, {
@@ -60,9 +63,11 @@ export const story = defineStory((run) => {
       ...decisionEntries(run, decisionsOf(run)),
     ],
     end: sentences(
-      agreementText(run),
+      agreement && sentences(relapseText(run), agreement),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
+    wrong: deadlock && t('story-deadlock', { rounds: Number(settings.rounds) }),
+    notes: sentences(deadlock, agreement && observerText(run), lastVoteText(run)),
   };
 });
 

@@ -57,6 +57,8 @@ const FAULTS_MAX = 6;
  * @property {Entry[]} events in any order; entries with the same tick keep their order
  * @property {string} end the text of the last entry. `defineStory` adds the violations, and any
  *   limit that cut the run off
+ * @property {string} [wrong] a more precise headline for the violation at the end, if there is one
+ * @property {string} [notes] explanations that follow all other text of the last entry
  */
 
 /**
@@ -69,7 +71,7 @@ export const defineStory = (narrate) =>
   memoizeWeak((/** @type {Run} */ run) => completed(run, narrate(run)));
 
 /** @type {(run: Run, narrative: Narrative) => Entry[]} */
-function completed(run, { start, events, end }) {
+function completed(run, { start, events, ...ending }) {
   const { ticks, settings } = run.trace.header;
   const faults = faultsOf(run);
   // Within a tick, report crashes and message faults last: a message is sent before a fault hits
@@ -95,7 +97,7 @@ function completed(run, { start, events, end }) {
   for (const [before, entry] of pairs(entries))
     if (entry.wrong && entry.tick === before.tick) entry.round = before.round;
   const names = violations.length > 0 ? ['last-decision', VIOLATION] : ['last-decision'];
-  return [{ tick: 0, text: start }, ...entries, { ...lastEntry(run, end, violations), names }];
+  return [{ tick: 0, text: start }, ...entries, { ...lastEntry(run, ending, violations), names }];
 }
 
 /**
@@ -140,11 +142,11 @@ export function violationTexts({ trace: { header } }, violation) {
  * The final entry of a story: how the run ended, with its violations, errors, broken assumptions
  * and limit.
  * @param {Run} run
- * @param {string} end
+ * @param {Omit<Narrative, 'start' | 'events'>} ending
  * @param {Entry[]} violations
  * @returns {Entry}
  */
-function lastEntry(run, end, violations) {
+function lastEntry(run, { end, wrong, notes }, violations) {
   const { report } = run;
   const { header } = run.trace;
   const tick = header.ticks;
@@ -163,7 +165,12 @@ function lastEntry(run, end, violations) {
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
   );
   const wrongBefore = violations[0] === own ? undefined : violations[0].wrong;
-  return { tick, text: text || t('story-over'), wrong: own?.wrong, wrongBefore };
+  return {
+    tick,
+    text: sentences(text || t('story-over'), notes),
+    wrong: own && (wrong || own.wrong),
+    wrongBefore,
+  };
 }
 
 /**

@@ -34,9 +34,25 @@ function networkOf(pick) {
   return pick(small, small, small, small, small, small, large)();
 }
 
+/**
+ * A small sampled vote on a reliable network. Such votes often get stuck, or agree despite a liar.
+ * @param {Pick} pick
+ */
+const quietSample = (pick) =>
+  [
+    `v=2&alg=neighbours&rounds=9&values=${pick(2, 2, 3)}&sample=${pick(1, 1, 1, 2, 3)}`,
+    pick('&n=2&graph=complete', '&n=4', '&n=4', '&n=6&graph=ring', '&n=5&edges=0-1,2-3,3-4'),
+    pick('', '&update=sync', '&update=sync'),
+    pick('', '&own_vote=on'),
+    pick('', '&rule=strict', '&rule=two_thirds', '&tie=own', '&tie=random', '&tie=lowest'),
+    pick('', '&t=1&strategy=stubborn'),
+  ].join('');
+
 /** @param {Pick} pick */
 export function randomScenario(pick) {
-  const isAmongAll = pick(true, ...Array(7).fill(false));
+  const kind = pick('among all', 'quiet', ...Array(6).fill('any'));
+  if (kind === 'quiet') return quietSample(pick);
+  const isAmongAll = kind === 'among all';
   const { n, graph } = isAmongAll ? { n: pick(2, 3, 4, 5, 7), graph: '' } : networkOf(pick);
   const isSync = isAmongAll || pick(true, false);
   const values = ['a', 'b', 'c'].slice(0, pick(2, 2, 3));

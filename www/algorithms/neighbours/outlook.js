@@ -1,0 +1,87 @@
+// Sentences for the end of a vote's Story: what further rounds would bring, and the choices of the
+// model on which the result depends.
+
+import { t } from '../../i18n/index.js';
+import { byKind } from '../../trace/events-by-kind.js';
+import { neighboursOf } from '../../trace/run.js';
+import { nodeText } from '../../ui/names.js';
+import { valueText } from '../../ui/values.js';
+import { roundsOver } from './turns.js';
+
+/** @import { Run } from '../../trace/run.js' */
+
+/**
+ * What a node of a sampled vote does if it draws only neighbours with one other value. Null if a
+ * vote can be lost or late, or a node can stop, because then nothing is predicted.
+ * @param {Run['trace']['header']} header
+ */
+function reactionOf({ settings }) {
+  const { sample, own_vote, rule, tie, stop, schedule, loss, churn, network } = settings;
+  const isUnreliable = schedule || Number(loss) || Number(churn) || network !== 'ideal';
+  if (!sample || stop !== 'agreed' || isUnreliable) return null;
+  if (sample !== '1' || own_vote === 'off') return 'follows';
+  if (rule !== 'plurality' || tie === 'own') return 'keeps';
+  return tie === 'first' ? 'follows' : 'varies';
+}
+
+/**
+ * Explains why a sampled vote without faults can never reach agreement, if no draw matters any more.
+ * The core looks for cycles only in votes without draws.
+ * @param {Run} run
+ */
+export function deadlockText(run) {
+  const { header } = run.trace;
+  const reaction = reactionOf(header);
+  const round = roundsOver(run, Infinity);
+  const values = header.inputs.map((_, node) => run.index.votes.heldAfter(round, node));
+  if (!reaction || header.faulty.length > 0 || new Set(values).size < 2) return '';
+  if (reaction === 'keeps') return t('story-deadlock.keeps');
+  // A complete graph lists no edges. It is bipartite only with two nodes.
+  if (header.complete && header.n > 2) return '';
+  const edges = header.complete ? [[0, 1]] : header.edges;
+  if (edges.every(([a, b]) => values[a] === values[b])) return t('story-deadlock.apart');
+  /** @type {typeof values} the value of each node's first neighbour */
+  const heard = [];
+  const isForced = edges.every(
+    ([a, b]) => (heard[a] ??= values[b]) === values[b] && (heard[b] ??= values[a]) === values[a],
+  );
+  const swaps = isForced && reaction === 'follows' && header.settings.update === 'sync';
+  return swaps ? t('story-deadlock.swaps') : '';
+}
+
+/**
+ * For a vote that has ended in agreement: names a stubborn liar that is certain to undo it.
+ * @param {Run} run
+ */
+export function relapseText({ trace: { header }, index: { votes, faults } }) {
+  if (header.settings.strategy !== 'stubborn' || reactionOf(header) !== 'follows') return '';
+  const agreed = votes.held(header.ticks, votes.correct[0]);
+  const liar = header.faulty.find(
+    (node) =>
+      header.inputs[node] !== agreed && !neighboursOf(header, node).every(faults.everFaulty),
+  );
+  if (liar === undefined) return '';
+  return t('story-relapse', {
+    node: nodeText(header, liar),
+    value: valueText(header, header.inputs[liar]),
+  });
+}
+
+/**
+ * For a vote that has ended in agreement: says that the observer has stopped it despite faulty nodes.
+ * @param {Run} run
+ */
+export const observerText = ({ trace: { header }, report }) =>
+  header.settings.stop === 'agreed' &&
+  header.faulty.length > 0 &&
+  !report.limit &&
+  t('story-observer');
+
+/**
+ * Says that old votes stay valid, in a run in which new ones may fail to come.
+ * @param {Run} run
+ */
+export const lastVoteText = ({ trace }) =>
+  trace.header.settings.update === 'in_place' &&
+  byKind(trace).events('crash', 'offline', 'lose', 'withhold').length > 0 &&
+  t('story-last-vote');
