@@ -156,3 +156,13 @@ test('the build driver and Cargo have every command that the documents name', ()
     [],
   );
 });
+
+test('the reference credits the head start of a double spender to Rosenfeld', () => {
+  assert.match(guide('scenarios'), /head start of one block as in Rosenfeld/);
+});
+
+test('the reference names what the program signed-messages decides without an order', () => {
+  const [, value] = guide('scenarios').match(/decides the first value, <code>(\w)/) ?? [];
+  const { report } = run('v=2&alg=signed-messages&n=3&faulty=0&strategy=silent&inputs=b,b,b');
+  assert.deepEqual(report.decisions.slice(1), [value, value]);
+});

@@ -1,6 +1,7 @@
 about-signed-messages = Signierte Nachrichten SM(m)
     .summary = Knoten 0 signiert einen Befehl. Jeder Knoten signiert jeden neuen Befehl und gibt ihn
-        weiter. Zwei verschiedene Befehle beweisen, dass Knoten 0 fehlerhaft ist.
+        weiter. Zwei verschiedene Befehle beweisen, dass Knoten 0 fehlerhaft ist. Ohne Befehl oder mit
+        mehreren entscheidet sich ein Knoten für den ersten Wert.
     .guarantee-1 = [agreement:Übereinstimmung]: Keine zwei ehrlichen Knoten entscheiden sich
         verschieden.
     .guarantee-2 = [validity:Gültigkeit]: Ist Knoten 0 korrekt, entscheiden sich die korrekten

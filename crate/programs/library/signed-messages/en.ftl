@@ -1,6 +1,6 @@
 about-signed-messages = Signed messages SM(m)
     .summary = Node 0 signs an order. Each node signs every new order and passes it on. Two
-        different orders prove that node 0 is faulty.
+        different orders prove that node 0 is faulty. With no order or several, a node decides the first value.
     .guarantee-1 = [agreement:Agreement]: No two honest nodes decide differently.
     .guarantee-2 = [validity:Validity]: If node 0 is correct, the correct nodes decide its input.
     .assumption-1 = At most f nodes are Byzantine. Nobody can forge the signature of an honest node.
