@@ -41,11 +41,15 @@ function networkOf(pick) {
 const quietSample = (pick) =>
   [
     `v=2&alg=neighbours&rounds=9&values=${pick(2, 2, 3)}&sample=${pick(1, 1, 1, 2, 3)}`,
-    pick('&n=2&graph=complete', '&n=4', '&n=4', '&n=6&graph=ring', '&n=5&edges=0-1,2-3,3-4'),
+    pick(
+      pick('&n=2&graph=complete', '&n=4', '&n=6&graph=ring'),
+      pick('&n=4&inputs=a,b,b,a', '&n=5&edges=0-1,2-3,3-4'),
+      '&n=5&edges=0-1,2-3,3-4&inputs=a,a,b,b,b',
+      `&n=6&t=1&strategy=stubborn&inputs=a,b,a,a,a,${pick('a', 'b', 'b', 'b')}`,
+    ),
     pick('', '&update=sync', '&update=sync'),
     pick('', '&own_vote=on'),
     pick('', '&rule=strict', '&rule=two_thirds', '&tie=own', '&tie=random', '&tie=lowest'),
-    pick('', '&t=1&strategy=stubborn'),
   ].join('');
 
 /** @param {Pick} pick */
