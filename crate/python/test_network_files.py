@@ -125,10 +125,11 @@ class NetworkFiles(unittest.TestCase):
                 quoted = re.search("The first two columns .* joins “(.*)” and “(.*)”", said)
                 self.assertIn((quoted and quoted.groups(), edges), list(self.readings()), said)
 
-    def readings(self):
+    def readings(self, separators=SEPARATORS):
         """The first edge and all edges, for each separator that gives every line two columns."""
-        lines = Path("FILE").read_text("utf-8").splitlines()
-        for separator in SEPARATORS:
+        for separator in separators:
+            lines = Path("FILE").read_text("utf-8").splitlines()
+            lines = [line for line in lines if separator in line or not line.startswith(("#", "%"))]
             rows = csv.reader(lines, delimiter=separator)
             pairs = [tuple(field.strip() for field in row[:2]) for row in rows]
             if all(len(pair) == 2 for pair in pairs):
@@ -183,7 +184,9 @@ class NetworkFiles(unittest.TestCase):
             write(networkx.relabel_nodes(graph, str), "FILE")
             with self.about_file():
                 edges, said = self.read()
-                self.assertIsNone(edges, said)
+                # With the label `a;b` in every line, an adjacency list is a valid CSV file too.
+                if edges is not None:
+                    self.assertIn(edges, [reading for _, reading in self.readings(";|")], said)
                 if is_plain and len(graph.edges) > len(graph):
                     self.assertRegex(said, "The file (has the format|looks like)")
                 if is_plain and "in Python" in said:
