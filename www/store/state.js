@@ -47,7 +47,10 @@ import { clamp } from '../trace/clamp.js';
  * @property {import('../draw/arrow.js').Path} [edge] the edge that the user is drawing
  * @property {number[]} [clickedEdge] the ends of the edge that the toolbar offers to remove
  */
-/** @typedef {{ code: string, key?: string | null, message: string, detail?: string }} Notice */
+/**
+ * @typedef {{ code: string, key?: string | null, message: string, detail?: string,
+ *   snippet?: string }} Notice `snippet` is code for the user to copy
+ */
 
 /**
  * The scenario that was opened last. Its run may not be shown yet.

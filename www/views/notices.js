@@ -37,13 +37,14 @@ export function reportOf({ scenario, opened, description }, notice, agent) {
 }
 
 /**
- * Renders the buttons that belong to a notice: to stop or keep waiting for an unresponsive worker,
- * or to copy a bug report.
+ * Renders what helps with a notice: code to copy, or the buttons to stop or keep waiting for an
+ * unresponsive worker, or to copy a bug report.
  * @param {Notice} notice
  * @param {Store} store
  * @param {Commands} commands
  */
 function remedy(notice, store, { stopEngine, waitForEngine }) {
+  if (notice.snippet) return html`<pre>${notice.snippet}</pre>`;
   if (notice.code === 'QUIET') {
     return html`${linkButton('halt', t('notice-stop'), stopEngine)}
       ${linkButton('wait', t('notice-keep-waiting'), waitForEngine)}`;

@@ -16,7 +16,7 @@ async function open(settings, content) {
   const before = page.store.run();
   await openFile(new File([content], 'net.txt'), page.store, page);
   const { scenario, notices } = page.store.state();
-  const notice = notices[0].message.replace(/[\u2068\u2069]/g, '');
+  const notice = [notices[0].message, notices[0].snippet].join('').replace(/[\u2068\u2069]/g, '');
   return { given: paramsOf(scenario), notice, isSameRun: page.store.run() === before };
 }
 

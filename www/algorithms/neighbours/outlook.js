@@ -32,9 +32,10 @@ function reactionOf({ settings }) {
 export function deadlockText(run) {
   const { header } = run.trace;
   const reaction = reactionOf(header);
+  if (!reaction || header.faulty.length > 0) return '';
   const round = roundsOver(run, Infinity);
   const values = header.inputs.map((_, node) => run.index.votes.heldAfter(round, node));
-  if (!reaction || header.faulty.length > 0 || new Set(values).size < 2) return '';
+  if (new Set(values).size < 2) return '';
   if (reaction === 'keeps') return t('story-deadlock.keeps');
   // A complete graph lists no edges. It is bipartite only with two nodes.
   if (header.complete && header.n > 2) return '';

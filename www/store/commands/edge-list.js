@@ -4,7 +4,6 @@ import { errorText, fieldsOf } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { keysOf, paramsOf, withoutParams, withoutSize } from '../../trace/scenario.js';
 import { newestScenario } from '../history.js';
-import { showNotice } from '../state.js';
 
 /**
  * Replaces the network, and removes the settings about the old nodes. An error keeps the old run.
@@ -14,9 +13,16 @@ import { showNotice } from '../state.js';
  * @param {import('./open-run.js').OpenRun} open
  */
 export async function openEdgeList(list, store, client, open) {
-  const refuse = (/** @type {string} */ reason) =>
-    store.dispatch(showNotice('E_FILE', t('file-edges.refused', { reason })));
-  if ('Err' in list) return refuse(t(`core-edge-list.${list.Err.code}`, fieldsOf(list.Err)));
+  /** @type {(reason: string, snippet?: string) => void} */
+  function refuse(reason, snippet) {
+    const message = t('file-edges.refused', { reason });
+    store.dispatch({ type: 'notice', notice: { code: 'E_FILE', message, snippet } });
+  }
+  if ('Err' in list) {
+    // The line of Python is shown as code below the sentence, instead of at its end.
+    const reason = t(`core-edge-list.${list.Err.code}`, { ...fieldsOf(list.Err), python: '' });
+    return refuse(reason, 'python' in list.Err ? list.Err.python : undefined);
+  }
   const { settings, counts, quotes, notice } = list.Ok;
 
   const old = withoutParams(newestScenario(store.state()), ['n', 'title', 'd', ...keysOf('graph')]);
