@@ -135,7 +135,7 @@ impl EdgeList {
         let file = decode(bytes)?;
         let table = Table::split(&file)?;
         let (marked, mut rows): (Vec<_>, Vec<_>) =
-            table.rows().partition(|row| has_comment_marker(row.text()));
+            table.rows().partition(|row| row.has_comment_marker());
         if rows.is_empty() {
             return Err(EdgeListError::NoEdges);
         }
@@ -262,17 +262,17 @@ fn decode(bytes: &[u8]) -> Result<String, EdgeListError> {
     }
     let file = String::from_utf8_lossy(bytes);
     let file = file.trim_start_matches('\u{feff}').replace("\r\n", "\n").replace('\r', "\n");
-    if file.lines().count() > LINES_MAX {
+    if file.len() > LINES_MAX && file.lines().count() > LINES_MAX {
         return Err(EdgeListError::TooManyLines { max: LINES_MAX });
     }
     formats::detect_by_keywords(&file).map_or(Ok(()), Err)?;
-    let is_binary = |line: &str| {
-        line.contains(['\0', char::REPLACEMENT_CHARACTER]) && !has_comment_marker(line)
-    };
-    match file.lines().position(is_binary) {
-        Some(index) => Err(EdgeListError::NotText { line: index + 1 }),
-        None => Ok(file),
+    let is_binary = |text: &str| text.contains('\0') || text.contains(char::REPLACEMENT_CHARACTER);
+    if is_binary(&file)
+        && let Some(index) = file.lines().position(|it| is_binary(it) && !has_comment_marker(it))
+    {
+        return Err(EdgeListError::NotText { line: index + 1 });
     }
+    Ok(file)
 }
 
 /// The id for each label, and the label for each id. Numbers come first, in ascending order, and

@@ -127,9 +127,10 @@ impl<'a> Layout<'a> {
     /// Whether a row has more than its two labels. networkx writes `{}` for no attributes.
     pub(super) fn has_further_fields(self, row: Row) -> bool {
         let mut fields = row.fields().enumerate();
-        fields.any(|(column, field)| {
-            !self.columns.contains(&column) && !matches!(field, "" | "{}") && !is_arrow(field)
-        })
+        row.width() > 2
+            && fields.any(|(column, field)| {
+                !self.columns.contains(&column) && !matches!(field, "" | "{}") && !is_arrow(field)
+            })
     }
 
     /// Verifies that the rows line up. If they do not, a label probably contains the separator.
@@ -140,7 +141,9 @@ impl<'a> Layout<'a> {
     pub(super) fn check_widths(self, body: &[Row<'a>]) -> Result<(), EdgeListError> {
         let widths: BTreeSet<_> = body.iter().map(|row| row.width()).collect();
         let Some(&shortest) = widths.first() else { return Ok(()) };
-        body.iter().try_for_each(|&row| self.edge(row).map(drop))?;
+        if let Some(row) = body.iter().find(|row| row.width() <= self.columns[1]) {
+            return Err(EdgeListError::NoPair(row.line()));
+        }
         let named = self
             .header
             .filter(|it| !it.fields().all(is_number) || self.columns != [0, 1])

@@ -257,6 +257,6 @@ fn is_list_with_colons(rows: &[Row]) -> bool {
 /// METIS gives the numbers of nodes and edges, and then a row with the neighbours of each node.
 fn is_metis(rows: &[Row]) -> bool {
     let body = &rows[1..];
-    let counts = [body.len(), body.iter().map(filled_width).sum::<usize>() / 2];
-    has_ragged_rows(rows) && rows[0].fields().take(2).eq(counts.map(|count| count.to_string()))
+    let counts = || [body.len(), body.iter().map(filled_width).sum::<usize>() / 2];
+    has_ragged_rows(rows) && rows[0].fields().take(2).eq(counts().map(|count| count.to_string()))
 }

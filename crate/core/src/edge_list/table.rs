@@ -39,7 +39,12 @@ impl<'a> Table<'a> {
         } else {
             let mut offset = 0;
             for line in file.split_inclusive('\n') {
-                table.push(offset, words(line).map(unquote));
+                // Most lines have only ids, and need no search for quotes and brackets.
+                if line.bytes().all(|it| it.is_ascii_alphanumeric() || it.is_ascii_whitespace()) {
+                    table.push(offset, line.split_ascii_whitespace());
+                } else {
+                    table.push(offset, words(line).map(unquote));
+                }
                 offset += line.len();
             }
         }
@@ -119,6 +124,10 @@ impl<'a> Row<'a> {
         self.table.file[self.table.spans[self.index].0..].lines().next().unwrap_or_default()
     }
 
+    pub(super) fn has_comment_marker(self) -> bool {
+        has_comment_marker(&self.table.file[self.table.spans[self.index].0..])
+    }
+
     /// The row's first line, for an error.
     pub(super) fn line(self) -> Line {
         Line::at(self.table.file, self.table.spans[self.index].0)
@@ -165,7 +174,7 @@ fn detect_delimiter(file: &str) -> Option<char> {
     let lines = data_lines(file);
     // Labels between tabs may contain spaces, but in KONECT's `1 2<tab>5` both separate.
     let starts_with_ids =
-        |line: &str| line.split_whitespace().take(2).all(|word| word.parse::<u64>().is_ok());
+        |line: &str| line.split_ascii_whitespace().take(2).all(|word| word.parse::<u64>().is_ok());
     if lines.clone().all(starts_with_ids) {
         return None;
     }
