@@ -10,7 +10,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { Client } from '../../www/worker/client.js';
 import { strategiesOf } from './claims/strategies.js';
-import { pageWith as opened } from './support/commands.js';
+import { never, pageWith as opened, quickClient } from './support/commands.js';
 import { describe, parse } from './support/core.js';
 import { LONG } from './support/long.js';
 import { threads } from './support/workers.js';
@@ -71,19 +71,24 @@ function picker(seed) {
   return (items) => items[(seed = (seed * 48271) % 2147483647) % items.length];
 }
 
-/** A real worker, which the page replaces if a run uses all its memory. */
+/**
+ * A real worker, which the page replaces if a run uses all its memory. It has no watchdog, so that
+ * a busy machine does not change the result.
+ */
 const workers = threads();
-const client = new Client(workers.environment);
+const client = new Client({ ...workers.environment, setTimer() {} });
 afterAll(workers.end);
 
 test('a change that needs too much memory names the limit, and brings the previous run back', async () => {
+  /** @type {Client['run']} A slider passes other positions, whose runs are never shown. */
+  const run = (text, options) => (text.includes('n=75') ? never() : client.run(text, options));
   const page = await pageWith(
     'v=2&alg=lottery&n=4&t=1&strategy=selfish&power=0.51&block_time=500ms&confirmations=12&delay=100ms',
-    { client },
+    { client: { ...quickClient, run } },
   );
   const digest = page.store.run()?.report.digest;
-  // A slider passes other positions, whose runs are never shown.
-  await Promise.all([page.move('n', '75'), page.move('n', '100')]);
+  page.move('n', '75');
+  await page.move('n', '100');
   const { phase, notices } = page.store.state();
   assert.deepEqual(
     [phase, page.shown('n'), page.store.run()?.report.digest],

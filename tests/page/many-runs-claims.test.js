@@ -100,7 +100,7 @@ function valueIn(fact, { verdict, measures, rounds, limit }) {
   const verdicts = Object.values(verdict);
   if (fact === 'all')
     return ['violated', 'open', 'held'].find((one) => verdicts.includes(one)) ?? 'vacuous';
-  if (fact === 'winner') return 'abcdefgh'[measures.winner] ?? (limit ? 'open' : 'vacuous');
+  if (fact === 'winner') return measures.winner ?? (limit ? 'open' : 'vacuous');
   if (fact === 'rounds') return verdict.convergence === 'held' ? `${rounds}` : 'open';
   if (fact === 'shipped_lost' && verdict.no_double_spend === 'open' && !measures[fact])
     return 'open';
