@@ -7,7 +7,7 @@ import { CLICK, median, quantile } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
 const NODES_MAX = 25;
-const SMALL = EXAMPLES.filter(({ text }) => parse(text).ok && parse(text).valid.n <= NODES_MAX);
+const SMALL = EXAMPLES.filter(({ text }) => parse(text).ok && parse(text).parsed.n <= NODES_MAX);
 
 /**
  * In the page: the time from a click to the end of the first frame with its run.

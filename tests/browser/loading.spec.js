@@ -21,7 +21,7 @@ function coresOf(page) {
   const cores = [];
   page.on('request', (request) => {
     if (request.url().endsWith('.wasm'))
-      cores.push(request.url().includes('small') ? 'small' : 'whole');
+      cores.push(request.url().includes('small') ? 'small' : 'full');
   });
   return cores;
 }
@@ -31,9 +31,9 @@ test('a link loads only the core that it needs', async ({ page }) => {
   for (const [text, core] of [
     [FOUR, 'small'],
     [`v=2&z=${pack('alg=lottery&n=4')}`, 'small'],
-    ['v=2&alg=raft&n=3', 'whole'],
-    ["v=2&alg=gossip&n=5&schedule=request-5-at-6ms('b')", 'whole'],
-    [`v=2&z=${pack('alg=paxos&n=3')}`, 'whole'],
+    ['v=2&alg=raft&n=3', 'full'],
+    ["v=2&alg=gossip&n=5&schedule=request-5-at-6ms('b')", 'full'],
+    [`v=2&z=${pack('alg=paxos&n=3')}`, 'full'],
   ]) {
     await page.goto('about:blank');
     await page.goto(`./#${text}`);
@@ -77,7 +77,7 @@ test('the three algorithms load nothing from www/programs or www/lessons', async
   }
 });
 
-test('a lesson says that it loads, and fetches the whole core after its first picture', async ({
+test('a lesson says that it loads, and fetches the full core after its first picture', async ({
   page,
 }) => {
   const cores = coresOf(page);
@@ -92,7 +92,7 @@ test('a lesson says that it loads, and fetches the whole core after its first pi
   expect(cores).toEqual(['small']);
   await held[0].continue();
   await expect(shown(page)).toBeAttached();
-  await expect.poll(() => cores).toEqual(['small', 'whole']);
+  await expect.poll(() => cores).toEqual(['small', 'full']);
   await expect(page.locator('#loading')).toBeHidden();
 });
 
@@ -114,7 +114,7 @@ test('from generals to Many runs, to Raft and back, while the network fails in b
   await retry.waitFor();
   await expect(shown(page)).toHaveAttribute('data-digest', FOUR_DIGEST);
 
-  // A scenario that waits for the whole core does not hold up an edit, or the next scenario.
+  // A scenario that waits for the full core does not hold up an edit, or the next scenario.
   await page.locator('[data-action=algorithms]').click();
   await page.locator('[data-algorithm=raft]').click();
   await page.locator('[data-control=n] [data-step=more]').click();

@@ -139,7 +139,7 @@ fn an_estimate_is_near_what_is_sent() {
     ];
     let texts = scenarios().into_values();
     for text in texts.chain(others.map(String::from)) {
-        let cost = preview(&REGISTRY, &text, Source::File).valid.expect("a valid scenario").cost;
+        let cost = preview(&REGISTRY, &text, Source::File).parsed.expect("a valid scenario").cost;
         let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
         let Ok(run) = Run::of(scenario, Record::Sums) else {
             assert!(cost.exact, "{text} is refused for {}", cost.messages);
@@ -162,7 +162,7 @@ fn an_estimate_is_near_what_is_sent() {
 fn a_refused_estimate_names_settings_that_help() {
     let text = "alg=lottery&n=500&gossip=push&ttl=9";
     let preview = preview(&REGISTRY, text, Source::File);
-    let cost = preview.valid.expect("a valid scenario").cost;
+    let cost = preview.parsed.expect("a valid scenario").cost;
     assert!(!cost.exact && cost.nearest.iter().any(|near| near.key == "ttl"), "{cost:?}");
     for near in cost.nearest {
         let pairs = text.split('&').filter(|pair| !pair.starts_with(&format!("{}=", near.key)));

@@ -205,7 +205,7 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         assert_eq!(fired, if no_timers { Err(Missed::NoTimer) } else { Ok(true) });
         schedule.change_messages();
         let link = schedule.run.scenario().text();
-        assert_eq!(preview(&REGISTRY, &link, Source::Link).valid.expect("a link").scenario, link);
+        assert_eq!(preview(&REGISTRY, &link, Source::Link).parsed.expect("a link").scenario, link);
         assert_eq!(buffer(&finish(&link)), buffer(&schedule.run));
         links += &(link + "\n");
     }
@@ -887,8 +887,8 @@ fn sweeps_consider_entries() {
     assert_eq!(cell["measures"]["missed_entries"]["n"], 6, "{cell}");
     assert_eq!(cell["verdicts"]["validity_violated"]["count"], wrong.count(), "{cell}");
     let forecast = |text| {
-        let valid = preview(&REGISTRY, text, Source::File).valid.expect("a scenario");
-        valid.extension.get::<GeneralsPreview>().expect("generals").forecast.clone()
+        let parsed = preview(&REGISTRY, text, Source::File).parsed.expect("a scenario");
+        parsed.extension.get::<GeneralsPreview>().expect("generals").forecast.clone()
     };
     assert!(forecast("alg=om&n=4&t=1").is_some() && forecast(text).is_none());
 }

@@ -21,8 +21,8 @@ fn generals(text: &str) -> GeneralsExtension {
 }
 
 fn forecast(text: &str) -> Forecast {
-    let valid = preview(&REGISTRY, text, Source::File).valid.expect("a valid text");
-    let generals = valid.extension.get::<GeneralsPreview>().expect("a scenario of generals");
+    let parsed = preview(&REGISTRY, text, Source::File).parsed.expect("a valid text");
+    let generals = parsed.extension.get::<GeneralsPreview>().expect("a scenario of generals");
     generals.forecast.clone().unwrap_or_else(|| panic!("no forecast: {text}"))
 }
 

@@ -14,11 +14,11 @@ import { load } from './support/store.js';
  * @param {number} [share] of the run that is over
  */
 function momentOf(scenario, share = 1) {
-  const { valid, errors } = parse(scenario);
+  const { parsed, errors } = parse(scenario);
   assert.deepEqual(errors, [], scenario);
   const run = load(scenario);
   assert.deepEqual(run.report.schedule?.filter(({ missed }) => missed) ?? [], [], scenario);
-  return { run, scenario, valid, now: Math.round(share * run.trace.header.ticks) };
+  return { run, scenario, parsed, now: Math.round(share * run.trace.header.ticks) };
 }
 
 const NAMES = [
@@ -54,9 +54,9 @@ for (const scenario of SCENARIOS) {
       [true, false],
     );
 
-    for (const node of [1, end.valid.n - 1]) {
+    for (const node of [1, end.parsed.n - 1]) {
       const turned = momentOf(toggleFaulty(end, node).text);
-      assert.notEqual(turned.valid.faulty.includes(node), end.valid.faulty.includes(node));
+      assert.notEqual(turned.parsed.faulty.includes(node), end.parsed.faulty.includes(node));
     }
   });
 

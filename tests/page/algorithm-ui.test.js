@@ -21,7 +21,7 @@ import { markupOf } from './support/template.js';
 
 /** @type {import('../../www/store/algorithm-ui.js').AlgorithmUi} */
 const MINIMAL = {
-  controls: (valid) => sizeControls(valid, { most: 10 }),
+  controls: (parsed) => sizeControls(parsed, { most: 10 }),
   renderer: () => dots,
   story: defineStory((run) => ({
     start: inputsText(run),

@@ -89,7 +89,7 @@ test('while the playhead moves, the address is written late, but it is written',
  */
 function open(store, scenario, from) {
   store.dispatch({ type: 'open', text: scenario, from });
-  const preview = /** @type {any} */ ({ valid: null });
+  const preview = /** @type {any} */ ({ parsed: null });
   store.dispatch({ type: 'parsed', preview, scenario, notices: [] });
 }
 

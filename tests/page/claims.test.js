@@ -47,8 +47,8 @@ function* scenariosOf(randomScenario) {
   for (let seed = FIRST_SEED; count < Number(RUNS); seed++) {
     assert.ok(seed - FIRST_SEED < 2 * count + 20, 'most random scenarios are invalid');
     const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
-    const { errors, valid } = parse(scenario);
-    if (errors.length > 0 || !valid) continue;
+    const { errors, parsed } = parse(scenario);
+    if (errors.length > 0 || !parsed) continue;
     count += 1;
     yield scenario;
   }
@@ -85,7 +85,7 @@ for (const [name, { oracles, randomScenario }] of Object.entries(ALGORITHMS)) {
   if (!UNCROWDED_MAX[name]) continue;
   test(`${name}: no labels overlap or leave the stage, at the start and at the end`, () => {
     const overlaps = [...(SCENARIO ? [SCENARIO] : scenariosOf(randomScenario))]
-      .filter((scenario) => Number(parse(scenario).valid?.n) <= UNCROWDED_MAX[name])
+      .filter((scenario) => Number(parse(scenario).parsed?.n) <= UNCROWDED_MAX[name])
       .filter((scenario) => !/&(names|positions)=/.test(scenario))
       .flatMap(overlapsIn);
     assert.ok(overlaps.length === 0, `\n${overlaps.join('\n')}`);

@@ -187,7 +187,7 @@ for (const first of [
       /** @type {() => [string, string][]} the label and the shown value of each control */
       const controls = () => {
         const { ui, preview } = page.store.state();
-        const all = (preview?.valid && ui?.controls(preview.valid)) || [];
+        const all = (preview?.parsed && ui?.controls(preview.parsed)) || [];
         return all.map(({ name, label, value, textOf = String }) => [
           name,
           `${label}: ${textOf(value)}`,

@@ -25,8 +25,8 @@ import { threads } from './support/workers.js';
 async function pageWith(text, parts) {
   const store = createStore(reduce, INITIAL_STATE, (notify) => notify());
   const { changeControl, undo } = await opened(text, { store, ...parts });
-  const valid = () => /** @type {ParsedScenario} */ (store.state().preview?.valid);
-  const controls = (of = valid()) => store.state().ui?.controls(of) ?? [];
+  const parsed = () => /** @type {ParsedScenario} */ (store.state().preview?.parsed);
+  const controls = (of = parsed()) => store.state().ui?.controls(of) ?? [];
   /**
    * @param {string} name
    * @param {ParsedScenario} [of]
@@ -34,7 +34,7 @@ async function pageWith(text, parts) {
   const control = (name, of) => controls(of).find((one) => one.name === name) ?? assert.fail(name);
   return {
     store,
-    valid,
+    parsed,
     controls,
     undo,
     /**
@@ -116,7 +116,7 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
       assert.deepEqual([phase, errors], ['ready', []], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
       assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
-      const most = page.valid().algorithm === 'neighbours' ? 8 : 7;
+      const most = page.parsed().algorithm === 'neighbours' ? 8 : 7;
       assert.ok(page.controls().length <= most, `at most ${most} beside the seed`);
     }
   });
@@ -145,7 +145,7 @@ test('one control sets whom a node asks, and names a rule only if the settings a
       all: /^all off/,
     })) {
       await page.move('asked', position);
-      const { sample = 'all', own_vote: own, rule, tie } = page.valid().values;
+      const { sample = 'all', own_vote: own, rule, tie } = page.parsed().values;
       assert.match(`${sample} ${own} ${rule} ${tie}`, expected);
       assert.deepEqual(page.store.state().notices, []);
     }
@@ -172,7 +172,7 @@ for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or', 'lottery'])
       await page.move(name, strategy);
       const { phase, notices, scenario } = page.store.state();
       assert.deepEqual(
-        [page.valid().values.strategy, phase, notices],
+        [page.parsed().values.strategy, phase, notices],
         [strategy, 'ready', []],
         scenario,
       );
@@ -232,7 +232,7 @@ test('an attacker comes with its power, and a double spender with confirmations'
   const page = await pageWith('v=2&alg=lottery&n=3');
   const names = () => page.controls().map(({ name }) => name);
   await page.move('attacker', 'selfish');
-  assert.deepEqual([page.valid().faulty, page.shown('power')], [[2], '40 %']);
+  assert.deepEqual([page.parsed().faulty, page.shown('power')], [[2], '40 %']);
   assert.ok(!names().includes('confirmations'));
   await page.move('attacker', 'private');
   assert.ok(names().includes('confirmations'));

@@ -23,7 +23,7 @@ test('every shipped scenario has its digest in the table', () => {
 for (const { name, digest, scenario } of goldens()) {
   test(`${name} is the same under Node as natively`, () => {
     const text = texts.get(name) ?? '';
-    assert.equal(parse(text).valid?.scenario, scenario);
+    assert.equal(parse(text).parsed?.scenario, scenario);
     if (digest === REFUSED) {
       assert.throws(() => run(text), { code: 'E_COST' });
     } else {

@@ -90,8 +90,8 @@ function* scenariosOf(randomScenario, count) {
       full,
       calm + pick('', '', '&network=p2psimpy', '&latency=2ms,90ms,90ms,2ms'),
     );
-    const { errors, valid } = parse(scenario);
-    if (errors.length === 0 && valid?.cost.band === 'draw' && valid.n < 100)
+    const { errors, parsed } = parse(scenario);
+    if (errors.length === 0 && parsed?.cost.band === 'draw' && parsed.n < 100)
       yield { scenario, share: pick(1, 1, 1, 0.4) };
   }
 }

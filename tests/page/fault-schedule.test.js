@@ -31,10 +31,10 @@ const GOSSIP = 'v=2&alg=gossip&n=8&client=conflicting&network=p2psimpy&until=2s&
  * @returns {Now}
  */
 function at(text, tick) {
-  const { valid } = parse(text);
+  const { parsed } = parse(text);
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
-  return { run: runOf(trace, report), scenario: valid.scenario, valid, now: tick };
+  return { run: runOf(trace, report), scenario: parsed.scenario, parsed, now: tick };
 }
 
 /**
@@ -98,11 +98,11 @@ test('a general becomes a traitor at the playhead, not earlier', () => {
 test('at the start a general becomes a traitor for the whole run, at the same depth', () => {
   const now = at('v=2&alg=om&n=7&t=1&schedule=alter-6-to-1-round-2-says-a', 0);
   const more = at(toggleFaulty(now, 3).text, 0);
-  assert.deepEqual(more.valid.faulty, [3, 6]);
-  assert.equal(more.valid.m, 1);
+  assert.deepEqual(more.parsed.faulty, [3, 6]);
+  assert.equal(more.parsed.m, 1);
   assert.equal(paramsOf(more.scenario).schedule, 'alter-6-to-1-round-2-says-a');
   const fewer = at(toggleFaulty(more, 6).text, 0);
-  assert.deepEqual([fewer.valid.faulty, paramsOf(fewer.scenario).schedule], [[3], undefined]);
+  assert.deepEqual([fewer.parsed.faulty, paramsOf(fewer.scenario).schedule], [[3], undefined]);
 });
 
 test('two faults at one moment have the same result in either order', () => {

@@ -72,8 +72,8 @@ function* randomMoments() {
   for (const { randomScenario } of [generals, signed, neighbours, lottery]) {
     for (let seed = 1; seed <= (LONG ? 300 : 25); seed++) {
       const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
-      const { errors, valid } = parse(scenario);
-      if (errors.length > 0 || valid?.cost.band !== 'draw') continue;
+      const { errors, parsed } = parse(scenario);
+      if (errors.length > 0 || parsed?.cost.band !== 'draw') continue;
       const share = [1, 0.6, 1, 0][seed % 4];
       const selection = seed % 3 === 0 ? { kind: /** @type {const} */ ('node'), id: 0 } : null;
       yield { store: storeAt(scenario, share, { selection }), where: `${scenario} at ${share}` };

@@ -60,15 +60,15 @@ for (const folder of ['generals', 'neighbours', 'lottery', 'gossip', 'ben_or']) 
     const { randomScenario } = await import(`./claims/oracles/${folder}/index.js`);
     for (const seed of range(LONG ? 300 : 20)) {
       const plain = `${randomScenario(chooser(seed))}&seed=${seed}`;
-      const { errors, valid } = parse(plain);
-      if (errors.length > 0 || valid.n > 100) continue;
-      const scenario = withParams(plain, { names: String(range(valid.n).map((id) => `x${id}`)) });
+      const { errors, parsed } = parse(plain);
+      if (errors.length > 0 || parsed.n > 100) continue;
+      const scenario = withParams(plain, { names: String(range(parsed.n).map((id) => `x${id}`)) });
       const { header, events, messages } = load(scenario).trace;
       const { story, passages, pictures } = open(scenario)({
         tick: header.ticks,
         selection: { kind: 'node', id: 0 },
         size: 0,
-        nodes: [0, valid.n - 1],
+        nodes: [0, parsed.n - 1],
         messages: range(Math.min(3, messages.length)),
         rows: range(0, events.length, Math.ceil(events.length / 20)),
       });

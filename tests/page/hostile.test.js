@@ -11,14 +11,14 @@ const before = run(SOUND).report.digest;
 
 for (const { name, text, codes, opens } of hostile()) {
   test(`${name} gives ${codes.join(' and ') || 'no message'}`, () => {
-    const { errors, notices, valid } = parse(text);
+    const { errors, notices, parsed } = parse(text);
     const said = [...errors, ...notices].map((/** @type {any} */ { code }) => code);
     assert.deepEqual([...new Set(said)], codes);
-    assert.equal(valid !== null, opens);
-    if (valid?.cost.band === 'refuse') {
-      assert.throws(() => run(valid.scenario), { code: 'E_COST' });
-    } else if (valid) {
-      assert.match(run(valid.scenario).report.digest, /^[0-9a-f]{16}$/);
+    assert.equal(parsed !== null, opens);
+    if (parsed?.cost.band === 'refuse') {
+      assert.throws(() => run(parsed.scenario), { code: 'E_COST' });
+    } else if (parsed) {
+      assert.match(run(parsed.scenario).report.digest, /^[0-9a-f]{16}$/);
     }
   });
 }

@@ -12,7 +12,7 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 /** @typedef {import('../../www/store/state.js').State} State */
 
 const LINK = 'v=2&alg=om&n=4';
-const PREVIEW = /** @type {any} */ ({ valid: { algorithm: 'om', names: [] } });
+const PREVIEW = /** @type {any} */ ({ parsed: { algorithm: 'om', names: [] } });
 
 /**
  * @param {State} state

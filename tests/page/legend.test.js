@@ -43,8 +43,8 @@ for (const [name, { randomScenario }] of Object.entries({ generals, lottery })) 
   test(`${name}: each symbol of the legend appears on the stage`, () => {
     for (let seed = 1; seed <= SEEDS; seed++) {
       const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
-      const { errors, valid } = parse(scenario);
-      if (errors.length > 0 || !valid || valid.n > NODES_MAX) continue;
+      const { errors, parsed } = parse(scenario);
+      if (errors.length > 0 || !parsed || parsed.n > NODES_MAX) continue;
       assert.deepEqual(needlessEntries(scenario), [], scenario);
     }
   });

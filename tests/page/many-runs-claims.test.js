@@ -7,7 +7,7 @@ import { t } from '../../www/i18n/index.js';
 import { keysOf, withParams } from '../../www/trace/scenario.js';
 import { labelOf } from '../../www/ui/fields.js';
 import { scaleOf } from '../../www/views/many-runs/chart.js';
-import { planOf, positionsOf } from '../../www/views/many-runs/plan.js';
+import { planSweep, positionsOf } from '../../www/views/many-runs/plan.js';
 import { figureOf, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { isInArea } from './support/area.js';
@@ -19,7 +19,7 @@ import { load, uiOf } from './support/store.js';
 /** @import { RunSet } from '../../www/pkg/types.js' */
 /** @import { Changes } from '../../www/trace/scenario.js' */
 /** @import { Pick } from './support/random.js' */
-/** @typedef {ReturnType<typeof planOf>} Plan */
+/** @typedef {ReturnType<typeof planSweep>} Plan */
 
 /** @type {Record<string, number>} */
 const SCENARIOS = { om: 24, neighbours: 16, lottery: 40 };
@@ -134,7 +134,7 @@ function assertNumbers(plan, page, cell) {
     const longer = withParams(texts[i], { blocks: 2 * measures.height + 1, until: null });
     assert.equal(run(longer).report.measures.shipped, 0, 'the merchant had no time to ship');
   }
-  const { values: settings, faulty } = parse(cell.scenario).valid;
+  const { values: settings, faulty } = parse(cell.scenario).parsed;
   if (settings.stop === 'agreed' && faulty.length > 0) assert.ok(Number(settings.stable) >= 10);
 }
 
@@ -162,24 +162,24 @@ for (const [alg, generate] of Object.entries(GENERATORS)) {
     for (let seed = 1; seed <= scenarios; seed++) {
       const pick = chooser(seed);
       const text = withParams('v=2', { alg, ...generate(pick), ...faultsOf(pick) });
-      const { valid: page, errors } = parse(text);
+      const { parsed: page, errors } = parse(text);
       if (errors.length > 0) continue;
       const offer = uiOf(page).manyRuns(page);
       const keys = pick(offer.first.keys, [pick(...offer.axes).key]);
-      const plan = planOf(page.scenario, page, offer, { ...offer.first, keys });
+      const plan = planSweep(page.scenario, page, offer, { ...offer.first, keys });
       const cells = await runSweep(pool, { ...plan.sweep, runs: RUNS });
       try {
         plan.axes.forEach(assertTrueScale);
         for (const [i, position] of positionsOf(plan.axes).entries()) {
-          const { valid, errors: wrong } = parse(cells[i].scenario);
-          if (wrong.length > 0 || valid.cost.band !== 'draw') continue;
+          const { parsed, errors: wrong } = parse(cells[i].scenario);
+          if (wrong.length > 0 || parsed.cost.band !== 'draw') continue;
           for (const [axis, { key, values, unit }] of plan.axes.entries()) {
             const value = values[position[axis]];
-            const [first, ...rest] = String(valid.values[key]).split(',').map(Number);
+            const [first, ...rest] = String(parsed.values[key]).split(',').map(Number);
             const given = key === 'shares' ? first / rest.reduce((a, b) => a + b, first) : first;
             if (unit !== 'ms') assert.ok(Math.abs(given - value) < 1e-9, key);
           }
-          assertNamesOverrides(plan, page, valid);
+          assertNamesOverrides(plan, page, parsed);
           assertNumbers(plan, page, cells[i]);
           checked += 1;
         }
@@ -212,9 +212,9 @@ function risk(q, confirmations) {
 test('the confirmations double until the risk is below 1 %, and the chart says where that is', () => {
   for (let percent = 1; percent <= 70; percent++) {
     const q = percent / 100;
-    const { valid } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);
-    const offer = uiOf(valid).manyRuns(valid);
-    const { note, axes } = planOf(valid.scenario, valid, offer, {
+    const { parsed } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);
+    const offer = uiOf(parsed).manyRuns(parsed);
+    const { note, axes } = planSweep(parsed.scenario, parsed, offer, {
       ...offer.first,
       keys: ['confirmations'],
     });
@@ -229,9 +229,9 @@ test('the confirmations double until the risk is below 1 %, and the chart says w
 
 test('along the share of A, the nodes start with A as often as the axis says', async () => {
   for (const values of [2, 3, 8]) {
-    const { valid } = parse(`v=2&alg=neighbours&n=2500&values=${values}&rounds=1`);
-    const offer = uiOf(valid).manyRuns(valid);
-    const plan = planOf(valid.scenario, valid, offer, { ...offer.first, keys: ['shares'] });
+    const { parsed } = parse(`v=2&alg=neighbours&n=2500&values=${values}&rounds=1`);
+    const offer = uiOf(parsed).manyRuns(parsed);
+    const plan = planSweep(parsed.scenario, parsed, offer, { ...offer.first, keys: ['shares'] });
     const text = withParams(plan.sweep.text, { rounds: 1 });
     const cells = await runSweep(pool, { ...plan.sweep, text, runs: 1 });
     for (const [i, share] of plan.axes[0].values.entries()) {

@@ -8,7 +8,7 @@ import { loadUi } from '../../www/app/algorithms.js';
 import { has } from '../../www/i18n/index.js';
 import { paramsOf } from '../../www/trace/scenario.js';
 import { figureScale, signOf } from '../../www/views/many-runs/chart.js';
-import { choiceOf, currentCell, planOf, positionsOf } from '../../www/views/many-runs/plan.js';
+import { choiceOf, currentCell, planSweep, positionsOf } from '../../www/views/many-runs/plan.js';
 import { barsOf, formOf } from '../../www/views/many-runs/runs.js';
 import { cellName, cellText, expectedText, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
@@ -26,9 +26,13 @@ const pool = { request: async (request) => call(request) };
  * @param {ManyRunsChoice | null} [chosen]
  */
 async function planFor(text, chosen = null) {
-  const { valid } = parse(text);
-  const offer = (await loadUi(valid)).manyRuns(valid);
-  return { ...planOf(valid.scenario, valid, offer, choiceOf(offer, valid, chosen)), offer, valid };
+  const { parsed } = parse(text);
+  const offer = (await loadUi(parsed)).manyRuns(parsed);
+  return {
+    ...planSweep(parsed.scenario, parsed, offer, choiceOf(offer, parsed, chosen)),
+    offer,
+    parsed,
+  };
 }
 
 /**
@@ -114,8 +118,8 @@ test('cells of other sizes leave out what fits one run, and say so', async () =>
 });
 
 test('the chart begins at the cell of the scenario, and with a choice that it allows', async () => {
-  const { axes, valid } = await planFor('v=2&alg=om&n=7&t=2', { show: 'stale', keys: ['power'] });
-  const position = positionsOf(axes)[currentCell(axes, valid)];
+  const { axes, parsed } = await planFor('v=2&alg=om&n=7&t=2', { show: 'stale', keys: ['power'] });
+  const position = positionsOf(axes)[currentCell(axes, parsed)];
   assert.equal(cellName(axes, position), 'Generals: 7, traitors: 2');
 });
 
@@ -164,8 +168,8 @@ test('an axis has the value of the scenario, and the chart begins there', async 
     ['alg=om&n=13&t=1', 'n', 'Generals: 13'],
     ['alg=floodset&n=4&delay=2.5ms', 'delay', 'Network delay: 2.5 ms'],
   ]) {
-    const { axes, valid, sweep } = await planFor(`v=2&${text}`, { show: 'messages', keys: [key] });
-    const index = currentCell(axes, valid);
+    const { axes, parsed, sweep } = await planFor(`v=2&${text}`, { show: 'messages', keys: [key] });
+    const index = currentCell(axes, parsed);
     assert.equal(cellName(axes, [index]).replace(/\s/g, ' '), name);
     const cells = call({ cells: { text: sweep.text, axes: sweep.axes } });
     assert.deepEqual(parse(cells[index]).errors, []);
@@ -221,8 +225,8 @@ test('a share of runs is told in a sentence, with the words of the controls', as
   const [text, chosen] = ['v=2&alg=neighbours&n=9', { show: 'convergence=held', keys: ['t'] }];
   const [runs] = Object.values(await cellsFor(text, chosen, 4));
   assert.match(cellText('A', runs), /^A\. \d of 4 runs: the property “convergence” holds\.$/);
-  const { valid, axes } = await planFor(text, chosen);
-  const control = (await loadUi(valid)).controls(valid).find(({ name }) => name === 't');
+  const { parsed, axes } = await planFor(text, chosen);
+  const control = (await loadUi(parsed)).controls(parsed).find(({ name }) => name === 't');
   for (const label of [control?.label, axes[0].label]) assert.match(label ?? '', /^liars/i);
 });
 
@@ -259,12 +263,12 @@ test('two versions of a payment take more blocks to settle if blocks come quickl
 
 test('every formula agrees with the runs, over the whole range of the controls and beyond', async () => {
   const attack = 'v=2&alg=lottery&n=2&t=1';
-  const { valid } = parse(`${attack}&strategy=private`);
+  const { parsed } = parse(`${attack}&strategy=private`);
   const positions = (/** @type {string} */ name) =>
-    controls(valid).find((control) => control.name === name)?.positions ?? assert.fail(name);
+    controls(parsed).find((control) => control.name === name)?.positions ?? assert.fail(name);
   const depths = LONG ? positions('confirmations') : ['1', '24'];
   const strategies = [
-    ...valid.strategies,
+    ...parsed.strategies,
     ...depths.map((depth) => `private&confirmations=${depth}`),
     'selfish&gamma=1',
   ];

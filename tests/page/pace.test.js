@@ -90,7 +90,7 @@ for (const scene of SCENES) {
 
   test(`every control of ${scene} answers at once, and within 3 s at the end`, async () => {
     const { ui, preview } = (await open(scene)).store.state();
-    const controls = preview?.valid && ui ? ui.controls(preview.valid) : [];
+    const controls = preview?.parsed && ui ? ui.controls(preview.parsed) : [];
     assert.ok(controls.length > 3);
     const changes = controls.flatMap(({ positions, value, change }) => {
       const others = positions.filter((position) => position !== value);

@@ -100,7 +100,7 @@ test('the documentation lists every key of a scenario', () => {
 test('the guide gives each default of `blocks`', () => {
   const line = readFileSync(DOCS, 'utf8').match(/^\| `blocks` \| `lottery` .*/m)?.[0] ?? '';
   const blocksOf = (/** @type {string} */ keys) =>
-    Number(parse(`v=2&alg=lottery&n=3&t=1&confirmations=2&${keys}`).valid?.values.blocks);
+    Number(parse(`v=2&alg=lottery&n=3&t=1&confirmations=2&${keys}`).parsed?.values.blocks);
   for (const expected of [
     `\`confirmations + ${blocksOf('strategy=withhold') - 2}\``,
     `confirmations + ${blocksOf('strategy=private') - 2} with strategy=private`,

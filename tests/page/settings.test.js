@@ -23,7 +23,7 @@ const description = /** @type {Description} */ (describe());
  * @returns {string[]} the keys that have a field in a scenario
  */
 const shown = (text) =>
-  settingsOf(description, parse(text).valid, paramsOf(text)).map(({ key }) => key);
+  settingsOf(description, parse(text).parsed, paramsOf(text)).map(({ key }) => key);
 
 /**
  * The fields of an algorithm, if a scenario gives every key.
@@ -31,7 +31,7 @@ const shown = (text) =>
  */
 function allFields(algorithm) {
   const given = Object.fromEntries(description.params.map(({ key }) => [key, '']));
-  return settingsOf(description, parse(`v=2&alg=${algorithm}&n=4`).valid, given);
+  return settingsOf(description, parse(`v=2&alg=${algorithm}&n=4`).parsed, given);
 }
 
 test('every setting has a name and a group, and every choice has a name', () => {
@@ -102,7 +102,8 @@ test('the schedule loses the lies of a node that is honest again', () => {
     'v=2&alg=program&n=4&f=2&faulty=2,3&strategy=honest' +
     '&schedule=alter-2-to-0-round-1-phase-1-says-b,alter-3-to-0-round-1-phase-1-says-b';
   const toggle = (/** @type {string} */ text, /** @type {number} */ node) =>
-    toggleFaulty({ run: load(text), scenario: text, valid: parse(text).valid, now: 0 }, node).text;
+    toggleFaulty({ run: load(text), scenario: text, parsed: parse(text).parsed, now: 0 }, node)
+      .text;
   assert.equal(
     toggle(found, 3),
     'v=2&alg=program&n=4&f=2&faulty=2&strategy=honest&schedule=alter-2-to-0-round-1-phase-1-says-b',
@@ -120,7 +121,7 @@ test('a scenario that cannot run has a reason', () => {
 });
 
 test('an estimated number of messages is not said as a fact', () => {
-  const said = (/** @type {string} */ text) => messageCount(parse(text).valid.cost);
+  const said = (/** @type {string} */ text) => messageCount(parse(text).parsed.cost);
   assert.match(said('v=2&alg=lottery&n=3'), /^Usually about \d+ messages\.$/);
   for (const keys of ['t=1&strategy=silent', 'until=1ms', 'schedule=crash-1-at-0ms']) {
     const text = `v=2&alg=om&n=4&m=1&${keys}`;
@@ -131,7 +132,7 @@ test('an estimated number of messages is not said as a fact', () => {
 });
 
 test('nothing is said about how many messages a small run needs', () => {
-  const card = (/** @type {string} */ text) => markupOf(costCard(parse(text).valid, () => {}));
+  const card = (/** @type {string} */ text) => markupOf(costCard(parse(text).parsed, () => {}));
   assert.doesNotMatch(card('v=2&alg=program&n=4&faulty=3'), /message/);
   assert.match(card('v=2&alg=program&n=1000'), /Usually about [\d,]+ messages/);
   assert.match(card('v=2&alg=om&n=15&t=10'), /too many.*This would work.*Depth m \d: /s);

@@ -16,27 +16,27 @@ small.initSync({
 });
 
 test('both cores give the same previews, traces and reports for all built-in examples', () => {
-  for (const { text } of EXAMPLES.filter(({ text }) => !parse(text).valid.has_program)) {
+  for (const { text } of EXAMPLES.filter(({ text }) => !parse(text).parsed.has_program)) {
     assert.deepEqual(small.call({ parse: { text, file: false } }), parse(text), text);
     if (!parse(text).ok) continue;
     const answer = small.call({ run: { text } });
     const expected = run(text);
     // The small core cannot make the scenario of a program canonical.
     for (const { decide } of answer.report.payments ?? [])
-      if (decide.program) decide.program = parse(decide.program).valid.scenario;
+      if (decide.program) decide.program = parse(decide.program).parsed.scenario;
     assert.deepEqual(answer.report, expected.report, text);
     assert.deepEqual(decode(answer.buffer), decode(expected.buffer), text);
   }
 });
 
-test('a text with another algorithm or key, or a damaged one, needs the whole core', async () => {
+test('a text with another algorithm or key, or a damaged one, needs the full core', async () => {
   const fits = fitsSmallCore.bind(null, { algorithms: ['om'], keys: ['v', 'n'] });
   for (const text of ['', 'v=2&n=4', 'v=2&alg=om']) assert.ok(await fits(text), text);
   for (const text of ['v=2&alg=raft', 'v=2&alg=om&py=x', 'v=2&z=!'])
     assert.ok(!(await fits(text)), text);
 });
 
-test('a schedule with Python arguments needs the whole core, however they are escaped', async () => {
+test('a schedule with Python arguments needs the full core, however they are escaped', async () => {
   const fits = fitsSmallCore.bind(null, { algorithms: ['om'], keys: ['v', 'schedule'] });
   assert.ok(await fits('v=2&schedule=crash-1-at-5ms%2Cheal-at-9ms'));
   for (const tail of ["('x')", '%28%27x%27%29', '%2528%2527x%2527%2529'])

@@ -30,14 +30,14 @@ test('the table has its links', () => assert.ok(rows.length >= 50));
 
 for (const [link = '', text = '', digest, verdict] of rows) {
   test(`${link} opens as it always did`, () => {
-    const { errors, notices, valid } = parse(link);
+    const { errors, notices, parsed } = parse(link);
     assert.deepEqual(
       errors.filter((/** @type {any} */ { code }) => code !== 'E_COST'),
       [],
     );
     assert.ok(notices.every(isHarmless));
-    assert.equal(valid.scenario, text);
-    assert.equal(parse(text).valid.scenario, text);
+    assert.equal(parsed.scenario, text);
+    assert.equal(parse(text).parsed.scenario, text);
     if (digest === REFUSED) {
       assert.throws(
         () => run(text),
@@ -59,7 +59,7 @@ function shown(link, tick) {
   return {
     preview,
     now: tick,
-    scenario: withParams(preview.valid.scenario, { at: null }),
+    scenario: withParams(preview.parsed.scenario, { at: null }),
   };
 }
 
@@ -68,18 +68,18 @@ test('Share adds a checksum that the core accepts', () => {
     for (const tick of [0, 17]) {
       const signed = shareText(shown(link, tick));
       assert.match(signed, /&c=[0-9a-f]{4}/);
-      const { notices, valid } = parse(signed);
+      const { notices, parsed } = parse(signed);
       assert.ok(notices.every(isHarmless), signed);
-      assert.equal(valid.at, tick || null);
-      assert.equal(withParams(valid.scenario, { at: null }), shown(link, tick).scenario);
+      assert.equal(parsed.at, tick || null);
+      assert.equal(withParams(parsed.scenario, { at: null }), shown(link, tick).scenario);
     }
   }
 });
 
 test('an edited link opens with a warning', () => {
   const signed = shareText(shown('v=2&alg=om&n=7&t=2', 0));
-  const { errors, notices, valid } = parse(signed.replace('n=7', 'n=8'));
-  assert.deepEqual([errors, valid.n], [[], 8]);
+  const { errors, notices, parsed } = parse(signed.replace('n=7', 'n=8'));
+  assert.deepEqual([errors, parsed.n], [[], 8]);
   assert.equal(notices[0].code, 'E_CUT');
 });
 
@@ -90,9 +90,9 @@ const LONG = `v=2&alg=om&n=4&t=1&title=${'Ding%20'.repeat(10)}&names=One,Two,Thr
 test('a long link is packed, and opens as the same run', () => {
   const packed = shareText(shown(LONG, 0));
   assert.ok(packed.length <= 0.8 * LONG.length, `${packed.length} of ${LONG.length}`);
-  const { errors, valid, notices } = parse(packed);
+  const { errors, parsed, notices } = parse(packed);
   assert.deepEqual([errors, notices], [[], []]);
-  assert.equal(valid.scenario, parse(LONG).valid.scenario);
+  assert.equal(parsed.scenario, parse(LONG).parsed.scenario);
 });
 
 test('every shared link is valid, and ends with nothing that a chat tool would cut off', () => {

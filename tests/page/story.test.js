@@ -199,7 +199,7 @@ for (const [family, kinds] of Object.entries(FAMILIES)) {
   });
 }
 
-const PLAYABLE = EXAMPLES.filter(({ text }) => parse(text).valid.cost.band !== 'refuse');
+const PLAYABLE = EXAMPLES.filter(({ text }) => parse(text).parsed.cost.band !== 'refuse');
 
 test('every example has a short Story, and headlines of at most 100 characters', () => {
   for (const { name, text } of sampleOf(PLAYABLE, 4)) {

@@ -127,7 +127,7 @@ test('a truncated buffer is refused', () => {
 
 test('the page knows every column that the core writes for an example', () => {
   for (const { text } of EXAMPLES) {
-    if (parse(text).valid.cost.band === 'refuse') continue;
+    if (parse(text).parsed.cost.band === 'refuse') continue;
     const trace = decode(run(text).buffer);
     for (const [table, { columns, length }] of Object.entries(trace.header.tables))
       for (const key of Object.keys(columns))

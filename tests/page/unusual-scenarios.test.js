@@ -27,7 +27,7 @@ test('a draw that ignores the power shows equal shares, and says so', () => {
 });
 
 test('the control for liars places them at random', () => {
-  const controls = neighbours.controls(parse('v=2&alg=neighbours&n=25').valid);
+  const controls = neighbours.controls(parse('v=2&alg=neighbours&n=25').parsed);
   const liars = controls.find((/** @type {any} */ { name }) => name === 't');
   assert.equal(liars?.change('3').faulty, 'random');
 });

@@ -134,7 +134,7 @@ test('every definition of a property has its sentence', () => {
   ];
   const others = [...builtIn, 'ben-or&variant=crash', 'raft', 'abd', 'abd&retry=on'];
   const definitions = [...problems, ...others.map((it) => `alg=${it}`)].flatMap((text) =>
-    parse(`v=2&${text}&n=4`).valid.properties.map((/** @type {any} */ it) => it.definition),
+    parse(`v=2&${text}&n=4`).parsed.properties.map((/** @type {any} */ it) => it.definition),
   );
   assert.deepEqual(new Set(definitions), new Set(suffixesOf('property-')));
 });

@@ -52,7 +52,7 @@ test('after a refusal the same instance runs the next scenario', () => {
   const { report } = run(SOUND);
   assertPlain(report);
   assert.match(report.digest, /^[0-9a-f]{16}$/);
-  assert.equal(report.scenario, parse(SOUND).valid?.scenario);
+  assert.equal(report.scenario, parse(SOUND).parsed?.scenario);
 });
 
 test('a second run gives the same report and the same buffer', () => {
@@ -84,5 +84,5 @@ test('a random seed has 64 bits, is passed as text, and differs each time', () =
   const seeds = Array.from({ length: 40 }, () => call({ random_seed: {} }));
   assert.equal(new Set(seeds).size, 40);
   assert.ok(seeds.some((seed) => BigInt(seed) > 2n ** 62n));
-  for (const seed of seeds) assert.equal(parse(`${SOUND}&seed=${seed}`).valid?.seed, seed);
+  for (const seed of seeds) assert.equal(parse(`${SOUND}&seed=${seed}`).parsed?.seed, seed);
 });

@@ -172,7 +172,7 @@ export const mount = defineView(({ store }, services) => ({
   responsive: true,
   reads: ['preview', titleOf, 'theme', 'lesson', linkedTick],
   render(state) {
-    const { algorithm = '', title = null } = (!state.lesson && state.preview?.valid) || {};
+    const { algorithm = '', title = null } = (!state.lesson && state.preview?.parsed) || {};
     // Whether the title adds anything to what the header and the controls already show.
     const isNews = title !== null || (algorithm !== '' && !MAIN.includes(baseAlgorithm(algorithm)));
     return html`<span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>

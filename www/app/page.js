@@ -111,7 +111,7 @@ async function loadPrograms(parts, documents) {
  *   mount: (firstRun: Promise<unknown>) => Promise<void> }}
  */
 export function createPage({ engine, initialState, href, chooseLanguage }) {
-  const { client, whole, small } = engine;
+  const { client, fullCore, smallCore } = engine;
   const scheduler = createScheduler(requestAnimationFrame);
   const store = createStore(reduce, { ...INITIAL_STATE, ...initialState }, scheduler.paint);
   // On a busy machine, several input events can arrive within one frame. Render pending changes
@@ -125,17 +125,17 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
   // While a lesson is open, download the full WebAssembly module in the background, because the
   // small one cannot answer the lesson's questions.
   store.subscribe(({ lesson, phase }, before) => {
-    if (lesson && phase === 'ready' && before.phase !== 'ready') whole.prefetch();
+    if (lesson && phase === 'ready' && before.phase !== 'ready') fullCore.prefetch();
   });
   // The worker pool runs the checker, whose results need UI texts from the lazily loaded group
   // `later`. So load those texts before the pool's core.
-  const loadCore = () => withRetry(() => loadTranslations('later')).then(whole.loadCore);
+  const loadCore = () => withRetry(() => loadTranslations('later')).then(fullCore.loadCore);
   const documents = createDocuments(window);
   const commands = createCommands({
     store,
     client,
-    otherClient: new Client(whole, small),
-    pool: new Pool({ ...whole, loadCore }, workerCountFor(navigator)),
+    otherClient: new Client(fullCore, smallCore),
+    pool: new Pool({ ...fullCore, loadCore }, workerCountFor(navigator)),
     loadPrograms: (parts) => loadPrograms(parts, documents),
     loadUi,
     reducesMotion,

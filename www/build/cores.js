@@ -8,9 +8,9 @@ import { readFileSync, statSync, writeFileSync } from 'node:fs';
 const PKG = new URL('../pkg/', import.meta.url);
 
 /** The base name of the full core's files. */
-export const WHOLE = 'bivouac_wasm';
+export const FULL_CORE = 'bivouac_wasm';
 /** The base name of the small core's files. */
-export const SMALL = 'bivouac_small';
+export const SMALL_CORE = 'bivouac_small';
 
 /** @param {string} name */
 const moduleOf = (name) => new URL(`${name}_bg.wasm`, PKG);
@@ -26,8 +26,8 @@ const ${name} = { url: ${name}_url, worker: ${name}_worker, bytes: ${statSync(mo
  * uses them to decide whether a scenario needs the full module.
  */
 async function smallVocabulary() {
-  const { call, initSync } = await import(new URL(`${SMALL}.js`, PKG).href);
-  initSync({ module: readFileSync(moduleOf(SMALL)) });
+  const { call, initSync } = await import(new URL(`${SMALL_CORE}.js`, PKG).href);
+  initSync({ module: readFileSync(moduleOf(SMALL_CORE)) });
   const { algorithms, params } = /** @type {Description} */ (call({ describe: {} }));
   return {
     algorithms: algorithms.map(({ name }) => name),
@@ -40,13 +40,15 @@ async function smallVocabulary() {
  * @param {{ hasSmall: boolean }} options
  */
 export async function writeCores({ hasSmall }) {
-  const small = hasSmall ? `{ ...${SMALL}, ...${JSON.stringify(await smallVocabulary())} }` : null;
+  const small = hasSmall
+    ? `{ ...${SMALL_CORE}, ...${JSON.stringify(await smallVocabulary())} }`
+    : null;
   const lines = [
-    declaration(WHOLE),
-    hasSmall ? declaration(SMALL) : '',
-    `export const WHOLE = ${WHOLE};`,
-    '/** @type {typeof WHOLE & { algorithms: string[], keys: string[] } | null} */',
-    `export const SMALL = ${small};`,
+    declaration(FULL_CORE),
+    hasSmall ? declaration(SMALL_CORE) : '',
+    `export const FULL_CORE = ${FULL_CORE};`,
+    '/** @type {typeof FULL_CORE & { algorithms: string[], keys: string[] } | null} */',
+    `export const SMALL_CORE = ${small};`,
   ];
   writeFileSync(new URL('cores.js', PKG), lines.join('\n'));
 }

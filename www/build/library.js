@@ -48,7 +48,7 @@ function tables() {
   for (const { name } of call({ describe: {} }).algorithms) {
     // Only a sampled vote has the table `asked`.
     const text = `v=2&alg=${name}&n=4${name === 'neighbours' ? '&sample=1' : ''}`;
-    if (call({ parse: { text, file: false } }).valid?.has_program) continue;
+    if (call({ parse: { text, file: false } }).parsed?.has_program) continue;
     const buffer = Buffer.from(call({ run: { text } }).buffer);
     /** @type {import('../pkg/types.js').Header} */
     const header = JSON.parse(buffer.toString('utf8', 12, 12 + buffer.readUInt32LE(8)));
@@ -77,9 +77,9 @@ function examples(library) {
     ]),
   );
   return [...files, ...programs].map(([name, text]) => {
-    const { valid } = call({ parse: { text, file: true } });
-    if (!valid) throw new Error(`the scenario ${name} is not valid: ${text}`);
-    return { name, text, algorithm: valid.algorithm, family: valid.family };
+    const { parsed } = call({ parse: { text, file: true } });
+    if (!parsed) throw new Error(`the scenario ${name} is not valid: ${text}`);
+    return { name, text, algorithm: parsed.algorithm, family: parsed.family };
   });
 }
 

@@ -3,7 +3,7 @@
 
 import { fileURLToPath, pathToFileURL } from 'node:url';
 import { build } from 'vite';
-import { SMALL, WHOLE, writeCores } from './cores.js';
+import { SMALL_CORE, FULL_CORE, writeCores } from './cores.js';
 import { writeGuides } from './guides.js';
 import { writeLibrary } from './library.js';
 import { embed, page, worker } from './vite.config.js';
@@ -26,11 +26,11 @@ async function bundle(config, into) {
 }
 
 writeLibrary();
-await bundle(worker(WHOLE), PKG);
+await bundle(worker(FULL_CORE), PKG);
 await writeCores({ hasSmall: false });
 if (folder) {
   const site = pathToFileURL(`${folder}/`);
-  await bundle(worker(SMALL), PKG);
+  await bundle(worker(SMALL_CORE), PKG);
   await writeCores({ hasSmall: true });
   await bundle(page, site);
   // embed.html and the development server use only the full core.

@@ -74,12 +74,12 @@ export async function problemsOfRuns({ steps }, { preview }) {
   const report = (line, ...found) => problems.push(...found.map((problem) => ({ line, problem })));
   for (const [line, scenario] of runs) {
     const found = await preview(withoutMoment(scenario).plain);
-    const { errors, valid } = found;
+    const { errors, parsed } = found;
     report(line, ...mistakesIn(found));
     // A step in which the user chooses lies needs an even smaller run, because each message of a
     // traitor becomes a button.
     const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
-    const isLarge = valid !== null && !(hasLies ? ['draw'] : QUICK).includes(valid.cost.band);
+    const isLarge = parsed !== null && !(hasLies ? ['draw'] : QUICK).includes(parsed.cost.band);
     if (errors.length === 0 && isLarge) report(line, t('lesson-problem-large-run'));
   }
   for (const step of steps) {
@@ -101,7 +101,7 @@ async function checkRemarks({ scenario, remarks }, preview, report) {
   for (const { node, changes, line } of remarks) {
     const found = await preview(worldScenario(scenario, { changes }));
     report(line, ...mistakesIn(found));
-    const n = found.valid ? found.valid.n + found.valid.clients : Infinity;
+    const n = found.parsed ? found.parsed.n + found.parsed.clients : Infinity;
     if (node !== null && node >= n) report(line, unknownNode('node', node, n));
   }
 }
@@ -116,17 +116,17 @@ async function checkRemarks({ scenario, remarks }, preview, report) {
 async function checkShow({ scenario, show, trial }, preview, report) {
   const { follow, worlds, line } = show;
   if (line === 0) return;
-  const { valid } = await preview(scenario);
-  if (!valid) return;
-  if (follow !== null && follow >= valid.n) report(line, unknownNode('follow', follow, valid.n));
+  const { parsed } = await preview(scenario);
+  if (!parsed) return;
+  if (follow !== null && follow >= parsed.n) report(line, unknownNode('follow', follow, parsed.n));
   const choices = [{}, ...(trial?.choices.map(({ value }) => paramsOf(value)) ?? [])];
   for (const world of worlds) {
     const texts = choices.map((settings) => worldScenario(scenario, world, settings));
     const found = (await Promise.all(texts.map((text) => preview(text)))).flatMap((one) => {
       const mistakes = mistakesIn(one);
-      if (mistakes.length > 0 || !one.valid) return mistakes;
-      if (one.valid.cost.band !== 'draw') return t('lesson-problem-large-run');
-      const fits = world.groupSize === 1 || one.valid.n === 3 * world.groupSize;
+      if (mistakes.length > 0 || !one.parsed) return mistakes;
+      if (one.parsed.cost.band !== 'draw') return t('lesson-problem-large-run');
+      const fits = world.groupSize === 1 || one.parsed.n === 3 * world.groupSize;
       return fits ? [] : t('lesson-problem-groups', { size: world.groupSize });
     });
     report(world.line, ...new Set(found));
@@ -163,8 +163,8 @@ async function checkSettings({ scenario, goal }, preview, report) {
 async function unpacked(scenario, preview) {
   if (!paramsOf(scenario).c && isEditable(scenario)) return scenario;
   const { plain, moment } = withoutMoment(scenario);
-  const { valid } = await preview(plain);
-  return withParams(valid?.scenario ?? plain, { c: null, ...(moment && { at: moment }) });
+  const { parsed } = await preview(plain);
+  return withParams(parsed?.scenario ?? plain, { c: null, ...(moment && { at: moment }) });
 }
 
 /**

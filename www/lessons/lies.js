@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { fullName } from '../ui/names.js';
+import { nodeHeading } from '../ui/names.js';
 import { lieEntry, lieIn, faultyMessages } from '../store/fault-schedule.js';
 import { lieToggles, roundText, subjectOf } from '../ui/lies.js';
 import { listOf } from '../trace/scenario.js';
@@ -48,7 +48,7 @@ export function createLies(store, control) {
    * @param {MessageGroup} group
    */
   function messages(run, group) {
-    const sender = fullName(store.state(), group.path[group.path.length - 1]);
+    const sender = nodeHeading(store.state(), group.path[group.path.length - 1]);
     const legend = `${sender} · ${subjectOf(run, group) || roundText(run, group)}`;
     return lieToggles(run, legend, group, ([line]) => flip(run, line));
   }

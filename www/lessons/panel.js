@@ -253,7 +253,7 @@ function goalPart(goal, store, lesson, control, tools) {
   // Choosing a winner is one move of many: it is no failed attempt, and leaves nothing to watch.
   const isMidGame = stepShows({ lesson }, 'winners') && !hasSettings;
   const valueOf = (/** @type {string} */ key) =>
-    lesson.settings[key] ?? decodeValue(preview?.valid?.values[key] ?? '');
+    lesson.settings[key] ?? decodeValue(preview?.parsed?.values[key] ?? '');
   return html`<div class="lesson-question">${drawText(goal.text)}</div>
     ${tools}
     ${goal.settings

@@ -45,7 +45,7 @@ const content = switchView((state) => {
 function pictureNames(state) {
   const { lesson, preview } = state;
   if (chosenView(state) === 'beside')
-    return [t('lesson-picture.stage'), t(`lesson-picture-${preview?.valid?.family}`)];
+    return [t('lesson-picture.stage'), t(`lesson-picture-${preview?.parsed?.family}`)];
   // On a narrow screen, two side-by-side runs still fit above each other. Only three runs need
   // buttons to switch between them.
   const worlds = lesson?.show.worlds ?? [];

@@ -19,9 +19,9 @@ const NODES_MAX = 7;
 const FAULTY_MAX = 3;
 const CLIENTS_MAX = 8;
 
-/** @param {ParsedScenario} valid */
-const clientsControl = (valid) =>
-  setting(valid, 'clients', {
+/** @param {ParsedScenario} parsed */
+const clientsControl = (parsed) =>
+  setting(parsed, 'clients', {
     form: 'stepper',
     label: t('param-clients'),
     positions: wholeNumbers(1, CLIENTS_MAX),
@@ -29,11 +29,11 @@ const clientsControl = (valid) =>
 
 /**
  * Returns the controls that are shown above the stage for a Python program.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  */
-export const controls = (valid) => [
-  ...sizeControls(valid, { most: NODES_MAX, faultyMost: FAULTY_MAX }),
-  ...(valid.clients > 0 ? [clientsControl(valid)] : []),
-  lossControl(valid),
-  delayControl(valid),
+export const controls = (parsed) => [
+  ...sizeControls(parsed, { most: NODES_MAX, faultyMost: FAULTY_MAX }),
+  ...(parsed.clients > 0 ? [clientsControl(parsed)] : []),
+  lossControl(parsed),
+  delayControl(parsed),
 ];

@@ -7,7 +7,7 @@ import { t } from '../i18n/index.js';
 import { withoutClients } from '../trace/clients.js';
 import { hasStates } from '../trace/node-state.js';
 import * as icons from '../ui/icons.js';
-import { fullName } from '../ui/names.js';
+import { nodeHeading } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
 import { cardOf, formatOf, hueOf } from './cards/content.js';
 
@@ -45,7 +45,7 @@ export function logTable(state, { trace, index }) {
       <span class="unseen">${t(`stage-log.${status}`)}</span></div></td>`;
   }
   /** @param {number} node */
-  const row = (node) => html`<tr><th scope="row">${fullName(state, node)}
+  const row = (node) => html`<tr><th scope="row">${nodeHeading(state, node)}
     ${cards[node].isLeader ? icons.crown : nothing}</th>
     ${indexes.map((at) => cell(node, at))}</tr>`;
   const parts = index.faults.groups(state.now);

@@ -17,7 +17,7 @@ const HARDER = { crash: 'silent', random: 'equivocate' };
 
 /**
  * Returns the charts that the tab "Many runs" offers for a Python program.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */
 export function manyRuns({ properties, values, given }) {

@@ -10,7 +10,7 @@ import { clipped, shortText } from '../trace/fields.js';
 import { fieldHistory } from '../trace/node-state.js';
 import { earlierFirst } from '../trace/time.js';
 import { sentences } from '../ui/events.js';
-import { nodeNamer, nodeText } from '../ui/names.js';
+import { nodePhraseFor, nodePhrase } from '../ui/names.js';
 import { valueText } from '../ui/values.js';
 import {
   agreementText,
@@ -138,7 +138,7 @@ function roleEntries(run) {
     (id) =>
     ({ tick, node, value }) => {
       const text = t(id, {
-        node: nodeText(trace.header, node),
+        node: nodePhrase(trace.header, node),
         role: clipped(shortText(value), TEXT_MAX),
         epoch: epochText(run, tick, node),
       });
@@ -162,7 +162,10 @@ function commitEntries(run) {
   const commits = recordsOf(run, 'committed');
   return firstAfterEachFault(run, commits, CHANGES_MAX, ({ tick, node, value }) => ({
     tick,
-    text: t('story-state.commit', { node: nodeText(run.trace.header, node), index: Number(value) }),
+    text: t('story-state.commit', {
+      node: nodePhrase(run.trace.header, node),
+      index: Number(value),
+    }),
   }));
 }
 
@@ -173,7 +176,7 @@ function commitEntries(run) {
  * @returns {Entry[]}
  */
 function commandEntries(run) {
-  const name = nodeNamer(run.trace.header);
+  const name = nodePhraseFor(run.trace.header);
   /**
    * @param {'requested' | 'answered'} moment
    * @returns {(command: Command) => Entry}
@@ -213,7 +216,7 @@ function logText(run) {
     .map((id) => {
       const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
       return t('story-leader', {
-        node: nodeText(trace.header, id),
+        node: nodePhrase(trace.header, id),
         epoch: epochText(run, tick, id),
         reach: count === n ? 'all' : 2 * count > n ? 'majority' : 'minority',
         count,

@@ -56,7 +56,7 @@ export function linkText(state) {
   const { phase, scenario, preview, lesson } = state;
   if (lesson) return lessonAddress(lesson);
   if (!scenario) return '';
-  const tick = phase === 'ready' ? state.now : (preview?.valid?.at ?? 0);
+  const tick = phase === 'ready' ? state.now : (preview?.parsed?.at ?? 0);
   return withComparison(atTick(scenario, tick), state.comparison?.scenario);
 }
 

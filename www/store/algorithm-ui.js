@@ -33,7 +33,7 @@
  */
 
 /**
- * Everything that the page needs to present one algorithm. `valid` is the validated scenario from
+ * Everything that the page needs to present one algorithm. `parsed` is the validated scenario from
  * the core, and a tick is a microsecond of simulated time.
  * @typedef {RequiredParts & OptionalParts} AlgorithmUi
  */
@@ -41,12 +41,12 @@
 /**
  * These members suffice for a working page. tests/page/algorithm-ui.test.js has a minimal example.
  * @typedef {object} RequiredParts
- * @property {(valid: ParsedScenario) => Control[]} controls the controls above the stage: at most
+ * @property {(parsed: ParsedScenario) => Control[]} controls the controls above the stage: at most
  *   seven, not counting switches and the seed
  * @property {(scene: Scene) => Renderer<any>} renderer draws the stage of a run
  * @property {(run: Run) => Entry[]} story the main events of a run, sorted by time. Must return the
  *   same array for the same run
- * @property {(valid: ParsedScenario) => ManyRuns} manyRuns the charts of the tab "Many runs"
+ * @property {(parsed: ParsedScenario) => ManyRuns} manyRuns the charts of the tab "Many runs"
  * @property {string[]} sources the papers about the algorithm
  */
 
@@ -61,10 +61,10 @@
  *   buttons, such as the one that crashes the node
  * @property {(menu: Menu, node: number) => unknown} [moves] renders the buttons that a running node
  *   has in place of "Time out"; false if it has none
- * @property {(valid: ParsedScenario) => string | false} [firstStrategy] the strategy to set when
+ * @property {(parsed: ParsedScenario) => string | false} [firstStrategy] the strategy to set when
  *   the user makes a node faulty on the stage and no other node is faulty; false keeps the default
  *   strategy
- * @property {(valid: ParsedScenario) => ShownResult | null} [resultWithoutRun] the result of a
+ * @property {(parsed: ParsedScenario) => ShownResult | null} [resultWithoutRun] the result of a
  *   scenario that has too many messages to simulate, if the core can compute it directly
  * @property {SpeedAt} [speedAt] lets the uneventful parts of a run pass quickly
  * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one

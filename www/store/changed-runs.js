@@ -16,7 +16,7 @@ const SIMULATED_MAX = 256;
  * Whether a link may be older than version 3.0. Such a link has no digest, and has either `v=1` or
  * the checksum that the dialog "Share" adds.
  * @param {string} text
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  */
 export function mayBeOld(text, { digest }) {
   const { v, c } = paramsOf(text);
@@ -25,7 +25,7 @@ export function mayBeOld(text, { digest }) {
 
 /**
  * Whether version 3.0 or a later one may have changed the run of this scenario.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {RunReport} report
  */
 export function mayHaveChanged({ algorithm, n, values }, { limit }) {

@@ -64,7 +64,7 @@ export const percentText = (share) => formatPercent(amountOf(share));
 
 /**
  * A control that sets one key of the scenario and nothing else.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {string} key
  * @param {Omit<Control, 'name' | 'value' | 'change'>} looks
  * @returns {Control}
@@ -79,7 +79,7 @@ export const setting = ({ values }, key, looks) => ({
 /**
  * The changes that make `count` of `n` nodes faulty. Nodes that the user made faulty individually
  * stay faulty where possible, and further ones are taken from the highest ids.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {number} n
  * @param {number} count
  * @returns {Changes}
@@ -95,42 +95,42 @@ export function faultyChanges({ faulty, given, values }, n, count) {
 
 /**
  * The steppers for the number of nodes and of faulty nodes. At least one node stays correct.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {{ most: number, faultyMost?: number }} range the maximum numbers of nodes and of faulty
  *   nodes
  * @returns {Control[]}
  */
-export const sizeControls = (valid, { most, faultyMost = most - 1 }) => [
+export const sizeControls = (parsed, { most, faultyMost = most - 1 }) => [
   {
     name: 'n',
     form: 'stepper',
     label: t('control-nodes'),
-    value: String(valid.n),
+    value: String(parsed.n),
     positions: wholeNumbers(NODES_MIN, most),
     change: (nodes) => ({
       n: nodes,
-      ...faultyChanges(valid, +nodes, Math.min(valid.faulty.length, +nodes - 1)),
+      ...faultyChanges(parsed, +nodes, Math.min(parsed.faulty.length, +nodes - 1)),
     }),
   },
   {
     name: 't',
     form: 'stepper',
     label: t('control-faulty'),
-    value: String(valid.faulty.length),
+    value: String(parsed.faulty.length),
     positions: wholeNumbers(0, faultyMost),
     change: (count) => {
-      const n = Math.max(valid.n, +count + 1);
-      return { n, ...faultyChanges(valid, n, +count) };
+      const n = Math.max(parsed.n, +count + 1);
+      return { n, ...faultyChanges(parsed, n, +count) };
     },
   },
 ];
 
 /**
  * The slider for the probability that a message is lost.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  */
-export const lossControl = (valid) =>
-  setting(valid, 'loss', {
+export const lossControl = (parsed) =>
+  setting(parsed, 'loss', {
     form: 'slider',
     label: t('control-loss'),
     positions: LOSSES,
@@ -139,7 +139,7 @@ export const lossControl = (valid) =>
 
 /**
  * The slider for the message delay. Moving it replaces any delays by region.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control}
  */
 export const delayControl = ({ values }) => ({
@@ -154,7 +154,7 @@ export const delayControl = ({ values }) => ({
 
 /**
  * The change that increments the scenario's seed.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Changes}
  */
 export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });

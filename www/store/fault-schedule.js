@@ -18,7 +18,7 @@ import { literalOf, sentValue, valueCode } from '../trace/votes.js';
 /** @import { Run } from '../trace/run.js' */
 /** @import { Changes } from '../trace/scenario.js' */
 
-/** @typedef {{ run: Run, scenario: string, valid: ParsedScenario, now: number }} RunMoment */
+/** @typedef {{ run: Run, scenario: string, parsed: ParsedScenario, now: number }} RunMoment */
 /**
  * A fault to add to the schedule. `message` is a message id in the trace. `value` is a delay in
  * ticks, the name of a new value, or the command of a request, depending on `kind`.
@@ -277,14 +277,14 @@ export function isInTransit({ trace }, message, tick) {
  * @param {number} node
  * @returns {EditedRun}
  */
-export function toggleFaulty({ run, scenario, valid }, node) {
-  const wasFaulty = valid.faulty.includes(node);
-  const others = valid.faulty.filter((id) => id !== node);
+export function toggleFaulty({ run, scenario, parsed }, node) {
+  const wasFaulty = parsed.faulty.includes(node);
+  const others = parsed.faulty.filter((id) => id !== node);
   const faulty = wasFaulty ? others : sort([...others, node]);
   const changesSide = new RegExp(`^(corrupt|restore)-${node}-`);
   const schedule = listOf(paramsOf(scenario).schedule).filter((entry) => !changesSide.test(entry));
-  const { m, f, power } = valid.values;
-  const first = others.length === 0 && run.ui.firstStrategy?.(valid);
+  const { m, f, power } = parsed.values;
+  const first = others.length === 0 && run.ui.firstStrategy?.(parsed);
   const strategy = first && { strategy: wasFaulty ? null : first };
   const text = withParams(scenario, { m, f, faulty, t: null, schedule, ...strategy });
   // If `power` is a single number, it is the combined mining power of the faulty nodes, so remove

@@ -20,13 +20,13 @@ const mismatch = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
  * Returns a sentence that tells the user which value is used instead of an invalid setting. The
  * sentence is wrapped in an array, which is empty if there is nothing to say.
  * @param {string} key
- * @param {Preview['valid']} valid
+ * @param {Preview['parsed']} parsed
  */
-function fallbackText(key, valid) {
-  if (!valid || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario', 'py'].includes(key))
+function fallbackText(key, parsed) {
+  if (!parsed || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario', 'py'].includes(key))
     return [];
-  if (!Object.hasOwn(valid.values, key)) return [t('notice-ignored')];
-  return [t('notice-fallback', { value: decodeValue(valid.values[key]) })];
+  if (!Object.hasOwn(parsed.values, key)) return [t('notice-ignored')];
+  return [t('notice-fallback', { value: decodeValue(parsed.values[key]) })];
 }
 
 /**
@@ -37,11 +37,11 @@ function fallbackText(key, valid) {
  * @returns {Notice[]}
  */
 export function noticesAfterParsing(request, preview) {
-  const { errors, notices, valid } = preview;
+  const { errors, notices, parsed } = preview;
   const wrong = errors.filter(isMistake).map((error) => ({
     code: error.code,
     key: error.key,
-    message: [errorText(error), ...fallbackText(error.key, valid)].join(' '),
+    message: [errorText(error), ...fallbackText(error.key, parsed)].join(' '),
   }));
   const warnings = notices.map((notice) => ({
     code: notice.code,
@@ -64,17 +64,17 @@ export function noticesAfterParsing(request, preview) {
  * @param {RunReport} report
  * @returns {Notice[]}
  */
-export function noticesAfterRun({ text, from, isEdited }, { valid }, report) {
+export function noticesAfterRun({ text, from, isEdited }, { parsed }, report) {
   const { digest, schedule = [] } = report;
   /** @type {Notice[]} */
   const found = [];
-  const expected = isEdited ? '' : (valid?.digest ?? '');
+  const expected = isEdited ? '' : (parsed?.digest ?? '');
   if (!digest.startsWith(expected)) {
     const message = t('notice-other-digest', { expected, digest });
     found.push(mismatch(), { code: 'E_DIGEST', message });
   }
-  const isOld = valid && !isEdited && mayBeOld(text, valid);
-  if (isOld && mayHaveChanged(valid, report))
+  const isOld = parsed && !isEdited && mayBeOld(text, parsed);
+  if (isOld && mayHaveChanged(parsed, report))
     found.push({ code: 'CHANGED', message: t('notice-changed-run') });
   const noOp = schedule.find(({ missed }) => missed !== null);
   // After changing a control, users do not expect every earlier fault to apply, so do not warn.

@@ -24,7 +24,10 @@ function keptSelection({ opened, selection, picked, preview }, next) {
   // The first run keeps the selection that was read from the URL.
   if (!preview) return { selection };
   if (!opened || !selection || !SOURCES[opened.from].keeps?.includes(selection.kind)) return {};
-  return { selection, picked: next.valid?.algorithm === preview.valid?.algorithm ? picked : null };
+  return {
+    selection,
+    picked: next.parsed?.algorithm === preview.parsed?.algorithm ? picked : null,
+  };
 }
 
 /**
@@ -33,7 +36,7 @@ function keptSelection({ opened, selection, picked, preview }, next) {
  * @param {State} state
  */
 const opensDetails = ({ lesson, view, preview }) =>
-  !lesson && !(view === 'code' && preview?.valid?.has_program);
+  !lesson && !(view === 'code' && preview?.parsed?.has_program);
 
 /**
  * Whether the user is at the end of a run in free play, or was there before a series of changes.

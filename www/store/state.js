@@ -78,7 +78,7 @@ import { clamp } from '../trace/clamp.js';
  * An earlier run that is shown beside the run on the page.
  * @typedef {object} Comparison
  * @property {string} scenario the scenario of the earlier run
- * @property {ParsedScenario} [valid] the earlier run's settings, once the core has parsed them
+ * @property {ParsedScenario} [parsed] the earlier run's settings, once the core has parsed them
  * @property {import('../trace/run.js').Run[]} runs the earlier run and the run on the page, as far
  *   as they are computed
  */
@@ -271,7 +271,7 @@ export const isReplaying = ({ playing, stop }) => playing && stop?.isQuick === t
  * @returns {string}
  */
 export const programOf = ({ preview }) =>
-  preview?.valid?.has_program ? decodeValue(preview.valid.values.py ?? '') : '';
+  preview?.parsed?.has_program ? decodeValue(preview.parsed.values.py ?? '') : '';
 
 /**
  * Returns the validated settings of the current scenario, for the controls and other views.
@@ -280,7 +280,7 @@ export const programOf = ({ preview }) =>
  *   the core has only substituted default settings
  */
 export const usableSettings = ({ phase, preview }) =>
-  (phase !== 'invalid' && preview?.valid) || null;
+  (phase !== 'invalid' && preview?.parsed) || null;
 
 /**
  * Creates the action that shows a notice above the run.

@@ -3,7 +3,7 @@
 // syntax, which store/fault-schedule.js handles.
 //
 // Nothing here validates a text or fills in defaults; the core does that. So read the settings of a
-// run from the core's answers (`preview.valid` and `trace.header`), never from this module.
+// run from the core's answers (`preview.parsed` and `trace.header`), never from this module.
 
 import PARAMS from '../pkg/params.json' with { type: 'json' };
 import { parseTime, writeTime } from './time.js';

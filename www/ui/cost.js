@@ -67,7 +67,7 @@ const aim = ({ left, right }) =>
 
 /**
  * Renders the algorithm's preconditions, such as n >= 3f + 1, and whether the scenario meets each.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  */
 export const conditionList = ({ algorithm, conditions, has_program }) =>
   html`<ul class="conditions">${conditions.map((one) => (has_program ? aim(one) : condition(one, algorithm)))}</ul>`;
@@ -87,7 +87,7 @@ export const messageCount = ({ exact, messages }) =>
 export function refusalOf(preview) {
   const wrong = preview?.errors.find(isMistake);
   if (wrong) return errorText(wrong);
-  const cost = preview?.valid?.cost;
+  const cost = preview?.parsed?.cost;
   if (!cost) return '';
   const counts = { count: formatCount(cost.messages), limit: formatCount(cost.limit) };
   return t(cost.exact ? 'cost-refused-exact' : 'cost-refused-estimate', counts);
@@ -96,16 +96,16 @@ export function refusalOf(preview) {
 /**
  * Renders a warning for an expensive scenario, with buttons for similar scenarios that are cheap
  * enough. Returns null if the cost is low.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {(changes: Record<string, string | null>) => void} change
  */
-export function costCard(valid, change) {
-  const { cost } = valid;
+export function costCard(parsed, change) {
+  const { cost } = parsed;
   if (cost.band !== 'ask' && cost.band !== 'refuse') return null;
   const offers = cost.nearest.map(
     ({ key, value, messages }) => html`<button type="button" data-nearest=${key}
       @click=${() => change({ [key]: String(value) })}>${t('cost-offer', {
-        setting: labelOf(valid, key),
+        setting: labelOf(parsed, key),
         value: String(value),
         ...countArgs(messages),
       })}</button>`,

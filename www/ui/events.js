@@ -11,7 +11,7 @@ import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../t
 import { memoizeWeak } from '../trace/memoize.js';
 import { fateOf } from '../trace/messages.js';
 import { sentValue, valueName } from '../trace/votes.js';
-import { nodeNamer, nodeText, nodesText, timeText } from './names.js';
+import { nodePhraseFor, nodePhrase, nodesPhrase, timeText } from './names.js';
 import { markedValue } from './values.js';
 import { tickOf } from '../trace/time.js';
 
@@ -105,7 +105,7 @@ function variantsOf({ trace, index }, { id, node, peer, message }, own) {
  * @returns {string} empty if nobody signed it
  */
 export function signersText({ trace, index }, message) {
-  const names = index.signers(message).map(nodeNamer(trace.header));
+  const names = index.signers(message).map(nodePhraseFor(trace.header));
   if (names.length === 0) return '';
   const signers = names.reduce((earlier, next) => t('event-signed.chain', { earlier, next }));
   return t('event-signed', { signers });
@@ -120,7 +120,7 @@ export function signersText({ trace, index }, message) {
 function argumentsOf(run, event) {
   const { trace, index } = run;
   const { id, kind, node, peer, message, held } = event;
-  const name = nodeNamer(trace.header);
+  const name = nodePhraseFor(trace.header);
   const letter = kind === 'withhold' ? held : event.letter;
   const data = ['send', 'depart', 'arrive'].includes(kind) && valueFieldOf(trace, message);
   const value = markedValue(trace.header, data ? `${letter?.[0] ?? 'u'}:${data}` : letter);
@@ -135,7 +135,7 @@ function argumentsOf(run, event) {
     held: markedValue(trace.header, held),
     changed: letter !== held,
     round: (kind === 'decide' && index.votes.decidedIn(node)) || trace.events.round[id],
-    side: detail && nodesText(trace.header, detail.side),
+    side: detail && nodesPhrase(trace.header, detail.side),
     payload: detail?.payload,
   };
 }
@@ -198,7 +198,7 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
  * @param {number} event
  */
 export function eventWithOutput(run, event) {
-  const name = nodeNamer(run.trace.header);
+  const name = nodePhraseFor(run.trace.header);
   const printed = printedByEvent(run).get(event) ?? [];
   return sentences(
     eventText(run, event),
@@ -214,7 +214,7 @@ export function eventWithOutput(run, event) {
 export function failureText({ report, trace }) {
   const failure = report.output?.error;
   if (!failure) return '';
-  const node = capitalize(nodeText(trace.header, failure.node));
+  const node = capitalize(nodePhrase(trace.header, failure.node));
   const time = timeText(tickOf(failure));
   return `${t('notice-program-failed', { node, time })} ${errorText(failure.error)}`;
 }

@@ -23,7 +23,7 @@ import { recordedOutcome } from '../trace/decode.js';
 import { kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, sentValue, valueNames } from '../trace/votes.js';
-import { nodeNamer, nodesText } from './names.js';
+import { nodePhraseFor, nodesPhrase } from './names.js';
 import { letterLabel, markedValue, plainText } from './values.js';
 import { eventText } from './events.js';
 import { defineView, onSubmit, onValue } from './view.js';
@@ -56,7 +56,7 @@ const IN_TRANSIT_MAX = 8;
 export function menuOf(store, { editRun }) {
   const moment = momentOf(store);
   if (!moment) return null;
-  const name = nodeNamer(moment.run.trace.header);
+  const name = nodePhraseFor(moment.run.trace.header);
   return { ...moment, dispatch: store.dispatch, editRun, name };
 }
 
@@ -154,9 +154,9 @@ function faultForm(menu, field, faultWith) {
  * @param {RunMoment} moment
  * @returns {string[]} the names of the values that a message can have
  */
-export const valuesOf = ({ run, valid }) => [
+export const valuesOf = ({ run, parsed }) => [
   ...valueNames(run.trace.header).slice(0, run.trace.header.scenario_values),
-  ...(valid.proposals ? ['u'] : []),
+  ...(parsed.proposals ? ['u'] : []),
 ];
 
 /**
@@ -178,11 +178,11 @@ export function editText(
   { kind, node = 0, peer = 0, nodes = [node], count = nodes.length, value },
   run,
 ) {
-  const name = nodeNamer(run.trace.header);
+  const name = nodePhraseFor(run.trace.header);
   return tFor(run.trace.header, `fault-edited.${kind}`, {
     node: name(node),
     peer: name(peer),
-    nodes: nodesText(run.trace.header, nodes),
+    nodes: nodesPhrase(run.trace.header, nodes),
     count,
     value:
       kind === 'alter' || kind === 'input'
@@ -294,7 +294,7 @@ function timeoutButtons(menu) {
       @click=${() => applyFault(menu, { kind: 'timeout', node })}
       >${withNote(capitalize(menu.name(node)), note)}</button>`;
   }
-  const buttons = range(menu.valid.n).map(button);
+  const buttons = range(menu.parsed.n).map(button);
   return faultSection('timeouts', t('fault-timeouts'), html`<div class="buttons">${buttons}</div>`);
 }
 

@@ -65,28 +65,28 @@ export const dropDown = (name, label, items, choose, look = '') =>
 
 /**
  * A drop-down control that offers the given values of a setting, with their translated labels.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {string} key
  * @param {string[]} positions
  */
-export const choiceControl = (valid, key, positions) =>
-  setting(valid, key, {
+export const choiceControl = (parsed, key, positions) =>
+  setting(parsed, key, {
     form: 'select',
-    label: labelOf(valid, key),
+    label: labelOf(parsed, key),
     positions,
-    textOf: (option) => optionName(valid, key, option),
+    textOf: (option) => optionName(parsed, key, option),
   });
 
 /**
  * A drop-down control for the strategies that the algorithm declares in the core. It does not offer
  * `honest`, which has an effect only together with lies that the user chooses on the stage.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  */
-export const strategyChoice = (valid) =>
+export const strategyChoice = (parsed) =>
   choiceControl(
-    valid,
+    parsed,
     'strategy',
-    valid.strategies.filter((name) => name !== 'honest'),
+    parsed.strategies.filter((name) => name !== 'honest'),
   );
 
 /**

@@ -11,7 +11,7 @@ import { hasValues } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
 import { choiceText, faultSection, valuesOf } from './fault-menus.js';
 import { options } from './fields.js';
-import { nodeNamer } from './names.js';
+import { nodePhraseFor } from './names.js';
 import { coloredText, valueLabel } from './values.js';
 import { onValue } from './view.js';
 
@@ -45,7 +45,7 @@ export const roundText = ({ index }, { round, phase }) =>
  */
 export function subjectOf({ trace: { header, hops } }, { path, kinds }) {
   if (kinds.size > 0 || hops.length === 0) return [...kinds].join(', ');
-  const earlier = path.slice(0, -1).map(nodeNamer(header));
+  const earlier = path.slice(0, -1).map(nodePhraseFor(header));
   const node = earlier.pop();
   const subject = ['order', 'said', 'report'][path.length - 1] ?? 'relayed';
   return t(`fault-subject.${subject}`, { node, from: earlier.join(' › ') });
@@ -77,7 +77,7 @@ function lieButton({ trace: { header } }, label, lines, toggle) {
  * @param {(lines: FaultyMessage[]) => void} toggle
  */
 export function lieToggles(run, legend, { lines }, toggle) {
-  const name = nodeNamer(run.trace.header);
+  const name = nodePhraseFor(run.trace.header);
   const buttons = lines.map((line) => lieButton(run, capitalize(name(line.to)), [line], toggle));
   return html`<fieldset class="lie-form"><legend>${legend}</legend>
     <ul class="answers">${buttons}</ul></fieldset>`;

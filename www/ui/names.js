@@ -24,7 +24,7 @@ export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }
  * @param {Pick<Header, 'family' | 'n' | 'clients' | 'names'>} header
  * @param {number} node
  */
-export function nodeText(header, node) {
+export function nodePhrase(header, node) {
   const given = namesIn(header)[node];
   const id = idFor(header, 'node-name');
   if (node === 0 && !given && has(`${id}.first`)) return t(`${id}.first`);
@@ -36,7 +36,7 @@ export function nodeText(header, node) {
  * "node 5".
  * @type {(header: Header) => (node: number) => string}
  */
-export const nodeNamer = (header) => (node) => nodeText(header, node);
+export const nodePhraseFor = (header) => (node) => nodePhrase(header, node);
 
 /** A list of more nodes than this is replaced by a count, such as “20 nodes”. */
 export const LISTED_MAX = 7;
@@ -48,19 +48,19 @@ export const LISTED_MAX = 7;
  * @param {number[]} nodes
  * @returns {string}
  */
-export function nodesText(header, nodes) {
-  if (nodes.length === 1) return nodeText(header, nodes[0]);
+export function nodesPhrase(header, nodes) {
+  if (nodes.length === 1) return nodePhrase(header, nodes[0]);
   const clients = nodes.filter((node) => isClient(header, node));
   if (clients.length > 0) {
     const rest = nodes.filter((node) => !isClient(header, node));
-    const names = clients.map(nodeNamer(header));
-    return formatList(rest.length > 0 ? [...names, nodesText(header, rest)] : names);
+    const names = clients.map(nodePhraseFor(header));
+    return formatList(rest.length > 0 ? [...names, nodesPhrase(header, rest)] : names);
   }
   if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
   const [first, ...others] = sort(nodes);
   if (first === 0 && has(`${idFor(header, 'node-name')}.first`))
-    return formatList([nodeText(header, first), nodesText(header, others)]);
-  const list = formatList([first, ...others].map((node) => nodeName(namesIn(header), node)));
+    return formatList([nodePhrase(header, first), nodesPhrase(header, others)]);
+  const list = formatList([first, ...others].map((node) => nodeLabel(namesIn(header), node)));
   return tFor(header, 'node-list', { list });
 }
 
@@ -70,9 +70,9 @@ export function nodesText(header, nodes) {
  * @param {number} node
  * @returns {string} the node's capitalized name, for headings
  */
-export function fullName({ preview }, node) {
-  const valid = preview?.valid;
-  return valid ? capitalize(nodeText({ ...valid, n: valid.n + valid.clients }, node)) : '';
+export function nodeHeading({ preview }, node) {
+  const parsed = preview?.parsed;
+  return parsed ? capitalize(nodePhrase({ ...parsed, n: parsed.n + parsed.clients }, node)) : '';
 }
 
 /**
@@ -81,16 +81,16 @@ export function fullName({ preview }, node) {
  * @returns {string}
  */
 export function titleOf(state) {
-  const valid = state.preview?.valid;
-  if (!valid) return '';
+  const parsed = state.preview?.parsed;
+  if (!parsed) return '';
   if (state.lesson?.show.worlds.length) return t('markup-worlds');
-  const { algorithm, title, n, faulty } = valid;
+  const { algorithm, title, n, faulty } = parsed;
   if (title) return scenarioTitle(title);
-  return tFor(valid, 'name-run', {
+  return tFor(parsed, 'name-run', {
     algorithm: algorithmTitle(algorithm),
     n,
     // The title stays for the whole run, so it omits a count that the schedule can raise.
-    faulty: valid.values.schedule?.includes('corrupt-') ? 0 : faulty.length,
+    faulty: parsed.values.schedule?.includes('corrupt-') ? 0 : faulty.length,
   });
 }
 
@@ -101,7 +101,7 @@ export function titleOf(state) {
  * @returns {string}
  */
 export function messageName({ header, messages }, id) {
-  const name = nodeNamer(header);
+  const name = nodePhraseFor(header);
   return t('name-message', { from: name(messages.from[id]), to: name(messages.to[id]) });
 }
 
@@ -128,7 +128,7 @@ export function timeText(tick) {
  * @param {number} node
  * @returns {string}
  */
-export const nodeName = (names, node) => names[node] || String(node);
+export const nodeLabel = (names, node) => names[node] || String(node);
 
 /**
  * Names the current round of a run in lockstep, as in "Round 2 of 3"; empty if there is none.

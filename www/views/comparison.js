@@ -10,7 +10,7 @@ import { memoizeLast } from '../trace/memoize.js';
 import { decodeValue, keysOf } from '../trace/scenario.js';
 import { faultText } from '../ui/fault-menus.js';
 import { labelOf, optionName } from '../ui/fields.js';
-import { nodesText, nodeText, timeText } from '../ui/names.js';
+import { nodesPhrase, nodePhrase, timeText } from '../ui/names.js';
 import { markedValue, plainText } from '../ui/values.js';
 import { firstSentence } from './story/headline.js';
 import { badges, summaryOf } from './verdicts.js';
@@ -19,7 +19,7 @@ import { badges, summaryOf } from './verdicts.js';
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 
-/** @typedef {{ valid: ParsedScenario, run: Run }} Side */
+/** @typedef {{ parsed: ParsedScenario, run: Run }} Side */
 
 /**
  * The title above a compared run names the settings that differ. It lists at most `ITEMS_MAX` items
@@ -44,14 +44,14 @@ const LISTS = {
     const { header } = run.trace;
     return header.inputs.map((value, node) =>
       t('comparison-input', {
-        node: nodeText(header, node),
+        node: nodePhrase(header, node),
         value: plainText(markedValue(header, header.values[value])),
       }),
     );
   },
   schedule: ({ run }) => (run.report.schedule ?? []).map((entry) => faultText(run, entry)),
-  py: ({ valid }) =>
-    decodeValue(valid.values.py ?? '')
+  py: ({ parsed }) =>
+    decodeValue(parsed.values.py ?? '')
       .split('\n')
       .map((line) => line.trim())
       .filter(Boolean),
@@ -65,7 +65,7 @@ const LISTS = {
  * @returns {string} empty if there is nothing to say about this side
  */
 function settingText(key, own, other) {
-  const { valid, run } = own;
+  const { parsed, run } = own;
   const isHuge = (/** @type {Side} */ { run: { trace } }) =>
     trace.header.complete && trace.header.n > COMPLETE_MAX;
   if (key in LISTS && !(key === 'edges' && [own, other].some(isHuge))) {
@@ -75,20 +75,22 @@ function settingText(key, own, other) {
     const more = Math.max(0, only.length - ITEMS_MAX);
     return items && t('comparison-only', { key, items, more });
   }
-  const controls = run.ui.controls(valid);
+  const controls = run.ui.controls(parsed);
   if (key === 'faulty') {
     const fact = controls.find(({ name }) => name === 't')?.label ?? t('control-faulty');
     const value =
-      valid.faulty.length > 0 ? nodesText(run.trace.header, valid.faulty) : t('comparison-none');
+      parsed.faulty.length > 0
+        ? nodesPhrase(run.trace.header, parsed.faulty)
+        : t('comparison-none');
     return t('comparison-setting', { fact, value });
   }
-  const value = valid.values[key];
-  if (value === undefined || (key === 'strategy' && valid.faulty.length === 0)) return '';
+  const value = parsed.values[key];
+  if (value === undefined || (key === 'strategy' && parsed.faulty.length === 0)) return '';
   const control = controls.find((one) => (one.key ?? one.name) === key && one.value === value);
   return t('comparison-setting', {
-    fact: control?.label ?? labelOf(valid, key),
+    fact: control?.label ?? labelOf(parsed, key),
     value:
-      control?.textOf?.(value) ?? clipped(optionName(valid, key, decodeValue(value)), VALUE_MAX),
+      control?.textOf?.(value) ?? clipped(optionName(parsed, key, decodeValue(value)), VALUE_MAX),
   });
 }
 
@@ -115,7 +117,7 @@ const titlesOf = memoizeLast(
    * @param {...ParsedScenario} settings
    */
   (runs, ...settings) => {
-    const sides = runs.map((run, i) => ({ run, valid: settings[i] }));
+    const sides = runs.map((run, i) => ({ run, parsed: settings[i] }));
     const keys = differingKeys(settings[0], settings[1]);
     if (keys.length === 0) return sides.map(() => t('comparison-same'));
     return sides.map((side, i) =>
@@ -137,7 +139,7 @@ export function sideOf(state, side) {
   const { comparison, preview, now } = state;
   const runs = worldRuns(state);
   const run = runs[side];
-  const settings = /** @type {ParsedScenario[]} */ ([comparison?.valid, preview?.valid]);
+  const settings = /** @type {ParsedScenario[]} */ ([comparison?.parsed, preview?.parsed]);
   const { ticks } = run.trace.header;
   const name = t(side === 0 ? 'comparison-side.before' : 'comparison-side.after');
   const { verdict, label } = summaryOf(badges(run, now));

@@ -107,7 +107,7 @@ const FORMS = { stepper, select, slider };
  * @param {Commands} commands
  */
 function examples({ preview, scenario }, { openRun }) {
-  const base = baseAlgorithm(preview?.valid?.algorithm);
+  const base = baseAlgorithm(preview?.parsed?.algorithm);
   const own = EXAMPLES.filter(({ algorithm }) => baseAlgorithm(algorithm) === base);
   if (own.length === 0) return nothing;
   return menu(
@@ -177,9 +177,9 @@ export const mount = defineView(({ store, update }, { commands }) => {
     const { ui, preview } = store.state();
     touched = shown.name;
     chosen.set(shown.name, choice(shown) ?? shown.value);
-    await change((valid) => {
-      const isSame = baseAlgorithm(valid.algorithm) === baseAlgorithm(preview?.valid?.algorithm);
-      const controls = isSame ? ui?.controls(valid) : [];
+    await change((parsed) => {
+      const isSame = baseAlgorithm(parsed.algorithm) === baseAlgorithm(preview?.parsed?.algorithm);
+      const controls = isSame ? ui?.controls(parsed) : [];
       const control = controls?.find(({ name }) => name === shown.name);
       if (!control) store.dispatch(outdatedEdit());
       const position = control && choice(control);
@@ -209,14 +209,14 @@ export const mount = defineView(({ store, update }, { commands }) => {
   return {
     reads: [usableSettings, 'ui', 'scenario'],
     render(state) {
-      const valid = usableSettings(state);
-      const controls = (valid && state.ui?.controls(valid)) || [];
+      const parsed = usableSettings(state);
+      const controls = (parsed && state.ui?.controls(parsed)) || [];
       if (pending === 0 && state.opened?.from !== 'controls') touched = '';
       pair = pairOf(controls, pair, touched);
       return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}
           >${t('control-more')}${icons.chevron}</button>
         <div class="control-row" aria-busy=${pending > 0}>
-          ${repeat(controls, ({ name }) => name, labelled)}${valid && anotherRun(valid.seed)}</div>
+          ${repeat(controls, ({ name }) => name, labelled)}${parsed && anotherRun(parsed.seed)}</div>
         <div class="control-links">${examples(state, commands)}
           ${button('settings', t('settings-title'), openSettings, 'ghost')}</div>`;
     },

@@ -99,4 +99,4 @@ export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'st
  * @param {string} name
  */
 export const viewTitle = ({ preview }, name) =>
-  tFor(preview?.valid ?? { family: '' }, `view-${name}`);
+  tFor(preview?.parsed ?? { family: '' }, `view-${name}`);

@@ -35,9 +35,9 @@ function progressBar({ progress }, commands) {
  * @param {State} state
  */
 export function knownResult({ phase, preview, ui }) {
-  if (phase !== 'refused' || !preview?.valid) return null;
+  if (phase !== 'refused' || !preview?.parsed) return null;
   if (preview.errors.some(isMistake)) return null;
-  return ui?.resultWithoutRun?.(preview.valid) ?? null;
+  return ui?.resultWithoutRun?.(preview.parsed) ?? null;
 }
 
 /** @type {Mount<{ commands: Commands }>} */

@@ -6,7 +6,7 @@ import { textWidth } from '../draw/pen.js';
 import { has, idFor, t } from '../i18n/index.js';
 import { hasCome } from '../trace/timeline.js';
 import { TAMPERED } from '../trace/votes.js';
-import { namesIn, nodeNamer } from '../ui/names.js';
+import { namesIn, nodePhraseFor } from '../ui/names.js';
 import { plainText, valueText } from '../ui/values.js';
 import { failureText, sentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
@@ -35,7 +35,7 @@ export function reasonText(header, violation) {
   });
   const own = idFor(header, `violation.${violation.reason}`);
   if (!has(own)) return violationText({ ...violation, values }, namesIn(header));
-  const names = violation.nodes.map(nodeNamer(header));
+  const names = violation.nodes.map(nodePhraseFor(header));
   const args = { first: names[0], last: names.at(-1), one: values[0], other: values.at(-1) };
   return withEnd(t(own, { ...args, faulty: header.faulty.length }), violation);
 }
@@ -147,10 +147,10 @@ export function badges(run, tick) {
  */
 function shownBadges(state, run) {
   const { now, preview } = state;
-  const known = knownResult(state) && preview?.valid?.result?.verdict;
+  const known = knownResult(state) && preview?.parsed?.result?.verdict;
   return run
     ? badges(run, now)
-    : (preview?.valid?.properties ?? []).map((property) =>
+    : (preview?.parsed?.properties ?? []).map((property) =>
         badgeOf(property, known?.[property.name] ?? 'open'),
       );
 }

@@ -3,9 +3,9 @@
 // one, and queries refer to the latest.
 //
 // The site has two builds of the core. The small one (Cargo feature `small`) leaves out Python
-// programs, the checker and sweeps, and is used until a request needs the full one (`whole` in the
-// code). Once the full core has answered anything, it takes over from the next run on. The
-// development server and embed.html have only the full core.
+// programs, the checker and sweeps, and is used until a request needs the full one. Once the full
+// core has answered anything, it takes over from the next run on. The development server and
+// embed.html have only the full core.
 
 import { SupervisedWorker } from './supervised-worker.js';
 
@@ -21,11 +21,11 @@ import { SupervisedWorker } from './supervised-worker.js';
 /** Sends requests to the core, choosing between the small and the full build. */
 export class Client {
   /** @type {SupervisedWorker} */
-  #whole;
+  #fullCore;
   /** @type {SupervisedWorker | null} */
-  #small;
+  #smallCore;
   #fitsSmall;
-  #wholeHasAnswered = false;
+  #fullCoreHasAnswered = false;
   /** @type {Map<SupervisedWorker, Description>} */
   #descriptions = new Map();
 
@@ -33,18 +33,18 @@ export class Client {
   onStall = () => {};
 
   /**
-   * @param {WorkerEnvironment} whole
-   * @param {(WorkerEnvironment & { fits: (text: string) => Promise<boolean> }) | null} [small]
+   * @param {WorkerEnvironment} fullCore
+   * @param {(WorkerEnvironment & { fits: (text: string) => Promise<boolean> }) | null} [smallCore]
    */
-  constructor(whole, small = null) {
-    this.#whole = new SupervisedWorker(whole);
-    this.#small = small && new SupervisedWorker(small);
-    this.#fitsSmall = small?.fits;
+  constructor(fullCore, smallCore = null) {
+    this.#fullCore = new SupervisedWorker(fullCore);
+    this.#smallCore = smallCore && new SupervisedWorker(smallCore);
+    this.#fitsSmall = smallCore?.fits;
     for (const worker of this.#workers()) worker.onStall = (stalled) => this.onStall(stalled);
   }
 
   #workers() {
-    return this.#small ? [this.#whole, this.#small] : [this.#whole];
+    return this.#smallCore ? [this.#fullCore, this.#smallCore] : [this.#fullCore];
   }
 
   /**
@@ -52,17 +52,19 @@ export class Client {
    * small module, until the full module has answered its first request.
    */
   #preferred() {
-    return (!this.#wholeHasAnswered && this.#small) || this.#whole;
+    return (!this.#fullCoreHasAnswered && this.#smallCore) || this.#fullCore;
   }
 
   /** @param {Request} request */
   async #workerFor(request) {
     // These go to the worker that has the run.
     if (['report_tree', 'block_hashes', 'hash_block'].some((name) => name in request))
-      return this.#small ?? this.#whole;
+      return this.#smallCore ?? this.#fullCore;
     if ('random_seed' in request) return this.#preferred();
     const scenario = 'run' in request ? request.run : 'parse' in request && request.parse;
-    return scenario && (await this.#fitsSmall?.(scenario.text)) ? this.#preferred() : this.#whole;
+    return scenario && (await this.#fitsSmall?.(scenario.text))
+      ? this.#preferred()
+      : this.#fullCore;
   }
 
   /**
@@ -72,13 +74,13 @@ export class Client {
    * @returns {Promise<AnswerTo<R>>}
    */
   async request(request, options) {
-    const worker = this.#small ? await this.#workerFor(request) : this.#whole;
-    if (worker === this.#whole && 'run' in request) {
-      this.#small?.close();
-      this.#small = null;
+    const worker = this.#smallCore ? await this.#workerFor(request) : this.#fullCore;
+    if (worker === this.#fullCore && 'run' in request) {
+      this.#smallCore?.close();
+      this.#smallCore = null;
     }
     const answer = await worker.request(request, options);
-    this.#wholeHasAnswered ||= worker === this.#whole;
+    this.#fullCoreHasAnswered ||= worker === this.#fullCore;
     return answer;
   }
 

@@ -4,7 +4,7 @@
 // Workers start from a Blob and share no memory, so the page works in sandboxed frames, from local
 // files, and on any static host.
 
-import { SMALL, WHOLE } from '../pkg/cores.js';
+import { SMALL_CORE, FULL_CORE } from '../pkg/cores.js';
 import { addressOfPage, setTimer } from '../platform/browser.js';
 import { MissingFile, showProgress, withRetry } from '../platform/loading.js';
 import { decompress } from '../platform/packed-text.js';
@@ -13,7 +13,7 @@ import { fitsSmallCore } from './small-core.js';
 import { EngineError } from './supervised-worker.js';
 
 /**
- * @typedef {typeof WHOLE} Core a build of the core: its URL, its size in bytes, and the script of
+ * @typedef {typeof FULL_CORE} Core a build of the core: its URL, its size in bytes, and the script of
  *   its worker
  */
 
@@ -132,13 +132,16 @@ export function startEngine() {
   const plain = { createScriptURL: (/** @type {string} */ url) => url };
   const policy = Reflect.get(window, 'trustedTypes')?.createPolicy('bivouac', plain) ?? plain;
   const trust = (/** @type {string} */ url) => policy.createScriptURL(url);
-  const whole = environmentOf(WHOLE, trust);
-  const small = SMALL && { ...environmentOf(SMALL, trust), fits: fitsSmallCore.bind(null, SMALL) };
-  const client = new Client(whole, small);
+  const fullCore = environmentOf(FULL_CORE, trust);
+  const smallCore = SMALL_CORE && {
+    ...environmentOf(SMALL_CORE, trust),
+    fits: fitsSmallCore.bind(null, SMALL_CORE),
+  };
+  const client = new Client(fullCore, smallCore);
   const { hash, searchParams } = new URL(addressOfPage());
   // Start a worker now only if the URL shows whether the small or the full WebAssembly module is
   // needed. Otherwise the page must first find the scenario, for example in a lesson.
   const isKnown = hash.startsWith('#v=') || (hash === '' && !searchParams.has('s'));
-  if (isKnown || !small) client.prepare(hash.slice(1));
-  return { client, whole, small };
+  if (isKnown || !smallCore) client.prepare(hash.slice(1));
+  return { client, fullCore, smallCore };
 }

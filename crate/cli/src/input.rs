@@ -306,8 +306,8 @@ pub(crate) fn check(preview: &Preview, label: &str) -> bool {
 /// The notice that `strategy` has no effect, for a scenario without faulty nodes. The page
 /// needs no such notice, because it shows which nodes are faulty and a click changes that.
 fn without_faulty(preview: &Preview) -> Option<Notice> {
-    let valid = preview.valid.as_ref().filter(|_| preview.ok)?;
-    let is_given = |key: &&str| valid.given.contains(key);
+    let parsed = preview.parsed.as_ref().filter(|_| preview.ok)?;
+    let is_given = |key: &&str| parsed.given.contains(key);
     let makes_faulty = |it: &&Param| {
         (it.role == Role::Faulty && it.key != "strategy") || it.kind == ParamType::Schedule
     };

@@ -103,7 +103,7 @@ fn scenario(text: &str) -> Option<String> {
     for error in &errors {
         eprintln!("bivouac: {error}");
     }
-    let canonical = preview.valid.filter(|_| preview.ok).map(|valid| valid.scenario);
+    let canonical = preview.parsed.filter(|_| preview.ok).map(|parsed| parsed.scenario);
     let as_given = || if text.starts_with("v=") { text.into() } else { format!("v=2&{text}") };
     (is_accepted && errors.is_empty()).then(|| canonical.unwrap_or_else(as_given))
 }

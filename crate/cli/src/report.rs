@@ -309,11 +309,11 @@ fn answer(rule: &str, answer: &RuleOutcome, out: &mut dyn Write) -> io::Result<(
 
 /// Prints how a run that has too many messages would end, if there is a formula for it.
 pub(crate) fn forecast(preview: &Preview, out: &mut dyn Write) -> io::Result<()> {
-    let Some(valid) = &preview.valid else { return Ok(()) };
-    let Some(GeneralsPreview { forecast: Some(forecast), .. }) = valid.extension.get() else {
+    let Some(parsed) = &preview.parsed else { return Ok(()) };
+    let Some(GeneralsPreview { forecast: Some(forecast), .. }) = parsed.extension.get() else {
         return Ok(());
     };
-    writeln!(out, "{}", valid.scenario)?;
+    writeln!(out, "{}", parsed.scenario)?;
     writeln!(out, "not run; by the closed form:")?;
     writeln!(out, "general  attack, retreat heard; flat count; OM(m)")?;
     for (id, heard) in forecast.heard.iter().enumerate() {

@@ -114,11 +114,11 @@ fn run_one(
     let preview = preview(&REGISTRY, text, Source::File);
     let is_accepted = input::check(&preview, &label);
     if arguments.format == RunFormat::Blocks
-        && let Some(valid) = preview.valid.as_ref().filter(|valid| valid.algorithm != "lottery")
+        && let Some(parsed) = preview.parsed.as_ref().filter(|parsed| parsed.algorithm != "lottery")
     {
         eprintln!(
             "bivouac: {label}--format blocks needs alg=lottery; got alg={}.",
-            valid.algorithm
+            parsed.algorithm
         );
         return Ok(EXIT_INPUT);
     }

@@ -153,10 +153,10 @@ fn compute(
 /// Prints the notices about a sweep. Returns whether none of them is an error.
 fn check(text: &str, grid: &Grid) -> bool {
     let previews = || grid.cells().iter().map(|cell| preview(&REGISTRY, cell.text(), Source::File));
-    let Some(mut first) = previews().find(|it| it.valid.is_some()) else { return true };
+    let Some(mut first) = previews().find(|it| it.parsed.is_some()) else { return true };
     let has_random_faulty = || {
         let is_random = |value: Option<&String>| value.is_some_and(|value| value == "random");
-        let mut cells = previews().filter_map(|preview| preview.valid);
+        let mut cells = previews().filter_map(|preview| preview.parsed);
         cells.any(|cell| is_random(cell.values.get("t")) || is_random(cell.values.get("faulty")))
     };
     first.notices.retain(|notice| match notice {

@@ -29,7 +29,7 @@ pub struct Preview {
     /// The scenario that remains after invalid keys are dropped, or `None` if not even the
     /// algorithm is known.
     #[cfg_attr(feature = "types", ts(type = "ParsedScenario | null"))]
-    pub valid: Option<ParsedScenario>,
+    pub parsed: Option<ParsedScenario>,
 }
 
 /// The description of the scenario that remains after invalid keys are dropped.
@@ -133,7 +133,7 @@ fn separate(scenario: &Scenario) -> Option<Notice> {
 /// Parses and validates a scenario's text, and describes the scenario without running it.
 pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Preview {
     let Reading { scenario, mut errors, mut notices } = Scenario::read(registry, text, source);
-    let valid = scenario.map(|scenario| {
+    let parsed = scenario.map(|scenario| {
         let own = scenario.protocol.preview(&scenario);
         // Skip the warnings about the run if the text had an error, because the scenario that
         // remains without the invalid keys is not what the user meant.
@@ -144,7 +144,7 @@ pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Previ
         parsed(&scenario, own.extension)
     });
     let notices_are_harmless = notices.iter().all(Notice::is_harmless);
-    Preview { ok: errors.is_empty(), errors, notices, notices_are_harmless, valid }
+    Preview { ok: errors.is_empty(), errors, notices, notices_are_harmless, parsed }
 }
 
 fn parsed(scenario: &Scenario, extension: Extension) -> ParsedScenario {

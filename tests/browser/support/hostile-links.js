@@ -23,8 +23,8 @@ const shown = (codes) =>
 
 /** @param {string} text */
 function digestOf(text) {
-  const { valid } = parse(text);
-  return valid && valid.cost.band !== 'refuse' ? run(valid.scenario).report.digest : '';
+  const { parsed } = parse(text);
+  return parsed && parsed.cost.band !== 'refuse' ? run(parsed.scenario).report.digest : '';
 }
 
 /** @returns {Step[]} */

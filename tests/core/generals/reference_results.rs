@@ -208,8 +208,8 @@ fn message_counts_equal_those_of_the_reference() {
     let text = |count: &Value| format!("v=2&alg=om&n={}&m={}", count["n"], count["m"]);
     for (count, text, report) in runs(counts, text) {
         assert_eq!(report["messages"]["sent"], count["measured"], "{text}");
-        let valid =
-            bivouac::preview(&REGISTRY, &text, bivouac::Source::Link).valid.expect("a valid text");
-        assert_eq!(valid.cost.messages, count["formula"].to_string(), "{text}");
+        let parsed =
+            bivouac::preview(&REGISTRY, &text, bivouac::Source::Link).parsed.expect("a valid text");
+        assert_eq!(parsed.cost.messages, count["formula"].to_string(), "{text}");
     }
 }

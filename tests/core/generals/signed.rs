@@ -155,9 +155,9 @@ fn the_cost_is_the_number_of_messages() {
             for traitors in ["t=0", "faulty=0&strategy=split"] {
                 let text = format!("v=2&alg=sm&n={n}&m={m}&{traitors}");
                 let sent = finish(&text).report().messages.sent;
-                let valid =
-                    bivouac::preview(&REGISTRY, &text, bivouac::Source::Link).valid.unwrap();
-                assert_eq!(valid.cost.messages, sent.to_string(), "{text}");
+                let parsed =
+                    bivouac::preview(&REGISTRY, &text, bivouac::Source::Link).parsed.unwrap();
+                assert_eq!(parsed.cost.messages, sent.to_string(), "{text}");
             }
         }
     }

@@ -64,7 +64,7 @@ fn problem(variant: &str, settings: &[String]) -> Option<String> {
     let key = key_of(&settings[0]);
     let values = |text: &str| {
         let preview = preview(&REGISTRY, text, Source::File);
-        preview.valid.filter(|_| preview.ok).map(|valid| valid.values)
+        preview.parsed.filter(|_| preview.ok).map(|parsed| parsed.values)
     };
     let before = values(variant)?;
     let is_other =

@@ -79,7 +79,7 @@ fn other_names_comments_and_docstrings_change_no_result() {
 #[test]
 fn a_function_that_only_a_comment_calls_is_named_and_the_library_has_none() {
     let uncalled =
-        |text: &str| json!(preview(&REGISTRY, text, Source::File))["valid"]["uncalled"].clone();
+        |text: &str| json!(preview(&REGISTRY, text, Source::File))["parsed"]["uncalled"].clone();
     let program = "\
 def start(me): go()  # idle()
 def go(): pass

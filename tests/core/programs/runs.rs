@@ -46,7 +46,7 @@ fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
     let text =
         |entry: &Value| format!("v=2&alg={name}&{}", entry["settings"].as_str().expect("settings"));
     let scenarios = json["scenarios"].as_object().expect("scenarios").iter();
-    let valid = |(key, entry): (&String, &Value)| {
+    let parsed = |(key, entry): (&String, &Value)| {
         if let Err(errors) = Scenario::parse(&REGISTRY, &text(entry)) {
             panic!(
                 "crate/programs/library/{name}/algorithm.json: the settings of {key}: {errors:#?}"
@@ -54,7 +54,7 @@ fn scenarios_of(name: &str) -> BTreeMap<String, (String, Value)> {
         }
         (key.clone(), (text(entry), entry.clone()))
     };
-    scenarios.map(valid).collect()
+    scenarios.map(parsed).collect()
 }
 
 /// `BLESS=1` stores the digests, and the settings in their canonical order.
@@ -201,8 +201,8 @@ fn errors_of_programs_name_their_line() {
     let errors = preview(&REGISTRY, &wrong, Source::File).errors;
     assert_eq!((errors[0].code, &*errors[0].key), ("E_PROGRAM", "py"));
     // The first program runs instead, as the default replaces every wrong value.
-    let valid = preview(&REGISTRY, &wrong, Source::File).valid.expect("a scenario");
-    assert_eq!(valid.scenario, "v=2&alg=program&n=4");
+    let parsed = preview(&REGISTRY, &wrong, Source::File).parsed.expect("a scenario");
+    assert_eq!(parsed.scenario, "v=2&alg=program&n=4");
     for (lines, wanted) in [
         ("me.votes.append(1)", "NoNodeAttribute"),
         ("me.shout()", "NoNodeAttribute"),

@@ -55,7 +55,7 @@ fn bless(cases: &[Value]) {
             case["case"],
             case["input"],
             quoted(&json!(codes(&preview))),
-            preview.valid.is_some(),
+            preview.parsed.is_some(),
         )
     };
     let lines: Vec<String> = cases.iter().map(line).collect();
@@ -73,7 +73,7 @@ fn every_case_has_its_codes() {
     for case in &cases {
         let preview = preview(&REGISTRY, &text(case), Source::Link);
         assert_eq!(json!(codes(&preview)), case["codes"], "{}", case["case"]);
-        assert_eq!(json!(preview.valid.is_some()), case["opens"], "{}", case["case"]);
+        assert_eq!(json!(preview.parsed.is_some()), case["opens"], "{}", case["case"]);
     }
 }
 
@@ -118,18 +118,18 @@ fn no_message_repeats_more_than_sixty_characters_or_anything_invisible() {
 #[test]
 fn a_scenario_that_opens_runs_and_keeps_its_text() {
     for case in cases() {
-        let Some(valid) = preview(&REGISTRY, &text(&case), Source::Link).valid else { continue };
-        let again = preview(&REGISTRY, &valid.scenario, Source::Link);
+        let Some(parsed) = preview(&REGISTRY, &text(&case), Source::Link).parsed else { continue };
+        let again = preview(&REGISTRY, &parsed.scenario, Source::Link);
         assert!(
             codes(&again)
                 .iter()
                 .all(|code| ["E_COST", "UNKNOWN", "MISSPELT", "GROUPS"].contains(&code.as_str())),
             "{case}"
         );
-        assert_eq!(again.valid.map(|valid| valid.scenario), Some(valid.scenario.clone()));
+        assert_eq!(again.parsed.map(|parsed| parsed.scenario), Some(parsed.scenario.clone()));
         if again.ok {
             let run =
-                Run::begin(&REGISTRY, &valid.scenario).expect("a previewed scenario").finish();
+                Run::begin(&REGISTRY, &parsed.scenario).expect("a previewed scenario").finish();
             assert!(!run.trace().digest().is_empty());
         }
     }
@@ -141,7 +141,7 @@ fn spaces_and_line_ends_around_a_text_are_ignored() {
     for around in [format!(" {text}\n"), format!("\r\n{text}\t")] {
         let preview = preview(&REGISTRY, &around, Source::Link);
         assert_eq!(codes(&preview), [""; 0]);
-        assert_eq!(preview.valid.map(|valid| valid.scenario).as_deref(), Some(text));
+        assert_eq!(preview.parsed.map(|parsed| parsed.scenario).as_deref(), Some(text));
     }
 }
 
@@ -170,7 +170,7 @@ fn the_longest_file_is_read_and_one_byte_more_is_refused() {
 fn a_text_that_was_broken_into_lines_is_repaired() {
     let broken = preview(&REGISTRY, "v=2&alg=om&n=4&fau\n  lty=3", Source::Link);
     assert_eq!(codes(&broken), ["REPAIRED"]);
-    assert_eq!(broken.valid.expect("a scenario").scenario, "v=2&alg=om&n=4&faulty=3");
+    assert_eq!(broken.parsed.expect("a scenario").scenario, "v=2&alg=om&n=4&faulty=3");
 }
 
 #[test]
@@ -178,6 +178,6 @@ fn a_repair_keeps_the_backslashes_of_a_program() {
     let text =
         "v=2&alg=program&n=4&py=def%20start%28me%29%3A%20print%28%27a%5Cn%27%29&graph_seed=1";
     let scenario =
-        |text: &str| preview(&REGISTRY, text, Source::Link).valid.expect("a scenario").scenario;
+        |text: &str| preview(&REGISTRY, text, Source::Link).parsed.expect("a scenario").scenario;
     assert_eq!(scenario(&text.replace('_', "%5C_")), scenario(text));
 }

@@ -58,9 +58,9 @@ pub(crate) fn edge_list(bytes: &[u8]) {
     let Ok(EdgeList { settings, counts, .. }) = EdgeList::parse(bytes) else { return };
     let seen = preview(&REGISTRY, &format!("alg=neighbours&rounds=1&{settings}"), Source::File);
     assert!(seen.ok, "{settings} {:?}", seen.errors);
-    let valid = seen.valid.expect("it is valid");
-    assert_eq!(valid.n, counts.n);
-    let lines = valid.values["edges"].replace(',', "\n").replace('-', " ");
+    let parsed = seen.parsed.expect("it is valid");
+    assert_eq!(parsed.n, counts.n);
+    let lines = parsed.values["edges"].replace(',', "\n").replace('-', " ");
     let again =
         EdgeList::parse(format!("source target\n{lines}").as_bytes()).expect("it has edges").counts;
     assert_eq!((again.edges, again.loops, again.repeats), (counts.edges, 0, 0), "{settings}");

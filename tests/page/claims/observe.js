@@ -325,7 +325,7 @@ export function open(scenario) {
     const { text = '', tree } = reportsOf(scene, node);
     const forms = paymentTablesIn(store, run);
     const tables = Object.fromEntries(forms.map(({ form, cells }) => [form, cells]));
-    const comparison = { scenario, valid: state.preview?.valid ?? undefined, runs: [run, run] };
+    const comparison = { scenario, parsed: state.preview?.parsed ?? undefined, runs: [run, run] };
     const side = sideOf({ ...state, comparison }, 1);
     const passages = [
       ...narration,

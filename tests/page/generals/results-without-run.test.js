@@ -52,7 +52,7 @@ test('the sentence, the flags, the table and the badges have the result of OM(m)
     const faulty = Array.from({ length: t }, (_, i) => first + i);
     const text = `v=2&alg=om&n=${n}&m=${m}&faulty=${faulty}&strategy=${strategy}&order=${order}`;
     const preview = parse(text);
-    const shown = generals.resultWithoutRun?.(preview.valid);
+    const shown = generals.resultWithoutRun?.(preview.parsed);
     if (!shown) continue;
 
     const lie = STRATEGIES[strategy];
@@ -71,7 +71,7 @@ test('the sentence, the flags, the table and the badges have the result of OM(m)
       text,
     );
 
-    const rows = markupOf(forecast(preview.valid)).split('<th scope="row">').slice(1, n);
+    const rows = markupOf(forecast(preview.parsed)).split('<th scope="row">').slice(1, n);
     for (const row of rows.filter((_, i) => !faulty.includes(i + 1)))
       assert.match(row, new RegExp(`>${decision.toUpperCase()}</b></td></tr>`), text);
 

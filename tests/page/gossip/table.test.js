@@ -135,7 +135,7 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
 test('the page says what each way to decide needs, and where that is not given', () => {
   const conditionsOf = (/** @type {string} */ text) =>
     Object.fromEntries(
-      parse(text).valid.conditions.map((/** @type {any} */ { name, holds }) => [name, holds]),
+      parse(text).parsed.conditions.map((/** @type {any} */ { name, holds }) => [name, holds]),
     );
   const needs = (/** @type {string} */ name, /** @type {number} */ t) => {
     const text = compute(`${BASE}&t=${t}&strategy=silent`).report.payments?.find(

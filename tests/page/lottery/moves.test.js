@@ -80,10 +80,10 @@ test('Publish is offered exactly when it has an effect', () => {
 test('charts predict nothing if the schedule has a move', () => {
   for (const strategy of ['private', 'selfish']) {
     const predicts = ['crash', 'win', 'publish'].map((kind) => {
-      const { valid } = endOf(
+      const { parsed } = endOf(
         `v=2&alg=lottery&n=4&t=1&strategy=${strategy}&schedule=${kind}-3-at-1s`,
       );
-      const { baseline, axes } = manyRuns(valid);
+      const { baseline, axes } = manyRuns(parsed);
       return Boolean(baseline) || axes.some(({ note }) => note);
     });
     assert.deepEqual(predicts, [true, false, false]);

@@ -77,8 +77,8 @@ for (const [name, [keys, pattern]] of Object.entries(CASES)) {
 
 test('the delay has a control with every strategy', () => {
   for (const strategy of ['private', 'selfish', 'withhold']) {
-    const { valid } = parse(`v=2&alg=lottery&n=4&t=1&strategy=${strategy}`);
-    assert.ok(valid && controls(valid).some(({ name }) => name === 'delay'), strategy);
+    const { parsed } = parse(`v=2&alg=lottery&n=4&t=1&strategy=${strategy}`);
+    assert.ok(parsed && controls(parsed).some(({ name }) => name === 'delay'), strategy);
   }
 });
 

@@ -28,9 +28,9 @@ const SIZES = [
 
 /** @param {string} text */
 function controlsOf(text) {
-  const { valid } = parse(text);
-  assert.ok(valid, text);
-  return new Map(votes.controls(valid).map((control) => [control.name, control]));
+  const { parsed } = parse(text);
+  assert.ok(parsed, text);
+  return new Map(votes.controls(parsed).map((control) => [control.name, control]));
 }
 
 test('the field and its panels are inside the stage, and do not cover each other', () => {

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range, sum } from 'd3-array';
 import { scaleOf } from '../../../www/views/many-runs/chart.js';
-import { planOf } from '../../../www/views/many-runs/plan.js';
+import { planSweep } from '../../../www/views/many-runs/plan.js';
 import { barsOf } from '../../../www/views/many-runs/runs.js';
 import { figureOf, openCount, summaryOf } from '../../../www/views/many-runs/texts.js';
 import { runSweep } from '../../../www/worker/sweep.js';
@@ -18,9 +18,9 @@ const pool = { request: async (request) => call(request) };
 
 /** @param {string} keys */
 async function firstChart(keys) {
-  const { valid } = parse(`v=2&alg=neighbours&update=sync&${keys}`);
-  const offer = uiOf(valid).manyRuns(valid);
-  const plan = planOf(valid.scenario, valid, offer, offer.first);
+  const { parsed } = parse(`v=2&alg=neighbours&update=sync&${keys}`);
+  const offer = uiOf(parsed).manyRuns(parsed);
+  const plan = planSweep(parsed.scenario, parsed, offer, offer.first);
   const cells = await runSweep(pool, plan.sweep);
   return { plan, points: cells.map((runs, i) => ({ share: plan.axes[0].values[i], runs })) };
 }

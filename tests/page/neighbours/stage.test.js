@@ -155,7 +155,7 @@ test('no node moves when edges are added or removed, also in the link of the res
         [0, 2],
         [n - 1, 1],
       ]) {
-        scenario = parse(toggleEdges({ run: load(scenario), scenario }, ends)?.text ?? '').valid
+        scenario = parse(toggleEdges({ run: load(scenario), scenario }, ends)?.text ?? '').parsed
           .scenario;
         assert.deepEqual(positionsIn(scenario), before, scenario);
       }
@@ -177,7 +177,7 @@ test('the first liar that is made on the stage always says its starting value', 
   const grid = 'v=2&alg=neighbours&n=9&inputs=a,a,a,a,b,a,a,a,a&stable=3';
   /** @type {(scenario: string, node: number) => string} */
   const turned = (scenario, node) =>
-    toggleFaulty({ run: load(scenario), scenario, valid: parse(scenario).valid, now: 0 }, node)
+    toggleFaulty({ run: load(scenario), scenario, parsed: parse(scenario).parsed, now: 0 }, node)
       .text;
   const lying = turned(grid, 4);
   const { header, messages } = load(lying).trace;

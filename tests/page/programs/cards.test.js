@@ -135,7 +135,7 @@ test('idle time passes quickly, and messages keep their speed', () => {
 });
 
 test('each request has a new command', () => {
-  const now = { run: RUN, scenario: scenario(), valid: parse(scenario()).valid };
+  const now = { run: RUN, scenario: scenario(), parsed: parse(scenario()).parsed };
   assert.deepEqual(
     [0, 600_000].map((tick) => nextCommand({ ...now, now: tick })),
     ['x', 'y'],
@@ -145,7 +145,7 @@ test('each request has a new command', () => {
 test('after x, y and z, a request is not named like an input', () => {
   const text = `v=2&alg=raft&n=3&schedule=${[...'xyz'].map((one) => `request-0-at-1ms('${one}')`).join(',')}`;
   assert.equal(
-    nextCommand({ run: load(text), scenario: text, valid: parse(text).valid, now: 2000 }),
+    nextCommand({ run: load(text), scenario: text, parsed: parse(text).parsed, now: 2000 }),
     'p',
   );
 });

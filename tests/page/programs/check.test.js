@@ -62,7 +62,7 @@ test('tasks find the same run as one search, and its link is checked in the same
 });
 
 test('a program can be checked from each algorithm of the library, in its graph', () => {
-  const graphOf = (/** @type {string} */ text) => parse(text).valid?.values.topo;
+  const graphOf = (/** @type {string} */ text) => parse(text).parsed?.values.topo;
   for (const scenario of LIBRARY.map((algorithm) => scenarioOf(algorithm))) {
     const text = textOf('always-a', withParams(scenario, { inputs: null }));
     assert.doesNotThrow(() => searched(text, 2), scenario);
@@ -102,8 +102,8 @@ const stateOf = (scenario, check = {}) => ({
 test('each example of a built-in algorithm can be checked', () => {
   for (const { text } of EXAMPLES) {
     const state = stateOf(text);
-    if (!state.preview.ok || state.preview.valid.has_program) continue;
-    if (state.preview.valid.cost.band !== 'draw') continue;
+    if (!state.preview.ok || state.preview.parsed.has_program) continue;
+    if (state.preview.parsed.cost.band !== 'draw') continue;
     assert.doesNotThrow(() => searched(checkText(state), 0), text);
   }
 });

@@ -62,7 +62,8 @@ test('the card of a client has its latest command, and a screen reader gets it',
 });
 
 test('only a program with clients has a control for them', () => {
-  const names = (/** @type {string} */ text) => controls(parse(text).valid).map(({ name }) => name);
+  const names = (/** @type {string} */ text) =>
+    controls(parse(text).parsed).map(({ name }) => name);
   assert.ok(names(STALE_READ).includes('clients'));
   assert.ok(!names('v=2&alg=raft&n=3').includes('clients'));
 });

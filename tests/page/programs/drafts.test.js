@@ -53,7 +53,7 @@ test('a program is one draft through runs, Back and reloads, with its settings',
   const later = await visit(tabWith(tab.localStorage), 'v=2&alg=om&n=4');
   await later.openProgram();
   assert.deepEqual(
-    [later.text(), programOf(later.state()), later.state().preview?.valid?.n],
+    [later.text(), programOf(later.state()), later.state().preview?.parsed?.n],
     [`${ONE}(`, ONE, 5],
   );
   assert.deepEqual(textsIn(tab.localStorage), [`${ONE}(`]);
@@ -136,7 +136,7 @@ test('a new problem in the first line replaces that of the run', async () => {
   const problemAfter = async (/** @type {string} */ text) => {
     page.typeProgram(text);
     await page.runProgram();
-    return page.state().preview?.valid?.values.problem;
+    return page.state().preview?.parsed?.values.problem;
   };
   assert.equal(await problemAfter(`# bivouac: problem=broadcast\n${ONE}`), 'broadcast');
   await page.openRun(`${page.state().scenario}&problem=election`);
@@ -147,7 +147,7 @@ test('a new size in the first line replaces that of the run', async () => {
   const page = await visit(tabWith(createStorage()), `${RUN}&inputs=a,a,b,b,b`);
   page.typeProgram(`# bivouac: n=7 f=2\n${ONE}`);
   await page.runProgram();
-  const { n, f } = page.state().preview?.valid?.values ?? {};
+  const { n, f } = page.state().preview?.parsed?.values ?? {};
   assert.deepEqual([n, f, page.state().notices], ['7', '2', []]);
 });
 

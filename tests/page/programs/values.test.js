@@ -14,9 +14,9 @@ import { storeAt, stagePicture } from '../support/store.js';
 /** @param {string} scenario */
 function open(scenario) {
   const store = storeAt(scenario, 0);
-  const [run, valid] = [store.run(), store.state().preview?.valid];
-  assert.ok(run && valid);
-  return { store, run, valid, scenario, now: 0 };
+  const [run, parsed] = [store.run(), store.state().preview?.parsed];
+  assert.ok(run && parsed);
+  return { store, run, parsed, scenario, now: 0 };
 }
 
 test('the stage, the counts and the CSV show values as Python writes them', () => {

@@ -80,8 +80,8 @@ export async function pageWithPrograms(...args) {
  * @param {1 | -1} by
  */
 export const stepControl = ({ store, changeControl }, name, by) =>
-  changeControl((valid) => {
-    const controls = store.state().ui?.controls(valid);
+  changeControl((parsed) => {
+    const controls = store.state().ui?.controls(parsed);
     const control = controls?.find((one) => one.name === name);
     const position = control?.positions[control.positions.indexOf(control.value) + by];
     return control && position ? control.change(position) : null;

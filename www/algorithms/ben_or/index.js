@@ -33,12 +33,12 @@ export default {
   guaranteesNothing: false,
   speedAt: undefined,
   hasOwnRounds: true,
-  controls: (valid) =>
-    withFewRounds(valid, [
-      ...sizeControls(valid, { most: NODES_MAX }),
-      strategyControl(valid),
-      choiceControl(valid, 'variant', ['byzantine', 'crash']),
-      choiceControl(valid, 'coin', ['local', 'common']),
+  controls: (parsed) =>
+    withFewRounds(parsed, [
+      ...sizeControls(parsed, { most: NODES_MAX }),
+      strategyControl(parsed),
+      choiceControl(parsed, 'variant', ['byzantine', 'crash']),
+      choiceControl(parsed, 'coin', ['local', 'common']),
     ]),
   manyRuns: ({ n, given, values }) => ({
     question: t('runs-question-votes'),

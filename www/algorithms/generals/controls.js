@@ -29,7 +29,7 @@ const SIGNED_GENERALS_MAX = 700;
 const LOYAL_MIN = 2;
 const MESSENGERS_MAX = 12;
 
-/** @typedef {{ n: number, traitors: number, m: number, valid: ParsedScenario }} Army */
+/** @typedef {{ n: number, traitors: number, m: number, parsed: ParsedScenario }} Army */
 
 /**
  * Returns the changes to the scenario's settings that give `n` generals, `traitors` traitors and
@@ -37,9 +37,9 @@ const MESSENGERS_MAX = 12;
  * @param {Army} army
  * @returns {Changes}
  */
-function changesFor({ n, traitors, m, valid }) {
-  const depth = Math.min(m, n - 2, DEPTH_MAX[valid.algorithm]);
-  const who = faultyChanges(valid, n, traitors);
+function changesFor({ n, traitors, m, parsed }) {
+  const depth = Math.min(m, n - 2, DEPTH_MAX[parsed.algorithm]);
+  const who = faultyChanges(parsed, n, traitors);
   return { n, ...who, m: depth === Math.min(traitors, n - 2) ? null : depth };
 }
 
@@ -60,7 +60,7 @@ function withTraitors(army, traitors) {
  * @param {Army} army
  */
 function withTraitorCommander(army) {
-  const others = army.valid.faulty.filter((id) => id !== COMMANDER);
+  const others = army.parsed.faulty.filter((id) => id !== COMMANDER);
   const traitors = army.traitors || 1;
   const faulty = [COMMANDER, ...others].slice(0, traitors);
   return { ...changesFor(withTraitors(army, traitors)), t: null, faulty };
@@ -92,12 +92,12 @@ const armyControls = (army) => [
 
 /**
  * @param {Army} army
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control[]}
  */
 const treasonControls = (army, { order, faulty }) => [
   {
-    ...strategyChoice(army.valid),
+    ...strategyChoice(army.parsed),
     change: (strategy) => ({
       strategy,
       ...(army.traitors === 0 && changesFor(withTraitors(army, 1))),
@@ -117,7 +117,7 @@ const treasonControls = (army, { order, faulty }) => [
             order: commander,
             ...(faulty.includes(COMMANDER) &&
               faultyChanges(
-                { ...army.valid, faulty: faulty.slice(1) },
+                { ...army.parsed, faulty: faulty.slice(1) },
                 army.n,
                 Math.min(army.traitors, army.n - 1),
               )),
@@ -127,7 +127,7 @@ const treasonControls = (army, { order, faulty }) => [
 
 /**
  * @param {Army} army
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control}
  */
 const ruleControl = ({ n, m }, { algorithm, values }) => ({
@@ -149,11 +149,11 @@ const ruleControl = ({ n, m }, { algorithm, values }) => ({
  * @param {Army} army
  * @returns {Control}
  */
-const messagesControl = ({ n, m, valid }) => ({
+const messagesControl = ({ n, m, parsed }) => ({
   name: 'alg',
   form: 'select',
   label: t('control-messages'),
-  value: valid.algorithm,
+  value: parsed.algorithm,
   positions: n > SIGNED_GENERALS_MAX ? ['om'] : ['om', 'sm'],
   textOf: (alg) => t(`control-messages.${alg}`),
   change(alg) {
@@ -166,31 +166,31 @@ const messagesControl = ({ n, m, valid }) => ({
 /**
  * The controls for the two generals problem, which is implemented as a Python program that sends
  * one message per round.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  */
-const messengerControls = (valid) => [
-  setting(valid, 'rounds', {
+const messengerControls = (parsed) => [
+  setting(parsed, 'rounds', {
     form: 'stepper',
     label: t('control-messengers'),
     positions: wholeNumbers(1, MESSENGERS_MAX),
   }),
-  lossControl(valid),
-  delayControl(valid),
+  lossControl(parsed),
+  delayControl(parsed),
 ];
 
 /**
  * The controls for OM(m) and SM(m), or for the two generals problem.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control[]}
  */
-export function controls(valid) {
-  const { n, m, faulty } = valid;
-  if (m === undefined) return messengerControls(valid);
-  const army = { n, m, traitors: faulty.length, valid };
+export function controls(parsed) {
+  const { n, m, faulty } = parsed;
+  if (m === undefined) return messengerControls(parsed);
+  const army = { n, m, traitors: faulty.length, parsed };
   return [
     ...armyControls(army),
-    ...treasonControls(army, valid),
+    ...treasonControls(army, parsed),
     messagesControl(army),
-    ruleControl(army, valid),
+    ruleControl(army, parsed),
   ];
 }

@@ -6,7 +6,7 @@ import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
-import { namesIn, nodeName } from '../../ui/names.js';
+import { namesIn, nodeLabel } from '../../ui/names.js';
 import { COMMANDER, reportOf } from './orders.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -38,7 +38,7 @@ function table(generals, heard, { flat, recursive }) {
   const traitor = html`${icons.mask}<span class="unseen">${t('generals-stage-byzantine')}</span>`;
   /** @param {number} id */
   const row = (id) => html`<tr>
-    <th scope="row">${nodeName(namesIn(generals), id)} ${generals.faulty.includes(id) ? traitor : nothing}</th>
+    <th scope="row">${nodeLabel(namesIn(generals), id)} ${generals.faulty.includes(id) ? traitor : nothing}</th>
     <td data-heard=${id}>${heard ? pairText(heard[id]) : '—'}</td>
     <td>${decisionLetter(flat?.decisions[id])}</td><td>${decisionLetter(recursive?.decisions[id])}</td></tr>`;
   const ids = range(COMMANDER + 1, Math.min(generals.n, GENERALS_MAX));
@@ -77,15 +77,15 @@ export function countsAt(run, tick) {
 /**
  * Renders the table of the lieutenants' received orders and decisions for a scenario that has too
  * many messages to run. Renders nothing unless the core has computed the outcome.
- * @param {ParsedScenario | null} [valid]
+ * @param {ParsedScenario | null} [parsed]
  */
-export function forecast(valid) {
-  if (valid?.forecast) {
+export function forecast(parsed) {
+  if (parsed?.forecast) {
     return html`<p class="note">${t('counts-forecast')}</p>
-      ${table(valid, valid.forecast.heard, valid.forecast)}`;
+      ${table(parsed, parsed.forecast.heard, parsed.forecast)}`;
   }
-  const lemma = valid?.loyal_decisions;
+  const lemma = parsed?.loyal_decisions;
   if (!lemma) return nothing;
   return html`<p class="note">${t('counts-forecast.lemma', { paths: lemma.paths })}</p>
-    ${table(valid, null, { recursive: lemma })}`;
+    ${table(parsed, null, { recursive: lemma })}`;
 }

@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { nodeNamer } from '../../ui/names.js';
+import { nodePhraseFor } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { fact, section } from '../../views/details/parts.js';
 import { countsAt } from './counts.js';
@@ -34,7 +34,7 @@ export const details = {
   message({ run }, id) {
     const { trace, index } = run;
     const { header, messages } = trace;
-    const name = nodeNamer(header);
+    const name = nodePhraseFor(header);
     const path = [...index.path(id), messages.to[id]].map((node) => html`<li>${name(node)}</li>`);
     const chain = isSigned(run) && chainText(run, id);
     const forged = forgedSigner(trace, id);

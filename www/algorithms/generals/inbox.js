@@ -8,7 +8,7 @@ import { valueStyle } from '../../draw/values.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { fateOf } from '../../trace/messages.js';
 import * as icons from '../../ui/icons.js';
-import { nodeText } from '../../ui/names.js';
+import { nodePhrase } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { COMMANDER, hasRelays, isFlat, isSigned, messagesTo } from './orders.js';
 import { chainText, inboxAt, orderName, ordersAt, setText } from './signatures.js';
@@ -99,7 +99,7 @@ export function inboxTable(run, tick, node) {
       const isTraitor = run.index.faults.byzantine(tick, from);
       return html`<tr data-message=${id < 0 ? nothing : id}>
       <th scope="row" class=${classMap({ lie: isTraitor })}
-        >${capitalize(nodeText(header, from))}${isTraitor ? traitor : nothing}</th>
+        >${capitalize(nodePhrase(header, from))}${isTraitor ? traitor : nothing}</th>
       <td>${content}</td></tr>`;
     },
   );
@@ -138,6 +138,6 @@ export function inboxSummary(run, tick, node) {
       .map((id) => t('stage-receipt', { number: messages.round[id] - 1 }))
       .join(', ');
   return html`<div class="inbox">
-    <b>${t('inbox-of', { node: nodeText(header, node) })}</b>
+    <b>${t('inbox-of', { node: nodePhrase(header, node) })}</b>
     ${hasRelays(run) ? resultLine(run, tick, node) : html`<p>${receipts() || '…'}</p>`}</div>`;
 }

@@ -60,7 +60,7 @@ export default {
   resultWithoutRun,
   lesson: {
     beside: ({ lesson, preview }) =>
-      lesson?.show.follow !== null && ['om', 'sm'].includes(preview?.valid?.algorithm ?? '')
+      lesson?.show.follow !== null && ['om', 'sm'].includes(preview?.parsed?.algorithm ?? '')
         ? reports.mount
         : null,
     world,

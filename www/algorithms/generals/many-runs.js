@@ -9,7 +9,7 @@ import { axis, lossAxis } from '../../store/controls.js';
 
 /**
  * Returns the charts that the tab "Many runs" offers for OM(m), SM(m) or the two generals problem.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */
 export function manyRuns({ algorithm, n, m, faulty }) {

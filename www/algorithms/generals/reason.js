@@ -3,7 +3,7 @@
 
 import { capitalize, formatList, t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
-import { LISTED_MAX, namesIn, nodeName, nodesText } from '../../ui/names.js';
+import { LISTED_MAX, namesIn, nodeLabel, nodesPhrase } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import { liesText, programReason, votesText } from '../../views/details/reason.js';
 import {
@@ -30,10 +30,10 @@ import { tallyArguments, votesOf } from './votes.js';
  * @param {number[]} ids
  */
 function branchesText(header, ids) {
-  const names = ids.filter((id) => id !== COMMANDER).map((id) => nodeName(namesIn(header), id));
+  const names = ids.filter((id) => id !== COMMANDER).map((id) => nodeLabel(namesIn(header), id));
   const args = { count: names.length, names: formatList(names) };
   const branches = t(names.length > LISTED_MAX ? 'reason-branches.many' : 'reason-branches', args);
-  const commander = ids.includes(COMMANDER) && nodesText(header, [COMMANDER]);
+  const commander = ids.includes(COMMANDER) && nodesPhrase(header, [COMMANDER]);
   return formatList([commander, names.length > 0 && branches].flatMap((text) => text || []));
 }
 
@@ -50,12 +50,12 @@ function recursiveTexts({ trace, index }, tick, node) {
   const votes = votesOf(trace).list(tick, node);
   const silent = votes.filter(({ isMissing }) => isMissing).map(({ from }) => from);
   const given = votes.filter(({ isMissing }) => !isMissing);
-  const said = votesText(header, given, isDeep ? branchesText : nodesText);
+  const said = votesText(header, given, isDeep ? branchesText : nodesPhrase);
   const missing = silencesOf({ trace, index }, tick, node).length - silent.length;
   const text = sentences(
     said && `${capitalize(said)}.`,
     silent.length > 0 &&
-      t('reason-om.silent', { who: nodesText(header, silent), count: silent.length }),
+      t('reason-om.silent', { who: nodesPhrase(header, silent), count: silent.length }),
   );
   const remark = sentences(
     isDeep && t('reason-om.branch', { m: Number(header.settings.m) }),

@@ -6,7 +6,7 @@ import { html, noChange, nothing } from 'lit';
 import { ORIGIN } from '../../draw/points.js';
 import { t, tFor } from '../../i18n/index.js';
 import { listenerOf } from '../../trace/run.js';
-import { nodeText } from '../../ui/names.js';
+import { nodePhrase } from '../../ui/names.js';
 import { defineView, paint, roomOf, selectClicked, textScale, trackHover } from '../../ui/view.js';
 import { shownNode } from '../../views/details/parts.js';
 import { entry, falseKeyOf, lineSymbol, withLegend } from '../../views/stage/legend.js';
@@ -51,7 +51,7 @@ function treePart(scene, tree, height) {
   const votes = direct?.from.flatMap((from, i) =>
     direct.complete[i] === '1' && !isFlat(scene)
       ? t('tree-vote', {
-          node: nodeText(scene.trace.header, from),
+          node: nodePhrase(scene.trace.header, from),
           value: orderName(direct.answer[i]),
         })
       : [],
@@ -70,7 +70,7 @@ function treePart(scene, tree, height) {
  */
 export function inboxContent(scene, node, tree, height) {
   const { header } = scene.trace;
-  return html`<b>${t('inbox-of', { node: nodeText(header, node) })}</b>
+  return html`<b>${t('inbox-of', { node: nodePhrase(header, node) })}</b>
     ${hasTree(scene) ? treePart(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
 }
 
@@ -94,7 +94,7 @@ export async function figure(scene, commands) {
   const symbol = (/** @type {string} */ value) =>
     entry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
   return withLegend(treePicture(scene, tree, FIGURE_TREE), [
-    { text: `${t('inbox-of', { node: nodeText(header, node) })}.` },
+    { text: `${t('inbox-of', { node: nodePhrase(header, node) })}.` },
     { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
     hidden > 0 && { text: t('tree-hidden', { count: hidden }) },
     symbol('a'),
@@ -119,7 +119,7 @@ export const mount = defineView((host, { commands }) => {
       drawn = null;
       // Keep the previous run's inbox until the new run is ready, so that the stage does not change
       // size.
-      if (!run) return state.phase === 'refused' ? forecast(state.preview?.valid) : noChange;
+      if (!run) return state.phase === 'refused' ? forecast(state.preview?.parsed) : noChange;
       const scene = sceneOf(run, state);
       const node = shownNode(state, run);
       if (!hasRelays(run) || node === COMMANDER) return nothing;

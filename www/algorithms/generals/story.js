@@ -9,7 +9,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
 import { runningHonest } from '../../trace/votes.js';
 import { sentences } from '../../ui/events.js';
-import { nodeNamer, nodeText, nodesText } from '../../ui/names.js';
+import { nodePhraseFor, nodePhrase, nodesPhrase } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import {
   decidedText,
@@ -149,7 +149,7 @@ function orderEntries(run) {
     const to = ids.map((id) => messages.to[id]);
     const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
     return tFor(header, id, {
-      nodes: nodesText(header, to),
+      nodes: nodesPhrase(header, to),
       value: valueText(header, value),
     });
   });
@@ -173,7 +173,7 @@ function voteText(run, event) {
   const node = events.node[event];
 
   const args = {
-    node: nodeText(header, node),
+    node: nodePhrase(header, node),
     ...tallyArguments(run, events.time[event], node),
     value: valueText(header, events.value[event]),
   };
@@ -194,7 +194,7 @@ function voteText(run, event) {
 function choiceText({ trace }, event) {
   const { node, time, value } = trace.events;
   return t('story-signed.choice', {
-    node: nodeText(trace.header, node[event]),
+    node: nodePhrase(trace.header, node[event]),
     count: additionsAt(trace, time[event], node[event]).length,
     value: valueText(trace.header, value[event]),
   });
@@ -227,7 +227,7 @@ function signatureEntries(run) {
   }).flatMap(([kind, event]) => {
     if (event === undefined) return [];
     const text = t(`story-signed.${kind}`, {
-      node: nodeText(trace.header, node[event]),
+      node: nodePhrase(trace.header, node[event]),
       chain: chainText(run, message[cause[event]]),
       isTraitor: index.faults.byzantine(time[event], COMMANDER),
     });
@@ -282,12 +282,12 @@ export function event(run, { node, message, letter }) {
         signer !== undefined && 'forged',
         message >= (header.fields_truncated ?? Infinity) && 'unexplained',
       ],
-      args: { chain: chainText(run, message, letter), signer: nodeText(header, signer ?? node) },
+      args: { chain: chainText(run, message, letter), signer: nodePhrase(header, signer ?? node) },
       hasFields: true,
     };
   }
   const sources = message === null ? [] : index.path(message).slice(0, -1);
-  const names = sources.map(nodeNamer(header));
+  const names = sources.map(nodePhraseFor(header));
   const value = markedValue(header, letter);
   const claim = names.reduce(
     (said, source) =>

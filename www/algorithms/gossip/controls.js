@@ -6,9 +6,9 @@ import { choiceControl } from '../../ui/fields.js';
 const NODES_MAX = 40;
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi['controls']} */
-export const controls = (valid) => [
-  ...sizeControls(valid, { most: NODES_MAX }),
-  choiceControl(valid, 'gossip', ['push', 'pull', 'push_pull', 'flood']),
-  choiceControl(valid, 'client', ['honest', 'conflicting']),
-  lossControl(valid),
+export const controls = (parsed) => [
+  ...sizeControls(parsed, { most: NODES_MAX }),
+  choiceControl(parsed, 'gossip', ['push', 'pull', 'push_pull', 'flood']),
+  choiceControl(parsed, 'client', ['honest', 'conflicting']),
+  lossControl(parsed),
 ];

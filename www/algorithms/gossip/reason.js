@@ -1,7 +1,7 @@
 // Explains why a node of gossip has its version of a payment.
 
 import { t } from '../../i18n/index.js';
-import { nodeText, timeText } from '../../ui/names.js';
+import { nodePhrase, timeText } from '../../ui/names.js';
 import { paymentName, versionText } from './names.js';
 import { followedIn, queriesOf } from './queries.js';
 
@@ -23,7 +23,7 @@ export function reasonOf({ run, state: { now: tick, stage } }, node) {
     return t('reason-gossip.missing', { payment: paymentName(wave) });
   return t('reason-gossip', {
     version: versionText(wave, stored.value),
-    node: nodeText(header, stored.from),
+    node: nodePhrase(header, stored.from),
     time: timeText(stored.tick),
   });
 }

@@ -27,7 +27,7 @@ const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 /**
  * The faulty miners' combined share of the mining power. A scenario gives this directly, or lists
  * each miner's power, or gives all miners equal power.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {string}
  */
 export function attackerPower({ n, faulty, values }) {
@@ -47,7 +47,7 @@ const listsPowers = ({ power }) => listOf(power).length > 1;
  * Returns the value of the setting `power` that gives the attackers together `share` of the mining
  * power. If the scenario lists each miner's power, the list is rescaled to percentages, keeping the
  * proportions among the attackers and among the honest miners.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {number} share
  */
 function powerWith({ faulty, values }, share) {
@@ -61,12 +61,12 @@ function powerWith({ faulty, values }, share) {
 }
 
 /**
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-function attackerControl(valid) {
-  const { faulty, values } = valid;
-  const choice = strategyChoice(valid);
+function attackerControl(parsed) {
+  const { faulty, values } = parsed;
+  const choice = strategyChoice(parsed);
   return {
     ...choice,
     name: 'attacker',
@@ -90,30 +90,30 @@ function attackerControl(valid) {
 
 /**
  * The controls for a lottery. Which ones appear depends on the attacker's strategy.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control[]}
  */
-export function controls(valid) {
-  const [miners] = sizeControls(valid, { most: Number(MINERS.at(-1)) });
-  const hasAttacker = valid.faulty.length > 0;
+export function controls(parsed) {
+  const [miners] = sizeControls(parsed, { most: Number(MINERS.at(-1)) });
+  const hasAttacker = parsed.faulty.length > 0;
   /** @type {Control} */
   const power = {
     name: 'power',
     isMain: true,
     form: 'slider',
     label: t('control-power'),
-    value: attackerPower(valid),
+    value: attackerPower(parsed),
     positions: POWERS,
     textOf: percentText,
-    change: (share) => ({ power: powerWith(valid, +share) }),
+    change: (share) => ({ power: powerWith(parsed, +share) }),
   };
-  const blockTime = setting(valid, 'block_time', {
+  const blockTime = setting(parsed, 'block_time', {
     form: 'slider',
     label: t('control-block-time'),
     positions: BLOCK_TIMES,
     textOf: durationText,
   });
-  const confirmations = setting(valid, 'confirmations', {
+  const confirmations = setting(parsed, 'confirmations', {
     isMain: true,
     form: 'stepper',
     label: t('control-confirmations'),
@@ -121,10 +121,10 @@ export function controls(valid) {
   });
   return [
     { ...miners, positions: MINERS, label: t('control-miners') },
-    attackerControl(valid),
-    ...(hasAttacker && valid.values.draw !== 'normal' ? [power] : []),
+    attackerControl(parsed),
+    ...(hasAttacker && parsed.values.draw !== 'normal' ? [power] : []),
     // The row is full, and the delay alone can set the ratio of the two times, which is what matters.
-    hasAttacker && valid.values.strategy === 'private' ? confirmations : blockTime,
-    delayControl(valid),
+    hasAttacker && parsed.values.strategy === 'private' ? confirmations : blockTime,
+    delayControl(parsed),
   ];
 }

@@ -45,21 +45,26 @@ function confirmationsAxis(power, safe, blocksFor) {
 
 /**
  * Returns the charts that the tab "Many runs" offers for a lottery, depending on its attacker.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */
-export function manyRuns(valid) {
-  const { n, faulty, values, given } = valid;
+export function manyRuns(parsed) {
+  const { n, faulty, values, given } = parsed;
   const delay = axis('delay', [10, 50, 100, 200, 500, 1000], {
     unit: 'ms',
     needs: { network: null, latency: null, regions: null },
   });
   const power = axis('power', [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45], {
-    current: Number(Number(attackerPower(valid)).toFixed(SHARE_DIGITS)),
+    current: Number(Number(attackerPower(parsed)).toFixed(SHARE_DIGITS)),
     unit: 'share',
     needs: values.draw === 'normal' ? { draw: null } : {},
   });
-  const measures = [...(valid.clients > 0 ? ['settled_blocks'] : []), 'stale', 'forks', 'messages'];
+  const measures = [
+    ...(parsed.clients > 0 ? ['settled_blocks'] : []),
+    'stale',
+    'forks',
+    'messages',
+  ];
   const further = faulty.length > 0 ? FURTHER_BLOCKS.attacked : FURTHER_BLOCKS.honest;
   const blocksFor = (/** @type {number} */ confirmations) =>
     Math.max(
@@ -69,7 +74,7 @@ export function manyRuns(valid) {
   const blocks = blocksFor(USUAL_CONFIRMATIONS);
   const confirmations = confirmationsAxis(
     Number(power.current),
-    valid.safe_confirmations,
+    parsed.safe_confirmations,
     blocksFor,
   );
   // Theory assumes that chance chooses the winners, and that attackers follow their strategy.

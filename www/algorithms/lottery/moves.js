@@ -16,10 +16,10 @@ import { isDoubleSpend } from './stage/blocks.js';
  * The double spender or selfish miner that has a secret chain at the playhead, if any.
  * @param {RunMoment} moment
  */
-function publisher({ run, now, valid }) {
+function publisher({ run, now, parsed }) {
   const { ids, tip, isSecret, isRelay } = minersOf(run);
   const { faulty, crashed } = run.index.faults;
-  if (!['private', 'selfish'].includes(valid.values.strategy)) return undefined;
+  if (!['private', 'selfish'].includes(parsed.values.strategy)) return undefined;
   return ids.find(
     (id) =>
       faulty(now, id) && !crashed(now, id) && !isRelay(now, id) && isSecret(now, tip(now, id)),
@@ -50,7 +50,7 @@ const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?
  * @param {number} node
  */
 export const moves = (menu, node) =>
-  node < menu.valid.n && [
+  node < menu.parsed.n && [
     actionButton(menu, { kind: 'win' }, () => menu.editRun(win(node))),
     publisher(menu) === node
       ? actionButton(menu, { kind: 'publish' }, () => menu.editRun(publish))

@@ -2,7 +2,7 @@
 
 import { t } from '../../i18n/index.js';
 import { sentences } from '../../ui/events.js';
-import { nodeText, timeText } from '../../ui/names.js';
+import { nodePhrase, timeText } from '../../ui/names.js';
 import { switchArguments } from './story.js';
 import { paymentName, versionText } from '../gossip/names.js';
 import { minersOf } from './miners.js';
@@ -25,7 +25,7 @@ import { ledgerOf } from './ledger.js';
 function chainReason(run, chain, tick, node) {
   const last = chain.blocks[chain.head(tick, node)];
   if (!last) return t('reason-chain.empty');
-  const miner = nodeText(run.trace.header, last.miner);
+  const miner = nodePhrase(run.trace.header, last.miner);
   const change = chain.reorganisations.findLast((one) => one.node === node && one.tick <= tick);
   return sentences(
     t('reason-chain', { name: chain.nameOf(last.position), miner }),

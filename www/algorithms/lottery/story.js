@@ -5,7 +5,7 @@ import { formatPercent, t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { sentences } from '../../ui/events.js';
-import { nodeNamer, nodeText, nodesText } from '../../ui/names.js';
+import { nodePhraseFor, nodePhrase, nodesPhrase } from '../../ui/names.js';
 import { firstAfterEachFault, defineStory } from '../../views/story/entries.js';
 import { paymentEntries } from '../gossip/story.js';
 import { chainOf } from './chain.js';
@@ -63,8 +63,8 @@ function minersText(run) {
   const kind = isPool ? 'pool' : attackers.length > 1 ? 'rivals' : 'attacker';
   return sentences(
     t(`story-lottery.${kind}`, {
-      nodes: nodesText(header, attackers),
-      node: nodeText(header, attackers[0]),
+      nodes: nodesPhrase(header, attackers),
+      node: nodePhrase(header, attackers[0]),
       share: formatPercent(sum(attackers, (node) => share(0, node))),
       strategy: header.settings.strategy,
     }),
@@ -90,7 +90,7 @@ function chainEntries(run, chain) {
   const secret = chain.blocks.filter(({ position }) => secrets.has(position));
   const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
   const open = chain.blocks.filter(({ position }) => !secrets.has(position));
-  const name = nodeNamer(run.trace.header);
+  const name = nodePhraseFor(run.trace.header);
   /** @type {(block: Block, id: string) => Entry} */
   const mined = ({ tick, position, miner }, id) => ({
     tick,
@@ -119,7 +119,7 @@ function chainEntries(run, chain) {
  * @returns {Entry[]}
  */
 function forkEntries(run, chain, open) {
-  const name = nodeNamer(run.trace.header);
+  const name = nodePhraseFor(run.trace.header);
   const siblings = [...groupBy(open, ({ parent }) => parent).values()];
   const forks = siblings
     .flatMap(([first, second]) => (second ? { ...second, first } : []))
@@ -151,7 +151,7 @@ function publicationEntries(run, chain, secret) {
   return firstAfterEachFault(run, publications, REPORTED_MAX, ({ tick, blocks }) => {
     const { miner, position } = blocks[blocks.length - 1];
     const text = t('story-publication', {
-      node: nodeText(run.trace.header, miner),
+      node: nodePhrase(run.trace.header, miner),
       name: chain.nameOf(position),
       height: chain.heightOf(publicTip(tick, tick - 1)),
     });
@@ -167,7 +167,7 @@ function publicationEntries(run, chain, secret) {
  */
 export function switchArguments(run, { old, head, depth }) {
   const { blocks, nameOf, heightOf, isAncestorOrSelf } = chainOf(run);
-  const name = nodeNamer(run.trace.header);
+  const name = nodePhraseFor(run.trace.header);
   let winner = blocks[head];
   while (!isAncestorOrSelf(winner.parent, old)) winner = blocks[winner.parent];
   return {
@@ -218,7 +218,7 @@ function switchEntries(run, isWanted) {
     tick: change.tick,
     text: t('story-switch', {
       ...switchArguments(run, change),
-      nodes: nodesText(header, change.nodes),
+      nodes: nodesPhrase(header, change.nodes),
       count: change.nodes.length,
     }),
   });
@@ -244,7 +244,7 @@ function merchantEntries(run, chain) {
   if (!found) return [];
   const args = {
     payment: nameInStory(payments, subject),
-    merchant: nodeText(run.trace.header, ledger.shop),
+    merchant: nodePhrase(run.trace.header, ledger.shop),
     confirmations: found.depth,
     name: chain.nameOf(found.block),
   };
@@ -361,7 +361,7 @@ function strandedText(run, entries) {
     if (depth > 0 || shipped || [0, nodeCount].includes(nodes.length)) continue;
     return t('story-payment.stranded', {
       payment: paymentName(payment),
-      nodes: nodesText(run.trace.header, sort(nodes)),
+      nodes: nodesPhrase(run.trace.header, sort(nodes)),
     });
   }
   return '';

@@ -36,24 +36,24 @@ const ASKED = {
  * The control for the number of values to vote on. Changing it clears the setting `inputs`, because
  * otherwise no node would start with an added value. A vote among neighbours keeps `inputs`,
  * because there the user can edit each node's input.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-const valuesControl = (valid) => ({
+const valuesControl = (parsed) => ({
   name: 'values',
   form: 'stepper',
-  label: labelOf(valid, 'values'),
-  value: valid.values.values,
+  label: labelOf(parsed, 'values'),
+  value: parsed.values.values,
   positions: wholeNumbers(2, VALUES_MAX),
   change: (values) => ({
     values,
     shares: null,
-    ...(valid.algorithm !== 'neighbours' && { inputs: null }),
+    ...(parsed.algorithm !== 'neighbours' && { inputs: null }),
   }),
 });
 
 /**
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control}
  */
 const graphControl = ({ n, values, faulty }) => ({
@@ -81,7 +81,7 @@ const graphControl = ({ n, values, faulty }) => ({
 
 /**
  * The control for whose votes a node counts. It describes a combination that has no name.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control}
  */
 function askedControl({ values }) {
@@ -106,39 +106,39 @@ function askedControl({ values }) {
 
 /**
  * The control for the faulty nodes' strategy. Choosing one adds a faulty node if there is none.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-export const strategyControl = (valid) => ({
-  ...strategyChoice(valid),
+export const strategyControl = (parsed) => ({
+  ...strategyChoice(parsed),
   label: t('control-strategy'),
-  change: (strategy) => ({ strategy, ...(valid.faulty.length === 0 && { t: 1, faulty: null }) }),
+  change: (strategy) => ({ strategy, ...(parsed.faulty.length === 0 && { t: 1, faulty: null }) }),
 });
 
 /**
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Control[]}
  */
-function controlsAmongNeighbours(valid) {
-  const { n, faulty, values } = valid;
-  const [nodes, liars] = sizeControls(valid, {
+function controlsAmongNeighbours(parsed) {
+  const { n, faulty, values } = parsed;
+  const [nodes, liars] = sizeControls(parsed, {
     most: NODES_MAX,
     faultyMost: Math.max(n, NODES_MAX) - 1,
   });
   const squares = FIELD_GRAPHS.includes(values.graph) ? FIELD_SIDES.map((side) => side ** 2) : [];
-  const asked = askedControl(valid);
+  const asked = askedControl(parsed);
   const all = [
     { ...nodes, positions: [...nodes.positions, ...squares.map(String)] },
-    graphControl(valid),
-    valuesControl(valid),
+    graphControl(parsed),
+    valuesControl(parsed),
     asked,
     values.rule === 'plurality' &&
       asked.value !== 'voter' && {
-        ...choiceControl(valid, 'tie', ['first', 'own', 'random', 'lowest']),
+        ...choiceControl(parsed, 'tie', ['first', 'own', 'random', 'lowest']),
         textOf: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
         label: t('control-tie'),
       },
-    choiceControl(valid, 'update', ['in_place', 'sync']),
+    choiceControl(parsed, 'update', ['in_place', 'sync']),
     {
       ...liars,
       isMain: faulty.length > 0,
@@ -150,7 +150,7 @@ function controlsAmongNeighbours(valid) {
         ...(count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
       }),
     },
-    faulty.length > 0 && { ...strategyControl(valid), isMain: true },
+    faulty.length > 0 && { ...strategyControl(parsed), isMain: true },
   ];
   return all.filter((control) => control !== false);
 }
@@ -158,12 +158,12 @@ function controlsAmongNeighbours(valid) {
 /**
  * Wraps controls so that changing any of them also limits the scenario's setting `rounds` to
  * `ROUNDS_MAX`.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {Control[]} controls
  * @returns {Control[]}
  */
-export function withFewRounds(valid, controls) {
-  const rounds = Math.min(Number(valid.values.rounds), ROUNDS_MAX);
+export function withFewRounds(parsed, controls) {
+  const rounds = Math.min(Number(parsed.values.rounds), ROUNDS_MAX);
   return controls.map((control) => ({
     ...control,
     change: (position) => ({ ...control.change(position), rounds }),
@@ -172,14 +172,14 @@ export function withFewRounds(valid, controls) {
 
 /**
  * The controls for a vote among neighbours or among all nodes.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  */
-export const controls = (valid) =>
-  valid.algorithm === 'neighbours'
-    ? controlsAmongNeighbours(valid)
-    : withFewRounds(valid, [
-        ...sizeControls(valid, { most: NODES_MAX }),
-        strategyControl(valid),
-        valuesControl(valid),
-        choiceControl(valid, 'rule', ['plurality', 'strict', 'two_thirds']),
+export const controls = (parsed) =>
+  parsed.algorithm === 'neighbours'
+    ? controlsAmongNeighbours(parsed)
+    : withFewRounds(parsed, [
+        ...sizeControls(parsed, { most: NODES_MAX }),
+        strategyControl(parsed),
+        valuesControl(parsed),
+        choiceControl(parsed, 'rule', ['plurality', 'strict', 'two_thirds']),
       ]);

@@ -14,7 +14,7 @@ import { sameTarget } from '../../store/state.js';
 import { valueNames } from '../../trace/votes.js';
 import { button } from '../../ui/buttons.js';
 import { withNote } from '../../ui/fault-menus.js';
-import { namesIn, nodeName } from '../../ui/names.js';
+import { namesIn, nodeLabel } from '../../ui/names.js';
 import { cancelOnEscape, defineView, pointIn, roomOf } from '../../ui/view.js';
 import { frameOf, hitTest, layOut, nearest } from '../../views/stage/frame.js';
 import { linkPath } from '../../views/stage/links.js';
@@ -172,7 +172,7 @@ function handleClick(store, commands, event) {
  * @param {number[]} ends
  */
 function removeButton(run, commands, ends) {
-  const [from, to] = ends.map((id) => nodeName(namesIn(run.trace.header), id));
+  const [from, to] = ends.map((id) => nodeLabel(namesIn(run.trace.header), id));
   const remove = () =>
     commands.editRun((moment) => (moment.run === run ? toggleEdges(moment, ends) : null));
   return button(

@@ -65,7 +65,7 @@ function shareAxis({ values, shares }) {
 
 /**
  * Returns the charts that the tab "Many runs" offers for a majority vote.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */
 export function manyRuns({ algorithm, n, given, values, faulty }) {

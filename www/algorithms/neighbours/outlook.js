@@ -4,7 +4,7 @@
 import { t } from '../../i18n/index.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { neighboursOf } from '../../trace/run.js';
-import { nodeText } from '../../ui/names.js';
+import { nodePhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { roundsOver } from './turns.js';
 
@@ -63,7 +63,7 @@ export function relapseText({ trace: { header }, index: { votes, faults } }) {
   );
   if (liar === undefined) return '';
   return t('story-relapse', {
-    node: nodeText(header, liar),
+    node: nodePhrase(header, liar),
     value: valueText(header, header.inputs[liar]),
   });
 }

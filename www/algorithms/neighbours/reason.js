@@ -5,7 +5,7 @@ import { groups } from 'd3-array';
 import { formatList, t } from '../../i18n/index.js';
 import { neighboursOf } from '../../trace/run.js';
 import { sentences } from '../../ui/events.js';
-import { nodesText } from '../../ui/names.js';
+import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { votesText } from '../../views/details/reason.js';
 import { lastTurn, notesOn, timesOf } from './turns.js';
@@ -32,9 +32,9 @@ export const voteIn = ({ trace: { messages } }, id) => ({
  */
 function askedText({ trace: { header } }, { asked }) {
   const counts = timesOf(asked);
-  if (counts.size === asked.length) return nodesText(header, asked);
+  if (counts.size === asked.length) return nodesPhrase(header, asked);
   const parts = groups(counts.keys(), (node) => counts.get(node)).map(([times, nodes]) =>
-    t('reason-vote.times', { who: nodesText(header, nodes), times }),
+    t('reason-vote.times', { who: nodesPhrase(header, nodes), times }),
   );
   return formatList(parts);
 }
@@ -60,7 +60,7 @@ function countedText(run, node, turn) {
     }),
     votes.length > 0 &&
       silent.length > 0 &&
-      t('reason-vote.silent', { who: nodesText(header, silent) }),
+      t('reason-vote.silent', { who: nodesPhrase(header, silent) }),
   );
 }
 

@@ -10,7 +10,7 @@ import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
 import { valueName } from '../../trace/votes.js';
-import { nodeName } from '../../ui/names.js';
+import { nodeLabel } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
 import { highlightOf } from '../../views/stage/scene.js';
 import { hasLocalRounds } from './stage-choice.js';
@@ -277,7 +277,7 @@ function drawCounts(pen, scene, cells, x, y) {
 function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   // A name that is too wide for its column is shortened, or else replaced by the node's id.
   const names = nodes.map((node) => {
-    const name = fitted(nodeName(scene.names, node), cell.width - 5, TEXT_MIN);
+    const name = fitted(nodeLabel(scene.names, node), cell.width - 5, TEXT_MIN);
     return textWidth(name, TEXT_MIN) + 5 <= cell.width ? name : String(node);
   });
   const widest = Math.max(...names.map((name) => textWidth(name, TEXT_MIN)));

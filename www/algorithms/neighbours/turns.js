@@ -10,7 +10,7 @@ import { absent } from '../../trace/decode.js';
 import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
-import { nodesText } from '../../ui/names.js';
+import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -109,7 +109,7 @@ export function notesOn(run, turn) {
   const { tie, rule, own_vote } = header.settings;
   const flaws = [...groupBy(turn.heard, (id) => flawOf(run, turn, id))].map(([flaw, ids]) => {
     const senders = ids.map((id) => messages.from[id]);
-    const args = { who: nodesText(header, senders), count: ids.length };
+    const args = { who: nodesPhrase(header, senders), count: ids.length };
     return flaw && t(`neighbours-flaw.${flaw}`, args);
   });
   // Look for senders that were down one tick before the node counted the votes. At the end of the
@@ -123,7 +123,7 @@ export function notesOn(run, turn) {
     // The majority among all has no such setting, and always counts the own vote.
     own_vote !== 'off' && t('reason-vote.own', { value: valueText(header, turn.before) }),
     ...flaws,
-    down.length > 0 && t('neighbours-down', { who: nodesText(header, down), count: down.length }),
+    down.length > 0 && t('neighbours-down', { who: nodesPhrase(header, down), count: down.length }),
     turn.outcome === 'tie' && t(`neighbours-tie.${tie}`),
     turn.outcome === 'too-few' && t('neighbours-too-few', { rule }),
   ].flatMap((note) => note || []);

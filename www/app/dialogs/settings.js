@@ -28,7 +28,7 @@ import { onValue } from '../../ui/view.js';
  * @typedef {object} Form
  * @property {Record<string, string>} given the values that are written in the scenario being
  *   edited, without defaults
- * @property {ParsedScenario} valid
+ * @property {ParsedScenario} parsed
  * @property {InputError[]} errors
  * @property {(changes: Changes) => void} change
  */
@@ -51,7 +51,7 @@ function isOffered({ key, role, kind, prominent, algorithms, default: usual }, i
  * The parameters to show for a scenario: those that have an effect given its other settings, and
  * those that it sets explicitly.
  * @param {Description} description
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {Record<string, string>} given
  * @returns {Param[]}
  */
@@ -86,18 +86,18 @@ const errorLine = (error) => html`<b class="lie">${withKeyAsCode(errorText(error
  * @param {Form} form
  * @param {Param} param
  */
-function field({ given, valid, errors, change }, { key, kind }) {
+function field({ given, parsed, errors, change }, { key, kind }) {
   const error = errors.find((one) => one.key === key);
-  const usual = decodeValue(valid.values[key] ?? '');
+  const usual = decodeValue(parsed.values[key] ?? '');
   const edit = onValue((text) => change({ [key]: text || null }));
   const value = given[key] ?? usual;
-  const label = labelOf(valid, key);
+  const label = labelOf(parsed, key);
   const repeatsLabel = label.toLowerCase().replaceAll(' ', '_') === key;
   const input =
     kind.type === 'choice'
       ? html`<select id="field-${key}" class="field" aria-describedby="note-${key}" @change=${edit}>
           ${options([...new Set([...kind.values, value])], value, (option) =>
-            option ? optionName(valid, key, option) : '',
+            option ? optionName(parsed, key, option) : '',
           )}</select>`
       : html`<input id="field-${key}" class="field" autocomplete="off" spellcheck="false"
           aria-describedby="note-${key}" aria-invalid=${error !== undefined} placeholder=${usual}
@@ -105,7 +105,7 @@ function field({ given, valid, errors, change }, { key, kind }) {
   return html`<div class="setting">
     <label for="field-${key}">${label} ${repeatsLabel ? null : html`<code>${key}</code>`}</label>${input}
     <p id="note-${key}" class="setting-note">${
-      error ? errorLine(error) : helpOf(valid.algorithm, key)
+      error ? errorLine(error) : helpOf(parsed.algorithm, key)
     }</p></div>`;
 }
 
@@ -161,7 +161,7 @@ export function settingsDialog(store, { commands }, redraw) {
    * The settings from the last parse in which the algorithm was recognized.
    * @type {ParsedScenario | null}
    */
-  let valid = null;
+  let parsed = null;
 
   /** @param {string} typed */
   async function edit(typed) {
@@ -173,7 +173,7 @@ export function settingsDialog(store, { commands }, redraw) {
     // Reload the core's description of all settings. Parsing may have switched from the small
     // WebAssembly module to the full one, which knows more settings.
     commands.describe();
-    [preview, valid] = [answer, answer?.valid ?? valid];
+    [preview, parsed] = [answer, answer?.parsed ?? parsed];
     redraw();
   }
 
@@ -181,14 +181,14 @@ export function settingsDialog(store, { commands }, redraw) {
    * Returns the dialog's scenario text in a form whose keys can be edited. A compressed text, or
    * one of version 1, is replaced with the core's normalised text.
    */
-  const editable = () => (isEditable(text) ? text : (valid?.scenario ?? text));
+  const editable = () => (isEditable(text) ? text : (parsed?.scenario ?? text));
   /** @param {Changes} changes */
   const change = (changes) => edit(withParams(editable(), changes));
 
   /** @param {Event} event */
   async function run(event) {
     event.preventDefault();
-    const wasAsked = preview?.valid?.cost.band === 'ask';
+    const wasAsked = preview?.parsed?.cost.band === 'ask';
     const submitted = text;
     await edit(submitted);
     if (text !== submitted || preview?.ok === false) return;
@@ -210,7 +210,7 @@ export function settingsDialog(store, { commands }, redraw) {
     const state = store.state();
     if (textOf(state) === original) return;
     original = text = textOf(state);
-    [preview, valid] = [state.preview, state.preview?.valid ?? null];
+    [preview, parsed] = [state.preview, state.preview?.parsed ?? null];
   }
 
   // An earlier edit of the run may finish after the dialog has opened. Show the resulting scenario,
@@ -229,10 +229,10 @@ export function settingsDialog(store, { commands }, redraw) {
 
   function fields() {
     const { description } = store.state();
-    if (!description || !valid) return nothing;
+    if (!description || !parsed) return nothing;
     const given = paramsOf(editable());
-    const params = settingsOf(description, valid, given);
-    return groups({ given, valid, errors: preview?.errors ?? [], change }, params);
+    const params = settingsOf(description, parsed, given);
+    return groups({ given, parsed, errors: preview?.errors ?? [], change }, params);
   }
 
   return {
@@ -247,10 +247,10 @@ export function settingsDialog(store, { commands }, redraw) {
           @input=${onValue(edit)}></textarea></div>
       <footer><div class="cost" aria-live="polite">
           ${preview && objections(preview).map((line) => html`<p class="setting-note">${line}</p>`)}
-          ${preview?.valid && costCard(preview.valid, change)}</div>
+          ${preview?.parsed && costCard(preview.parsed, change)}</div>
         <button type="button" @click=${drawSeed}>${t('settings-new-seed')}</button>
         <button class="primary" data-action="run" aria-disabled=${preview?.ok === false}
-          >${t(preview?.valid?.cost.band === 'ask' ? 'settings-run-anyway' : 'settings-run')}</button>
+          >${t(preview?.parsed?.cost.band === 'ask' ? 'settings-run-anyway' : 'settings-run')}</button>
       </footer></form>`,
   };
 }

@@ -41,7 +41,7 @@ export const sourceAt = async (address, names) =>
  * @param {State} state
  * @returns {string} empty if the run has no assignment
  */
-export const addressInRun = ({ preview }) => decodeValue(preview?.valid?.values.assignment ?? '');
+export const addressInRun = ({ preview }) => decodeValue(preview?.parsed?.values.assignment ?? '');
 
 /**
  * Returns the programming assignment that the user is working on.

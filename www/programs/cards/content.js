@@ -12,7 +12,7 @@ import { fieldsOf, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../trace/node-state.js';
 import { sentValue, valueName } from '../../trace/votes.js';
-import { namesIn, nodeName } from '../../ui/names.js';
+import { namesIn, nodeLabel } from '../../ui/names.js';
 import { countValues } from '../../views/stage/dots/tally.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -265,7 +265,7 @@ export const gridOf = memoizeWeak((/** @type {Trace} */ trace) => {
   /** @type {(all: Data[][]) => string[]} */
   const headsOf = (all) =>
     range(max(all, ({ length }) => length) ?? 0).map((i) =>
-      nodeName(isByNode(all) ? namesIn(trace.header) : [], i),
+      nodeLabel(isByNode(all) ? namesIn(trace.header) : [], i),
     );
   /** @type {Row[]} */
   const rows = [];

@@ -13,7 +13,7 @@ import { recordedOutcome } from '../../trace/decode.js';
 import { clipped, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
-import { nodeName } from '../../ui/names.js';
+import { nodeLabel } from '../../ui/names.js';
 import { progress, reachOf, routeOf } from '../../views/stage/messages.js';
 import { contentOf, formatOf } from './content.js';
 import { withTags } from './layout.js';
@@ -63,7 +63,7 @@ function createLabel({ trace, index, names }, { size }, id) {
   const content = contentOf(trace, id);
   const { hasLog, epochName } = formatOf(trace);
   const { epoch, proven, earlier, value } = content;
-  const signers = index.signers(id).map((node) => nodeName(names, node));
+  const signers = index.signers(id).map((node) => nodeLabel(names, node));
   const text = [
     earlier ? clipped(programKindOf(trace, id), KIND_MAX) : messageLabel(trace, id),
     proven && t('stage-proof', { value: valueStyle(proven).letter }),

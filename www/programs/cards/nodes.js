@@ -12,7 +12,7 @@ import { commandText, commandsOf, isClient } from '../../trace/clients.js';
 import { clipped, dataText, shortText } from '../../trace/fields.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
 import { literalOf, valueName } from '../../trace/votes.js';
-import { nodeName } from '../../ui/names.js';
+import { nodeLabel } from '../../ui/names.js';
 import { drawCheck } from '../../views/stage/dots/nodes.js';
 import { faultOf, highlightOf, isCrashed } from '../../views/stage/scene.js';
 import { cardOf, columnWidth, entryText, formatOf, gridOf, hueOf, letterIn } from './content.js';
@@ -219,7 +219,7 @@ export function drawTimer(pen, r, left) {
  * @param {Card} card
  */
 function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
-  const name = nodeName(names, id);
+  const name = nodeLabel(names, id);
   const isShort = name.length <= NAME_MAX;
   // A longer name goes above the card, leaving space for a leader's crown.
   if (!isShort)

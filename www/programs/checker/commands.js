@@ -116,7 +116,7 @@ export function createCheck(
     const id = last?.node ?? violation.nodes.at(-1);
     // For a Python program, the Story consists of the checker's steps followed by one entry for the
     // violation, so `story.length` is the index of that entry.
-    const entry = state().preview?.valid?.has_program ? story.length : undefined;
+    const entry = state().preview?.parsed?.has_program ? story.length : undefined;
     dispatch({ type: 'seek', now: tickOf(violation), entry });
     // In the tab "Code", also select the violating node, so that the editor shows its lines and
     // variables.

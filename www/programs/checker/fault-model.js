@@ -60,7 +60,7 @@ function statedModel(state) {
  * @returns {Record<string, string>} the fault model, with defaults filled in
  */
 export function modelOf(state) {
-  const { values = {}, faulty = [] } = state.preview?.valid ?? {};
+  const { values = {}, faulty = [] } = state.preview?.parsed ?? {};
   const {
     n = '',
     f = '',

@@ -18,14 +18,14 @@ async function converted(draft, client) {
   // Let the core convert the `# bivouac:` line together with a trivial program, because it would
   // reject the user's own program if that has errors.
   const py = `${FIRST_LINE.exec(draft.text)?.[0] ?? ''}\ndef start(me):\n    pass\n`;
-  const [{ valid }, ofLine] = await Promise.all(
+  const [{ parsed }, ofLine] = await Promise.all(
     [draft.base, `v=1&alg=program&n=1&py=${encodeValue(py)}`].map((text) => client.parse(text)),
   );
-  const line = FIRST_LINE.exec(decodeValue(ofLine.valid?.values.py ?? ''))?.[0];
+  const line = FIRST_LINE.exec(decodeValue(ofLine.parsed?.values.py ?? ''))?.[0];
   return {
     ...draft,
     text: draft.text.replace(FIRST_LINE, (old) => line ?? old),
-    base: valid?.has_program ? valid.scenario : DEFAULT_SCENARIO,
+    base: parsed?.has_program ? parsed.scenario : DEFAULT_SCENARIO,
   };
 }
 

@@ -7,7 +7,7 @@ import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { programOf, select } from '../../store/state.js';
 import { linkButton } from '../../ui/buttons.js';
-import { nodeText, timeText } from '../../ui/names.js';
+import { nodePhrase, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
 import { hasCome } from '../../trace/timeline.js';
@@ -59,7 +59,7 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
   // Announce the error only for the unedited program. Otherwise it would be announced again after
   // every corrected typo.
   const role = store.state().program.text === program ? 'alert' : nothing;
-  const where = { who: nodeText(header, node), when: timeText(tick) };
+  const where = { who: nodePhrase(header, node), when: timeText(tick) };
   const goToMoment = () => {
     store.dispatch({ type: 'seek', now: tick });
     store.dispatch(select('node', node));
@@ -92,7 +92,7 @@ const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
  */
 export function variables({ node, variables: all }, run) {
   const sorted = sort(all, isBuiltIn).filter(({ name }) => name !== 'round');
-  return html`<h3>${t('editor-variables', { who: nodeText(run.trace.header, node) })}</h3>
+  return html`<h3>${t('editor-variables', { who: nodePhrase(run.trace.header, node) })}</h3>
     <dl class="program-variables">${sorted.map(
       ({ name, value, changed }) => html`<div class=${changed ? 'changed' : ''}><dt>me.${name}</dt>
         <dd>${value}${changed ? html` <b>${t('editor-changed')}</b>` : nothing}</dd></div>`,
@@ -110,7 +110,7 @@ export function printed({ now }, run) {
   const items = () =>
     lines.map(
       ({ node, text }) =>
-        html`<li><b>${nodeText(run.trace.header, node)}</b> <code>${text}</code></li>`,
+        html`<li><b>${nodePhrase(run.trace.header, node)}</b> <code>${text}</code></li>`,
     );
   return html`<h3>${t('editor-printed')}</h3><div class="program-printed" tabindex="0">
     <ol aria-label=${t('editor-printed')}>${guard([run, lines.length], items)}</ol></div>`;

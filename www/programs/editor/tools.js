@@ -32,7 +32,7 @@ import { modelRow } from './model.js';
  */
 export function howItWorks(store, services) {
   const state = store.state();
-  const sources = libraryAlgorithm(state.preview?.valid?.algorithm)?.sources;
+  const sources = libraryAlgorithm(state.preview?.parsed?.algorithm)?.sources;
   return algorithmPage(state, store, services, sources);
 }
 

@@ -49,7 +49,7 @@ function problems(store, { closeProgramDraft }, editor) {
       ? html`<p class="small">${t('drafts-restored')}
         ${linkButton('close-draft', t('drafts-restored.original'), closeProgramDraft)}</p>`
       : nothing,
-    (store.state().preview?.valid?.uncalled ?? []).map(
+    (store.state().preview?.parsed?.uncalled ?? []).map(
       (name) => html`<p role="status">${t('editor-uncalled', { name })}</p>`,
     ),
   ];

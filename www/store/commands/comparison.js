@@ -35,25 +35,25 @@ const resultOf = (comparison, message) => ({
  */
 export async function readComparison(client, comparison, second) {
   if (!comparison) return resultOf(null);
-  const isNew = !comparison.valid;
-  const { valid, errors, notices } = isNew
+  const isNew = !comparison.parsed;
+  const { parsed, errors, notices } = isNew
     ? await client.parse(comparison.scenario, true)
-    : { valid: comparison.valid, errors: [], notices: [] };
+    : { parsed: comparison.parsed, errors: [], notices: [] };
   const tooLarge = isNew && second.errors.find(({ code }) => code === 'E_COST');
   const error = errors[0] ?? tooLarge;
   const cut = notices.find(({ code }) => code === 'E_CUT');
   const reason = cut ? noticeText(cut) : error && errorText(error);
   if (reason) return resultOf(null, t('comparison-refused', { reason }));
-  if (!valid || baseAlgorithm(valid.algorithm) !== baseAlgorithm(second.valid?.algorithm))
+  if (!parsed || baseAlgorithm(parsed.algorithm) !== baseAlgorithm(second.parsed?.algorithm))
     return resultOf(null, t('comparison-refused.algorithm'));
-  const scenario = withoutParams(valid.scenario, ['at', 'd']);
-  return resultOf({ scenario, valid, runs: comparison.runs.slice(0, 1) });
+  const scenario = withoutParams(parsed.scenario, ['at', 'd']);
+  return resultOf({ scenario, parsed, runs: comparison.runs.slice(0, 1) });
 }
 
 /**
  * Computes the run of a scenario, and the earlier run that it is compared with, unless that one is
  * cached. Adds a notice if the earlier run does not match the digest in its link.
- * @param {{ scenario: string, comparison?: Comparison | null }} parsed
+ * @param {{ scenario: string, comparison?: Comparison | null }} parsedAction
  * @param {(scenario: string) => Promise<Run>} compute
  * @returns {Promise<Result & { run: Run }>}
  */
@@ -63,7 +63,7 @@ export async function computeWithComparison({ scenario, comparison }, compute) {
   // The worker answers later queries about the run that it computed last, so the order matters.
   const earlier = cached ?? (await compute(comparison.scenario));
   const run = await compute(scenario);
-  const differs = !cached && !earlier.report.digest.startsWith(comparison.valid?.digest ?? '');
+  const differs = !cached && !earlier.report.digest.startsWith(comparison.parsed?.digest ?? '');
   const message = differs ? t('comparison-not-shared') : '';
   return { run, ...resultOf({ ...comparison, runs: [earlier, run] }, message) };
 }

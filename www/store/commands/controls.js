@@ -20,7 +20,7 @@ import { isMistake } from '../state.js';
 /** @import { EditQueue } from './edit-queue.js' */
 
 /**
- * @typedef {(valid: ParsedScenario) => Changes | null} ChangesOf computes the changes from the
+ * @typedef {(parsed: ParsedScenario) => Changes | null} ChangesOf computes the changes from the
  *   latest settings; null means that nothing changes
  */
 
@@ -40,26 +40,26 @@ const REPAIRS_MAX = 2 * SEEDS_MAX;
 /**
  * Adapts the per-node lists and the edges of a scenario to a new number of nodes. Added nodes
  * repeat the items of the first nodes, and each gets an edge to the node before it.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {number} n
  * @returns {Changes}
  */
-function resizedLists(valid, n) {
-  const given = paramsOf(valid.scenario);
+function resizedLists(parsed, n) {
+  const given = paramsOf(parsed.scenario);
   /** @type {Changes} */
   const changes = {};
   for (const key of BY_NODE) {
     const items = listOf(given[key]);
     // In an election, no two nodes may have the same input.
-    const mayRepeat = key !== 'inputs' || valid.values.problem !== 'election';
-    if (items.length === valid.n && (n < valid.n || mayRepeat))
-      changes[key] = range(n).map((id) => items[id % valid.n]);
+    const mayRepeat = key !== 'inputs' || parsed.values.problem !== 'election';
+    if (items.length === parsed.n && (n < parsed.n || mayRepeat))
+      changes[key] = range(n).map((id) => items[id % parsed.n]);
   }
   if (given.edges) {
     const kept = listOf(given.edges).filter((edge) => edge.split('-').every((id) => +id < n));
-    changes.edges = [...kept, ...range(valid.n, n).map((id) => `${id - 1}-${id}`)];
+    changes.edges = [...kept, ...range(parsed.n, n).map((id) => `${id - 1}-${id}`)];
   }
-  if (n < valid.n) changes.names = listOf(given.names).toSpliced(n, valid.n - n);
+  if (n < parsed.n) changes.names = listOf(given.names).toSpliced(n, parsed.n - n);
   return changes;
 }
 
@@ -83,13 +83,13 @@ function removalNotice(before, after) {
 
 /**
  * The next change to try when a scenario's random graph is not connected.
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {number} tries the number of attempts so far
  * @returns {Changes}
  */
-function connect(valid, tries) {
+function connect(parsed, tries) {
   if (tries === SEEDS_MAX) return { p: null, degree: null };
-  return { ...nextSeed(valid), graph_seed: null };
+  return { ...nextSeed(parsed), graph_seed: null };
 }
 
 /**
@@ -101,18 +101,19 @@ function connect(valid, tries) {
  * @param {number} tries the number of repairs so far
  * @returns {Changes | null} null if the scenario is fine or cannot be repaired
  */
-function repairOf(text, { errors, notices, valid }, wanted, tries) {
+function repairOf(text, { errors, notices, parsed }, wanted, tries) {
   const error = errors.find(isMistake);
   const faults = listOf(paramsOf(text).schedule);
   if (error?.key === 'schedule' && faults.includes(error.got))
     return { schedule: faults.filter((entry) => entry !== error.got) };
   if (error) return { [error.key]: null };
-  if (valid?.cost.band === 'refuse') {
-    const smaller = valid.cost.nearest.find(({ key }) => !(key in wanted)) ?? valid.cost.nearest[0];
+  if (parsed?.cost.band === 'refuse') {
+    const smaller =
+      parsed.cost.nearest.find(({ key }) => !(key in wanted)) ?? parsed.cost.nearest[0];
     return smaller ? { [smaller.key]: smaller.value } : null;
   }
   const isSplit = notices.some(({ code }) => code === 'GROUPS');
-  if (valid && isSplit && !valid.values.edges) return connect(valid, tries);
+  if (parsed && isSplit && !parsed.values.edges) return connect(parsed, tries);
   const notice = notices.filter((one) => 'key' in one).find(({ code }) => code !== 'GROUPS');
   return notice ? { [notice.key]: null } : null;
 }
@@ -138,12 +139,12 @@ export function createChangeControl(store, client, { afterEdits }) {
    */
   async function changed(base, changesOf) {
     const { scenario, preview, history } = store.state();
-    const { valid } = preview && base === scenario ? preview : await client.parse(base, true);
-    const wanted = valid && changesOf(valid);
+    const { parsed } = preview && base === scenario ? preview : await client.parse(base, true);
+    const wanted = parsed && changesOf(parsed);
     if (!wanted) return null;
-    const lies = LIARS.some((key) => key in wanted) ? withoutLies(valid.scenario) : {};
-    const changes = { ...lies, ...resizedLists(valid, Number(wanted.n ?? valid.n)), ...wanted };
-    let text = withoutStaleLabels(history, withParams(valid.scenario, changes));
+    const lies = LIARS.some((key) => key in wanted) ? withoutLies(parsed.scenario) : {};
+    const changes = { ...lies, ...resizedLists(parsed, Number(wanted.n ?? parsed.n)), ...wanted };
+    let text = withoutStaleLabels(history, withParams(parsed.scenario, changes));
     for (let tries = 0; tries < REPAIRS_MAX; tries++) {
       const repair = repairOf(text, await client.parse(text, true), wanted, tries);
       if (!repair) break;

@@ -27,7 +27,7 @@ export async function openEdgeList(list, store, client, open) {
 
   const old = withoutParams(newestScenario(store.state()), ['n', 'title', 'd', ...keysOf('graph')]);
   const kept = withoutParams(withoutSize(old), ['schedule', 'names']);
-  const hasEdges = (await client.parse(`${kept}&n=2&edges=0-1`, true)).valid?.values.edges;
+  const hasEdges = (await client.parse(`${kept}&n=2&edges=0-1`, true)).parsed?.values.edges;
   const scenario = `${hasEdges ? kept : 'alg=neighbours'}&${settings}`;
   const [error] = (await client.parse(scenario, true)).errors;
   if (error) return refuse(errorText(error));

@@ -19,7 +19,7 @@ import { isMistake, showNotice } from '../state.js';
 export function momentOf(store) {
   const { scenario, preview, now } = store.state();
   const run = store.run();
-  return run && preview?.valid ? { run, scenario, valid: preview.valid, now } : null;
+  return run && preview?.parsed ? { run, scenario, parsed: preview.parsed, now } : null;
 }
 
 /**
@@ -49,10 +49,10 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
    * @param {(moment: RunMoment) => EditedRun | null} editOf returns null if nothing is to change
    */
   function editRun(editOf) {
-    const algorithm = store.state().preview?.valid?.algorithm;
+    const algorithm = store.state().preview?.parsed?.algorithm;
     return afterRun(async (open) => {
       const moment = momentOf(store);
-      if (!moment || moment.valid.algorithm !== algorithm) return store.dispatch(outdatedEdit());
+      if (!moment || moment.parsed.algorithm !== algorithm) return store.dispatch(outdatedEdit());
       const edited = editOf(moment);
       if (!edited) return;
       const { text, edit, dropped = 0 } = edited;

@@ -49,7 +49,7 @@ import { unlessAborted } from './task.js';
  * @property {AbortSignal} signal aborted when the run is stopped, closed or replaced
  */
 /** @typedef {Opened & Options & Derived} Request */
-/** @typedef {Extract<Action, { type: 'parsed' }>} Parsed */
+/** @typedef {Extract<Action, { type: 'parsed' }>} ParsedAction */
 /**
  * @typedef {(subject: { algorithm: string, family: string }) =>
  *   Promise<import('../algorithm-ui.js').AlgorithmUi>} LoadUi
@@ -66,14 +66,14 @@ const SEAMLESS_MS = 300;
  * Decides whether a parsed scenario runs now, needs confirmation, or cannot run. A scenario with a
  * broken program must not run, because the core would substitute the default program.
  * @param {Request} request
- * @param {Parsed} parsed
+ * @param {ParsedAction} parsedAction
  */
 function phaseOf({ confirmed }, { preview, comparison }) {
-  const { valid } = preview;
-  if (valid?.has_program && programError(preview)) return 'invalid';
-  if (!valid || valid.cost.band === 'refuse') return 'refused';
-  const first = comparison?.runs.length === 0 ? comparison.valid : null;
-  return [valid, first].some((one) => one?.cost.band === 'ask') && !confirmed
+  const { parsed } = preview;
+  if (parsed?.has_program && programError(preview)) return 'invalid';
+  if (!parsed || parsed.cost.band === 'refuse') return 'refused';
+  const first = comparison?.runs.length === 0 ? comparison.parsed : null;
+  return [parsed, first].some((one) => one?.cost.band === 'ask') && !confirmed
     ? 'asking'
     : 'running';
 }
@@ -83,7 +83,7 @@ function phaseOf({ confirmed }, { preview, comparison }) {
  * @param {Request} request
  * @param {Preview} preview
  */
-const startTick = ({ at }, { valid }) => at ?? valid?.at ?? 0;
+const startTick = ({ at }, { parsed }) => at ?? parsed?.at ?? 0;
 
 /**
  * Simulates a scenario in the worker and indexes its trace. The page stays responsive meanwhile.
@@ -148,11 +148,11 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
 
     const parsing = parse(request);
     const shown = parsing
-      .then(async (parsed) => {
-        const phase = phaseOf(request, parsed);
-        if (phase !== 'running') return showWithoutRun(parsed, phase);
-        const computed = await compute(request, parsed);
-        show(request, parsed, computed);
+      .then(async (parsedAction) => {
+        const phase = phaseOf(request, parsedAction);
+        if (phase !== 'running') return showWithoutRun(parsedAction, phase);
+        const computed = await compute(request, parsedAction);
+        show(request, parsedAction, computed);
       })
       .catch((cause) => (signal.aborted ? undefined : fail(request, cause)));
 
@@ -168,20 +168,20 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    * Has the core parse a scenario, loads the UI of its algorithm, and adds the scenario to the undo
    * history. The page still shows the previous scenario afterwards.
    * @param {Request} request
-   * @returns {Promise<Parsed>} the action that replaces the previous scenario
+   * @returns {Promise<ParsedAction>} the action that replaces the previous scenario
    */
   async function parse(request) {
     const { plain, from, isEdited, signal } = request;
     preloadUi(plain);
     const preview = await unlessAborted(client.parse(plain, from !== 'link'), signal);
-    const { valid } = preview;
-    const needsEditor = valid?.has_program || programError(preview);
-    const loading = Promise.all([valid && loadUi(valid), needsEditor && programs()]);
+    const { parsed } = preview;
+    const needsEditor = parsed?.has_program || programError(preview);
+    const loading = Promise.all([parsed && loadUi(parsed), needsEditor && programs()]);
     const [ui] = await unlessAborted(loading, signal);
     const reading = readComparison(client, store.state().comparison, preview);
     const { comparison, notices } = await unlessAborted(reading, signal);
     signal.throwIfAborted();
-    const scenario = withParams(valid?.scenario ?? '', { at: null, ...(isEdited && { d: null }) });
+    const scenario = withParams(parsed?.scenario ?? '', { at: null, ...(isEdited && { d: null }) });
     dispatch({ type: 'record', scenario, at: startTick(request, preview) });
     notices.unshift(...noticesAfterParsing(request, preview));
     return { type: 'parsed', preview, scenario, ui, comparison, notices };
@@ -200,26 +200,26 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
 
   /**
    * Removes the old run, and shows the controls and notices of the new scenario.
-   * @param {Parsed} parsed
+   * @param {ParsedAction} parsedAction
    * @param {ReturnType<typeof phaseOf>} phase
    */
-  function showWithoutRun(parsed, phase) {
+  function showWithoutRun(parsedAction, phase) {
     store.setRun(null);
-    dispatch(parsed);
+    dispatch(parsedAction);
     dispatch({ type: 'phase', phase });
   }
 
   /**
    * Computes the run, and meanwhile shows either the old run or the progress.
    * @param {Request} request
-   * @param {Parsed} parsed
+   * @param {ParsedAction} parsedAction
    */
-  async function compute({ from, signal }, parsed) {
+  async function compute({ from, signal }, parsedAction) {
     /** @param {Progress} progress */
     const onProgress = (progress) => dispatch({ type: 'progress', progress });
-    const computing = computeWithComparison(parsed, async (scenario) => ({
+    const computing = computeWithComparison(parsedAction, async (scenario) => ({
       ...(await computeRun(client, scenario, { signal, onProgress })),
-      ui: /** @type {Run['ui']} */ (parsed.ui),
+      ui: /** @type {Run['ui']} */ (parsedAction.ui),
     }));
     // Keep showing the old run for up to `SEAMLESS_MS`. A run that fails also replaces the old one,
     // so that the button "Run again" and the controls refer to the failed scenario.
@@ -227,27 +227,30 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       SOURCES[from].isSeamless &&
       store.state().phase === 'ready' &&
       (await Promise.race([computing.catch(() => null), wait(SEAMLESS_MS)]));
-    if (!keepsOldRun && !signal.aborted) showWithoutRun(parsed, 'running');
+    if (!keepsOldRun && !signal.aborted) showWithoutRun(parsedAction, 'running');
     return computing;
   }
 
   /**
    * Puts a computed run on the page, unless the request was cancelled in the meantime.
    * @param {Request} request
-   * @param {Parsed} parsed
+   * @param {ParsedAction} parsedAction
    * @param {Awaited<ReturnType<typeof compute>>} computed
    */
-  function show(request, parsed, { run, comparison, notices }) {
+  function show(request, parsedAction, { run, comparison, notices }) {
     const { moment, signal } = request;
     signal.throwIfAborted();
     // If the old run is still on the page, then so is its scenario.
-    if (store.run()) dispatch(parsed);
+    if (store.run()) dispatch(parsedAction);
     store.setRun(run);
-    lastShown = parsed.scenario;
-    for (const notice of [...noticesAfterRun(request, parsed.preview, run.report), ...notices])
+    lastShown = parsedAction.scenario;
+    for (const notice of [
+      ...noticesAfterRun(request, parsedAction.preview, run.report),
+      ...notices,
+    ])
       dispatch({ type: 'notice', notice });
     const runs = comparison?.runs ?? [run];
-    const start = moment ? findMoment(run, moment) : startTick(request, parsed.preview);
+    const start = moment ? findMoment(run, moment) : startTick(request, parsedAction.preview);
     const skipsReplay = request.isReplay && (reducesMotion?.() || runs.some(wouldFlash));
     dispatch({
       type: 'ready',

@@ -8,7 +8,7 @@ import { eventKind, present } from '../../trace/decode.js';
 import { clipped } from '../../trace/fields.js';
 import { changesOf } from '../../trace/node-state.js';
 import { eventOf, eventText, sentences } from '../../ui/events.js';
-import { nodesText, timeText } from '../../ui/names.js';
+import { nodesPhrase, timeText } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 
 /** @import { Header } from '../../pkg/types.js' */
@@ -34,9 +34,9 @@ export const byValue = (votes) =>
  * Describes who voted for what, such as "node 1 and node 4 say A; node 2 says B".
  * @param {Header} header
  * @param {Vote[]} votes
- * @param {typeof nodesText} [namesOf]
+ * @param {typeof nodesPhrase} [namesOf]
  */
-export function votesText(header, votes, namesOf = nodesText) {
+export function votesText(header, votes, namesOf = nodesPhrase) {
   const parts = byValue(votes).map(([value, alike]) => {
     const senders = alike.map(({ from }) => from);
     const args = { who: namesOf(header, senders), value: valueText(header, value) };
@@ -57,7 +57,7 @@ export function liesText({ trace: { header, messages }, index }, ids) {
    */
   function sendersText(key, some) {
     const senders = [...new Set(some.map((id) => messages.from[id]))];
-    return some.length > 0 && t(key, { who: nodesText(header, senders), count: senders.length });
+    return some.length > 0 && t(key, { who: nodesPhrase(header, senders), count: senders.length });
   }
   const altered = ids.filter((id) => index.isFalse(id) && !index.isLie(id));
   return sentences(

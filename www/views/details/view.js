@@ -25,7 +25,14 @@ import { sentValue, valueName } from '../../trace/votes.js';
 import { MS } from '../../trace/time.js';
 import { clamp } from '../../trace/clamp.js';
 import { linkButton } from '../../ui/buttons.js';
-import { messageName, namesIn, nodeName, nodeNamer, nodeText, timeText } from '../../ui/names.js';
+import {
+  messageName,
+  namesIn,
+  nodeLabel,
+  nodePhraseFor,
+  nodePhrase,
+  timeText,
+} from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
 import { sentences, signersText } from '../../ui/events.js';
 import { faultList, menuOf, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
@@ -65,7 +72,7 @@ const LISTED_NODES_MAX = 1000;
  */
 function nodeChoice({ store, run }, node) {
   const { header } = run.trace;
-  const name = nodeNamer(header);
+  const name = nodePhraseFor(header);
   const choose = onValue((value) => {
     const id = clamp(Math.round(Number(value)), 0, header.n - 1);
     store.dispatch(select('node', id));
@@ -149,7 +156,7 @@ function neighbours(
 ) {
   if (header.complete) return null;
   const all = neighboursOf(header, node);
-  const listed = all.slice(0, NEIGHBOURS_MAX).map((other) => nodeName(namesIn(header), other));
+  const listed = all.slice(0, NEIGHBOURS_MAX).map((other) => nodeLabel(namesIn(header), other));
   const names = listed.join(', ') + (all.length > NEIGHBOURS_MAX ? ' …' : '');
   return fact(t('details-neighbours'), t('details-neighbours.some', { count: all.length, names }));
 }
@@ -264,7 +271,7 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
   let status = fateOf(run.trace, id);
   if (REACHED.includes(outcome) && now < handled[id]) status = 'unread';
   if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : 'in-transit';
-  const to = nodeText(header, messages.to[id]);
+  const to = nodePhrase(header, messages.to[id]);
   const text = tFor(header, `details-outcome.${status}`, { to });
   return section(t('details-times'), facts(times), html`<p class="small">${text}</p>`);
 }

@@ -71,14 +71,14 @@ const questions = ({ ui }, { commands }) =>
  * @param {string[]} [sources] the papers about the algorithm
  */
 export function algorithmPage(state, store, services, sources = state.ui?.sources ?? []) {
-  const valid = state.preview?.valid;
+  const parsed = state.preview?.parsed;
   const run = state.phase === 'ready' && store.run();
-  if (!valid) return nothing;
-  const { algorithm } = valid;
+  if (!parsed) return nothing;
+  const { algorithm } = parsed;
   const step = run ? algorithmStepAt(run, state.now, state.description?.algorithms ?? []) : null;
-  const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(valid)}`;
+  const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(parsed)}`;
   const answers =
-    valid.has_program || baseAlgorithm(algorithm) !== algorithm ? [] : questions(state, services);
+    parsed.has_program || baseAlgorithm(algorithm) !== algorithm ? [] : questions(state, services);
   const openGlossary = () => store.dispatch({ type: 'dialog', dialog: 'glossary' });
   return html`<article class="card algorithm"><h2>${algorithmTitle(algorithm)}</h2>
     <p class="algorithm-lead">${withGlossaryLinks(t(`about-${algorithm}.summary`), store)}</p>
@@ -87,7 +87,7 @@ export function algorithmPage(state, store, services, sources = state.ui?.source
     ${bulletList(`about-${algorithm}.guarantee-`, store)}
     <h3>${t('algorithm-page.assumptions')}</h3>
     ${bulletList(`about-${algorithm}.assumption-`, store)}
-    ${valid.conditions.length ? here : nothing}
+    ${parsed.conditions.length ? here : nothing}
     ${
       answers.length > 0
         ? html`<h3>${t('algorithm-page.questions')}</h3>

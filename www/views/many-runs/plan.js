@@ -16,7 +16,7 @@ import { MS } from '../../trace/time.js';
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns, ManyRunsChoice } from '../../store/algorithm-ui.js' */
 
-/** @typedef {ReturnType<typeof planOf>} Plan */
+/** @typedef {ReturnType<typeof planSweep>} Plan */
 
 /**
  * These settings can end a run before its result is known, so the caption under a sweep's chart
@@ -33,7 +33,7 @@ const UNSHARED = ['c', 'seed', ...keysOf('label')];
  * The quantities that the chart can show. `name=value` means the fraction of runs with that value,
  * and a plain name means the mean.
  * @param {ManyRuns} offer
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  */
 export function factsOf({ measures }, { properties }) {
   const names = ['all', ...properties.map(({ name }) => name)];
@@ -44,12 +44,12 @@ export function factsOf({ measures }, { properties }) {
  * The chart to show: the user's choice if it is still valid for the scenario, or else the
  * algorithm's default chart.
  * @param {ManyRuns} offer
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {ManyRunsChoice | null} chosen
  */
-export function choiceOf(offer, valid, chosen) {
+export function choiceOf(offer, parsed, chosen) {
   const isOffered = (/** @type {string} */ key) => offer.axes.some((axis) => axis.key === key);
-  const fits = chosen?.keys.every(isOffered) && factsOf(offer, valid).includes(chosen.show);
+  const fits = chosen?.keys.every(isOffered) && factsOf(offer, parsed).includes(chosen.show);
   if (!chosen || !fits) return offer.first;
   const alone = offer.axes.find(({ key, tied }) => tied && chosen.keys.includes(key));
   return alone ? { ...chosen, keys: [alone.key] } : chosen;
@@ -58,7 +58,7 @@ export function choiceOf(offer, valid, chosen) {
 /**
  * Returns the value that the displayed scenario has for the setting that a chart axis varies.
  * @param {Axis} axis
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {number} NaN if the scenario has none
  */
 function currentValue({ key, unit, current }, { values, faulty }) {
@@ -69,11 +69,11 @@ function currentValue({ key, unit, current }, { values, faulty }) {
 
 /**
  * @param {Axis} axis
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {Axis} the axis with the scenario's current value added
  */
-function withCurrentValue(axis, valid) {
-  const values = new Set([...axis.values, currentValue(axis, valid)]);
+function withCurrentValue(axis, parsed) {
+  const values = new Set([...axis.values, currentValue(axis, parsed)]);
   return { ...axis, values: sort(values).filter(Number.isFinite) };
 }
 
@@ -88,19 +88,19 @@ const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values
  * the settings that fit only one size. If the number of faulty nodes varies, each run picks them at
  * random, unless the scenario's faulty nodes are simply those with the highest ids.
  * @param {string} scenario
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {string[]} keys the keys that the sweep varies
  */
 function resizable(scenario, { n, faulty }, keys) {
-  const given = paramsOf(scenario);
-  const isRandom = given.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
-  const isListed = isRandom && given.faulty !== 'random' && !keys.includes('t');
+  const params = paramsOf(scenario);
+  const isRandom = params.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
+  const isListed = isRandom && params.faulty !== 'random' && !keys.includes('t');
   return withParams(withoutSize(withParams(scenario, withoutLies(scenario))), {
     schedule: null,
     t: faulty.length || null,
     faulty: isRandom && (faulty.length > 0 || keys.includes('t')) ? 'random' : null,
     ...(isListed && { t: null, faulty }),
-    ...(keys.includes('n') ? { names: null } : { edges: given.edges }),
+    ...(keys.includes('n') ? { names: null } : { edges: params.edges }),
   });
 }
 
@@ -119,41 +119,43 @@ function axisText(axis) {
  * Builds the sweep for a scenario and the user's choice of chart, together with the data for the
  * chart's caption.
  * @param {string} scenario
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {ManyRuns} offer
  * @param {ManyRunsChoice} choice
  */
-export function planOf(scenario, valid, offer, choice) {
+export function planSweep(scenario, parsed, offer, choice) {
   const { show } = choice;
   const axes = choice.keys
     .flatMap((key) => offer.axes.filter((axis) => axis.key === key))
-    .map((axis) => withCurrentValue(axis, valid));
+    .map((axis) => withCurrentValue(axis, parsed));
   const keys = axes.flatMap(variedKeys);
   const isResized = keys.includes('n') || keys.includes('t');
-  const shared = withParams(
-    isResized ? resizable(scenario, valid, keys) : scenario,
+  const sweepBase = withParams(
+    isResized ? resizable(scenario, parsed, keys) : scenario,
     Object.assign({}, offer.fixed, ...axes.map(({ needs }) => needs)),
   );
-  const text = withoutParams(shared, [...UNSHARED, ...keys]);
+  const text = withoutParams(sweepBase, [...UNSHARED, ...keys]);
   const [fact, marked = null] = show.split('=');
   const isOwnQuestion = show === offer.first.show && `${keys}` === `${offer.first.keys}`;
   const runs = (isOwnQuestion && offer.firstRuns) || offer.runs;
-  const [given, own] = [scenario, text].map(paramsOf);
-  const strategy = keys.includes('t') ? (own.strategy ?? valid.values.strategy) : '';
-  const placement = keys.includes('t') ? (own.faulty ?? 'last') : '';
+  const [shownParams, sweepParams] = [scenario, text].map(paramsOf);
+  const strategy = keys.includes('t') ? (sweepParams.strategy ?? parsed.values.strategy) : '';
+  const placement = keys.includes('t') ? (sweepParams.faulty ?? 'last') : '';
   const unlisted = [...keys, ...UNSHARED, ...(placement ? ['strategy', 'faulty'] : [])];
   return {
-    algorithm: valid.algorithm,
-    family: valid.family,
+    algorithm: parsed.algorithm,
+    family: parsed.family,
     axes,
     sweep: { text, axes: axes.map(axisText).reverse(), fact, marked, runs },
-    settings: Object.entries(own).filter(
+    settings: Object.entries(sweepParams).filter(
       ([key, value]) =>
         !unlisted.includes(key) &&
-        (LIMITS.includes(key) || value !== (given[key] ?? valid.values[key])),
+        (LIMITS.includes(key) || value !== (shownParams[key] ?? parsed.values[key])),
     ),
-    leftOut: Object.keys(given).filter((key) => !(key in own) && !unlisted.includes(key)),
-    hasSchedule: Boolean(own.schedule),
+    leftOut: Object.keys(shownParams).filter(
+      (key) => !(key in sweepParams) && !unlisted.includes(key),
+    ),
+    hasSchedule: Boolean(sweepParams.schedule),
     strategy,
     placement,
     question: isOwnQuestion ? offer.question : '',
@@ -175,13 +177,13 @@ export function positionsOf([across, up]) {
 /**
  * Finds the combination of settings in a sweep that matches the displayed scenario.
  * @param {Axis[]} axes
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @returns {number} an index into `positionsOf(axes)`. On an axis that lacks the scenario's value,
  *   the first value is used
  */
-export function currentCell(axes, valid) {
+export function currentCell(axes, parsed) {
   const [x, y = 0] = axes.map((axis) =>
-    Math.max(axis.values.indexOf(currentValue(axis, valid)), 0),
+    Math.max(axis.values.indexOf(currentValue(axis, parsed)), 0),
   );
   return y * axes[0].values.length + x;
 }

@@ -10,7 +10,7 @@ import { button } from '../../ui/buttons.js';
 import { dropDown, options } from '../../ui/fields.js';
 import { defineView } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
-import { choiceOf, currentCell, factsOf, planOf, positionsOf } from './plan.js';
+import { choiceOf, currentCell, factsOf, planSweep, positionsOf } from './plan.js';
 import { runsPart } from './runs.js';
 import { cellName, settingsText, shownName, summaryOf } from './texts.js';
 
@@ -55,11 +55,11 @@ const kept = {
 
 /**
  * @param {ManyRuns} offer
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {ManyRunsChoice} choice
  * @param {(choice: ManyRunsChoice) => void} choose
  */
-function selects(offer, valid, { show, keys }, choose) {
+function selects(offer, parsed, { show, keys }, choose) {
   const [first, second = ''] = keys;
   const all = offer.axes.map(({ key }) => key);
   const axisName = (/** @type {string} */ key) =>
@@ -83,7 +83,7 @@ function selects(offer, valid, { show, keys }, choose) {
   const others = ['', ...untied.filter((key) => key !== first)];
   const secondAxis = select('and', options(others, second, axisName), (key) => against(first, key));
   return html`<div class="runs-choices">
-    ${select('show', options(factsOf(offer, valid), show, showName), (show) => ({ show, keys }))}
+    ${select('show', options(factsOf(offer, parsed), show, showName), (show) => ({ show, keys }))}
     ${select('against', options(all, first, axisName), (key) => against(key, second))}
     ${untied.includes(first) && others.length > 1 ? secondAxis : nothing}</div>`;
 }
@@ -143,15 +143,15 @@ function start({ sweep }, commands, update) {
 /**
  * The chart as a lesson shows it. Choosing a point changes the setting of the step's goal.
  * @param {Task} task
- * @param {ParsedScenario} valid
+ * @param {ParsedScenario} parsed
  * @param {Plan} plan
  * @param {Work} work
  */
-function lessonChart(task, valid, plan, { cells }) {
+function lessonChart(task, parsed, plan, { cells }) {
   const [key, values] = plan.sweep.axes[0].split('=');
   const pick = (/** @type {number} */ index) =>
     key === task.settingKey() && task.change({ [key]: values.split(',')[index] });
-  const chosen = currentCell(plan.axes, valid);
+  const chosen = currentCell(plan.axes, parsed);
   return html`<p class="small">${cells[chosen] && summaryOf(cells[chosen]).join(': ')}</p>
     ${chart(plan, cells, chosen, pick)}`;
 }
@@ -179,13 +179,13 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
 
   /**
    * @param {State} state
-   * @param {ParsedScenario} valid
+   * @param {ParsedScenario} parsed
    * @param {Plan} plan
    * @param {Work} work
    */
-  function results({ scenario, opened }, valid, plan, { cells }) {
+  function results({ scenario, opened }, parsed, plan, { cells }) {
     const chosen =
-      input.picked.scenario === scenario ? input.picked.index : currentCell(plan.axes, valid);
+      input.picked.scenario === scenario ? input.picked.index : currentCell(plan.axes, parsed);
     const pick = (/** @type {number} */ index) => {
       input.picked = { index, scenario };
       update();
@@ -200,15 +200,15 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
   return {
     reads: ['scenario', usableSettings, 'ui'],
     render(state) {
-      const valid = usableSettings(state);
-      const offer = valid && state.ui?.manyRuns(valid);
-      if (!valid || !offer) return noRunNote();
-      if (kept.algorithm !== valid.algorithm)
-        Object.assign(kept, { algorithm: valid.algorithm, choice: null });
+      const parsed = usableSettings(state);
+      const offer = parsed && state.ui?.manyRuns(parsed);
+      if (!parsed || !offer) return noRunNote();
+      if (kept.algorithm !== parsed.algorithm)
+        Object.assign(kept, { algorithm: parsed.algorithm, choice: null });
       const wanted = task ? { ...offer.first, keys: [task.settingKey()] } : kept.choice;
-      const choice = choiceOf(offer, valid, wanted);
+      const choice = choiceOf(offer, parsed, wanted);
       const staying = state.opened?.text === kept.opened && kept.plan;
-      const plan = staying || planOf(state.scenario, valid, offer, choice);
+      const plan = staying || planSweep(state.scenario, parsed, offer, choice);
       const isCurrent = kept.work?.key === JSON.stringify(plan.sweep);
       const work = (isCurrent && kept.work) || start(plan, commands, update);
       Object.assign(kept, { plan, work });
@@ -218,10 +218,10 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
         update();
       };
       if (task)
-        return html`${lessonChart(task, valid, plan, work)}
+        return html`${lessonChart(task, parsed, plan, work)}
           ${work.phase === 'done' ? nothing : status(plan, work, toggle)}`;
-      return html`<div class="many-runs">${selects(offer, valid, choice, choose)}
-        ${status(plan, work, toggle)}${results(state, valid, plan, work)}</div>`;
+      return html`<div class="many-runs">${selects(offer, parsed, choice, choose)}
+        ${status(plan, work, toggle)}${results(state, parsed, plan, work)}</div>`;
     },
     figure: () =>
       kept.plan && kept.work?.phase === 'done' ? chartFigure(kept.plan, kept.work.cells) : null,

@@ -33,7 +33,7 @@ import {
   withNote,
 } from '../../ui/fault-menus.js';
 import * as icons from '../../ui/icons.js';
-import { messageName, nodesText } from '../../ui/names.js';
+import { messageName, nodesPhrase } from '../../ui/names.js';
 import { letterLabel } from '../../ui/values.js';
 import { defineView } from '../../ui/view.js';
 
@@ -83,11 +83,11 @@ function roleButton(menu, node) {
     moment.now > 0 && !isOver(moment) && !moment.run.index.faults.crashed(moment.now, node);
   /** @param {RunMoment} moment */
   const turn = (moment) => (appliesNow(moment) ? turnNow : toggleFaulty)(moment, node);
-  const { run, now, valid } = menu;
+  const { run, now, parsed } = menu;
   const isFaulty = appliesNow(menu)
     ? run.index.faults.faulty(now, node)
-    : valid.faulty.includes(node);
-  const label = tFor(valid, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
+    : parsed.faulty.includes(node);
+  const label = tFor(parsed, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
   return html`<button data-fault="turn" @click=${() => menu.editRun(turn)}
     >${withNote(label, appliesNow(menu) ? 'now' : 'start')}</button>`;
 }
@@ -173,7 +173,7 @@ function pickingRow(store, menu, { name, edit }, picked) {
     store.dispatch(select('node', nodes[0]));
     menu.editRun((newest) => edit(newest, nodes));
   }
-  const nodes = nodesText(menu.run.trace.header, picked);
+  const nodes = nodesPhrase(menu.run.trace.header, picked);
   const label = t(`pick-${name}.done`);
   const isDisabled = !edit(menu, picked);
   return html`<span role="status">${t(`pick-${name}.hint`, { nodes })}</span>

@@ -4,7 +4,7 @@
 
 import { drawCross, slash } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { nodeText, nodesText } from '../../ui/names.js';
+import { nodePhrase, nodesPhrase } from '../../ui/names.js';
 import { wordOf } from '../../ui/values.js';
 import { spacetime } from '../spacetime/renderer.js';
 import { drawLabels } from './labels.js';
@@ -188,13 +188,13 @@ export function describeNode(scene, id) {
   const count = scene.index.waiting(scene.now, id).length;
   const group = groupsOf(scene).find((ids) => ids.includes(id));
   return [
-    capitalize(nodeText(header, id)),
+    capitalize(nodePhrase(header, id)),
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
     isOffline(scene, id) && t('stage-offline'),
     ...(scene.run.ui.describe ?? describeValues)(scene, id),
     count > 0 && t('stage-node.queued', { count }),
-    group && t('stage-node.group', { count: group.length, nodes: nodesText(header, group) }),
+    group && t('stage-node.group', { count: group.length, nodes: nodesPhrase(header, group) }),
   ]
     .filter(Boolean)
     .join(', ');

@@ -7,7 +7,7 @@ import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../draw/text-la
 import { messageLabel } from '../../draw/values.js';
 import { has, idFor, t } from '../../i18n/index.js';
 import { fateOf } from '../../trace/messages.js';
-import { nodeName } from '../../ui/names.js';
+import { nodeLabel } from '../../ui/names.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Frame } from './scene.js' */
@@ -79,7 +79,7 @@ function pathText({ trace, index, names }, id) {
   // Some algorithms label node 0 with a word instead of its id, such as the commander.
   const first = `${idFor(trace.header, 'node-name')}.label`;
   const name = (/** @type {number} */ node) =>
-    node === 0 && !names[0] && has(first) ? t(first) : nodeName(names, node);
+    node === 0 && !names[0] && has(first) ? t(first) : nodeLabel(names, node);
   const path = [...index.path(id), trace.messages.to[id]].map(name).join(' › ');
   return index
     .signers(id)

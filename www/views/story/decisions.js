@@ -7,7 +7,7 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { lockstepRound } from '../../trace/lockstep.js';
 import { runningHonest } from '../../trace/votes.js';
 import { eventText, sentences } from '../../ui/events.js';
-import { nodeNamer } from '../../ui/names.js';
+import { nodePhraseFor } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
 import { eventEntry, firstEvent, participantsText, recordedRound } from './entries.js';
 
@@ -57,7 +57,7 @@ function lieTick({ header, messages: { departed, arrived } }, id) {
  */
 export function lieEntries(run, lies) {
   const { header, messages } = run.trace;
-  const name = nodeNamer(header);
+  const name = nodePhraseFor(header);
   const count = header.settings.strategy === 'honest' ? CHOSEN_LIES_MAX : 1;
   return Array.from(lies.subarray(0, count), (id) => ({
     tick: lieTick(run.trace, id),

@@ -14,7 +14,7 @@ import { byKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { eventText, failureText, sentences } from '../../ui/events.js';
-import { nodesText } from '../../ui/names.js';
+import { nodesPhrase } from '../../ui/names.js';
 import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
 
 /** @import { Header, Violation } from '../../pkg/types.js' */
@@ -301,6 +301,6 @@ export function participantsText({ trace: { header } }) {
   return sentences(
     tFor(header, 'story-participants', { n: withoutClients(header) }),
     count > 0 &&
-      tFor(header, 'story-faulty', { count, strategy, nodes: nodesText(header, byzantine) }),
+      tFor(header, 'story-faulty', { count, strategy, nodes: nodesPhrase(header, byzantine) }),
   );
 }

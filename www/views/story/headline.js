@@ -94,14 +94,14 @@ export function statusSince(entry, state, run) {
 /** @param {State} state */
 function whyNoRun(state) {
   const { phase } = state;
-  const valid = state.preview?.valid;
+  const parsed = state.preview?.parsed;
   // No text is needed, because the element #loading shows the progress.
   if (phase === 'starting') return '';
   if (phase === 'ready') return t('narration-running');
   if (phase !== 'asking' && phase !== 'refused') return t(`narration-${phase}`);
-  if (!valid) return t('narration-unreadable');
+  if (!parsed) return t('narration-unreadable');
   if (phase === 'refused') return sentences(refusalOf(state.preview), knownResult(state)?.text);
-  const { cost } = valid.cost.band === 'ask' ? valid : (state.comparison?.valid ?? valid);
+  const { cost } = parsed.cost.band === 'ask' ? parsed : (state.comparison?.parsed ?? parsed);
   return sentences(messageCount(cost), t('narration-long'));
 }
 

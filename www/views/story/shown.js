@@ -11,7 +11,7 @@ import { worldRuns } from '../../store/state.js';
 import { lastTickOf } from '../../trace/run.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
-import { nodeText } from '../../ui/names.js';
+import { nodePhrase } from '../../ui/names.js';
 import { labelOf } from '../verdicts.js';
 import { violationTexts } from './entries.js';
 
@@ -79,7 +79,7 @@ const compose = memoizeLast(
  */
 function followedText({ trace }, node) {
   if (node === null || !isFiltered({ followedNode: node, trace })) return null;
-  return t('story-followed', { node: nodeText(trace.header, node) });
+  return t('story-followed', { node: nodePhrase(trace.header, node) });
 }
 
 /**

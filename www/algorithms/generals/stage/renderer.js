@@ -8,7 +8,7 @@ import { textWidth } from '../../../draw/pen.js';
 import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { shownOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
-import { nodeName, roundText } from '../../../ui/names.js';
+import { nodeLabel, roundText } from '../../../ui/names.js';
 import { entry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { progress } from '../../../views/stage/messages.js';
 import { isLockstep } from '../../../trace/lockstep.js';
@@ -420,7 +420,7 @@ function legend(frame) {
     ({ values, hasFalse }) => !hasFalse && values.some(Boolean) && hueOf(values) === 'u',
   );
   const traced = tracedGeneral(frame);
-  const ways = traced !== null && t('stage-ways', { name: nodeName(frame.names, traced) });
+  const ways = traced !== null && t('stage-ways', { name: nodeLabel(frame.names, traced) });
   return {
     entries: [
       // Without answers, a missing entry would give away the decisions.

@@ -8,8 +8,8 @@ import { arrangeCamps } from './layout.js';
 import { drawBackground, drawCampFigure } from './renderer.js';
 
 /** @type {NonNullable<import('../../../store/algorithm-ui.js').AlgorithmUi['resultWithoutRun']>} */
-export function resultWithoutRun(valid) {
-  const { n, faulty, order = null, result } = valid;
+export function resultWithoutRun(parsed) {
+  const { n, faulty, order = null, result } = parsed;
   if (!result) return null;
   const countOf = (/** @type {string} */ value) =>
     result.decisions.filter((decision) => decision === value).length;
@@ -17,8 +17,8 @@ export function resultWithoutRun(valid) {
     text: t('story-computed', {
       a: countOf('a'),
       r: countOf('r'),
-      attack: markedValue(valid, 'a'),
-      retreat: markedValue(valid, 'r'),
+      attack: markedValue(parsed, 'a'),
+      retreat: markedValue(parsed, 'r'),
     }),
     picture: (size) => ({
       size,

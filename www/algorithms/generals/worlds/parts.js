@@ -7,7 +7,7 @@ import { html, nothing } from 'lit';
 import { t } from '../../../i18n/index.js';
 import { literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
-import { nodeText } from '../../../ui/names.js';
+import { nodePhrase } from '../../../ui/names.js';
 import { decisionText, inboxSummary, valueChip } from '../inbox.js';
 import { COMMANDER, hasRelays, isSigned, messagesTo, orderHeld, roleName } from '../orders.js';
 import { drawTriangle, firstMessage, orderOf } from './triangle.js';
@@ -137,7 +137,7 @@ function sameInboxes(worlds, follow) {
       range(count).every((k) => hasSameInbox(worlds[i].run, run, node * count + k, tick));
     return nodes.filter(isSame).map((node) => {
       const { header } = run.trace;
-      const name = hasInboxes ? roleName(node) : nodeText(header, node);
+      const name = hasInboxes ? roleName(node) : nodePhrase(header, node);
       const isSameRule = header.settings.rule === worlds[i].run.trace.header.settings.rule;
       const names = { node: name, count, one: i + 1, other: i + 2 };
       const columns = hasInboxes ? `grid-column: ${4 * i + 2 * node} / span 4` : '';

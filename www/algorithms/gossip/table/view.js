@@ -9,7 +9,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { queriesOf } from '../queries.js';
-import { namesIn, nodeName, nodeText, timeText } from '../../../ui/names.js';
+import { namesIn, nodeLabel, nodePhrase, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
 import { choiceButtons, dropDown, options } from '../../../ui/fields.js';
 import * as icons from '../../../ui/icons.js';
@@ -122,7 +122,7 @@ function cellSentence({ table, now }, run, payment) {
   const { payments } = queriesOf(run);
   if (table.cell?.payment !== payment.id) return null;
   const { node } = table.cell;
-  const who = capitalize(nodeText(run.trace.header, node));
+  const who = capitalize(nodePhrase(run.trace.header, node));
   const name = paymentName(payment);
   const held = payments.held(now, node, payment.position);
   const from = held?.from ?? null;
@@ -134,7 +134,7 @@ function cellSentence({ table, now }, run, payment) {
         since: timeText(held.since),
         delay: timeText(held.since - payment.tick),
         hasSender: from !== null,
-        sender: from === null ? '' : nodeText(run.trace.header, from),
+        sender: from === null ? '' : nodePhrase(run.trace.header, from),
       })
     : t('table-cell-none', { who, payment: name });
   return html`<p>${coloredText(received)}</p>`;
@@ -326,7 +326,7 @@ function line(state, header, model, { node, cells, falses, byzantine, balance })
     >${formatAmount(balance)}</td>`;
   return html`<tr data-row-of=${node} class=${classes}>
     <th scope="row"><button class="plain" data-node=${node} aria-pressed=${is(selection)}
-      >${nodeName(names, node)}${byzantine ? mark : null}</button></th>
+      >${nodeLabel(names, node)}${byzantine ? mark : null}</button></th>
     <td class="sum" data-falses=${falses}>${falses}</td>
     ${table.show === 'balances' ? balanceCell : null}
     ${cells.map((cell, i) => cellOf(state, model.heads[i], cell, node))}</tr>`;
@@ -414,7 +414,7 @@ function entryCells(state, entry) {
  */
 function chooser({ names, change }, payments, side, pair) {
   const set = (/** @type {string} */ node) => change({ stores: pair.with(side, +node) });
-  const items = options(range(payments.nodeCount), pair[side], (node) => nodeName(names, node));
+  const items = options(range(payments.nodeCount), pair[side], (node) => nodeLabel(names, node));
   return dropDown('store', t(side === 0 ? 'table-left' : 'table-right'), items, set);
 }
 
@@ -429,7 +429,7 @@ function twoStores(state, run) {
   const pair = storesShown(state, payments.nodeCount);
   const [left, right] = pair.map((node) => storeOf(payments, now, node, events.value, events.time));
   const { lines, both, versions, places, missing } = compareStores(left, right);
-  const [one, other] = pair.map((node) => nodeName(names, node));
+  const [one, other] = pair.map((node) => nodeLabel(names, node));
   const [mine, yours] = pair.map((node) =>
     balanceAt(payments, now, node, header.payments?.balance ?? 0),
   );

@@ -2,7 +2,7 @@
 
 import { max, range, sort } from 'd3-array';
 import { t } from '../../../i18n/index.js';
-import { nodeText, timeText } from '../../../ui/names.js';
+import { nodePhrase, timeText } from '../../../ui/names.js';
 import { chainOf } from '../chain.js';
 import { minersOf } from '../miners.js';
 
@@ -64,7 +64,7 @@ export function labelsOf(run, now, { position, parent, height, miner, tick }) {
     title: t('hashes-block', { name: nameOf(position), isSecret }),
     origin: t('hashes-origin', {
       height,
-      miner: nodeText(run.trace.header, miner),
+      miner: nodePhrase(run.trace.header, miner),
       time: timeText(tick),
     }),
     parent: t('hashes-parent', { name: nameOf(parent), height }),

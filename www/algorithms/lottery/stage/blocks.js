@@ -7,7 +7,7 @@ import { boxAround, centerOf, fitted, TEXT_MIN } from '../../../draw/text-layout
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
-import { nodeText } from '../../../ui/names.js';
+import { nodePhrase } from '../../../ui/names.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { versionLetter } from '../../gossip/names.js';
@@ -188,7 +188,10 @@ function subtitlesOf({ scene, grid }, block) {
   if (!block) return [t('blocks-genesis')];
   const given = scene.names[block.miner];
   if (given) return [fitted(given, grid.block.width, TEXT_MIN)];
-  return [nodeText(scene.trace.header, block.miner), t('blocks-by', { name: String(block.miner) })];
+  return [
+    nodePhrase(scene.trace.header, block.miner),
+    t('blocks-by', { name: String(block.miner) }),
+  ];
 }
 
 /**

@@ -8,7 +8,7 @@ import { ORIGIN } from '../../../draw/points.js';
 import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
 import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
-import { nodeText } from '../../../ui/names.js';
+import { nodePhrase } from '../../../ui/names.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
@@ -116,7 +116,7 @@ function drawPanel(pen, tree, node, hasWon) {
 
   const size = Math.max(TEXT_MIN, Math.min(0.55 * line, panel.width / 10));
   const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
-  const name = scene.names[node] || capitalize(nodeText(scene.trace.header, node));
+  const name = scene.names[node] || capitalize(nodePhrase(scene.trace.header, node));
   const full = `${name} · ${percent}`;
   // Where only one part fits, the disc shows the id in any case, and the dice show the power.
   const short = scene.names[node] ? fitted(name, panel.width, size, 700) : percent;

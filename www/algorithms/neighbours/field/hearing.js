@@ -10,7 +10,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { capitalize, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { neighboursOf } from '../../../trace/run.js';
-import { nodeText } from '../../../ui/names.js';
+import { nodePhrase } from '../../../ui/names.js';
 import { drawMasked } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawVote } from '../stage/figures.js';
@@ -85,7 +85,7 @@ export function hearingText(run, now, node) {
  */
 export function drawHearing(pen, { run, trace: { header }, now, layout }, node) {
   const { hearing: box, nodes } = layout;
-  pen.text(capitalize(nodeText(header, node)), box.x, box.y + 13, 'heading');
+  pen.text(capitalize(nodePhrase(header, node)), box.x, box.y + 13, 'heading');
   const { ids, tick } = shownOf(run, now, node);
   const neighbours = [...timesOf(ids)];
   const lines = wrapText(hearingText(run, now, node), box.width, 12.5);

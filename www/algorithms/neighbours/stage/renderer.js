@@ -13,7 +13,7 @@ import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { flawOf, lastSaid, lastTurn, MIXED } from '../turns.js';
 import { runningHonest, valueName } from '../../../trace/votes.js';
-import { nodeName } from '../../../ui/names.js';
+import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dots } from '../../../views/stage/dots/renderer.js';
 import { entry } from '../../../views/stage/legend.js';
@@ -208,7 +208,7 @@ function bubbleOf(frame, { node, turn }) {
   const { nodes, r, rest, route } = frame.layout;
   const { asked, heard, before, after, outcome } = turn;
   const { from, value } = frame.trace.messages;
-  const [name, ...names] = [node, ...asked].map((id) => nodeName(frame.names, id));
+  const [name, ...names] = [node, ...asked].map((id) => nodeLabel(frame.names, id));
   const who = names.join(', ');
   const votes = who
     ? asked.map((sender) => heard.find((id) => from[id] === sender))

@@ -15,7 +15,7 @@ import {
 } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { nodeName } from '../../../ui/names.js';
+import { nodeLabel } from '../../../ui/names.js';
 import { bentRoute, cacheRoutes, straightRoute, towards } from '../route.js';
 import { asSquares, byLinks, LABEL_RADIUS_MIN } from './arrangements.js';
 import { layOutTally } from './tally.js';
@@ -129,7 +129,7 @@ function layOutNames({ names, hasIds }, { nodes, r }, area) {
   /** @type {Box[]} */
   const taken = [];
   return nodes.map((node, id) => {
-    const name = nodeName(names, id);
+    const name = nodeLabel(names, id);
     const plates = [name, fitted(name, SHORT_NAME, TEXT_MIN), String(id)].map((text) => {
       const width = Math.max(NAME_HEIGHT, textWidth(text, TEXT_MIN) + 4);
       const x = clamp(node.x + 0.75 * r - width / 2, 0, area.width - width);
