@@ -3,15 +3,15 @@
 // need the translations when they are imported.
 
 import { startEngine } from './worker/index.js';
-import { addressOfPage } from './platform/browser.js';
+import { pageAddress } from './platform/browser.js';
 import { withRetry } from './platform/loading.js';
 
 /** Top-level await would deadlock: the chunks that it loads import shared code from this one. */
 async function loadPage() {
-  const { languageOf, translateMarkup } = await import('./i18n/preference.js');
+  const { preferredLanguage, translateMarkup } = await import('./i18n/preference.js');
   const { setLanguage } = await import('./i18n/index.js');
-  const { searchParams } = new URL(addressOfPage());
-  const language = languageOf(window, searchParams);
+  const { searchParams } = new URL(pageAddress());
+  const language = preferredLanguage(window, searchParams);
   await setLanguage(language);
   document.documentElement.lang = language;
   translateMarkup(document);

@@ -2,8 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isLocal, LINK_MAX, linkText, linkTo, readLink } from '../../www/store/address.js';
-import { encodeValue, listOf, paramsOf, sameRun, withParams } from '../../www/trace/scenario.js';
+import { isLocal, LINK_MAX, linkFragment, linkTo, readLink } from '../../www/store/address.js';
+import {
+  encodeValue,
+  splitList,
+  parseParams,
+  sameRun,
+  withParams,
+} from '../../www/trace/scenario.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 
 const TEXT = 'v=2&alg=om&n=7&faulty=5,6&title=Six%20%26%20one';
@@ -42,8 +48,8 @@ test('a link longer than the limit is refused, one as long as it is read', () =>
 });
 
 test('the address has the run and its moment, but no moment at the start', () => {
-  assert.equal(linkText({ ...READY, now: 17 }), `${TEXT}&at=0.017ms`);
-  assert.equal(linkText(READY), TEXT);
+  assert.equal(linkFragment({ ...READY, now: 17 }), `${TEXT}&at=0.017ms`);
+  assert.equal(linkFragment(READY), TEXT);
   assert.equal(linkTo(`${PAGE}&s=old#x`, { ...READY, now: 17 }), `${PAGE}#${TEXT}&at=0.017ms`);
   assert.equal(linkTo(PAGE, { ...READY, scenario: 'y'.repeat(LINK_MAX + 1) }), null);
 });
@@ -59,13 +65,13 @@ test('parameters are changed in place, added and removed, and escaped by the gra
     withParams('n=4&faulty=1&edges=x', { n: 5, faulty: [0, 2], edges: [] }),
     'n=5&faulty=0,2',
   );
-  assert.deepEqual(paramsOf('title=a%20%26=b&n=%E0'), { title: 'a &=b', n: '%E0' });
+  assert.deepEqual(parseParams('title=a%20%26=b&n=%E0'), { title: 'a &=b', n: '%E0' });
 });
 
 test('an entry of a schedule keeps its parentheses, and the commas in them', () => {
   const schedule = ["request-1-at-5ms('a,)')", 'alter-0-to-1-msg-1(value=(1,2))', 'heal-at-1s'];
   assert.equal(withParams('', { schedule }), `schedule=${schedule}`);
-  assert.deepEqual(listOf(schedule.join(', ')), schedule);
+  assert.deepEqual(splitList(schedule.join(', ')), schedule);
 });
 
 test('title and moment do not change which run an address means', () => {

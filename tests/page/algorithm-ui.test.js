@@ -5,13 +5,13 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { axis, sizeControls } from '../../www/store/controls.js';
-import { examObstacle, figuresOf } from '../../www/views/figures.js';
+import { examObstacle, availableFigures } from '../../www/views/figures.js';
 import { algorithmPage } from '../../www/views/how-it-works/view.js';
-import { ownDiagram } from '../../www/views/index.js';
-import { dots } from '../../www/views/stage/dots/renderer.js';
+import { algorithmDiagram } from '../../www/views/index.js';
+import { dotsRenderer } from '../../www/views/stage/dots/renderer.js';
 import { describeNode } from '../../www/views/stage/frame.js';
-import { sceneOf } from '../../www/views/stage/scene.js';
-import { decisionEntries, decisionsOf, inputsText } from '../../www/views/story/decisions.js';
+import { buildScene } from '../../www/views/stage/scene.js';
+import { decisionEntries, honestDecisions, inputsText } from '../../www/views/story/decisions.js';
 import { defineStory } from '../../www/views/story/entries.js';
 import { badges } from '../../www/views/verdicts.js';
 import { pageWith, stepControl } from './support/commands.js';
@@ -22,10 +22,10 @@ import { markupOf } from './support/template.js';
 /** @type {import('../../www/store/algorithm-ui.js').AlgorithmUi} */
 const MINIMAL = {
   controls: (parsed) => sizeControls(parsed, { most: 10 }),
-  renderer: () => dots,
+  renderer: () => dotsRenderer,
   story: defineStory((run) => ({
     start: inputsText(run),
-    events: decisionEntries(run, decisionsOf(run)),
+    events: decisionEntries(run, honestDecisions(run)),
     end: 'The vote is over.',
   })),
   manyRuns: () => ({
@@ -48,14 +48,14 @@ test('a UI with only the required members presents a run', async () => {
   assert.equal(run.trace.header.n, 7);
 
   assert.match(sentenceIn(store), /The vote is over/);
-  assert.match(describeNode(sceneOf(run, state), 0), /decided/);
+  assert.match(describeNode(buildScene(run, state), 0), /decided/);
   assert.equal(badges(run, state.now).length, run.trace.header.properties.length);
   assert.match(inspect(store, { kind: 'node', id: 0 }), /data-node/);
   assert.match(inspect(store, { kind: 'message', id: 0 }), /data-message/);
   assert.match(markupOf(algorithmPage(state, store, { commands: page })), /Free Choice/);
-  assert.equal(ownDiagram(store), null);
+  assert.equal(algorithmDiagram(store), null);
 
-  const figures = figuresOf(run, state, page);
+  const figures = availableFigures(run, state, page);
   assert.deepEqual(Object.keys(figures), ['stage', 'spacetime']);
   for (const figure of Object.values(figures))
     assert.match(svgOf(await figure(true), LIGHT), /<text/);

@@ -5,11 +5,11 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { setInputs, toggleCrashed, toggleFaulty } from '../../www/store/fault-schedule.js';
-import { linkText, withComparison } from '../../www/store/address.js';
+import { linkFragment, withComparison } from '../../www/store/address.js';
 import { worldRuns } from '../../www/store/state.js';
-import { sideOf } from '../../www/views/comparison.js';
+import { comparisonCaption } from '../../www/views/comparison.js';
 import { storyList } from '../../www/views/story/list.js';
-import { storyOf } from '../../www/views/story/shown.js';
+import { displayedStory } from '../../www/views/story/shown.js';
 import { pageWith, quickClient, stepControl } from './support/commands.js';
 import { run } from './support/core.js';
 import { LONG } from './support/long.js';
@@ -26,7 +26,7 @@ const digestsOf = ({ store }) => worldRuns(store.state()).map(({ report }) => re
 /** @param {...string} scenarios */
 const digestsFor = (...scenarios) => scenarios.map((text) => run(text).report.digest);
 /** @param {Page} page */
-const titlesOf = ({ store }) => [0, 1].map((side) => sideOf(store.state(), side).title);
+const titlesOf = ({ store }) => [0, 1].map((side) => comparisonCaption(store.state(), side).title);
 /** @param {Page} page */
 const noticesOf = ({ store }) =>
   store
@@ -51,7 +51,7 @@ test('the run before a change stands beside the run after it, on the longer time
   assert.ok(second < first);
   assert.deepEqual([ticks, now, playing], [first, 0, true]);
   page.store.dispatch({ type: 'seek', now: second });
-  const names = [0, 1].map((side) => sideOf(page.store.state(), side).name);
+  const names = [0, 1].map((side) => comparisonCaption(page.store.state(), side).name);
   assert.match(String(names), /^Before,After · ended at/);
 });
 
@@ -60,7 +60,7 @@ test('the Story of two runs has times, because their rounds differ', async () =>
   await page.openRun('v=2&alg=neighbours&n=4&seed=2', { from: 'settings' });
   await page.toggleComparison();
   const { store } = page;
-  const markup = markupOf(storyList(store, storyOf(store.state(), store.run())));
+  const markup = markupOf(storyList(store, displayedStory(store.state(), store.run())));
   const labels = Array.from(markup.matchAll(/"story-time">(.*?)</g), ([, label]) => label);
   const end = worldRuns(store.state())[0].trace.header.ticks;
   assert.deepEqual(labels, ['0 ms', `${Math.round(end / 1000)} ms`]);
@@ -94,7 +94,7 @@ test('a comparison ends by its button, with another scenario, and with another a
 test('its link opens both runs at the same moment, also after the end of the second', async () => {
   const page = await comparing();
   page.store.dispatch({ type: 'seek', now: page.store.state().ticks - 1 });
-  const other = await pageWith(linkText(page.store.state()));
+  const other = await pageWith(linkFragment(page.store.state()));
   assert.deepEqual(digestsOf(other), digestsOf(page));
   assert.deepEqual([other.store.state().now, noticesOf(other)], [page.store.state().now, '']);
 });
@@ -200,7 +200,7 @@ for (const first of [
       await change();
       shown.push(controls());
       const titles = titlesOf(page);
-      const where = `${linkText(page.store.state())}: ${titles}`;
+      const where = `${linkFragment(page.store.state())}: ${titles}`;
       if (new Set(digestsOf(page)).size > 1) assert.notEqual(titles[0], titles[1], where);
       const parts = titles.map((title) => title.split(' · '));
       if (titles[0] !== titles[1])

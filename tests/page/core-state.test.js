@@ -5,7 +5,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { eventOf } from '../../www/ui/events.js';
+import { readEvent } from '../../www/ui/events.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { decode } from '../../www/trace/decode.js';
 import { DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/model.js';
@@ -67,7 +67,7 @@ GENERALS.forEach((text, position) => {
       const answer = text.includes('rule=flat') ? (attack > retreat ? 'a' : 'r') : levels[0].answer;
       if (decided !== null) assert.equal(trace.header.values[decided], answer);
       const stepped = index.previousTick(tick) ?? 0;
-      const told = eventOf(known, eventAt(known, stepped) ?? assert.fail());
+      const told = readEvent(known, eventAt(known, stepped) ?? assert.fail());
       assert.equal(told.tick, stepped);
       const { message } = told;
       if (message === null) continue;

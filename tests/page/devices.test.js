@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { chordOf } from '../../www/app/keyboard.js';
+import { keyChord } from '../../www/app/keyboard.js';
 import { watchPixelRatio } from '../../www/ui/view.js';
 
 test('a picture is drawn again each time the page moves to a sharper screen', () => {
@@ -37,7 +37,7 @@ test('a picture is drawn again each time the page moves to a sharper screen', ()
 });
 
 test('shortcuts work under Caps Lock and on keyboards of other scripts', () => {
-  const chord = (/** @type {object} */ event) => chordOf(/** @type {any} */ (event));
+  const chord = (/** @type {object} */ event) => keyChord(/** @type {any} */ (event));
   assert.equal(chord({ key: 'G', code: 'KeyG' }), 'g');
   assert.equal(chord({ key: 'я', code: 'KeyZ', ctrlKey: true }), 'Ctrl+z');
   assert.equal(chord({ key: 'Ζ', code: 'KeyZ', metaKey: true, shiftKey: true }), 'Ctrl+Shift+z');

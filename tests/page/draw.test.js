@@ -9,8 +9,8 @@ import { arrangeCamps } from '../../www/algorithms/generals/stage/layout.js';
 import '../../www/algorithms/generals/pen-styles.js';
 import { LIGHT, readPalette } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { styleOf } from '../../www/draw/styles.js';
-import { valueStyle, shownOrder } from '../../www/draw/values.js';
+import { resolveStyle } from '../../www/draw/styles.js';
+import { valueStyle, displayOrder } from '../../www/draw/values.js';
 
 const SIZES = [
   [320, 300],
@@ -99,9 +99,9 @@ test('a value has a letter, a colour and a shape of its own', () => {
   assert.notEqual(attack.letter, retreat.letter);
   assert.notEqual(attack.token, retreat.token);
   assert.notEqual(attack.shape, retreat.shape);
-  assert.deepEqual(shownOrder(['r', 'a']), [1, 0]);
-  assert.equal(styleOf('flag.a').fill, 'attack');
-  assert.throws(() => styleOf('no such style'), /no style/);
+  assert.deepEqual(displayOrder(['r', 'a']), [1, 0]);
+  assert.equal(resolveStyle('flag.a').fill, 'attack');
+  assert.throws(() => resolveStyle('no such style'), /no style/);
 });
 
 test('the palette takes the colours of the page, and defaults for missing ones', () => {

@@ -14,8 +14,8 @@ import {
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { newestScenario } from '../../www/store/history.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { applyFault, menuOf } from '../../www/ui/fault-menus.js';
-import { stopped } from '../../www/worker/supervised-worker.js';
+import { applyFault, createMenuContext } from '../../www/ui/fault-menus.js';
+import { stoppedError } from '../../www/worker/supervised-worker.js';
 import { never, pageWith, quickClient, stepControl } from './support/commands.js';
 import { settle } from './support/controlled-workers.js';
 import { LONG } from './support/long.js';
@@ -82,7 +82,7 @@ const lateClient = (pick) => ({
     randomDelay(pick).then(() => quickClient.parse(...request)),
   async run(/** @type {string} */ text, /** @type {{ signal: AbortSignal }} */ { signal }) {
     await randomDelay(pick);
-    if (signal.aborted) throw stopped();
+    if (signal.aborted) throw stoppedError();
     return quickClient.run(text);
   },
 });
@@ -167,7 +167,7 @@ test('the old run can be edited after the download for an example has failed', a
 
 test('a fault of a message that an earlier edit has removed is refused with a notice', async () => {
   const page = await pageWith('v=2&alg=om&n=5&m=1');
-  const menu = menuOf(page.store, page) ?? assert.fail();
+  const menu = createMenuContext(page.store, page) ?? assert.fail();
   await Promise.all([stepControl(page, 'n', -1), applyFault(menu, { kind: 'drop', message: 3 })]);
   const { scenario, notices } = page.store.state();
   assert.doesNotMatch(scenario, /drop/);

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { examObstacle, figuresOf } from '../../www/views/figures.js';
+import { examObstacle, availableFigures } from '../../www/views/figures.js';
 import { marksOf } from './claims/observe.js';
 import * as benOr from './claims/oracles/ben_or/index.js';
 import * as oral from './claims/oracles/generals/index.js';
@@ -36,7 +36,7 @@ async function sheetsOf(scenario, share = 1) {
   const store = storeAt(scenario, share);
   const run = /** @type {Run} */ (store.run());
   const sheets = [];
-  for (const [name, figure] of Object.entries(figuresOf(run, store.state(), commands))) {
+  for (const [name, figure] of Object.entries(availableFigures(run, store.state(), commands))) {
     if (examObstacle(run, store.state(), name)) continue;
     const [question, solution] = [await figure(false), await figure(true)];
     sheets.push({ name, run, question: marksOf(question.draw), solution: marksOf(solution.draw) });

@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import sharp from 'sharp';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
-import { csvOf } from '../../www/trace/csv.js';
-import { absent } from '../../www/trace/decode.js';
+import { toCsvChunks } from '../../www/trace/csv.js';
+import { emptyCellValue } from '../../www/trace/decode.js';
 import { valueName } from '../../www/trace/votes.js';
 import { fileName } from '../../www/platform/browser.js';
 import { svgOf } from './support/pictures.js';
@@ -25,7 +25,7 @@ test('every event of a run is a line that reads back', () => {
   for (const text of [GENERALS, VOTE, 'v=2&alg=ben-or&n=6&t=1']) {
     const { trace } = load(text);
     const { header, events } = trace;
-    const [keys, ...lines] = readBack(csvOf(trace));
+    const [keys, ...lines] = readBack(toCsvChunks(trace));
     assert.equal(lines.length, events.length);
     lines.forEach((line, event) => {
       assert.equal(line.length, keys.length);
@@ -33,7 +33,7 @@ test('every event of a run is a line that reads back', () => {
       assert.equal(cell.value, valueName(header, events.value[event]) ?? '');
       assert.equal(
         cell.cause,
-        events.cause[event] === absent(events.cause) ? '' : `${events.cause[event]}`,
+        events.cause[event] === emptyCellValue(events.cause) ? '' : `${events.cause[event]}`,
       );
       assert.equal(cell.kind, header.kinds[events.kind[event]]);
       assert.equal(cell.time, String(events.time[event]));
@@ -45,7 +45,7 @@ test('any kind of message reads back, and none becomes a formula in a spreadshee
   const kinds = ['a,"b"', '=1+1', '@x', '+1+1'];
   const py = `def start(me):\n    for kind in ${JSON.stringify(kinds)}: me.send(1, kind=kind)\n`;
   const { trace } = load(`v=2&alg=program&n=2&py=${encodeURIComponent(py)}`);
-  const [keys, ...lines] = readBack(csvOf(trace));
+  const [keys, ...lines] = readBack(toCsvChunks(trace));
   const found = new Set(lines.map((line) => line[keys.indexOf('message_kind')]).filter(Boolean));
   assert.deepEqual([...found], ['a,"b"', "'=1+1", "'@x", "'+1+1"]);
 });

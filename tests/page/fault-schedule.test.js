@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { bisectRight } from 'd3-array';
-import { paramsOf } from '../../www/trace/scenario.js';
+import { parseParams } from '../../www/trace/scenario.js';
 import {
   faultyMessages,
   addFault,
@@ -15,7 +15,7 @@ import {
   turnNow,
 } from '../../www/store/fault-schedule.js';
 import { decode } from '../../www/trace/decode.js';
-import { stepLies } from '../../www/ui/lies.js';
+import { cycleLies } from '../../www/ui/lies.js';
 import { parse, run as compute } from './support/core.js';
 import { runOf } from './support/store.js';
 
@@ -92,7 +92,7 @@ test('a general becomes a traitor at the playhead, not earlier', () => {
   assert.deepEqual(turned.run.trace.header.faulty, [3, 5]);
   const back = opened(turned, turnNow(turned, 3));
   assert.equal(back.run.index.faults.faulty(25000, 3), false);
-  assert.equal(paramsOf(back.scenario).schedule?.split(',').length, 2);
+  assert.equal(parseParams(back.scenario).schedule?.split(',').length, 2);
 });
 
 test('at the start a general becomes a traitor for the whole run, at the same depth', () => {
@@ -100,9 +100,9 @@ test('at the start a general becomes a traitor for the whole run, at the same de
   const more = at(toggleFaulty(now, 3).text, 0);
   assert.deepEqual(more.parsed.faulty, [3, 6]);
   assert.equal(more.parsed.m, 1);
-  assert.equal(paramsOf(more.scenario).schedule, 'alter-6-to-1-round-2-says-a');
+  assert.equal(parseParams(more.scenario).schedule, 'alter-6-to-1-round-2-says-a');
   const fewer = at(toggleFaulty(more, 6).text, 0);
-  assert.deepEqual([fewer.parsed.faulty, paramsOf(fewer.scenario).schedule], [[3], undefined]);
+  assert.deepEqual([fewer.parsed.faulty, parseParams(fewer.scenario).schedule], [[3], undefined]);
 });
 
 test('two faults at one moment have the same result in either order', () => {
@@ -155,7 +155,7 @@ test('a crash and a cut work in a network, and a fork drops later faults', () =>
   assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, now: 600000 };
   const edited = addFault(earlier, { kind: 'crash', node: 5 });
-  assert.equal(paramsOf(edited.text).schedule?.split(',').length, 1);
+  assert.equal(parseParams(edited.text).schedule?.split(',').length, 1);
   assert.equal(edited.dropped, 2);
 });
 
@@ -170,7 +170,10 @@ test('the reader chooses what a traitor says, or that it is silent', () => {
   const targets = groups[0].lines.map(({ target }) => target);
   const first = at(setLies(now, 5, [targets[0]], 'a').text, 0);
   const edited = setLies(first, 5, [targets[1]], 'x');
-  assert.equal(paramsOf(edited.text).schedule, 'alter-5-to-1-round-2-says-a,drop-5-to-2-round-2');
+  assert.equal(
+    parseParams(edited.text).schedule,
+    'alter-5-to-1-round-2-says-a,drop-5-to-2-round-2',
+  );
   const told = at(edited.text, 0);
   const heard = faultyMessages(told.run, 5)[0].lines;
   assert.deepEqual(
@@ -193,7 +196,7 @@ test('a toggle first says another value, then steps through every value and sile
     let now = at(text, 0);
     const first = () => faultyMessages(now.run, node)[0].lines[0];
     const said = Array.from(expected, () => {
-      now = at(stepLies(now, node, [first().target])?.text ?? '', 0);
+      now = at(cycleLies(now, node, [first().target])?.text ?? '', 0);
       return first().says;
     });
     assert.equal(said.join(''), expected, text);
@@ -204,7 +207,7 @@ test('from round 3 on a lie names its path, and it stays when a fault is added e
   const now = at(SEVEN, 0);
   const group = faultyMessages(now.run, 5).find(({ path }) => path.join() === '0,1,5');
   const told = at(setLies(now, 5, [group?.lines[0].target ?? ''], 'a').text, 1000);
-  const { schedule } = paramsOf(addFault(told, { kind: 'crash', node: 6 }).text);
+  const { schedule } = parseParams(addFault(told, { kind: 'crash', node: 6 }).text);
   assert.equal(schedule, 'alter-5-to-2-via-0-1-5-says-a,crash-6-at-1ms');
 });
 
@@ -222,7 +225,7 @@ test('removing a fault keeps the others', () => {
   const twice = opened(once, addFault(once, { kind: 'crash', node: 1 }));
   assert.equal(at(removeFault(twice, 'crash-1-at-25ms')?.text ?? '', 0).scenario, once.scenario);
   assert.equal(
-    paramsOf(removeFault(twice, twice.run.report.schedule?.[0].text ?? '')?.text ?? '').schedule,
+    parseParams(removeFault(twice, twice.run.report.schedule?.[0].text ?? '')?.text ?? '').schedule,
     'crash-1-at-25ms',
   );
 });

@@ -8,8 +8,8 @@ import { parseAst } from 'vite';
 import { messagesOf } from '../../www/build/catalogs.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core.js';
-import { has, setLanguage, t } from '../../www/i18n/index.js';
-import { TERM } from '../../www/ui/glossary.js';
+import { hasTranslation, setLanguage, t } from '../../www/i18n/index.js';
+import { GLOSSARY_LINK } from '../../www/ui/glossary.js';
 import { nodesOf, sentencesOf } from './support/fluent.js';
 
 /** @import { Sentence } from './support/fluent.js' */
@@ -46,7 +46,8 @@ function variablesOf(catalog, id, kind) {
 }
 
 /** @param {string} sentence */
-const termsIn = (sentence) => [...sentence.matchAll(new RegExp(TERM, 'g'))].map(([, term]) => term);
+const termsIn = (sentence) =>
+  [...sentence.matchAll(new RegExp(GLOSSARY_LINK, 'g'))].map(([, term]) => term);
 
 for (const [tag, catalog] of catalogs) {
   const textOf = (/** @type {string} */ id, from = catalog) => from.get(id)?.text ?? '';
@@ -143,7 +144,7 @@ test('every id that the page uses is defined', () => {
     [],
   );
   assert.deepEqual(
-    IDS.filter((id) => !has(id)),
+    IDS.filter((id) => !hasTranslation(id)),
     [],
   );
 });

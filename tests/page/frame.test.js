@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { noticesOfParameters, playInView, withoutFrameParameters } from '../../www/app/frame.js';
+import { parameterNotices, playWhileVisible, withoutFrameParameters } from '../../www/app/frame.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
@@ -20,7 +20,7 @@ test('a frame begins when half of it is visible, and pauses when it leaves the w
   const store = storeWith({ phase: 'starting' });
   /** @type {(share: number) => void} */
   let see = () => {};
-  playInView(
+  playWhileVisible(
     store,
     (seen) => {
       see = (share) =>
@@ -44,7 +44,7 @@ test('a frame begins when half of it is visible, and pauses when it leaves the w
 
 test('a visible frame plays as soon as its run is there', () => {
   const store = storeWith({ phase: 'starting' });
-  playInView(
+  playWhileVisible(
     store,
     (seen) => ({
       observe: () =>
@@ -60,7 +60,7 @@ test('a visible frame plays as soon as its run is there', () => {
  * The notices on a run of generals.
  * @param {string} query
  */
-const noticesOf = (query) => noticesOfParameters(new URLSearchParams(query));
+const noticesOf = (query) => parameterNotices(new URLSearchParams(query));
 
 test('a wrong value of a parameter is named, with the values that are allowed', () => {
   const right = 'controls=none&view=diagram&theme=dark&lang=de-CH&autoplay=on&slide=hold';

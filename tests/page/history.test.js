@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { redoStep, undoStep, current, withStep, NO_HISTORY } from '../../www/store/history.js';
+import { redoStep, undoStep, currentStep, withStep, NO_HISTORY } from '../../www/store/history.js';
 import { sameRun, withParams } from '../../www/trace/scenario.js';
 import { pageWith } from './support/commands.js';
 
@@ -16,7 +16,10 @@ test('a new step takes the place of those that were undone', () => {
   const first = { ...all, at: 0 };
   assert.deepEqual([undoStep(first), redoStep(first)?.text], [null, 'b']);
   const next = withStep(first, { text: 'd' });
-  assert.deepEqual([undoStep(next)?.text, current(next)?.text, redoStep(next)], ['a', 'd', null]);
+  assert.deepEqual(
+    [undoStep(next)?.text, currentStep(next)?.text, redoStep(next)],
+    ['a', 'd', null],
+  );
 });
 
 test('repeating a step adds none', () => {
@@ -28,7 +31,7 @@ test('a history has a limit, and the oldest steps are dropped', () => {
   const texts = Array.from({ length: 200 }, (_, position) => String(position));
   const history = texts.reduce((all, text) => withStep(all, { text, edit: CRASH }), NO_HISTORY);
   assert.equal(history.steps.length, 60);
-  assert.equal(current(history)?.text, '199');
+  assert.equal(currentStep(history)?.text, '199');
   assert.equal(history.steps[0].text, '140');
 });
 

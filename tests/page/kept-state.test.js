@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isolateName } from '../../www/i18n/given-name.js';
 import { plainText } from '../../www/ui/values.js';
-import { addressOf, viewOptionsOf, readViewOptions } from '../../www/store/address.js';
-import { reportOf } from '../../www/views/notices.js';
+import { buildLink, viewOptionsOf, readViewOptions } from '../../www/store/address.js';
+import { bugReportText } from '../../www/views/notices.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 
@@ -36,7 +36,7 @@ test('an error report says what failed and how to repeat it, and nothing about t
   };
   const notice = { code: 'CRASH', key: null, message: 'It broke.', detail: 'unreachable' };
   assert.equal(
-    reportOf(state, notice, 'A browser'),
+    bugReportText(state, notice, 'A browser'),
     `Bivouac, major version 1\nCRASH: unreachable\n${LINK}\nA browser`,
   );
 });
@@ -47,7 +47,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     view: 'diagram',
     stage: { layout: 'network', follow: '3', around: '2b' },
   };
-  const link = addressOf(
+  const link = buildLink(
     'https://host.example/?theme=dark&s=x&view=events',
     LINK,
     viewOptionsOf(state),
@@ -61,7 +61,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     stage: state.stage,
     selection: null,
   });
-  assert.equal(addressOf(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
+  assert.equal(buildLink(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
   assert.deepEqual(readViewOptions('https://host.example/?view=__proto__&layout=<b>&follow='), {
     view: INITIAL_STATE.view,
     stage: { layout: undefined, follow: undefined, around: undefined },

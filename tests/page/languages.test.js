@@ -5,23 +5,23 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { builtInName } from '../../www/i18n/core.js';
+import { helpTextAlgorithm } from '../../www/i18n/core.js';
 import { errorText, noticeText } from '../../www/i18n/core.js';
 import {
   formatNumber,
   formatPercent,
   formatShortPercent,
-  has,
+  hasTranslation,
   setLanguage,
-  suffixesOf,
+  keySuffixes,
   t,
 } from '../../www/i18n/index.js';
-import { languageOf } from '../../www/i18n/preference.js';
+import { preferredLanguage } from '../../www/i18n/preference.js';
 import { describe, parse } from './support/core.js';
 import { sentencesOf } from './support/fluent.js';
 import { goldens } from './support/scenarios.js';
 import { EXAMPLES } from '../../www/store/examples.js';
-import { paramsOf } from '../../www/trace/scenario.js';
+import { parseParams } from '../../www/trace/scenario.js';
 
 /** Texts that are wrong in many ways, beside every parameter with a value that it cannot have. */
 const WRONG = [
@@ -134,11 +134,15 @@ test('every parameter has a help text, and every help text belongs to a paramete
   const used = description.algorithms.flatMap(({ name }) =>
     description.params
       .filter(({ algorithms }) => algorithms.length === 0 || algorithms.includes(name))
-      .map(({ key }) => [`${builtInName(name)}-help.${key}`, `core-help.${key}`].find(has) ?? key),
+      .map(
+        ({ key }) =>
+          [`${helpTextAlgorithm(name)}-help.${key}`, `core-help.${key}`].find(hasTranslation) ??
+          key,
+      ),
   );
-  const owners = ['core', ...suffixesOf('core-algorithms.')];
+  const owners = ['core', ...keySuffixes('core-algorithms.')];
   const defined = owners.flatMap((owner) =>
-    suffixesOf(`${owner}-help.`).map((key) => `${owner}-help.${key}`),
+    keySuffixes(`${owner}-help.`).map((key) => `${owner}-help.${key}`),
   );
   assert.deepEqual([...new Set(used)].sort(), defined.sort());
 });
@@ -147,7 +151,7 @@ test('there is a translation for every code of the core, which uses only its fie
   const sentences = sentencesOf('en');
   for (const [section, codes] of Object.entries(CODES)) {
     const fields = new Map(codes);
-    assert.deepEqual(suffixesOf(`core-${section}.`).sort(), [...fields.keys()].sort());
+    assert.deepEqual(keySuffixes(`core-${section}.`).sort(), [...fields.keys()].sort());
     for (const [code, known] of fields) {
       const id = `core-${section}.${code}`;
       for (const name of sentences.get(id)?.variables ?? []) {
@@ -159,9 +163,9 @@ test('there is a translation for every code of the core, which uses only its fie
 
 test('there is a translation for every reason of a violation, and for every end of a run', () => {
   const reasons = wordsOf('ViolationReason', 'Violation').map(([word]) => word);
-  assert.deepEqual(suffixesOf('core-violation.'), [...reasons, 'state']);
+  assert.deepEqual(keySuffixes('core-violation.'), [...reasons, 'state']);
   assert.deepEqual(
-    suffixesOf('core-end.'),
+    keySuffixes('core-end.'),
     codesOf('RunEnd').map(([code]) => code),
   );
 });
@@ -187,13 +191,13 @@ test('every error and warning of the core has a sentence', () => {
 test('every example has a title and says what to look for', () => {
   const files = readdirSync(new URL('../../crate/core/examples/', import.meta.url));
   const names = EXAMPLES.map(({ name }) => name);
-  assert.deepEqual(names, suffixesOf('example-'), 'each title has a scenario');
+  assert.deepEqual(names, keySuffixes('example-'), 'each title has a scenario');
   for (const file of files.filter((name) => name.endsWith('.bivouac'))) {
     const name = file.replace('.bivouac', '');
     const { scenario = '' } = goldens().find((golden) => golden.name === name) ?? {};
-    assert.equal(t(`example-${name}`), paramsOf(scenario).title);
+    assert.equal(t(`example-${name}`), parseParams(scenario).title);
   }
-  for (const name of names) assert.ok(has(`example-${name}.text`), name);
+  for (const name of names) assert.ok(hasTranslation(`example-${name}.text`), name);
 });
 
 /**
@@ -212,10 +216,10 @@ const scope = (kept, tags) =>
 
 test('the language comes from the address, else from the last visit, else from the browser', () => {
   const { searchParams } = new URL('http://x/?lang=de#v=1');
-  assert.equal(languageOf(scope('en', ['en']), searchParams), 'de');
-  assert.equal(languageOf(scope('de', ['en']), new URLSearchParams('lang=xx')), 'de');
-  assert.equal(languageOf(scope(null, ['xx', 'de-CH', 'en']), new URLSearchParams()), 'de');
-  assert.equal(languageOf(scope(null, ['xx']), new URLSearchParams()), 'en');
+  assert.equal(preferredLanguage(scope('en', ['en']), searchParams), 'de');
+  assert.equal(preferredLanguage(scope('de', ['en']), new URLSearchParams('lang=xx')), 'de');
+  assert.equal(preferredLanguage(scope(null, ['xx', 'de-CH', 'en']), new URLSearchParams()), 'de');
+  assert.equal(preferredLanguage(scope(null, ['xx']), new URLSearchParams()), 'en');
 });
 
 test('numbers follow the language, and rounding never makes all or none of a share', async () => {

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { latest } from '../../www/store/commands/task.js';
+import { latestOnly } from '../../www/store/commands/task.js';
 
 const settle = () =>
   new Promise((resolve) => {
@@ -13,7 +13,7 @@ const settle = () =>
 function bench() {
   /** @type {{ name: string, signal: AbortSignal, end: () => void }[]} */
   const begun = [];
-  const call = latest(
+  const call = latestOnly(
     (signal, /** @type {string} */ name) =>
       new Promise((resolve) => {
         begun.push({ name, signal, end: () => resolve(null) });
@@ -55,7 +55,7 @@ test('of several waiting calls only the newest begins', async () => {
 });
 
 test('a failed call reports to its caller, and the next call begins', async () => {
-  const call = latest(async (_, /** @type {boolean} */ fails) => {
+  const call = latestOnly(async (_, /** @type {boolean} */ fails) => {
     if (fails) throw new Error('broken');
   });
   await assert.rejects(call(true), /broken/);

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { drawFrame, frameOf, layOut } from '../../www/views/stage/frame.js';
-import { legendOf } from '../../www/views/stage/legend.js';
+import { drawFrame, buildFrame, layOut } from '../../www/views/stage/frame.js';
+import { stageLegend } from '../../www/views/stage/legend.js';
 import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
@@ -28,9 +28,9 @@ function needlessEntries(scenario) {
   const run = load(scenario);
   const arrangement = layOut(sceneAt(run), { width: 874, height: 492 });
   const ticks = new Set([0, run.trace.header.ticks, ...run.trace.events.time]);
-  const frames = Array.from(ticks, (now) => frameOf(sceneAt(run, { now }), arrangement));
+  const frames = Array.from(ticks, (now) => buildFrame(sceneAt(run, { now }), arrangement));
   const unseen = new Map();
-  for (const { text, draw } of frames.flatMap((frame) => legendOf(frame)))
+  for (const { text, draw } of frames.flatMap((frame) => stageLegend(frame)))
     if (draw) unseen.set(meaningOf(marksOf(draw)[0]), text);
   for (const frame of frames) {
     if (unseen.size === 0) break;

@@ -4,11 +4,11 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
-import { keysOf, withParams } from '../../www/trace/scenario.js';
-import { labelOf } from '../../www/ui/fields.js';
-import { scaleOf } from '../../www/views/many-runs/chart.js';
-import { planSweep, positionsOf } from '../../www/views/many-runs/plan.js';
-import { figureOf, settingsText } from '../../www/views/many-runs/texts.js';
+import { keysWithRole, withParams } from '../../www/trace/scenario.js';
+import { settingLabel } from '../../www/ui/fields.js';
+import { axisScale } from '../../www/views/many-runs/chart.js';
+import { planSweep, cellPositions } from '../../www/views/many-runs/plan.js';
+import { statisticValue, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { isInArea } from './support/area.js';
 import { call, parse, run } from './support/core.js';
@@ -82,11 +82,14 @@ function assertNamesOverrides(plan, page, cell) {
   const text = settingsText(plan);
   assert.equal(text.includes('Each run repeats'), Boolean(cell.values.schedule), text);
   const axes = plan.axes.flatMap(({ key, tied }) => (tied ? [key, 'n', 't'] : key));
-  const ignored = [...axes, ...keysOf('seed', 'label', 'text')];
+  const ignored = [...axes, ...keysWithRole('seed', 'label', 'text')];
   for (const key of new Set([...page.given, ...cell.given])) {
     if (ignored.includes(key) || page.values[key] === cell.values[key]) continue;
     const isPlacement = key === 'faulty' && text.includes(t('runs-placement.random'));
-    assert.ok(isPlacement || text.includes(labelOf(page, key)), `${key} is not named in: ${text}`);
+    assert.ok(
+      isPlacement || text.includes(settingLabel(page, key)),
+      `${key} is not named in: ${text}`,
+    );
   }
 }
 
@@ -124,11 +127,11 @@ function assertNumbers(plan, page, cell) {
     ? values.filter((one) => !uncounted.includes(one)).map((one) => Number(one === marked))
     : values.map(Number).filter(Number.isFinite);
   const mean = numbers.reduce((sum, one) => sum + one, 0) / numbers.length;
-  assert.equal(figureOf(cell) ?? NaN, mean);
+  assert.equal(statisticValue(cell) ?? NaN, mean);
 
   const named = settingsText(plan);
   for (const [i, { limit, measures }] of reports.entries()) {
-    const isNamed = limit && named.includes(`${labelOf(page, limit.code)}:`);
+    const isNamed = limit && named.includes(`${settingLabel(page, limit.code)}:`);
     assert.ok(!limit || values[i] === 'open' || isNamed || limit.code === 'race', limit?.code);
     if (fact !== 'shipped_lost' || values[i] !== '0' || measures.shipped > 0) continue;
     const longer = withParams(texts[i], { blocks: 2 * measures.height + 1, until: null });
@@ -143,7 +146,7 @@ function assertNumbers(plan, page, cell) {
  * @param {import('../../www/store/algorithm-ui.js').Axis} axis
  */
 function assertTrueScale(axis) {
-  const { label, transform } = scaleOf(axis);
+  const { label, transform } = axisScale(axis);
   const amounts = axis.values.map(label.includes('logarithmic') ? Math.log : Number);
   const slopes = amounts
     .slice(1)
@@ -170,7 +173,7 @@ for (const [alg, generate] of Object.entries(GENERATORS)) {
       const cells = await runSweep(pool, { ...plan.sweep, runs: RUNS });
       try {
         plan.axes.forEach(assertTrueScale);
-        for (const [i, position] of positionsOf(plan.axes).entries()) {
+        for (const [i, position] of cellPositions(plan.axes).entries()) {
           const { parsed, errors: wrong } = parse(cells[i].scenario);
           if (wrong.length > 0 || parsed.cost.band !== 'draw') continue;
           for (const [axis, { key, values, unit }] of plan.axes.entries()) {

@@ -5,11 +5,16 @@ import { test } from 'node:test';
 import { cross, deviation } from 'd3-array';
 import { controls } from '../../www/algorithms/lottery/controls.js';
 import { loadUi } from '../../www/app/algorithms.js';
-import { has } from '../../www/i18n/index.js';
-import { paramsOf } from '../../www/trace/scenario.js';
-import { figureScale, signOf } from '../../www/views/many-runs/chart.js';
-import { choiceOf, currentCell, planSweep, positionsOf } from '../../www/views/many-runs/plan.js';
-import { barsOf, formOf } from '../../www/views/many-runs/runs.js';
+import { hasTranslation } from '../../www/i18n/index.js';
+import { parseParams } from '../../www/trace/scenario.js';
+import { resultScale, cellSymbol } from '../../www/views/many-runs/chart.js';
+import {
+  resolveChoice,
+  currentCell,
+  planSweep,
+  cellPositions,
+} from '../../www/views/many-runs/plan.js';
+import { histogramBars, chooseForm } from '../../www/views/many-runs/runs.js';
 import { cellName, cellText, expectedText, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { call, describe, parse, sample } from './support/core.js';
@@ -29,7 +34,7 @@ async function planFor(text, chosen = null) {
   const { parsed } = parse(text);
   const offer = (await loadUi(parsed)).manyRuns(parsed);
   return {
-    ...planSweep(parsed.scenario, parsed, offer, choiceOf(offer, parsed, chosen)),
+    ...planSweep(parsed.scenario, parsed, offer, resolveChoice(offer, parsed, chosen)),
     offer,
     parsed,
   };
@@ -44,7 +49,7 @@ async function planFor(text, chosen = null) {
 async function cellsFor(text, chosen, runs) {
   const { axes, sweep } = await planFor(text, chosen);
   const cells = await runSweep(pool, { ...sweep, runs });
-  return Object.fromEntries(positionsOf(axes).map((at, i) => [cellName(axes, at), cells[i]]));
+  return Object.fromEntries(cellPositions(axes).map((at, i) => [cellName(axes, at), cells[i]]));
 }
 
 test('seven are the fewest generals that tolerate two traitors', async () => {
@@ -90,7 +95,7 @@ test('selfish mining pays from a third of the power, by the runs and by the form
   const cells = await cellsFor('v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4', null, 100);
   const [, , , , less, more] = Object.values(cells);
   assert.deepEqual(
-    [less, more].map(({ scenario }) => paramsOf(scenario).power),
+    [less, more].map(({ scenario }) => parseParams(scenario).power),
     ['0.3', '0.35'],
   );
   assert.ok(Number(less.mean) < 30 && Number(less.formula?.mean_pm) < 30_000);
@@ -109,17 +114,17 @@ test('cells of other sizes leave out what fits one run, and say so', async () =>
     '&schedule=alter-0-to-1-round-1-says-a&seed=5&title=Seven';
   const resized = await planFor(text);
   const shared = { v: '2', alg: 'om', rule: 'flat', faulty: 'random' };
-  assert.deepEqual(paramsOf(resized.sweep.text), shared);
+  assert.deepEqual(parseParams(resized.sweep.text), shared);
   assert.deepEqual(resized.leftOut, ['m', 'schedule']);
   assert.match(settingsText(await planFor('v=2&alg=raft&n=3')), /: 4s/);
   const same = await planFor(text, { show: 'messages', keys: ['loss'] });
-  const { faulty, schedule } = paramsOf(same.sweep.text);
+  const { faulty, schedule } = parseParams(same.sweep.text);
   assert.deepEqual([faulty, schedule, same.leftOut], ['0,3', 'alter-0-to-1-round-1-says-a', []]);
 });
 
 test('the chart begins at the cell of the scenario, and with a choice that it allows', async () => {
   const { axes, parsed } = await planFor('v=2&alg=om&n=7&t=2', { show: 'stale', keys: ['power'] });
-  const position = positionsOf(axes)[currentCell(axes, parsed)];
+  const position = cellPositions(axes)[currentCell(axes, parsed)];
   assert.equal(cellName(axes, position), 'Generals: 7, traitors: 2');
 });
 
@@ -132,7 +137,8 @@ test('every algorithm has names for its measures, and scenarios along each axis'
   ].map((text) => text.replace('two-generals&n=11&t=1', 'two-generals&n=2'));
   for (const text of texts) {
     const { offer } = await planFor(text);
-    for (const measure of offer.measures) assert.ok(has(`runs-fact-${measure.split('=')[0]}`));
+    for (const measure of offer.measures)
+      assert.ok(hasTranslation(`runs-fact-${measure.split('=')[0]}`));
     for (const { key } of offer.axes) {
       const { sweep } = await planFor(text, { show: 'messages', keys: [key] });
       for (const cell of call({ cells: { text: sweep.text, axes: sweep.axes } }))
@@ -153,7 +159,7 @@ test('a cell says why it has no figure', () => {
 
 test('a histogram has each run in one bar, and a last bar for runs without a number', () => {
   const bars = (/** @type {string[]} */ ...values) =>
-    barsOf(values).map(({ value, runs }) => `${value}:${runs}`);
+    histogramBars(values).map(({ value, runs }) => `${value}:${runs}`);
   assert.deepEqual(bars('3', 'open', '1', '3'), ['1:2', '2:', '3:0,3', 'open:1']);
   assert.deepEqual(bars('open'), ['open:0']);
   const wide = bars('0', '9', '10', '99');
@@ -195,7 +201,7 @@ test('the messages of OM(m) among 3m + 1 generals are those of the formula', asy
 test('the vertical scale has a label, and is logarithmic where values span decades', async () => {
   const plan = await planFor('v=2&alg=om&n=4', { show: 'messages', keys: ['m'] });
   const scale = (/** @type {number[]} */ ...figures) => {
-    const { type, label } = figureScale(plan, figures);
+    const { type, label } = resultScale(plan, figures);
     return [type, label];
   };
   assert.deepEqual(scale(9, 156, 3609), ['log', 'messages (logarithmic scale)']);
@@ -212,13 +218,13 @@ test('a tiny risk is not shown as none', async () => {
 test('three generals with two traitors get no tick', async () => {
   const cells = await cellsFor('v=2&alg=om&n=4&faulty=0', null, 10);
   const sign = (/** @type {string} */ name) =>
-    signOf({ runs: cells[name], value: cells[name].share?.share ?? null });
+    cellSymbol({ runs: cells[name], value: cells[name].share?.share ?? null });
   assert.deepEqual(['Generals: 3, traitors: 2', 'Generals: 7, traitors: 2'].map(sign), ['?', '✓']);
 });
 
 test('runs that all have the same number get no histogram', () => {
-  assert.equal(formOf(sample('v=2&alg=om&n=4&t=1', 'messages', 5)), 'same');
-  assert.equal(formOf(sample('v=2&alg=gossip&n=9', 'last_heard_ms', 5)), 'bars');
+  assert.equal(chooseForm(sample('v=2&alg=om&n=4&t=1', 'messages', 5)), 'same');
+  assert.equal(chooseForm(sample('v=2&alg=gossip&n=9', 'last_heard_ms', 5)), 'bars');
 });
 
 test('a share of runs is told in a sentence, with the words of the controls', async () => {
@@ -243,7 +249,7 @@ test('the placement of liars stays, and is named', async () => {
   assert.equal((await planWith('&t=5')).placement, 'last');
   assert.equal((await planWith('&t=5&faulty=random')).placement, 'random');
   assert.equal((await planWith('')).placement, 'random');
-  assert.equal(paramsOf((await planWith('&faulty=1,2', 'n')).sweep.text).faulty, '1,2');
+  assert.equal(parseParams((await planWith('&faulty=1,2', 'n')).sweep.text).faulty, '1,2');
 });
 
 test('a race that was cut off is open, and a slow network is beyond no bound', async () => {

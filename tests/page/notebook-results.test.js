@@ -10,7 +10,7 @@ import { run } from './support/core.js';
 import { LONG } from './support/long.js';
 import { scenarios } from './support/scenarios.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
-import { paramsOf, withParams } from '../../www/trace/scenario.js';
+import { parseParams, withParams } from '../../www/trace/scenario.js';
 import { queriesOf } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { GeneralsExtension, RunReport } from '../../www/pkg/types.js' */
@@ -135,7 +135,7 @@ test('two nodes in five are linked for every random seed', () => {
  */
 function inboxTimes(keys) {
   const { messages, header } = traceOf(
-    withParams('v=2&alg=gossip&n=12&gossip=push&until=2.5s&network=p2psimpy', paramsOf(keys)),
+    withParams('v=2&alg=gossip&n=12&gossip=push&until=2.5s&network=p2psimpy', parseParams(keys)),
   );
   const item = header.message_kinds.findIndex(({ name }) => name === 'item');
   const delivered = header.outcomes.indexOf('delivered');

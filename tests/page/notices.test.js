@@ -8,7 +8,7 @@ import {
   noticesAfterParsing,
   noticesAfterRun,
 } from '../../www/store/notices.js';
-import { stopped } from '../../www/worker/supervised-worker.js';
+import { stoppedError } from '../../www/worker/supervised-worker.js';
 import { parse, run } from './support/core.js';
 
 /** @import { SourceName } from '../../www/store/sources.js' */
@@ -72,7 +72,7 @@ test('the notice of a missing moment lists each moment of the run once', () => {
 });
 
 test('a failure keeps the code of the engine, and the text of any exception', () => {
-  assert.equal(failureNotice(stopped()).code, 'STOPPED');
+  assert.equal(failureNotice(stoppedError()).code, 'STOPPED');
   const { code, detail } = failureNotice(new Error('no memory'));
   assert.deepEqual([code, detail], ['FAILED', 'no memory']);
 });

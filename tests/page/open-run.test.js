@@ -7,7 +7,7 @@ import { loadUi } from '../../www/app/algorithms.js';
 import { scenarioToShare } from '../../www/store/share-link.js';
 import { createOpenRun } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
-import { shareText } from '../../www/store/share-link.js';
+import { shareFragment } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 import { pageWith } from './support/commands.js';
@@ -69,7 +69,7 @@ test('a link from Share has the digest of its run, and opens without a notice', 
   const { store, openRun } = page();
   await openRun('v=2&alg=lottery&n=4', { from: 'example' });
   const scenario = scenarioToShare(store.state(), store.run()?.report.digest);
-  const text = shareText({ scenario, now: 0 });
+  const text = shareFragment({ scenario, now: 0 });
   assert.match(text, /&d=[0-9a-f]{8}\b/);
   assert.deepEqual((await opened({ text })).codes, []);
 });
@@ -83,7 +83,7 @@ const oldLinks = (name) =>
     .trim()
     .split('\n')
     .map((line) => line.split('\t'))
-    .map(([old, scenario]) => ({ old, link: shareText({ scenario, now: 0 }) }));
+    .map(([old, scenario]) => ({ old, link: shareFragment({ scenario, now: 0 }) }));
 
 // The links of version 2 are to OM(m), Ben-Or, gossip and programs. The others cover all algorithms.
 for (const [version, count] of [

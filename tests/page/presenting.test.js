@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { goToStop } from '../../www/app/keyboard.js';
 import { reduce } from '../../www/store/reducer.js';
 import { createStore } from '../../www/store/store.js';
-import { currentEntry, storyOf } from '../../www/views/story/shown.js';
+import { currentEntryIndex, displayedStory } from '../../www/views/story/shown.js';
 import { pageWith } from './support/commands.js';
 import { startClock } from './support/player.js';
 import { storeAt } from './support/store.js';
@@ -30,7 +30,7 @@ function present(scenario, reducedMotion = false) {
   const store = createStore(reduce, still.state(), (notify) => paints.push(notify));
   store.setRun(still.run());
   const nextFrame = startClock(store, reducedMotion);
-  const story = storyOf(store.state(), store.run());
+  const story = displayedStory(store.state(), store.run());
   const press = (/** @type {1 | -1} */ by) => goToStop(store, by);
   /**
    * Presses a key until it has no effect.
@@ -47,7 +47,7 @@ function present(scenario, reducedMotion = false) {
         nextFrame();
       }
       for (const paint of paints.splice(0)) paint();
-      found.push({ now: store.state().now, entry: currentEntry(store.state(), story) });
+      found.push({ now: store.state().now, entry: currentEntryIndex(store.state(), story) });
       assert.ok(found.length < 60, `too many presses in ${scenario}`);
     }
     return found;

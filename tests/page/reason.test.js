@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { eventOf } from '../../www/ui/events.js';
+import { readEvent } from '../../www/ui/events.js';
 import { timeText } from '../../www/ui/names.js';
 import { parse } from './support/core.js';
 import { LONG } from './support/long.js';
@@ -48,7 +48,7 @@ function* reasons(settingsOf, runs = RUNS) {
     const scenario = `v=2&${settingsOf(pick)}&seed=${seed}`;
     const run = load(scenario);
     const { ticks, n, clients } = run.trace.header;
-    const all = Array.from({ length: run.trace.events.length }, (_, id) => eventOf(run, id));
+    const all = Array.from({ length: run.trace.events.length }, (_, id) => readEvent(run, id));
     for (const now of [Math.round(ticks * pick(0.2, 0.5, 0.7)), ticks]) {
       for (let node = 0; node < Math.min(n - clients, 2 * NODES); node++) {
         const text = reasonAt(run, now, node);

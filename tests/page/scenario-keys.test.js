@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
-import { allowedText, helpOf } from '../../www/i18n/core.js';
+import { allowedText, settingHelp } from '../../www/i18n/core.js';
 import { describe, parse } from './support/core.js';
 
 /**
@@ -65,7 +65,7 @@ const row = (param) => [
   param.algorithms.map((name) => `\`${name}\``).join(', '),
   allowed(param),
   otherwise(param),
-  helpOf(param.algorithms[0], param.key),
+  settingHelp(param.algorithms[0], param.key),
 ];
 
 /** @returns {Param[]} without the algorithms of the library, which have the keys of a program */

@@ -2,13 +2,13 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { has } from '../../www/i18n/index.js';
-import { settingsOf } from '../../www/app/dialogs/settings.js';
+import { hasTranslation } from '../../www/i18n/index.js';
+import { relevantParams } from '../../www/app/dialogs/settings.js';
 import { toggleFaulty } from '../../www/store/fault-schedule.js';
-import { paramsOf } from '../../www/trace/scenario.js';
-import { costCard, messageCount, refusalOf } from '../../www/ui/cost.js';
+import { parseParams } from '../../www/trace/scenario.js';
+import { costCard, messageCountText, refusalText } from '../../www/ui/cost.js';
 import { baseAlgorithm } from '../../www/trace/scenario.js';
-import { labelOf } from '../../www/ui/fields.js';
+import { settingLabel } from '../../www/ui/fields.js';
 import { strategiesOf } from './claims/strategies.js';
 import { describe, parse } from './support/core.js';
 import { load } from './support/store.js';
@@ -23,7 +23,7 @@ const description = /** @type {Description} */ (describe());
  * @returns {string[]} the keys that have a field in a scenario
  */
 const shown = (text) =>
-  settingsOf(description, parse(text).parsed, paramsOf(text)).map(({ key }) => key);
+  relevantParams(description, parse(text).parsed, parseParams(text)).map(({ key }) => key);
 
 /**
  * The fields of an algorithm, if a scenario gives every key.
@@ -31,17 +31,17 @@ const shown = (text) =>
  */
 function allFields(algorithm) {
   const given = Object.fromEntries(description.params.map(({ key }) => [key, '']));
-  return settingsOf(description, parse(`v=2&alg=${algorithm}&n=4`).parsed, given);
+  return relevantParams(description, parse(`v=2&alg=${algorithm}&n=4`).parsed, given);
 }
 
 test('every setting has a name and a group, and every choice has a name', () => {
   for (const { name, family } of description.algorithms) {
     for (const { key, kind, role } of allFields(name)) {
-      assert.notEqual(labelOf({ algorithm: name, family }, key), key);
-      assert.ok(has(`settings-group.${role}`), role);
+      assert.notEqual(settingLabel({ algorithm: name, family }, key), key);
+      assert.ok(hasTranslation(`settings-group.${role}`), role);
       const scopes = ['param', 'check-model', `param-${family}`, `param-${baseAlgorithm(name)}`];
       for (const option of kind.type === 'choice' ? kind.values : []) {
-        const isNamed = scopes.some((scope) => has(`${scope}-${key}.${option}`));
+        const isNamed = scopes.some((scope) => hasTranslation(`${scope}-${key}.${option}`));
         assert.ok(isNamed, `${key}=${option}`);
       }
     }
@@ -50,9 +50,14 @@ test('every setting has a name and a group, and every choice has a name', () => 
 
 test('an algorithm that has its own words for strategies has them for each strategy', () => {
   // A general label such as "say another value" would not continue "Traitors say".
-  for (const { name } of description.algorithms.filter((one) => has(`param-${one.name}-strategy`)))
+  for (const { name } of description.algorithms.filter((one) =>
+    hasTranslation(`param-${one.name}-strategy`),
+  ))
     for (const strategy of strategiesOf(name))
-      assert.ok(has(`param-${name}-strategy.${strategy}`), `param-${name}-strategy.${strategy}`);
+      assert.ok(
+        hasTranslation(`param-${name}-strategy.${strategy}`),
+        `param-${name}-strategy.${strategy}`,
+      );
 });
 
 test('there is one field for everything that a scenario can say', () => {
@@ -113,15 +118,15 @@ test('the schedule loses the lies of a node that is honest again', () => {
 });
 
 test('a scenario that cannot run has a reason', () => {
-  assert.match(refusalOf(parse('v=2&alg=om&n=4&strategy=crash')), /^strategy: /);
+  assert.match(refusalText(parse('v=2&alg=om&n=4&strategy=crash')), /^strategy: /);
   assert.match(
-    refusalOf(parse('v=2&alg=om&n=15&t=10')),
+    refusalText(parse('v=2&alg=om&n=15&t=10')),
     /^This run needs room for 19,029,436,804 messages\. The page can compute [\d,]+\.$/,
   );
 });
 
 test('an estimated number of messages is not said as a fact', () => {
-  const said = (/** @type {string} */ text) => messageCount(parse(text).parsed.cost);
+  const said = (/** @type {string} */ text) => messageCountText(parse(text).parsed.cost);
   assert.match(said('v=2&alg=lottery&n=3'), /^Usually about \d+ messages\.$/);
   for (const keys of ['t=1&strategy=silent', 'until=1ms', 'schedule=crash-1-at-0ms']) {
     const text = `v=2&alg=om&n=4&m=1&${keys}`;

@@ -6,10 +6,10 @@ import { test } from 'node:test';
 import { LIGHT } from '../../www/draw/palette.js';
 import { serialize, svgPen } from '../../www/draw/svg.js';
 import { TIME_SCALES, timeScaleOf } from '../../www/trace/time-scale.js';
-import { lineOf, messagesIn, pointOn } from '../../www/views/spacetime/arrows.js';
+import { messageLine, visibleMessages, pointOn } from '../../www/views/spacetime/arrows.js';
 import { drawSpacetime, hitTest, nodePoint } from '../../www/views/spacetime/draw.js';
 import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js';
-import { phasesOf } from '../../www/views/spacetime/phases.js';
+import { findPhases } from '../../www/views/spacetime/phases.js';
 import { nextMessage } from '../../www/views/spacetime/view.js';
 import * as stage from './support/stage.js';
 import { load } from './support/store.js';
@@ -90,13 +90,13 @@ for (const { size, time, lanes } of /** @type {const} */ ([
     const scene = sceneOf(SEVEN);
     for (const by of TIME_SCALES) {
       const layout = whole(scene, by, size);
-      const ids = messagesIn(scene, layout) ?? [];
+      const ids = visibleMessages(scene, layout) ?? [];
       assert.deepEqual(
         [...ids].sort((a, b) => a - b),
         Array.from({ length: 156 }, (_, id) => id),
       );
       for (const id of ids) {
-        const { from: start, to: end } = lineOf(scene, layout, id);
+        const { from: start, to: end } = messageLine(scene, layout, id);
         assert.ok(end[time] > start[time] && end[lanes] !== start[lanes]);
         assert.ok([start, end].every(({ x, y }) => x < size.width && y < size.height));
       }
@@ -109,8 +109,8 @@ for (const { size, time, lanes } of /** @type {const} */ ([
   test(`in ${size.width} x ${size.height}, arrows and nodes are found where they are`, () => {
     const scene = sceneOf(SEVEN);
     const layout = whole(scene, 'events', size, 1);
-    for (const id of (messagesIn(scene, layout) ?? []).slice(0, 8)) {
-      const points = [0.3, 0.5, 0.7].map((share) => pointOn(lineOf(scene, layout, id), share));
+    for (const id of (visibleMessages(scene, layout) ?? []).slice(0, 8)) {
+      const points = [0.3, 0.5, 0.7].map((share) => pointOn(messageLine(scene, layout, id), share));
       assert.ok(
         points.some((point) => hitTest(scene, layout, point)?.id === id),
         String(id),
@@ -124,7 +124,7 @@ test('only what is in the window is drawn', () => {
   const scene = sceneOf(SEVEN);
   const { messages } = scene.trace;
   const layout = layOutSpacetime(scene.run, SIZE, { by: 'events', zoom: 0, scrolled: 900 });
-  const seen = new Set(messagesIn(scene, layout));
+  const seen = new Set(visibleMessages(scene, layout));
   for (let id = 0; id < messages.length; id++) {
     const inside = messages.departed[id] <= layout.until && messages.arrived[id] > layout.from;
     assert.equal(seen.has(id), inside, String(id));
@@ -136,10 +136,10 @@ test('100,000 messages are counted, and drawn as arrows after zooming in', () =>
   const scene = sceneOf('v=2&alg=om&n=13&t=4&rule=flat');
   assert.ok(scene.trace.messages.length > 100_000);
   const layout = whole(scene, 'events');
-  assert.equal(messagesIn(scene, layout), null);
+  assert.equal(visibleMessages(scene, layout), null);
   const text = draw(scene, layout);
   assert.match(text, /About [\d,]{7} messages, too many to draw/);
-  const close = messagesIn(scene, whole(scene, 'events', SIZE, 0));
+  const close = visibleMessages(scene, whole(scene, 'events', SIZE, 0));
   assert.ok(close && close.length < 100);
 });
 
@@ -204,14 +204,14 @@ const textsIn = (svg) =>
   Array.from(svg.matchAll(/(?<!aria-hidden="true")>([^<]+)<\/text>/g), ([, text]) => text);
 
 test('PBFT has the three phases of its paper, also if delays vary', () => {
-  const phases = phasesOf(load(PBFT)).map(({ name, from, until }) => [name, from, until]);
+  const phases = findPhases(load(PBFT)).map(({ name, from, until }) => [name, from, until]);
   assert.deepEqual(phases, [
     ['pre-prepare', 0, 10_000],
     ['prepare', 10_000, 20_000],
     ['commit', 20_000, 30_000],
   ]);
   assert.deepEqual(
-    phasesOf(load(PBFT.replace('jitter=0', 'jitter=0.2'))).map(({ name }) => name),
+    findPhases(load(PBFT.replace('jitter=0', 'jitter=0.2'))).map(({ name }) => name),
     ['pre-prepare', 'prepare', 'commit'],
   );
 });
@@ -254,7 +254,7 @@ test('the steps of a counterexample happen at the height of their sentences', ()
     { ...step, tick: arrived[0], message: 0, top: 400 },
   ];
   const layout = layOutSpacetime(scene.run, SIZE, { by: 'events', zoom: 0, scrolled: 0, steps });
-  const [first, second] = [0, 1].map((id) => lineOf(scene, layout, id));
+  const [first, second] = [0, 1].map((id) => messageLine(scene, layout, id));
   assert.deepEqual([first.from.y, second.from.y, first.to.y], [100, 150, 400]);
   assert.equal(Math.round(layout.moment(400)), arrived[0]);
   assert.doesNotMatch(draw(scene, layout), /NaN|undefined|Infinity/);

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EXAMPLES } from '../../www/store/examples.js';
-import { drawFrame, frameOf, layOut } from '../../www/views/stage/frame.js';
+import { drawFrame, buildFrame, layOut } from '../../www/views/stage/frame.js';
 import { UNSENT } from './support/pictures.js';
 import { measure } from './support/placed.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -27,7 +27,7 @@ for (const { name, text } of EXAMPLES.filter((one) => !UNSENT.includes(one.name)
       const arrangement = layOut(sceneAt(run), size);
       return [0.1, 0.42, 1].flatMap((share) => {
         const now = Math.round(share * run.trace.header.ticks);
-        const frame = frameOf(sceneAt(run, { now }), arrangement);
+        const frame = buildFrame(sceneAt(run, { now }), arrangement);
         const { span, smallTexts } = measure({ size, draw: (pen) => drawFrame(pen, frame) });
         const found = share === 1 && span < 0.85 ? [`spans ${span}`] : smallTexts;
         return found.map((trouble) => `${window}: ${trouble}`);

@@ -8,7 +8,7 @@ import { votesPerBrick } from '../../www/algorithms/generals/stage/tally.js';
 import { selectionAfter } from '../../www/views/stage/view.js';
 import { load } from './support/store.js';
 import { describeNode, hitTest } from '../../www/views/stage/frame.js';
-import { formFor } from '../../www/views/stage/messages.js';
+import { chooseMessageForm } from '../../www/views/stage/messages.js';
 import { draw, sceneAt } from './support/stage.js';
 
 /** @import { Scene } from '../../www/views/stage/scene.js' */
@@ -133,7 +133,7 @@ test('silence is shown where a message should be', () => {
 
 test('the number of messages in transit decides how they are drawn, and the stage says so', () => {
   const form = (/** @type {number} */ inFlight, /** @type {number} */ n, size = SIZE) =>
-    formFor(inFlight, draw(sceneOf(`v=2&alg=om&n=${n}&m=0&t=0`), size).layout);
+    chooseMessageForm(inFlight, draw(sceneOf(`v=2&alg=om&n=${n}&m=0&t=0`), size).layout);
   assert.equal(form(40, 7), 'figures');
   assert.equal(form(40, 7, { width: 320, height: 340 }), 'dots');
   assert.equal(form(20_000, 7), 'dots');

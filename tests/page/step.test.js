@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
 import { kindOf } from '../../www/trace/fields.js';
-import { headlineOf } from '../../www/views/story/headline.js';
-import { stepFrom } from '../../www/views/story/step.js';
+import { entryHeadline } from '../../www/views/story/headline.js';
+import { stepAction } from '../../www/views/story/step.js';
 import { play } from './support/player.js';
 import { scenarios } from './support/scenarios.js';
 import { load, sentenceIn, storeAt, textOf } from './support/store.js';
@@ -18,7 +18,7 @@ import { load, sentenceIn, storeAt, textOf } from './support/store.js';
  * @returns {Store} after one step
  */
 function stepped(store, by) {
-  const state = reduce(store.state(), stepFrom(store, by));
+  const state = reduce(store.state(), stepAction(store, by));
   return { ...store, state: () => state };
 }
 
@@ -31,7 +31,7 @@ for (const text of [
   test(`steps tell every entry and the events between, and go back the same way: ${text}`, () => {
     const stops = [storeAt(text, 0)];
     const run = load(text);
-    const story = run.ui.story(run).map(headlineOf).map(textOf);
+    const story = run.ui.story(run).map(entryHeadline).map(textOf);
     while (stops[stops.length - 1].state().entry !== story.length - 1)
       stops.push(stepped(stops[stops.length - 1], 1));
     const told = stops.map(sentenceIn);

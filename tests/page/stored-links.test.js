@@ -9,7 +9,7 @@ import { programIn } from '../../www/programs/library.js';
 import { deflateRawSync } from 'node:zlib';
 import { LINK_MAX } from '../../www/store/address.js';
 import { withParams } from '../../www/trace/scenario.js';
-import { shareText } from '../../www/store/share-link.js';
+import { shareFragment } from '../../www/store/share-link.js';
 import { parse, run } from './support/core.js';
 import { REFUSED } from './support/scenarios.js';
 
@@ -66,7 +66,7 @@ function shown(link, tick) {
 test('Share adds a checksum that the core accepts', () => {
   for (const [link = ''] of rows) {
     for (const tick of [0, 17]) {
-      const signed = shareText(shown(link, tick));
+      const signed = shareFragment(shown(link, tick));
       assert.match(signed, /&c=[0-9a-f]{4}/);
       const { notices, parsed } = parse(signed);
       assert.ok(notices.every(isHarmless), signed);
@@ -77,7 +77,7 @@ test('Share adds a checksum that the core accepts', () => {
 });
 
 test('an edited link opens with a warning', () => {
-  const signed = shareText(shown('v=2&alg=om&n=7&t=2', 0));
+  const signed = shareFragment(shown('v=2&alg=om&n=7&t=2', 0));
   const { errors, notices, parsed } = parse(signed.replace('n=7', 'n=8'));
   assert.deepEqual([errors, parsed.n], [[], 8]);
   assert.equal(notices[0].code, 'E_CUT');
@@ -88,7 +88,7 @@ const LONG = `v=2&alg=om&n=4&t=1&title=${'Ding%20'.repeat(10)}&names=One,Two,Thr
 )}`;
 
 test('a long link is packed, and opens as the same run', () => {
-  const packed = shareText(shown(LONG, 0));
+  const packed = shareFragment(shown(LONG, 0));
   assert.ok(packed.length <= 0.8 * LONG.length, `${packed.length} of ${LONG.length}`);
   const { errors, parsed, notices } = parse(packed);
   assert.deepEqual([errors, notices], [[], []]);
@@ -101,19 +101,19 @@ test('every shared link is valid, and ends with nothing that a chat tool would c
     title: 'Your own algorithm: Phase King',
   });
   for (let seed = 1; seed <= 1000; seed += 1) {
-    const link = shareText(shown(withParams(text, { seed: String(seed) }), 0));
+    const link = shareFragment(shown(withParams(text, { seed: String(seed) }), 0));
     const { errors, notices } = parse(link);
     assert.deepEqual([errors, notices], [[], []], link);
     assert.match(link, /[a-z\d]$/i);
   }
-  assert.match(shareText(shown('v=2&alg=om&n=4&title=The%20end.', 0)), /title=The%20end%2E$/);
+  assert.match(shareFragment(shown('v=2&alg=om&n=4&title=The%20end.', 0)), /title=The%20end%2E$/);
 });
 
 test('a link stays unpacked if packing does not help', () => {
   const short = shown('v=2&alg=om&n=7&t=2', 0);
-  assert.match(shareText(short), /&alg=om&n=7&t=2$/);
+  assert.match(shareFragment(short), /&alg=om&n=7&t=2$/);
   const noise = createHash('shake256', { outputLength: 400 }).digest('base64url');
-  assert.match(shareText(shown(`v=2&alg=om&n=4&x_a=${noise}`, 0)), /&x_a=/);
+  assert.match(shareFragment(shown(`v=2&alg=om&n=4&x_a=${noise}`, 0)), /&x_a=/);
 });
 
 test('a link that unpacks to a huge text is refused, and so is one packed twice', () => {

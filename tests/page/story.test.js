@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { setLanguage } from '../../www/i18n/index.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { tickOf } from '../../www/trace/time.js';
-import { headlineOf } from '../../www/views/story/headline.js';
-import { storyOf } from '../../www/views/story/shown.js';
-import { badges, labelOf, verdicts } from '../../www/views/verdicts.js';
+import { entryHeadline } from '../../www/views/story/headline.js';
+import { displayedStory } from '../../www/views/story/shown.js';
+import { badges, verdictLabel, verdicts } from '../../www/views/verdicts.js';
 import { PLAIN_VIOLATIONS } from './claims/oracles/shared/verdicts.js';
 import { parse } from './support/core.js';
 import { sampleOf } from './support/long.js';
@@ -62,7 +62,7 @@ test('a badge is a plain statement, and in a narrow bar one stands for all', () 
     'A coin was spent twice',
   ]);
   assert.ok(labels('v=2&alg=om&n=4&faulty=0').includes('Validity does not apply'));
-  assert.equal(labelOf({ properties: [] }, 'error', 'violated'), 'The program has an error');
+  assert.equal(verdictLabel({ properties: [] }, 'error', 'violated'), 'The program has an error');
   const raft = storeAt('v=2&alg=raft&n=3&requests=on', 1);
   const count = raft.run()?.trace.header.properties.length ?? 0;
   assert.ok(count > 4);
@@ -150,14 +150,15 @@ function compareWithReport(run, text) {
   const violatedAt = violations.map((one) => Math.min(tickOf(one), header.ticks));
   /** @type {(said: string, property: string) => boolean} */
   const tells = (said, property) =>
-    said.includes(labelOf(header, property, 'violated')) || PLAIN_VIOLATIONS[property]?.test(said);
+    said.includes(verdictLabel(header, property, 'violated')) ||
+    PLAIN_VIOLATIONS[property]?.test(said);
   violations.forEach(({ property }, i) => {
     const first = story.find((entry) => entry.wrong && tells(textOf(entry), property));
     assert.equal(first?.tick, violatedAt[i], `${property}: ${text}`);
   });
   for (const { tick, wrong } of story.slice(0, -1))
     assert.ok(!wrong || violatedAt.includes(tick), text);
-  const { wrong = '' } = headlineOf(story.at(-1));
+  const { wrong = '' } = entryHeadline(story.at(-1));
   const told = header.properties.filter(({ name }) => tells(wrong, name));
   assert.deepEqual(
     told.map(({ name }) => run.report.verdict[name]),
@@ -204,8 +205,8 @@ const PLAYABLE = EXAMPLES.filter(({ text }) => parse(text).parsed.cost.band !== 
 test('every example has a short Story, and headlines of at most 100 characters', () => {
   for (const { name, text } of sampleOf(PLAYABLE, 4)) {
     const store = storeAt(text, 0);
-    const story = storyOf(store.state(), store.run());
-    for (const headline of story.map(headlineOf).map(textOf))
+    const story = displayedStory(store.state(), store.run());
+    for (const headline of story.map(entryHeadline).map(textOf))
       assert.ok(headline.length <= 100, headline);
     assert.ok(story.length >= 3 && story.length <= 14, `${name} has ${story.length} entries`);
   }

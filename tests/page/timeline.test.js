@@ -4,8 +4,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { chainOf } from '../../www/algorithms/lottery/chain.js';
 import { playbackScale } from '../../www/trace/playback-speed.js';
-import { spreadOut } from '../../www/trace/time-scale.js';
-import { windowOf } from '../../www/views/events.js';
+import { sliderScale } from '../../www/trace/time-scale.js';
+import { visibleWindow } from '../../www/views/events.js';
 import { REFUSED, goldens } from './support/scenarios.js';
 import { load } from './support/store.js';
 
@@ -30,16 +30,16 @@ test('the wait for a block is short', () => {
 
 test('the log shows its first and its last row, however many there are', () => {
   for (const length of [1, 40, 325_000, 3_000_000]) {
-    const { height } = windowOf(length, 0, 600);
-    assert.equal(windowOf(length, 0, 600).first, 0);
-    assert.equal(windowOf(length, Math.max(height - 600, 0), 600).last, length);
-    const middle = windowOf(length, height / 2, 600);
+    const { height } = visibleWindow(length, 0, 600);
+    assert.equal(visibleWindow(length, 0, 600).first, 0);
+    assert.equal(visibleWindow(length, Math.max(height - 600, 0), 600).last, length);
+    const middle = visibleWindow(length, height / 2, 600);
     assert.ok(middle.last - middle.first < 30);
   }
 });
 
 test('entries that lie close together are apart on the slider', () => {
-  const { height, moment } = spreadOut([0, 10, 11, 1_000_000], 1_000_000);
+  const { height, moment } = sliderScale([0, 10, 11, 1_000_000], 1_000_000);
   assert.ok(height(11) - height(10) > 0.15);
   assert.deepEqual([height(0), height(1_000_000), moment(height(11))], [0, 1, 11]);
 });

@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import EXAMPLES from '../../www/pkg/examples.json' with { type: 'json' };
 import { indexInSlices, indexTrace } from '../../www/trace/trace-index.js';
-import { absent, decode } from '../../www/trace/decode.js';
+import { emptyCellValue, decode } from '../../www/trace/decode.js';
 import { parse, run } from './support/core.js';
 import { handMadeTrace } from './support/hand-made-trace.js';
 import { runOf } from './support/store.js';
@@ -145,7 +145,7 @@ function slowly({ header, events, messages }) {
   const { queued, departed, arrived, from } = messages;
   const told = (/** @type {number} */ id) => header.outcomes[messages.outcome[id]] !== 'withheld';
   const left = (/** @type {number} */ id) =>
-    departed[id] === absent(departed) ? arrived[id] : departed[id];
+    departed[id] === emptyCellValue(departed) ? arrived[id] : departed[id];
   return {
     inFlight: (/** @type {number} */ tick) =>
       ids.filter((id) => told(id) && departed[id] <= tick && tick < arrived[id]),

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { suffixesOf } from '../../www/i18n/index.js';
+import { keySuffixes } from '../../www/i18n/index.js';
 import { programIn } from '../../www/programs/library.js';
 import { badges, verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
@@ -123,7 +123,7 @@ test('Raft has a badge for each of its invariants, and a new invariant gets one'
 });
 
 test('every definition of a property has its sentence', () => {
-  const problems = suffixesOf('check-model-problem.').map((it) => `alg=program&problem=${it}`);
+  const problems = keySuffixes('check-model-problem.').map((it) => `alg=program&problem=${it}`);
   const builtIn = [
     'om',
     'ben-or',
@@ -136,7 +136,7 @@ test('every definition of a property has its sentence', () => {
   const definitions = [...problems, ...others.map((it) => `alg=${it}`)].flatMap((text) =>
     parse(`v=2&${text}&n=4`).parsed.properties.map((/** @type {any} */ it) => it.definition),
   );
-  assert.deepEqual(new Set(definitions), new Set(suffixesOf('property-')));
+  assert.deepEqual(new Set(definitions), new Set(keySuffixes('property-')));
 });
 
 test('before a run its properties are open', () => {

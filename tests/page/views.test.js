@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { readViewOptions, viewOptionsOf } from '../../www/store/address.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
-import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../../www/views/index.js';
+import { activeView, algorithmDiagram, TABS, VIEWS, viewTitle } from '../../www/views/index.js';
 import { describe } from './support/core.js';
 import { storeAt, uiOf } from './support/store.js';
 
@@ -28,7 +28,7 @@ test('every algorithm of the core has a UI', () => {
 test('Diagram has the algorithm’s picture where there is something to show', () => {
   const titles = ['om', 'majority', 'gossip', 'lottery', 'floodset'].map((name) => {
     const store = storeAt(`v=2&alg=${name}&n=5`);
-    return ownDiagram(store) && viewTitle(store.state(), 'diagram');
+    return algorithmDiagram(store) && viewTitle(store.state(), 'diagram');
   });
   assert.deepEqual(titles, ['Execution graph', 'Votes', 'Payments', null, null]);
 });

@@ -25,16 +25,16 @@ export function createScheduler(request) {
   /** @param {number} now */
   function run(now) {
     isScheduled = false;
-    const due = updates;
+    const dueUpdates = updates;
     updates = new Set();
-    for (const update of due) update(now);
+    for (const update of dueUpdates) update(now);
     flush();
   }
 
   function flush() {
-    const dirty = paints;
+    const duePaints = paints;
     paints = new Set();
-    for (const paint of dirty) paint();
+    for (const paint of duePaints) paint();
   }
 
   function schedule() {

@@ -6,8 +6,8 @@ import { t } from '../i18n/index.js';
 import { withParams } from '../trace/scenario.js';
 import { asPng, asSvg } from '../ui/picture.js';
 import { plainText } from '../ui/values.js';
-import { examObstacle, figuresOf } from '../views/figures.js';
-import { sentenceOf } from '../views/story/headline.js';
+import { examObstacle, availableFigures } from '../views/figures.js';
+import { currentHeadline } from '../views/story/headline.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */
@@ -17,7 +17,7 @@ import { sentenceOf } from '../views/story/headline.js';
  * @param {Store} store
  * @param {Commands} commands
  */
-export function automation(store, commands) {
+export function createAutomation(store, commands) {
   /**
    * Opens a run, paused.
    * @param {string} scenario
@@ -29,7 +29,7 @@ export function automation(store, commands) {
     const { notices, phase } = store.state();
     const problem = notices.find(({ key }) => key === 'at' || phase === 'failed');
     if (problem || !run)
-      throw new Error(problem?.message ?? plainText(sentenceOf(store.state(), null).text));
+      throw new Error(problem?.message ?? plainText(currentHeadline(store.state(), null).text));
     if (at === null) store.dispatch({ type: 'seek', now: Infinity });
     for (const notice of notices) store.dispatch({ type: 'dismiss', notice });
     return run;
@@ -45,7 +45,7 @@ export function automation(store, commands) {
     async figure({ scenario, at, view, node, answers }) {
       const run = await open(scenario, at);
       store.dispatch({ type: 'select', target: node === null ? null : { kind: 'node', id: node } });
-      const figures = figuresOf(run, store.state(), commands);
+      const figures = availableFigures(run, store.state(), commands);
       const allowed = Object.keys(figures).join(', ');
       if (!Object.hasOwn(figures, view)) throw new Error(t('export-no-figure', { view, allowed }));
       const obstacle = !answers && examObstacle(run, store.state(), view);

@@ -1,7 +1,7 @@
 // Keeps the browser's address and history in step with the page: a reload shows the same run, and
 // Back goes to the scenario that was open before.
 
-import { lessonIn, addressOf, linkText, readLink } from '../store/address.js';
+import { parseLessonAddress, buildLink, linkFragment, readLink } from '../store/address.js';
 import { SOURCES } from '../store/sources.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -21,12 +21,12 @@ import { SOURCES } from '../store/sources.js';
  */
 
 /** The delay before the URL is updated. Browsers limit how often a page may do that. */
-const WRITE_MS = 500;
+const WRITE_DELAY_MS = 500;
 /**
  * Updating the URL costs more than drawing a frame, so it is postponed while the playhead moves,
  * but at most this many times (three seconds in all).
  */
-const WAITS_MAX = 5;
+const POSTPONEMENTS_MAX = 5;
 
 /**
  * Returns the key by which a browser history entry is matched to a lesson: the lesson's name, or
@@ -34,16 +34,17 @@ const WAITS_MAX = 5;
  * entries.
  * @param {{ name: string, packed: string } | null} lesson
  */
-const keyOf = (lesson) => lesson && (lesson.packed ? 'text' : lesson.name);
+const lessonKey = (lesson) => lesson && (lesson.packed ? 'text' : lesson.name);
 /** @param {string} href */
-const lessonOf = (href) => keyOf(lessonIn(readLink(href).text));
+const lessonKeyInUrl = (href) => lessonKey(parseLessonAddress(readLink(href).text));
 
 /**
  * @param {State} state
  * @param {string} href
  * @returns {boolean} whether a lesson is open that the URL does not name
  */
-const isElsewhere = ({ lesson }, href) => lesson !== null && keyOf(lesson) !== lessonOf(href);
+const isLessonMissingFromUrl = ({ lesson }, href) =>
+  lesson !== null && lessonKey(lesson) !== lessonKeyInUrl(href);
 
 /**
  * Whether the user opened a lesson, changed its step or closed it. A lesson that is closed by
@@ -69,25 +70,25 @@ const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from
  * @returns {() => void} updates the URL immediately
  */
 export function syncHistory(store, { href, write, setTimer }) {
-  let waiting = false;
+  let isWaiting = false;
   /** The value of `state.opened` when the displayed scenario was parsed. */
   let { opened } = store.state();
   /** The scenario that was last written to the URL. */
-  let written = '';
+  let writtenScenario = '';
   /**
    * True if the browser's current history entry came from an edit of the scenario. Consecutive
    * edits share one entry.
    */
-  let isChanged = false;
+  let isEntryFromEdit = false;
 
   /**
    * @param {State} state
    * @param {boolean} [isNew]
    */
   function writeEntry(state, isNew = false) {
-    written = state.scenario;
-    const text = linkText(state);
-    const link = addressOf(href(), text);
+    writtenScenario = state.scenario;
+    const text = linkFragment(state);
+    const link = buildLink(href(), text);
     if (link === href() && !isNew) return;
     try {
       write({ href: link ?? href().split('#', 1)[0], text: link ? null : text, isNew });
@@ -105,17 +106,18 @@ export function syncHistory(store, { href, write, setTimer }) {
   /**
    * Updates the URL after a delay, and waits again if the playhead has moved meanwhile.
    * @param {number} tick where the playhead is
-   * @param {number} waits how many more times the update may be postponed
+   * @param {number} postponementsLeft how many more times the update may be postponed
    */
-  function wait(tick, waits) {
-    waiting = true;
+  function scheduleUpdate(tick, postponementsLeft) {
+    isWaiting = true;
     setTimer(() => {
       const state = store.state();
-      const moving = state.now !== tick && state.scenario === written;
-      if (moving && waits > 0) return wait(state.now, waits - 1);
-      waiting = false;
+      const isMoving = state.now !== tick && state.scenario === writtenScenario;
+      if (isMoving && postponementsLeft > 0)
+        return scheduleUpdate(state.now, postponementsLeft - 1);
+      isWaiting = false;
       update();
-    }, WRITE_MS);
+    }, WRITE_DELAY_MS);
   }
 
   /**
@@ -125,7 +127,7 @@ export function syncHistory(store, { href, write, setTimer }) {
    * @param {State} before
    */
   function onLesson(state, before) {
-    const isNew = isElsewhere(state, href()) && before.scenario !== '';
+    const isNew = isLessonMissingFromUrl(state, href()) && before.scenario !== '';
     if (isNew && !before.lesson) writeEntry(before);
     writeEntry(state, isNew);
   }
@@ -136,13 +138,13 @@ export function syncHistory(store, { href, write, setTimer }) {
    */
   function onParsed(state, before) {
     const from = state.opened?.from ?? 'link';
-    const changes = SOURCES[from].isEdit ?? false;
-    const isNew = from !== 'link' && !state.lesson && !(changes && isChanged);
+    const isEdit = SOURCES[from].isEdit ?? false;
+    const isNew = from !== 'link' && !state.lesson && !(isEdit && isEntryFromEdit);
     ({ opened } = state);
-    isChanged = changes;
+    isEntryFromEdit = isEdit;
     if (!isNew) return;
     // Do not overwrite a lesson's entry, so that Back reopens the lesson.
-    if (!lessonOf(href())) writeEntry(before);
+    if (!lessonKeyInUrl(href())) writeEntry(before);
     writeEntry(state, true);
   }
 
@@ -156,7 +158,7 @@ export function syncHistory(store, { href, write, setTimer }) {
       state.lesson === before.lesson
     )
       return;
-    if (!waiting && state.scenario) wait(state.now, WAITS_MAX);
+    if (!isWaiting && state.scenario) scheduleUpdate(state.now, POSTPONEMENTS_MAX);
   });
   return update;
 }

@@ -19,7 +19,7 @@ const carriesFiles = ({ dataTransfer }) => dataTransfer?.types.includes('Files')
  */
 export function mount(el, store, { commands, announce }) {
   /** @param {DragEvent} event */
-  function over(event) {
+  function onDragOver(event) {
     if (!carriesFiles(event)) return;
     event.preventDefault();
     if (el.textContent) return;
@@ -27,7 +27,7 @@ export function mount(el, store, { commands, announce }) {
     announce(t('file-drop'));
   }
   /** @param {DragEvent} event */
-  function drop(event) {
+  function onDrop(event) {
     if (!carriesFiles(event)) return;
     event.preventDefault();
     el.textContent = '';
@@ -41,11 +41,11 @@ export function mount(el, store, { commands, announce }) {
    * the page, but then has a `relatedTarget`.
    * @param {DragEvent} event
    */
-  const leave = ({ relatedTarget }) => {
+  const onDragLeave = ({ relatedTarget }) => {
     if (relatedTarget === null) el.textContent = '';
   };
 
-  document.addEventListener('dragover', over);
-  document.addEventListener('dragleave', leave);
-  document.addEventListener('drop', drop);
+  document.addEventListener('dragover', onDragOver);
+  document.addEventListener('dragleave', onDragLeave);
+  document.addEventListener('drop', onDrop);
 }

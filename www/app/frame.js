@@ -6,7 +6,7 @@ import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
 import { supportedLanguage } from '../i18n/preference.js';
 import { isFramed, reducesMotion } from '../platform/browser.js';
-import { clipped } from '../trace/fields.js';
+import { truncate } from '../trace/fields.js';
 import { VIEW_NAMES } from '../views/index.js';
 import { turnPage } from './keyboard.js';
 import { THEMES } from './theme.js';
@@ -29,14 +29,14 @@ const FRAME_PARAMETERS = {
  */
 export const FRAME_CHOICES = { ...FRAME_PARAMETERS, view: VIEW_NAMES };
 /** An invalid value is truncated to this many characters in its error message. */
-const GOT_MAX = 40;
+const QUOTED_VALUE_MAX = 40;
 
 /**
  * A notice for each parameter whose value is not allowed.
  * @param {URLSearchParams} query
  * @returns {Notice[]}
  */
-export function noticesOfParameters(query) {
+export function parameterNotices(query) {
   const choices = {
     ...FRAME_CHOICES,
     theme: /** @type {string[]} */ (THEMES),
@@ -46,7 +46,7 @@ export function noticesOfParameters(query) {
     const text = query.get(key);
     if (text === null || values.includes(text)) return [];
     if (key === 'lang' && supportedLanguage(text)) return [];
-    const got = clipped(text, GOT_MAX);
+    const got = truncate(text, QUOTED_VALUE_MAX);
     const message = t('frame-bad-value', { key, got, allowed: values.join(', ') });
     return { code: 'PARAMETER', key, message };
   });
@@ -59,10 +59,10 @@ export function noticesOfParameters(query) {
  * @param {URLSearchParams} query
  */
 function showNotices(store, query) {
-  const stop = store.subscribe((state) => {
+  const unsubscribe = store.subscribe((state) => {
     if (!state.preview && state.phase !== 'failed') return;
-    stop();
-    for (const notice of noticesOfParameters(query)) {
+    unsubscribe();
+    for (const notice of parameterNotices(query)) {
       store.dispatch({ type: 'notice', notice });
     }
   });
@@ -84,11 +84,11 @@ export function withoutFrameParameters(href) {
  * Implements autoplay: plays while at least half of an element is visible, and pauses otherwise.
  * Playback does not resume if the user paused it or the run has ended.
  * @param {Store} store
- * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>} watcher
- * calls `seen` whenever half of the element becomes visible or invisible
+ * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>} createObserver
+ * calls `onVisibilityChange` whenever half of the element becomes visible or invisible
  * @param {Element} el
  */
-export function playInView(store, watcher, el) {
+export function playWhileVisible(store, createObserver, el) {
   let isVisible = false;
   let shouldResume = true;
   const play = () => {
@@ -97,7 +97,7 @@ export function playInView(store, watcher, el) {
     store.dispatch({ type: 'play', on: true });
   };
   store.subscribe(play);
-  watcher((entries) => {
+  createObserver((entries) => {
     isVisible = (entries.at(-1)?.intersectionRatio ?? 0) >= 0.5;
     if (isVisible) return play();
     shouldResume ||= store.state().playing;
@@ -119,28 +119,28 @@ const CLICKER_KEYS = new Map([
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
- * @param {boolean} holds true to wait for Page Down instead of playing when the slide starts
+ * @param {boolean} waitsForClicker true to wait for Page Down instead of playing when the slide starts
  */
-function followSlide(store, commands, lessons, holds) {
+function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
   /**
    * True if the slide has started while the run was still being computed, so playback must begin
    * once the run is ready.
    */
-  let isDue = false;
+  let isPlayPending = false;
   store.subscribe(({ phase }) => {
-    if (!isDue || phase !== 'ready') return;
-    isDue = false;
+    if (!isPlayPending || phase !== 'ready') return;
+    isPlayPending = false;
     store.dispatch({ type: 'play', on: true });
   });
   window.addEventListener('message', ({ source, data }) => {
     if (source !== window.parent) return;
-    const by = CLICKER_KEYS.get(data);
-    if (!by && data !== 'slide:start' && data !== 'slide:stop') return;
+    const direction = CLICKER_KEYS.get(data);
+    if (!direction && data !== 'slide:start' && data !== 'slide:stop') return;
     document.documentElement.dataset.inDeck = '';
-    if (by) return turnPage(store, commands, lessons, by);
+    if (direction) return turnPage(store, commands, lessons, direction);
     const isShown = data === 'slide:start';
-    isDue = isShown && !holds && store.state().phase !== 'ready';
-    if (isShown && holds) window.focus();
+    isPlayPending = isShown && !waitsForClicker && store.state().phase !== 'ready';
+    if (isShown && waitsForClicker) window.focus();
     else store.dispatch({ type: 'play', on: isShown });
   });
 }
@@ -184,7 +184,7 @@ function submitFormsByScript() {
  * @param {Lessons} lessons
  * @param {URLSearchParams} query
  */
-export function followParameters(store, commands, lessons, query) {
+export function applyFrameParameters(store, commands, lessons, query) {
   showNotices(store, query);
   const controls = query.get('controls');
   const hasFewControls = controls === 'basic' || controls === 'none';
@@ -194,11 +194,15 @@ export function followParameters(store, commands, lessons, query) {
   }
   if (query.get('autoplay') === 'on' && !reducesMotion()) {
     const run = /** @type {Element} */ (document.querySelector('.run-column'));
-    playInView(store, (seen) => new IntersectionObserver(seen, { threshold: 0.5 }), run);
+    playWhileVisible(
+      store,
+      (onVisibilityChange) => new IntersectionObserver(onVisibilityChange, { threshold: 0.5 }),
+      run,
+    );
   }
   if (!isFramed()) return;
-  const holds = query.get('slide') === 'hold';
-  followSlide(store, commands, lessons, holds);
-  if (hasFewControls && !holds) returnFocusAfterClicks(store);
+  const waitsForClicker = query.get('slide') === 'hold';
+  connectToSlideDeck(store, commands, lessons, waitsForClicker);
+  if (hasFewControls && !waitsForClicker) returnFocusAfterClicks(store);
   submitFormsByScript();
 }

@@ -14,7 +14,7 @@ import { dropDown, options } from '../ui/fields.js';
 import { guideLink } from '../ui/guide-link.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
-import { titleOf } from '../ui/names.js';
+import { runTitle } from '../ui/names.js';
 import { fileInput } from '../ui/open-file.js';
 import { defineView } from '../ui/view.js';
 import { scrollToPanel } from './panel.js';
@@ -33,30 +33,32 @@ import { LANGUAGES } from '../i18n/catalogs.js';
  */
 
 /** The algorithms that have their own button in the header. The others are in a menu. */
-const MAIN = ['om', 'neighbours', 'lottery'];
+const MAIN_ALGORITHMS = ['om', 'neighbours', 'lottery'];
 /** The groups in the menu of further algorithms. Algorithms without a group are listed last. */
 const GROUPS = {
   replication: ['raft', 'paxos', 'pbft', 'abd'],
   liars: ['sm', 'dolev-strong', 'eig', 'phase-king', 'consistency', 'reliable-broadcast'],
   crashes: ['floodset', 'ben-or', 'two-generals', 'two-phase-commit', 'three-phase-commit'],
 };
-const LISTED = [...MAIN, ...Object.values(GROUPS).flat()];
+const ORDERED_ALGORITHMS = [...MAIN_ALGORITHMS, ...Object.values(GROUPS).flat()];
 /**
  * These algorithms are left out of the header's menu, because the user reaches them through the
  * button "Write your own".
  */
-const OWN = ['program', 'missing-line', 'signed-messages'];
+const TEMPLATE_ALGORITHMS = ['program', 'missing-line', 'signed-messages'];
 
 /**
  * For each algorithm, in the order of the header, the example that opens when the user chooses that
  * algorithm.
  */
-const OPENINGS = [...new Set([...LISTED, ...EXAMPLES.map(({ algorithm }) => algorithm)])]
-  .filter((name) => !OWN.includes(name))
+const OPENING_EXAMPLES = [
+  ...new Set([...ORDERED_ALGORITHMS, ...EXAMPLES.map(({ algorithm }) => algorithm)]),
+]
+  .filter((name) => !TEMPLATE_ALGORITHMS.includes(name))
   .flatMap((name) => EXAMPLES.find(({ algorithm }) => algorithm === name) ?? []);
 
 /** The scenario to show when the URL names none. */
-export const FIRST_RUN = OPENINGS[0].text;
+export const DEFAULT_SCENARIO = OPENING_EXAMPLES[0].text;
 
 /**
  * @param {Example} example
@@ -72,10 +74,10 @@ const hasWidth = (px) => matchMedia(`(min-width: ${px / 16}em)`).matches;
  * @param {string} current the name of an algorithm
  * @param {Commands} commands
  */
-function algorithms(current, { openRun }) {
+function algorithmNav(current, { openRun }) {
   const base = baseAlgorithm(current);
   const isShown = (/** @type {string} */ algorithm) => [current, base].includes(algorithm);
-  const isMain = (/** @type {Example} */ { algorithm }) => MAIN.includes(algorithm);
+  const isMain = (/** @type {Example} */ { algorithm }) => MAIN_ALGORITHMS.includes(algorithm);
   /**
    * Renders an algorithm's button. Clicking the current algorithm does nothing, to keep the user's
    * changes.
@@ -83,15 +85,15 @@ function algorithms(current, { openRun }) {
    */
   const choice = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}
     aria-current=${isShown(algorithm)} @click=${() => isShown(algorithm) || openRun(text)}
-    >${MAIN.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
-  const others = OPENINGS.filter((example) => !isMain(example));
+    >${MAIN_ALGORITHMS.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
+  const others = OPENING_EXAMPLES.filter((example) => !isMain(example));
   const label = html`${hasWidth(700) ? t(hasWidth(941) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
   const groups = [...groupBy(others, groupOf)].map(
     ([name, examples]) =>
       html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(choice)}`,
   );
   const isCurrent = others.some(({ algorithm }) => algorithm === base);
-  return html`<nav aria-label=${t('header-algorithm')}>${OPENINGS.filter(isMain).map(choice)}
+  return html`<nav aria-label=${t('header-algorithm')}>${OPENING_EXAMPLES.filter(isMain).map(choice)}
     ${menu({ id: 'algorithms', label, name: t('header-others'), isCurrent }, groups)}</nav>`;
 }
 
@@ -119,7 +121,7 @@ function preferences({ state, dispatch }, chooseLanguage) {
  * @param {string} href
  * @param {unknown} label
  */
-function wholePageLink(state, href, label) {
+function fullPageLink(state, href, label) {
   const link = isFramed() && hasAddress() && linkTo(href, state);
   if (!link) return nothing;
   return html`<a class="frame-open" href=${link} target="_blank" rel="noopener"
@@ -133,7 +135,7 @@ function wholePageLink(state, href, label) {
  */
 function tools(state, store, { commands, chooseLanguage, href }) {
   /** @param {DialogName} dialog */
-  const opener = (dialog, className = 'ghost', isCurrent = false) =>
+  const dialogButton = (dialog, className = 'ghost', isCurrent = false) =>
     html`<button class=${className} data-action=${dialog} aria-current=${isCurrent}
       @click=${() => store.dispatch({ type: 'dialog', dialog })}>${t(`header-open.${dialog}`)}</button>`;
   const writeProgram = () =>
@@ -143,21 +145,21 @@ function tools(state, store, { commands, chooseLanguage, href }) {
       .then(scrollToPanel);
   // The header keeps to one row, so each button is in the menu unless the window has its width.
   const buttons = [
-    { width: 375, button: opener('lessons', 'ghost', state.lesson !== null) },
+    { width: 375, button: dialogButton('lessons', 'ghost', state.lesson !== null) },
     {
       width: 700,
       button: button('own-program', t('header-open.ownProgram'), writeProgram, 'ghost'),
     },
-    { width: 500, button: opener('share', hasWidth(500) ? 'primary' : 'ghost') },
+    { width: 500, button: dialogButton('share', hasWidth(500) ? 'primary' : 'ghost') },
   ];
-  const placed = (/** @type {boolean} */ inRow) =>
+  const buttonsPlaced = (/** @type {boolean} */ inRow) =>
     buttons.map((one) => (hasWidth(one.width) === inRow ? one.button : nothing));
-  const rest = html`${placed(false)}${wholePageLink(state, href(), t('header-frame-open'))}
-    ${opener('glossary')}${opener('help')}
+  const menuItems = html`${buttonsPlaced(false)}${fullPageLink(state, href(), t('header-frame-open'))}
+    ${dialogButton('glossary')}${dialogButton('help')}
     ${guideLink('index', t('header-open.guides'))}
-    ${opener('drafts')}${fileInput(store, commands)}${preferences(store, chooseLanguage)}`;
-  return html`<div class="header-tools">${placed(true)}
-    ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, rest)}</div>`;
+    ${dialogButton('drafts')}${fileInput(store, commands)}${preferences(store, chooseLanguage)}`;
+  return html`<div class="header-tools">${buttonsPlaced(true)}
+    ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, menuItems)}</div>`;
 }
 
 /**
@@ -170,14 +172,15 @@ const linkedTick = (state) => isFramed() && state.now;
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({
   responsive: true,
-  reads: ['preview', titleOf, 'theme', 'lesson', linkedTick],
+  reads: ['preview', runTitle, 'theme', 'lesson', linkedTick],
   render(state) {
     const { algorithm = '', title = null } = (!state.lesson && state.preview?.parsed) || {};
     // Whether the title adds anything to what the header and the controls already show.
-    const isNews = title !== null || (algorithm !== '' && !MAIN.includes(baseAlgorithm(algorithm)));
+    const isInformative =
+      title !== null || (algorithm !== '' && !MAIN_ALGORITHMS.includes(baseAlgorithm(algorithm)));
     return html`<span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
-      ${algorithms(algorithm, services.commands)}
-      <h1 class="run-title" ?data-news=${isNews}><bdi>${titleOf(state) || 'Bivouac'}</bdi></h1>
+      ${algorithmNav(algorithm, services.commands)}
+      <h1 class="run-title" ?data-news=${isInformative}><bdi>${runTitle(state) || 'Bivouac'}</bdi></h1>
       ${tools(state, store, services)}`;
   },
 }));
@@ -190,7 +193,7 @@ export const mount = defineView(({ store }, services) => ({
 export const frameLink = defineView((_, { href }) => ({
   reads: ['preview', 'lesson', linkedTick],
   render: (state) =>
-    wholePageLink(
+    fullPageLink(
       state,
       href(),
       html`${icons.external}<span class="unseen">${t('header-frame-open')}</span>`,

@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { SPEEDS } from '../store/state.js';
 import { TABS } from '../views/index.js';
-import { nextStop, stepFrom } from '../views/story/step.js';
+import { nextStop, stepAction } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Action } from '../store/state.js' */
@@ -34,25 +34,25 @@ const SHORTCUTS = {
   escape: ['Escape'],
 };
 /** @typedef {keyof typeof SHORTCUTS} Shortcut */
-const NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
+const SHORTCUT_NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
 /**
  * The shortcuts that are disabled when the URL parameter `controls` hides parts of an embedded
  * page, because the tabs and buttons that they stand for are hidden.
  */
 const NEED_ALL_CONTROLS = ['tab', 'undo', 'redo', 'settings', 'share', 'help'];
 /** The shortcuts of a presenter, which work even while a control has the focus. */
-const PRESENTING = ['forward', 'back', 'skip', 'blank', 'fullscreen'];
+const PRESENTER_SHORTCUTS = ['forward', 'back', 'skip', 'blank', 'fullscreen'];
 
 /**
  * Plays to the next stop of the run, or jumps there if the run is already playing or the stop is
  * behind the playhead.
  * @param {Store} store
- * @param {1 | -1} by
+ * @param {1 | -1} direction
  * @returns {boolean} false at either end of the run
  */
-export function goToStop(store, by) {
+export function goToStop(store, direction) {
   const { playing, now } = store.state();
-  const stop = nextStop(store, by);
+  const stop = nextStop(store, direction);
   if (!stop) return false;
   store.dispatch(
     stop.now > now && !playing ? { type: 'play', on: true, stop } : { type: 'seek', ...stop },
@@ -66,16 +66,16 @@ export function goToStop(store, by) {
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
- * @param {1 | -1} by
+ * @param {1 | -1} direction
  */
-export function turnPage(store, commands, lessons, by) {
+export function turnPage(store, commands, lessons, direction) {
   function turnSlide() {
     if ('inDeck' in document.documentElement.dataset)
-      window.parent.postMessage(JSON.stringify({ method: by === 1 ? 'next' : 'prev' }), '*');
+      window.parent.postMessage(JSON.stringify({ method: direction === 1 ? 'next' : 'prev' }), '*');
   }
   // A lesson bypasses the edit queue, because opening a step drops all input that waits there.
-  if (!store.state().lesson) commands.afterRun(() => goToStop(store, by) || turnSlide());
-  else if (!lessons.advance(by)) turnSlide();
+  if (!store.state().lesson) commands.afterRun(() => goToStop(store, direction) || turnSlide());
+  else if (!lessons.advance(direction)) turnSlide();
 }
 
 function toggleFullscreen() {
@@ -90,27 +90,30 @@ function toggleFullscreen() {
  * @param {Lessons} lessons
  * @returns {Record<Shortcut, (key: string) => unknown>} the handler of each shortcut
  */
-function actionsOf(store, commands, lessons) {
+function shortcutHandlers(store, commands, lessons) {
   const { dispatch } = store;
   const state = store.state();
-  const changeSpeed = (/** @type {number} */ by) =>
-    dispatch({ type: 'speed', speed: SPEEDS[SPEEDS.indexOf(state.speed) + by] ?? state.speed });
+  const changeSpeed = (/** @type {number} */ direction) =>
+    dispatch({
+      type: 'speed',
+      speed: SPEEDS[SPEEDS.indexOf(state.speed) + direction] ?? state.speed,
+    });
   /**
    * Makes a handler that moves the playhead once all queued edits have produced their run.
-   * @param {() => Action} actionOf
+   * @param {() => Action} createAction
    */
-  const inTime = (actionOf) => () => commands.afterRun(() => dispatch(actionOf()));
+  const queuedDispatch = (createAction) => () => commands.afterRun(() => dispatch(createAction()));
   return {
-    play: inTime(() => ({ type: 'play', on: !store.state().playing })),
-    next: inTime(() => stepFrom(store, 1)),
-    previous: inTime(() => stepFrom(store, -1)),
+    play: queuedDispatch(() => ({ type: 'play', on: !store.state().playing })),
+    next: queuedDispatch(() => stepAction(store, 1)),
+    previous: queuedDispatch(() => stepAction(store, -1)),
     forward: () => turnPage(store, commands, lessons, 1),
     back: () => turnPage(store, commands, lessons, -1),
-    skip: inTime(() => ({ type: 'seek', now: Infinity, ...nextStop(store, 1) })),
+    skip: queuedDispatch(() => ({ type: 'seek', now: Infinity, ...nextStop(store, 1) })),
     blank: () => document.body.classList.toggle('blank'),
     fullscreen: toggleFullscreen,
-    start: inTime(() => ({ type: 'seek', now: 0 })),
-    end: inTime(() => ({ type: 'seek', now: Infinity })),
+    start: queuedDispatch(() => ({ type: 'seek', now: 0 })),
+    end: queuedDispatch(() => ({ type: 'seek', now: Infinity })),
     slower: () => changeSpeed(-1),
     faster: () => changeSpeed(1),
     tab: (key) => dispatch({ type: 'view', view: TABS[Number(key) - 1] }),
@@ -127,11 +130,11 @@ function actionsOf(store, commands, lessons) {
  * Whether the element or one of its ancestors is scrollable, and so needs Page Down itself.
  * @param {Element} target
  */
-function scrolls(target) {
+function isScrollable(target) {
   for (let el = /** @type {Element | null} */ (target); el; el = el.parentElement) {
     const isRoot = el === document.documentElement;
-    const free = isRoot || /auto|scroll/.test(getComputedStyle(el).overflowY);
-    if (free && el.scrollHeight > el.clientHeight) return true;
+    const allowsScrolling = isRoot || /auto|scroll/.test(getComputedStyle(el).overflowY);
+    if (allowsScrolling && el.scrollHeight > el.clientHeight) return true;
   }
   return false;
 }
@@ -157,25 +160,25 @@ const isPresented = (store) =>
  * @param {Shortcut} shortcut what the key would do otherwise
  * @param {Store} store
  */
-function isTaken(event, shortcut, store) {
+function isNeededByFocus(event, shortcut, store) {
   const { key } = event;
   const [target] = event.composedPath();
   if (event.altKey || event.defaultPrevented) return true;
   if (!(target instanceof Element)) return false;
   // Ctrl+Z must work even while the control that was just changed still has the focus.
-  if (target.closest('#controls') && chordOf(event).startsWith('Ctrl+')) return false;
+  if (target.closest('#controls') && keyChord(event).startsWith('Ctrl+')) return false;
   if (target.closest(TAKES_ALL_KEYS)) return true;
-  if (target.matches('input, select')) return !PRESENTING.includes(shortcut);
+  if (target.matches('input, select')) return !PRESENTER_SHORTCUTS.includes(shortcut);
   if (key.startsWith('Page')) {
     // A focused diagram plays its run, and scrolls only at either end of it.
-    const plays =
+    const playsRun =
       target.matches('[role=application]') && nextStop(store, shortcut === 'forward' ? 1 : -1);
-    return !plays && !target.matches('button') && !isPresented(store) && scrolls(target);
+    return !playsRun && !target.matches('button') && !isPresented(store) && isScrollable(target);
   }
-  const pressed = key === ' ' && target.closest('button, a, summary');
-  const moved = key.startsWith('Arrow') && target.closest('[role=tablist]');
-  const closes = key === 'Escape' && document.querySelector(':popover-open');
-  return Boolean(pressed || moved || closes);
+  const pressesButton = key === ' ' && target.closest('button, a, summary');
+  const movesTab = key.startsWith('Arrow') && target.closest('[role=tablist]');
+  const closesPopover = key === 'Escape' && document.querySelector(':popover-open');
+  return Boolean(pressesButton || movesTab || closesPopover);
 }
 
 /**
@@ -183,10 +186,10 @@ function isTaken(event, shortcut, store) {
  * this is the Latin letter at the key's position.
  * @param {KeyboardEvent} event
  */
-function letterOf({ key, code }) {
+function normalizedKey({ key, code }) {
   if (key.length !== 1) return key;
-  const isOther = key > '~' && /^Key[A-Z]$/.test(code);
-  return (isOther ? code.slice(3) : key).toLowerCase();
+  const isNonLatin = key > '~' && /^Key[A-Z]$/.test(code);
+  return (isNonLatin ? code.slice(3) : key).toLowerCase();
 }
 
 /**
@@ -194,10 +197,10 @@ function letterOf({ key, code }) {
  * @param {KeyboardEvent} event
  * @returns {string}
  */
-export function chordOf(event) {
+export function keyChord(event) {
   const { ctrlKey, metaKey, shiftKey } = event;
-  const held = ctrlKey || metaKey ? `Ctrl+${shiftKey ? 'Shift+' : ''}` : '';
-  return held + letterOf(event);
+  const modifiers = ctrlKey || metaKey ? `Ctrl+${shiftKey ? 'Shift+' : ''}` : '';
+  return modifiers + normalizedKey(event);
 }
 
 /**
@@ -206,16 +209,16 @@ export function chordOf(event) {
  * @param {Commands} commands
  * @param {Lessons} lessons
  */
-export function listen(store, commands, lessons) {
+export function installShortcuts(store, commands, lessons) {
   document.addEventListener('keydown', (event) => {
     const { dataset } = document.documentElement;
-    const key = chordOf(event);
-    const shortcut = NAMES.find((name) => SHORTCUTS[name].includes(key));
+    const key = keyChord(event);
+    const shortcut = SHORTCUT_NAMES.find((name) => SHORTCUTS[name].includes(key));
     if (!shortcut || ('few' in dataset && NEED_ALL_CONTROLS.includes(shortcut))) return;
-    if (isTaken(event, shortcut, store)) return;
+    if (isNeededByFocus(event, shortcut, store)) return;
     event.preventDefault();
     if (shortcut !== 'blank') document.body.classList.remove('blank');
-    actionsOf(store, commands, lessons)[shortcut](key);
+    shortcutHandlers(store, commands, lessons)[shortcut](key);
   });
 }
 
@@ -224,15 +227,17 @@ export function listen(store, commands, lessons) {
  * @param {string} chord
  * @returns {string}
  */
-const labelOf = (chord) =>
+const chordLabel = (chord) =>
   chord
     .replace(' ', 'Space')
     .replace(/\w+/g, (key) => (key.length > 1 ? t(`keyboard-key.${key}`) : key.toUpperCase()));
 
 /** Renders the list of keyboard shortcuts for the help dialog. */
-export function help() {
-  const rows = NAMES.map(
-    (name) => html`<div><dt>${SHORTCUTS[name].map((key) => html`<kbd>${labelOf(key)}</kbd>`)}</dt>
+export function shortcutHelp() {
+  const rows = SHORTCUT_NAMES.map(
+    (
+      name,
+    ) => html`<div><dt>${SHORTCUTS[name].map((key) => html`<kbd>${chordLabel(key)}</kbd>`)}</dt>
       <dd>${t(`keyboard-action.${name}`)}</dd></div>`,
   );
   return html`<dl class="keys">${rows}</dl>`;

@@ -10,7 +10,7 @@ import { withRetry } from '../platform/loading.js';
 /** @typedef {ReturnType<typeof createLessons>} Lessons */
 
 /** A first visit begins with this lesson. */
-const FIRST = 'three-generals';
+const FIRST_LESSON = 'three-generals';
 
 /**
  * Chooses the lesson to open when the URL names no scenario.
@@ -19,7 +19,7 @@ const FIRST = 'three-generals';
  *   on a first visit; null if the user closed the lesson
  */
 export const currentLesson = (documents) =>
-  (documents.read('visit', 'last') ?? { open: FIRST }).open;
+  (documents.read('visit', 'last') ?? { open: FIRST_LESSON }).open;
 
 const loadFiles = () =>
   withRetry(() =>
@@ -34,7 +34,7 @@ const loadFiles = () =>
  * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets.
  * @param {Store} store
  */
-function followLesson(store) {
+function syncLessonPhase(store) {
   const { dataset } = document.body;
   store.subscribe(({ lesson }) => {
     if (lesson) dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
@@ -56,7 +56,7 @@ export function createLessons(el, store, services) {
     return (lessons ??= startLessons(el, store, services));
   }
 
-  followLesson(store);
+  syncLessonPhase(store);
   return {
     openAddress: async (/** @type {Partial<LessonAddress>} */ address) =>
       (await load()).openAddress(address),

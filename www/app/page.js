@@ -13,7 +13,7 @@ import { loadUi } from './algorithms.js';
 import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
-import { titleOf } from '../ui/names.js';
+import { runTitle } from '../ui/names.js';
 import { byId, isFramed, reducesMotion, setTimer, sleep } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 import { createAnnouncer } from '../ui/live-region.js';
@@ -74,23 +74,23 @@ const PARTS = {
 };
 
 /** The longest wait for the first run before the page is shown without it. */
-const FIRST_RUN_MS = 100;
+const FIRST_RUN_WAIT_MS = 100;
 
 /**
  * Shows the title of the run as the title of the window.
  * @param {Store} store
  */
 function syncWindowTitle(store) {
-  const plain = document.title;
+  const defaultTitle = document.title;
   store.subscribe((state, before) => {
-    const title = titleOf(state);
-    if (title === titleOf(before)) return;
-    document.title = title ? `${title} · Bivouac` : plain;
+    const title = runTitle(state);
+    if (title === runTitle(before)) return;
+    document.title = title ? `${title} · Bivouac` : defaultTitle;
   });
 }
 
 /**
- * @param {import('../store/commands/index.js').ProgramParts} parts
+ * @param {import('../store/commands/index.js').ProgramDependencies} parts
  * @param {Documents} documents
  */
 async function loadPrograms(parts, documents) {
@@ -146,7 +146,7 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
   const lessons = createLessons(byId('lesson'), store, {
     commands,
     documents,
-    firstRun: header.FIRST_RUN,
+    firstRun: header.DEFAULT_SCENARIO,
   });
   /**
    * Mounts the views. It waits briefly for the first run, so that the page usually appears
@@ -157,10 +157,10 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
     // Creating the first Intl.NumberFormat is slow, so do it while the page waits for the worker.
     // The timer lets the page send the compiled core to the worker first.
     setTimer(() => formatNumber(0), 0);
-    await Promise.race([firstRun, sleep(FIRST_RUN_MS)]);
+    await Promise.race([firstRun, sleep(FIRST_RUN_WAIT_MS)]);
     const announce = createAnnouncer(byId('live-region'), setTimer);
     const services = { commands, lessons, announce, href, chooseLanguage };
-    keys.listen(store, commands, lessons);
+    keys.installShortcuts(store, commands, lessons);
     for (const [id, mountPart] of Object.entries(PARTS)) mountPart(byId(id), store, services);
     dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, services);
     await firstRun;
@@ -174,7 +174,7 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
  * Whether this browser has WebAssembly and workers. If not, this also shows a message that says so.
  */
 export function isSupported() {
-  const can = typeof WebAssembly === 'object' && typeof Worker === 'function';
-  if (!can) byId('needs').hidden = false;
-  return can;
+  const hasFeatures = typeof WebAssembly === 'object' && typeof Worker === 'function';
+  if (!hasFeatures) byId('needs').hidden = false;
+  return hasFeatures;
 }

@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { defineView, switchView } from '../ui/view.js';
-import { activeView, ownDiagram, TABS, VIEWS, viewTitle } from '../views/index.js';
+import { activeView, algorithmDiagram, TABS, VIEWS, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { View } from '../store/algorithm-ui.js' */
@@ -56,12 +56,12 @@ function tabList(store, active) {
  */
 function diagramChoice(store, active) {
   if (VIEWS[active].tab !== 'diagram') return nothing;
-  const own = ownDiagram(store) ? ['diagram'] : [];
-  const names = [...own, ...(store.run()?.ui.blocks ? ['blocks'] : []), 'spacetime'];
-  const shown = names.includes(active) ? active : (own[0] ?? 'spacetime');
+  const algorithmViews = algorithmDiagram(store) ? ['diagram'] : [];
+  const names = [...algorithmViews, ...(store.run()?.ui.blocks ? ['blocks'] : []), 'spacetime'];
+  const shownView = names.includes(active) ? active : (algorithmViews[0] ?? 'spacetime');
   return html`<div class="view-choice" role="group" aria-labelledby="tab-diagram">
     ${(names.length > 1 ? names : []).map(
-      (name) => html`<button id="view-${name}" aria-pressed=${name === shown}
+      (name) => html`<button id="view-${name}" aria-pressed=${name === shownView}
         @click=${() => store.dispatch({ type: 'view', view: name })}>${viewTitle(store.state(), name)}</button>`,
     )}<button class="enlarge" aria-pressed="false" @click=${toggleEnlarged}
       >${icons.enlarge}${t('panel-enlarge')}</button></div>`;

@@ -6,8 +6,8 @@
 import { HEADLINE_MS, playbackScale } from '../trace/playback-speed.js';
 import { isReplaying, longestRun } from '../store/state.js';
 import { plainText } from '../ui/values.js';
-import { headlineOf, statusSince } from '../views/story/headline.js';
-import { shownEntry, storyOf } from '../views/story/shown.js';
+import { entryHeadline, statusSince } from '../views/story/headline.js';
+import { shownEntry, displayedStory } from '../views/story/shown.js';
 
 /** @import { Entry } from '../views/story/entries.js' */
 /** @import { State } from '../store/state.js' */
@@ -29,10 +29,10 @@ const REPLAY_MS = 2500;
 
 /**
  * What the headline shows during playback.
- * @typedef {object} Reading
+ * @typedef {object} HeadlineState
  * @property {Entry} [entry] the last entry of the Story that it has shown
  * @property {string} [status] the run's status, if that has replaced the entry
- * @property {number} left how much longer it stays, in ms
+ * @property {number} remainingMs how much longer it stays, in ms
  */
 
 /**
@@ -47,22 +47,24 @@ const pausesFor = ({ lesson }, entry) =>
 /**
  * Replaces the headline once it has been read, or has become false. Entries tell of the past, so
  * only a status can become false.
- * @param {Reading} reading
+ * @param {HeadlineState} headlineState
  * @param {State} state
  * @param {Run} run
- * @returns {Reading}
+ * @returns {HeadlineState}
  */
-function nextReading(reading, state, run) {
+function nextHeadlineState(headlineState, state, run) {
   const entry = shownEntry(state, run);
-  const isNew = entry?.tick !== reading.entry?.tick || entry?.text !== reading.entry?.text;
+  const isNew =
+    entry?.tick !== headlineState.entry?.tick || entry?.text !== headlineState.entry?.text;
   if (isNew && entry?.isRemark) {
     const ms = Math.max(CHARACTER_MS * plainText(entry.text).length, HEADLINE_MS);
-    return { entry, left: ms / state.speed };
+    return { entry, remainingMs: ms / state.speed };
   }
-  if (reading.left > 0 && !reading.status) return reading;
-  const status = statusSince(reading.entry, state, run);
-  if (status === reading.status && (reading.left > 0 || !isNew)) return reading;
-  return { entry, status: isNew ? undefined : status, left: HEADLINE_MS };
+  if (headlineState.remainingMs > 0 && !headlineState.status) return headlineState;
+  const status = statusSince(headlineState.entry, state, run);
+  if (status === headlineState.status && (headlineState.remainingMs > 0 || !isNew))
+    return headlineState;
+  return { entry, status: isNew ? undefined : status, remainingMs: HEADLINE_MS };
 }
 
 /**
@@ -74,11 +76,11 @@ function nextReading(reading, state, run) {
  */
 export function startPlayer(store, scheduler, reducedMotion) {
   /** The timestamp of the last frame that moved the playhead; 0 when playback has just started. */
-  let last = 0;
+  let lastFrameTime = 0;
   /** The playhead, not rounded to a tick. */
-  let exact = 0;
-  /** @type {Reading} */
-  let reading = { left: 0 };
+  let exactTick = 0;
+  /** @type {HeadlineState} */
+  let headlineState = { remainingMs: 0 };
 
   /**
    * Moves the playhead for one frame.
@@ -87,20 +89,31 @@ export function startPlayer(store, scheduler, reducedMotion) {
    * @param {number} ms the elapsed real time
    */
   function advance(state, run, ms) {
-    reading.left -= ms;
-    const ahead = storyOf(state, run).filter(({ tick }) => tick > exact);
-    if (reading.left > 0 && pausesFor(state, reading.entry) && ahead.length > 0) return;
+    headlineState.remainingMs -= ms;
+    const entriesAhead = displayedStory(state, run).filter(({ tick }) => tick > exactTick);
+    if (
+      headlineState.remainingMs > 0 &&
+      pausesFor(state, headlineState.entry) &&
+      entriesAhead.length > 0
+    )
+      return;
     const scale = playbackScale(run, state.ticks);
     const speed = Math.max(state.speed, isReplaying(state) ? scale.length / REPLAY_MS : 0);
-    const played = scale.moment(scale.height(exact) + ms * speed);
-    const wanted = reducedMotion()
-      ? (run.index.nextTick(Math.ceil(played) - 1) ?? state.ticks)
-      : played;
-    const remark = ahead.find((entry) => pausesFor(state, entry));
-    exact = Math.min(wanted, remark?.tick ?? Infinity);
-    reading = nextReading(reading, { ...state, now: Math.round(exact), entry: null }, run);
-    const headline = reading.status ? { text: reading.status } : headlineOf(reading.entry);
-    store.dispatch({ type: 'tick', now: exact, headline });
+    const playedTick = scale.moment(scale.height(exactTick) + ms * speed);
+    const targetTick = reducedMotion()
+      ? (run.index.nextTick(Math.ceil(playedTick) - 1) ?? state.ticks)
+      : playedTick;
+    const remark = entriesAhead.find((entry) => pausesFor(state, entry));
+    exactTick = Math.min(targetTick, remark?.tick ?? Infinity);
+    headlineState = nextHeadlineState(
+      headlineState,
+      { ...state, now: Math.round(exactTick), entry: null },
+      run,
+    );
+    const headline = headlineState.status
+      ? { text: headlineState.status }
+      : entryHeadline(headlineState.entry);
+    store.dispatch({ type: 'tick', now: exactTick, headline });
   }
 
   /** @param {number} now */
@@ -108,15 +121,15 @@ export function startPlayer(store, scheduler, reducedMotion) {
     const state = store.state();
     const run = longestRun(store);
     if (!state.playing || !run) {
-      last = 0;
+      lastFrameTime = 0;
       return;
     }
-    if (last === 0 || Math.abs(exact - state.now) > 1) exact = state.now;
-    last ||= now;
-    const passed = now - last;
-    if (passed >= (reducedMotion() ? STEP_MS : 1)) {
-      last = now;
-      advance(state, run, reducedMotion() ? STEP_MS : Math.min(passed, GAP_MAX_MS));
+    if (lastFrameTime === 0 || Math.abs(exactTick - state.now) > 1) exactTick = state.now;
+    lastFrameTime ||= now;
+    const elapsedMs = now - lastFrameTime;
+    if (elapsedMs >= (reducedMotion() ? STEP_MS : 1)) {
+      lastFrameTime = now;
+      advance(state, run, reducedMotion() ? STEP_MS : Math.min(elapsedMs, GAP_MAX_MS));
     }
     scheduler.update(update);
   }
@@ -127,8 +140,8 @@ export function startPlayer(store, scheduler, reducedMotion) {
     if (!run || !state.playing || (before.playing && isSameRun)) return;
     // The entry that was visible while the run was paused counts as already read.
     const isRead = isSameRun && before.lesson === state.lesson && before.now === state.now;
-    reading = nextReading({ left: 0 }, state, run);
-    if (isRead && before.phase === 'ready') reading.left = 0;
+    headlineState = nextHeadlineState({ remainingMs: 0 }, state, run);
+    if (isRead && before.phase === 'ready') headlineState.remainingMs = 0;
     scheduler.update(update);
   });
 }

@@ -4,22 +4,22 @@
 import { changeLanguage } from '../i18n/preference.js';
 import { syncHistory } from './browser-history.js';
 import {
-  addressOf,
-  assignmentIn,
+  buildLink,
+  parseAssignmentAddress,
   LINK_MAX,
-  linkText,
+  linkFragment,
   readLink,
-  lessonIn,
+  parseLessonAddress,
   viewOptionsOf,
   readViewOptions,
 } from '../store/address.js';
 import { loadFonts } from './fonts.js';
-import { followParameters, withoutFrameParameters } from './frame.js';
+import { applyFrameParameters, withoutFrameParameters } from './frame.js';
 import { isSupported, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
-import { addressOfPage as href, isFramed, setTimer } from '../platform/browser.js';
-import { FIRST_RUN } from './header.js';
-import { firstTheme } from './theme.js';
+import { pageAddress as href, isFramed, setTimer } from '../platform/browser.js';
+import { DEFAULT_SCENARIO } from './header.js';
+import { initialTheme } from './theme.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -53,17 +53,18 @@ const showTask = () => void setTimer(scrollToPanel, 0);
  */
 async function openAddress({ openRun, programs }, lessons) {
   const { text, tooLong } = readLink(href());
-  const named = typeof history.state === 'string' ? history.state : isElementId(text) ? '' : text;
-  const lesson = lessonIn(named);
+  const fragment =
+    typeof history.state === 'string' ? history.state : isElementId(text) ? '' : text;
+  const lesson = parseLessonAddress(fragment);
   if (lesson) return lessons.openAddress(lesson);
-  const assignment = assignmentIn(named);
+  const assignment = parseAssignmentAddress(fragment);
   if (assignment) return (await programs()).openAssignment(assignment, 'link').then(showTask);
-  const name = named || tooLong ? null : lessons.current();
+  const name = fragment || tooLong ? null : lessons.current();
   if (name) return lessons.openAddress({ name });
   const notice = tooLong
     ? { code: 'E_LONG', message: t('notice-link-too-long', { max: LINK_MAX }) }
     : null;
-  return openRun(named || FIRST_RUN, { from: 'link', notice });
+  return openRun(fragment || DEFAULT_SCENARIO, { from: 'link', notice });
 }
 
 /**
@@ -79,15 +80,17 @@ export function startSite(engine, query) {
    */
   function currentAddress() {
     const state = store.state();
-    return (state.scenario && addressOf(href(), linkText(state), viewOptionsOf(state))) || href();
+    return (
+      (state.scenario && buildLink(href(), linkFragment(state), viewOptionsOf(state))) || href()
+    );
   }
   const { store, commands, lessons, mount } = createPage({
     engine,
-    initialState: { theme: firstTheme(query), ...readViewOptions(href()) },
+    initialState: { theme: initialTheme(query), ...readViewOptions(href()) },
     href: () => withoutFrameParameters(href()),
     chooseLanguage: (tag) => changeLanguage(tag, currentAddress()),
   });
-  followParameters(store, commands, lessons, query);
+  applyFrameParameters(store, commands, lessons, query);
   // Do not write history entries in an iframe: they would end up in the parent page's history.
   const writeAddress = isFramed()
     ? null
@@ -101,7 +104,7 @@ export function startSite(engine, query) {
   const automate = () =>
     firstRun
       .then(() => import('./automation.js'))
-      .then(({ automation }) => automation(store, commands));
+      .then(({ createAutomation }) => createAutomation(store, commands));
   // The Python package calls `window.automate()` to make figures (see automation.js).
   Object.assign(window, { automate });
   // Load the fonts after the first frame, so that they do not delay it.
@@ -111,6 +114,6 @@ export function startSite(engine, query) {
     store.dispatch({ type: 'dialog', dialog: null });
     // A fragment that is an element id is an ordinary anchor, so restore the scenario's URL.
     if (isElementId(text)) writeAddress?.();
-    else if (!text || text !== linkText(store.state())) openAddress(commands, lessons);
+    else if (!text || text !== linkFragment(store.state())) openAddress(commands, lessons);
   });
 }

@@ -1,12 +1,12 @@
 // The colour theme. It is set as `data-theme` on the root element, and saved in localStorage if
 // possible.
 
-import { attempt } from '../platform/browser.js';
+import { tryOrNull } from '../platform/browser.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Theme } from '../store/state.js' */
 
-const KEY = 'bivouac-theme';
+const STORAGE_KEY = 'bivouac-theme';
 
 /** @type {Theme[]} */
 export const THEMES = ['auto', 'light', 'dark'];
@@ -22,8 +22,8 @@ const isTheme = (value) => THEMES.some((theme) => theme === value);
  * @param {URLSearchParams} query
  * @returns {Theme} the theme in the URL, or else the one saved on the last visit
  */
-export const firstTheme = (query) =>
-  [query.get('theme'), attempt(() => localStorage.getItem(KEY))].find(isTheme) ?? 'auto';
+export const initialTheme = (query) =>
+  [query.get('theme'), tryOrNull(() => localStorage.getItem(STORAGE_KEY))].find(isTheme) ?? 'auto';
 
 /**
  * Shows the theme of the state, and stores each change for the next visit.
@@ -40,6 +40,6 @@ export function applyTheme(store) {
   store.subscribe(({ theme }, before) => {
     if (theme === before.theme) return;
     apply();
-    attempt(() => localStorage.setItem(KEY, theme));
+    tryOrNull(() => localStorage.setItem(STORAGE_KEY, theme));
   });
 }

@@ -2,9 +2,9 @@
 
 import { pairs, ticks } from 'd3-array';
 import { clamp } from '../trace/clamp.js';
-import { drawCross, glyph } from './figures.js';
+import { drawCross, addShape } from './figures.js';
 import { angleBetween, pointAround, pointBetween } from './points.js';
-import { filledStyle, styleOf } from './styles.js';
+import { filledStyle, resolveStyle } from './styles.js';
 
 /** @import { Pen, Point } from './pen.js' */
 /** @import { Shape } from './values.js' */
@@ -25,7 +25,7 @@ const HEAD = { length: 6, growth: 2, angle: 0.4 };
  * @param {Pen} pen
  * @param {Path} path
  */
-export function along(pen, { from, bend, to }) {
+export function addPath(pen, { from, bend, to }) {
   pen.move(from.x, from.y);
   return bend ? pen.bend(bend.x, bend.y, to.x, to.y) : pen.line(to.x, to.y);
 }
@@ -43,12 +43,12 @@ export function along(pen, { from, bend, to }) {
  */
 export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {}) {
   const { from, bend = from, to } = path;
-  along(pen, path).paint(style, { width });
+  addPath(pen, path).paint(style, { width });
   if (tip === null) return;
   if (tip === 'lost') return pen.group(to, () => drawCross(pen, r, 'undelivered'));
-  if (tip !== 'head') return glyph(pen, tip, to.x, to.y, r).paint(filledStyle(style));
+  if (tip !== 'head') return addShape(pen, tip, to.x, to.y, r).paint(filledStyle(style));
   const angle = angleBetween(bend, to);
-  const lineWidth = width ?? styleOf(style).width ?? 1;
+  const lineWidth = width ?? resolveStyle(style).width ?? 1;
   const length = HEAD.length + HEAD.growth * lineWidth;
   // Move the tip forward, so that the head covers the line's round cap.
   const { x, y } = pointAround(to, angle, lineWidth);
@@ -64,24 +64,28 @@ export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {})
  * @param {Point} point
  * @returns {number} in px
  */
-export function distanceTo({ from, to }, point) {
+export function distanceToSegment({ from, to }, point) {
   const dx = to.x - from.x;
   const dy = to.y - from.y;
   const x = point.x - from.x;
   const y = point.y - from.y;
-  const share = clamp((x * dx + y * dy) / (dx * dx + dy * dy || 1), 0, 1);
-  return Math.hypot(x - share * dx, y - share * dy);
+  const fraction = clamp((x * dx + y * dy) / (dx * dx + dy * dy || 1), 0, 1);
+  return Math.hypot(x - fraction * dx, y - fraction * dy);
 }
 
 /**
  * The first part of a line or curve, by De Casteljau's construction.
  * @param {Path} path
- * @param {number} share the parameter of the curve at which the part ends, from 0 to 1
+ * @param {number} fraction the parameter of the curve at which the part ends, from 0 to 1
  * @returns {Path}
  */
-export function firstPart({ from, to, bend = pointBetween(from, to, 0.5) }, share) {
-  const early = pointBetween(from, bend, share);
-  return { from, bend: early, to: pointBetween(early, pointBetween(bend, to, share), share) };
+export function firstPart({ from, to, bend = pointBetween(from, to, 0.5) }, fraction) {
+  const firstBend = pointBetween(from, bend, fraction);
+  return {
+    from,
+    bend: firstBend,
+    to: pointBetween(firstBend, pointBetween(bend, to, fraction), fraction),
+  };
 }
 
 /**
@@ -91,9 +95,10 @@ export function firstPart({ from, to, bend = pointBetween(from, to, 0.5) }, shar
  * @param {Point[]} points
  */
 export function distanceToPath(path, points) {
-  const corners = ticks(0, 1, path.bend ? 10 : 1).map((share) => firstPart(path, share).to);
-  let least = Infinity;
+  const corners = ticks(0, 1, path.bend ? 10 : 1).map((fraction) => firstPart(path, fraction).to);
+  let minDistance = Infinity;
   for (const [from, to] of pairs(corners))
-    for (const point of points) least = Math.min(least, distanceTo({ from, to }, point));
-  return least;
+    for (const point of points)
+      minDistance = Math.min(minDistance, distanceToSegment({ from, to }, point));
+  return minDistance;
 }

@@ -1,10 +1,10 @@
 // A pen that draws on a canvas.
 
-import { styleOf } from './styles.js';
+import { resolveStyle } from './styles.js';
 import { memoize, memoizeWeak } from '../trace/memoize.js';
 
 /** @import { Palette } from './palette.js' */
-/** @import { Ink, Pen, Box } from './pen.js' */
+/** @import { StyleOverrides, Pen, Box } from './pen.js' */
 /** @import { Style } from './styles.js' */
 
 /**
@@ -19,7 +19,7 @@ export function canvasPen(context, palette) {
   context.lineJoin = 'round';
   let startX = 0;
   let startY = 0;
-  let written = '';
+  let currentFont = '';
   /**
    * Path2D outlines that are painted together with the current path.
    * @type {Path2D[]}
@@ -46,28 +46,28 @@ export function canvasPen(context, palette) {
     // With round joins and caps a line to the start looks the same as `closePath`, which is ten
     // times slower.
     close: () => (context.lineTo(startX, startY), pen),
-    shape: (outline) => (shapes.push(shapeOf(outline)), pen),
-    paint: (name, ink) => {
-      paint(context, palette, styleOf(name), ink, shapes);
+    shape: (outline) => (shapes.push(parseOutline(outline)), pen),
+    paint: (name, overrides) => {
+      paint(context, palette, resolveStyle(name), overrides, shapes);
       if (shapes.length > 0) shapes = [];
       context.beginPath();
     },
-    text: (text, x, y, name, ink) => {
-      const style = styleOf(name);
-      const font = fontOf(style, palette, ink);
+    text: (text, x, y, name, overrides) => {
+      const style = resolveStyle(name);
+      const font = cssFont(style, palette, overrides);
       // Setting the font costs as much as drawing the text, so this sets it only when it changes.
-      if (font !== written) context.font = written = font;
-      write(context, palette, style, { text, x, y });
+      if (font !== currentFont) context.font = currentFont = font;
+      drawText(context, palette, style, { text, x, y });
     },
     group: ({ x = 0, y = 0, scale = 1, flip = false, opacity = 1 }, body) => {
       context.save();
       context.translate(x, y);
       context.scale(flip ? -scale : scale, scale);
       context.globalAlpha *= opacity;
-      const outer = written;
+      const outerFont = currentFont;
       body(pen);
       context.restore();
-      written = outer;
+      currentFont = outerFont;
     },
     cached: (key, box, body) => {
       if (!drawCached(context, palette, { key, box }, body)) body(pen);
@@ -77,16 +77,16 @@ export function canvasPen(context, palette) {
 }
 
 /** Parses an outline into a path. Each outline is parsed only once. */
-const shapeOf = memoize((/** @type {string} */ outline) => new Path2D(outline));
+const parseOutline = memoize((/** @type {string} */ outline) => new Path2D(outline));
 
 /**
  * @param {CanvasRenderingContext2D} context
  * @param {Palette} palette
  * @param {Style} style
- * @param {Ink | undefined} ink
+ * @param {StyleOverrides | undefined} overrides
  * @param {Path2D[]} shapes to paint after the path
  */
-function paint(context, palette, style, ink, shapes) {
+function paint(context, palette, style, overrides, shapes) {
   const alpha = context.globalAlpha;
   context.globalAlpha = alpha * (style.opacity ?? 1);
   if (style.fill) {
@@ -96,7 +96,7 @@ function paint(context, palette, style, ink, shapes) {
   }
   if (style.stroke) {
     context.strokeStyle = palette[style.stroke];
-    context.lineWidth = ink?.width ?? style.width ?? 1;
+    context.lineWidth = overrides?.width ?? style.width ?? 1;
     context.setLineDash(style.dash ?? []);
     context.stroke();
     for (const shape of shapes) context.stroke(shape);
@@ -107,11 +107,11 @@ function paint(context, palette, style, ink, shapes) {
 /**
  * @param {Style} style
  * @param {Palette} palette
- * @param {Ink} [ink]
+ * @param {StyleOverrides} [overrides]
  * @returns {string}
  */
-function fontOf({ italic, weight = 400, size = 12, face = 'sans' }, palette, ink) {
-  return `${italic ? 'italic ' : ''}${weight} ${ink?.size ?? size}px ${palette[face]}`;
+function cssFont({ italic, weight = 400, size = 12, face = 'sans' }, palette, overrides) {
+  return `${italic ? 'italic ' : ''}${weight} ${overrides?.size ?? size}px ${palette[face]}`;
 }
 
 /**
@@ -120,7 +120,7 @@ function fontOf({ italic, weight = 400, size = 12, face = 'sans' }, palette, ink
  * @param {Style} style
  * @param {{text: string, x: number, y: number}} what
  */
-function write(context, palette, style, { text, x, y }) {
+function drawText(context, palette, style, { text, x, y }) {
   context.textAlign = style.anchor === 'middle' ? 'center' : (style.anchor ?? 'start');
   const alpha = context.globalAlpha;
   if (style.halo) {
@@ -139,12 +139,12 @@ function write(context, palette, style, { text, x, y }) {
  * The limits of the bitmap cache: 24 MB of pixels, and a number of canvases that browsers can hold.
  */
 const PIXELS_MAX = 6_000_000;
-const COUNT_MAX = 600;
+const BITMAPS_MAX = 600;
 /**
  * A cached bitmap is drawn for one of this many sub-pixel offsets per axis. Positions are thus
  * rounded to half a pixel, and a moving figure needs only a few bitmaps.
  */
-const STEPS = 2;
+const SUBPIXEL_STEPS = 2;
 
 /** @typedef {{bitmaps: Map<string, HTMLCanvasElement>, pixels: number}} BitmapCache */
 
@@ -161,30 +161,37 @@ const cacheFor = memoizeWeak(() => ({ bitmaps: new Map(), pixels: 0 }));
  * @returns {boolean}  false if no bitmap is possible; then nothing was drawn
  */
 function drawCached(context, palette, { key, box }, draw) {
-  const page = context.canvas?.ownerDocument;
+  const ownerDocument = context.canvas?.ownerDocument;
   const matrix = context.getTransform?.();
   // A pen never rotates, so the matrix only scales, mirrors and moves.
-  if (!page || !matrix || matrix.a === 0 || matrix.d <= 0) return false;
+  if (!ownerDocument || !matrix || matrix.a === 0 || matrix.d <= 0) return false;
   const { a, d, e, f } = matrix;
-  const begin = e + (a < 0 ? box.x + box.width : box.x) * a;
-  const over = f + box.y * d;
-  const left = Math.floor(begin);
-  const top = Math.floor(over);
+  const exactLeft = e + (a < 0 ? box.x + box.width : box.x) * a;
+  const exactTop = f + box.y * d;
+  const left = Math.floor(exactLeft);
+  const top = Math.floor(exactTop);
   // Use integers in the cache key, because formatting a fraction takes longer than copying the
   // bitmap.
-  const x = Math.round((begin - left) * STEPS);
-  const y = Math.round((over - top) * STEPS);
+  const x = Math.round((exactLeft - left) * SUBPIXEL_STEPS);
+  const y = Math.round((exactTop - top) * SUBPIXEL_STEPS);
   const name = `${key} ${Math.round(4096 * a)} ${x} ${y}`;
   const cache = cacheFor(palette);
   let bitmap = cache.bitmaps.get(name);
   if (!bitmap) {
-    bitmap = page.createElement('canvas');
+    bitmap = ownerDocument.createElement('canvas');
     bitmap.width = Math.ceil(box.width * Math.abs(a)) + 2;
     bitmap.height = Math.ceil(box.height * d) + 2;
-    const inside = bitmap.getContext('2d');
-    if (!inside) return false;
-    inside.setTransform(a, 0, 0, d, e - begin + x / STEPS, f - over + y / STEPS);
-    draw(canvasPen(inside, palette));
+    const bitmapContext = bitmap.getContext('2d');
+    if (!bitmapContext) return false;
+    bitmapContext.setTransform(
+      a,
+      0,
+      0,
+      d,
+      e - exactLeft + x / SUBPIXEL_STEPS,
+      f - exactTop + y / SUBPIXEL_STEPS,
+    );
+    draw(canvasPen(bitmapContext, palette));
     addToCache(cache, name, bitmap);
   }
   context.setTransform(1, 0, 0, 1, 0, 0);
@@ -201,7 +208,7 @@ function drawCached(context, palette, { key, box }, draw) {
  */
 function addToCache(cache, name, bitmap) {
   const size = bitmap.width * bitmap.height;
-  if (cache.pixels + size > PIXELS_MAX || cache.bitmaps.size >= COUNT_MAX) {
+  if (cache.pixels + size > PIXELS_MAX || cache.bitmaps.size >= BITMAPS_MAX) {
     cache.bitmaps.clear();
     cache.pixels = 0;
   }

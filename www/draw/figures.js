@@ -27,19 +27,19 @@ const FLAG_LETTER_FROM = 0.4;
  * @param {string} value
  * @param {number} scale the pen's current scale
  */
-export function flag(pen, value, scale) {
+export function drawFlag(pen, value, scale) {
   const { letter, shape } = valueStyle(value);
-  const tip =
+  const outline =
     shape === 'up'
       ? 'M 0 0 L 23 0 L 33 9 L 23 18 L 0 18 Z'
       : shape === 'down'
         ? 'M 0 0 L 31 0 L 25 9 L 31 18 L 0 18 Z'
         : 'M 0 0 L 28 0 L 28 18 L 0 18 Z';
-  if (scale < FLAG_LETTER_FROM) return pen.shape(tip).paint(`flag.${value}`);
-  const shown = Math.max(scale, FLAG_SCALE_MIN);
-  const size = TEXT_MIN / Math.min(shown, 1);
-  pen.group({ scale: shown / scale }, () => {
-    pen.shape(tip).paint(`flag.${value}`);
+  if (scale < FLAG_LETTER_FROM) return pen.shape(outline).paint(`flag.${value}`);
+  const flagScale = Math.max(scale, FLAG_SCALE_MIN);
+  const size = TEXT_MIN / Math.min(flagScale, 1);
+  pen.group({ scale: flagScale / scale }, () => {
+    pen.shape(outline).paint(`flag.${value}`);
     pen.text(letter, 12.5, 9 + 0.36 * size, 'flag-text', { size });
   });
 }
@@ -50,27 +50,27 @@ export function flag(pen, value, scale) {
  * @param {import('./pen.js').Box} box
  * @param {number} [r]
  */
-export function roundedRect(pen, { x, y, width, height }, r = height / 2) {
+export function addRoundedRect(pen, { x, y, width, height }, r = height / 2) {
   const right = x + width;
   const bottom = y + height;
-  const c = 0.448 * r;
+  const controlOffset = 0.448 * r;
   return pen
     .move(x + r, y)
     .line(right - r, y)
-    .curve(right - c, y, right, y + c, right, y + r)
+    .curve(right - controlOffset, y, right, y + controlOffset, right, y + r)
     .line(right, bottom - r)
-    .curve(right, bottom - c, right - c, bottom, right - r, bottom)
+    .curve(right, bottom - controlOffset, right - controlOffset, bottom, right - r, bottom)
     .line(x + r, bottom)
-    .curve(x + c, bottom, x, bottom - c, x, bottom - r)
+    .curve(x + controlOffset, bottom, x, bottom - controlOffset, x, bottom - r)
     .line(x, y + r)
-    .curve(x, y + c, x + c, y, x + r, y);
+    .curve(x, y + controlOffset, x + controlOffset, y, x + r, y);
 }
 
 /**
  * Draws the commander's crown at the pen's origin.
  * @param {Pen} pen
  */
-export function crown(pen) {
+export function drawCrown(pen) {
   pen.shape(CROWN).paint('crown');
 }
 
@@ -78,7 +78,7 @@ export function crown(pen) {
  * Draws the mask that marks a Byzantine node, at the pen's origin.
  * @param {Pen} pen
  */
-export function mask(pen) {
+export function drawMask(pen) {
   pen.shape(MASK).paint('mask');
   pen.shape(MASK_EYES).paint('ink');
   pen.shape(MASK_MOUTH).paint('mask-line');
@@ -92,7 +92,7 @@ export function mask(pen) {
  * @param {number} y
  * @param {number} r
  */
-export function glyph(pen, shape, x, y, r) {
+export function addShape(pen, shape, x, y, r) {
   const corners = CORNERS[shape];
   pen.move(x + r * corners[0][0], y + r * corners[0][1]);
   for (let i = 1; i < corners.length; i++) pen.line(x + r * corners[i][0], y + r * corners[i][1]);
@@ -108,24 +108,24 @@ export function glyph(pen, shape, x, y, r) {
  * @param {number} r half the width of the shape, in px
  */
 export const drawShape = (pen, value, x, y, r, style = `dot.${value}`) =>
-  glyph(pen, valueStyle(value).shape, x, y, r).paint(style);
+  addShape(pen, valueStyle(value).shape, x, y, r).paint(style);
 
 /**
  * Draws a diagonal cross around the origin.
  * @param {Pen} pen
  * @param {number} r half its width, in px
  * @param {string} style
- * @param {import('./pen.js').Ink} [ink]
+ * @param {import('./pen.js').StyleOverrides} [overrides]
  */
-export const drawCross = (pen, r, style, ink) =>
-  pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r).paint(style, ink);
+export const drawCross = (pen, r, style, overrides) =>
+  pen.move(-r, -r).line(r, r).move(r, -r).line(-r, r).paint(style, overrides);
 
 /**
  * Adds a box to the pen's path.
  * @param {Pen} pen
  * @param {Box} box
  */
-export const rect = (pen, { x, y, width, height }) => pen.rect(x, y, width, height);
+export const addRect = (pen, { x, y, width, height }) => pen.rect(x, y, width, height);
 
 /**
  * Writes a text so that its capitals are centred vertically on a point.
@@ -135,7 +135,7 @@ export const rect = (pen, { x, y, width, height }) => pen.rect(x, y, width, heig
  * @param {string} style
  * @param {number} [size]
  */
-export const textAt = (pen, text, { x, y }, style, size = TEXT_MIN) =>
+export const drawCenteredText = (pen, text, { x, y }, style, size = TEXT_MIN) =>
   pen.text(text, x, y + 0.36 * size, style, { size });
 
 /**
@@ -143,4 +143,4 @@ export const textAt = (pen, text, { x, y }, style, size = TEXT_MIN) =>
  * @param {Pen} pen
  * @param {number} r half of its width, in px
  */
-export const slash = (pen, r) => pen.move(-r, r).line(r, -r);
+export const addSlash = (pen, r) => pen.move(-r, r).line(r, -r);

@@ -49,7 +49,7 @@ export const PAPER = Object.freeze({
 });
 
 /** @type {Palette} */
-let last = LIGHT;
+let lastPalette = LIGHT;
 
 /**
  * Reads the current palette from CSS custom properties.
@@ -63,6 +63,7 @@ export function readPalette(style) {
       style.getPropertyValue(`--${token}`).trim() || value,
     ]),
   );
-  if (Object.keys(palette).some((token) => palette[token] !== last[token])) last = palette;
-  return last;
+  if (Object.keys(palette).some((token) => palette[token] !== lastPalette[token]))
+    lastPalette = palette;
+  return lastPalette;
 }

@@ -14,7 +14,7 @@ import { memoize } from '../trace/memoize.js';
  *   group shows, such as a node
  */
 /**
- * @typedef {Object} Ink overrides of a style for one call
+ * @typedef {Object} StyleOverrides overrides of a style for one call
  * @property {number} [size]   the size of text, instead of the style's
  * @property {number} [width]  the width of the stroke, instead of the style's
  */
@@ -33,8 +33,8 @@ import { memoize } from '../trace/memoize.js';
  * @property {(x: number, y: number, width: number, height: number) => Pen} rect
  * @property {() => Pen} close closes the path with a line to its start
  * @property {(outline: string) => Pen} shape  adds a path of absolute M, L, C, Q and Z commands
- * @property {(style: string, ink?: Ink) => void} paint  paints the path and starts a new one
- * @property {(text: string, x: number, y: number, style: string, ink?: Ink) => void} text
+ * @property {(style: string, ink?: StyleOverrides) => void} paint  paints the path and starts a new one
+ * @property {(text: string, x: number, y: number, style: string, ink?: StyleOverrides) => void} text
  * @property {(options: GroupOptions, body: (pen: Pen) => void) => void} group
  * @property {(key: string, box: Box, body: (pen: Pen) => void) => void} cached draws a part that
  *   lies inside `box`. The same key must always give the same picture, because the pen may cache it
@@ -44,10 +44,10 @@ import { memoize } from '../trace/memoize.js';
 /** Character widths in the font Inter, as fractions of the font size, slightly overestimated. */
 const WIDTHS = { narrow: 0.33, usual: 0.61, capital: 0.71, wide: 0.98 };
 /** The width of bold text, relative to regular text. */
-const BOLD = 1.07;
+const BOLD_FACTOR = 1.07;
 
 /** The width of a character, as a fraction of the font size. */
-const widthOf = memoize((/** @type {string} */ character) => {
+const characterWidth = memoize((/** @type {string} */ character) => {
   if (/[\sfijlrtI.,:;!'’·()[\]]/.test(character)) return WIDTHS.narrow;
   if (/[mwMW%…\u2e80-\u{10ffff}]/u.test(character)) return WIDTHS.wide;
   return /\p{Lu}/u.test(character) ? WIDTHS.capital : WIDTHS.usual;
@@ -63,6 +63,6 @@ const widthOf = memoize((/** @type {string} */ character) => {
  */
 export function textWidth(text, size, weight = 400) {
   let width = 0;
-  for (const character of text) width += widthOf(character);
-  return width * size * (weight > 500 ? BOLD : 1);
+  for (const character of text) width += characterWidth(character);
+  return width * size * (weight > 500 ? BOLD_FACTOR : 1);
 }

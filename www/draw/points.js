@@ -14,12 +14,12 @@ export const distanceBetween = (from, to) => Math.hypot(to.x - from.x, to.y - fr
  * Interpolates linearly between two points.
  * @param {Point} from
  * @param {Point} to
- * @param {number} share 0 gives `from`, and 1 gives `to`
+ * @param {number} fraction 0 gives `from`, and 1 gives `to`
  * @returns {Point}
  */
-export const pointBetween = (from, to, share) => ({
-  x: from.x + share * (to.x - from.x),
-  y: from.y + share * (to.y - from.y),
+export const pointBetween = (from, to, fraction) => ({
+  x: from.x + fraction * (to.x - from.x),
+  y: from.y + fraction * (to.y - from.y),
 });
 
 /**

@@ -23,7 +23,7 @@ import { valueStyle } from './values.js';
  */
 
 /** @type {Record<string, Style>} */
-const TABLE = {
+const STYLES = {
   // Styles for backgrounds.
   ground: { fill: 'sunken' },
   paper: { fill: 'paper' },
@@ -161,32 +161,33 @@ const TABLE = {
  * @throws if a name is taken
  */
 export function addStyles(styles) {
-  const taken = Object.keys(styles).find((name) => name in TABLE);
-  if (taken) throw new Error(`there is already a style called "${taken}"`);
-  Object.assign(TABLE, styles);
+  const duplicate = Object.keys(styles).find((name) => name in STYLES);
+  if (duplicate) throw new Error(`there is already a style called "${duplicate}"`);
+  Object.assign(STYLES, styles);
 }
 
 /** @type {Map<string, Style>} */
-const resolved = new Map();
+const resolvedStyles = new Map();
 
 /**
  * Looks up a drawing style by name. For a name such as "flag.a", the placeholder colour `value` is
  * replaced with the colour of value A. Throws if the style is unknown.
  * @type {(name: string) => Style}
  */
-export const styleOf = memoize((name) => {
+export const resolveStyle = memoize((name) => {
   const [base, value] = name.split('.');
-  const style = TABLE[base];
+  const style = STYLES[base];
   if (!style) throw new Error(`no style is called "${base}"`);
   const token = value === undefined ? 'ink-2' : valueStyle(value).token;
-  const swap = (/** @type {string | undefined} */ colour) => (colour === 'value' ? token : colour);
+  const resolveColour = (/** @type {string | undefined} */ colour) =>
+    colour === 'value' ? token : colour;
   return {
     ...style,
-    fill: swap(style.fill),
-    stroke: swap(style.stroke),
-    halo: swap(style.halo),
+    fill: resolveColour(style.fill),
+    stroke: resolveColour(style.stroke),
+    halo: resolveColour(style.halo),
   };
-}, resolved);
+}, resolvedStyles);
 
 /**
  * Derives a style that fills with the stroke colour of a line style, as for an arrowhead.
@@ -194,8 +195,8 @@ export const styleOf = memoize((name) => {
  * @returns {string} the name of the derived style
  */
 export function filledStyle(name) {
-  const filled = `filled ${name}`;
-  const { stroke, opacity } = styleOf(name);
-  if (!resolved.has(filled)) resolved.set(filled, { fill: stroke, opacity });
-  return filled;
+  const filledName = `filled ${name}`;
+  const { stroke, opacity } = resolveStyle(name);
+  if (!resolvedStyles.has(filledName)) resolvedStyles.set(filledName, { fill: stroke, opacity });
+  return filledName;
 }

@@ -1,10 +1,10 @@
-// A pen that makes SVG, as a plain tree of elements with presentation attributes. `show` updates an
+// A pen that makes SVG, as a plain tree of elements with presentation attributes. `patchElement` updates an
 // element of the page to match a tree; `serialize` writes the tree as text for an export.
 
-import { styleOf } from './styles.js';
+import { resolveStyle } from './styles.js';
 
 /** @import { Palette } from './palette.js' */
-/** @import { Ink, Pen } from './pen.js' */
+/** @import { StyleOverrides, Pen } from './pen.js' */
 /** @import { Style } from './styles.js' */
 
 /**
@@ -13,14 +13,14 @@ import { styleOf } from './styles.js';
  */
 
 export const SVG_NAMESPACE = 'http://www.w3.org/2000/svg';
-/** Attributes that `show` leaves on a DOM element even though they are not in the tree. */
-const KEPT = ['role', 'aria-label', 'class'];
+/** Attributes that `patchElement` leaves on a DOM element even though they are not in the tree. */
+const PRESERVED_ATTRIBUTES = ['role', 'aria-label', 'class'];
 
 /**
  * @param {number} number
  * @returns {string}
  */
-const short = (number) => String(Math.round(number * 100) / 100);
+const formatCoordinate = (number) => String(Math.round(number * 100) / 100);
 
 /**
  * Creates a pen that records what is drawn in `tree`.
@@ -30,18 +30,18 @@ const short = (number) => String(Math.round(number * 100) / 100);
  */
 export function svgPen({ width, height }, palette) {
   /** @type {Tree} */
-  const tree = branch('svg', {
+  const tree = svgElement('svg', {
     xmlns: SVG_NAMESPACE,
-    viewBox: `0 0 ${short(width)} ${short(height)}`,
-    width: short(width),
-    height: short(height),
+    viewBox: `0 0 ${formatCoordinate(width)} ${formatCoordinate(height)}`,
+    width: formatCoordinate(width),
+    height: formatCoordinate(height),
     direction: 'ltr',
   });
   let parent = tree;
   let path = '';
   /** @type {(verb: string, ...at: number[]) => Pen} */
   const add = (verb, ...at) => {
-    path += verb + at.map(short).join(' ');
+    path += verb + at.map(formatCoordinate).join(' ');
     return pen;
   };
   /** @type {Pen} */
@@ -67,23 +67,23 @@ export function svgPen({ width, height }, palette) {
       path += outline.replace(/\s*([MLCQZ])\s*/g, '$1');
       return pen;
     },
-    paint: (name, ink) => {
+    paint: (name, overrides) => {
       parent.children.push(
-        branch('path', { d: path, ...pathAttributes(styleOf(name), palette, ink) }),
+        svgElement('path', { d: path, ...pathAttributes(resolveStyle(name), palette, overrides) }),
       );
       path = '';
     },
-    text: (text, x, y, name, ink) => {
+    text: (text, x, y, name, overrides) => {
       const attributes = {
-        x: short(x),
-        y: short(y),
-        ...textAttributes(styleOf(name), palette, ink),
+        x: formatCoordinate(x),
+        y: formatCoordinate(y),
+        ...textAttributes(resolveStyle(name), palette, overrides),
       };
-      parent.children.push(branch('text', attributes, [text]));
+      parent.children.push(svgElement('text', attributes, [text]));
     },
     group: (options, body) => {
       const outer = parent;
-      parent = branch('g', groupAttributes(options));
+      parent = svgElement('g', groupAttributes(options));
       outer.children.push(parent);
       body(pen);
       parent = outer;
@@ -100,7 +100,7 @@ export function svgPen({ width, height }, palette) {
  * @param {(Tree | string)[]} [children]
  * @returns {Tree}
  */
-export function branch(tag, attributes, children = []) {
+export function svgElement(tag, attributes, children = []) {
   return { tag, attributes, children };
 }
 
@@ -111,12 +111,13 @@ export function branch(tag, attributes, children = []) {
 function groupAttributes({ x = 0, y = 0, scale = 1, flip = false, opacity = 1, data = {} }) {
   /** @type {Record<string, string>} */
   const attributes = {};
-  if (x !== 0 || y !== 0) attributes.transform = `translate(${short(x)} ${short(y)})`;
+  if (x !== 0 || y !== 0)
+    attributes.transform = `translate(${formatCoordinate(x)} ${formatCoordinate(y)})`;
   if (scale !== 1 || flip) {
-    const size = `scale(${short(flip ? -scale : scale)} ${short(scale)})`;
+    const size = `scale(${formatCoordinate(flip ? -scale : scale)} ${formatCoordinate(scale)})`;
     attributes.transform = `${attributes.transform ?? ''}${size}`;
   }
-  if (opacity !== 1) attributes.opacity = short(opacity);
+  if (opacity !== 1) attributes.opacity = formatCoordinate(opacity);
   for (const [key, value] of Object.entries(data)) attributes[`data-${key}`] = String(value);
   return attributes;
 }
@@ -124,16 +125,16 @@ function groupAttributes({ x = 0, y = 0, scale = 1, flip = false, opacity = 1, d
 /**
  * @param {Style} style
  * @param {Palette} palette
- * @param {Ink} [ink]
+ * @param {StyleOverrides} [overrides]
  * @returns {Record<string, string>}
  */
-function pathAttributes(style, palette, ink) {
+function pathAttributes(style, palette, overrides) {
   /** @type {Record<string, string>} */
   const attributes = { fill: style.fill ? palette[style.fill] : 'none' };
   if (style.opacity !== undefined) attributes.opacity = String(style.opacity);
   if (!style.stroke) return attributes;
   attributes.stroke = palette[style.stroke];
-  attributes['stroke-width'] = short(ink?.width ?? style.width ?? 1);
+  attributes['stroke-width'] = formatCoordinate(overrides?.width ?? style.width ?? 1);
   attributes['stroke-linecap'] = attributes['stroke-linejoin'] = 'round';
   if (style.dash) attributes['stroke-dasharray'] = style.dash.join(' ');
   return attributes;
@@ -142,15 +143,15 @@ function pathAttributes(style, palette, ink) {
 /**
  * @param {Style} style
  * @param {Palette} palette
- * @param {Ink} [ink]
+ * @param {StyleOverrides} [overrides]
  * @returns {Record<string, string>}
  */
-function textAttributes(style, palette, ink) {
+function textAttributes(style, palette, overrides) {
   /** @type {Record<string, string>} */
   const attributes = {
     fill: palette[style.fill ?? 'ink'],
     'font-family': palette[style.face ?? 'sans'],
-    'font-size': short(ink?.size ?? style.size ?? 12),
+    'font-size': formatCoordinate(overrides?.size ?? style.size ?? 12),
     'text-anchor': style.anchor ?? 'start',
   };
   if (style.weight) attributes['font-weight'] = String(style.weight);
@@ -172,14 +173,15 @@ function textAttributes(style, palette, ink) {
  * @param {Element} element
  * @param {Tree} tree its root must have the same tag as `element`
  */
-export function show(element, tree) {
+export function patchElement(element, tree) {
   for (const [key, value] of Object.entries(tree.attributes)) {
     if (key !== 'xmlns' && element.getAttribute(key) !== value) element.setAttribute(key, value);
   }
   for (const { name } of [...element.attributes]) {
-    if (!(name in tree.attributes) && !KEPT.includes(name)) element.removeAttribute(name);
+    if (!(name in tree.attributes) && !PRESERVED_ATTRIBUTES.includes(name))
+      element.removeAttribute(name);
   }
-  tree.children.forEach((child, i) => showChild(element, child, element.childNodes[i]));
+  tree.children.forEach((child, i) => patchChild(element, child, element.childNodes[i]));
   while (element.childNodes.length > tree.children.length) element.lastChild?.remove();
 }
 
@@ -188,19 +190,19 @@ export function show(element, tree) {
  * @param {Tree | string} child
  * @param {ChildNode | undefined} old
  */
-function showChild(element, child, old) {
+function patchChild(element, child, old) {
   if (typeof child === 'string') {
     if (old?.nodeValue !== child) element.replaceChildren(child);
     return;
   }
   if (old?.nodeName === child.tag) {
-    show(/** @type {Element} */ (old), child);
+    patchElement(/** @type {Element} */ (old), child);
     return;
   }
-  const fresh = element.ownerDocument.createElementNS(SVG_NAMESPACE, child.tag);
-  show(fresh, child);
-  if (old) old.replaceWith(fresh);
-  else element.append(fresh);
+  const newElement = element.ownerDocument.createElementNS(SVG_NAMESPACE, child.tag);
+  patchElement(newElement, child);
+  if (old) old.replaceWith(newElement);
+  else element.append(newElement);
 }
 
 /** @type {Record<string, string>} */
@@ -211,7 +213,7 @@ const ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
  * @param {string} text
  * @returns {string}
  */
-export const escapeXml = (text) => text.replace(/[&<>"]/g, (sign) => ESCAPES[sign]);
+export const escapeXml = (text) => text.replace(/[&<>"]/g, (character) => ESCAPES[character]);
 
 /**
  * Serializes outlined text as two elements: the outline, and the letters on top. Many SVG programs
@@ -219,7 +221,7 @@ export const escapeXml = (text) => text.replace(/[&<>"]/g, (sign) => ESCAPES[sig
  * @param {Tree} text
  * @returns {string}
  */
-function outlined({ tag, attributes, children }) {
+function serializeOutlinedText({ tag, attributes, children }) {
   const {
     stroke,
     'stroke-width': width,
@@ -235,7 +237,9 @@ function outlined({ tag, attributes, children }) {
     'stroke-linejoin': join,
     'aria-hidden': 'true',
   };
-  return serialize(branch(tag, outline, children)) + serialize(branch(tag, letters, children));
+  return (
+    serialize(svgElement(tag, outline, children)) + serialize(svgElement(tag, letters, children))
+  );
 }
 
 /**
@@ -245,10 +249,10 @@ function outlined({ tag, attributes, children }) {
  */
 export function serialize(tree) {
   if (typeof tree === 'string') return escapeXml(tree);
-  if ('paint-order' in tree.attributes) return outlined(tree);
+  if ('paint-order' in tree.attributes) return serializeOutlinedText(tree);
   const attributes = Object.entries(tree.attributes)
     .map(([key, value]) => ` ${key}="${escapeXml(value)}"`)
     .join('');
-  const inside = tree.children.map(serialize).join('');
-  return `<${tree.tag}${attributes}>${inside}</${tree.tag}>`;
+  const content = tree.children.map(serialize).join('');
+  return `<${tree.tag}${attributes}>${content}</${tree.tag}>`;
 }

@@ -24,7 +24,7 @@ export function boxAround({ x, y }, rx, ry = rx) {
  * @param {Box} b
  * @returns {boolean} whether the boxes overlap
  */
-export function overlap(a, b) {
+export function overlaps(a, b) {
   return a.x < b.x + b.width && b.x < a.x + a.width && a.y < b.y + b.height && b.y < a.y + a.height;
 }
 
@@ -40,8 +40,8 @@ export function wrapText(text, width, size, separator = ' ') {
   const [first, ...parts] = text.split(separator);
   const lines = [first];
   for (const part of parts) {
-    const longer = `${lines[lines.length - 1]}${separator}${part}`;
-    if (textWidth(longer, size) <= width) lines[lines.length - 1] = longer;
+    const extendedLine = `${lines[lines.length - 1]}${separator}${part}`;
+    if (textWidth(extendedLine, size) <= width) lines[lines.length - 1] = extendedLine;
     else lines.push(part);
   }
   return lines;
@@ -58,34 +58,39 @@ const KEPT_MIN = 4;
  * @param {number} size
  * @returns {string}
  */
-export function fitted(text, width, size, weight = 400) {
+export function shortenToFit(text, width, size, weight = 400) {
   const characters = [...text];
-  const mayFit = Math.floor(width / textWidth('i', size, weight));
-  let kept = Math.max(KEPT_MIN, Math.min(characters.length - 1, mayFit));
-  let short = text;
-  while (textWidth(short, size, weight) > width && kept >= KEPT_MIN && kept < characters.length) {
-    const start = characters.slice(0, Math.ceil(kept / 2)).join('');
-    const end = characters.slice(-Math.floor(kept / 2)).join('');
-    short = `${start}…${end}`;
-    kept--;
+  const maxCharacters = Math.floor(width / textWidth('i', size, weight));
+  let keptCount = Math.max(KEPT_MIN, Math.min(characters.length - 1, maxCharacters));
+  let shortened = text;
+  while (
+    textWidth(shortened, size, weight) > width &&
+    keptCount >= KEPT_MIN &&
+    keptCount < characters.length
+  ) {
+    const start = characters.slice(0, Math.ceil(keptCount / 2)).join('');
+    const end = characters.slice(-Math.floor(keptCount / 2)).join('');
+    shortened = `${start}…${end}`;
+    keptCount--;
   }
-  return short;
+  return shortened;
 }
 
 /**
- * Chooses the first candidate position for a label that overlaps none of the `taken` boxes.
+ * Chooses the first candidate position for a label that overlaps none of the `occupiedBoxes` boxes.
  * @template {Box} Candidate
  * @param {Candidate[]} candidates the best first
- * @param {Box[]} taken the occupied boxes. The chosen candidate is appended
+ * @param {Box[]} occupiedBoxes the occupied boxes. The chosen candidate is appended
  * @param {Size} [picture] if given, the label must lie inside it
  * @returns {Candidate | undefined} undefined if none is free
  */
-export function placeLabel(candidates, taken, picture) {
-  const free = candidates.find(
-    (box) => (!picture || isInside(box, picture)) && !taken.some((other) => overlap(box, other)),
+export function placeLabel(candidates, occupiedBoxes, picture) {
+  const freeBox = candidates.find(
+    (box) =>
+      (!picture || isInside(box, picture)) && !occupiedBoxes.some((other) => overlaps(box, other)),
   );
-  if (free) taken.push(free);
-  return free;
+  if (freeBox) occupiedBoxes.push(freeBox);
+  return freeBox;
 }
 
 /**

@@ -4,7 +4,7 @@
 // h.
 
 import { range, sort } from 'd3-array';
-import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
+import { truncate, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { literalOf, valueName } from '../trace/votes.js';
 import { TEXT_MIN } from './text-layout.js';
 import { isolateName } from '../i18n/given-name.js';
@@ -42,7 +42,7 @@ export const CORNERS = {
     [0, 1.1],
     [-1, 0],
   ],
-  pentagon: regular(5, -0.25),
+  pentagon: regularPolygon(5, -0.25),
   plus: [
     [-0.35, -1],
     [0.35, -1],
@@ -57,14 +57,14 @@ export const CORNERS = {
     [-1, -0.35],
     [-0.35, -0.35],
   ],
-  hexagon: regular(6, 0),
+  hexagon: regularPolygon(6, 0),
   bar: [
     [-1, -0.5],
     [1, -0.5],
     [1, 0.5],
     [-1, 0.5],
   ],
-  ring: regular(12, 0),
+  ring: regularPolygon(12, 0),
 };
 
 /**
@@ -73,7 +73,7 @@ export const CORNERS = {
  * @param {number} turn the rotation, as a fraction of a full turn
  * @returns {[number, number][]}
  */
-function regular(sides, turn) {
+function regularPolygon(sides, turn) {
   return range(sides).map((i) => {
     const angle = 2 * Math.PI * (i / sides + turn);
     return [Math.cos(angle), Math.sin(angle)];
@@ -81,7 +81,7 @@ function regular(sides, turn) {
 }
 
 /** @type {Record<string, ValueStyle>} */
-const KNOWN = {
+const VALUE_STYLES = {
   a: { letter: 'A', token: 'attack', shape: 'up' },
   r: { letter: 'R', token: 'retreat', shape: 'down' },
   b: { letter: 'B', token: 'retreat', shape: 'down' },
@@ -103,13 +103,17 @@ const LITERAL_MAX = 14;
 /**
  * The letter, colour token and shape of a value. For a Python literal, `letter` is the literal.
  * @param {string} value the value's name, from `valueName`
- * @param {number} [most] the maximum length of a literal
+ * @param {number} [maxLength] the maximum length of a literal
  * @returns {ValueStyle}
  */
-export function valueStyle(value, most = LITERAL_MAX) {
-  const style = KNOWN[value[0]] ?? { letter: value.toUpperCase(), token: 'ink-2', shape: 'square' };
+export function valueStyle(value, maxLength = LITERAL_MAX) {
+  const style = VALUE_STYLES[value[0]] ?? {
+    letter: value.toUpperCase(),
+    token: 'ink-2',
+    shape: 'square',
+  };
   const literal = literalOf(value);
-  return literal ? { ...style, letter: isolateName(clipped(literal, most)) } : style;
+  return literal ? { ...style, letter: isolateName(truncate(literal, maxLength)) } : style;
 }
 
 /**
@@ -121,9 +125,9 @@ export function valueStyle(value, most = LITERAL_MAX) {
 export function fittedValue(value, width, size) {
   const { length } = literalOf(value);
   // A character is about 0.6 times as wide as the font is high.
-  const fitted = Math.max(TEXT_MIN, Math.min(size, width / (0.6 * length)));
-  const { letter } = valueStyle(value, Math.max(1, Math.round(width / (0.6 * fitted))));
-  return { text: letter, size: fitted };
+  const fontSize = Math.max(TEXT_MIN, Math.min(size, width / (0.6 * length)));
+  const { letter } = valueStyle(value, Math.max(1, Math.round(width / (0.6 * fontSize))));
+  return { text: letter, size: fontSize };
 }
 
 /**
@@ -151,8 +155,8 @@ export function messageLabel(trace, id, value = trace.messages.value[id]) {
   const isData = data && value === trace.messages.value[id];
   const name = isData ? `u:${data}` : (valueName(trace.header, value) ?? 'u');
   const fields = !kind && name === 'u' && trace.header.program && fieldsText(fieldsOf(trace, id));
-  if (fields) return isolateName(clipped(fields, KIND_MAX));
-  return `${clipped(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
+  if (fields) return isolateName(truncate(fields, KIND_MAX));
+  return `${truncate(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
 }
 
 /** @type {Record<string, number>} attack is shown first, then retreat, then all other values */
@@ -163,6 +167,6 @@ const RANKS = { a: 0, r: 1 };
  * @param {string[]} values the names of the run's values, as in `header.values`
  * @returns {number[]} indices into `values`, in the order of display
  */
-export function shownOrder(values) {
+export function displayOrder(values) {
   return sort(values.keys(), (i) => RANKS[values[i]] ?? Infinity);
 }

@@ -14,7 +14,7 @@ import { FluentResource } from '@fluent/bundle';
  * @typedef {'first' | 'later' | 'programs' | 'lessons'} Part
  */
 
-const I18N = fileURLToPath(new URL('.', import.meta.url));
+const I18N_FOLDER = fileURLToPath(new URL('.', import.meta.url));
 
 /**
  * The sorted paths of a folder's entries.
@@ -27,16 +27,16 @@ const pathsIn = (folder) =>
     .map((name) => join(folder, name));
 
 /** The folders that have a Fluent file for each language, such as `en.ftl`. */
-const FEATURES = [
+const FEATURE_FOLDERS = [
   ...['../algorithms', '../../crate/algorithms/src', '../../crate/programs/library'].flatMap(
-    (folder) => pathsIn(join(I18N, folder)),
+    (folder) => pathsIn(join(I18N_FOLDER, folder)),
   ),
   ...[
     '../programs',
     '../lessons',
     '../../crate/core/examples',
     '../../crate/core/translations',
-  ].map((folder) => join(I18N, folder)),
+  ].map((folder) => join(I18N_FOLDER, folder)),
 ];
 
 /**
@@ -45,8 +45,8 @@ const FEATURES = [
  * @returns {string[]}
  */
 export const catalogFiles = (language) => [
-  ...pathsIn(join(I18N, language)).filter((path) => path.endsWith('.ftl')),
-  ...FEATURES.map((folder) => join(folder, `${language}.ftl`)).filter(existsSync),
+  ...pathsIn(join(I18N_FOLDER, language)).filter((path) => path.endsWith('.ftl')),
+  ...FEATURE_FOLDERS.map((folder) => join(folder, `${language}.ftl`)).filter(existsSync),
 ];
 
 /**
@@ -62,8 +62,9 @@ export const readCatalog = (paths) =>
  * Reads a language's own name for itself, such as "Deutsch".
  * @param {string} tag the language tag, which is also the name of its folder
  */
-function nameOf(tag) {
-  const [message] = new FluentResource(readFileSync(join(I18N, tag, 'language.ftl'), 'utf8')).body;
+function readLanguageName(tag) {
+  const [message] = new FluentResource(readFileSync(join(I18N_FOLDER, tag, 'language.ftl'), 'utf8'))
+    .body;
   return String(message.value);
 }
 
@@ -72,9 +73,9 @@ function nameOf(tag) {
  * @type {Record<string, string>}
  */
 export const LANGUAGES = Object.fromEntries(
-  ['en', ...readdirSync(I18N).sort()]
-    .filter((tag) => existsSync(join(I18N, tag, 'language.ftl')))
-    .map((tag) => [tag, nameOf(tag)]),
+  ['en', ...readdirSync(I18N_FOLDER).sort()]
+    .filter((tag) => existsSync(join(I18N_FOLDER, tag, 'language.ftl')))
+    .map((tag) => [tag, readLanguageName(tag)]),
 );
 
 /**

@@ -2,7 +2,7 @@
 // in the user's language. The UI texts are in crate/core/translations. A text's variables are
 // filled from the other fields of the object that holds the code.
 
-import { has, inEnglish, suffixesOf, t } from './index.js';
+import { hasTranslation, inEnglish, keySuffixes, t } from './index.js';
 
 /** @import { Allowed, InputError, FaultReport, Limit, Notice } from '../pkg/types.js' */
 /** @import { StoryStep, Violation } from '../pkg/types.js' */
@@ -16,14 +16,14 @@ import { has, inEnglish, suffixesOf, t } from './index.js';
 function fieldText(value) {
   if (Array.isArray(value)) return value.map(fieldText).join(', ');
   if (typeof value !== 'object') return String(value);
-  return has(`core-allowed.${value?.type}`) ? allowedText(value) : null;
+  return hasTranslation(`core-allowed.${value?.type}`) ? allowedText(value) : null;
 }
 
 /**
  * Converts the fields of an object from the core, such as an error, into arguments for a UI text.
  * @param {object} record
  */
-export const fieldsOf = (record) =>
+export const toTranslationArguments = (record) =>
   Object.fromEntries(Object.entries(record).map(([name, value]) => [name, fieldText(value)]));
 
 /**
@@ -31,7 +31,8 @@ export const fieldsOf = (record) =>
  * @param {Allowed} allowed
  * @returns {string}
  */
-export const allowedText = (allowed) => t(`core-allowed.${allowed.type}`, fieldsOf(allowed));
+export const allowedText = (allowed) =>
+  t(`core-allowed.${allowed.type}`, toTranslationArguments(allowed));
 
 /**
  * Translates an input error from the core: what is wrong, and what would be allowed.
@@ -39,10 +40,12 @@ export const allowedText = (allowed) => t(`core-allowed.${allowed.type}`, fields
  * @returns {string}
  */
 export function errorText(error) {
-  const text = t(`core-errors.${error.reason}`, fieldsOf(error));
+  const text = t(`core-errors.${error.reason}`, toTranslationArguments(error));
   const traceback = 'traceback' in error.allowed ? error.allowed.traceback : [];
   if (traceback.length < 2) return text;
-  const calls = traceback.map((call) => t('core-traceback.call', fieldsOf(call))).join(', ');
+  const calls = traceback
+    .map((call) => t('core-traceback.call', toTranslationArguments(call)))
+    .join(', ');
   return `${text} ${t('core-traceback.calls', { calls })}`;
 }
 
@@ -51,13 +54,15 @@ export function errorText(error) {
  * @param {{ errors?: InputError[], message: string }} failure
  * @returns {string}
  */
-export const reasonOf = ({ errors = [], message }) => errors.map(errorText).join(' ') || message;
+export const requestErrorText = ({ errors = [], message }) =>
+  errors.map(errorText).join(' ') || message;
 
 /**
  * Translates a notice from the core.
  * @param {Notice} notice
  */
-export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(notice));
+export const noticeText = (notice) =>
+  t(`core-notices.${notice.code}`, toTranslationArguments(notice));
 
 /**
  * Explains why an entry of the scenario's schedule was not applied.
@@ -65,10 +70,10 @@ export const noticeText = (notice) => t(`core-notices.${notice.code}`, fieldsOf(
  * @returns {string} why a scheduled fault had no effect
  */
 export const missedText = (fault) =>
-  t(`core-missed.${fault.missed ?? 'unreached'}`, fieldsOf(fault));
+  t(`core-missed.${fault.missed ?? 'unreached'}`, toTranslationArguments(fault));
 
 /** At most this many nodes are listed in the text of a violation. */
-const LISTED_MAX = 8;
+const LISTED_NODES_MAX = 8;
 
 /**
  * Returns the displayed name of a property, such as "Agreement". A property that a program defines
@@ -76,8 +81,8 @@ const LISTED_MAX = 8;
  * `eventually_`, and with spaces for underscores.
  * @param {string} name
  */
-export const titleOfProperty = (name) =>
-  has(`core-property.${name}`)
+export const propertyTitle = (name) =>
+  hasTranslation(`core-property.${name}`)
     ? t(`core-property.${name}`)
     : name.replace(/^(invariant|eventually)_(?=.)/, '').replaceAll('_', ' ');
 
@@ -85,8 +90,8 @@ export const titleOfProperty = (name) =>
  * Describes one step of the checker's counterexample in the user's language.
  * @param {StoryStep} step
  */
-export const storyText = (step) =>
-  t(`core-story.${step.code}`, { ...fieldsOf(step), round: step.round });
+export const counterexampleStepText = (step) =>
+  t(`core-story.${step.code}`, { ...toTranslationArguments(step), round: step.round });
 
 /**
  * Describes how a property is violated, and by when.
@@ -101,15 +106,18 @@ export function violationText(
   const nodes = ids.map((id) => names[id] || String(id));
   const text = t(`core-violation.${reason}`, {
     ms,
-    name: titleOfProperty(property),
-    nodes: (nodes.length > LISTED_MAX ? [...nodes.slice(0, LISTED_MAX), '…'] : nodes).join(', '),
+    name: propertyTitle(property),
+    nodes: (nodes.length > LISTED_NODES_MAX
+      ? [...nodes.slice(0, LISTED_NODES_MAX), '…']
+      : nodes
+    ).join(', '),
     first: nodes[0],
     last: nodes.at(-1),
     one: values[0],
     other: values.at(-1),
     error: error ? errorText(error) : '',
   }).trimEnd();
-  return withEnd(text, { end, ms });
+  return withEndReason(text, { end, ms });
 }
 
 /**
@@ -118,7 +126,7 @@ export function violationText(
  * @param {Pick<Violation, 'end' | 'ms'>} violation
  * @returns {string}
  */
-export const withEnd = (text, { end, ms }) =>
+export const withEndReason = (text, { end, ms }) =>
   end ? `${text} ${t(`core-end.${end.code}`, { ...end, ms })}` : text;
 
 /**
@@ -133,8 +141,10 @@ export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
  * descriptions. All Python programs of the library share the texts of `program`.
  * @param {string} algorithm
  */
-export const builtInName = (algorithm) =>
-  has(`about-${algorithm}`) && !has(`core-algorithms.${algorithm}`) ? 'program' : algorithm;
+export const helpTextAlgorithm = (algorithm) =>
+  hasTranslation(`about-${algorithm}`) && !hasTranslation(`core-algorithms.${algorithm}`)
+    ? 'program'
+    : algorithm;
 
 /**
  * The help text of a parameter, in the algorithm's own wording if it has one.
@@ -142,9 +152,9 @@ export const builtInName = (algorithm) =>
  * @param {string} key
  * @returns {string}
  */
-export function helpOf(algorithm, key) {
-  const own = `${builtInName(algorithm)}-help.${key}`;
-  return t(has(own) ? own : `core-help.${key}`);
+export function settingHelp(algorithm, key) {
+  const specificId = `${helpTextAlgorithm(algorithm)}-help.${key}`;
+  return t(hasTranslation(specificId) ? specificId : `core-help.${key}`);
 }
 
 /**
@@ -155,7 +165,7 @@ export function helpOf(algorithm, key) {
 export const algorithmTitle = (name) => t(`about-${name}`);
 
 const EXAMPLE_BY_TITLE = new Map(
-  suffixesOf('example-').map((name) => [inEnglish(`example-${name}`), name]),
+  keySuffixes('example-').map((name) => [inEnglish(`example-${name}`), name]),
 );
 
 /**

@@ -45,13 +45,13 @@ function createBundle(tag, resource) {
 
 const english = createBundle('en', ENGLISH);
 /** @param {FluentResource} resource */
-const idsOf = ({ body }) =>
+const translationIds = ({ body }) =>
   body.flatMap(({ id, attributes }) => [
     id,
     ...Object.keys(attributes).map((attribute) => `${id}.${attribute}`),
   ]);
 
-let englishIds = idsOf(ENGLISH);
+let englishIds = translationIds(ENGLISH);
 /** The bundles in lookup order: the user's language, then English. */
 let bundles = [english];
 /** The tag of the user's language, such as `de`. */
@@ -80,7 +80,7 @@ export async function loadTranslations(part) {
   const loading = bundles.map(async (bundle) => {
     const resource = await loadCatalog(bundle.locales[0], part);
     bundle.addResource(resource, { allowOverrides: true });
-    if (bundle === english) englishIds = [...new Set([...englishIds, ...idsOf(resource)])];
+    if (bundle === english) englishIds = [...new Set([...englishIds, ...translationIds(resource)])];
   });
   await Promise.all(loading);
   loadedParts.add(part);
@@ -90,7 +90,7 @@ export async function loadTranslations(part) {
  * @param {FluentBundle} bundle
  * @param {string} id
  */
-function patternOf(bundle, id) {
+function findPattern(bundle, id) {
   const [name, attribute] = id.split('.');
   const message = bundle.getMessage(name);
   return (attribute === undefined ? message?.value : message?.attributes[attribute]) ?? null;
@@ -112,7 +112,7 @@ function toVariables(args) {
  * @param {string} id
  * @returns {boolean}
  */
-export const has = (id) => bundles.some((bundle) => patternOf(bundle, id) !== null);
+export const hasTranslation = (id) => bundles.some((bundle) => findPattern(bundle, id) !== null);
 
 /**
  * Returns the UI text with the key `id` in the user's language, or else in English, with `args`
@@ -130,17 +130,17 @@ export const t = (id, args) => format(bundles, id, args);
  * @param {{ family: string, algorithm?: string }} subject a scenario, or the header of a run
  * @param {string} id
  */
-export const idFor = ({ algorithm, family }, id) =>
-  [`${algorithm}-${id}`, `${family}-${id}`].find(has) ?? id;
+export const specificKey = ({ algorithm, family }, id) =>
+  [`${algorithm}-${id}`, `${family}-${id}`].find(hasTranslation) ?? id;
 
 /**
  * Returns a UI text like `t`, but prefers a wording that is specific to the algorithm of `subject`,
- * such as "traitor" for the generals. See `idFor`.
+ * such as "traitor" for the generals. See `specificKey`.
  * @param {{ family: string }} subject
  * @param {string} id
  * @param {Arguments} [args]
  */
-export const tFor = (subject, id, args) => t(idFor(subject, id), args);
+export const tFor = (subject, id, args) => t(specificKey(subject, id), args);
 
 /**
  * Returns a UI text in English. This is for text that becomes part of a scenario, which must not
@@ -154,7 +154,7 @@ export const inEnglish = (id) => format([english], id);
  * prefix. For example, `term-` gives the names of all glossary terms.
  * @param {string} prefix
  */
-export const suffixesOf = (prefix) =>
+export const keySuffixes = (prefix) =>
   englishIds
     .filter((id) => id.startsWith(prefix))
     .map((id) => id.slice(prefix.length))
@@ -167,7 +167,7 @@ export const suffixesOf = (prefix) =>
  */
 function format(candidates, id, args) {
   for (const bundle of candidates) {
-    const pattern = patternOf(bundle, id);
+    const pattern = findPattern(bundle, id);
     if (pattern === null) continue;
     /** @type {Error[]} */
     const errors = [];
@@ -215,9 +215,11 @@ export const formatList = (items) =>
  * @param {number} places
  * @returns {number}
  */
-export function rounded(value, places, ends = [0, 1, 1000]) {
-  const near = Math.round(value * 10 ** places) / 10 ** places;
-  return near !== value && ends.includes(near) ? rounded(value, places + 1, ends) : near;
+export function roundKeepingExtremes(value, places, ends = [0, 1, 1000]) {
+  const roundedValue = Math.round(value * 10 ** places) / 10 ** places;
+  return roundedValue !== value && ends.includes(roundedValue)
+    ? roundKeepingExtremes(value, places + 1, ends)
+    : roundedValue;
 }
 
 /**
@@ -226,7 +228,9 @@ export function rounded(value, places, ends = [0, 1, 1000]) {
  * @returns {string}
  */
 export function formatPercent(share) {
-  const value = formatNumber(rounded(100 * share, 1, [0, 100]), { maximumFractionDigits: 20 });
+  const value = formatNumber(roundKeepingExtremes(100 * share, 1, [0, 100]), {
+    maximumFractionDigits: 20,
+  });
   return t('language-percent', { value });
 }
 
@@ -236,6 +240,8 @@ export function formatPercent(share) {
  * @param {number} share from 0 to 1
  */
 export function formatShortPercent(share) {
-  const near = rounded(100 * share, 0, [0, 100]);
-  return t('language-percent', { value: Number.isInteger(near) ? near : near < 1 ? '<1' : '>99' });
+  const roundedValue = roundKeepingExtremes(100 * share, 0, [0, 100]);
+  return t('language-percent', {
+    value: Number.isInteger(roundedValue) ? roundedValue : roundedValue < 1 ? '<1' : '>99',
+  });
 }

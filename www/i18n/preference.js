@@ -3,9 +3,9 @@
 
 import { LANGUAGES } from './catalogs.js';
 import { t } from './index.js';
-import { attempt } from '../platform/browser.js';
+import { tryOrNull } from '../platform/browser.js';
 
-const KEY = 'bivouac-language';
+const STORAGE_KEY = 'bivouac-language';
 
 /**
  * Finds the supported language for a tag.
@@ -13,8 +13,8 @@ const KEY = 'bivouac-language';
  * @returns {string | undefined} de-CH if that is supported, otherwise de, otherwise undefined
  */
 export function supportedLanguage(tag) {
-  const find = (/** @type {string | undefined} */ wanted) =>
-    Object.keys(LANGUAGES).find((language) => language.toLowerCase() === wanted?.toLowerCase());
+  const find = (/** @type {string | undefined} */ wantedTag) =>
+    Object.keys(LANGUAGES).find((language) => language.toLowerCase() === wantedTag?.toLowerCase());
   return find(tag ?? '') ?? find(tag?.split('-')[0]);
 }
 
@@ -24,9 +24,9 @@ export function supportedLanguage(tag) {
  * @param {URLSearchParams} query
  * @returns {string}
  */
-export function languageOf(scope, query) {
-  const remembered = attempt(() => scope.localStorage.getItem(KEY));
-  const tags = [query.get('lang'), remembered, ...(scope.navigator.languages ?? [])];
+export function preferredLanguage(scope, query) {
+  const storedTag = tryOrNull(() => scope.localStorage.getItem(STORAGE_KEY));
+  const tags = [query.get('lang'), storedTag, ...(scope.navigator.languages ?? [])];
   return tags.map(supportedLanguage).find(Boolean) ?? 'en';
 }
 
@@ -52,10 +52,10 @@ export function translateMarkup(document) {
  */
 export function changeLanguage(language, href) {
   const address = new URL(href);
-  const isStored = attempt(() => localStorage.setItem(KEY, language)) !== null;
+  const isStored = tryOrNull(() => localStorage.setItem(STORAGE_KEY, language)) !== null;
   if (!isStored || address.searchParams.has('lang')) address.searchParams.set('lang', language);
   if (address.search !== location.search) return location.replace(address.href);
   // A sandbox may refuse this. The reloaded page then opens the old URL.
-  attempt(() => history.replaceState(history.state, '', address.href));
+  tryOrNull(() => history.replaceState(history.state, '', address.href));
   return location.reload();
 }

@@ -4,11 +4,17 @@
 
 import { t } from '../i18n/index.js';
 import { typeset } from '../markdown/parse.js';
-import { isEditable, withoutMoment, paramsOf, withParams } from '../trace/scenario.js';
-import { errorText, noticeText, reasonOf } from '../i18n/core.js';
+import { isEditable, withoutMoment, parseParams, withParams } from '../trace/scenario.js';
+import { errorText, noticeText, requestErrorText } from '../i18n/core.js';
 import { LessonError, parseLesson } from './parse.js';
 import { worldScenario } from './show.js';
-import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from './tasks.js';
+import {
+  findCorrectAnswer,
+  canEnterSolution,
+  MISSING_LINE,
+  parseNumber,
+  withSettings,
+} from './tasks.js';
 
 /** @import { Preview, QuestionAnswer } from '../pkg/types.js' */
 /** @import { Problem } from '../store/lesson-state.js' */
@@ -30,23 +36,23 @@ import { answerTo, isWithinReach, MISSING_LINE, numberIn, withSettings } from '.
  * The core sorts scenarios into bands by their estimated cost. The page computes runs in these
  * bands without asking the user for confirmation.
  */
-const QUICK = ['draw', 'run'];
+const UNCONFIRMED_BANDS = ['draw', 'run'];
 
 /**
  * The codes of the scenario parser's warnings that count as errors in a lesson, because the lesson
  * would show a different run than its author meant. In a link they are only warnings.
  */
-const MISTAKES = ['UNKNOWN', 'MISSPELT', 'E_CUT'];
+const FATAL_NOTICE_CODES = ['UNKNOWN', 'MISSPELT', 'E_CUT'];
 
 /** @param {Preview} preview */
-const mistakenKeys = ({ notices }) =>
-  notices.filter(({ code }) => MISTAKES.includes(code)).map(noticeText);
+const fatalNoticeTexts = ({ notices }) =>
+  notices.filter(({ code }) => FATAL_NOTICE_CODES.includes(code)).map(noticeText);
 
 /**
  * @param {Preview} preview
  * @returns {string[]} the errors that make the scenario unusable in a lesson
  */
-const mistakesIn = (preview) => [...preview.errors.map(errorText), ...mistakenKeys(preview)];
+const errorTexts = (preview) => [...preview.errors.map(errorText), ...fatalNoticeTexts(preview)];
 
 /**
  * Returns the error text for a lesson attribute whose value is not the id of one of the run's `n`
@@ -65,7 +71,7 @@ const unknownNode = (name, node, n) =>
  * @param {Core} core
  * @returns {Promise<Problem[]>}
  */
-export async function problemsOfRuns({ steps }, { preview }) {
+export async function checkRuns({ steps }, { preview }) {
   /** @type {Map<number, string>} */
   const runs = new Map(steps.map(({ runLine, scenario }) => [runLine, scenario]));
   /** @type {Problem[]} */
@@ -75,15 +81,16 @@ export async function problemsOfRuns({ steps }, { preview }) {
   for (const [line, scenario] of runs) {
     const found = await preview(withoutMoment(scenario).plain);
     const { errors, parsed } = found;
-    report(line, ...mistakesIn(found));
+    report(line, ...errorTexts(found));
     // A step in which the user chooses lies needs an even smaller run, because each message of a
     // traitor becomes a button.
     const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
-    const isLarge = parsed !== null && !(hasLies ? ['draw'] : QUICK).includes(parsed.cost.band);
+    const isLarge =
+      parsed !== null && !(hasLies ? ['draw'] : UNCONFIRMED_BANDS).includes(parsed.cost.band);
     if (errors.length === 0 && isLarge) report(line, t('lesson-problem-large-run'));
   }
   for (const step of steps) {
-    const scenario = withoutMoment(await unpacked(step.scenario, preview)).plain;
+    const scenario = withoutMoment(await toPlainScenario(step.scenario, preview)).plain;
     for (const check of [checkShow, checkRemarks, checkSettings])
       if (problems.length === 0) await check({ ...step, scenario }, preview, report);
   }
@@ -99,9 +106,9 @@ export async function problemsOfRuns({ steps }, { preview }) {
  */
 async function checkRemarks({ scenario, remarks }, preview, report) {
   for (const { node, changes, line } of remarks) {
-    const found = await preview(worldScenario(scenario, { changes }));
-    report(line, ...mistakesIn(found));
-    const n = found.parsed ? found.parsed.n + found.parsed.clients : Infinity;
+    const result = await preview(worldScenario(scenario, { changes }));
+    report(line, ...errorTexts(result));
+    const n = result.parsed ? result.parsed.n + result.parsed.clients : Infinity;
     if (node !== null && node >= n) report(line, unknownNode('node', node, n));
   }
 }
@@ -119,17 +126,17 @@ async function checkShow({ scenario, show, trial }, preview, report) {
   const { parsed } = await preview(scenario);
   if (!parsed) return;
   if (follow !== null && follow >= parsed.n) report(line, unknownNode('follow', follow, parsed.n));
-  const choices = [{}, ...(trial?.choices.map(({ value }) => paramsOf(value)) ?? [])];
+  const choices = [{}, ...(trial?.choices.map(({ value }) => parseParams(value)) ?? [])];
   for (const world of worlds) {
     const texts = choices.map((settings) => worldScenario(scenario, world, settings));
-    const found = (await Promise.all(texts.map((text) => preview(text)))).flatMap((one) => {
-      const mistakes = mistakesIn(one);
+    const problems = (await Promise.all(texts.map((text) => preview(text)))).flatMap((one) => {
+      const mistakes = errorTexts(one);
       if (mistakes.length > 0 || !one.parsed) return mistakes;
       if (one.parsed.cost.band !== 'draw') return t('lesson-problem-large-run');
-      const fits = world.groupSize === 1 || one.parsed.n === 3 * world.groupSize;
-      return fits ? [] : t('lesson-problem-groups', { size: world.groupSize });
+      const hasMatchingSize = world.groupSize === 1 || one.parsed.n === 3 * world.groupSize;
+      return hasMatchingSize ? [] : t('lesson-problem-groups', { size: world.groupSize });
     });
-    report(world.line, ...new Set(found));
+    report(world.line, ...new Set(problems));
   }
 }
 
@@ -142,16 +149,16 @@ async function checkShow({ scenario, show, trial }, preview, report) {
  */
 async function checkSettings({ scenario, goal }, preview, report) {
   if (!goal) return;
-  const keys = [...goal.settings.map(({ key }) => key), ...Object.keys(paramsOf(goal.solution))];
+  const keys = [...goal.settings.map(({ key }) => key), ...Object.keys(parseParams(goal.solution))];
   // Any value will do here, because the core reports an unknown key regardless of its value.
   const changes = Object.fromEntries(
     keys.filter((key) => key !== MISSING_LINE).map((key) => [key, 0]),
   );
-  const found = await preview(withParams(scenario, changes));
-  report(goal.line, ...mistakenKeys(found));
+  const result = await preview(withParams(scenario, changes));
+  report(goal.line, ...fatalNoticeTexts(result));
 }
 
-/** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} Reading */
+/** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} HeadlineState */
 
 /**
  * Converts a scenario from a shared link into plain text that can be edited. Shared links have a
@@ -160,8 +167,8 @@ async function checkSettings({ scenario, goal }, preview, report) {
  * @param {Core['preview']} preview
  * @returns {Promise<string>} the plain text
  */
-async function unpacked(scenario, preview) {
-  if (!paramsOf(scenario).c && isEditable(scenario)) return scenario;
+async function toPlainScenario(scenario, preview) {
+  if (!parseParams(scenario).c && isEditable(scenario)) return scenario;
   const { plain, moment } = withoutMoment(scenario);
   const { parsed } = await preview(plain);
   return withParams(parsed?.scenario ?? plain, { c: null, ...(moment && { at: moment }) });
@@ -172,14 +179,15 @@ async function unpacked(scenario, preview) {
  * or its problems.
  * @param {string} text
  * @param {Core} core
- * @returns {Promise<Reading>}
+ * @returns {Promise<HeadlineState>}
  */
 export async function readLesson(text, core) {
   try {
     const lesson = parseLesson(text);
-    const problems = [...(await typeset(lesson)), ...(await problemsOfRuns(lesson, core))];
+    const problems = [...(await typeset(lesson)), ...(await checkRuns(lesson, core))];
     if (problems.length > 0) return { lesson: null, problems };
-    for (const step of lesson.steps) step.scenario = await unpacked(step.scenario, core.preview);
+    for (const step of lesson.steps)
+      step.scenario = await toPlainScenario(step.scenario, core.preview);
     return { lesson, problems };
   } catch (error) {
     if (error instanceof LessonError) return { lesson: null, problems: error.problems };
@@ -193,11 +201,11 @@ export async function readLesson(text, core) {
  * @param {Core} core
  * @returns {Promise<string | null>}
  */
-async function problemOfQuestion(question, scenario, core) {
+async function checkQuestion(question, scenario, core) {
   const choices = question.answers.map(({ value }) => value);
-  const { answer } = await answerTo(question, scenario, core);
+  const { answer } = await findCorrectAnswer(question, scenario, core);
   if (choices.length === 0)
-    return numberIn(answer) === null
+    return parseNumber(answer) === null
       ? t('lesson-problem-number', { name: 'ask', got: answer })
       : null;
   if (choices.includes(answer)) return null;
@@ -210,14 +218,14 @@ async function problemOfQuestion(question, scenario, core) {
  * @param {Core} core
  * @returns {Promise<string | null>}
  */
-async function problemOfGoal(goal, scenario, core) {
+async function checkGoal(goal, scenario, core) {
   const { want, solution, settings } = goal;
-  if (settings.length > 0 && !isWithinReach(goal))
+  if (settings.length > 0 && !canEnterSolution(goal))
     return t('lesson-problem-out-of-reach', { solution });
   if ((await core.ask(want, scenario)).answer === 'yes') return t('lesson-problem-reached-before');
   if (goal.tries) return null;
-  const solved = await core.ask(want, withSettings(scenario, paramsOf(solution)));
-  if (solved.answer === 'yes') return null;
+  const solutionResult = await core.ask(want, withSettings(scenario, parseParams(solution)));
+  if (solutionResult.answer === 'yes') return null;
   return t('lesson-problem-not-reached', { solution });
 }
 
@@ -228,19 +236,17 @@ async function problemOfGoal(goal, scenario, core) {
  * @param {Core} core
  * @returns {Promise<Problem[]>}
  */
-export async function problemsOfAnswers({ steps }, core) {
+export async function checkAnswers({ steps }, core) {
   /** @type {Problem[]} */
   const problems = [];
   for (const { question, goal, scenario: text } of steps) {
     const scenario = withoutMoment(text).plain;
-    const asked = question ?? goal;
-    if (!asked || question?.right) continue;
+    const task = question ?? goal;
+    if (!task || question?.right) continue;
     const check =
-      'want' in asked
-        ? problemOfGoal(asked, scenario, core)
-        : problemOfQuestion(asked, scenario, core);
-    const problem = await check.catch(reasonOf);
-    if (problem) problems.push({ line: asked.line, problem });
+      'want' in task ? checkGoal(task, scenario, core) : checkQuestion(task, scenario, core);
+    const problem = await check.catch(requestErrorText);
+    if (problem) problems.push({ line: task.line, problem });
   }
   return problems;
 }

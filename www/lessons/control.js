@@ -6,24 +6,24 @@
 // own, and only chooses among the page's ordinary views (`Show` in store/lesson-state.js).
 
 import { maxIndex } from 'd3-array';
-import { listOf, paramsOf, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
+import { splitList, parseParams, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
 import { typeset } from '../markdown/parse.js';
 import { stepShows } from '../store/lesson-state.js';
 import { fnv1a } from '../store/share-link.js';
 import { showNotice } from '../store/state.js';
-import { violationIn } from '../views/worlds.js';
-import { problemsOfAnswers, readLesson } from './check.js';
+import { firstViolatedProperty } from '../views/worlds.js';
+import { checkAnswers, readLesson } from './check.js';
 import { worldScenario } from './show.js';
-import { answerTo, solutionTicksOf, withSettings } from './tasks.js';
+import { findCorrectAnswer, solutionActionTicks, withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
-import { reasonOf } from '../i18n/core.js';
+import { requestErrorText } from '../i18n/core.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { Reading } from './check.js' */
+/** @import { HeadlineState } from './check.js' */
 /** @import { Choice, Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
@@ -37,11 +37,13 @@ import { reasonOf } from '../i18n/core.js';
  * Returns the comments of a lesson step (its remarks) that apply to the displayed runs. Each
  * comment is written for one particular scenario, and may be false for any other.
  * @param {Step} step
- * @param {string[]} shown the scenarios on the stage
+ * @param {string[]} shownScenarios the scenarios on the stage
  */
-const remarksFor = ({ scenario, remarks }, shown) =>
+const remarksFor = ({ scenario, remarks }, shownScenarios) =>
   remarks.filter((remark) =>
-    shown.some((text) => sameRun(withoutMoment(text).plain, worldScenario(scenario, remark))),
+    shownScenarios.some((text) =>
+      sameRun(withoutMoment(text).plain, worldScenario(scenario, remark)),
+    ),
   );
 
 /**
@@ -61,7 +63,7 @@ async function openStepRun(store, commands, step, scenario, play) {
   }
   const settings = store.state().lesson?.settings;
   const scenarios = worlds.map((world) => worldScenario(step.scenario, world, settings));
-  const runs = await commands.computeRuns(scenarios).catch(reasonOf);
+  const runs = await commands.computeRuns(scenarios).catch(requestErrorText);
   if (store.state().lesson?.settings !== settings) return false;
   if (typeof runs === 'string') {
     store.dispatch(showNotice('E_LESSON', runs));
@@ -83,8 +85,9 @@ async function openStepRun(store, commands, step, scenario, play) {
  * @param {State} state
  */
 function isSettled({ lesson, phase, isOpening }) {
-  const isAwaited = lesson?.phase === 'checking' || (lesson?.phase === 'playing' && !lesson.answer);
-  return phase === 'ready' && !isOpening && !isAwaited;
+  const isAnswerPending =
+    lesson?.phase === 'checking' || (lesson?.phase === 'playing' && !lesson.answer);
+  return phase === 'ready' && !isOpening && !isAnswerPending;
 }
 
 /**
@@ -100,7 +103,7 @@ const hasInput = ({ lesson, opened }) =>
  * @param {Store} store
  * @param {Commands} commands
  * @param {Step} step
- * @param {State} left
+ * @param {State} lastState
  */
 async function resumeStep(store, commands, step, { lesson, opened, now, playing }) {
   store.dispatch({
@@ -157,7 +160,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
         settings: {},
         problem: '',
         show,
-        solutionTicks: show.parts.includes('winners') ? [] : solutionTicksOf(goal),
+        solutionTicks: show.parts.includes('winners') ? [] : solutionActionTicks(goal),
         runs: [],
         attempts: [],
         phase: (question ?? trial) ? 'asking' : goal ? 'trying' : 'done',
@@ -165,10 +168,11 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     });
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     store.dispatch({ type: 'stage', options: {} });
-    const left = lastStates.get(key);
-    if (left && hasInput(left)) return resumeStep(store, commands, lesson.steps[index], left);
-    const plays = !(question ?? goal ?? trial) && !reducesMotion();
-    await openStepRun(store, commands, lesson.steps[index], scenario, plays);
+    const lastState = lastStates.get(key);
+    if (lastState && hasInput(lastState))
+      return resumeStep(store, commands, lesson.steps[index], lastState);
+    const shouldPlay = !(question ?? goal ?? trial) && !reducesMotion();
+    await openStepRun(store, commands, lesson.steps[index], scenario, shouldPlay);
   }
 
   /**
@@ -177,9 +181,9 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
    * @param {number} at
    */
   async function open(name, at) {
-    const loaded = await loadLesson(name);
-    await typeset(loaded);
-    lesson = loaded;
+    const loadedLesson = await loadLesson(name);
+    await typeset(loadedLesson);
+    lesson = loadedLesson;
     await go(at, {
       name,
       packed: '',
@@ -192,13 +196,13 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
    * shows those instead.
    * @param {string} text
    * @param {number} at
-   * @param {Reading} reading
+   * @param {HeadlineState} parseResult
    */
-  async function openReading(text, at, { lesson: read, problems }) {
-    lesson = problems.length === 0 ? read : null;
-    const own = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
-    if (lesson) await go(at, own);
-    else store.dispatch({ type: 'lesson', change: { ...own, step: 0, phase: 'done' } });
+  async function openParsed(text, at, { lesson: parsedLesson, problems }) {
+    lesson = problems.length === 0 ? parsedLesson : null;
+    const lessonFields = { name: `text-${fnv1a(text).toString(36)}`, packed: pack(text), problems };
+    if (lesson) await go(at, lessonFields);
+    else store.dispatch({ type: 'lesson', change: { ...lessonFields, step: 0, phase: 'done' } });
   }
 
   /**
@@ -206,7 +210,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
    * @param {string} text
    * @param {number} at
    */
-  const openText = async (text, at) => openReading(text, at, await readLesson(text, commands));
+  const openText = async (text, at) => openParsed(text, at, await readLesson(text, commands));
 
   /**
    * Opens a lesson from a file. Files are usually opened by their author, so the answers and
@@ -214,15 +218,15 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
    * @param {string} text
    */
   async function openFile(text) {
-    const reading = await readLesson(text, commands);
-    if (reading.lesson) reading.problems = await problemsOfAnswers(reading.lesson, commands);
-    await openReading(text, 0, reading);
+    const parseResult = await readLesson(text, commands);
+    if (parseResult.lesson) parseResult.problems = await checkAnswers(parseResult.lesson, commands);
+    await openParsed(text, 0, parseResult);
   }
 
   return { open, openText, openFile, go, lesson: () => lesson };
 }
 
-/** @typedef {ReturnType<typeof createControl>} LessonControl */
+/** @typedef {ReturnType<typeof createLessonController>} LessonController */
 
 /**
  * Plays from the tick at which a step begins.
@@ -230,7 +234,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
  * @param {Step} step
  */
 function replay(store, { scenario }) {
-  store.dispatch({ type: 'seek', now: parseTime(paramsOf(scenario).at) ?? 0 });
+  store.dispatch({ type: 'seek', now: parseTime(parseParams(scenario).at) ?? 0 });
   store.dispatch({ type: 'play', on: true });
 }
 
@@ -239,7 +243,7 @@ function replay(store, { scenario }) {
  * or if that run cannot be displayed.
  * @param {State} state
  */
-const isShown = ({ lesson, phase, now, ticks }) =>
+const hasShownAnswer = ({ lesson, phase, now, ticks }) =>
   lesson?.phase === 'playing' && lesson.answer !== null && (phase !== 'ready' || now >= ticks);
 
 /**
@@ -256,7 +260,7 @@ const hasSkipped = ({ now, ticks }, from) => now !== from && now >= ticks;
  * @param {Record<string, string>} settings
  */
 function withAttempt(attempts, { schedule }) {
-  const value = listOf(schedule).sort().join();
+  const value = splitList(schedule).sort().join();
   const isNew = value !== '' && attempts.every((one) => one.value !== value);
   return isNew ? [...attempts, { value, fails: [] }] : attempts;
 }
@@ -271,7 +275,7 @@ function withAttempt(attempts, { schedule }) {
  * @param {readonly string[]} services.names the built-in lessons, in order
  * @param {string} services.firstRun the run to show if there is no lesson and no run
  */
-export function createControl(store, { commands, progress, opener, names, firstRun }) {
+export function createLessonController(store, { commands, progress, opener, names, firstRun }) {
   const state = () => /** @type {LessonState} */ (store.state().lesson);
   const step = () => /** @type {Step} */ (opener.lesson()?.steps[state().step]);
   /** @param {Partial<LessonState>} change */
@@ -288,9 +292,9 @@ export function createControl(store, { commands, progress, opener, names, firstR
    * @param {LessonState['runSets']} runSets
    */
   async function showAnswer(scenario, runSets) {
-    const plays = runSets.length === 0 || remarksFor(step(), [scenario]).length > 1;
-    const isOpen = await showRun(scenario, plays);
-    if (isOpen && !plays) store.dispatch({ type: 'seek', now: Infinity });
+    const shouldPlay = runSets.length === 0 || remarksFor(step(), [scenario]).length > 1;
+    const isOpen = await showRun(scenario, shouldPlay);
+    if (isOpen && !shouldPlay) store.dispatch({ type: 'seek', now: Infinity });
   }
   /**
    * Returns true if the user has gone to another lesson step or changed a setting since the lesson
@@ -304,9 +308,9 @@ export function createControl(store, { commands, progress, opener, names, firstR
    */
   function ask(question, text) {
     const before = state();
-    const asked = new AbortController();
-    const end = store.subscribe(() => hasMovedOn(before) && asked.abort());
-    return commands.ask(question, text, asked.signal).finally(end);
+    const controller = new AbortController();
+    const unsubscribe = store.subscribe(() => hasMovedOn(before) && controller.abort());
+    return commands.ask(question, text, controller.signal).finally(unsubscribe);
   }
 
   /**
@@ -319,22 +323,22 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const scenario = withoutMoment(step().scenario).plain;
     if (!question || state().phase !== 'asking') return;
     update({ guess, phase: 'playing', problem: '' });
-    const asked = state();
+    const stateBefore = state();
     const { now } = store.state();
-    const found = await answerTo(question, scenario, { ask }).catch(reasonOf);
-    if (hasMovedOn(asked)) return;
-    if (typeof found === 'string') return update({ phase: 'asking', problem: found });
+    const result = await findCorrectAnswer(question, scenario, { ask }).catch(requestErrorText);
+    if (hasMovedOn(stateBefore)) return;
+    if (typeof result === 'string') return update({ phase: 'asking', problem: result });
     // If the user answered before the step's run was ready, it must be opened again.
     const isComputed = state().runs.length === step().show.worlds.length;
-    const isOpen = found.scenario === scenario && store.state().phase === 'ready' && isComputed;
+    const isOpen = result.scenario === scenario && store.state().phase === 'ready' && isComputed;
     // If the question is about many runs, keep showing the step's own run until the user clicks one
     // of the others in the chart.
-    if (found.runs.length > 0) await showAnswer(scenario, found.runs);
-    else if (!isOpen && found.scenario !== null) await showAnswer(found.scenario, found.runs);
+    if (result.runs.length > 0) await showAnswer(scenario, result.runs);
+    else if (!isOpen && result.scenario !== null) await showAnswer(result.scenario, result.runs);
     else if (isOpen && !hasSkipped(store.state(), now)) replay(store, step());
-    if (hasMovedOn(asked)) return;
-    update({ answer: found.answer, runSets: found.runs });
-    if (found.scenario === null) finishStep();
+    if (hasMovedOn(stateBefore)) return;
+    update({ answer: result.answer, runSets: result.runs });
+    if (result.scenario === null) finishStep();
   }
 
   /**
@@ -347,18 +351,19 @@ export function createControl(store, { commands, progress, opener, names, firstR
     if (!goal) return;
     const settings = { ...state().settings, ...changes };
     update({ settings, problem: '', phase: 'checking' });
-    const tried = state();
-    const changed = withSettings(withoutMoment(scenario).plain, settings);
-    const found = await ask(goal.want, changed).catch(reasonOf);
-    if (hasMovedOn(tried)) return;
+    const stateBefore = state();
+    const changedScenario = withSettings(withoutMoment(scenario).plain, settings);
+    const result = await ask(goal.want, changedScenario).catch(requestErrorText);
+    if (hasMovedOn(stateBefore)) return;
     // The core can reject the change, for example if the user's line of code has an error.
-    if (typeof found === 'string') return update({ phase: 'trying', problem: found, runSets: [] });
-    await showAnswer(found.scenario ?? changed, found.runs);
-    if (hasMovedOn(tried)) return;
+    if (typeof result === 'string')
+      return update({ phase: 'trying', problem: result, runSets: [] });
+    await showAnswer(result.scenario ?? changedScenario, result.runs);
+    if (hasMovedOn(stateBefore)) return;
     const attempts = withAttempt(state().attempts, settings);
-    const isOver = found.answer === 'yes' || attempts.length >= (goal.tries || Infinity);
+    const isOver = result.answer === 'yes' || attempts.length >= (goal.tries || Infinity);
     const phase = isOver ? 'playing' : 'trying';
-    update({ runSets: found.runs, answer: found.answer, attempts, phase });
+    update({ runSets: result.runs, answer: result.answer, attempts, phase });
   }
 
   /**
@@ -370,11 +375,11 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const { goal } = step();
     if (!goal) return;
     update({ settings: {}, problem: '', answer: null, phase: 'playing' });
-    const tried = state();
-    const found = await ask(goal.want, scenario).catch(reasonOf);
-    if (hasMovedOn(tried)) return;
-    if (typeof found === 'string') return update({ phase: 'trying', problem: found });
-    update(found.answer === 'yes' ? { answer: found.answer } : { phase: 'trying' });
+    const stateBefore = state();
+    const result = await ask(goal.want, scenario).catch(requestErrorText);
+    if (hasMovedOn(stateBefore)) return;
+    if (typeof result === 'string') return update({ phase: 'trying', problem: result });
+    update(result.answer === 'yes' ? { answer: result.answer } : { phase: 'trying' });
   }
 
   /**
@@ -385,11 +390,11 @@ export function createControl(store, { commands, progress, opener, names, firstR
   async function attempt({ value }) {
     const { scenario, trial } = step();
     const others = state().attempts.filter((one) => one.value !== value);
-    update({ settings: paramsOf(value), guess: value, attempts: others });
+    update({ settings: parseParams(value), guess: value, attempts: others });
     if (state().phase === 'asking') update({ phase: 'trying' });
-    const tried = state();
-    if (!(await showRun(scenario, true)) || hasMovedOn(tried)) return;
-    const fails = state().runs.map((run) => violationIn(run, Infinity) !== null);
+    const stateBefore = state();
+    if (!(await showRun(scenario, true)) || hasMovedOn(stateBefore)) return;
+    const fails = state().runs.map((run) => firstViolatedProperty(run, Infinity) !== null);
     const attempts = [...others, { value, fails }];
     const isLast = state().phase === 'trying' && attempts.length === trial?.choices.length;
     update(isLast ? { attempts, phase: 'playing', answer: 'yes' } : { attempts });
@@ -406,10 +411,10 @@ export function createControl(store, { commands, progress, opener, names, firstR
    * is deliberately unsolvable.
    */
   function showSolution() {
-    const tried = state().attempts.map(({ value }) => value);
-    const next = step().trial?.choices.find(({ value }) => !tried.includes(value));
+    const triedValues = state().attempts.map(({ value }) => value);
+    const next = step().trial?.choices.find(({ value }) => !triedValues.includes(value));
     if (next) return attempt(next);
-    if (!step().goal?.tries) return change(paramsOf(step().goal?.solution ?? ''));
+    if (!step().goal?.tries) return change(parseParams(step().goal?.solution ?? ''));
     update({ answer: 'no' });
     return finishStep();
   }
@@ -419,7 +424,7 @@ export function createControl(store, { commands, progress, opener, names, firstR
     const hasActed =
       after.lesson && after.opened?.from === 'faults' && after.preview !== before.preview;
     if (hasActed) judgeActions(after.scenario);
-    if (isShown(store.state())) finishStep();
+    if (hasShownAnswer(store.state())) finishStep();
   });
 
   return {

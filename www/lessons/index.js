@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { byId, reducesMotion } from '../platform/browser.js';
 import { unpack } from '../platform/packed-text.js';
 import { advance } from './clicker.js';
-import { createControl, createOpener } from './control.js';
+import { createLessonController, createOpener } from './control.js';
 import { lessonList, LESSONS, loadLesson, SUCCESSORS } from './list.js';
 import * as panel from './panel.js';
 import { createProgress } from './progress.js';
@@ -33,7 +33,13 @@ const TEXT_BYTES_MAX = 1024 * 1024;
 export function startLessons(el, store, { commands, documents, firstRun }) {
   const progress = createProgress(documents);
   const opener = createOpener(store, { commands, progress, loadLesson, reducesMotion });
-  const control = createControl(store, { commands, progress, opener, names: LESSONS, firstRun });
+  const control = createLessonController(store, {
+    commands,
+    progress,
+    opener,
+    names: LESSONS,
+    firstRun,
+  });
   panel.mount(el, store, control);
   stepView.mount(byId('step-view'), store, commands);
   stepView.choice(byId('pictures'), store);

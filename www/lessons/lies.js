@@ -5,24 +5,24 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { nodeHeading } from '../ui/names.js';
 import { lieEntry, lieIn, faultyMessages } from '../store/fault-schedule.js';
-import { lieToggles, roundText, subjectOf } from '../ui/lies.js';
-import { listOf } from '../trace/scenario.js';
+import { lieToggles, roundHeading, groupSubject } from '../ui/lies.js';
+import { splitList } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { MessageGroup, FaultyMessage } from '../store/fault-schedule.js' */
-/** @import { LessonControl } from './control.js' */
+/** @import { LessonController } from './control.js' */
 /** @import { Goal } from './parse.js' */
 
 /**
  * Creates the buttons with which the user chooses a traitor's lies in a lesson.
  * @param {Store} store
- * @param {LessonControl} control
+ * @param {LessonController} control
  * @returns {(state: State, goal: Goal) => unknown} renders the toggle buttons and the number of
  *   lies
  */
-export function createLies(store, control) {
+export function createLieButtons(store, control) {
   /**
    * The last finished run, so that the buttons stay visible while the next one is computed.
    * @type {Run | null}
@@ -35,11 +35,11 @@ export function createLies(store, control) {
    * @param {Run} run
    * @param {FaultyMessage} message
    */
-  function flip({ trace: { header } }, { target, says, isChosen }) {
-    const lies = listOf(store.state().lesson?.settings.schedule);
+  function toggleLie({ trace: { header } }, { target, says, isChosen }) {
+    const lies = splitList(store.state().lesson?.settings.schedule);
     const others = lies.filter((lie) => lieIn(lie)?.target !== target);
-    const untrue = isChosen ? says : (header.values.find((value) => value !== says) ?? says);
-    const next = others.length < lies.length ? others : [...others, lieEntry(target, untrue)];
+    const falseValue = isChosen ? says : (header.values.find((value) => value !== says) ?? says);
+    const next = others.length < lies.length ? others : [...others, lieEntry(target, falseValue)];
     control.change({ schedule: next.join(',') });
   }
 
@@ -49,15 +49,15 @@ export function createLies(store, control) {
    */
   function messages(run, group) {
     const sender = nodeHeading(store.state(), group.path[group.path.length - 1]);
-    const legend = `${sender} · ${subjectOf(run, group) || roundText(run, group)}`;
-    return lieToggles(run, legend, group, ([line]) => flip(run, line));
+    const legend = `${sender} · ${groupSubject(run, group) || roundHeading(run, group)}`;
+    return lieToggles(run, legend, group, ([line]) => toggleLie(run, line));
   }
 
   return (state, { until = Infinity }) => {
     if (state.phase === 'ready') lastRun = store.run() ?? lastRun;
     if (!lastRun || !state.lesson) return nothing;
     const run = lastRun;
-    const lies = listOf(state.lesson.settings.schedule);
+    const lies = splitList(state.lesson.settings.schedule);
     const groups = run.trace.header.faulty
       .flatMap((node) => faultyMessages(run, node))
       .filter(({ tick }) => tick <= until);

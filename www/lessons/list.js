@@ -28,7 +28,7 @@ const PROGRAMS = /** @type {Record<string, string>} */ (
  * @param {string} tag
  * @param {string} name
  */
-const fileOf = (tag, name) => FILES[`./content/${tag}/${name}.md`];
+const lessonLoader = (tag, name) => FILES[`./content/${tag}/${name}.md`];
 
 /** The lessons' file names by course, in the recommended order. */
 const COURSES = {
@@ -59,7 +59,7 @@ export const SUCCESSORS = new Map([
  * @returns {Promise<Lesson>}
  */
 export async function loadLesson(name) {
-  const text = await withRetry(fileOf(language, name) ?? fileOf('en', name));
+  const text = await withRetry(lessonLoader(language, name) ?? lessonLoader('en', name));
   return parseLesson(withPrograms(text, (file) => PROGRAMS[`./content/programs/${file}`]));
 }
 

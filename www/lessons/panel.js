@@ -9,15 +9,15 @@ import { button, iconButton, linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/library.js';
 import { errorText } from '../i18n/core.js';
-import { drawText, problemList } from '../markdown/draw.js';
+import { renderMarkdown, problemList } from '../markdown/draw.js';
 import { nextActionTick, stepShows } from '../store/lesson-state.js';
 import { lessonButtons } from '../ui/fault-menus.js';
 import { defineView, onSubmit, onValue, switchView } from '../ui/view.js';
 import { VIEWS } from '../views/index.js';
-import { aroundGap, isAnswer, MISSING_LINE, NUMBER } from './tasks.js';
-import { createLies } from './lies.js';
+import { splitAtMissingLine, isCorrectAnswer, MISSING_LINE, NUMBER_PATTERN } from './tasks.js';
+import { createLieButtons } from './lies.js';
 import { answerButton, outcome } from './templates.js';
-import { amountOf, decodeValue } from '../trace/scenario.js';
+import { parseAmount, decodeValue } from '../trace/scenario.js';
 import { withRetry } from '../platform/loading.js';
 
 /** @import { LessonState } from '../store/lesson-state.js' */
@@ -25,10 +25,10 @@ import { withRetry } from '../platform/loading.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Choice, Goal, Question, Setting, Step, Trial } from './parse.js' */
-/** @import { LessonControl } from './control.js' */
+/** @import { LessonController } from './control.js' */
 
 /** A program with more lines than this is collapsed, so that the task stays visible. */
-const LINES_SHOWN = 25;
+const EXPANDED_LINES_MAX = 25;
 
 /** @param {string} text */
 const code = (text) => (text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing);
@@ -36,7 +36,7 @@ const code = (text) => (text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}<
 /**
  * @param {Step} step
  * @param {LessonState} lesson
- * @param {LessonControl} control
+ * @param {LessonController} control
  */
 function programPart({ scenario, goal }, lesson, control) {
   const { name, step, settings } = lesson;
@@ -45,13 +45,13 @@ function programPart({ scenario, goal }, lesson, control) {
   if (!goal?.settings.some(({ key }) => key === MISSING_LINE)) {
     if (!stepShows({ lesson }, 'program')) return nothing;
     const listing = html`<div class="lesson-program">${code(program)}</div>`;
-    return program.split('\n').length <= LINES_SHOWN
+    return program.split('\n').length <= EXPANDED_LINES_MAX
       ? listing
       : html`<details><summary>${t('lesson-program')}</summary>${listing}</details>`;
   }
-  const [before, indent, after] = aroundGap(program);
+  const [before, indent, after] = splitAtMissingLine(program);
   const line = settings[MISSING_LINE] ?? control.progress.of(name).lines[step] ?? '';
-  const typed = onValue((text) => control.progress.saveLine(name, step, text));
+  const onTyped = onValue((text) => control.progress.saveLine(name, step, text));
   const submit = onSubmit(MISSING_LINE, (text) => control.change({ [MISSING_LINE]: text }));
   return keyed(
     `${name} ${step}`,
@@ -59,7 +59,7 @@ function programPart({ scenario, goal }, lesson, control) {
     <div class="missing-line"><pre>${indent}</pre><input class="field" name=${MISSING_LINE} required
       aria-label=${t('lesson-missing-line')} placeholder=${t('lesson-missing-line')}
       autocomplete="off" autocapitalize="off" spellcheck="false"
-      .value=${line} @input=${typed}></div>
+      .value=${line} @input=${onTyped}></div>
     ${code(after)}
     <button class="primary" data-action="try-line">${t('lesson-try-line')}</button></form>`,
   );
@@ -69,9 +69,9 @@ function programPart({ scenario, goal }, lesson, control) {
  * @param {LessonState} lesson
  * @param {string} title
  * @param {number} steps
- * @param {LessonControl} control
+ * @param {LessonController} control
  */
-function head({ step }, title, steps, control) {
+function lessonHeader({ step }, title, steps, control) {
   const position = t('lesson-step', { step: step + 1, steps });
   const marks = Array.from(
     { length: steps },
@@ -88,7 +88,7 @@ function head({ step }, title, steps, control) {
 /**
  * @param {Choice} choice
  * @param {LessonState} lesson
- * @param {LessonControl} control
+ * @param {LessonController} control
  */
 function guessButton({ value, label }, { guess, phase, answer }, control) {
   const isChosen = value === guess;
@@ -98,21 +98,21 @@ function guessButton({ value, label }, { guess, phase, answer }, control) {
     ? html`<small>${isRight ? icons.verdict.held : nothing}${note}</small>`
     : nothing;
   const state = { value, isChosen, isRight, disabled: phase !== 'asking' && !isChosen };
-  return answerButton(html`<span>${drawText(label)}</span>${hint}`, state, () =>
+  return answerButton(html`<span>${renderMarkdown(label)}</span>${hint}`, state, () =>
     control.answer(value),
   );
 }
 
 /**
  * @param {LessonState} lesson
- * @param {LessonControl} control
+ * @param {LessonController} control
  */
 function numberField({ name, step, guess, phase }, control) {
   const submit = onSubmit('number', (text) => control.answer(text.trim()));
   return keyed(
     `${name} ${step}`,
     html`<form class="number-answer" @submit=${submit}>
-    <input class="field" name="number" required pattern=${NUMBER} autocomplete="off"
+    <input class="field" name="number" required pattern=${NUMBER_PATTERN} autocomplete="off"
       aria-labelledby="lesson-question" title=${t('lesson-number.hint')} .value=${guess ?? ''}
       ?readonly=${phase !== 'asking'} @input=${onValue(control.typeGuess)}>
     <button class="primary" data-action="answer-number" ?disabled=${phase !== 'asking'}
@@ -125,7 +125,7 @@ function numberField({ name, step, guess, phase }, control) {
  * @param {string | null} answer
  * @returns {string}
  */
-function rightNumber({ tolerance }, answer) {
+function correctNumberText({ tolerance }, answer) {
   const [number, margin] = [Number(answer), tolerance].map((one) =>
     formatNumber(one, { maximumFractionDigits: 15, useGrouping: false }),
   );
@@ -137,19 +137,22 @@ function rightNumber({ tolerance }, answer) {
  * @param {Question} question
  * @param {LessonState} lesson
  */
-function verdictOn(question, { guess, answer }) {
-  const chosen = question.answers.find(({ value }) => value === (guess ?? answer));
-  const explanation = drawText([...(chosen?.explanation ?? []), ...question.explanation]);
-  const label = html`<p><b>${question.answers.length > 0 ? drawText(chosen?.label ?? []) : rightNumber(question, answer)}</b></p>`;
+function answerFeedback(question, { guess, answer }) {
+  const chosenAnswer = question.answers.find(({ value }) => value === (guess ?? answer));
+  const explanation = renderMarkdown([
+    ...(chosenAnswer?.explanation ?? []),
+    ...question.explanation,
+  ]);
+  const label = html`<p><b>${question.answers.length > 0 ? renderMarkdown(chosenAnswer?.label ?? []) : correctNumberText(question, answer)}</b></p>`;
   if (guess === null) return outcome(true, t('lesson-answer-is'), [label, explanation]);
-  const isRight = isAnswer(question, guess, answer);
-  const body = chosen ? explanation : [label, explanation];
+  const isRight = isCorrectAnswer(question, guess, answer);
+  const body = chosenAnswer ? explanation : [label, explanation];
   return outcome(isRight, t(isRight ? 'lesson-right' : 'lesson-wrong'), body);
 }
 
-const waiting = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
+const waitingNote = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
 
-const working = () =>
+const checkingProgress = () =>
   html`<label class="working">${t('lesson-checking')}<progress></progress></label>`;
 
 /**
@@ -158,7 +161,7 @@ const working = () =>
  * @param {Store} store
  */
 function watchPart(store) {
-  if (hasEnded(store.state())) return working();
+  if (hasEnded(store.state())) return checkingProgress();
   const toEnd = () => store.dispatch({ type: 'seek', now: Infinity });
   return html`<p class="lesson-row"><span class="quiet">${t('lesson-watch')}</span>
     ${linkButton('to-end', t('lesson-to-end'), toEnd)}</p>`;
@@ -167,14 +170,14 @@ function watchPart(store) {
 /**
  * @param {Question} question
  * @param {LessonState} lesson
- * @param {LessonControl} control
+ * @param {LessonController} control
  * @param {Store} store
  */
 function questionPart(question, lesson, control, store) {
   const { phase } = lesson;
   const hasChoices = question.answers.length > 0;
   const hint = hasChoices ? t('lesson-choose') : t('lesson-number');
-  return html`<div class="lesson-question" id="lesson-question">${drawText(question.text)}</div>
+  return html`<div class="lesson-question" id="lesson-question">${renderMarkdown(question.text)}</div>
     ${
       hasChoices
         ? html`<ul class="answers" aria-labelledby="lesson-question">${question.answers.map((one) =>
@@ -184,40 +187,44 @@ function questionPart(question, lesson, control, store) {
     }
     ${phase === 'asking' ? html`<p class="quiet small">${hint}</p>` : nothing}
     ${phase === 'playing' ? watchPart(store) : nothing}
-    <div role="status">${phase === 'done' ? verdictOn(question, lesson) : lesson.problem}</div>`;
+    <div role="status">${phase === 'done' ? answerFeedback(question, lesson) : lesson.problem}</div>`;
 }
 
 /**
  * @param {Setting} setting
  * @param {string} current
- * @param {LessonControl} control
+ * @param {LessonController} control
  */
 function stepper({ key, range, label }, current, control) {
   const steps = range ?? [];
-  const amount = amountOf(current);
-  const less = steps.findLast((step) => amountOf(step) < amount);
-  const more = steps.find((step) => !(amountOf(step) <= amount));
-  const value = steps.find((step) => amountOf(step) === amount) ?? current;
+  const amount = parseAmount(current);
+  const lowerValue = steps.findLast((step) => parseAmount(step) < amount);
+  const higherValue = steps.find((step) => !(parseAmount(step) <= amount));
+  const value = steps.find((step) => parseAmount(step) === amount) ?? current;
   /** @type {(way: string, icon: unknown, to?: string) => unknown} */
-  const stepButton = (way, icon, to) => html`<button class="tool" data-step="${key}-${way}"
-    aria-label=${t(`lesson-${way}`)} ?disabled=${!to}
+  const stepButton = (
+    direction,
+    icon,
+    to,
+  ) => html`<button class="tool" data-step="${key}-${direction}"
+    aria-label=${t(`lesson-${direction}`)} ?disabled=${!to}
     @click=${() => to && control.change({ [key]: to })}>${icon}</button>`;
   return html`<div class="stepper" role="group" aria-labelledby="setting-${key}">
-    <span id="setting-${key}">${drawText(label)}</span>
-    ${stepButton('less', icons.minus, less)}
+    <span id="setting-${key}">${renderMarkdown(label)}</span>
+    ${stepButton('less', icons.minus, lowerValue)}
     <output class="stepper-value">${value}</output>
-    ${stepButton('more', icons.plus, more)}</div>`;
+    ${stepButton('more', icons.plus, higherValue)}</div>`;
 }
 
 /**
  * @param {Setting} setting
  * @param {string} current
- * @param {LessonControl} control
+ * @param {LessonController} control
  */
 const choices = ({ key, choices: all }, current, control) =>
   html`<ul class="answers">${all.map(({ value, label }) =>
     answerButton(
-      html`<span>${drawText(label)}</span>`,
+      html`<span>${renderMarkdown(label)}</span>`,
       { value: `${key}=${value}`, isChosen: value === current },
       () => control.change({ [key]: value }),
     ),
@@ -226,13 +233,13 @@ const choices = ({ key, choices: all }, current, control) =>
 /**
  * @param {Goal} goal
  * @param {LessonState} lesson
- * @param {boolean} tried
+ * @param {boolean} hasTried
  */
-function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tried) {
+function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, hasTried) {
   const title = answer === 'no' ? t('lesson-unreached') : t('lesson-reached');
-  if (phase === 'done') return outcome(true, title, drawText(reached));
-  if (phase === 'checking') return working();
-  if (phase !== 'trying' || !tried) return nothing;
+  if (phase === 'done') return outcome(true, title, renderMarkdown(reached));
+  if (phase === 'checking') return checkingProgress();
+  if (phase !== 'trying' || !hasTried) return nothing;
   const advice = tries
     ? t('lesson-tries', { count: tries - attempts.length })
     : t('lesson-not-yet');
@@ -243,24 +250,24 @@ function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, tr
  * @param {Goal} goal
  * @param {Store} store
  * @param {LessonState} lesson
- * @param {LessonControl} control
+ * @param {LessonController} control
  * @param {unknown} tools the step's program, or its buttons for faults
  */
 function goalPart(goal, store, lesson, control, tools) {
   const { preview } = store.state();
   const hasSettings = Object.keys(lesson.settings).length > 0;
-  const tried = hasSettings || hasActed(store.state());
+  const hasTried = hasSettings || hasActed(store.state());
   // Choosing a winner is one move of many: it is no failed attempt, and leaves nothing to watch.
   const isMidGame = stepShows({ lesson }, 'winners') && !hasSettings;
   const valueOf = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.parsed?.values[key] ?? '');
-  return html`<div class="lesson-question">${drawText(goal.text)}</div>
+  return html`<div class="lesson-question">${renderMarkdown(goal.text)}</div>
     ${tools}
     ${goal.settings
       .filter(({ range, choices: all }) => range || all.length > 0)
       .map((one) => (one.range ? stepper : choices)(one, valueOf(one.key), control))}
     ${lesson.phase === 'playing' && !isMidGame ? watchPart(store) : nothing}
-    <div role="status">${isWaiting(store.state()) ? waiting() : goalStatus(goal, lesson, tried && !isMidGame)}</div>`;
+    <div role="status">${isWaiting(store.state()) ? waitingNote() : goalStatus(goal, lesson, hasTried && !isMidGame)}</div>`;
 }
 
 /**
@@ -270,7 +277,7 @@ function goalPart(goal, store, lesson, control, tools) {
  * @param {Trial} trial
  * @param {Store} store
  * @param {LessonState} lesson
- * @param {LessonControl} control
+ * @param {LessonController} control
  */
 function trialPart({ text, choices: all, reached }, store, lesson, control) {
   const { attempts, guess, phase, show } = lesson;
@@ -288,16 +295,16 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
 
     return html`<tr><th scope="row"><button class="answer"
       data-answer=${value} aria-pressed=${value === guess}
-      @click=${() => control.attempt(choice)}>${drawText(label)}</button></th>${results}</tr>`;
+      @click=${() => control.attempt(choice)}>${renderMarkdown(label)}</button></th>${results}</tr>`;
   };
-  return html`<div class="lesson-question" id="lesson-question">${drawText(text)}</div>
+  return html`<div class="lesson-question" id="lesson-question">${renderMarkdown(text)}</div>
     <table class="trial" aria-labelledby="lesson-question">
       <thead><tr><td></td>${show.worlds.map(
         (_, i) => html`<th scope="col">${t('worlds-number', { world: i + 1 })}</th>`,
       )}</tr></thead><tbody>${all.map(row)}</tbody></table>
     ${isPlaying ? watchPart(store) : nothing}
     <div role="status">${
-      phase === 'done' ? outcome(true, t('lesson-trial'), drawText(reached)) : nothing
+      phase === 'done' ? outcome(true, t('lesson-trial'), renderMarkdown(reached)) : nothing
     }</div>`;
 }
 
@@ -317,21 +324,21 @@ const hasActed = (state) => state.opened?.from === 'faults' && hasEnded(state);
 /**
  * @param {LessonState} lesson
  * @param {number} steps
- * @param {LessonControl} control
+ * @param {LessonController} control
  * @param {Store} store
  */
-function foot({ step, phase }, steps, control, store) {
+function lessonFooter({ step, phase }, steps, control, store) {
   const next = control.next();
-  const last = step === steps - 1;
-  const go = last ? () => next && control.open(next, 0) : () => control.go(step + 1);
+  const isLastStep = step === steps - 1;
+  const go = isLastStep ? () => next && control.open(next, 0) : () => control.go(step + 1);
   const isDone = phase === 'done';
-  const text = t(last ? 'lesson-next-lesson' : isDone ? 'lesson-next' : 'lesson-skip');
+  const text = t(isLastStep ? 'lesson-next-lesson' : isDone ? 'lesson-next' : 'lesson-skip');
   const back = button('lesson-back', t('lesson-back'), () => control.go(step - 1), 'ghost');
   const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
   const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
     ${hasActed(store.state()) ? again : nothing}
-    ${last && !next ? nothing : forward}</footer>`;
+    ${isLastStep && !next ? nothing : forward}</footer>`;
 }
 
 /**
@@ -339,7 +346,7 @@ function foot({ step, phase }, steps, control, store) {
  * loaded lazily.
  * @param {LessonState['runSets']} sets
  * @param {State} state
- * @param {LessonControl} control
+ * @param {LessonController} control
  */
 function runsPart([runs], { opened }, { watch }) {
   if (!runs) return nothing;
@@ -354,16 +361,16 @@ const mountChart = switchView((state) =>
   stepShows(state, 'chart') && state.lesson?.phase !== 'asking' ? VIEWS['many-runs'].mount : null,
 );
 
-/** @type {Mount<LessonControl>} */
+/** @type {Mount<LessonController>} */
 export const mount = defineView(({ el, store }, control) => {
-  let shown = '';
-  const lies = createLies(store, control);
+  let shownStep = '';
+  const lies = createLieButtons(store, control);
   const actions = document.createElement('div');
   const chart = document.createElement('div');
   const settingKey = () =>
     control.lesson()?.steps[store.state().lesson?.step ?? 0]?.goal?.settings[0]?.key ?? '';
   const services = { commands: control.commands, task: { settingKey, change: control.change } };
-  const mounted = [
+  const unmounts = [
     lessonButtons(actions, store, control.commands),
     mountChart(chart, store, services),
   ];
@@ -371,7 +378,7 @@ export const mount = defineView(({ el, store }, control) => {
     const { lesson } = state;
     const text = control.lesson();
     if (lesson && lesson.problems.length > 0) {
-      return html`<div class="lesson-inner">${head(lesson, t('lesson-own-lesson'), 0, control)}
+      return html`<div class="lesson-inner">${lessonHeader(lesson, t('lesson-own-lesson'), 0, control)}
         <p class="lesson-text" role="alert">${t('lesson-cannot-open')}</p>
         ${problemList(lesson.problems)}</div>`;
     }
@@ -383,32 +390,32 @@ export const mount = defineView(({ el, store }, control) => {
     const tools = [hasButtons ? actions : nothing, program];
     const failure = store.run()?.report.output?.error;
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');
-    return html`<div class="lesson-inner">${head(lesson, text.title, text.steps.length, control)}
+    return html`<div class="lesson-inner">${lessonHeader(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
-      <div class="lesson-text">${drawText(body)}</div>
+      <div class="lesson-text">${renderMarkdown(body)}</div>
       ${goal ? nothing : tools}
       ${question && questionPart(question, lesson, control, store)}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
       ${stepShows(state, 'chart') ? chart : runsPart(lesson.runSets, state, control)}
       ${trial && trialPart(trial, store, lesson, control)}
-      ${foot(lesson, text.steps.length, control, store)}</div>`;
+      ${lessonFooter(lesson, text.steps.length, control, store)}</div>`;
   };
   return {
     reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],
     render: template,
-    dispose: () => mounted.forEach((unmount) => unmount()),
+    dispose: () => unmounts.forEach((unmount) => unmount()),
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // When the step changes, move the focus to the new heading, but not when the lesson first
       // opens.
-      if (step && shown && step !== shown) {
+      if (step && shownStep && step !== shownStep) {
         el.scrollTo(0, 0);
         // On a small screen the whole page scrolls, so reset that too, or the stage would hide the
         // heading.
         document.scrollingElement?.scrollTo(0, 0);
         document.getElementById('lesson-heading')?.focus();
       }
-      shown = step;
+      shownStep = step;
       if (lesson?.runSets.length) {
         if (lesson === before?.lesson) return;
         // Scroll only if the panel has its own scroll bar. Scrolling the whole page, as on a small

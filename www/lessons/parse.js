@@ -4,10 +4,10 @@
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { lineOf, readMarkdown } from '../markdown/parse.js';
-import { readSource, shortened } from '../markdown/source.js';
-import { ACTING_PARTS, SHOW_ALL } from '../store/lesson-state.js';
-import { remarkOf, timeAttribute, withDirective } from './show.js';
-import { numberIn, stepsOf } from './tasks.js';
+import { readSource, truncateForQuote } from '../markdown/source.js';
+import { ACTING_PARTS, DEFAULT_SHOW } from '../store/lesson-state.js';
+import { parseRemark, timeAttribute, withDirective } from './show.js';
+import { parseNumber, expandRange } from './tasks.js';
 
 /** @import { Directives } from 'mdast-util-directive' */
 /** @import { Heading, List, ListItem, Paragraph, PhrasingContent, RootContent } from 'mdast' */
@@ -132,16 +132,16 @@ export function parseLesson(text) {
 /**
  * Creates a step for a heading. It inherits the previous step's run and display options.
  * @param {Heading} node
- * @param {Step} [before]
+ * @param {Step} [previousStep]
  * @returns {Step}
  */
-const emptyStep = (node, before) => ({
+const emptyStep = (node, previousStep) => ({
   heading: toString(node),
   line: lineOf(node),
   text: [],
-  scenario: before?.scenario ?? '',
-  runLine: before?.runLine ?? 1,
-  show: before?.show ?? SHOW_ALL,
+  scenario: previousStep?.scenario ?? '',
+  runLine: previousStep?.runLine ?? 1,
+  show: previousStep?.show ?? DEFAULT_SHOW,
   remarks: [],
   question: null,
   goal: null,
@@ -149,7 +149,7 @@ const emptyStep = (node, before) => ({
 });
 
 /** The directives that give the user a task. A step can have at most one. */
-const TASKS = ['question', 'goal', 'lies', 'try'];
+const TASK_DIRECTIVES = ['question', 'goal', 'lies', 'try'];
 
 /**
  * @param {Step} step
@@ -162,25 +162,29 @@ function addToStep(step, node, report) {
     return;
   }
   const directive = (node.type === 'containerDirective' ? ':::' : '::') + node.name;
-  if (TASKS.includes(node.name) && (step.question ?? step.goal ?? step.trial)) {
+  if (TASK_DIRECTIVES.includes(node.name) && (step.question ?? step.goal ?? step.trial)) {
     report(node, t('lesson-problem-both'));
   } else if (node.name === 'run') {
-    step.scenario = attribute(node, 'scenario', report);
+    step.scenario = requiredAttribute(node, 'scenario', report);
     step.runLine = lineOf(node);
-    if (step.show.line < step.line) step.show = SHOW_ALL;
+    if (step.show.line < step.line) step.show = DEFAULT_SHOW;
   } else if (directive === '::show' || directive === '::world') {
     step.show = withDirective(step, node, report);
   } else if (directive === '::remark') {
-    step.remarks.push(remarkOf(node, report));
+    step.remarks.push(parseRemark(node, report));
   } else if (directive === ':::try') {
-    step.trial = { ...textsOf(node), text: beforeList(node), choices: choicesIn(node, report) };
+    step.trial = {
+      ...splitAtRule(node),
+      text: textBeforeList(node),
+      choices: parseChoices(node, report),
+    };
     if (step.trial.choices.length === 0) report(node, t('lesson-problem-settings'));
   } else if (directive === ':::question') {
-    step.question = questionOf(node, report);
+    step.question = parseQuestion(node, report);
   } else if (directive === ':::goal') {
-    step.goal = goalOf(node, step.show, report);
+    step.goal = parseGoal(node, step.show, report);
   } else if (directive === ':::lies') {
-    step.goal = liesOf(node, report);
+    step.goal = parseLiesGoal(node, report);
   } else {
     report(node, t('lesson-problem-unknown', { name: directive }));
   }
@@ -191,7 +195,7 @@ function addToStep(step, node, report) {
  * @param {string} name
  * @param {ReportProblem} report
  */
-function attribute(node, name, report) {
+function requiredAttribute(node, name, report) {
   const value = node.attributes?.[name];
   if (!value) report(node, t('lesson-problem-attribute', { part: node.name, name }));
   return value ?? '';
@@ -202,37 +206,40 @@ function attribute(node, name, report) {
  * @param {ReportProblem} report
  * @returns {Question}
  */
-function questionOf(node, report) {
-  const given = node.attributes ?? {};
-  const known = 'answer' in given ? ['answer', 'tolerance'] : ['ask', 'tolerance'];
-  for (const got of Object.keys(given).filter((name) => !known.includes(name))) {
+function parseQuestion(node, report) {
+  const attributes = node.attributes ?? {};
+  const allowedNames = 'answer' in attributes ? ['answer', 'tolerance'] : ['ask', 'tolerance'];
+  for (const got of Object.keys(attributes).filter((name) => !allowedNames.includes(name))) {
     const allowed = 'ask, answer, tolerance';
     report(node, t('lesson-problem-value', { name: ':::question', got, allowed }));
   }
-  const { text, reached: explanation } = textsOf(node);
+  const { text, reached: explanation } = splitAtRule(node);
   const tolerance = Math.abs(numberAttribute(node, 'tolerance', report));
   const question = { ask: '', right: '', tolerance, line: lineOf(node), explanation };
-  if ('answer' in given || ('ask' in given && 'tolerance' in given && !listOf(node))) {
+  if (
+    'answer' in attributes ||
+    ('ask' in attributes && 'tolerance' in attributes && !choiceList(node))
+  ) {
     if (explanation.length === 0) report(node, t('lesson-problem-number-explanation'));
     const number =
-      'answer' in given
+      'answer' in attributes
         ? { right: String(numberAttribute(node, 'answer', report)) }
-        : { ask: attribute(node, 'ask', report) };
+        : { ask: requiredAttribute(node, 'ask', report) };
     return { ...question, ...number, text, answers: [] };
   }
-  if ('tolerance' in given && !('ask' in given))
+  if ('tolerance' in attributes && !('ask' in attributes))
     report(node, t('lesson-problem-attribute', { part: node.name, name: 'ask' }));
-  const chosen =
-    'ask' in given
-      ? { ask: attribute(node, 'ask', report), answers: choicesIn(node, report) }
-      : markedChoicesIn(node, report);
-  if (chosen.answers.length < 2) report(node, t('lesson-problem-answers'));
-  for (const { value, label, explanation: own } of chosen.answers) {
-    const name = 'ask' in given ? value : toString(label);
-    if (own.length + explanation.length === 0)
+  const choiceFields =
+    'ask' in attributes
+      ? { ask: requiredAttribute(node, 'ask', report), answers: parseChoices(node, report) }
+      : parseMarkedChoices(node, report);
+  if (choiceFields.answers.length < 2) report(node, t('lesson-problem-answers'));
+  for (const { value, label, explanation: choiceExplanation } of choiceFields.answers) {
+    const name = 'ask' in attributes ? value : toString(label);
+    if (choiceExplanation.length + explanation.length === 0)
       report(node, t('lesson-problem-explanation', { value: name }));
   }
-  return { ...question, ...chosen, text: beforeList(node) };
+  return { ...question, ...choiceFields, text: textBeforeList(node) };
 }
 
 /**
@@ -243,7 +250,7 @@ function questionOf(node, report) {
  */
 function numberAttribute(node, name, report) {
   const got = node.attributes?.[name] ?? '0';
-  const number = numberIn(got);
+  const number = parseNumber(got);
   if (number === null) report(node, t('lesson-problem-number', { name, got }));
   return number ?? 0;
 }
@@ -254,12 +261,12 @@ function numberAttribute(node, name, report) {
  * @param {Directives} node
  * @param {ReportProblem} report
  */
-function markedChoicesIn(node, report) {
-  const items = (listOf(node)?.children ?? []).map((item, index) => {
+function parseMarkedChoices(node, report) {
+  const items = (choiceList(node)?.children ?? []).map((item, index) => {
     const [first, ...explanation] = item.children;
     const [start, ...rest] = first?.type === 'paragraph' ? first.children : [];
     const [, mark, value = ''] = /^\[([ x])\]\s*(.*)$/is.exec(toString(start)) ?? [];
-    if (!mark) report(item, t('lesson-problem-mark', { got: shortened(toString(first)) }));
+    if (!mark) report(item, t('lesson-problem-mark', { got: truncateForQuote(toString(first)) }));
     const label = [{ type: /** @type {const} */ ('text'), value }, ...rest];
     return { mark, choice: { value: String(index + 1), label, explanation } };
   });
@@ -275,17 +282,17 @@ function markedChoicesIn(node, report) {
  * @param {ReportProblem} report
  * @returns {Goal}
  */
-function goalOf(node, show, report) {
-  const settings = settingsOf(choicesIn(node, report));
+function parseGoal(node, show, report) {
+  const settings = parseSettings(parseChoices(node, report));
   if (settings.length === 0 && !show.parts.some((part) => ACTING_PARTS.includes(part)))
     report(node, t('lesson-problem-settings'));
-  const { text, reached } = textsOf(node);
+  const { text, reached } = splitAtRule(node);
   if (text.length === node.children.length) report(node, t('lesson-problem-reached'));
   return {
-    want: attribute(node, 'want', report),
-    solution: attribute(node, 'solution', report),
+    want: requiredAttribute(node, 'want', report),
+    solution: requiredAttribute(node, 'solution', report),
     line: lineOf(node),
-    text: beforeList(node),
+    text: textBeforeList(node),
     settings,
     reached,
     against: '',
@@ -297,15 +304,15 @@ function goalOf(node, show, report) {
  * @param {ReportProblem} report
  * @returns {Goal}
  */
-function liesOf(node, report) {
-  const against = attribute(node, 'against', report);
+function parseLiesGoal(node, report) {
+  const against = requiredAttribute(node, 'against', report);
   const tries = numberAttribute(node, 'tries', report);
   const until = timeAttribute(node, 'until', report) ?? Infinity;
   return {
-    ...textsOf(node),
+    ...splitAtRule(node),
     against,
     want: `${against} is violated`,
-    solution: tries > 0 ? '' : attribute(node, 'solution', report),
+    solution: tries > 0 ? '' : requiredAttribute(node, 'solution', report),
     settings: [],
     line: lineOf(node),
     until,
@@ -318,7 +325,7 @@ function liesOf(node, report) {
  * @param {Directives} node
  * @returns {{ text: RootContent[], reached: RootContent[] }}
  */
-function textsOf({ children }) {
+function splitAtRule({ children }) {
   const end = children.findIndex(({ type }) => type === 'thematicBreak');
   return end < 0
     ? { text: children, reached: [] }
@@ -330,15 +337,15 @@ function textsOf({ children }) {
  * @param {Directives} node
  * @returns {List | undefined}
  */
-const listOf = (node) => textsOf(node).text.findLast((child) => child.type === 'list');
+const choiceList = (node) => splitAtRule(node).text.findLast((child) => child.type === 'list');
 
 /**
  * @param {Directives} node
  * @returns {RootContent[]}
  */
-function beforeList(node) {
-  const { text } = textsOf(node);
-  const list = listOf(node);
+function textBeforeList(node) {
+  const { text } = splitAtRule(node);
+  const list = choiceList(node);
   return list ? text.slice(0, text.indexOf(list)) : text;
 }
 
@@ -348,15 +355,15 @@ function beforeList(node) {
  * @param {ReportProblem} report
  * @returns {Choice[]}
  */
-const choicesIn = (node, report) =>
-  (listOf(node)?.children ?? []).flatMap((item) => choiceOf(item, report));
+const parseChoices = (node, report) =>
+  (choiceList(node)?.children ?? []).flatMap((item) => parseChoice(item, report));
 
 /**
  * @param {ListItem} item
  * @param {ReportProblem} report
  * @returns {Choice[]}
  */
-function choiceOf(item, report) {
+function parseChoice(item, report) {
   const [first, ...explanation] = item.children;
   const [code, ...label] = /** @type {Paragraph | undefined} */ (first)?.children ?? [];
   if (code?.type !== 'inlineCode') {
@@ -373,12 +380,12 @@ function choiceOf(item, report) {
  * @param {Choice[]} items
  * @returns {Setting[]}
  */
-function settingsOf(items) {
+function parseSettings(items) {
   /** @type {Map<string, Setting>} */
   const settings = new Map();
   for (const item of items) {
     const [key, value] = item.value.split(/=(.*)/s);
-    const range = stepsOf(value ?? '');
+    const range = expandRange(value ?? '');
     const setting = settings.get(key) ?? { key, range: null, label: item.label, choices: [] };
     if (range) setting.range = range;
     else if (value !== undefined) setting.choices.push({ ...item, value });

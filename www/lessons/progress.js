@@ -18,7 +18,7 @@ export function createProgress(documents) {
    * @param {string} name
    * @returns {LessonProgress}
    */
-  const of = (name) => ({
+  const read = (name) => ({
     step: 0,
     finished: false,
     lines: {},
@@ -28,17 +28,17 @@ export function createProgress(documents) {
    * @param {string} name
    * @param {Partial<LessonProgress>} change
    */
-  const update = (name, change) => documents.write('answers', name, { ...of(name), ...change });
+  const update = (name, change) => documents.write('answers', name, { ...read(name), ...change });
   const setOpen = (/** @type {string | null} */ open) => documents.write('visit', 'last', { open });
 
   return {
-    of,
+    of: read,
     /**
      * @param {string} name
      * @param {number} step
      * @param {string} line
      */
-    saveLine: (name, step, line) => update(name, { lines: { ...of(name).lines, [step]: line } }),
+    saveLine: (name, step, line) => update(name, { lines: { ...read(name).lines, [step]: line } }),
     /**
      * @param {LessonState} lesson
      * @param {number} steps the number of steps in the lesson
@@ -46,7 +46,7 @@ export function createProgress(documents) {
     save({ name, packed, step, phase }, steps) {
       // Custom lessons are not saved: they exist only in their link, which also holds the step.
       if (packed) return;
-      const finished = of(name).finished || (phase === 'done' && step === steps - 1);
+      const finished = read(name).finished || (phase === 'done' && step === steps - 1);
       update(name, { step, finished });
       setOpen(name);
     },

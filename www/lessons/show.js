@@ -4,8 +4,8 @@
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
 import { lineOf } from '../markdown/parse.js';
-import { SHOW_ALL, STEP_PARTS } from '../store/lesson-state.js';
-import { paramsOf, withoutMoment, withParams } from '../trace/scenario.js';
+import { DEFAULT_SHOW, STEP_PARTS } from '../store/lesson-state.js';
+import { parseParams, withoutMoment, withParams } from '../trace/scenario.js';
 import { VIEW_NAMES } from '../views/index.js';
 import { withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
@@ -33,7 +33,7 @@ const ATTRIBUTES = {
  * @param {Directives} node
  * @param {ReportProblem} report
  */
-function attributesOf(node, report) {
+function readAttributes(node, report) {
   /**
    * @param {string} name
    * @param {string} got
@@ -55,9 +55,9 @@ function attributesOf(node, report) {
     return Number(got);
   };
 
-  const given = node.attributes ?? {};
-  for (const name of Object.keys(given)) oneOf(`::${node.name}`, name, ATTRIBUTES[node.name]);
-  return { given, oneOf, number };
+  const attributes = node.attributes ?? {};
+  for (const name of Object.keys(attributes)) oneOf(`::${node.name}`, name, ATTRIBUTES[node.name]);
+  return { attributes, oneOf, number };
 }
 
 /**
@@ -82,15 +82,15 @@ export function timeAttribute(node, name, report) {
  * @param {ReportProblem} report
  * @returns {Remark}
  */
-export function remarkOf(node, report) {
-  const { given, number } = attributesOf(node, report);
+export function parseRemark(node, report) {
+  const { attributes, number } = readAttributes(node, report);
   const text = toString(node).trim();
   if (!text || text.length > REMARK_MAX)
     report(node, t('lesson-problem-remark', { got: text.length, most: REMARK_MAX }));
   return {
     text,
-    node: given.node ? number('node', given.node) : null,
-    changes: given.with ?? '',
+    node: attributes.node ? number('node', attributes.node) : null,
+    changes: attributes.with ?? '',
     from: timeAttribute(node, 'from', report),
     until: timeAttribute(node, 'until', report),
     line: lineOf(node),
@@ -107,22 +107,22 @@ export function remarkOf(node, report) {
  */
 export function withDirective(step, node, report) {
   const line = lineOf(node);
-  const show = step.show.line > step.line ? step.show : { ...SHOW_ALL, parts: [], line };
-  const { given, oneOf, number } = attributesOf(node, report);
+  const show = step.show.line > step.line ? step.show : { ...DEFAULT_SHOW, parts: [], line };
+  const { attributes, oneOf, number } = readAttributes(node, report);
   if (node.name === 'show') {
-    const parts = given.parts?.split(' ').filter(Boolean) ?? [];
+    const parts = attributes.parts?.split(' ').filter(Boolean) ?? [];
     return {
       ...show,
-      view: oneOf('view', given.view ?? 'stage', STEP_VIEWS),
-      follow: given.follow ? number('follow', given.follow) : null,
-      phases: number('phases', given.phases ?? '0') || SHOW_ALL.phases,
+      view: oneOf('view', attributes.view ?? 'stage', STEP_VIEWS),
+      follow: attributes.follow ? number('follow', attributes.follow) : null,
+      phases: number('phases', attributes.phases ?? '0') || DEFAULT_SHOW.phases,
       parts: parts.map((part) => oneOf('parts', part, STEP_PARTS)),
     };
   }
   if (show.worlds.length === WORLDS_MAX)
     report(node, t('lesson-problem-worlds', { most: WORLDS_MAX }));
-  const groupSize = number('groups-of', given['groups-of'] ?? '1');
-  const world = { label: toString(node), changes: given.with ?? '', groupSize, line };
+  const groupSize = number('groups-of', attributes['groups-of'] ?? '1');
+  const world = { label: toString(node), changes: attributes.with ?? '', groupSize, line };
   return { ...show, worlds: [...show.worlds, world] };
 }
 
@@ -135,7 +135,7 @@ export function withDirective(step, node, report) {
  * @param {Record<string, string>} [settings] the settings that the user has changed
  */
 export function worldScenario(scenario, { changes }, settings = {}) {
-  const entries = Object.entries(paramsOf(changes)).map(([key, value]) => [key, value || null]);
+  const entries = Object.entries(parseParams(changes)).map(([key, value]) => [key, value || null]);
   const changed = withSettings(withoutMoment(scenario).plain, settings);
   return withParams(changed, Object.fromEntries(entries));
 }

@@ -6,7 +6,7 @@ import { t } from '../i18n/index.js';
 import { choiceButtons } from '../ui/fields.js';
 import { defineView, switchView } from '../ui/view.js';
 import { VIEWS, viewTitle } from '../views/index.js';
-import { violationIn } from '../views/worlds.js';
+import { firstViolatedProperty } from '../views/worlds.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { View } from '../store/algorithm-ui.js' */
@@ -14,7 +14,7 @@ import { violationIn } from '../views/worlds.js';
 /** @import { Store } from '../store/store.js' */
 
 /** The views that the stage draws itself, so that no separate view is mounted. */
-const ON_STAGE = ['stage', 'spacetime'];
+const STAGE_VIEWS = ['stage', 'spacetime'];
 
 /**
  * Returns the name of the view that the lesson step shows instead of the stage, or `beside` if the
@@ -27,7 +27,7 @@ function chosenView(state) {
   if (!lesson) return '';
   const { view, worlds } = lesson.show;
   if (worlds.length > 0) return '';
-  if (!ON_STAGE.includes(view) && lesson.phase !== 'asking') return view;
+  if (!STAGE_VIEWS.includes(view) && lesson.phase !== 'asking') return view;
   return ui?.lesson?.beside?.(state) ? 'beside' : '';
 }
 
@@ -59,13 +59,13 @@ function pictureNames(state) {
  * @param {Store} store
  * @returns {number} an index into `pictureNames`
  */
-function mainPicture(store) {
+function defaultPicture(store) {
   const { lesson, now } = store.state();
   if (!lesson || lesson.phase === 'asking') return 0;
   if (lesson.runs.length > 0)
     return Math.max(
       0,
-      lesson.runs.findIndex((run) => violationIn(run, now) !== null),
+      lesson.runs.findIndex((run) => firstViolatedProperty(run, now) !== null),
     );
   const end = store.run()?.trace.header.ticks ?? Infinity;
   return lesson.show.follow !== null && now >= end ? 1 : 0;
@@ -80,24 +80,24 @@ export const choice = defineView(({ el, store, update }) => {
    * The picture that the user chose. The choice is reset when the lesson step or its default
    * picture changes.
    */
-  let chosen = { key: '', picture: '' };
+  let chosenPicture = { key: '', picture: '' };
   return {
-    reads: ['lesson', chosenView, () => mainPicture(store)],
+    reads: ['lesson', chosenView, () => defaultPicture(store)],
     // Fire `change`, so that a side-by-side run that was hidden gets painted.
     updated: () => void el.dispatchEvent(new Event('change', { bubbles: true })),
     render(state) {
-      const main = String(mainPicture(store));
+      const main = String(defaultPicture(store));
       const key = `${state.lesson?.name} ${state.lesson?.step} ${main}`;
-      if (key !== chosen.key) chosen = { key, picture: main };
+      if (key !== chosenPicture.key) chosenPicture = { key, picture: main };
       const names = pictureNames(state);
       if (names.length === 0) return nothing;
       return choiceButtons(
         t('lesson-picture'),
         Object.keys(names),
-        chosen.picture,
+        chosenPicture.picture,
         (i) => names[+i],
         (picture) => {
-          chosen.picture = picture;
+          chosenPicture.picture = picture;
           update();
         },
       );
@@ -117,14 +117,14 @@ export function mount(el, store, commands) {
   // Stop pointer events here, or the surrounding stage would treat them as hovering over its own
   // canvas.
   el.addEventListener('pointermove', (event) => event.stopPropagation());
-  function label() {
+  function updateLabel() {
     const name = chosenView(store.state());
     if (name === el.dataset.shows) return;
     el.dataset.shows = name;
     body.className = VIEWS[name] ? `step-body panel-body panel-${name}` : 'step-body';
     body.ariaLabel = VIEWS[name] ? viewTitle(store.state(), name) : name && t('lesson-beside');
   }
-  label();
-  store.subscribe(label);
+  updateLabel();
+  store.subscribe(updateLabel);
   content(body, store, { commands });
 }

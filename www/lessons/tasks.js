@@ -2,10 +2,10 @@
 // whether an answer is right.
 
 import { least } from 'd3-array';
-import { amountOf, listOf, withParams, paramsOf } from '../trace/scenario.js';
+import { parseAmount, splitList, withParams, parseParams } from '../trace/scenario.js';
 import { programIn } from '../programs/library.js';
 import { tickIn } from '../store/fault-schedule.js';
-import { parseTime, writeTime } from '../trace/time.js';
+import { parseTime, formatScenarioTime } from '../trace/time.js';
 
 /** @import { QuestionAnswer } from '../pkg/types.js' */
 /** @import { Goal, Question } from './parse.js' */
@@ -16,7 +16,7 @@ import { parseTime, writeTime } from '../trace/time.js';
  * scenario key: `withSettings` puts the line in place of the first `pass` in the run's program.
  */
 export const MISSING_LINE = 'line';
-const GAP = /^( *)pass$/m;
+const MISSING_LINE_PATTERN = /^( *)pass$/m;
 
 /**
  * Splits a program at its missing line, the first `pass`.
@@ -24,8 +24,8 @@ const GAP = /^( *)pass$/m;
  * @returns {[string, string, string]} the text before that line, its indentation, and the text
  *   after it
  */
-export function aroundGap(program) {
-  const gap = GAP.exec(program);
+export function splitAtMissingLine(program) {
+  const gap = MISSING_LINE_PATTERN.exec(program);
   if (!gap) return [program, '', ''];
   return [program.slice(0, gap.index), gap[1], program.slice(gap.index + gap[0].length)];
 }
@@ -39,7 +39,7 @@ export function aroundGap(program) {
 export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
   const changed = withParams(scenario, params);
   if (!line) return changed;
-  const [before, indent, after] = aroundGap(programIn(changed));
+  const [before, indent, after] = splitAtMissingLine(programIn(changed));
   return withParams(changed, { py: before + indent + line.trim() + after });
 }
 
@@ -49,8 +49,8 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
  * @param {Goal | null} goal
  * @returns {(number | null)[]} the tick of each entry in the schedule of its solution, if it has one
  */
-export const solutionTicksOf = (goal) =>
-  listOf(paramsOf(goal?.solution ?? '').schedule).map(tickIn);
+export const solutionActionTicks = (goal) =>
+  splitList(parseParams(goal?.solution ?? '').schedule).map(tickIn);
 
 /**
  * When a lesson lets the user choose a number from a range such as `0%..50%`, the range is divided
@@ -64,24 +64,26 @@ const STEPS_MAX = 20;
  * @returns {string[] | null} both ends and round values between them; null if the text is not a
  *   range
  */
-export function stepsOf(text) {
+export function expandRange(text) {
   const ends = /^(\d[\w.%]*?)\.\.(\d[\w.%]*)$/.exec(text)?.slice(1) ?? [];
-  const [min, max] = ends.map(amountOf);
+  const [min, max] = ends.map(parseAmount);
   if (!(min < max && Number.isFinite(max))) return null;
-  const isWhole = ends.every((end) => /^\d+$/.test(end)) || parseTime(ends[1]) !== null;
-  const smallest = Math.max((max - min) / STEPS_MAX, isWhole ? 1 : 1e-6);
-  const power = 10 ** Math.floor(Math.log10(smallest));
-  const step = power * ([1, 2, 5].find((factor) => factor * power >= smallest) ?? 10);
-  const exact = (/** @type {number} */ amount) => Number(amount.toPrecision(12));
-  const write = (/** @type {number} */ amount) =>
+  const isInteger = ends.every((end) => /^\d+$/.test(end)) || parseTime(ends[1]) !== null;
+  const minStep = Math.max((max - min) / STEPS_MAX, isInteger ? 1 : 1e-6);
+  const power = 10 ** Math.floor(Math.log10(minStep));
+  const step = power * ([1, 2, 5].find((factor) => factor * power >= minStep) ?? 10);
+  const roundOff = (/** @type {number} */ amount) => Number(amount.toPrecision(12));
+  const formatAmount = (/** @type {number} */ amount) =>
     parseTime(ends[1]) !== null
-      ? writeTime(amount)
+      ? formatScenarioTime(amount)
       : ends[1].endsWith('%')
-        ? `${exact(100 * amount)}%`
+        ? `${roundOff(100 * amount)}%`
         : String(amount);
   const first = Math.floor(min / step);
-  const between = Array.from({ length: STEPS_MAX + 1 }, (_, i) => exact((first + i) * step));
-  return [min, ...between.filter((amount) => min < amount && amount < max), max].map(write);
+  const roundValues = Array.from({ length: STEPS_MAX + 1 }, (_, i) => roundOff((first + i) * step));
+  return [min, ...roundValues.filter((amount) => min < amount && amount < max), max].map(
+    formatAmount,
+  );
 }
 
 /**
@@ -89,15 +91,15 @@ export function stepsOf(text) {
  * the task offers.
  * @param {Pick<Goal, 'solution' | 'settings'>} goal
  */
-export function isWithinReach({ solution, settings }) {
-  return Object.entries(paramsOf(solution)).every(([key, value]) => {
+export function canEnterSolution({ solution, settings }) {
+  return Object.entries(parseParams(solution)).every(([key, value]) => {
     const setting = settings.find((one) => one.key === key);
     if (!setting) return false;
     const { range, choices } = setting;
     return (
       key === MISSING_LINE ||
       choices.some((choice) => choice.value === value) ||
-      range?.some((step) => amountOf(step) === amountOf(value))
+      range?.some((step) => parseAmount(step) === parseAmount(value))
     );
   });
 }
@@ -106,15 +108,17 @@ export function isWithinReach({ solution, settings }) {
  * The pattern for a number with a decimal point or comma. It also serves as the `pattern` of the
  * input field.
  */
-export const NUMBER = String.raw`\s*[\-−]?(?:\d{1,15}(?:[.,]\d{1,15})?|[.,]\d{1,15})\s*`;
+export const NUMBER_PATTERN = String.raw`\s*[\-−]?(?:\d{1,15}(?:[.,]\d{1,15})?|[.,]\d{1,15})\s*`;
 
 /**
  * Parses a typed number with a decimal point or comma; null if it is not a number.
  * @param {string} text
  * @returns {number | null}
  */
-export const numberIn = (text) =>
-  new RegExp(`^${NUMBER}$`).test(text) ? Number(text.replace(',', '.').replace('−', '-')) : null;
+export const parseNumber = (text) =>
+  new RegExp(`^${NUMBER_PATTERN}$`).test(text)
+    ? Number(text.replace(',', '.').replace('−', '-'))
+    : null;
 
 /**
  * @param {string} text
@@ -122,8 +126,8 @@ export const numberIn = (text) =>
  * @param {number} tolerance
  * @returns {boolean} whether both are numbers, and differ by at most `tolerance`
  */
-function isNear(text, answer, tolerance) {
-  const number = numberIn(text);
+function isWithinTolerance(text, answer, tolerance) {
+  const number = parseNumber(text);
   // Allow for floating-point error: 0.4 - 0.3 is slightly more than 0.1.
   const rounding = tolerance && 4 * Number.EPSILON * (Math.abs(Number(answer)) + tolerance);
   return number !== null && Math.abs(number - Number(answer)) <= tolerance + rounding;
@@ -137,22 +141,22 @@ function isNear(text, answer, tolerance) {
  * @param {Pick<Core, 'ask'>} core
  * @returns {Promise<QuestionAnswer>}
  */
-export async function answerTo({ ask, right, answers, tolerance }, scenario, core) {
+export async function findCorrectAnswer({ ask, right, answers, tolerance }, scenario, core) {
   if (right) return { answer: right, scenario, runs: [] };
-  const found = await core.ask(ask, scenario);
+  const result = await core.ask(ask, scenario);
   const distance = (/** @type {string} */ text) =>
-    Math.abs(Number(numberIn(text)) - Number(found.answer));
-  const near = answers
+    Math.abs(Number(parseNumber(text)) - Number(result.answer));
+  const nearChoices = answers
     .map(({ value }) => value)
-    .filter((value) => isNear(value, found.answer, tolerance));
-  return { ...found, answer: least(near, distance) ?? found.answer };
+    .filter((value) => isWithinTolerance(value, result.answer, tolerance));
+  return { ...result, answer: least(nearChoices, distance) ?? result.answer };
 }
 
 /**
  * Whether the user's guess is correct: the right choice, or a number within the tolerance.
  * @param {Question} question
- * @param {string | null} given
+ * @param {string | null} guess
  * @param {string | null} answer
  */
-export const isAnswer = ({ answers, tolerance }, given, answer) =>
-  answers.length > 0 ? given === answer : isNear(given ?? '', answer, tolerance);
+export const isCorrectAnswer = ({ answers, tolerance }, guess, answer) =>
+  answers.length > 0 ? guess === answer : isWithinTolerance(guess ?? '', answer, tolerance);

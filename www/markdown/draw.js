@@ -18,7 +18,7 @@ const MATHML = 'http://www.w3.org/1998/Math/MathML';
  * @param {readonly Nodes[]} nodes
  * @returns {unknown[]}
  */
-export const drawText = (nodes) => nodes.map(drawNode);
+export const renderMarkdown = (nodes) => nodes.map(renderNode);
 
 /**
  * @param {MathElement | string} node
@@ -35,12 +35,12 @@ function mathElement(node) {
 }
 
 /** @param {Table} table */
-function drawTable({ align, children: [head, ...body] }) {
+function renderTable({ align, children: [head, ...body] }) {
   /** @param {TableRow} row */
   const cells = (row) =>
     row.children.slice(0, head.children.length).map(({ children }, column) => {
       const side = align?.[column] ?? nothing;
-      const content = drawText(children);
+      const content = renderMarkdown(children);
       return row === head
         ? html`<th scope="col" data-align=${side}>${content}</th>`
         : html`<td data-align=${side}>${content}</td>`;
@@ -56,34 +56,34 @@ function drawTable({ align, children: [head, ...body] }) {
  * @param {Nodes | Formula} node
  * @returns {unknown}
  */
-function drawNode(node) {
-  const inner = () => ('children' in node ? drawText(node.children) : '');
+function renderNode(node) {
+  const renderChildren = () => ('children' in node ? renderMarkdown(node.children) : '');
   switch (node.type) {
     case 'paragraph':
-      return html`<p>${inner()}</p>`;
+      return html`<p>${renderChildren()}</p>`;
     case 'strong':
-      return html`<strong>${inner()}</strong>`;
+      return html`<strong>${renderChildren()}</strong>`;
     case 'emphasis':
-      return html`<em>${inner()}</em>`;
+      return html`<em>${renderChildren()}</em>`;
     case 'inlineCode':
       return html`<code>${node.value}</code>`;
     case 'code':
       return html`<pre class="markdown-block" tabindex="0"><code>${node.value}</code></pre>`;
     case 'heading':
-      return html`<h3>${inner()}</h3>`;
+      return html`<h3>${renderChildren()}</h3>`;
     case 'blockquote':
-      return html`<blockquote>${inner()}</blockquote>`;
+      return html`<blockquote>${renderChildren()}</blockquote>`;
     case 'break':
       return html`<br>`;
     case 'thematicBreak':
       return html`<hr>`;
     case 'link':
       return html`<a href=${node.url} title=${node.url} target="_blank"
-        rel="noopener noreferrer">${inner()}</a>`;
+        rel="noopener noreferrer">${renderChildren()}</a>`;
     case 'image':
       return html`<img class="markdown-picture" src=${node.url} alt=${node.alt ?? ''}>`;
     case 'table':
-      return drawTable(node);
+      return renderTable(node);
     case 'formula': {
       const formula = guard([node.mathml], () => mathElement(node.mathml ?? node.value));
       return node.isDisplayed
@@ -92,12 +92,12 @@ function drawNode(node) {
     }
     case 'list':
       return node.ordered
-        ? html`<ol start=${node.start ?? 1}>${inner()}</ol>`
-        : html`<ul>${inner()}</ul>`;
+        ? html`<ol start=${node.start ?? 1}>${renderChildren()}</ol>`
+        : html`<ul>${renderChildren()}</ul>`;
     case 'listItem':
-      return html`<li>${inner()}</li>`;
+      return html`<li>${renderChildren()}</li>`;
     case 'textDirective':
-      return html`<b class="value value-${node.name}">${inner()}</b>`;
+      return html`<b class="value value-${node.name}">${renderChildren()}</b>`;
     default:
       return toString(node);
   }

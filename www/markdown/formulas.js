@@ -2,7 +2,7 @@
 
 import temml from 'temml';
 import { t } from '../i18n/index.js';
-import { shortened } from './source.js';
+import { truncateForQuote } from './source.js';
 
 /** @import { Problem } from '../store/lesson-state.js' */
 /** @import { Formula } from './parse.js' */
@@ -17,7 +17,7 @@ import { shortened } from './source.js';
 
 /** @type {Record<string, number>} */
 const LIMITS = { characters: 1000, depth: 8 };
-const REFUSED = [
+const FORBIDDEN_COMMANDS = [
   // Refuse macro definitions, because a few of them can expand to gigabytes.
   /\\(?:[egx]?def|let|futurelet|(?:new|renew|provide)command)(?![a-z])/i,
   // Refuse commands that copy their argument, because they grow exponentially when nested.
@@ -37,12 +37,12 @@ const SIZE_MAX = [10, 100];
  * @param {string} tex
  * @returns {number} how deeply its braces are nested
  */
-function depthOf(tex) {
+function braceDepth(tex) {
   let depth = 0;
-  const signs = tex.replace(/\\./g, '').match(/[{}]/g) ?? [];
+  const braces = tex.replace(/\\./g, '').match(/[{}]/g) ?? [];
   return Math.max(
     0,
-    ...signs.map((sign) => (depth = Math.max(0, depth + (sign === '{' ? 1 : -1)))),
+    ...braces.map((brace) => (depth = Math.max(0, depth + (brace === '{' ? 1 : -1)))),
   );
 }
 
@@ -52,14 +52,14 @@ function depthOf(tex) {
  * @param {any} node
  * @returns {(MathElement | string)[]}
  */
-function plain(node) {
+function toPlainData(node) {
   if (typeof node.text === 'string') return [node.text];
-  const children = (node.children ?? []).flatMap(plain);
+  const children = (node.children ?? []).flatMap(toPlainData);
   if (!node.type) return children;
-  const { style: written = '', ...attributes } = node.attributes;
-  const declared = [...written.matchAll(/([\w-]+):([^;]+)/g)].map((pair) => pair.slice(1));
+  const { style: styleText = '', ...attributes } = node.attributes;
+  const declarations = [...styleText.matchAll(/([\w-]+):([^;]+)/g)].map((pair) => pair.slice(1));
   if (node.classes.length > 0) attributes.class = node.classes.join(' ');
-  const style = { ...Object.fromEntries(declared), ...node.style };
+  const style = { ...Object.fromEntries(declarations), ...node.style };
   return [{ tag: node.type, attributes, style, children }];
 }
 
@@ -71,17 +71,17 @@ function plain(node) {
 export function typesetFormula(formula) {
   const { value, isDisplayed, line } = formula;
   /** @param {string} problem */
-  const wrong = (problem) => [{ line, problem }];
-  const [command] = REFUSED.flatMap((pattern) => pattern.exec(value) ?? []);
-  if (command) return wrong(t('lesson-problem-formula.command', { command }));
-  const size = { characters: value.length, depth: depthOf(value) };
+  const asProblems = (problem) => [{ line, problem }];
+  const [command] = FORBIDDEN_COMMANDS.flatMap((pattern) => pattern.exec(value) ?? []);
+  if (command) return asProblems(t('lesson-problem-formula.command', { command }));
+  const size = { characters: value.length, depth: braceDepth(value) };
   for (const [unit, got] of Object.entries(size)) {
     if (got > LIMITS[unit])
-      return wrong(t(`lesson-problem-formula.${unit}`, { got, most: LIMITS[unit] }));
+      return asProblems(t(`lesson-problem-formula.${unit}`, { got, most: LIMITS[unit] }));
   }
   try {
     const options = { displayMode: isDisplayed, throwOnError: true, maxSize: SIZE_MAX };
-    const [mathml] = plain(temml.__renderToMathMLTree(value, { ...options, wrap: 'tex' }));
+    const [mathml] = toPlainData(temml.__renderToMathMLTree(value, { ...options, wrap: 'tex' }));
     formula.mathml = /** @type {MathElement} */ (mathml);
     return [];
   } catch (error) {
@@ -90,6 +90,6 @@ export function typesetFormula(formula) {
       name === 'ParseError'
         ? message.trim().split(/ at (?:position|end of)/)[0]
         : t('lesson-problem-formula.syntax');
-    return wrong(t('lesson-problem-formula', { got: shortened(value), reason }));
+    return asProblems(t('lesson-problem-formula', { got: truncateForQuote(value), reason }));
   }
 }

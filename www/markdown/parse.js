@@ -10,7 +10,7 @@ import { directive } from 'micromark-extension-directive';
 import { gfmTable } from 'micromark-extension-gfm-table';
 import { math } from 'micromark-extension-math';
 import { t } from '../i18n/index.js';
-import { shortened } from './source.js';
+import { truncateForQuote } from './source.js';
 import { withRetry } from '../platform/loading.js';
 
 /** @import { Definition, Nodes, Root, RootContent } from 'mdast' */
@@ -32,18 +32,20 @@ import { withRetry } from '../platform/loading.js';
  * for lists) and underlined headings (in a lesson, `---` separates a task from the text shown after
  * it).
  */
-const PLAIN = { disable: { null: ['codeIndented', 'htmlFlow', 'htmlText', 'setextUnderline'] } };
+const DISABLED_SYNTAX = {
+  disable: { null: ['codeIndented', 'htmlFlow', 'htmlText', 'setextUnderline'] },
+};
 
-const LINK = /^(?:https?:\/\/|mailto:)\S/i;
-const PICTURE = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
+const LINK_URL = /^(?:https?:\/\/|mailto:)\S/i;
+const PICTURE_URL = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
 /**
  * Matches a directive that shows a word in the colour of a value, such as `:a[attack]`. Anything
  * else that parses as a text directive, such as the `:1` in 3:1, stays plain text.
  */
-const VALUE = /^:[a-hr]\[/;
+const VALUE_DIRECTIVE = /^:[a-hr]\[/;
 /** As in Pandoc, a formula has no space just inside its dollar signs, so "$5 and $10" is text. */
-const DOLLARS = /^\$\s|\s\$$/;
-const OF_A_STEP = ['run', 'show', 'world', 'remark'];
+const SPACED_DOLLARS = /^\$\s|\s\$$/;
+const STEP_DIRECTIVES = ['run', 'show', 'world', 'remark'];
 
 /**
  * The source line on which a Markdown node begins.
@@ -72,7 +74,7 @@ const definitionsIn = (node) =>
  */
 export function readMarkdown(markdown, pictures, report) {
   const tree = fromMarkdown(markdown, {
-    extensions: [directive(), gfmTable(), math(), PLAIN],
+    extensions: [directive(), gfmTable(), math(), DISABLED_SYNTAX],
     mdastExtensions: [directiveFromMarkdown(), gfmTableFromMarkdown(), mathFromMarkdown()],
   });
   // Reversed, so that the first definition of a link label wins.
@@ -89,32 +91,32 @@ export function readMarkdown(markdown, pictures, report) {
    * @param {Nodes} parent
    * @returns {object | never[]}
    */
-  function resolved(node, parent) {
+  function resolveNode(node, parent) {
     const source = markdown.slice(node.position?.start.offset, node.position?.end.offset);
     const asText = { type: 'text', value: source };
     if (node.type === 'definition') return [];
-    if (node.type === 'textDirective' && !VALUE.test(source)) return asText;
-    if (node.type === 'inlineMath' && DOLLARS.test(source)) return asText;
+    if (node.type === 'textDirective' && !VALUE_DIRECTIVE.test(source)) return asText;
+    if (node.type === 'inlineMath' && SPACED_DOLLARS.test(source)) return asText;
     if (node.type === 'inlineMath' || node.type === 'math') {
       const isDisplayed = source.startsWith('$$');
       formulas.push({ type: 'formula', value: node.value, isDisplayed, line: lineOf(node) });
       return /** @type {Formula} */ (formulas.at(-1));
     }
-    if (node.type === 'leafDirective' && parent !== tree && OF_A_STEP.includes(node.name))
+    if (node.type === 'leafDirective' && parent !== tree && STEP_DIRECTIVES.includes(node.name))
       report(node, t('lesson-problem-inside', { name: node.name }));
     resolveChildren(node);
     const target = 'identifier' in node ? definitions.get(node.identifier) : node;
     if (!target || !('url' in target)) return node;
     const url = pictures.get(target.url) ?? target.url;
     const type = 'alt' in node ? 'image' : 'link';
-    if (!(type === 'image' ? PICTURE : LINK).test(url))
-      report(target, t(`lesson-problem-address.${type}`, { got: shortened(url) }));
+    if (!(type === 'image' ? PICTURE_URL : LINK_URL).test(url))
+      report(target, t(`lesson-problem-address.${type}`, { got: truncateForQuote(url) }));
     return { ...node, type, url };
   }
   /** @param {Nodes} node */
   function resolveChildren(node) {
     if (!('children' in node)) return;
-    Object.assign(node, { children: node.children.flatMap((child) => resolved(child, node)) });
+    Object.assign(node, { children: node.children.flatMap((child) => resolveNode(child, node)) });
   }
   resolveChildren(tree);
   return { tree, formulas };

@@ -3,7 +3,7 @@
 // time.
 
 import { t } from '../i18n/index.js';
-import { clipped } from '../trace/fields.js';
+import { truncate } from '../trace/fields.js';
 
 /** @import { Problem } from '../store/lesson-state.js' */
 
@@ -14,7 +14,7 @@ const TEXT_MAX = { characters: 32 * 1024, lines: 2000, items: 1000, markup: 3000
 const PARAGRAPH_MAX = { characters: 5000, lines: 100, items: 100, markup: 200 };
 /** The last column in which a list or quote marker may end, which limits the nesting depth. */
 const LIST_COLUMN_MAX = 12;
-const SHOWN_MAX = 60;
+const QUOTED_MAX = 60;
 
 const LONG_RUN = /^\s*::run\{scenario="([^"]{200}[^"]*)"\}\s*$/;
 /** Matches a long data URL of an image, in `![…](…)` or in a definition `[…]: …`. */
@@ -24,45 +24,45 @@ const LONG_PICTURE = /(\]\(|\]: *)(data:image\/[a-z+]{3,7};base64,)([a-z\d+/=]{1
  * @param {string} line
  * @returns {string} the start of the line, up to its last list or quote marker
  */
-const markersOf = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.exec(line)?.[0] ?? '';
+const listMarkers = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.exec(line)?.[0] ?? '';
 
 /**
  * Truncates a text for quoting in an error message.
  * @param {string} text
  * @returns {string}
  */
-export const shortened = (text) => clipped(text, SHOWN_MAX);
+export const truncateForQuote = (text) => truncate(text, QUOTED_MAX);
 
 /** @param {string} text */
-const linesOf = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
+const splitLines = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
 
 /**
  * Whether a line closes a container directive.
  * @param {string} line
  * @param {string} fence the colons that opened the directive
  */
-const closes = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line);
+const closesDirective = (line, fence) => line.startsWith(fence) && /^:+[ \t]*$/.test(line);
 
 /**
  * @param {string[]} lines
  * @param {Record<string, number>} limits
- * @param {'text' | 'paragraph'} what
+ * @param {'text' | 'paragraph'} partName
  * @param {number} line
  * @returns {Problem[]}
  */
-function problemsOfSize(lines, limits, what, line) {
+function checkSize(lines, limits, partName, line) {
   const text = lines.join('\n');
   const size = {
     characters: text.length,
     lines: lines.length,
-    items: lines.flatMap((one) => markersOf(one).match(/>|[^\s>]+/g) ?? []).length,
+    items: lines.flatMap((one) => listMarkers(one).match(/>|[^\s>]+/g) ?? []).length,
     markup: text.replace(/[^*_`[{$]+/g, '').length,
   };
   return Object.entries(size)
     .filter(([unit, got]) => got > limits[unit])
     .map(([unit, got]) => ({
       line,
-      problem: t(`lesson-problem-large-${what}`, { got, unit, most: limits[unit] }),
+      problem: t(`lesson-problem-large-${partName}`, { got, unit, most: limits[unit] }),
     }));
 }
 
@@ -70,17 +70,17 @@ function problemsOfSize(lines, limits, what, line) {
  * @param {string[]} lines
  * @returns {Problem[]}
  */
-function problemsOfParagraphs(lines) {
+function checkParagraphs(lines) {
   let start = 0;
   return [...lines, ''].flatMap((content, index) => {
     if (/[^ \t]/.test(content)) return [];
-    const found = problemsOfSize(lines.slice(start, index), PARAGRAPH_MAX, 'paragraph', start + 1);
+    const problems = checkSize(lines.slice(start, index), PARAGRAPH_MAX, 'paragraph', start + 1);
     start = index + 1;
-    return found;
+    return problems;
   });
 }
 
-/** @param {{ line: number, fence: string }} open the start of a `:::` directive that never ends */
+/** @param {{ line: number, fence: string }} openDirective the start of a `:::` directive that never ends */
 const notClosed = ({ line, fence }) => ({
   line,
   problem: t('lesson-problem-not-closed', { fence }),
@@ -92,13 +92,13 @@ const notClosed = ({ line, fence }) => ({
  * @param {string[]} lines
  * @returns {Problem[]}
  */
-function problemsOfNesting(lines) {
+function checkNesting(lines) {
   /** @type {Problem[]} */
   const problems = [];
-  let open = null;
+  let openDirective = null;
   for (const [index, content] of lines.entries()) {
     const line = index + 1;
-    const markers = markersOf(content);
+    const markers = listMarkers(content);
     const [fence] = /^:{3,}/.exec(content) ?? [];
     const column = markers.replaceAll('\t', '    ').length;
     if (column > LIST_COLUMN_MAX) {
@@ -106,16 +106,16 @@ function problemsOfNesting(lines) {
         line,
         problem: t('lesson-problem-deep-list', { got: column, most: LIST_COLUMN_MAX }),
       });
-    } else if (open && closes(content, open.fence)) {
-      open = null;
-    } else if (fence && !closes(content, fence)) {
-      if (open) problems.push(notClosed(open));
-      open = { line, fence };
+    } else if (openDirective && closesDirective(content, openDirective.fence)) {
+      openDirective = null;
+    } else if (fence && !closesDirective(content, fence)) {
+      if (openDirective) problems.push(notClosed(openDirective));
+      openDirective = { line, fence };
     } else if (!fence && /^\s*:::/.test(content.slice(markers.length))) {
       problems.push({ line, problem: t('lesson-problem-indented') });
     }
   }
-  return open ? [...problems, notClosed(open)] : problems;
+  return openDirective ? [...problems, notClosed(openDirective)] : problems;
 }
 
 /**
@@ -130,15 +130,15 @@ export function readSource(text) {
   const pictures = new Map();
   /** @type {(all: string, before: string, type: string, data: string) => string} */
   const shorten = (_, before, type, data) => {
-    const short = `${type}…${pictures.size}`;
-    pictures.set(short, type + data);
-    return before + short;
+    const placeholder = `${type}…${pictures.size}`;
+    pictures.set(placeholder, type + data);
+    return before + placeholder;
   };
   if (text.length > LESSON_MAX) {
     const problem = t('lesson-problem-long', { got: text.length, most: LESSON_MAX });
     return { markdown: '', scenarios, pictures, problems: [{ line: 1, problem }] };
   }
-  const lines = linesOf(text).map((content, index) => {
+  const lines = splitLines(text).map((content, index) => {
     const [, scenario] = LONG_RUN.exec(content) ?? [];
     // Remove the space that Pandoc and Quarto allow after `:::`, because the parser does not accept
     // it.
@@ -146,14 +146,12 @@ export function readSource(text) {
     scenarios.set(index + 1, scenario.replaceAll('&amp;', '&'));
     return content.replace(scenario, '…');
   });
-  const tooLarge = problemsOfSize(lines, TEXT_MAX, 'text', 1);
+  const sizeProblems = checkSize(lines, TEXT_MAX, 'text', 1);
   return {
     markdown: lines.join('\n'),
     scenarios,
     pictures,
     problems:
-      tooLarge.length > 0
-        ? tooLarge
-        : [...problemsOfNesting(lines), ...problemsOfParagraphs(lines)],
+      sizeProblems.length > 0 ? sizeProblems : [...checkNesting(lines), ...checkParagraphs(lines)],
   };
 }

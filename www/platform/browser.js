@@ -15,12 +15,12 @@ export const sleep = (ms) => new Promise((resolve) => setTimeout(resolve, ms));
 /**
  * Calls a function and swallows any exception. Used for `localStorage`, which throws in a sandbox.
  * @template T
- * @param {() => T} use
+ * @param {() => T} action
  * @returns {T | null} null if it throws
  */
-export function attempt(use) {
+export function tryOrNull(action) {
   try {
-    return use();
+    return action();
   } catch {
     return null;
   }
@@ -50,12 +50,12 @@ const TRACKING = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
  * different parameters share one cached download.
  * @param {string} href
  */
-export function normalAddress(href) {
+export function normalizeAddress(href) {
   const [start] = href.split(/#|(?=[?&]s=)/, 1);
-  const untracked = start + href.slice(start.length).replace(TRACKING, '');
-  const [page] = untracked.split('#', 1);
-  const [, parameters, text] = LEADING_PARAMETERS.exec(untracked.slice(page.length)) ?? [];
-  if (!parameters) return untracked;
+  const withoutTracking = start + href.slice(start.length).replace(TRACKING, '');
+  const [page] = withoutTracking.split('#', 1);
+  const [, parameters, text] = LEADING_PARAMETERS.exec(withoutTracking.slice(page.length)) ?? [];
+  if (!parameters) return withoutTracking;
   return `${page}${page.includes('?') ? '&' : '?'}${parameters.replace(/&$/, '')}#${text}`;
 }
 
@@ -63,8 +63,8 @@ export function normalAddress(href) {
  * The normalized URL of the page. A `srcdoc` iframe has no URL, so its `name` holds the query and
  * the fragment.
  */
-export const addressOfPage = () =>
-  normalAddress(hasAddress() ? location.href : `about:srcdoc${window.name}`);
+export const pageAddress = () =>
+  normalizeAddress(hasAddress() ? location.href : `about:srcdoc${window.name}`);
 
 /** Whether this is embed.html, the single-file build that contains the core. */
 export const isOneFile = () => document.querySelector('script.core') !== null;
@@ -106,11 +106,11 @@ export function download(name, blob) {
  * @returns {string}
  */
 export function fileName(title) {
-  const plain = title
+  const slug = title
     .normalize('NFKD')
     .toLowerCase()
     .replace(/[^a-z0-9]+/g, '-');
-  return plain.replace(/^-+|-+$/g, '').slice(0, 48) || 'run';
+  return slug.replace(/^-+|-+$/g, '').slice(0, 48) || 'run';
 }
 
 /** Whether the user has asked the system for reduced motion. */

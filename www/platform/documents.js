@@ -4,7 +4,7 @@
 // tab can be closed at any moment. Entries are not cached, because another tab may change them. An
 // entry that the browser refuses to store is kept in memory.
 
-import { attempt } from './browser.js';
+import { tryOrNull } from './browser.js';
 
 /** @typedef {'python' | 'answers' | 'visit'} Kind */
 /** @typedef {ReturnType<typeof createDocuments>} Documents */
@@ -52,7 +52,7 @@ export function createDocuments(scope) {
   /** Tries to store all unsaved records, because space may have been freed. */
   function flush() {
     for (const [key, { json, replaces }] of unsaved) {
-      attempt(() => {
+      tryOrNull(() => {
         storage().setItem(key, json);
         if (replaces !== key) storage().removeItem(replaces);
         unsaved.delete(key);
@@ -70,7 +70,7 @@ export function createDocuments(scope) {
      * @returns {any} null if it is missing or damaged
      */
     read: (kind, id) =>
-      attempt(() =>
+      tryOrNull(() =>
         JSON.parse(
           unsaved.get(keyOf(kind, id))?.json ?? storage().getItem(keyOf(kind, id)) ?? 'null',
         ),
@@ -82,9 +82,9 @@ export function createDocuments(scope) {
      * @param {string} [replacedId] a record to remove, but only after the new one has been stored
      */
     write(kind, id, value, replacedId = id) {
-      const old = keyOf(kind, replacedId);
-      const replaces = unsaved.get(old)?.replaces ?? old;
-      unsaved.delete(old);
+      const oldKey = keyOf(kind, replacedId);
+      const replaces = unsaved.get(oldKey)?.replaces ?? oldKey;
+      unsaved.delete(oldKey);
       unsaved.set(keyOf(kind, id), { json: JSON.stringify(value), replaces });
       flush();
     },
@@ -94,7 +94,7 @@ export function createDocuments(scope) {
      */
     remove(kind, id) {
       const key = keyOf(kind, id);
-      attempt(() => storage().removeItem(unsaved.get(key)?.replaces ?? key));
+      tryOrNull(() => storage().removeItem(unsaved.get(key)?.replaces ?? key));
       unsaved.delete(key);
       flush();
     },
@@ -103,9 +103,12 @@ export function createDocuments(scope) {
      * @returns {string[]}
      */
     ids(kind) {
-      const replaced = [...unsaved.values()].map(({ replaces }) => replaces);
-      const stored = attempt(() => Object.keys(storage())) ?? [];
-      return idsIn(kind, [...stored.filter((key) => !replaced.includes(key)), ...unsaved.keys()]);
+      const replacedKeys = [...unsaved.values()].map(({ replaces }) => replaces);
+      const storedKeys = tryOrNull(() => Object.keys(storage())) ?? [];
+      return idsIn(kind, [
+        ...storedKeys.filter((key) => !replacedKeys.includes(key)),
+        ...unsaved.keys(),
+      ]);
     },
     /** @param {Kind} kind */
     unsavedIds: (kind) => idsIn(kind, [...unsaved.keys()]),

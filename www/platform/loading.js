@@ -19,10 +19,10 @@ let activeCount = 0;
  * One callback for each failed download; calling it retries the download.
  * @type {((value?: unknown) => void)[]}
  */
-const failed = [];
+const pendingRetries = [];
 
 function showState() {
-  const state = failed.length > 0 ? 'failed' : activeCount > 0 ? 'active' : 'idle';
+  const state = pendingRetries.length > 0 ? 'failed' : activeCount > 0 ? 'active' : 'idle';
   element?.setAttribute('data-state', state);
 }
 
@@ -51,8 +51,8 @@ function refreshScripts() {
 }
 
 async function retryAll() {
-  if (failed.length === 0) return;
-  const retries = failed.splice(0);
+  if (pendingRetries.length === 0) return;
+  const retries = pendingRetries.splice(0);
   showCause('network');
   await refreshScripts();
   for (const retry of retries) retry();
@@ -68,12 +68,12 @@ globalThis.addEventListener?.('securitypolicyviolation', (event) => {
 
 /**
  * Sets the download progress bar.
- * @param {number | null} share from 0 to 1; null if it is not known
+ * @param {number | null} fraction from 0 to 1; null if it is not known
  */
-export function showProgress(share) {
+export function showProgress(fraction) {
   const bar = element?.querySelector('progress:last-of-type');
-  if (share === null) bar?.removeAttribute('value');
-  else bar?.setAttribute('value', String(share));
+  if (fraction === null) bar?.removeAttribute('value');
+  else bar?.setAttribute('value', String(fraction));
 }
 
 /**
@@ -93,8 +93,8 @@ export async function withRetry(load) {
     if (!element || !(cause instanceof TypeError)) throw cause;
     console.warn(cause);
     if (cause instanceof MissingFile) showCause('missing', cause.message.split('/').at(-1));
-    for (const notify of awaitingFailure.splice(0)) notify();
-    return new Promise((retry) => failed.push(retry)).then(() => withRetry(load));
+    for (const notify of failureListeners.splice(0)) notify();
+    return new Promise((retry) => pendingRetries.push(retry)).then(() => withRetry(load));
   } finally {
     activeCount -= 1;
     showState();
@@ -102,11 +102,13 @@ export async function withRetry(load) {
 }
 
 /** @type {(() => void)[]} */
-const awaitingFailure = [];
+const failureListeners = [];
 
 /**
  * Resolves as soon as a failed download is waiting for the user to try again.
  * @returns {Promise<void>}
  */
 export const whenDownloadFails = () =>
-  new Promise((resolve) => (failed.length > 0 ? resolve() : awaitingFailure.push(resolve)));
+  new Promise((resolve) =>
+    pendingRetries.length > 0 ? resolve() : failureListeners.push(resolve),
+  );

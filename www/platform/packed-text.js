@@ -26,11 +26,11 @@ export const decompress = (base64, format) =>
 /**
  * The inverse of `pack`.
  * @param {string} packed
- * @param {number} most the maximum size of the text in bytes, because a short link can expand to
+ * @param {number} maxBytes the maximum size of the text in bytes, because a short link can expand to
  *   gigabytes
  * @returns {Promise<string | null>} null if the data is damaged, truncated or too long
  */
-export async function unpack(packed, most) {
+export async function unpack(packed, maxBytes) {
   try {
     const base64 = packed.replaceAll('-', '+').replaceAll('_', '/');
     const reader = decompress(base64, 'deflate-raw').getReader();
@@ -40,7 +40,7 @@ export async function unpack(packed, most) {
       const { done, value } = await reader.read();
       if (done) return text + decoder.decode();
       size += value.length;
-      if (size > most) {
+      if (size > maxBytes) {
         await reader.cancel();
         return null;
       }

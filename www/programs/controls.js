@@ -4,9 +4,9 @@ import { t } from '../i18n/index.js';
 import {
   delayControl,
   lossControl,
-  setting,
+  settingControl,
   sizeControls,
-  wholeNumbers,
+  integerStrings,
 } from '../store/controls.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -21,10 +21,10 @@ const CLIENTS_MAX = 8;
 
 /** @param {ParsedScenario} parsed */
 const clientsControl = (parsed) =>
-  setting(parsed, 'clients', {
+  settingControl(parsed, 'clients', {
     form: 'stepper',
     label: t('param-clients'),
-    positions: wholeNumbers(1, CLIENTS_MAX),
+    positions: integerStrings(1, CLIENTS_MAX),
   });
 
 /**

@@ -1,11 +1,11 @@
 // The `AlgorithmUi` for runs of Python programs, both ours and the user's. The editor, the checker,
 // assignments and saved programs are reached through services.js.
 
-import { commandsOf, commandText, isClient } from '../trace/clients.js';
+import { commandsUpTo, commandText, isClient } from '../trace/clients.js';
 import { timeText } from '../ui/names.js';
 import { fact, messageRound } from '../views/details/parts.js';
 import { programReason } from '../views/details/reason.js';
-import { dots } from '../views/stage/dots/renderer.js';
+import { dotsRenderer } from '../views/stage/dots/renderer.js';
 import { describeValues } from '../views/stage/frame.js';
 import { formatOf } from './cards/content.js';
 import { CARDS_MAX } from './cards/layout.js';
@@ -29,10 +29,10 @@ export default {
   ],
   manyRuns,
   controls,
-  renderer: ({ trace }) => (trace.header.n <= CARDS_MAX ? cards : dots),
+  renderer: ({ trace }) => (trace.header.n <= CARDS_MAX ? cards : dotsRenderer),
   describe: (scene, node) =>
     isClient(scene.trace.header, node)
-      ? commandsOf(scene.run, node, scene.now).map((command) => commandText(command, scene.now))
+      ? commandsUpTo(scene.run, node, scene.now).map((command) => commandText(command, scene.now))
       : [...describeCard(scene, node), ...describeValues(scene, node)],
   spacetime,
   toolbar: toolbar.mount,
@@ -41,7 +41,7 @@ export default {
   details: {
     node: ({ state: { now }, run }, node) => {
       const { header } = run.trace;
-      const facts = commandsOf(run, node, now).map((command) =>
+      const facts = commandsUpTo(run, node, now).map((command) =>
         fact(timeText(command.requested), commandText(command, now)),
       );
       // Runs with clients or a replicated log have no values or decisions to explain, so they only

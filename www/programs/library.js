@@ -1,7 +1,7 @@
 // The library: algorithms in Python, one in each folder of crate/programs/library. The build finds them.
 // CONTRIBUTING.md says what a folder contains.
 
-import { paramsOf } from '../trace/scenario.js';
+import { parseParams } from '../trace/scenario.js';
 import folders from '../pkg/library.json' with { type: 'json' };
 
 /**
@@ -33,4 +33,4 @@ export const libraryAlgorithm = (name) => LIBRARY.find((algorithm) => algorithm.
  *   otherwise empty
  */
 export const programIn = (scenario) =>
-  paramsOf(scenario).py || (libraryAlgorithm(paramsOf(scenario).alg)?.program ?? '');
+  parseParams(scenario).py || (libraryAlgorithm(parseParams(scenario).alg)?.program ?? '');

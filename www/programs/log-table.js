@@ -4,7 +4,7 @@
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { withoutClients } from '../trace/clients.js';
+import { nonClientCount } from '../trace/clients.js';
 import { hasStates } from '../trace/node-state.js';
 import * as icons from '../ui/icons.js';
 import { nodeHeading } from '../ui/names.js';
@@ -24,7 +24,7 @@ const MOST = { nodes: 25, entries: 100 };
  */
 export function logTable(state, { trace, index }) {
   const scene = { trace, index, now: state.now };
-  const cards = range(Math.min(withoutClients(trace.header), MOST.nodes)).map((id) =>
+  const cards = range(Math.min(nonClientCount(trace.header), MOST.nodes)).map((id) =>
     cardOf(scene, id),
   );
   const length = Math.max(1, ...cards.map(({ log }) => log.length));

@@ -11,14 +11,14 @@ import { createDrafts } from './drafts/storage.js';
 import { draftList, mountWarning } from './drafts/view.js';
 import { createEditProgram, editedScenario } from './editor/commands.js';
 
-/** @import { ProgramParts } from '../store/commands/index.js' */
+/** @import { ProgramDependencies } from '../store/commands/index.js' */
 /** @import { Documents } from '../platform/documents.js' */
 /** @import { DraftServices } from './drafts/view.js' */
 
 /**
  * Creates the services for Python programs: the editor's commands, assignments, the checker and
  * drafts.
- * @param {ProgramParts} parts
+ * @param {ProgramDependencies} parts
  * @param {DraftServices} storage
  */
 export function createPrograms({ store, client, pool, queue }, storage) {
@@ -46,7 +46,7 @@ export function createPrograms({ store, client, pool, queue }, storage) {
 /**
  * Starts the editor, checker and assignment services in a browser, with the programs that the user
  * has saved there.
- * @param {ProgramParts} parts
+ * @param {ProgramDependencies} parts
  * @param {Documents} documents
  * @param {HTMLElement} warning where drafts that could not be stored are offered as files
  */

@@ -4,9 +4,9 @@
 import { range, sort, union } from 'd3-array';
 import { messageLabel, valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
-import { clipped, programKindOf } from '../trace/fields.js';
+import { truncate, programKindOf } from '../trace/fields.js';
 import { memoize, memoizeWeak } from '../trace/memoize.js';
-import { changesOf, fieldHistory } from '../trace/node-state.js';
+import { changesUpTo, fieldHistory } from '../trace/node-state.js';
 import { cardOf, contentOf, formatOf } from './cards/content.js';
 import { countText } from './cards/tallies.js';
 
@@ -30,7 +30,7 @@ const contentsOf = memoizeWeak((/** @type {Run['trace']} */ trace) =>
  */
 const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
   range(trace.header.n).map((node) => {
-    const changes = changesOf(trace, Infinity, node)
+    const changes = changesUpTo(trace, Infinity, node)
       .filter(({ kind }) => kind === 'field')
       .map(({ tick }) => tick);
     const events = Array.from(
@@ -119,7 +119,7 @@ function noteAt({ trace, index }, node, tick) {
     tally: isByzantine ? null : changedTally(card, before, node),
     captions: captions
       .slice(-CAPTIONS_MAX)
-      .map(({ text, value }) => ({ text: clipped(text, CAPTION_MAX), value })),
+      .map(({ text, value }) => ({ text: truncate(text, CAPTION_MAX), value })),
   };
 }
 

@@ -5,18 +5,18 @@
 import { range } from 'd3-array';
 import { t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
-import { historyOf, withoutClients } from '../trace/clients.js';
-import { clipped, shortText } from '../trace/fields.js';
+import { commandHistory, nonClientCount } from '../trace/clients.js';
+import { truncate, shortText } from '../trace/fields.js';
 import { fieldHistory } from '../trace/node-state.js';
 import { earlierFirst } from '../trace/time.js';
-import { sentences } from '../ui/events.js';
+import { joinSentences } from '../ui/events.js';
 import { nodePhraseFor, nodePhrase } from '../ui/names.js';
 import { valueText } from '../ui/values.js';
 import {
   agreementText,
   decidedText,
   decisionEntries,
-  decisionsOf,
+  honestDecisions,
   inputsText,
   lieEntries,
 } from '../views/story/decisions.js';
@@ -51,27 +51,28 @@ export const story = defineStory((run) => ({
     ...roleEntries(run),
     ...commitEntries(run),
     ...commandEntries(run),
-    ...decisionEntries(run, decisionsOf(run)),
+    ...decisionEntries(run, honestDecisions(run)),
   ],
   end: endText(run),
 }));
 
 /** @param {Run} run */
 function endText(run) {
-  const history = historyOf(run);
+  const history = commandHistory(run);
   const count = history.filter(({ answered }) => answered < Infinity).length;
   if (history.length > 0) return t('story-command.end', { count, all: history.length });
   if (isReplicatedLog(run.trace)) return logText(run);
-  return agreementText(run) || decidedText(run, decisionsOf(run));
+  return agreementText(run) || decidedText(run, honestDecisions(run));
 }
 
 /** @param {Run} run */
 function startText(run) {
   const { settings, inputs, clients } = run.trace.header;
-  if (clients > 0) return sentences(participantsText(run), t('story-clients', { count: clients }));
+  if (clients > 0)
+    return joinSentences(participantsText(run), t('story-clients', { count: clients }));
   if (settings.problem === 'custom' || isReplicatedLog(run.trace)) return participantsText(run);
   if (settings.problem !== 'generals') return inputsText(run);
-  return sentences(
+  return joinSentences(
     t('story-sender', { value: valueText(run.trace.header, inputs[0]) }),
     participantsText(run),
   );
@@ -139,7 +140,7 @@ function roleEntries(run) {
     ({ tick, node, value }) => {
       const text = t(id, {
         node: nodePhrase(trace.header, node),
-        role: clipped(shortText(value), TEXT_MAX),
+        role: truncate(shortText(value), TEXT_MAX),
         epoch: epochText(run, tick, node),
       });
       return { tick, text };
@@ -187,13 +188,13 @@ function commandEntries(run) {
     text: t(`story-command.${moment}`, {
       client: name(command.client),
       node: name(command.answeredBy ?? 0),
-      operation: clipped(command.operation, TEXT_MAX),
-      result: clipped(command.result, TEXT_MAX),
+      operation: truncate(command.operation, TEXT_MAX),
+      result: truncate(command.result, TEXT_MAX),
     }),
   });
   const answers = (/** @type {Command[]} */ commands) =>
     commands.filter(({ answered }) => answered < Infinity).map(entryAt('answered'));
-  const history = historyOf(run);
+  const history = commandHistory(run);
   const named = history.filter(({ violated }) => violated < Infinity).slice(-COMMANDS_MAX);
   if (named.length > 0) return [...named.map(entryAt('requested')), ...answers(named)];
   const all = answers(history).sort(earlierFirst);
@@ -208,7 +209,7 @@ function commandEntries(run) {
 function logText(run) {
   const { trace, index } = run;
   const tick = trace.header.ticks;
-  const n = withoutClients(trace.header);
+  const n = nonClientCount(trace.header);
   const up = range(n).filter((id) => !index.faults.crashed(tick, id));
   const leaders = up
     .filter((id) => cardOf({ trace, index, now: tick }, id).isLeader)
@@ -223,5 +224,5 @@ function logText(run) {
         n,
       });
     });
-  return sentences(...leaders, t('story-log', { count: committedBy(run, tick) }));
+  return joinSentences(...leaders, t('story-log', { count: committedBy(run, tick) }));
 }

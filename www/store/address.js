@@ -4,7 +4,7 @@
 // - a step of a built-in lesson: `#lesson=three-generals.2`
 // - the compressed text of a custom lesson, and its step: `#lesson-text=7Vdt….2`
 
-import { atTick, decodeValue, paramsOf, withoutParams, withParams } from '../trace/scenario.js';
+import { atTick, decodeValue, parseParams, withoutParams, withParams } from '../trace/scenario.js';
 import { INITIAL_STATE } from './state.js';
 
 /** @import { State } from './state.js' */
@@ -52,7 +52,7 @@ function queryText(address) {
  * @param {State} state
  * @returns {string}
  */
-export function linkText(state) {
+export function linkFragment(state) {
   const { phase, scenario, preview, lesson } = state;
   if (lesson) return lessonAddress(lesson);
   if (!scenario) return '';
@@ -73,7 +73,7 @@ export const withComparison = (text, compare) => withParams(text, { compare });
  * @returns {{ text: string, compare?: string }}
  */
 export function splitComparison(text) {
-  const { compare } = paramsOf(text);
+  const { compare } = parseParams(text);
   return compare ? { text: withoutParams(text, ['compare']), compare } : { text };
 }
 
@@ -84,7 +84,7 @@ export function splitComparison(text) {
  * @returns {string | null} null if the scenario is too long for a link
  */
 export function linkTo(href, state) {
-  return addressOf(href, linkText(state));
+  return buildLink(href, linkFragment(state));
 }
 
 /**
@@ -94,7 +94,7 @@ export function linkTo(href, state) {
  * @param {ViewOptions} [options] view options, if the link should contain them
  * @returns {string | null} null if `text` is longer than `LINK_MAX`
  */
-export function addressOf(href, text, options = {}) {
+export function buildLink(href, text, options = {}) {
   const address = new URL(href);
   for (const key of ['s', ...VIEW_OPTIONS]) address.searchParams.delete(key);
   for (const [key, value] of Object.entries(options)) address.searchParams.set(key, value);
@@ -136,10 +136,10 @@ export function lessonAddress({ name, packed, step }) {
  * @param {string} text a fragment
  * @returns {LessonAddress | null}
  */
-export function lessonIn(text) {
-  const found = /^lesson(-text)?=([\w-]+)(?:\.(\d{1,2}))?$/.exec(text);
-  if (!found) return null;
-  const [, isText, value, step] = found;
+export function parseLessonAddress(text) {
+  const match = /^lesson(-text)?=([\w-]+)(?:\.(\d{1,2}))?$/.exec(text);
+  if (!match) return null;
+  const [, isText, value, step] = match;
   return {
     name: isText ? '' : value,
     packed: isText ? value : '',
@@ -152,7 +152,7 @@ export function lessonIn(text) {
  * @param {string} text a fragment
  * @returns {string | undefined} the name of a built-in assignment, or a compressed assignment file
  */
-export const assignmentIn = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
+export const parseAssignmentAddress = (text) => /^assignment=([^&]+)$/.exec(text)?.[1];
 
 /** @typedef {Partial<Record<(typeof VIEW_OPTIONS)[number], string>>} ViewOptions */
 
@@ -178,9 +178,9 @@ export function viewOptionsOf({ view, selection, stage: { layout, follow, around
  * @returns {Pick<State, 'view' | 'stage' | 'selection'>}
  */
 export function readViewOptions(href) {
-  const asked = new URL(href).searchParams;
+  const query = new URL(href).searchParams;
   const [view = INITIAL_STATE.view, layout, follow, around, node = ''] = VIEW_OPTIONS.map(
-    (key) => /^[a-z\d-]{1,40}$/.exec(asked.get(key) ?? '')?.[0],
+    (key) => /^[a-z\d-]{1,40}$/.exec(query.get(key) ?? '')?.[0],
   );
   return {
     view,

@@ -2,7 +2,7 @@
 // CHANGELOG.md lists the changes. Links shared since 3.0 carry a digest of their run, which detects
 // any change, so only links without a digest need this module.
 
-import { paramsOf } from '../trace/scenario.js';
+import { parseParams } from '../trace/scenario.js';
 
 /** @import { RunReport, ParsedScenario } from '../pkg/types.js' */
 
@@ -19,7 +19,7 @@ const SIMULATED_MAX = 256;
  * @param {ParsedScenario} parsed
  */
 export function mayBeOld(text, { digest }) {
-  const { v, c } = paramsOf(text);
+  const { v, c } = parseParams(text);
   return !digest && (v === '1' || c !== undefined);
 }
 

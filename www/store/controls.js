@@ -4,7 +4,7 @@
 
 import { range, sort } from 'd3-array';
 import { formatNumber, formatPercent, t } from '../i18n/index.js';
-import { amountOf } from '../trace/scenario.js';
+import { parseAmount } from '../trace/scenario.js';
 import { MS, SECOND } from '../trace/time.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -43,7 +43,7 @@ const BY_REGION = 'regions';
  * @param {number} last
  * @returns {string[]} the integers from `first` to `last` inclusive
  */
-export const wholeNumbers = (first, last) => range(first, last + 1).map(String);
+export const integerStrings = (first, last) => range(first, last + 1).map(String);
 
 /**
  * Formats a duration from a scenario in the user's language.
@@ -51,7 +51,7 @@ export const wholeNumbers = (first, last) => range(first, last + 1).map(String);
  * @returns {string}
  */
 export function durationText(time) {
-  const ticks = amountOf(time);
+  const ticks = parseAmount(time);
   if (ticks < SECOND) return t('name-milliseconds', { ms: formatNumber(ticks / MS) });
   return t('name-seconds', { seconds: formatNumber(ticks / SECOND) });
 }
@@ -60,20 +60,20 @@ export function durationText(time) {
  * Formats a fraction such as `0.05` as a percentage.
  * @param {string} share
  */
-export const percentText = (share) => formatPercent(amountOf(share));
+export const percentText = (share) => formatPercent(parseAmount(share));
 
 /**
  * A control that sets one key of the scenario and nothing else.
  * @param {ParsedScenario} parsed
  * @param {string} key
- * @param {Omit<Control, 'name' | 'value' | 'change'>} looks
+ * @param {Omit<Control, 'name' | 'value' | 'change'>} presentation
  * @returns {Control}
  */
-export const setting = ({ values }, key, looks) => ({
+export const settingControl = ({ values }, key, presentation) => ({
   name: key,
   value: values[key],
   change: (position) => ({ [key]: position }),
-  ...looks,
+  ...presentation,
 });
 
 /**
@@ -88,8 +88,8 @@ export function faultyChanges({ faulty, given, values }, n, count) {
   if (count === 0 && faulty.length === 0) return {};
   if (!given.includes('faulty') || count === 0) return { t: count, faulty: null };
   if (values.faulty === 'random') return { t: count };
-  const lastFirst = range(n).reverse();
-  const candidates = new Set([...faulty.filter((id) => id < n), ...lastFirst]);
+  const descendingIds = range(n).reverse();
+  const candidates = new Set([...faulty.filter((id) => id < n), ...descendingIds]);
   return { t: null, faulty: sort([...candidates].slice(0, count)) };
 }
 
@@ -106,7 +106,7 @@ export const sizeControls = (parsed, { most, faultyMost = most - 1 }) => [
     form: 'stepper',
     label: t('control-nodes'),
     value: String(parsed.n),
-    positions: wholeNumbers(NODES_MIN, most),
+    positions: integerStrings(NODES_MIN, most),
     change: (nodes) => ({
       n: nodes,
       ...faultyChanges(parsed, +nodes, Math.min(parsed.faulty.length, +nodes - 1)),
@@ -117,7 +117,7 @@ export const sizeControls = (parsed, { most, faultyMost = most - 1 }) => [
     form: 'stepper',
     label: t('control-faulty'),
     value: String(parsed.faulty.length),
-    positions: wholeNumbers(0, faultyMost),
+    positions: integerStrings(0, faultyMost),
     change: (count) => {
       const n = Math.max(parsed.n, +count + 1);
       return { n, ...faultyChanges(parsed, n, +count) };
@@ -130,7 +130,7 @@ export const sizeControls = (parsed, { most, faultyMost = most - 1 }) => [
  * @param {ParsedScenario} parsed
  */
 export const lossControl = (parsed) =>
-  setting(parsed, 'loss', {
+  settingControl(parsed, 'loss', {
     form: 'slider',
     label: t('control-loss'),
     positions: LOSSES,
@@ -161,17 +161,17 @@ export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
 
 /**
  * Describes a setting that the tab "Many runs" can vary along a chart axis. The axis is labelled
- * with the UI text `runs-setting-<key>`, unless `more.label` is given.
+ * with the UI text `runs-settingControl-<key>`, unless `overrides.label` is given.
  * @param {string} key
  * @param {number[]} values
- * @param {Partial<Axis>} [more]
+ * @param {Partial<Axis>} [overrides]
  * @returns {Axis}
  */
-export const axis = (key, values, more) => ({
+export const axis = (key, values, overrides) => ({
   key,
   values,
-  ...more,
-  label: more?.label ?? t(`runs-setting-${key}`),
+  ...overrides,
+  label: overrides?.label ?? t(`runs-setting-${key}`),
 });
 
 /**

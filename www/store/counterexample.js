@@ -11,8 +11,10 @@ import { sameRun } from '../trace/scenario.js';
  * @param {State} state
  * @returns {string}
  */
-export const baseScenario = ({ scenario: shown, check: { opened } }, scenario = shown) =>
-  opened && sameRun(opened.scenario, scenario) ? opened.base : scenario;
+export const baseScenario = (
+  { scenario: shownScenario, check: { opened } },
+  scenario = shownScenario,
+) => (opened && sameRun(opened.scenario, scenario) ? opened.base : scenario);
 
 /**
  * Checks whether the user is looking at the violating run that the checker found.

@@ -3,7 +3,7 @@
 // the key `example-<name>`, and the order of those keys in the English file is the order of the
 // list.
 
-import { inEnglish, suffixesOf, t } from '../i18n/index.js';
+import { inEnglish, keySuffixes, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
 import { memoizeLast } from '../trace/memoize.js';
 import { sameRun, withParams } from '../trace/scenario.js';
@@ -23,7 +23,7 @@ import { sameRun, withParams } from '../trace/scenario.js';
  * All examples, with their translated titles.
  * @type {Example[]}
  */
-export const EXAMPLES = suffixesOf('example-').flatMap((name) =>
+export const EXAMPLES = keySuffixes('example-').flatMap((name) =>
   SCENARIOS.filter((scenario) => scenario.name === name).map((scenario) => ({
     ...scenario,
     title: t(`example-${name}`),
@@ -36,6 +36,6 @@ export const EXAMPLES = suffixesOf('example-').flatMap((name) =>
  * @type {(scenario: string) => Example | undefined} finds the example that produces the same run as
  *   a scenario
  */
-export const exampleOf = memoizeLast((scenario) =>
+export const findExample = memoizeLast((scenario) =>
   EXAMPLES.find(({ text }) => sameRun(text, scenario)),
 );

@@ -10,8 +10,8 @@
 import { sort } from 'd3-array';
 import { recordedOutcome } from '../trace/decode.js';
 import { programKindOf } from '../trace/fields.js';
-import { listOf, paramsOf, withParams } from '../trace/scenario.js';
-import { parseTime, tickOf, writeTime } from '../trace/time.js';
+import { splitList, parseParams, withParams } from '../trace/scenario.js';
+import { parseTime, tickOf, formatScenarioTime } from '../trace/time.js';
 import { literalOf, sentValue, valueCode } from '../trace/votes.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -74,9 +74,9 @@ function entryOf({ run, now }, fault) {
       if (literalOf(name)) return `${entry}(value=${literalOf(name)})`;
       return `${entry}-says-${valueCode(run.trace.header, name)}`;
     }
-    return 'value' in fault ? `${entry}-by-${writeTime(Number(fault.value))}` : entry;
+    return 'value' in fault ? `${entry}-by-${formatScenarioTime(Number(fault.value))}` : entry;
   }
-  const at = `at-${writeTime(Math.floor(now))}`;
+  const at = `at-${formatScenarioTime(Math.floor(now))}`;
   if (fault.kind === 'heal') return `heal-${at}`;
   if (fault.kind === 'isolate') return `isolate-${fault.nodes.join('-')}-${at}`;
   if (fault.kind === 'cut') return `cut-${fault.node}-from-${fault.peer}-${at}`;
@@ -104,8 +104,8 @@ export function lieIn(entry) {
  * @returns {Changes} empty if the schedule has no such lie
  */
 export function withoutLies(text, node) {
-  const { schedule, strategy } = paramsOf(text);
-  const all = listOf(schedule);
+  const { schedule, strategy } = parseParams(text);
+  const all = splitList(schedule);
   const rest = all.filter((entry) => {
     const lie = lieIn(entry);
     return !lie || (node !== undefined && lie.from !== node);
@@ -199,7 +199,7 @@ export function addFault(moment, fault) {
   return {
     text: withParams(scenario, {
       schedule,
-      ...(needsTime && { until: writeTime(2 * tickOf(limit)) }),
+      ...(needsTime && { until: formatScenarioTime(2 * tickOf(limit)) }),
     }),
     edit: { ...fault, ...ends, tick },
     dropped: countDropped(latest),
@@ -282,14 +282,16 @@ export function toggleFaulty({ run, scenario, parsed }, node) {
   const others = parsed.faulty.filter((id) => id !== node);
   const faulty = wasFaulty ? others : sort([...others, node]);
   const changesSide = new RegExp(`^(corrupt|restore)-${node}-`);
-  const schedule = listOf(paramsOf(scenario).schedule).filter((entry) => !changesSide.test(entry));
+  const schedule = splitList(parseParams(scenario).schedule).filter(
+    (entry) => !changesSide.test(entry),
+  );
   const { m, f, power } = parsed.values;
   const first = others.length === 0 && run.ui.firstStrategy?.(parsed);
   const strategy = first && { strategy: wasFaulty ? null : first };
   const text = withParams(scenario, { m, f, faulty, t: null, schedule, ...strategy });
   // If `power` is a single number, it is the combined mining power of the faulty nodes, so remove
   // it when no faulty node is left.
-  const isPowerUnused = faulty.length === 0 && listOf(power).length === 1;
+  const isPowerUnused = faulty.length === 0 && splitList(power).length === 1;
   return {
     text: withParams(text, { ...withoutLies(text, node), ...(isPowerUnused && { power: null }) }),
     edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, tick: 0 },

@@ -1,7 +1,7 @@
 // The undo history: the scenarios that the user opened or edited, as an immutable list of steps.
 // Only the latest `STEPS_MAX` steps are kept.
 
-import { baseAlgorithm, paramsOf, withoutParams } from '../trace/scenario.js';
+import { baseAlgorithm, parseParams, withoutParams } from '../trace/scenario.js';
 
 /** @import { FaultEdit } from './fault-schedule.js' */
 
@@ -12,7 +12,7 @@ import { baseAlgorithm, paramsOf, withoutParams } from '../trace/scenario.js';
  *   shown, this is the tick at which the run would have started
  * @property {FaultEdit | null} edit the fault edit that produced this step; null for any other
  *   change
- * @property {boolean} madeHere true if the user produced the scenario by editing, rather than by
+ * @property {boolean} isMadeHere true if the user produced the scenario by editing, rather than by
  *   opening a link, file or example
  */
 /** @typedef {{ steps: Step[], at: number }} History `at` is the index of the current step */
@@ -27,14 +27,14 @@ const STEPS_MAX = 60;
  * @param {History} history
  * @returns {Step | null}
  */
-export const current = ({ steps, at }) => steps[at] ?? null;
+export const currentStep = ({ steps, at }) => steps[at] ?? null;
 
 /**
  * Returns the scenario of the current step in the undo history.
  * @param {{ history: History }} state
  * @returns {string} the scenario with all edits so far. The stage may still show an earlier run
  */
-export const newestScenario = ({ history }) => current(history)?.text ?? '';
+export const newestScenario = ({ history }) => currentStep(history)?.text ?? '';
 
 /**
  * The step that Undo would return to, or null.
@@ -59,9 +59,11 @@ export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
  */
 export function comparableStep(history) {
   const before = undoStep(history);
-  const after = current(history);
-  const [one, other] = [before, after].map((step) => baseAlgorithm(paramsOf(step?.text ?? '').alg));
-  return after?.madeHere && one === other ? before : null;
+  const after = currentStep(history);
+  const [algorithmBefore, algorithmAfter] = [before, after].map((step) =>
+    baseAlgorithm(parseParams(step?.text ?? '').alg),
+  );
+  return after?.isMadeHere && algorithmBefore === algorithmAfter ? before : null;
 }
 
 /**
@@ -73,9 +75,10 @@ export function comparableStep(history) {
  * @returns {string}
  */
 export function withoutStaleLabels({ steps }, text) {
-  const { title } = paramsOf(text);
-  const isOwn = steps.find((step) => paramsOf(step.text).title === title)?.madeHere ?? true;
-  return withoutParams(text, isOwn ? ['d'] : ['d', 'title']);
+  const { title } = parseParams(text);
+  const isUserTitle =
+    steps.find((step) => parseParams(step.text).title === title)?.isMadeHere ?? true;
+  return withoutParams(text, isUserTitle ? ['d'] : ['d', 'title']);
 }
 
 /**
@@ -84,7 +87,7 @@ export function withoutStaleLabels({ steps }, text) {
  * @param {number} tick
  */
 export function withPlayhead(history, tick) {
-  const step = current(history);
+  const step = currentStep(history);
   if (step === null || step.tick === tick) return history;
   return { ...history, steps: history.steps.with(history.at, { ...step, tick }) };
 }
@@ -93,12 +96,12 @@ export function withPlayhead(history, tick) {
  * Adds a scenario that was opened, and makes it the current step. Steps that were undone are
  * dropped.
  * @param {History} history
- * @param {{ text: string, edit?: FaultEdit | null, madeHere?: boolean }} opened
+ * @param {{ text: string, edit?: FaultEdit | null, isMadeHere?: boolean }} opened
  * @returns {History}
  */
-export function withStep(history, { text, edit = null, madeHere = false }) {
-  if (current(history)?.text === text) return history;
-  const added = { text, tick: 0, edit, madeHere };
-  const steps = [...history.steps.slice(0, history.at + 1), added].slice(-STEPS_MAX);
+export function withStep(history, { text, edit = null, isMadeHere = false }) {
+  if (currentStep(history)?.text === text) return history;
+  const newStep = { text, tick: 0, edit, isMadeHere };
+  const steps = [...history.steps.slice(0, history.at + 1), newStep].slice(-STEPS_MAX);
   return { steps, at: steps.length - 1 };
 }

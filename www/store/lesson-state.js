@@ -1,8 +1,8 @@
 // The part of the state that describes the open lesson, with its selectors and the actions that a
 // lesson blocks.
 
-import { listenerOf } from '../trace/run.js';
-import { listOf, paramsOf } from '../trace/scenario.js';
+import { defaultNode } from '../trace/run.js';
+import { splitList, parseParams } from '../trace/scenario.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Action, State } from './state.js' */
@@ -68,7 +68,7 @@ export const STEP_PARTS = [
  * program is hidden, because its comments could give away the answer.
  * @type {Show}
  */
-export const SHOW_ALL = {
+export const DEFAULT_SHOW = {
   view: 'stage',
   follow: null,
   phases: 3,
@@ -111,7 +111,7 @@ export const SHOW_ALL = {
  */
 
 /** @type {LessonState} */
-const OPENING = Object.freeze({
+const INITIAL_LESSON = Object.freeze({
   name: '',
   packed: '',
   problems: [],
@@ -122,7 +122,7 @@ const OPENING = Object.freeze({
   runSets: [],
   settings: {},
   problem: '',
-  show: SHOW_ALL,
+  show: DEFAULT_SHOW,
   remarks: [],
   solutionTicks: [],
   runs: [],
@@ -131,11 +131,11 @@ const OPENING = Object.freeze({
 
 /**
  * Returns true if the current lesson step shows an optional element of the page, such as the nodes'
- * ids. Outside a lesson, the defaults in `SHOW_ALL` apply.
+ * ids. Outside a lesson, the defaults in `DEFAULT_SHOW` apply.
  * @param {Pick<State, 'lesson'>} state
  * @param {string} part one of `STEP_PARTS`
  */
-export const stepShows = ({ lesson }, part) => (lesson?.show ?? SHOW_ALL).parts.includes(part);
+export const stepShows = ({ lesson }, part) => (lesson?.show ?? DEFAULT_SHOW).parts.includes(part);
 
 /**
  * The entries of `STEP_PARTS` with which a lesson step lets the user act on nodes: `actions` allows
@@ -148,7 +148,7 @@ export const ACTING_PARTS = ['actions', 'timeouts', 'winners'];
  * first.
  * @param {Pick<State, 'lesson'>} state
  */
-export const invitesActions = ({ lesson }) =>
+export const allowsNodeActions = ({ lesson }) =>
   lesson?.phase !== 'asking' && ACTING_PARTS.some((part) => stepShows({ lesson }, part));
 
 /**
@@ -158,8 +158,8 @@ export const invitesActions = ({ lesson }) =>
  * @returns {number} Infinity if none lies ahead
  */
 export function nextActionTick({ lesson, scenario, now }) {
-  if (!lesson || lesson.answer === 'yes' || !invitesActions({ lesson })) return Infinity;
-  const tick = lesson.solutionTicks[listOf(paramsOf(scenario).schedule).length] ?? Infinity;
+  if (!lesson || lesson.answer === 'yes' || !allowsNodeActions({ lesson })) return Infinity;
+  const tick = lesson.solutionTicks[splitList(parseParams(scenario).schedule).length] ?? Infinity;
   return tick >= now ? tick : Infinity;
 }
 
@@ -170,7 +170,7 @@ export function nextActionTick({ lesson, scenario, now }) {
  * @param {State} state
  * @param {Extract<Action, { type: 'ready' }>} ready
  */
-export function timelineOf({ lesson, ui }, { ticks, at, moment }) {
+export function initialTimeline({ lesson, ui }, { ticks, at, moment }) {
   const extra = lesson?.show.worlds.length === 0 && ui?.lesson?.extraPlayTime;
   const end = extra ? Math.round(ticks * (1 + extra)) : ticks;
   return { ticks: end, now: extra && moment === 'last-decision' ? end : Math.min(at, end) };
@@ -183,7 +183,7 @@ export function timelineOf({ lesson, ui }, { ticks, at, moment }) {
  * @param {State} state
  * @returns {number | null}
  */
-export const subjectNode = ({ lesson, now, ticks }) =>
+export const remarkedNode = ({ lesson, now, ticks }) =>
   lesson?.remarks.findLast(({ node, from }) => node !== null && (from ?? ticks) <= now)?.node ??
   null;
 
@@ -195,21 +195,21 @@ export const subjectNode = ({ lesson, now, ticks }) =>
  * @returns {number | null}
  */
 export function followedNode({ lesson, selection }, run) {
-  const named = lesson?.show.follow ?? null;
-  if (named === null) return null;
-  return listenerOf(run, selection?.kind === 'node' ? [selection.id, named] : [named]);
+  const stepNode = lesson?.show.follow ?? null;
+  if (stepNode === null) return null;
+  return defaultNode(run, selection?.kind === 'node' ? [selection.id, stepNode] : [stepNode]);
 }
 
 /** Up to this number of nodes, all messages are shown even when a lesson follows one node. */
-const FEW_NODES = 4;
+const UNFILTERED_NODES_MAX = 4;
 
 /**
  * Returns true if the stage shows only the messages to one node. That is the case when a lesson
- * shows that node's viewpoint and the run has more than `FEW_NODES` nodes.
+ * shows that node's viewpoint and the run has more than `UNFILTERED_NODES_MAX` nodes.
  * @param {{ followedNode: number | null, trace: Run['trace'] }} scene
  */
-export const isFiltered = ({ followedNode: node, trace }) =>
-  node !== null && trace.header.n > FEW_NODES;
+export const showsOnlyFollowedNode = ({ followedNode: node, trace }) =>
+  node !== null && trace.header.n > UNFILTERED_NODES_MAX;
 
 /**
  * Applies a change to the lesson state.
@@ -217,10 +217,10 @@ export const isFiltered = ({ followedNode: node, trace }) =>
  * @param {Partial<LessonState>} change
  * @returns {LessonState}
  */
-export const changedLesson = (lesson, change) => ({ ...OPENING, ...lesson, ...change });
+export const changedLesson = (lesson, change) => ({ ...INITIAL_LESSON, ...lesson, ...change });
 
 /** The actions that could reveal the answer to a lesson's question. */
-const REVEALING = ['play', 'seek', 'tick', 'select'];
+const REVEALING_ACTIONS = ['play', 'seek', 'tick', 'select'];
 
 /**
  * Whether the open lesson forbids an action. Lessons block the dialog "All settings", and block
@@ -232,5 +232,5 @@ const REVEALING = ['play', 'seek', 'tick', 'select'];
 export function isBlockedByLesson({ lesson }, action) {
   if (!lesson) return false;
   if (action.type === 'dialog') return action.dialog === 'settings';
-  return lesson.phase === 'asking' && REVEALING.includes(action.type);
+  return lesson.phase === 'asking' && REVEALING_ACTIONS.includes(action.type);
 }

@@ -2,19 +2,19 @@
 // the run is the one that was shared, and why a run failed. All functions here are pure.
 
 import { errorText, missedText, noticeText } from '../i18n/core.js';
-import { has, t } from '../i18n/index.js';
+import { hasTranslation, t } from '../i18n/index.js';
 import { decodeValue } from '../trace/scenario.js';
 import { EngineError } from '../worker/supervised-worker.js';
 import { mayBeOld, mayHaveChanged } from './changed-runs.js';
 import { SOURCES } from './sources.js';
-import { isMistake } from './state.js';
+import { isScenarioError } from './state.js';
 
 /** @import { Preview, RunReport } from '../pkg/types.js' */
 /** @import { Request } from './commands/open-run.js' */
 /** @import { Notice } from './state.js' */
 
 /** @returns {Notice} */
-const mismatch = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
+const mismatchNotice = () => ({ code: 'MISMATCH', message: t('notice-not-shared') });
 
 /**
  * Returns a sentence that tells the user which value is used instead of an invalid setting. The
@@ -38,7 +38,7 @@ function fallbackText(key, parsed) {
  */
 export function noticesAfterParsing(request, preview) {
   const { errors, notices, parsed } = preview;
-  const wrong = errors.filter(isMistake).map((error) => ({
+  const errorNotices = errors.filter(isScenarioError).map((error) => ({
     code: error.code,
     key: error.key,
     message: [errorText(error), ...fallbackText(error.key, parsed)].join(' '),
@@ -48,12 +48,14 @@ export function noticesAfterParsing(request, preview) {
     key: 'key' in notice ? notice.key : null,
     message: noticeText(notice),
   }));
-  const all = [...(request.notice ? [request.notice] : []), ...wrong, ...warnings];
+  const all = [...(request.notice ? [request.notice] : []), ...errorNotices, ...warnings];
   // An error in the Python program (`py`) does not trigger the warning, because there is no run at
   // all in that case.
   const isIntact =
-    !request.notice && preview.notices_are_harmless && wrong.every(({ key }) => key === 'py');
-  return isIntact || !SOURCES[request.from].isExternal ? all : [mismatch(), ...all];
+    !request.notice &&
+    preview.notices_are_harmless &&
+    errorNotices.every(({ key }) => key === 'py');
+  return isIntact || !SOURCES[request.from].isExternal ? all : [mismatchNotice(), ...all];
 }
 
 /**
@@ -67,20 +69,20 @@ export function noticesAfterParsing(request, preview) {
 export function noticesAfterRun({ text, from, isEdited }, { parsed }, report) {
   const { digest, schedule = [] } = report;
   /** @type {Notice[]} */
-  const found = [];
+  const notices = [];
   const expected = isEdited ? '' : (parsed?.digest ?? '');
   if (!digest.startsWith(expected)) {
     const message = t('notice-other-digest', { expected, digest });
-    found.push(mismatch(), { code: 'E_DIGEST', message });
+    notices.push(mismatchNotice(), { code: 'E_DIGEST', message });
   }
   const isOld = parsed && !isEdited && mayBeOld(text, parsed);
   if (isOld && mayHaveChanged(parsed, report))
-    found.push({ code: 'CHANGED', message: t('notice-changed-run') });
-  const noOp = schedule.find(({ missed }) => missed !== null);
+    notices.push({ code: 'CHANGED', message: t('notice-changed-run') });
+  const ineffectiveEntry = schedule.find(({ missed }) => missed !== null);
   // After changing a control, users do not expect every earlier fault to apply, so do not warn.
-  if (noOp && from !== 'controls')
-    found.push({ code: 'E_MISSED', key: 'schedule', message: missedText(noOp) });
-  return found;
+  if (ineffectiveEntry && from !== 'controls')
+    notices.push({ code: 'E_MISSED', key: 'schedule', message: missedText(ineffectiveEntry) });
+  return notices;
 }
 
 /**
@@ -102,6 +104,8 @@ export function missingMomentNotice(moment, story) {
 export function failureNotice(cause) {
   const code = cause instanceof EngineError ? cause.code : 'FAILED';
   const detail = cause instanceof Error ? cause.message : String(cause);
-  const message = t(`notice-failure.${has(`notice-failure.${code}`) ? code : 'other'}`, { detail });
+  const message = t(`notice-failure.${hasTranslation(`notice-failure.${code}`) ? code : 'other'}`, {
+    detail,
+  });
   return { code, detail, message };
 }

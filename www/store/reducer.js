@@ -1,15 +1,15 @@
 // The reducer, which computes the next state for each action. It is pure: it uses no DOM, clock or
 // worker.
 
-import { current, withPlayhead, withStep } from './history.js';
+import { currentStep, withPlayhead, withStep } from './history.js';
 import { SOURCES } from './sources.js';
 import { clampTick, isReplaying, NO_RUN, sameTarget } from './state.js';
 import {
   changedLesson,
-  invitesActions,
+  allowsNodeActions,
   isBlockedByLesson,
   nextActionTick,
-  timelineOf,
+  initialTimeline,
 } from './lesson-state.js';
 
 /** @import { Action, State } from './state.js' */
@@ -52,18 +52,18 @@ function hasSeenEnd(state) {
  * @type {{ [K in Action['type']]:
  *   (state: State, action: Extract<Action, { type: K }>) => Partial<State> }}
  */
-const CHANGES = {
+const REDUCERS = {
   open: (state, request) => {
     const { text, from, play = false, edit = null, step, compare } = request;
-    const staysInLesson = from === 'lesson' || (from === 'faults' && invitesActions(state));
+    const staysInLesson = from === 'lesson' || (from === 'faults' && allowsNodeActions(state));
     const history = state.isOpening ? state.history : withPlayhead(state.history, state.now);
-    const kept = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
+    const keptComparison = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
     const start = SOURCES[from].start?.(request, state) ?? { at: null, play };
     const isReplay = Boolean(SOURCES[from].replays && start.at === 0 && hasSeenEnd(state));
     return {
       lesson: staysInLesson ? state.lesson : null,
       opened: { text, from, edit, isReplay, ...start },
-      comparison: compare ? { scenario: compare, runs: [] } : kept,
+      comparison: compare ? { scenario: compare, runs: [] } : keptComparison,
       isOpening: true,
       playing: false,
       history: step === undefined ? history : { ...history, at: step },
@@ -71,7 +71,7 @@ const CHANGES = {
   },
   record: ({ history, opened }, { scenario: text, at }) => {
     if (!text || !opened) return {};
-    const step = { text, edit: opened.edit, madeHere: SOURCES[opened.from].isMadeHere };
+    const step = { text, edit: opened.edit, isMadeHere: SOURCES[opened.from].isMadeHere };
     return { history: withPlayhead(withStep(history, step), at) };
   },
   parsed: (state, { preview, ui = null, comparison = null, scenario, notices }) => ({
@@ -82,7 +82,7 @@ const CHANGES = {
     scenario,
     notices,
     ...keptSelection(state, preview),
-    edit: current(state.history)?.edit ?? null,
+    edit: currentStep(state.history)?.edit ?? null,
     // `stage.follow` is the id of the payment that the stage shows, which is valid only in one run.
     // Reset it for a new run, except for the page's first run, where it comes from the URL.
     stage: state.preview ? { layout: state.stage.layout } : state.stage,
@@ -102,7 +102,7 @@ const CHANGES = {
       progress: null,
       selection,
       picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,
-      ...timelineOf(state, action),
+      ...initialTimeline(state, action),
       playing: state.opened?.play === true && action.at < Infinity,
       stop: state.opened?.isReplay ? { now: action.ticks, isQuick: true } : null,
     };
@@ -129,8 +129,8 @@ const CHANGES = {
   }),
   play: (state, { on, stop = null }) => {
     if (!on || state.phase !== 'ready') return { playing: false };
-    const again = state.now >= state.ticks ? { now: 0, entry: null } : {};
-    return { playing: true, stop, headline: null, ...again };
+    const rewind = state.now >= state.ticks ? { now: 0, entry: null } : {};
+    return { playing: true, stop, headline: null, ...rewind };
   },
   speed: (_, { speed }) => ({ speed }),
   select: (state, { target, isOnStage }) => ({
@@ -142,8 +142,10 @@ const CHANGES = {
   pick: ({ picked }, { node }) => {
     if (node === null) return { picked: null };
     const [first = node, ...others] = picked ?? [];
-    const toggled = others.includes(node) ? others.filter((id) => id !== node) : [...others, node];
-    return { picked: [...new Set([first, ...toggled])], playing: false };
+    const toggledNodes = others.includes(node)
+      ? others.filter((id) => id !== node)
+      : [...others, node];
+    return { picked: [...new Set([first, ...toggledNodes])], playing: false };
   },
   hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
   stage: (_, { options }) => ({ stage: options }),
@@ -169,7 +171,7 @@ const CHANGES = {
 export function reduce(state, action) {
   if (isBlockedByLesson(state, action)) return state;
   const change = /** @type {(state: State, action: Action) => Partial<State>} */ (
-    CHANGES[action.type]
+    REDUCERS[action.type]
   )(state, action);
   const keys = /** @type {(keyof State)[]} */ (Object.keys(change));
   return keys.some((key) => state[key] !== change[key]) ? { ...state, ...change } : state;

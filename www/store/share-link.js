@@ -6,7 +6,7 @@ import { memoizeLast } from '../trace/memoize.js';
 import {
   atTick,
   decodeValue,
-  keysOf,
+  keysWithRole,
   scenarioWith,
   withoutParams,
   withParams,
@@ -15,9 +15,9 @@ import {
 /** @import { State } from './state.js' */
 
 /** Links up to this many characters are not compressed, so that they stay readable. */
-const PACK_FROM = 400;
+const UNPACKED_LENGTH_MAX = 400;
 /** Compression is used only if it shrinks the text to at most this fraction of its length. */
-const PACKED_SHARE = 0.8;
+const PACKED_RATIO_MAX = 0.8;
 /** The dialog needs the link several times, and a large network is slow to compress. */
 const packCached = memoizeLast(pack);
 
@@ -41,18 +41,18 @@ export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(1
  * The fragment of a shared link: the scenario, the playhead and a checksum.
  * @param {Pick<State, 'scenario' | 'now'>} state
  */
-export function shareText({ scenario, now }) {
-  const rest = withoutParams(atTick(scenario, now), keysOf('text'));
+export function shareFragment({ scenario, now }) {
+  const rest = withoutParams(atTick(scenario, now), keysWithRole('text'));
   const plain = `${scenarioWith({ c: checksum(rest) })}&${rest}`;
-  if (plain.length <= PACK_FROM) return plain;
+  if (plain.length <= UNPACKED_LENGTH_MAX) return plain;
   // The checksum comes last here, because base64url may end in punctuation, which chat tools strip
   // from links.
   const packed = scenarioWith({ z: packCached(rest), c: checksum(rest) });
-  return packed.length <= PACKED_SHARE * plain.length ? packed : plain;
+  return packed.length <= PACKED_RATIO_MAX * plain.length ? packed : plain;
 }
 
 /** A link includes this many characters of the run's digest. */
-const DIGEST_SHARED = 8;
+const SHARED_DIGEST_LENGTH = 8;
 
 /**
  * Adds the first characters of a run's digest to its scenario, as parameter `d`.
@@ -60,7 +60,7 @@ const DIGEST_SHARED = 8;
  * @param {string} [digest]
  */
 export const withDigest = (scenario, digest) =>
-  digest ? withParams(scenario, { d: digest.slice(0, DIGEST_SHARED) }) : scenario;
+  digest ? withParams(scenario, { d: digest.slice(0, SHARED_DIGEST_LENGTH) }) : scenario;
 
 /**
  * The scenario for a shared link. It includes the run's digest, so that the page can detect if a

@@ -14,7 +14,7 @@ import { stepShows } from './lesson-state.js';
  *   edits share one browser history entry, and do not end a side-by-side comparison
  * @property {boolean} [isMadeHere] true if the user made the scenario on this page, so that the
  *   button "Undo" is offered
- * @property {boolean} [isSeamless] true if the old run stays on the stage while the new one is
+ * @property {boolean} [keepsOldRun] true if the old run stays on the stage while the new one is
  *   computed, unless that takes long
  * @property {boolean} [replays] true if a user who has seen the old end gets the new end quickly
  * @property {Target['kind'][]} [keeps] the kinds of selection that carry over to the new run
@@ -34,18 +34,18 @@ import { stepShows } from './lesson-state.js';
  * run's end. A step in which the user chooses the winners shows the result of each move at once.
  * @type {Source['start']}
  */
-const fromChange = ({ edit, reducesMotion }, { lesson }) => ({
+const startAtEdit = ({ edit, reducesMotion }, { lesson }) => ({
   at: stepShows({ lesson }, 'winners') ? Infinity : (edit?.tick ?? 0),
   play: !reducesMotion || lesson !== null,
 });
 
 /** @type {Source} */
-const CHANGE = {
+const USER_EDIT = {
   isEdit: true,
   isMadeHere: true,
   replays: true,
   keeps: ['node'],
-  start: fromChange,
+  start: startAtEdit,
 };
 
 /**
@@ -55,18 +55,18 @@ const CHANGE = {
 export const SOURCES = {
   link: { isExternal: true },
   file: { isExternal: true },
-  example: { isSeamless: true },
+  example: { keepsOldRun: true },
   lesson: {},
   network: { isMadeHere: true },
-  payment: { isMadeHere: true, start: fromChange },
+  payment: { isMadeHere: true, start: startAtEdit },
   checker: { isEdit: true, isMadeHere: true, keeps: ['node'] },
-  controls: { ...CHANGE, isSeamless: true },
-  settings: CHANGE,
-  faults: { ...CHANGE, isSeamless: true, keeps: ['node', 'message'] },
-  comparison: { ...CHANGE, isSeamless: true },
+  controls: { ...USER_EDIT, keepsOldRun: true },
+  settings: USER_EDIT,
+  faults: { ...USER_EDIT, keepsOldRun: true, keeps: ['node', 'message'] },
+  comparison: { ...USER_EDIT, keepsOldRun: true },
   history: {
     isEdit: true,
-    isSeamless: true,
+    keepsOldRun: true,
     keeps: ['node', 'message'],
     start: ({ step = 0 }, { history }) => ({ at: history.steps[step].tick, play: false }),
   },

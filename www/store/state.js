@@ -314,7 +314,7 @@ export function clampTick(state, tick) {
  * Whether an error is a mistake in the scenario, not just the refusal of a run that is too large.
  * @param {{ code: string }} error
  */
-export const isMistake = ({ code }) => code !== 'E_COST';
+export const isScenarioError = ({ code }) => code !== 'E_COST';
 
 /**
  * The error in the program of a parsed scenario, if there is one.

@@ -27,19 +27,19 @@
  */
 export function createStore(reduce, initial, schedule) {
   let state = initial;
-  let announced = initial;
+  let notifiedState = initial;
   /** @type {Run | null} */
   let run = null;
   /** @type {Set<Listener>} */
   const listeners = new Set();
 
   function notify() {
-    const previous = announced;
-    announced = state;
-    if (announced === previous) return;
+    const previous = notifiedState;
+    notifiedState = state;
+    if (notifiedState === previous) return;
     // A listener may have unsubscribed while the others were called.
     for (const listener of [...listeners]) {
-      if (listeners.has(listener)) listener(announced, previous);
+      if (listeners.has(listener)) listener(notifiedState, previous);
     }
   }
 

@@ -123,10 +123,10 @@ export function groupBy(items, keyOf) {
   return groups;
 }
 
-const BLOCK = 128;
+const BLOCK_SIZE = 128;
 
 /**
- * Builds an index for finding the intervals [from, to) that contain a tick. Each block of `BLOCK`
+ * Builds an index for finding the intervals [from, to) that contain a tick. Each block of `BLOCK_SIZE`
  * intervals stores its latest end, so a search can skip blocks whose intervals have all ended.
  * @param {Numbers} ids   sorted by their start
  * @param {Numbers} from the start of each interval, indexed by id
@@ -134,21 +134,21 @@ const BLOCK = 128;
  * @returns {(tick: number, until?: number) => number[]}  the ids whose interval contains the tick,
  *   or any moment from the tick to `until`, sorted by their start
  */
-export function intervals(ids, from, to) {
-  const latest = new Float64Array(Math.ceil(ids.length / BLOCK));
+export function indexIntervals(ids, from, to) {
+  const latestEnds = new Float64Array(Math.ceil(ids.length / BLOCK_SIZE));
   for (let i = 0, block = 0; i < ids.length; i++) {
-    if (i > 0 && i % BLOCK === 0) block++;
-    if (to[ids[i]] > latest[block]) latest[block] = to[ids[i]];
+    if (i > 0 && i % BLOCK_SIZE === 0) block++;
+    if (to[ids[i]] > latestEnds[block]) latestEnds[block] = to[ids[i]];
   }
   return (tick, until = tick) => {
     /** @type {number[]} */
-    const found = [];
-    const begun = bisectRightBy(ids, from, until);
-    for (let block = 0; block * BLOCK < begun; block++) {
-      if (latest[block] <= tick) continue;
-      const stop = Math.min(begun, (block + 1) * BLOCK);
-      for (let i = block * BLOCK; i < stop; i++) if (to[ids[i]] > tick) found.push(ids[i]);
+    const matches = [];
+    const startedCount = bisectRightBy(ids, from, until);
+    for (let block = 0; block * BLOCK_SIZE < startedCount; block++) {
+      if (latestEnds[block] <= tick) continue;
+      const stop = Math.min(startedCount, (block + 1) * BLOCK_SIZE);
+      for (let i = block * BLOCK_SIZE; i < stop; i++) if (to[ids[i]] > tick) matches.push(ids[i]);
     }
-    return found;
+    return matches;
   };
 }

@@ -24,14 +24,14 @@ import { tickOf } from './time.js';
  * The number of nodes that are not clients. Clients have the highest ids.
  * @param {Pick<Header, 'n' | 'clients'>} header
  */
-export const withoutClients = ({ n, clients }) => n - clients;
+export const nonClientCount = ({ n, clients }) => n - clients;
 
 /**
  * Whether a node is a client.
  * @param {Pick<Header, 'n' | 'clients'>} header
  * @param {number} node
  */
-export const isClient = (header, node) => node >= withoutClients(header);
+export const isClient = (header, node) => node >= nonClientCount(header);
 
 /** @param {Data} operation */
 function operationText(operation) {
@@ -40,7 +40,7 @@ function operationText(operation) {
 }
 
 /** @type {(run: Run) => Command[]} all client commands of a run, in the order of their requests */
-export const historyOf = memoizeWeak(({ report: { history = [], violations } }) =>
+export const commandHistory = memoizeWeak(({ report: { history = [], violations } }) =>
   history.map((command, index) => {
     const violation = violations.find(({ commands }) => commands?.includes(index));
     return {
@@ -61,8 +61,8 @@ export const historyOf = memoizeWeak(({ report: { history = [], violations } }) 
  * @param {number} client
  * @param {number} tick
  */
-export const commandsOf = (run, client, tick) =>
-  historyOf(run).filter((command) => command.client === client && command.requested <= tick);
+export const commandsUpTo = (run, client, tick) =>
+  commandHistory(run).filter((command) => command.client === client && command.requested <= tick);
 
 /**
  * Formats the answer to a client's command as it is known at a tick.

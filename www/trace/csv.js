@@ -1,37 +1,37 @@
 // Writes the events of a trace as comma-separated values, with names instead of numbers. It returns
 // the text in pieces, because a run can have millions of events.
 
-import { present, textAt } from './decode.js';
+import { readCell, readString } from './decode.js';
 import { kindOf } from './fields.js';
 import { reportedValue } from './votes.js';
 
 /** @import { Column, Trace } from './decode.js' */
 
-/** @typedef {(event: number) => string | number} Writer */
+/** @typedef {(event: number) => string | number} CellReader */
 
-const LINES = 4000;
+const ROWS_PER_CHUNK = 4000;
 
 /**
  * Converts the events of a trace to CSV.
  * @param {Trace} trace
  * @returns {Generator<string, void>} the header line, then the rows in chunks
  */
-export function* csvOf(trace) {
+export function* toCsvChunks(trace) {
   const { events, fields, fields_utf8: bytes } = trace;
   const columns = /** @type {[string, Column][]} */ (
     Object.entries(events).filter(([key]) => key !== 'length')
   );
-  /** @type {Writer[]} */
-  const writers = [
-    ...columns.map(([key, column]) => writerOf(trace, key, column)),
-    (event) => written(kindOf(trace, events.message[event])),
-    (event) => written(textAt(fields, bytes, events.message[event])),
+  /** @type {CellReader[]} */
+  const cellReaders = [
+    ...columns.map(([key, column]) => createCellReader(trace, key, column)),
+    (event) => escapeCell(kindOf(trace, events.message[event])),
+    (event) => escapeCell(readString(fields, bytes, events.message[event])),
   ];
   yield `row,${columns.map(([key]) => key).join(',')},message_kind,fields\n`;
-  for (let first = 0; first < events.length; first += LINES) {
+  for (let first = 0; first < events.length; first += ROWS_PER_CHUNK) {
     let text = '';
-    for (let event = first; event < Math.min(first + LINES, events.length); event++) {
-      text += `${event},${writers.map((write) => write(event)).join(',')}\n`;
+    for (let event = first; event < Math.min(first + ROWS_PER_CHUNK, events.length); event++) {
+      text += `${event},${cellReaders.map((read) => read(event)).join(',')}\n`;
     }
     yield text;
   }
@@ -41,12 +41,12 @@ export function* csvOf(trace) {
  * @param {Trace} trace
  * @param {string} key
  * @param {Column} column
- * @returns {Writer}
+ * @returns {CellReader}
  */
-function writerOf({ header }, key, column) {
+function createCellReader({ header }, key, column) {
   if (key === 'kind') return (event) => header.kinds[column[event]];
-  if (key === 'value') return (event) => written(reportedValue(header, column[event]));
-  return (event) => present(column, event) ?? '';
+  if (key === 'value') return (event) => escapeCell(reportedValue(header, column[event]));
+  return (event) => readCell(column, event) ?? '';
 }
 
 /**
@@ -55,9 +55,9 @@ function writerOf({ header }, key, column) {
  * @param {string | number | null} cell
  * @returns {string}
  */
-function written(cell) {
+function escapeCell(cell) {
   const plain = String(cell ?? '');
-  const formula = /^[=+\-@\t\r]/.test(plain) && !Number.isFinite(Number(plain));
-  const text = formula ? `'${plain}` : plain;
+  const isFormula = /^[=+\-@\t\r]/.test(plain) && !Number.isFinite(Number(plain));
+  const text = isFormula ? `'${plain}` : plain;
   return /[",\n\r]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }

@@ -22,7 +22,7 @@ import TABLES from '../pkg/tables.json' with { type: 'json' };
  * - `messages.held` is the value that an honest sender would have sent.
  * - `queued`, `departed` and `arrived` are ticks (microseconds).
  * - An empty cell, such as the departure of a message that never left, holds a number above all
- *   ticks (see `absent`).
+ *   ticks (see `emptyCellValue`).
  * - Lost and withheld messages can have `arrived`, too. Only `header.outcomes[outcome[id]]` says
  *   whether a message was delivered.
  * @typedef {{ header: Header } & { [Name in keyof typeof TABLES]:
@@ -32,7 +32,7 @@ import TABLES from '../pkg/tables.json' with { type: 'json' };
 /** The buffer begins with a magic word of eight bytes, and the length of the header as a u32. */
 const LENGTH_START = 8;
 const HEADER_START = 12;
-const ARRAYS = {
+const ARRAY_TYPES = {
   u8: Uint8Array,
   u16: Uint16Array,
   u32: Uint32Array,
@@ -46,7 +46,7 @@ const ARRAYS = {
  * @param {Column} column
  * @returns {number}
  */
-export function absent(column) {
+export function emptyCellValue(column) {
   return 2 ** (8 * column.BYTES_PER_ELEMENT) - 1;
 }
 
@@ -56,9 +56,9 @@ export function absent(column) {
  * @param {number} index
  * @returns {number | null} null if the cell is empty or out of range
  */
-export function present(column, index) {
+export function readCell(column, index) {
   const value = column[index];
-  return value === undefined || value === absent(column) ? null : value;
+  return value === undefined || value === emptyCellValue(column) ? null : value;
 }
 
 const UTF8 = new TextDecoder();
@@ -70,7 +70,7 @@ const UTF8 = new TextDecoder();
  * @param {number} at
  * @returns {string} empty if the index is out of range
  */
-export function textAt({ length, start, end }, { byte }, at) {
+export function readString({ length, start, end }, { byte }, at) {
   return at < length ? UTF8.decode(byte.subarray(start[at], end[at])) : '';
 }
 
@@ -85,15 +85,15 @@ export function decode(buffer) {
   /** @type {Header} */
   const header = JSON.parse(UTF8.decode(new Uint8Array(buffer, HEADER_START, size)));
   const start = Math.ceil((HEADER_START + size) / 8) * 8;
-  const tables = Object.entries(TABLES).map(([name, known]) => {
+  const tables = Object.entries(TABLES).map(([name, declaredColumns]) => {
     const { length = 0, columns = {} } = header.tables[name] ?? {};
     /** @param {string} key */
     function read(key) {
       if (!columns[key]) return new Uint32Array();
       const { type, offset } = columns[key];
-      return new ARRAYS[type](buffer, start + offset, length);
+      return new ARRAY_TYPES[type](buffer, start + offset, length);
     }
-    const views = Object.keys(known).map((key) => [key, read(key)]);
+    const views = Object.keys(declaredColumns).map((key) => [key, read(key)]);
     return [name, { length, ...Object.fromEntries(views) }];
   });
   return { header, ...Object.fromEntries(tables) };
@@ -107,7 +107,7 @@ export function decode(buffer) {
 export const eventKind = ({ header, events }, event) => header.kinds[events.kind[event]];
 
 /**
- * The outcome of a message, such as "delivered" or "lost". `fateOf` also tells whether it was late.
+ * The outcome of a message, such as "delivered" or "lost". `finalOutcome` also tells whether it was late.
  * @param {Trace} trace
  * @param {number} id
  */

@@ -15,17 +15,17 @@ import { memoizeWeak } from './memoize.js';
  */
 
 /** @type {(trace: Trace) => EventsByKind} groups the events of a trace by kind; cached per trace */
-export const byKind = memoizeWeak(({ header, events }) => {
+export const eventsByKind = memoizeWeak(({ header, events }) => {
   const { start, items } = groupRows(events.kind, header.kinds.length);
   const messages = items.map((event) => events.message[event]);
   /** @type {(list: Uint32Array, name: EventName) => Uint32Array} */
-  const partOf = (list, name) => {
+  const sliceForKind = (list, name) => {
     const kind = header.kinds.indexOf(name);
     return list.subarray(start[kind], start[kind + 1]);
   };
   return {
-    events: (...names) => names.map((name) => partOf(items, name)).reduce(merge),
-    messages: (name) => partOf(messages, name),
+    events: (...names) => names.map((name) => sliceForKind(items, name)).reduce(merge),
+    messages: (name) => sliceForKind(messages, name),
   };
 });
 
@@ -35,8 +35,8 @@ export const byKind = memoizeWeak(({ header, events }) => {
  * @returns {Uint32Array<ArrayBuffer>} sorted
  */
 function merge(one, other) {
-  const both = new Uint32Array(one.length + other.length);
-  both.set(one);
-  both.set(other, one.length);
-  return both.sort();
+  const merged = new Uint32Array(one.length + other.length);
+  merged.set(one);
+  merged.set(other, one.length);
+  return merged.sort();
 }

@@ -1,7 +1,7 @@
 // Queries about the faults in a run: which nodes are faulty or crashed, which links are cut, and
 // what happened to messages in transit. Each fault is an event of the trace.
 
-import { eventKind, present, recordedOutcome } from './decode.js';
+import { eventKind, readCell, recordedOutcome } from './decode.js';
 import { memoizeLast } from './memoize.js';
 import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
 
@@ -39,7 +39,7 @@ import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
  */
 
 /** @type {EventName[]} */
-const KINDS = [
+const FAULT_KINDS = [
   'corrupt',
   'restore',
   'cut_link',
@@ -64,38 +64,38 @@ const KINDS = [
  * @param {EventsByKind} kinds
  * @returns {Faults}
  */
-export function faultsOf(trace, kinds) {
+export function indexFaults(trace, kinds) {
   const { header, events, messages } = trace;
-  const all = Array.from(kinds.events(...KINDS), (event) => ({
+  const all = Array.from(kinds.events(...FAULT_KINDS), (event) => ({
     event,
     kind: eventKind(trace, event),
     tick: events.time[event],
     node: events.node[event],
-    peer: present(events.peer, event),
-    message: present(events.message, event),
+    peer: readCell(events.peer, event),
+    message: readCell(events.message, event),
   }));
   const details = new Map(header.schedule.map((detail) => [detail.event, detail]));
-  const extra = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);
+  const extraMessages = new Set([...kinds.messages('duplicate'), ...kinds.messages('inject')]);
   /**
    * @param {...EventName} names
    * @returns {(tick: number, node: number) => EventName | null} a function that gives the kind of a
    *   node's last such event up to a tick
    */
-  function lastAmong(...names) {
+  function indexLastEvent(...names) {
     const byNode = groupItems(kinds.events(...names), events.node, header.n);
     return (tick, node) => {
       const event = lastUpTo(byNode, node, events.time, tick);
       return event === undefined ? null : eventKind(trace, event);
     };
   }
-  const lastSide = lastAmong('corrupt', 'restore');
-  const lastCrash = lastAmong('crash', 'restart');
-  const lastOutage = lastAmong('offline', 'online');
-  const traitors = new Set(header.byzantine);
+  const lastCorruption = indexLastEvent('corrupt', 'restore');
+  const lastCrash = indexLastEvent('crash', 'restart');
+  const lastOutage = indexLastEvent('offline', 'online');
+  const initiallyByzantine = new Set(header.byzantine);
   /** @type {Faults['faulty']} */
   const faulty = (tick, node) => {
-    const last = lastSide(tick, node);
-    return last ? last === 'corrupt' : traitors.has(node);
+    const last = lastCorruption(tick, node);
+    return last ? last === 'corrupt' : initiallyByzantine.has(node);
   };
   // With the strategy `crash`, faulty nodes only crash. Such a node counts as Byzantine only if one
   // of its messages carries another value than an honest sender would have sent. A withheld message
@@ -113,12 +113,12 @@ export function faultsOf(trace, kinds) {
     detail: (event) => details.get(event),
     faulty,
     byzantine: (tick, node) => faulty(tick, node) && (liars?.has(node) ?? true),
-    everFaulty: (node) => traitors.has(node) || lastSide(Infinity, node) !== null,
+    everFaulty: (node) => initiallyByzantine.has(node) || lastCorruption(Infinity, node) !== null,
     hasCrash: kinds.events('crash').length > 0,
     crashed,
     offline: (tick, node) => lastOutage(tick, node) === 'offline' || crashed(tick, node),
-    ...cutsOf(trace, all),
-    isExtra: (message) => extra.has(message),
+    ...indexCuts(trace, all),
+    isExtra: (message) => extraMessages.has(message),
     to: (message) => all.filter((fault) => fault.message === message),
   };
 }
@@ -128,30 +128,30 @@ export function faultsOf(trace, kinds) {
  * @param {AppliedFault[]} all
  * @returns {Pick<Faults, 'partitioned' | 'isCut' | 'groups' | 'cutLinks'>}
  */
-function cutsOf({ header: { n }, groups: table }, all) {
+function indexCuts({ header: { n }, groups: table }, all) {
   const rows = rowsByNode(table, n);
   /** @type {(tick: number, node: number) => number | null} */
   function groupOf(tick, node) {
     const row = lastUpTo(rows, node, table.tick, tick);
-    return row === undefined ? 0 : present(table.group, row);
+    return row === undefined ? 0 : readCell(table.group, row);
   }
   const changes = all.filter(({ kind }) => ['cut_link', 'partition', 'heal'].includes(kind));
-  const inForce = memoizeLast((/** @type {number} */ tick) => {
+  const activeCuts = memoizeLast((/** @type {number} */ tick) => {
     const past = changes.filter((change) => change.tick <= tick);
     return past.slice(past.findLastIndex(({ kind }) => kind === 'heal') + 1);
   });
   /** @type {Faults['isCut']} whether two nodes are in different groups */
-  function areApart(tick, one, two) {
-    const ends = [groupOf(tick, one), groupOf(tick, two)];
+  function areApart(tick, one, other) {
+    const ends = [groupOf(tick, one), groupOf(tick, other)];
     return ends[0] !== ends[1] && !ends.includes(null);
   }
 
   /** @type {Faults['isCut']} */
-  function isCut(tick, one, two) {
-    if (inForce(tick).length === 0) return false;
-    if (areApart(tick, one, two)) return true;
-    return inForce(tick).some(
-      ({ node, peer }) => node === Math.min(one, two) && peer === Math.max(one, two),
+  function isCut(tick, one, other) {
+    if (activeCuts(tick).length === 0) return false;
+    if (areApart(tick, one, other)) return true;
+    return activeCuts(tick).some(
+      ({ node, peer }) => node === Math.min(one, other) && peer === Math.max(one, other),
     );
   }
   /** @type {Faults['groups']} */
@@ -162,9 +162,9 @@ function cutsOf({ header: { n }, groups: table }, all) {
   }
   /** @type {Faults['cutLinks']} */
   function cutLinks(tick) {
-    return inForce(tick).flatMap(({ node, peer }) =>
+    return activeCuts(tick).flatMap(({ node, peer }) =>
       peer === null || areApart(tick, node, peer) ? [] : [[node, peer]],
     );
   }
-  return { partitioned: (tick) => inForce(tick).length > 0, isCut, groups, cutLinks };
+  return { partitioned: (tick) => activeCuts(tick).length > 0, isCut, groups, cutLinks };
 }

@@ -1,6 +1,6 @@
 // Reads the kind and the named fields of a message, and formats field values as text.
 
-import { textAt } from './decode.js';
+import { readString } from './decode.js';
 
 /** @import { Trace } from './decode.js' */
 
@@ -49,7 +49,9 @@ export function programKindOf({ header, messages }, id) {
  * @returns {Field[]} the message's fields, except for its kind
  */
 export function fieldsOf(trace, id) {
-  const fields = Object.entries(JSON.parse(textAt(trace.fields, trace.fields_utf8, id) || '{}'));
+  const fields = Object.entries(
+    JSON.parse(readString(trace.fields, trace.fields_utf8, id) || '{}'),
+  );
   return fields.filter(([name, data]) => name !== 'kind' || data !== kindOf(trace, id));
 }
 
@@ -108,10 +110,10 @@ export function shortText(data) {
 }
 
 /**
- * Truncates a text to `most` characters, ending in an ellipsis.
+ * Truncates a text to `maxLength` characters, ending in an ellipsis.
  * @param {string} text
- * @param {number} most
+ * @param {number} maxLength
  * @returns {string}
  */
-export const clipped = (text, most) =>
-  text.length > most ? `${[...text].slice(0, most - 1).join('')}…` : text;
+export const truncate = (text, maxLength) =>
+  text.length > maxLength ? `${[...text].slice(0, maxLength - 1).join('')}…` : text;

@@ -1,7 +1,7 @@
 // Queries about what each node has received and decided up to a tick. Events are grouped by node
 // and sorted by time, with prefix sums, so each query is a binary search.
 
-import { present } from './decode.js';
+import { readCell } from './decode.js';
 import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
@@ -29,20 +29,22 @@ import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.
  * @param {EventsByKind} kinds
  * @returns {Knowledge}
  */
-export function knowledge(trace, kinds) {
+export function indexKnowledge(trace, kinds) {
   const { header, events } = trace;
-  const byNode = groupItems(kinds.events('arrive'), events.node, header.n);
+  const arrivalsByNode = groupItems(kinds.events('arrive'), events.node, header.n);
   const totals = header.values.map((_, value) =>
-    sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === value)),
+    sumsUpTo(arrivalsByNode, events.time, (event) => Number(events.value[event] === value)),
   );
-  const marks = groupItems(
+  const stateEventsByNode = groupItems(
     kinds.events('hold', 'toss', 'decide', 'silence', 'mine'),
     events.node,
     header.n,
   );
-  const decided = kinds.events('decide').filter((event) => present(events.value, event) !== null);
+  const decideEvents = kinds
+    .events('decide')
+    .filter((event) => readCell(events.value, event) !== null);
   /** The last event in which each node decides. */
-  const decisions = new Map(Array.from(decided, (event) => [events.node[event], event]));
+  const decisions = new Map(Array.from(decideEvents, (event) => [events.node[event], event]));
   /** @type {Knowledge['heard']} */
   const heard = (tick, node) => totals.map((total) => total(tick, node));
   /** @type {Knowledge['decision']} */
@@ -52,9 +54,9 @@ export function knowledge(trace, kinds) {
   };
   return {
     heard,
-    arrivals: (tick, node) => itemsUpTo(byNode, node, events.time, tick),
+    arrivals: (tick, node) => itemsUpTo(arrivalsByNode, node, events.time, tick),
     nodeEvents: (node, from, until) => {
-      const past = itemsUpTo(marks, node, events.time, until);
+      const past = itemsUpTo(stateEventsByNode, node, events.time, until);
       return past.subarray(bisectRightBy(past, events.time, from - 0.5));
     },
     decision,

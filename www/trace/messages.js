@@ -5,11 +5,11 @@
 // return before taking the next. Messages then wait in a queue at their sender.
 
 import { bisectRight } from 'd3-array';
-import { absent, recordedOutcome } from './decode.js';
-import { byKind } from './events-by-kind.js';
+import { emptyCellValue, recordedOutcome } from './decode.js';
+import { eventsByKind } from './events-by-kind.js';
 import { hasValues } from './fields.js';
 import { memoizeWeak } from './memoize.js';
-import { intervals, bisectRightBy, groupItems } from './binary-search.js';
+import { indexIntervals, bisectRightBy, groupItems } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { EventsByKind } from './events-by-kind.js' */
@@ -43,27 +43,27 @@ import { intervals, bisectRightBy, groupItems } from './binary-search.js';
 export function indexMessages(trace, kinds, faults) {
   const { header, messages } = trace;
   const { queued, departed, arrived } = messages;
-  const sent = kinds.messages('send');
+  const sentIds = kinds.messages('send');
   // If there are no messenger queues, a message departs when it is sent, and the trace has no
   // `depart` events.
-  const departures = kinds.messages('depart').length > 0 ? kinds.messages('depart') : sent;
-  const delivered = kinds.messages('arrive');
-  const silences = kinds.messages('withhold');
-  const inFlightDuring = intervals(departures, departed, arrived);
+  const departures = kinds.messages('depart').length > 0 ? kinds.messages('depart') : sentIds;
+  const deliveredIds = kinds.messages('arrive');
+  const withheldIds = kinds.messages('withhold');
+  const inFlightDuring = indexIntervals(departures, departed, arrived);
   return {
     inFlight: (tick) => inFlightDuring(tick),
     inFlightDuring,
-    ...provenance(trace, departures, new Set(kinds.messages('inject')), faults),
-    ...queues(header.n, sent, messages),
+    ...indexProvenance(trace, departures, new Set(kinds.messages('inject')), faults),
+    ...indexQueues(header.n, sentIds, messages),
     withheld: (tick, span) =>
-      silences.subarray(
-        bisectRightBy(silences, queued, tick - span),
-        bisectRightBy(silences, queued, tick),
+      withheldIds.subarray(
+        bisectRightBy(withheldIds, queued, tick - span),
+        bisectRightBy(withheldIds, queued, tick),
       ),
-    hasWithheld: silences.length > 0,
+    hasWithheld: withheldIds.length > 0,
     counts: (tick) => ({
       departed: bisectRightBy(departures, departed, tick),
-      arrived: bisectRightBy(delivered, arrived, tick),
+      arrived: bisectRightBy(deliveredIds, arrived, tick),
     }),
   };
 }
@@ -76,29 +76,29 @@ export function indexMessages(trace, kinds, faults) {
  * @param {Trace['messages']} messages
  * @returns {Pick<InTransit, 'waiting' | 'returning'>}
  */
-function queues(n, sent, { from, queued, departed, arrived }) {
+function indexQueues(n, sent, { from, queued, departed, arrived }) {
   const { start, items } = groupItems(sent, from, n);
-  const never = absent(departed);
-  const shared = sent.some((id) => departed[id] > queued[id]);
-  const leaves = new Float64Array(items.length);
+  const noDeparture = emptyCellValue(departed);
+  const hasQueues = sent.some((id) => departed[id] > queued[id]);
+  const leaveTicks = new Float64Array(items.length);
   for (let i = 0; i < items.length; i++) {
-    leaves[i] = departed[items[i]] === never ? arrived[items[i]] : departed[items[i]];
+    leaveTicks[i] = departed[items[i]] === noDeparture ? arrived[items[i]] : departed[items[i]];
   }
   const queueHead = (/** @type {number} */ tick, /** @type {number} */ node) =>
-    bisectRight(leaves, tick, start[node], start[node + 1]);
+    bisectRight(leaveTicks, tick, start[node], start[node + 1]);
   return {
     waiting: (tick, node) => {
       const first = queueHead(tick, node);
-      const joined = bisectRightBy(items, queued, tick, start[node], start[node + 1]);
-      return items.subarray(first, joined);
+      const queueEnd = bisectRightBy(items, queued, tick, start[node], start[node + 1]);
+      return items.subarray(first, queueEnd);
     },
     returning: (tick) =>
-      !shared
+      !hasQueues
         ? []
         : Array.from({ length: n }, (_, node) => {
             const last = queueHead(tick, node) - 1;
             return last < start[node] ? -1 : items[last];
-          }).filter((id) => id >= 0 && isReturning(tick, departed[id], arrived[id], never)),
+          }).filter((id) => id >= 0 && isReturning(tick, departed[id], arrived[id], noDeparture)),
   };
 }
 
@@ -107,11 +107,11 @@ function queues(n, sent, { from, queued, departed, arrived }) {
  * @param {number} tick
  * @param {number} departed
  * @param {number} arrived
- * @param {number} never
+ * @param {number} noDeparture
  * @returns {boolean}
  */
-function isReturning(tick, departed, arrived, never) {
-  return departed !== never && arrived <= tick && tick < 2 * arrived - departed;
+function isReturning(tick, departed, arrived, noDeparture) {
+  return departed !== noDeparture && arrived <= tick && tick < 2 * arrived - departed;
 }
 
 /**
@@ -136,14 +136,14 @@ function isReturning(tick, departed, arrived, never) {
  * @param {Faults} faults
  * @returns {Provenance}
  */
-function provenance({ header, messages, hops, signatures }, departures, injected, faults) {
+function indexProvenance({ header, messages, hops, signatures }, departures, injected, faults) {
   const { value, held, outcome, path, round, from, queued } = messages;
-  const silent = header.outcomes.indexOf('withheld');
+  const withheldOutcome = header.outcomes.indexOf('withheld');
   // A message that carries a block has no value, so altering its value has no effect.
   const canDiffer = (/** @type {number} */ id) =>
-    hasValues({ header }) || held[id] !== absent(held);
+    hasValues({ header }) || held[id] !== emptyCellValue(held);
   const differs = (/** @type {number} */ id) =>
-    outcome[id] !== silent && value[id] !== held[id] && canDiffer(id);
+    outcome[id] !== withheldOutcome && value[id] !== held[id] && canDiffer(id);
   const isFalse = (/** @type {number} */ id) => differs(id) || injected.has(id);
   // Within a tick, a node turns faulty or honest after all other events. Only at tick 0 may that
   // come first, depending on the order of the schedule.
@@ -168,7 +168,7 @@ function provenance({ header, messages, hops, signatures }, departures, injected
     path: (id) =>
       hops.length > 0 ? Array.from(hops.node.subarray(path[id], path[id] + round[id])) : [from[id]],
     signers: (id) =>
-      outcome[id] === silent
+      outcome[id] === withheldOutcome
         ? []
         : Array.from(
             signatures.node.subarray(
@@ -188,12 +188,12 @@ export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
   const { node, round, message } = trace.events;
   const keyOf = (/** @type {number} */ event) => round[event] * trace.header.n + node[event];
   const silences = new Map(
-    Array.from(byKind(trace).events('silence'), (event) => [keyOf(event), event]),
+    Array.from(eventsByKind(trace).events('silence'), (event) => [keyOf(event), event]),
   );
-  const arrivals = silences.size > 0 ? byKind(trace).events('arrive') : [];
+  const arrivals = silences.size > 0 ? eventsByKind(trace).events('arrive') : [];
   const late = arrivals.filter((event) => event > (silences.get(keyOf(event)) ?? Infinity));
   return new Map(
-    [...late, ...byKind(trace).events('late')].map((event) => [message[event], event]),
+    [...late, ...eventsByKind(trace).events('late')].map((event) => [message[event], event]),
   );
 });
 
@@ -203,5 +203,5 @@ export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
  * @param {Trace} trace
  * @param {number} id
  */
-export const fateOf = (trace, id) =>
+export const finalOutcome = (trace, id) =>
   lateArrivals(trace).has(id) ? 'late' : recordedOutcome(trace, id);

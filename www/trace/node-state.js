@@ -1,7 +1,7 @@
 // The state and the timers of a node at a moment, from the changes that the core recorded.
 
 import { groupBy, itemsUpTo, rowsByNode } from './binary-search.js';
-import { textAt } from './decode.js';
+import { readString } from './decode.js';
 import { memoizeWeak } from './memoize.js';
 
 /** @import { ChangeName } from '../pkg/types.js' */
@@ -21,7 +21,7 @@ import { memoizeWeak } from './memoize.js';
  * @typedef {{ tick: number, node: number, kind: ChangeName, name: string, json: string }} Change
  */
 
-const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
+const changeIndex = memoizeWeak((/** @type {Trace} */ trace) => {
   const { header, changes } = trace;
   return {
     /** @type {Change[]} */
@@ -29,8 +29,8 @@ const indexOf = memoizeWeak((/** @type {Trace} */ trace) => {
       tick: changes.time[at],
       node: changes.node[at],
       kind: header.change_kinds[kind],
-      name: textAt(trace.change_names, trace.change_names_utf8, at),
-      json: textAt(trace.change_values, trace.change_values_utf8, at),
+      name: readString(trace.change_names, trace.change_names_utf8, at),
+      json: readString(trace.change_values, trace.change_values_utf8, at),
     })),
     byNode: rowsByNode(changes, header.n),
     /**
@@ -52,7 +52,7 @@ export const hasTimers = memoizeWeak((/** @type {Trace} */ { header, changes }) 
  * @param {Trace} trace
  * @param {number} tick
  */
-const until = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : tick);
+const queryLimit = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : tick);
 
 /**
  * Whether node states are available at a tick. The core stops recording them in very long runs.
@@ -61,7 +61,7 @@ const until = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : t
  * @returns {boolean}
  */
 export const hasStates = (trace, tick) =>
-  until(trace, tick) < (trace.header.changes_truncated ?? Infinity);
+  queryLimit(trace, tick) < (trace.header.changes_truncated ?? Infinity);
 
 /**
  * The fields and pending timers of a node at a tick.
@@ -73,13 +73,13 @@ export const hasStates = (trace, tick) =>
  */
 export function stateAt(trace, tick, node) {
   if (!hasStates(trace, tick)) return null;
-  const { all, byNode, last } = indexOf(trace);
-  const past = itemsUpTo(byNode, node, trace.changes.time, until(trace, tick));
+  const { all, byNode, last } = changeIndex(trace);
+  const past = itemsUpTo(byNode, node, trace.changes.time, queryLimit(trace, tick));
   const end = past.at(-1);
   if (end === undefined) return null;
-  const known = last.get(node);
-  if (known?.end === end) return known.state;
-  const state = stateAfter(all, past);
+  const cached = last.get(node);
+  if (cached?.end === end) return cached.state;
+  const state = replayChanges(all, past);
   last.set(node, { end, state });
   return state;
 }
@@ -91,7 +91,7 @@ export function stateAt(trace, tick, node) {
  *   would slow down seeking
  * @returns {NodeState}
  */
-function stateAfter(all, past) {
+function replayChanges(all, past) {
   /** @type {Map<string, string>} */
   const fields = new Map();
   /**
@@ -103,17 +103,21 @@ function stateAfter(all, past) {
     const { tick, kind, name, json } = all[at];
     if (kind === 'field') fields.set(name, json);
     else if (kind === 'timer_set') {
-      const set = timers.get(name) ?? [];
+      const pending = timers.get(name) ?? [];
       const due = Number(json);
-      set.splice(set.findLastIndex((one) => one.due <= due) + 1, 0, { name, since: tick, due });
-      timers.set(name, set);
+      pending.splice(pending.findLastIndex((one) => one.due <= due) + 1, 0, {
+        name,
+        since: tick,
+        due,
+      });
+      timers.set(name, pending);
     } else timers.get(name)?.shift();
   }
   return {
     fields: new Map(
       [...fields].filter(([, json]) => json).map(([name, json]) => [name, JSON.parse(json)]),
     ),
-    timers: [...timers.values()].flat().sort((one, two) => one.due - two.due),
+    timers: [...timers.values()].flat().sort((one, other) => one.due - other.due),
   };
 }
 
@@ -123,8 +127,8 @@ function stateAfter(all, past) {
  * @param {number} tick
  * @param {number} node
  */
-export function changesOf(trace, tick, node) {
-  const { all, byNode } = indexOf(trace);
+export function changesUpTo(trace, tick, node) {
+  const { all, byNode } = changeIndex(trace);
   return Array.from(itemsUpTo(byNode, node, trace.changes.time, tick), (at) => all[at]);
 }
 
@@ -132,7 +136,7 @@ export function changesOf(trace, tick, node) {
  * All assignments to each state field, by field name, across all nodes and in chronological order.
  */
 export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
-  const assignments = indexOf(trace).all.filter(({ kind, json }) => kind === 'field' && json);
+  const assignments = changeIndex(trace).all.filter(({ kind, json }) => kind === 'field' && json);
   return groupBy(assignments, ({ name }) => name);
 });
 
@@ -142,13 +146,13 @@ export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
  * @param {string[]} fields
  * @returns {number} the largest number of these fields that one node has set at the same time
  */
-export function mostAtOnce(trace, fields) {
+export function maxFieldsSetAtOnce(trace, fields) {
   let most = 0;
   for (let node = 0; node < trace.header.n; node++) {
-    const present = new Set();
-    changesOf(trace, Infinity, node).forEach(({ tick, kind, name, json }, i, all) => {
-      if (kind === 'field' && fields.includes(name)) present[json ? 'add' : 'delete'](name);
-      if (all[i + 1]?.tick !== tick) most = Math.max(most, present.size);
+    const setFields = new Set();
+    changesUpTo(trace, Infinity, node).forEach(({ tick, kind, name, json }, i, all) => {
+      if (kind === 'field' && fields.includes(name)) setFields[json ? 'add' : 'delete'](name);
+      if (all[i + 1]?.tick !== tick) most = Math.max(most, setFields.size);
     });
   }
   return most;
@@ -159,5 +163,5 @@ export function mostAtOnce(trace, fields) {
  * @param {Data} data
  * @returns {Data[]} the items of a list or tuple; any other value is wrapped in an array
  */
-export const itemsOf = (data) =>
+export const asArray = (data) =>
   Array.isArray(data) ? data : (/** @type {Tagged | null} */ (data)?.tuple ?? [data]);

@@ -2,7 +2,7 @@
 // main events should be far enough apart to read about them, and the whole run should be short.
 
 import { bisectRight, cumsum, pairs, range, rollup, sort, sum } from 'd3-array';
-import { byKind } from './events-by-kind.js';
+import { eventsByKind } from './events-by-kind.js';
 import { memoizeLast, memoizeWeak } from './memoize.js';
 import { linearScale, timeScaleOf } from './time-scale.js';
 import { parseTime } from './time.js';
@@ -18,7 +18,7 @@ const LONG_TRANSIT_MS = 3600;
 /** The playing time of a run at its base speed, before any part of it is fast-forwarded. */
 const BASE_MS = { min: 8000, max: 90_000 };
 /** The longest playing time of a run, unless it is a program with timers. */
-const WHOLE_MS = 24_000;
+const TOTAL_MS_MAX = 24_000;
 /** How long a headline stays. Playback slows down to keep the Story's entries this far apart. */
 export const HEADLINE_MS = 2000;
 /** The longest wait for the next event while no message is in flight. */
@@ -36,8 +36,8 @@ const COLOUR_CHANGES_MAX = 6;
  * @returns {number} the tick of the first payment, before which nodes only connect to each other; 0
  *   if the run has no payments
  */
-export function startOf(trace) {
-  const first = trace.events.time[byKind(trace).events('produce')[0]] ?? 0;
+export function playbackStart(trace) {
+  const first = trace.events.time[eventsByKind(trace).events('produce')[0]] ?? 0;
   return first < trace.header.ticks ? first : 0;
 }
 
@@ -49,12 +49,12 @@ export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
   const { messages, header } = trace;
   const delay = parseTime(header.settings.delay);
   if (delay && header.program?.wake && header.regions.length === 0) return delay;
-  const start = startOf(trace);
+  const start = playbackStart(trace);
   let longest = 1;
-  let left = SAMPLE.messages;
-  for (let id = 0; id < messages.length && left > 0; id++) {
+  let samplesLeft = SAMPLE.messages;
+  for (let id = 0; id < messages.length && samplesLeft > 0; id++) {
     if (messages.departed[id] < start) continue;
-    left -= 1;
+    samplesLeft -= 1;
     const transit = messages.arrived[id] - messages.departed[id];
     if (transit < 0x7fffffff) longest = Math.max(longest, transit);
   }
@@ -69,9 +69,9 @@ export const baseSpeed = memoizeWeak((/** @type {Trace} */ trace) => {
   const transit = transitTicks(trace);
   // A fault can change the length of a program with timers, but should not change its speed.
   if (trace.header.program?.wake) return transit / TRANSIT_MS;
-  const span = Math.max(1, trace.header.ticks - startOf(trace));
-  const usual = Math.max(transit / TRANSIT_MS, span / BASE_MS.max);
-  return Math.min(usual, Math.max(span / BASE_MS.min, transit / LONG_TRANSIT_MS));
+  const span = Math.max(1, trace.header.ticks - playbackStart(trace));
+  const preferredSpeed = Math.max(transit / TRANSIT_MS, span / BASE_MS.max);
+  return Math.min(preferredSpeed, Math.max(span / BASE_MS.min, transit / LONG_TRANSIT_MS));
 });
 
 /**
@@ -85,23 +85,23 @@ function playingTime(run, [from, to], steps) {
   const middle = Math.floor((from + to) / 2);
   const ms = (to - from) / baseSpeed(trace);
   const isWait = ms > steps * IDLE_MS && trace.header.has_messages && to <= trace.header.ticks;
-  const waiting = trace.header.program?.wake ? WAITING_MS : Infinity;
-  const longest = isWait && index.inFlight(middle).length === 0 ? IDLE_MS : waiting;
+  const busyWaitMax = trace.header.program?.wake ? WAITING_MS : Infinity;
+  const waitMax = isWait && index.inFlight(middle).length === 0 ? IDLE_MS : busyWaitMax;
   const speed = ui.speedAt?.(run, middle) || baseSpeed(trace);
-  return (Math.min(ms, steps * longest) * baseSpeed(trace)) / speed;
+  return (Math.min(ms, steps * waitMax) * baseSpeed(trace)) / speed;
 }
 
 /**
  * Shortens all playing times by one factor, if their sum is too long.
  * @param {number[]} times
  */
-function fitted(times) {
-  const factor = Math.min(1, WHOLE_MS / sum(times));
+function scaleToMaxTotal(times) {
+  const factor = Math.min(1, TOTAL_MS_MAX / sum(times));
   return times.map((ms) => ms * factor);
 }
 
 /**
- * The scale from the ticks of a run to its playing time in ms. It begins at `startOf`.
+ * The scale from the ticks of a run to its playing time in ms. It begins at `playbackStart`.
  * @type {(run: Run, end: number) => import('./time-scale.js').TimeScale} `end` is the last tick that
  *   the playhead can reach
  */
@@ -109,21 +109,21 @@ export const playbackScale = memoizeLast((run, end) => {
   const { trace } = run;
   const events = timeScaleOf(run, 'events');
   const steps = Math.ceil(events.length / SAMPLE.events);
-  const entries = [...run.ui.story(run).map(({ tick }) => tick), Math.max(end, 1)];
-  const all = new Set([...range(0, events.length, steps).map(events.moment), ...entries]);
-  const ticks = sort(all).filter((tick) => tick >= startOf(trace));
+  const storyTicks = [...run.ui.story(run).map(({ tick }) => tick), Math.max(end, 1)];
+  const all = new Set([...range(0, events.length, steps).map(events.moment), ...storyTicks]);
+  const ticks = sort(all).filter((tick) => tick >= playbackStart(trace));
   const periods = pairs(ticks);
-  const usual = periods.map((period) => playingTime(run, period, steps));
+  const baseTimes = periods.map((period) => playingTime(run, period, steps));
   // The user intervenes in a program with timers while it runs, which needs a steady speed.
-  if (trace.header.program?.wake) return linearScale(ticks, cumsum([0, ...usual]));
-  const slowest = transitTicks(trace) / LONG_TRANSIT_MS;
-  const slowed = fitted(usual).map((ms, i) => {
+  if (trace.header.program?.wake) return linearScale(ticks, cumsum([0, ...baseTimes]));
+  const slowestSpeed = transitTicks(trace) / LONG_TRANSIT_MS;
+  const readableTimes = scaleToMaxTotal(baseTimes).map((ms, i) => {
     const [from, to] = periods[i];
-    const next = bisectRight(entries, from);
-    const readable = (entries[next] - entries[next - 1]) / HEADLINE_MS;
-    return Math.max(ms, (to - from) / Math.max(readable, slowest));
+    const next = bisectRight(storyTicks, from);
+    const readableSpeed = (storyTicks[next] - storyTicks[next - 1]) / HEADLINE_MS;
+    return Math.max(ms, (to - from) / Math.max(readableSpeed, slowestSpeed));
   });
-  return linearScale(ticks, cumsum([0, ...fitted(slowed)]));
+  return linearScale(ticks, cumsum([0, ...scaleToMaxTotal(readableTimes)]));
 });
 
 /**

@@ -18,8 +18,8 @@ import { range } from 'd3-array';
  */
 export function neighboursOf({ complete, edges, n }, node) {
   if (complete) return range(n).filter((other) => other !== node);
-  const own = edges.filter((edge) => edge.includes(node));
-  return own.map(([one, other]) => (one === node ? other : one));
+  const incidentEdges = edges.filter((edge) => edge.includes(node));
+  return incidentEdges.map(([one, other]) => (one === node ? other : one));
 }
 
 /**
@@ -28,10 +28,10 @@ export function neighboursOf({ complete, edges, n }, node) {
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number[]} [preferred]
  */
-export function listenerOf({ trace: { header }, index }, preferred = []) {
-  const listens = (/** @type {number} */ id) =>
+export function defaultNode({ trace: { header }, index }, preferred = []) {
+  const isCorrectReceiver = (/** @type {number} */ id) =>
     id < header.n && !header.faulty.includes(id) && index.arrivals(Infinity, id).length > 0;
-  return [...preferred, ...range(header.n)].find(listens) ?? 0;
+  return [...preferred, ...range(header.n)].find(isCorrectReceiver) ?? 0;
 }
 
 /**

@@ -6,7 +6,7 @@
 // run from the core's answers (`preview.parsed` and `trace.header`), never from this module.
 
 import PARAMS from '../pkg/params.json' with { type: 'json' };
-import { parseTime, writeTime } from './time.js';
+import { parseTime, formatScenarioTime } from './time.js';
 
 /** @import { ParamRole } from '../pkg/types.js' */
 
@@ -22,11 +22,11 @@ import { parseTime, writeTime } from './time.js';
  * @param {...ParamRole} roles
  * @returns {string[]} the scenario keys whose parameter has one of these roles
  */
-export const keysOf = (...roles) =>
+export const keysWithRole = (...roles) =>
   PARAMS.filter(({ role }) => roles.some((one) => one === role)).map(({ key }) => key);
 
 /** @param {string} text */
-const pairsOf = (text) => text.split('&').filter(Boolean);
+const splitPairs = (text) => text.split('&').filter(Boolean);
 
 /** @param {string} pair */
 const keyOf = (pair) => pair.split('=', 1)[0];
@@ -38,10 +38,10 @@ const keyOf = (pair) => pair.split('=', 1)[0];
  * @returns {string}
  */
 export function encodeValue(value, key) {
-  const kept = key === 'schedule' ? /%(2C|27|28|29|3D)/g : /%2C/g;
+  const allowedEscapes = key === 'schedule' ? /%(2C|27|28|29|3D)/g : /%2C/g;
   return encodeURIComponent(value)
     .replace(/[!'()*]/g, (mark) => `%${mark.charCodeAt(0).toString(16).toUpperCase()}`)
-    .replace(kept, decodeURIComponent);
+    .replace(allowedEscapes, decodeURIComponent);
 }
 
 /**
@@ -62,9 +62,9 @@ export function decodeValue(value) {
  * @param {string} text
  * @returns {Record<string, string>}
  */
-export const paramsOf = (text) =>
+export const parseParams = (text) =>
   Object.fromEntries(
-    pairsOf(text).map((pair) => [keyOf(pair), decodeValue(pair.slice(keyOf(pair).length + 1))]),
+    splitPairs(text).map((pair) => [keyOf(pair), decodeValue(pair.slice(keyOf(pair).length + 1))]),
   );
 
 /**
@@ -73,7 +73,7 @@ export const paramsOf = (text) =>
  * @param {string} text
  */
 export function isEditable(text) {
-  const { v, z } = paramsOf(text);
+  const { v, z } = parseParams(text);
   return v !== '1' && z === undefined;
 }
 
@@ -81,7 +81,7 @@ export function isEditable(text) {
  * Splits a comma-separated value into items. Commas inside parentheses or quotes do not split.
  * @param {string} [value]
  */
-export function listOf(value = '') {
+export function splitList(value = '') {
   const items = [''];
   let depth = 0;
   for (const [piece] of value.matchAll(/'(?:\\.|[^'\\])*'|"(?:\\.|[^"\\])*"|[^,()'"]+|./gs)) {
@@ -97,7 +97,7 @@ export function listOf(value = '') {
  * @param {string} value
  * @returns {number}
  */
-export const amountOf = (value) =>
+export const parseAmount = (value) =>
   parseTime(value) ?? (value.endsWith('%') ? Number(`${value.slice(0, -1)}e-2`) : Number(value));
 
 /**
@@ -115,7 +115,7 @@ export function withParams(text, changes) {
     pending.delete(key);
     return items.length === 0 ? [] : `${key}=${encodeValue(items.join(','), key)}`;
   }
-  const pairs = pairsOf(text).flatMap((pair) =>
+  const pairs = splitPairs(text).flatMap((pair) =>
     Object.hasOwn(changes, keyOf(pair)) ? take(keyOf(pair)) : pair,
   );
   return [...pairs, ...[...pending.keys()].flatMap(take)].join('&');
@@ -142,7 +142,8 @@ export const scenarioWith = (params) => withParams('v=2', params);
  * @param {number} tick
  * @returns {string} the scenario with its initial playhead (`at`) set to the tick
  */
-export const atTick = (text, tick) => withParams(text, { at: tick > 0 ? writeTime(tick) : null });
+export const atTick = (text, tick) =>
+  withParams(text, { at: tick > 0 ? formatScenarioTime(tick) : null });
 
 /**
  * Separates a named moment, such as `at=first-lie`, from a scenario, because the core accepts only
@@ -151,7 +152,7 @@ export const atTick = (text, tick) => withParams(text, { at: tick > 0 ? writeTim
  * @returns {{ plain: string, moment: string | null }} the text for the core, and the name
  */
 export function withoutMoment(text) {
-  const { at = '' } = paramsOf(text);
+  const { at = '' } = parseParams(text);
   if (!/^[a-z]+(-[a-z]+)+$/.test(at)) return { plain: text, moment: null };
   return { plain: withoutParams(text, ['at', 'c']), moment: at };
 }
@@ -162,7 +163,7 @@ export function withoutMoment(text) {
  *   and labels such as the title
  */
 const runKey = (text) =>
-  pairsOf(withoutParams(text.trim(), keysOf('text', 'label')))
+  splitPairs(withoutParams(text.trim(), keysWithRole('text', 'label')))
     .sort()
     .join('&');
 
@@ -178,17 +179,17 @@ export const sameRun = (one, other) => runKey(one) === runKey(other);
  * @param {string} text
  * @returns {string} the scenario for display, with program code replaced by an ellipsis
  */
-export function shortened(text) {
-  const short = (/** @type {string} */ pair) =>
-    keysOf('code').includes(keyOf(pair)) ? `${keyOf(pair)}=…` : pair;
-  return text.split('&').map(short).join('&');
+export function withCodeElided(text) {
+  const elideCode = (/** @type {string} */ pair) =>
+    keysWithRole('code').includes(keyOf(pair)) ? `${keyOf(pair)}=…` : pair;
+  return text.split('&').map(elideCode).join('&');
 }
 
 /**
  * The parameter types that depend on the number of nodes: they name nodes, count them, or have an
  * item per node.
  */
-const ABOUT_NODES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'numbers'];
+const SIZE_DEPENDENT_TYPES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'numbers'];
 
 /**
  * Removes all settings that depend on the number of nodes or of faulty nodes.
@@ -196,19 +197,19 @@ const ABOUT_NODES = ['count', 'ids_or_random', 'edges', 'values', 'literals', 'n
  * @returns {string}
  */
 export function withoutSize(text) {
-  const given = paramsOf(text);
-  const unfit = PARAMS.filter(
+  const params = parseParams(text);
+  const sizeDependentParams = PARAMS.filter(
     ({ key, type, formula = '', overriddenBy }) =>
-      ABOUT_NODES.includes(type) ||
+      SIZE_DEPENDENT_TYPES.includes(type) ||
       /\bt\b/.test(formula) ||
       // Settings of the type `weights`, such as `power`, depend on the number of nodes only if they
       // list one weight per node. A single fraction fits any size, and so does an alternative to
       // `inputs`, which has one weight per value.
-      (type === 'weights' && !overriddenBy && given[key]?.includes(',')),
+      (type === 'weights' && !overriddenBy && params[key]?.includes(',')),
   );
   return withoutParams(
     text,
-    unfit.map(({ key }) => key),
+    sizeDependentParams.map(({ key }) => key),
   );
 }
 

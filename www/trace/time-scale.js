@@ -28,32 +28,33 @@ export const TIME_SCALES = Object.freeze(['events', 'rounds', 'time']);
 const MARGIN = 0.12;
 
 /** @type {(trace: Trace) => Partial<Record<TimeScaleKind, TimeScale>>} */
-const known = memoizeWeak(() => ({}));
+const scaleCache = memoizeWeak(() => ({}));
 
 /**
  * The time scale of the given kind for a run.
  * @param {{trace: Trace, index: Index}} run
- * @param {TimeScaleKind} by
+ * @param {TimeScaleKind} kind
  * @returns {TimeScale} cached per run and kind
  */
-export const timeScaleOf = ({ trace, index }, by) => (known(trace)[by] ??= make(trace, index, by));
+export const timeScaleOf = ({ trace, index }, kind) =>
+  (scaleCache(trace)[kind] ??= buildScale(trace, index, kind));
 
 /**
  * @param {Trace} trace
  * @param {Index} index
- * @param {TimeScaleKind} by
+ * @param {TimeScaleKind} kind
  * @returns {TimeScale}
  */
-function make(trace, index, by) {
+function buildScale(trace, index, kind) {
   const { ticks } = trace.header;
-  if (by === 'rounds') return byRounds(index.roundBands(), ticks);
+  if (kind === 'rounds') return roundScale(index.roundBands(), ticks);
   const end = Math.max(ticks, 1);
-  const between =
-    by === 'events'
+  const eventTicks =
+    kind === 'events'
       ? trace.events.time.filter((tick, event, all) => tick > (all[event - 1] ?? 0) && tick < end)
       : [];
   // The run starts at tick 0 even if its first event is later.
-  const times = [0, ...between, end];
+  const times = [0, ...eventTicks, end];
   return linearScale(times, [...times.keys()]);
 }
 
@@ -62,40 +63,40 @@ function make(trace, index, by) {
  * @param {import('./timeline.js').Band[]} bands
  * @param {number} ticks
  */
-function byRounds(bands, ticks) {
+function roundScale(bands, ticks) {
   const times = [0];
-  const heights = [0];
+  const positions = [0];
   const add = (/** @type {number} */ tick, /** @type {number} */ step) => {
     if (tick <= times[times.length - 1]) return;
     times.push(tick);
-    heights.push(heights[heights.length - 1] + step);
+    positions.push(positions[positions.length - 1] + step);
   };
   bands.forEach(({ from }, i) => add(from, i === 0 ? MARGIN : 1));
   add(Math.max(...bands.map(({ to }) => to)), 1);
   add(ticks, MARGIN);
-  return times.length > 1 ? linearScale(times, heights) : linearScale([0, 1], [0, 1]);
+  return times.length > 1 ? linearScale(times, positions) : linearScale([0, 1], [0, 1]);
 }
 
 /**
  * @param {Numbers} times
- * @param {Numbers} heights
+ * @param {Numbers} positions
  * @returns {TimeScale} the scale that interpolates linearly between the given points
  */
-export function linearScale(times, heights) {
+export function linearScale(times, positions) {
   /**
    * @param {Numbers} from
    * @param {Numbers} to
    * @param {number} at
    */
-  const across = (from, to, at) => {
+  const interpolate = (from, to, at) => {
     const i = clamp(bisectRight(from, at), 1, from.length - 1);
-    const u = (at - from[i - 1]) / (from[i] - from[i - 1]);
-    return to[i - 1] + (to[i] - to[i - 1]) * clamp(u, 0, 1);
+    const fraction = (at - from[i - 1]) / (from[i] - from[i - 1]);
+    return to[i - 1] + (to[i] - to[i - 1]) * clamp(fraction, 0, 1);
   };
   return {
-    length: heights[heights.length - 1],
-    height: (tick) => across(times, heights, tick),
-    moment: (height) => across(heights, times, height),
+    length: positions[positions.length - 1],
+    height: (tick) => interpolate(times, positions, tick),
+    moment: (height) => interpolate(positions, times, height),
   };
 }
 
@@ -106,7 +107,7 @@ export function linearScale(times, heights) {
  * @param {number} end the last tick
  * @returns {TimeScale}
  */
-export function spreadOut(ticks, end) {
+export function sliderScale(ticks, end) {
   const times = [...new Set([0, ...ticks, Math.max(end, 1)])];
   const last = times.length - 1;
   return linearScale(
@@ -123,7 +124,7 @@ export function spreadOut(ticks, end) {
  * @param {number} after the height to add after the last mark
  * @returns {TimeScale}
  */
-export function stretched(scale, marks, after) {
+export function stretchScale(scale, marks, after) {
   const outer = linearScale(
     [-1, ...marks.map(({ tick }) => scale.height(tick)), scale.length + 1],
     [0, ...marks.map(({ height }) => height), (marks.at(-1)?.height ?? 0) + after],

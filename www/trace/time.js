@@ -22,8 +22,8 @@ export const tickOf = ({ ms }) => Math.round(ms * MS);
  * @returns {number | null} the time in ticks; null if the text is not a time
  */
 export function parseTime(text = '') {
-  const found = /^(\d{1,15}(?:\.\d+)?) *(us|ms|s|min)$/.exec(text);
-  return found && Math.round(Number(found[1]) * UNITS[found[2]]);
+  const match = /^(\d{1,15}(?:\.\d+)?) *(us|ms|s|min)$/.exec(text);
+  return match && Math.round(Number(match[1]) * UNITS[match[2]]);
 }
 
 /**
@@ -31,7 +31,7 @@ export function parseTime(text = '') {
  * @param {number} ticks
  * @returns {string}
  */
-export const writeTime = (ticks) =>
+export const formatScenarioTime = (ticks) =>
   ticks >= SECOND && ticks % MS === 0 ? `${ticks / SECOND}s` : `${ticks / MS}ms`;
 
 /**

@@ -13,13 +13,13 @@ import { tickOf } from './time.js';
  * @property {(tick: number) => number | null} nextTick      the next tick with an event
  * @property {(tick: number) => number | null} previousTick the previous tick with an event
  * @property {() => Band[]} roundBands  the rounds, if there are any
- * @property {(tick: number, property: string, subject?: number | null) => Judged} verdict the
+ * @property {(tick: number, property: string, subject?: number | null) => VerdictAtTick} verdict the
  *   verdict on a property as of the tick. `subject` restricts it to one item, such as a payment;
  *   without it, the verdict is about the whole run
  */
-/** @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'verdict' | 'violation'>} Judged */
+/** @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'verdict' | 'violation'>} VerdictAtTick */
 
-/** @type {Judged} */
+/** @type {VerdictAtTick} */
 const OPEN = { verdict: 'open' };
 
 /**
@@ -30,14 +30,14 @@ const OPEN = { verdict: 'open' };
  * @param {{ ms: number }} moment
  * @param {number} tick
  */
-export const hasCome = ({ ticks }, moment, tick) => Math.min(tickOf(moment), ticks) <= tick;
+export const isReached = ({ ticks }, moment, tick) => Math.min(tickOf(moment), ticks) <= tick;
 
 /**
  * Builds the timeline queries of a run's index.
  * @param {Trace} trace
  * @returns {Timeline}
  */
-export function timeline({ header, events }) {
+export function indexTimeline({ header, events }) {
   const bands = header.round_spans.filter(({ earliest, to }) => earliest < to);
   const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
   return {

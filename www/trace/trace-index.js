@@ -2,11 +2,11 @@
 // 400?". The index is built once per run. Each query then takes a few binary searches, which is
 // fast enough to redraw every frame while the user drags the playhead.
 
-import { faultsOf } from './faults.js';
-import { knowledge } from './knowledge.js';
+import { indexFaults } from './faults.js';
+import { indexKnowledge } from './knowledge.js';
 import { indexMessages } from './messages.js';
-import { byKind } from './events-by-kind.js';
-import { timeline } from './timeline.js';
+import { eventsByKind } from './events-by-kind.js';
+import { indexTimeline } from './timeline.js';
 import { voteHistory } from './votes.js';
 
 /** @import { Trace } from './decode.js' */
@@ -27,7 +27,7 @@ import { voteHistory } from './votes.js';
  * @returns {Index}
  */
 export function indexTrace(trace) {
-  const steps = build(trace);
+  const steps = indexingSteps(trace);
   let step = steps.next();
   while (!step.done) step = steps.next();
   return step.value;
@@ -36,7 +36,7 @@ export function indexTrace(trace) {
 /**
  * A trace with fewer events is indexed in one go, because yielding would take longer than the work.
  */
-const EVENTS_AT_ONCE = 20_000;
+const SLICING_EVENTS_MIN = 20_000;
 
 /**
  * Builds the index of a trace in slices, so that the page stays responsive. A slice takes about 10
@@ -46,8 +46,8 @@ const EVENTS_AT_ONCE = 20_000;
  * @returns {Promise<Index>}
  */
 export async function indexInSlices(trace, pause) {
-  if (trace.events.length < EVENTS_AT_ONCE) return indexTrace(trace);
-  const steps = build(trace);
+  if (trace.events.length < SLICING_EVENTS_MIN) return indexTrace(trace);
+  const steps = indexingSteps(trace);
   let step = steps.next();
   while (!step.done) {
     await pause();
@@ -60,15 +60,15 @@ export async function indexInSlices(trace, pause) {
  * @param {Trace} trace
  * @returns {Generator<void, Index, void>}  yields between two steps
  */
-function* build(trace) {
-  const kinds = byKind(trace);
+function* indexingSteps(trace) {
+  const kinds = eventsByKind(trace);
   yield;
-  const faults = faultsOf(trace, kinds);
+  const faults = indexFaults(trace, kinds);
   const messages = indexMessages(trace, kinds, faults);
   yield;
   const votes = voteHistory(trace, kinds);
   yield;
-  const nodes = knowledge(trace, kinds);
+  const nodes = indexKnowledge(trace, kinds);
   yield;
-  return { ...messages, ...nodes, ...timeline(trace), votes, faults };
+  return { ...messages, ...nodes, ...indexTimeline(trace), votes, faults };
 }

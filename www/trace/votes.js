@@ -4,8 +4,8 @@
 import { bisectRight, range, rollup } from 'd3-array';
 import { groupItems, lastUpTo } from './binary-search.js';
 import { clamp } from './clamp.js';
-import { withoutClients } from './clients.js';
-import { byKind } from './events-by-kind.js';
+import { nonClientCount } from './clients.js';
+import { eventsByKind } from './events-by-kind.js';
 import { memoizeWeak } from './memoize.js';
 
 /** @import { Trace } from './decode.js' */
@@ -39,7 +39,7 @@ import { memoizeWeak } from './memoize.js';
  * @type {import('../pkg/types.js').NoProposal} the number that stands in a trace's value columns
  *   for a Ben-Or proposal without a value
  */
-export const UNSURE = 254;
+export const NO_PROPOSAL = 254;
 /**
  * @type {import('../pkg/types.js').Tampered} the number that stands in a trace's value columns for
  *   a payment that a relay has forged
@@ -50,12 +50,12 @@ export const TAMPERED = 253;
  * Converts a value as the trace stores it (a number) to the text that the core's reports use, such
  * as `a`.
  * @param {{values: string[]}} header
- * @param {number | null} value an index into `header.values`, `UNSURE` or `TAMPERED`
+ * @param {number | null} value an index into `header.values`, `NO_PROPOSAL` or `TAMPERED`
  * @returns {string | null} "u" for an empty proposal, "t" for an altered payment, null for no value
  */
 export function reportedValue({ values }, value) {
   if (value === TAMPERED) return 't';
-  return value === UNSURE ? 'u' : (values[value ?? -1] ?? null);
+  return value === NO_PROPOSAL ? 'u' : (values[value ?? -1] ?? null);
 }
 
 /** The letters that name the values in a scenario. */
@@ -114,16 +114,16 @@ export function voteHistory(trace, kinds) {
   const sender = hasSender ? 0 : null;
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
-  const { holds, rounds } = hasSender
-    ? ofReceivers(trace, kinds, ends)
-    : { holds: kinds.events('hold'), rounds: events.round };
-  const byNode = groupItems(holds, events.node, header.n);
+  const { valueEvents, rounds } = hasSender
+    ? broadcastValueEvents(trace, kinds, ends)
+    : { valueEvents: kinds.events('hold'), rounds: events.round };
+  const byNode = groupItems(valueEvents, events.node, header.n);
   /**
    * @param {ArrayLike<number>} key
    * @param {number} limit
    * @param {number} node
    */
-  const upTo = (key, limit, node) => {
+  const valueUpTo = (key, limit, node) => {
     const event = lastUpTo(byNode, node, key, limit);
     if (event !== undefined) return events.value[event];
     return node === sender ? header.inputs[node] : null;
@@ -147,10 +147,10 @@ export function voteHistory(trace, kinds) {
     roundAt: (tick) => bisectRight(ends, tick) - 1,
     // The tick at which a round ends still belongs to it.
     roundOf: (tick) => Math.min(bisectRight(ends, tick - 1), ends.length - 1),
-    held: (tick, node) => upTo(events.time, tick, node),
-    heldAfter: (round, node) => upTo(rounds, round, node),
-    proposal: byRound(proposals, { round, node: from, value: held }, header.n),
-    toss: byRound(kinds.events('toss'), events, header.n),
+    held: (tick, node) => valueUpTo(events.time, tick, node),
+    heldAfter: (round, node) => valueUpTo(rounds, round, node),
+    proposal: indexByRound(proposals, { round, node: from, value: held }, header.n),
+    toss: indexByRound(kinds.events('toss'), events, header.n),
     decidedIn: (node) => decisionRounds.get(node) ?? null,
   };
 }
@@ -160,8 +160,8 @@ export function voteHistory(trace, kinds) {
  * @param {Pick<import('./run.js').Run, 'trace' | 'index'>} run
  * @param {number} tick
  */
-export const runningHonest = ({ trace, index: { faults } }, tick) =>
-  range(withoutClients(trace.header)).filter(
+export const runningHonestNodes = ({ trace, index: { faults } }, tick) =>
+  range(nonClientCount(trace.header)).filter(
     (node) => !faults.byzantine(tick, node) && !faults.crashed(tick, node),
   );
 
@@ -173,12 +173,12 @@ export const runningHonest = ({ trace, index: { faults } }, tick) =>
  * @param {EventsByKind} kinds
  * @param {number[]} ends
  */
-function ofReceivers({ events }, kinds, ends) {
+function broadcastValueEvents({ events }, kinds, ends) {
   const rounds = events.round.slice();
   for (const event of kinds.events('decide')) {
     rounds[event] = Math.min(bisectRight(ends, events.time[event]), ends.length - 1);
   }
-  return { holds: kinds.events('hold', 'decide'), rounds };
+  return { valueEvents: kinds.events('hold', 'decide'), rounds };
 }
 
 /**
@@ -188,15 +188,15 @@ function ofReceivers({ events }, kinds, ends) {
  * @param {number} n the number of nodes
  * @returns {(round: number, node: number) => number | null}
  */
-function byRound(rows, table, n) {
-  const found = new Map();
-  for (const row of rows) found.set(table.round[row] * n + table.node[row], table.value[row]);
-  return (round, node) => found.get(round * n + node) ?? null;
+function indexByRound(rows, table, n) {
+  const values = new Map();
+  for (const row of rows) values.set(table.round[row] * n + table.node[row], table.value[row]);
+  return (round, node) => values.get(round * n + node) ?? null;
 }
 
 /** The events in which a node that is not Byzantine takes a value; cached per run. */
 export const valueChanges = memoizeWeak((/** @type {import('./run.js').Run} */ { trace, index }) =>
-  byKind(trace)
+  eventsByKind(trace)
     .events('hold')
     .filter((event) => !index.faults.byzantine(trace.events.time[event], trace.events.node[event])),
 );

@@ -8,10 +8,10 @@ import { html, nothing } from 'lit';
  * @param {string} action the button's name
  * @param {unknown} label
  * @param {() => unknown} onClick
- * @param {string} [look] classes of style/components.css, such as `primary` or `ghost`
+ * @param {string} [classes] classes of style/components.css, such as `primary` or `ghost`
  */
-export const button = (action, label, onClick, look = '') =>
-  html`<button class=${look} data-action=${action} @click=${onClick}>${label}</button>`;
+export const button = (action, label, onClick, classes = '') =>
+  html`<button class=${classes} data-action=${action} @click=${onClick}>${label}</button>`;
 
 /**
  * Renders a button that looks like a link.

@@ -3,8 +3,8 @@
 
 import { html } from 'lit';
 import { errorText } from '../i18n/core.js';
-import { isMistake } from '../store/state.js';
-import { labelOf } from './fields.js';
+import { isScenarioError } from '../store/state.js';
+import { settingLabel } from './fields.js';
 import * as icons from './icons.js';
 import { formatNumber, t } from '../i18n/index.js';
 import { MS } from '../trace/time.js';
@@ -16,7 +16,7 @@ import { MS } from '../trace/time.js';
  * (`condition-<suffix>`).
  * @type {Record<string, string>}
  */
-const CONDITIONS = {
+const CONDITION_SUFFIXES = {
   'rule=recursive': 'rule',
   'n>=3m+1': 'generals',
   'm>=traitors': 'depth',
@@ -54,7 +54,7 @@ function condition({ name, left, right, holds }, algorithm) {
   };
   const status = holds ? 'holds' : 'broken';
   return html`<li class="condition condition-${status}">${holds ? icons.verdict.held : icons.verdict.violated}
-    <span>${t(`condition-${CONDITIONS[name]}.${status}`, args)}</span></li>`;
+    <span>${t(`condition-${CONDITION_SUFFIXES[name]}.${status}`, args)}</span></li>`;
 }
 
 /**
@@ -62,7 +62,7 @@ function condition({ name, left, right, holds }, algorithm) {
  * page cannot know whether the program really tolerates them.
  * @param {Condition} condition
  */
-const aim = ({ left, right }) =>
+const programCondition = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;
 
 /**
@@ -70,13 +70,13 @@ const aim = ({ left, right }) =>
  * @param {ParsedScenario} parsed
  */
 export const conditionList = ({ algorithm, conditions, has_program }) =>
-  html`<ul class="conditions">${conditions.map((one) => (has_program ? aim(one) : condition(one, algorithm)))}</ul>`;
+  html`<ul class="conditions">${conditions.map((item) => (has_program ? programCondition(item) : condition(item, algorithm)))}</ul>`;
 
 /**
  * A sentence that says how many messages a run sends, exactly or as an estimate.
  * @param {ParsedScenario['cost']} cost
  */
-export const messageCount = ({ exact, messages }) =>
+export const messageCountText = ({ exact, messages }) =>
   t(exact ? 'cost-exact' : 'cost-estimate', countArgs(messages));
 
 /**
@@ -84,9 +84,9 @@ export const messageCount = ({ exact, messages }) =>
  * @param {Preview | null} preview
  * @returns {string}
  */
-export function refusalOf(preview) {
-  const wrong = preview?.errors.find(isMistake);
-  if (wrong) return errorText(wrong);
+export function refusalText(preview) {
+  const error = preview?.errors.find(isScenarioError);
+  if (error) return errorText(error);
   const cost = preview?.parsed?.cost;
   if (!cost) return '';
   const counts = { count: formatCount(cost.messages), limit: formatCount(cost.limit) };
@@ -105,12 +105,12 @@ export function costCard(parsed, change) {
   const offers = cost.nearest.map(
     ({ key, value, messages }) => html`<button type="button" data-nearest=${key}
       @click=${() => change({ [key]: String(value) })}>${t('cost-offer', {
-        setting: labelOf(parsed, key),
+        setting: settingLabel(parsed, key),
         value: String(value),
         ...countArgs(messages),
       })}</button>`,
   );
-  return html`<p><b>${messageCount(cost)}</b>
+  return html`<p><b>${messageCountText(cost)}</b>
       ${t(cost.band === 'ask' ? 'cost-slow' : 'cost-too-many')}</p>
     ${offers.length > 0 ? html`<p class="buttons">${t('cost-offers')}${offers}</p>` : null}`;
 }

@@ -4,12 +4,12 @@
 
 import { bisectRight } from 'd3-array';
 import { errorText } from '../i18n/core.js';
-import { capitalize, has, idFor, t } from '../i18n/index.js';
+import { capitalize, hasTranslation, specificKey, t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
-import { eventKind, present } from '../trace/decode.js';
-import { clipped, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
+import { eventKind, readCell } from '../trace/decode.js';
+import { truncate, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
-import { fateOf } from '../trace/messages.js';
+import { finalOutcome } from '../trace/messages.js';
 import { sentValue, valueName } from '../trace/votes.js';
 import { nodePhraseFor, nodePhrase, nodesPhrase, timeText } from './names.js';
 import { markedValue } from './values.js';
@@ -17,7 +17,7 @@ import { tickOf } from '../trace/time.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Arguments } from '../i18n/index.js' */
-/** @typedef {ReturnType<typeof eventOf>} RunEvent */
+/** @typedef {ReturnType<typeof readEvent>} RunEvent */
 /**
  * What an algorithm's UI adds to the description of an event.
  * @typedef {object} EventWords
@@ -37,25 +37,25 @@ const FIELDS_MAX = 200;
  * @param {Run} run
  * @param {number} event
  */
-export function eventOf({ trace, index }, event) {
+export function readEvent({ trace, index }, event) {
   const { header, events, messages } = trace;
-  const message = present(events.message, event);
-  const ofMessage = (/** @type {'value' | 'held' | 'about'} */ column) =>
-    message === null ? null : present(messages[column], message);
+  const message = readCell(events.message, event);
+  const messageCell = (/** @type {'value' | 'held' | 'about'} */ column) =>
+    message === null ? null : readCell(messages[column], message);
   const lie = message !== null && index.isLie(message);
   // For a lie, take the value from the message, because the schedule may alter the message after
   // its send event was recorded.
-  const value = (lie ? null : present(events.value, event)) ?? ofMessage('value');
+  const value = (lie ? null : readCell(events.value, event)) ?? messageCell('value');
   return {
     id: event,
     kind: eventKind(trace, event),
     tick: events.time[event],
     node: events.node[event],
-    peer: present(events.peer, event),
+    peer: readCell(events.peer, event),
     message,
-    about: present(events.about, event) ?? ofMessage('about'),
+    about: readCell(events.about, event) ?? messageCell('about'),
     letter: valueName(header, value),
-    held: valueName(header, ofMessage('held')),
+    held: valueName(header, messageCell('held')),
     lie,
   };
 }
@@ -64,7 +64,8 @@ export function eventOf({ trace, index }, event) {
  * @param {Run['trace']} trace
  * @param {number} message
  */
-const fieldsIn = (trace, message) => clipped(fieldsText(fieldsOf(trace, message)), FIELDS_MAX);
+const shortFieldsText = (trace, message) =>
+  truncate(fieldsText(fieldsOf(trace, message)), FIELDS_MAX);
 
 /**
  * The name of a program's message in a description: its kind, or its fields if it has neither a
@@ -72,26 +73,26 @@ const fieldsIn = (trace, message) => clipped(fieldsText(fieldsOf(trace, message)
  * @param {Run['trace']} trace
  * @param {number} message
  */
-function nameOf(trace, message) {
+function programMessageName(trace, message) {
   const kind = programKindOf(trace, message);
   if (kind || !trace.header.program || valueFieldOf(trace, message)) return kind;
   const letter = sentValue(trace, message) ?? 'u';
-  return letter === 'u' ? fieldsIn(trace, message) : '';
+  return letter === 'u' ? shortFieldsText(trace, message) : '';
 }
 
 /**
  * @param {Run} run
  * @param {RunEvent} event
- * @param {EventWords} [own]
+ * @param {EventWords} [algorithmWords]
  * @returns {string[]} the names of the variants (Fluent attributes) of the event's UI text that
  *   apply, the most specific first
  */
-function variantsOf({ trace, index }, { id, node, peer, message }, own) {
+function applicableVariants({ trace, index }, { id, node, peer, message }, algorithmWords) {
   return [
     index.faults.detail(id)?.payload && 'payload',
-    message !== null && nameOf(trace, message) && 'named',
+    message !== null && programMessageName(trace, message) && 'named',
     message !== null && index.faults.isExtra(message) && 'extra',
-    ...(own?.variants ?? []),
+    ...(algorithmWords?.variants ?? []),
     trace.events.round[id] === 0 && 'start',
     index.votes.hasRounds && 'round',
     (peer === null || peer === node) && 'alone',
@@ -117,7 +118,7 @@ export function signersText({ trace, index }, message) {
  * @param {Run} run
  * @param {RunEvent} event
  */
-function argumentsOf(run, event) {
+function translationArguments(run, event) {
   const { trace, index } = run;
   const { id, kind, node, peer, message, held } = event;
   const name = nodePhraseFor(trace.header);
@@ -129,7 +130,7 @@ function argumentsOf(run, event) {
     node: name(node),
     peer: peer === null || peer === node ? t('event-itself') : name(peer),
     sender: message === null ? null : name(trace.messages.from[message]),
-    kind: message === null ? '' : nameOf(trace, message),
+    kind: message === null ? '' : programMessageName(trace, message),
     letter: letter ?? 'u',
     value,
     held: markedValue(trace.header, held),
@@ -146,15 +147,15 @@ function argumentsOf(run, event) {
  * @param {number} at the index of the event in the trace
  */
 export function eventText(run, at) {
-  const event = eventOf(run, at);
-  const own = run.ui.event?.(run, event);
-  const variants = variantsOf(run, event, own);
+  const event = readEvent(run, at);
+  const algorithmWords = run.ui.event?.(run, event);
+  const variants = applicableVariants(run, event, algorithmWords);
   /** @type {Arguments} */
-  const args = { ...argumentsOf(run, event), ...own?.args };
+  const args = { ...translationArguments(run, event), ...algorithmWords?.args };
   /** @param {string} name */
   function format(name) {
-    const id = idFor(run.trace.header, name);
-    return t(variants.map((variant) => `${id}.${variant}`).find(has) ?? id, args);
+    const id = specificKey(run.trace.header, name);
+    return t(variants.map((variant) => `${id}.${variant}`).find(hasTranslation) ?? id, args);
   }
   args.content = args.kind ? format('event-content') : args.value;
   args.message = format('event-message');
@@ -162,11 +163,11 @@ export function eventText(run, at) {
   const { kind, message, lie } = event;
   const sentence = format(`event-${kind}`);
   if (message === null || !['send', 'depart', 'arrive'].includes(kind)) return sentence;
-  const fields = own?.hasFields ? '' : fieldsIn(run.trace, message);
-  return sentences(
+  const fields = algorithmWords?.hasFields ? '' : shortFieldsText(run.trace, message);
+  return joinSentences(
     sentence,
     lie && t('event-lie', args),
-    kind === 'arrive' && fateOf(run.trace, message) === 'late' && t('details-outcome.late'),
+    kind === 'arrive' && finalOutcome(run.trace, message) === 'late' && t('details-outcome.late'),
     signersText(run, message),
     fields && fields !== args.kind && t('event-fields', { fields }),
   );
@@ -176,7 +177,7 @@ export function eventText(run, at) {
  * Joins sentences with spaces, skipping falsy ones.
  * @param {...(string | false | null | undefined)} parts
  */
-export const sentences = (...parts) => parts.filter(Boolean).join(' ');
+export const joinSentences = (...parts) => parts.filter(Boolean).join(' ');
 
 /**
  * Maps each event to the lines that programs printed with it. Printing is not an event, so that it
@@ -187,8 +188,8 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
   groupBy(report.output?.printed ?? [], (line) => {
     const first = bisectRight(events.time, tickOf(line) - 1);
     const end = bisectRight(events.time, tickOf(line));
-    const own = events.node.subarray(first, end).indexOf(line.node);
-    return own < 0 ? Math.max(end - 1, 0) : first + own;
+    const offset = events.node.subarray(first, end).indexOf(line.node);
+    return offset < 0 ? Math.max(end - 1, 0) : first + offset;
   }),
 );
 
@@ -200,7 +201,7 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
 export function eventWithOutput(run, event) {
   const name = nodePhraseFor(run.trace.header);
   const printed = printedByEvent(run).get(event) ?? [];
-  return sentences(
+  return joinSentences(
     eventText(run, event),
     ...printed.map(({ node, text }) => t('event-printed', { node: name(node), text })),
   );

@@ -15,10 +15,10 @@ import {
   scheduleNameOf,
   tickFor,
 } from '../store/fault-schedule.js';
-import { momentOf, outdatedEdit } from '../store/commands/edits.js';
-import { invitesActions, stepShows } from '../store/lesson-state.js';
+import { currentMoment, outdatedEdit } from '../store/commands/edits.js';
+import { allowsNodeActions, stepShows } from '../store/lesson-state.js';
 import { select } from '../store/state.js';
-import { isClient, withoutClients } from '../trace/clients.js';
+import { isClient, nonClientCount } from '../trace/clients.js';
 import { recordedOutcome } from '../trace/decode.js';
 import { kindOf, programKindOf } from '../trace/fields.js';
 import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
@@ -53,8 +53,8 @@ const IN_TRANSIT_MAX = 8;
  * @param {Pick<Commands, 'editRun'>} commands
  * @returns {Menu | null}
  */
-export function menuOf(store, { editRun }) {
-  const moment = momentOf(store);
+export function createMenuContext(store, { editRun }) {
+  const moment = currentMoment(store);
   if (!moment) return null;
   const name = nodePhraseFor(moment.run.trace.header);
   return { ...moment, dispatch: store.dispatch, editRun, name };
@@ -69,9 +69,9 @@ export const applyFault = ({ run, editRun, dispatch }, fault) =>
   editRun((moment) => {
     // A queued edit may have changed the message ids, so check that the id still means the same
     // message.
-    const nameIn = (/** @type {Run} */ one) =>
-      'message' in fault && scheduleNameOf(one, fault.message);
-    if (nameIn(run) === nameIn(moment.run)) return addFault(moment, fault);
+    const scheduleNameIn = (/** @type {Run} */ someRun) =>
+      'message' in fault && scheduleNameOf(someRun, fault.message);
+    if (scheduleNameIn(run) === scheduleNameIn(moment.run)) return addFault(moment, fault);
     dispatch(outdatedEdit());
     return null;
   });
@@ -154,7 +154,7 @@ function faultForm(menu, field, faultWith) {
  * @param {RunMoment} moment
  * @returns {string[]} the names of the values that a message can have
  */
-export const valuesOf = ({ run, parsed }) => [
+export const sendableValues = ({ run, parsed }) => [
   ...valueNames(run.trace.header).slice(0, run.trace.header.scenario_values),
   ...(parsed.proposals ? ['u'] : []),
 ];
@@ -199,10 +199,10 @@ export function editText(
 function cutForm(menu, node) {
   const { header } = menu.run.trace;
   const { edges } = header;
-  const n = header.program ? withoutClients(header) : header.n;
-  const linked = new Set(edges.filter((edge) => edge.includes(node)).flat());
+  const n = header.program ? nonClientCount(header) : header.n;
+  const neighbours = new Set(edges.filter((edge) => edge.includes(node)).flat());
   const others = range(n)
-    .filter((peer) => peer !== node && (edges.length === 0 || linked.has(peer)))
+    .filter((peer) => peer !== node && (edges.length === 0 || neighbours.has(peer)))
     .filter((peer) => !menu.run.index.faults.isCut(menu.now, node, peer));
   if (others.length === 0) return nothing;
 
@@ -238,7 +238,7 @@ function requestForm(menu, node) {
  * @param {Run} run
  * @param {number} id
  */
-function contentOf({ trace }, id) {
+function messageContent({ trace }, id) {
   const value = sentValue(trace, id);
   const kind = programKindOf(trace, id);
   if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : letterLabel(value)}`;
@@ -260,7 +260,7 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
     const [direction, peer] = from[id] === node ? ['to', to[id]] : ['from', from[id]];
     return html`<li><button class="chip" data-under-way=${id}
       @click=${() => dispatch(select('message', id))}>
-      ${contentOf(run, id)} <span>${t(`fault-direction.${direction}`, { node: name(peer) })}</span>
+      ${messageContent(run, id)} <span>${t(`fault-direction.${direction}`, { node: name(peer) })}</span>
     </button></li>`;
   });
   const count = ids.length - chips.length;
@@ -306,7 +306,7 @@ function timeoutButtons(menu) {
  * @param {Commands} commands
  */
 export function nodeFaultMenu(store, run, node, commands) {
-  const menu = menuOf(store, commands);
+  const menu = createMenuContext(store, commands);
   const { header } = run.trace;
   if (!menu || !header.has_messages || run.index.faults.crashed(menu.now, node)) return nothing;
   // The clients of a program never fail. Only their messages can.
@@ -326,7 +326,7 @@ export function nodeFaultMenu(store, run, node, commands) {
 export const lessonButtons = defineView(({ store }, commands) => ({
   reads: ['lesson', 'now', store.run],
   render(state) {
-    const menu = invitesActions(state) && menuOf(store, commands);
+    const menu = allowsNodeActions(state) && createMenuContext(store, commands);
     if (menu && stepShows(state, 'winners')) return menu.run.ui.lesson?.winners?.(menu);
     return menu && stepShows(state, 'timeouts') ? timeoutButtons(menu) : nothing;
   },
@@ -393,14 +393,14 @@ function messageActions(menu, message) {
  * @param {Commands} commands
  */
 export function messageFaultMenu(store, run, message, commands) {
-  const menu = menuOf(store, commands);
+  const menu = createMenuContext(store, commands);
   if (!menu) return nothing;
   const kinds = new Set(run.index.faults.to(message).map(({ kind }) => kind));
-  const applied = [...kinds].map(
+  const appliedNotes = [...kinds].map(
     (kind) => html`<p class="small" data-applied=${kind}>${t(`fault-applied.${kind}`)}</p>`,
   );
   if (kinds.size === 0 && !isChangeable(run, message)) return nothing;
-  return faultSection('message', t('fault-title'), [applied, messageActions(menu, message)]);
+  return faultSection('message', t('fault-title'), [appliedNotes, messageActions(menu, message)]);
 }
 
 /**
@@ -423,10 +423,10 @@ export function faultText(run, { event, ms, text }) {
  */
 export function faultList(store, run, commands) {
   const entries = run.report.schedule ?? [];
-  const menu = entries.length > 0 && menuOf(store, commands);
+  const menu = entries.length > 0 && createMenuContext(store, commands);
   if (!menu) return nothing;
   /** @param {typeof entries[number]} entry */
-  function effectOf(entry) {
+  function renderEffect(entry) {
     const { ms, missed } = entry;
     if (ms === null)
       return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
@@ -435,7 +435,7 @@ export function faultList(store, run, commands) {
   }
   const byEvent = sort(entries.entries(), ([, entry]) => entry.event ?? Infinity);
   const items = byEvent.map(
-    ([index, entry]) => html`<li data-entry=${entry.text}>${effectOf(entry)}
+    ([index, entry]) => html`<li data-entry=${entry.text}>${renderEffect(entry)}
       <button class="small" data-remove-fault=${index}
         @click=${() => menu.editRun((moment) => removeFault(moment, entry.text))}>${t('fault-remove')}</button>
     </li>`,

@@ -2,8 +2,8 @@
 
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { has, t } from '../i18n/index.js';
-import { setting } from '../store/controls.js';
+import { hasTranslation, t } from '../i18n/index.js';
+import { settingControl } from '../store/controls.js';
 import { baseAlgorithm } from '../trace/scenario.js';
 import { onValue } from './view.js';
 
@@ -16,9 +16,9 @@ import { onValue } from './view.js';
  * @param {Subject} subject
  * @param {string} name `key` or `key.option`
  */
-function wordFor({ algorithm, family }, name) {
-  const own = [`param-${baseAlgorithm(algorithm)}-${name}`, `param-${family}-${name}`];
-  const id = [...own, `param-${name}`, `check-model-${name}`].find(has);
+function findLabel({ algorithm, family }, name) {
+  const specificIds = [`param-${baseAlgorithm(algorithm)}-${name}`, `param-${family}-${name}`];
+  const id = [...specificIds, `param-${name}`, `check-model-${name}`].find(hasTranslation);
   return id && t(id);
 }
 
@@ -28,7 +28,7 @@ function wordFor({ algorithm, family }, name) {
  * @param {Subject} subject
  * @param {string} key
  */
-export const labelOf = (subject, key) => wordFor(subject, key) ?? key;
+export const settingLabel = (subject, key) => findLabel(subject, key) ?? key;
 
 /**
  * Returns the label of a setting's value in the user's language, or the value itself if there is no
@@ -37,7 +37,8 @@ export const labelOf = (subject, key) => wordFor(subject, key) ?? key;
  * @param {string} key
  * @param {string} option
  */
-export const optionName = (subject, key, option) => wordFor(subject, `${key}.${option}`) ?? option;
+export const optionLabel = (subject, key, option) =>
+  findLabel(subject, `${key}.${option}`) ?? option;
 
 /**
  * Renders the `<option>` elements of a `<select>`.
@@ -70,11 +71,11 @@ export const dropDown = (name, label, items, choose, look = '') =>
  * @param {string[]} positions
  */
 export const choiceControl = (parsed, key, positions) =>
-  setting(parsed, key, {
+  settingControl(parsed, key, {
     form: 'select',
-    label: labelOf(parsed, key),
+    label: settingLabel(parsed, key),
     positions,
-    textOf: (option) => optionName(parsed, key, option),
+    textOf: (option) => optionLabel(parsed, key, option),
   });
 
 /**

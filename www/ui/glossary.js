@@ -2,13 +2,13 @@
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import { suffixesOf, t } from '../i18n/index.js';
+import { keySuffixes, t } from '../i18n/index.js';
 import { replaceMarkup } from './values.js';
 
 /** @import { Store } from '../store/store.js' */
 
 /** Matches a link to the glossary in a UI text: `[term]` or `[term:displayed text]`. */
-export const TERM = /\[(\w+)(?::([^\]]+))?\]/;
+export const GLOSSARY_LINK = /\[(\w+)(?::([^\]]+))?\]/;
 
 /**
  * Renders a text, turning each `[term]` into a button that opens the glossary.
@@ -18,10 +18,10 @@ export const TERM = /\[(\w+)(?::([^\]]+))?\]/;
 export const withGlossaryLinks = (sentence, store) =>
   replaceMarkup(
     sentence,
-    TERM,
-    ([, term, shown = term]) =>
-      html`<button class="term" title=${t('glossary-link', { term: shown })}
-        @click=${() => store.dispatch({ type: 'dialog', dialog: `term-${term}` })}>${shown}</button>`,
+    GLOSSARY_LINK,
+    ([, term, label = term]) =>
+      html`<button class="term" title=${t('glossary-link', { term: label })}
+        @click=${() => store.dispatch({ type: 'dialog', dialog: `term-${term}` })}>${label}</button>`,
   );
 
 /**
@@ -29,11 +29,11 @@ export const withGlossaryLinks = (sentence, store) =>
  * @param {Store} store
  */
 export function glossary(store) {
-  const asked = store.state().dialog;
-  const entries = suffixesOf('term-').map((key) => {
+  const requestedId = store.state().dialog;
+  const entries = keySuffixes('term-').map((key) => {
     const id = `term-${key}`;
-    return html`<div id=${id} class="term-entry ${classMap({ 'term-asked': id === asked })}"
-      tabindex=${id === asked ? 0 : -1}><dt>${t(id)}</dt>
+    return html`<div id=${id} class="term-entry ${classMap({ 'term-asked': id === requestedId })}"
+      tabindex=${id === requestedId ? 0 : -1}><dt>${t(id)}</dt>
       <dd>${t(`${id}.text`)}</dd></div>`;
   });
   return html`<p class="quiet">${t('glossary-intro')}</p>

@@ -9,9 +9,9 @@ const icon = (paths) =>
 /**
  * An icon that consists of one path.
  * @param {string} outline the path data
- * @param {string} [look] a class for a path that is not drawn as a thin line, such as `solid`
+ * @param {string} [className] a class for a path that is not drawn as a thin line, such as `solid`
  */
-const pathIcon = (outline, look = '') => icon(svg`<path class=${look} d=${outline} />`);
+const pathIcon = (outline, className = '') => icon(svg`<path class=${className} d=${outline} />`);
 
 export const play = pathIcon('M4 2.5v11l9.5-5.5z', 'solid');
 export const pause = pathIcon('M3.5 2.5h3v11h-3zM9.5 2.5h3v11h-3z', 'solid');

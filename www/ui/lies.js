@@ -9,7 +9,7 @@ import { faultyMessages, setLies } from '../store/fault-schedule.js';
 import { groupBy } from '../trace/binary-search.js';
 import { hasValues } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
-import { choiceText, faultSection, valuesOf } from './fault-menus.js';
+import { choiceText, faultSection, sendableValues } from './fault-menus.js';
 import { options } from './fields.js';
 import { nodePhraseFor } from './names.js';
 import { coloredText, valueLabel } from './values.js';
@@ -20,12 +20,12 @@ import { onValue } from './view.js';
 /** @import { Menu } from './fault-menus.js' */
 
 /**
- * If a faulty node sends more than `SHOWN_MAX` messages, the buttons are shown for one round at a
- * time, which the user picks. A round with more than `ROUND_MAX` messages is split further, for
+ * If a faulty node sends more than `UNSPLIT_MESSAGES_MAX` messages, the buttons are shown for one round at a
+ * time, which the user picks. A round with more than `ROUND_MESSAGES_MAX` messages is split further, for
  * example by whose value is relayed.
  */
-const SHOWN_MAX = 12;
-const ROUND_MAX = 30;
+const UNSPLIT_MESSAGES_MAX = 12;
+const ROUND_MESSAGES_MAX = 30;
 
 /**
  * Returns the heading for the messages that a faulty node sends in one round, such as "Round 2". It
@@ -33,7 +33,7 @@ const ROUND_MAX = 30;
  * @param {Run} run
  * @param {MessageGroup} group
  */
-export const roundText = ({ index }, { round, phase }) =>
+export const roundHeading = ({ index }, { round, phase }) =>
   t(index.votes.phases > 1 ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
 
 /**
@@ -43,7 +43,7 @@ export const roundText = ({ index }, { round, phase }) =>
  * @param {MessageGroup} group
  * @returns {string} empty if the round alone identifies the group
  */
-export function subjectOf({ trace: { header, hops } }, { path, kinds }) {
+export function groupSubject({ trace: { header, hops } }, { path, kinds }) {
   if (kinds.size > 0 || hops.length === 0) return [...kinds].join(', ');
   const earlier = path.slice(0, -1).map(nodePhraseFor(header));
   const node = earlier.pop();
@@ -91,12 +91,12 @@ export function lieToggles(run, legend, { lines }, toggle) {
  * @param {number} node
  * @param {string[]} targets the names of the messages in the schedule
  */
-export function stepLies(moment, node, targets) {
+export function cycleLies(moment, node, targets) {
   const all = faultyMessages(moment.run, node).flatMap(({ lines }) => lines);
   const lines = all.filter(({ target }) => targets.includes(target));
   if (lines.length === 0) return null;
   const isChosen = lines.every((line) => line.isChosen);
-  const choices = [...valuesOf(moment), ...(isChosen ? ['x'] : [])];
+  const choices = [...sendableValues(moment), ...(isChosen ? ['x'] : [])];
   const next = choices[(choices.indexOf(lines[0].says) + 1) % choices.length];
   return setLies(moment, node, targets, next);
 }
@@ -106,53 +106,53 @@ export function stepLies(moment, node, targets) {
  * has very many messages. `needsChoice` is true if there are so many that only one section is shown
  * at a time.
  */
-const partsOf = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node) => {
-  const rounds = groupBy(faultyMessages(run, node), (group) => roundText(run, group));
+const splitIntoSections = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node) => {
+  const rounds = groupBy(faultyMessages(run, node), (group) => roundHeading(run, group));
   const parts = [...rounds].flatMap(([title, groups]) => {
     const lines = groups.flatMap((group) => group.lines);
-    if (lines.length <= ROUND_MAX || groups.length === 1) return { title, groups, lines };
+    if (lines.length <= ROUND_MESSAGES_MAX || groups.length === 1) return { title, groups, lines };
     return groups.map((group) => ({
-      title: `${title} · ${subjectOf(run, group)}`,
+      title: `${title} · ${groupSubject(run, group)}`,
       groups: [group],
       lines: group.lines,
     }));
   });
   const count = sum(parts, ({ lines }) => lines.length);
-  return { parts, needsChoice: parts.length > 1 && count > SHOWN_MAX };
+  return { parts, needsChoice: parts.length > 1 && count > UNSPLIT_MESSAGES_MAX };
 });
 
 /**
  * Renders the section of the tab "Details" in which the user chooses a faulty node's lies.
  * @param {Menu} menu
  * @param {number} node
- * @param {{ title: string, pick: (title: string) => void }} picked the title of the round that is
+ * @param {{ title: string, pick: (title: string) => void }} sectionChoice the title of the round that is
  *   shown, and a callback to change it
  */
-export function liesSection({ run, editRun }, node, picked) {
-  const { parts, needsChoice } = partsOf(run, node);
+export function liesSection({ run, editRun }, node, sectionChoice) {
+  const { parts, needsChoice } = splitIntoSections(run, node);
   if (parts.length === 0 || !hasValues(run.trace)) return nothing;
   /** @param {FaultyMessage[]} lines */
   const toggle = (lines) =>
     editRun((moment) =>
-      stepLies(
+      cycleLies(
         moment,
         node,
         lines.map(({ target }) => target),
       ),
     );
-  const current = parts.find(({ title }) => title === picked.title) ?? parts[0];
+  const current = parts.find(({ title }) => title === sectionChoice.title) ?? parts[0];
   const choice = html`<select class="field" aria-label=${t('fault-lies.round')}
-    @change=${onValue(picked.pick)}
+    @change=${onValue(sectionChoice.pick)}
     >${options(
       parts.map(({ title }) => title),
       current.title,
       String,
     )}</select>`;
-  const shown = (needsChoice ? [current] : parts).map(
+  const renderedSections = (needsChoice ? [current] : parts).map(
     ({ title, groups, lines }) => html`<ul class="answers lie-round">
         <li>${needsChoice ? choice : html`<b>${title}</b>`}</li>
         ${lines.length > 1 ? lieButton(run, t('fault-to-all'), lines, toggle) : nothing}</ul>
-      ${groups.map((group) => lieToggles(run, subjectOf(run, group), group, toggle))}`,
+      ${groups.map((group) => lieToggles(run, groupSubject(run, group), group, toggle))}`,
   );
-  return faultSection('lies', t('fault-lies'), shown);
+  return faultSection('lies', t('fault-lies'), renderedSections);
 }

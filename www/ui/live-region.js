@@ -11,14 +11,14 @@ export const READING_MS = 1500;
  * @returns {(text: string) => void}
  */
 export function createAnnouncer(region, setTimer) {
-  let newest = '';
-  let announced = '';
+  let latestText = '';
+  let announcedText = '';
   let isWaiting = false;
 
   function announce() {
-    if (isWaiting || newest === announced) return;
-    announced = newest;
-    region.textContent = announced;
+    if (isWaiting || latestText === announcedText) return;
+    announcedText = latestText;
+    region.textContent = announcedText;
     isWaiting = true;
     setTimer(() => {
       isWaiting = false;
@@ -26,7 +26,7 @@ export function createAnnouncer(region, setTimer) {
     }, READING_MS);
   }
   return (text) => {
-    newest = text;
+    latestText = text;
     announce();
   };
 }

@@ -10,7 +10,7 @@ const GAP = 6;
  * Positions a menu below its button, just before the menu opens.
  * @param {Event} event
  */
-function place({ target }) {
+function positionMenu({ target }) {
   const list = /** @type {HTMLElement} */ (target);
   const { left, bottom } = /** @type {Element} */ (
     list.previousElementSibling
@@ -34,5 +34,5 @@ function closeAfterChoice({ target, currentTarget }) {
 export const menu = ({ id, label, name, isCurrent = false }, items) =>
   html`<button class="ghost" data-action=${id} popovertarget=${id} aria-current=${isCurrent}
       .title=${name ?? ''}>${label}</button>
-    <div id=${id} class="menu" popover @beforetoggle=${place}
+    <div id=${id} class="menu" popover @beforetoggle=${positionMenu}
       @click=${closeAfterChoice}>${items}</div>`;

@@ -3,7 +3,15 @@
 import { sort } from 'd3-array';
 import { isolateName } from '../i18n/given-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
-import { capitalize, formatList, formatNumber, has, idFor, t, tFor } from '../i18n/index.js';
+import {
+  capitalize,
+  formatList,
+  formatNumber,
+  hasTranslation,
+  specificKey,
+  t,
+  tFor,
+} from '../i18n/index.js';
 import { isClient } from '../trace/clients.js';
 import { lockstepRound } from '../trace/lockstep.js';
 import { memoizeWeak } from '../trace/memoize.js';
@@ -14,7 +22,7 @@ import { MS, SECOND } from '../trace/time.js';
 /** @import { Trace } from '../trace/decode.js' */
 
 /** The custom node names of a scenario, made safe for insertion into translated text. */
-export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }) =>
+export const customNames = memoizeWeak((/** @type {{ names: string[] }} */ { names }) =>
   names.map(isolateName),
 );
 
@@ -25,10 +33,10 @@ export const namesIn = memoizeWeak((/** @type {{ names: string[] }} */ { names }
  * @param {number} node
  */
 export function nodePhrase(header, node) {
-  const given = namesIn(header)[node];
-  const id = idFor(header, 'node-name');
-  if (node === 0 && !given && has(`${id}.first`)) return t(`${id}.first`);
-  return t(isClient(header, node) ? 'node-client' : id, { name: given || String(node) });
+  const customName = customNames(header)[node];
+  const id = specificKey(header, 'node-name');
+  if (node === 0 && !customName && hasTranslation(`${id}.first`)) return t(`${id}.first`);
+  return t(isClient(header, node) ? 'node-client' : id, { name: customName || String(node) });
 }
 
 /**
@@ -39,7 +47,7 @@ export function nodePhrase(header, node) {
 export const nodePhraseFor = (header) => (node) => nodePhrase(header, node);
 
 /** A list of more nodes than this is replaced by a count, such as “20 nodes”. */
-export const LISTED_MAX = 7;
+export const LISTED_NODES_MAX = 7;
 
 /**
  * Names a set of nodes for a sentence, such as "node 1", "nodes 1 and 2" or "20 nodes". Clients
@@ -56,11 +64,12 @@ export function nodesPhrase(header, nodes) {
     const names = clients.map(nodePhraseFor(header));
     return formatList(rest.length > 0 ? [...names, nodesPhrase(header, rest)] : names);
   }
-  if (nodes.length > LISTED_MAX) return tFor(header, 'node-list.many', { count: nodes.length });
+  if (nodes.length > LISTED_NODES_MAX)
+    return tFor(header, 'node-list.many', { count: nodes.length });
   const [first, ...others] = sort(nodes);
-  if (first === 0 && has(`${idFor(header, 'node-name')}.first`))
+  if (first === 0 && hasTranslation(`${specificKey(header, 'node-name')}.first`))
     return formatList([nodePhrase(header, first), nodesPhrase(header, others)]);
-  const list = formatList([first, ...others].map((node) => nodeLabel(namesIn(header), node)));
+  const list = formatList([first, ...others].map((node) => nodeLabel(customNames(header), node)));
   return tFor(header, 'node-list', { list });
 }
 
@@ -80,7 +89,7 @@ export function nodeHeading({ preview }, node) {
  * @param {State} state
  * @returns {string}
  */
-export function titleOf(state) {
+export function runTitle(state) {
   const parsed = state.preview?.parsed;
   if (!parsed) return '';
   if (state.lesson?.show.worlds.length) return t('markup-worlds');

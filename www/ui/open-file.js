@@ -16,7 +16,7 @@ const EDGE_LIST_MAX = 10_000_000;
  * @param {string} text
  * @returns {OpenedFile['kind']}
  */
-function kindOf(name, text) {
+function detectKind(name, text) {
   if (/\.py$/i.test(name)) return 'python';
   if (/\.toml$/i.test(name)) return 'assignment';
   if (/\.(csv|tsv)$/i.test(name)) return 'edges';
@@ -38,7 +38,7 @@ export async function readFile(file) {
   const start = file.slice(0, EDGE_LIST_MAX);
   // `text()` already strips a byte order mark.
   const text = (await start.text().catch(() => '')).replace(/\r\n?/g, '\n');
-  const kind = kindOf(name, text.trim());
+  const kind = detectKind(name, text.trim());
   const max = kind === 'edges' ? EDGE_LIST_MAX : FILE_MAX;
   if (file.size > max) throw new Error(t('file-too-long', { name, max }));
   if (!text.trim() || text.includes('\0')) throw new Error(t('file-unreadable', { name }));

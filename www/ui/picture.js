@@ -1,7 +1,7 @@
 // Exports a picture as a printable figure: cropped, on a white background, as SVG or PNG.
 
 import { PAPER } from '../draw/palette.js';
-import { branch, serialize, show, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
+import { svgElement, serialize, patchElement, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
 
 /** @import { Box, Size, Pen } from '../draw/pen.js' */
 /** @import { Tree } from '../draw/svg.js' */
@@ -31,16 +31,16 @@ const PNG_SCALE = 3;
  */
 function croppedBox(tree, { width, height }) {
   const svg = document.createElementNS(SVG_NAMESPACE, 'svg');
-  show(svg, tree);
-  for (const ground of svg.querySelectorAll(`path[fill="${PAPER.paper}"]:not([stroke])`))
-    ground.remove();
+  patchElement(svg, tree);
+  for (const background of svg.querySelectorAll(`path[fill="${PAPER.paper}"]:not([stroke])`))
+    background.remove();
   document.body.append(svg);
-  const drawn = svg.getBBox();
+  const bounds = svg.getBBox();
   svg.remove();
-  const x = Math.floor(Math.max(drawn.x, 0)) - MARGIN;
-  const y = Math.floor(Math.max(drawn.y, 0)) - MARGIN;
-  const right = Math.ceil(Math.min(drawn.x + drawn.width, width)) + MARGIN;
-  const bottom = Math.ceil(Math.min(drawn.y + drawn.height, height)) + MARGIN;
+  const x = Math.floor(Math.max(bounds.x, 0)) - MARGIN;
+  const y = Math.floor(Math.max(bounds.y, 0)) - MARGIN;
+  const right = Math.ceil(Math.min(bounds.x + bounds.width, width)) + MARGIN;
+  const bottom = Math.ceil(Math.min(bounds.y + bounds.height, height)) + MARGIN;
   return { x, y, width: right - x, height: bottom - y };
 }
 
@@ -57,9 +57,9 @@ export function asSvg({ size, draw, chart }, link) {
   const box = croppedBox(drawing.tree, size);
   const { pen, tree } = svgPen(box, PAPER);
   pen.rect(0, 0, box.width, box.height).paint('paper');
-  tree.children.unshift(branch('metadata', {}, [link]));
+  tree.children.unshift(svgElement('metadata', {}, [link]));
   tree.children.push(
-    branch('g', { transform: `translate(${-box.x} ${-box.y})` }, drawing.tree.children),
+    svgElement('g', { transform: `translate(${-box.x} ${-box.y})` }, drawing.tree.children),
   );
   return serialize(tree);
 }
@@ -74,13 +74,13 @@ function isReadable(context) {
     [16, 32, 48],
     [240, 224, 208],
   ];
-  const drawn = colours.flatMap((colour, x) => {
+  const expectedBytes = colours.flatMap((colour, x) => {
     context.fillStyle = `rgb(${colour})`;
     context.fillRect(x, 0, 1, 1);
     return [...colour, 255];
   });
   const { data } = context.getImageData(0, 0, colours.length, 1);
-  return drawn.every((part, index) => data[index] === part);
+  return expectedBytes.every((part, index) => data[index] === part);
 }
 
 /**

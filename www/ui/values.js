@@ -5,7 +5,7 @@
 import { rollup } from 'd3-array';
 import { html } from 'lit';
 import { CORNERS, countedValue, valueStyle } from '../draw/values.js';
-import { capitalize, formatNumber, has, t } from '../i18n/index.js';
+import { capitalize, formatNumber, hasTranslation, t } from '../i18n/index.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */
@@ -42,8 +42,8 @@ export function shape(letter) {
  * @param {string} letter
  * @returns {string} the algorithm's word for a value, such as “attack”; empty if it has none
  */
-export const wordOf = ({ family }, letter) =>
-  has(`${family}-word.${letter}`) ? t(`${family}-word.${letter}`) : '';
+export const valueWord = ({ family }, letter) =>
+  hasTranslation(`${family}-word.${letter}`) ? t(`${family}-word.${letter}`) : '';
 
 /**
  * Renders a value as its coloured shape and letter, or a dash for null.
@@ -70,7 +70,7 @@ export function markedValue(subject, letter) {
   // Braces in a literal would break the markup, so replace them with two Unicode noncharacters. No
   // value contains those, because Python escapes them.
   const name = letter.replaceAll('{', '\ufffe').replaceAll('}', '\uffff');
-  return `{${letter[0]}:${wordOf(subject, letter) || valueStyle(name, LITERAL_MAX).letter}}`;
+  return `{${letter[0]}:${valueWord(subject, letter) || valueStyle(name, LITERAL_MAX).letter}}`;
 }
 
 /**
@@ -89,7 +89,7 @@ export const valueText = (header, value) => markedValue(header, valueName(header
  */
 export function valueLabel(header, value) {
   const letter = valueName(header, value);
-  const word = letter && wordOf(header, letter);
+  const word = letter && valueWord(header, letter);
   if (!word) return letterLabel(letter);
   return html`<b class="value value-${letter}">${shape(letter)} ${capitalize(word)}</b>`;
 }
@@ -102,7 +102,7 @@ export function valueLabel(header, value) {
 export function countValues(header, values) {
   const counts = rollup(
     values,
-    (alike) => alike.length,
+    (group) => group.length,
     (value) => valueName(header, value),
   );
   return [...new Set([...valueNames(header), 't', 'u'])]
@@ -126,15 +126,15 @@ export function countsText(header, values) {
 /**
  * Matches the markup for a value in a sentence: {a}, {r} or {c:C}. Other braces are left as text.
  */
-const MARK = /\{([a-hrtu])(?::([^{}]*))?\}/;
+const VALUE_MARKUP = /\{([a-hrtu])(?::([^{}]*))?\}/;
 
 /**
- * The text that a match of `MARK` stands for.
+ * The text that a match of `VALUE_MARKUP` stands for.
  * @param {RegExpExecArray} match
  */
-const markedText = ([whole, letter, own]) =>
-  own?.replaceAll('\ufffe', '{').replaceAll('\uffff', '}') ??
-  ('ar'.includes(letter) ? t(`value-${letter}`) : whole);
+const markedText = ([markup, letter, label]) =>
+  label?.replaceAll('\ufffe', '{').replaceAll('\uffff', '}') ??
+  ('ar'.includes(letter) ? t(`value-${letter}`) : markup);
 
 /**
  * Like `String.replaceAll`, but returns the pieces as a list, so that they can be templates.
@@ -161,7 +161,7 @@ export function replaceMarkup(text, pattern, replace) {
 export const coloredText = (sentence) =>
   replaceMarkup(
     sentence,
-    MARK,
+    VALUE_MARKUP,
     (match) => html`<b class="value value-${match[1]}">${markedText(match)}</b>`,
   );
 
@@ -181,4 +181,4 @@ export function withKeyAsCode(sentence, key) {
  * @param {string} sentence
  * @returns {string}
  */
-export const plainText = (sentence) => replaceMarkup(sentence, MARK, markedText).join('');
+export const plainText = (sentence) => replaceMarkup(sentence, VALUE_MARKUP, markedText).join('');

@@ -3,12 +3,12 @@
 // template, and draws on it with `paint`.
 //
 // One scale factor enlarges the whole page: the build converts px in the style sheets to rem, and
-// `roomOf` gives each picture its size and scale. Layout code works in unscaled px.
+// `measurePictureArea` gives each picture its size and scale. Layout code works in unscaled px.
 
 import { render } from 'lit';
 import { canvasPen } from '../draw/canvas.js';
 import { readPalette } from '../draw/palette.js';
-import { show, svgPen } from '../draw/svg.js';
+import { patchElement, svgPen } from '../draw/svg.js';
 import { sameTarget } from '../store/state.js';
 import { memoize } from '../trace/memoize.js';
 
@@ -20,9 +20,9 @@ import { memoize } from '../trace/memoize.js';
 /** The canvas pixel ratio for printing, which gives about 300 dpi. */
 const PRINT_PIXEL_RATIO = 3;
 /** A picture in an element larger than this size, in px, is magnified together with its labels. */
-const USUAL_ROOM = { width: 900, height: 500 };
+const UNMAGNIFIED_SIZE_MAX = { width: 900, height: 500 };
 /** The selector for groups of controls that can take the focus. */
-const GROUP = '[role=group][tabindex]';
+const GROUP_SELECTOR = '[role=group][tabindex]';
 
 /**
  * @typedef {object} View
@@ -57,14 +57,14 @@ const GROUP = '[role=group][tabindex]';
  */
 
 /** @type {WeakMap<Element, View>} */
-const mounted = new WeakMap();
+const mountedViews = new WeakMap();
 
 /**
  * Finds out whether the view in an element offers a figure of its own for export.
  * @param {Element} el
  * @returns {View['figure']} the `figure` callback of the view that is mounted in the element
  */
-export const figureIn = (el) => mounted.get(el)?.figure;
+export const figureIn = (el) => mountedViews.get(el)?.figure;
 
 /**
  * Defines a view, and returns the function that mounts it.
@@ -75,51 +75,52 @@ export const figureIn = (el) => mounted.get(el)?.figure;
  */
 export function defineView(create) {
   /** @type {WeakMap<Element, any>} */
-  const kept = new WeakMap();
+  const keptStates = new WeakMap();
   return (el, store, services) => {
     const controller = new AbortController();
     const { signal } = controller;
     /** @type {Host['query']} */
     const query = (selector) => /** @type {HTMLElement} */ (el.querySelector(selector));
     /** @type {Host['keep']} */
-    const keep = (initial) => memoize(() => initial, kept)(el);
+    const keep = (initial) => memoize(() => initial, keptStates)(el);
     const view = create(
       { el, store, query, update, keep, signal },
       /** @type {Services} */ (services),
     );
     /** @type {{ state: State, inputs: unknown[] } | null} */
-    let rendered = null;
+    let lastRender = null;
 
     function update() {
       if (signal.aborted) return;
       const state = store.state();
-      const previous = rendered?.state ?? null;
-      rendered = { state, inputs: inputsOf(view, state) };
+      const previous = lastRender?.state ?? null;
+      lastRender = { state, inputs: readInputs(view, state) };
       // If the browser has auto-translated the text (leaving `font` elements), it may have moved
       // words between text nodes, so render from scratch.
       if (el.querySelector('font') && !isInUse(el)) render(null, el);
-      const focused = document.activeElement;
-      const groups = [focused?.closest(GROUP), el.closest(GROUP)];
+      const focusedElement = document.activeElement;
+      const groups = [focusedElement?.closest(GROUP_SELECTOR), el.closest(GROUP_SELECTOR)];
       render(view.render(state, store.run()), el);
       // If rendering removed the focused element, move the focus to the group of controls that
       // contained it, or else to the group around the view. If the view is now empty, such as a
       // closed lesson, focus the sentence above the stage.
       const headline = el.firstElementChild ? null : document.getElementById('narration');
       const group = groups.find((one) => one?.isConnected) ?? headline;
-      if (focused?.isConnected === false && group instanceof HTMLElement)
+      if (focusedElement?.isConnected === false && group instanceof HTMLElement)
         group.focus({ preventScroll: true });
       view.updated?.(state, previous);
     }
 
-    mounted.set(el, view);
+    mountedViews.set(el, view);
     update();
     if (view.responsive) watchAppearance(el, update, signal);
     const unsubscribe = store.subscribe(() => {
-      if (inputsOf(view, store.state()).some((input, i) => input !== rendered?.inputs[i])) update();
+      if (readInputs(view, store.state()).some((input, i) => input !== lastRender?.inputs[i]))
+        update();
     });
     return () => {
       controller.abort();
-      mounted.delete(el);
+      mountedViews.delete(el);
       unsubscribe();
 
       view.dispose?.();
@@ -136,20 +137,20 @@ export function defineView(create) {
  */
 export const switchView = (choose) => (el, store, services) => {
   /** @type {{ mount?: Mount<Services> | null, unmount?: () => void }} */
-  const shown = {};
-  function follow() {
+  const current = {};
+  function swapIfChanged() {
     const mount = choose(store.state(), store);
-    if (mount === shown.mount) return;
-    shown.unmount?.();
-    Object.assign(shown, { mount, unmount: mount?.(el, store, services) });
+    if (mount === current.mount) return;
+    current.unmount?.();
+    Object.assign(current, { mount, unmount: mount?.(el, store, services) });
   }
   // Subscribe before the inner view does, so that an outdated view is unmounted before it can see a
   // run of another algorithm.
-  const unsubscribe = store.subscribe(follow);
-  follow();
+  const unsubscribe = store.subscribe(swapIfChanged);
+  swapIfChanged();
   return () => {
     unsubscribe();
-    shown.unmount?.();
+    current.unmount?.();
   };
 };
 
@@ -157,7 +158,7 @@ export const switchView = (choose) => (el, store, services) => {
  * @param {View} view
  * @param {State} state
  */
-const inputsOf = ({ reads }, state) =>
+const readInputs = ({ reads }, state) =>
   reads?.map((read) => (typeof read === 'function' ? read(state) : state[read])) ?? [state];
 
 /**
@@ -191,8 +192,11 @@ export const textScale = () => parseFloat(getComputedStyle(document.documentElem
  * @param {Pick<Element, 'clientWidth' | 'clientHeight'>} el
  * @returns {Size & { scale: number }}
  */
-export function roomOf({ clientWidth, clientHeight }) {
-  const fit = Math.min(clientWidth / USUAL_ROOM.width, clientHeight / USUAL_ROOM.height);
+export function measurePictureArea({ clientWidth, clientHeight }) {
+  const fit = Math.min(
+    clientWidth / UNMAGNIFIED_SIZE_MAX.width,
+    clientHeight / UNMAGNIFIED_SIZE_MAX.height,
+  );
   const scale = Math.max(textScale(), fit);
   const side = (/** @type {number} */ px) => Math.floor(px / scale) || 1;
   return { width: side(clientWidth), height: side(clientHeight), scale };
@@ -204,7 +208,11 @@ export function roomOf({ clientWidth, clientHeight }) {
  * @param {MouseEvent} event
  * @param {number} [scale] the scale at which the picture was painted
  */
-export function pointIn(target, { clientX, clientY }, scale = roomOf(target).scale) {
+export function pointerPosition(
+  target,
+  { clientX, clientY },
+  scale = measurePictureArea(target).scale,
+) {
   const { left, top } = target.getBoundingClientRect();
   return { x: (clientX - left) / scale, y: (clientY - top) / scale };
 }
@@ -213,7 +221,7 @@ export function pointIn(target, { clientX, clientY }, scale = roomOf(target).sca
  * Paints a picture in the colours of the page, and gives the target its size.
  * @param {Element} target an `svg`, or a `canvas` for thousands of shapes
  * @param {Picture | null} picture null hides the target
- * @param {number} scale from `roomOf`
+ * @param {number} scale from `measurePictureArea`
  */
 export function paint(target, picture, scale) {
   target.toggleAttribute('hidden', !picture);
@@ -228,16 +236,16 @@ export function paint(target, picture, scale) {
   const { pen, tree } = svgPen(picture.size, readPalette(getComputedStyle(target)));
   picture.draw(pen);
   Object.assign(tree.attributes, { width: String(width), height: String(height) });
-  show(target, tree);
+  patchElement(target, tree);
 }
 
 /**
  * Fills a canvas with a picture.
  * @param {HTMLCanvasElement} canvas
  * @param {Picture} picture
- * @param {number} [scale] from `roomOf`
+ * @param {number} [scale] from `measurePictureArea`
  */
-export function paintCanvas(canvas, { size, draw }, scale = roomOf(canvas).scale) {
+export function paintCanvas(canvas, { size, draw }, scale = measurePictureArea(canvas).scale) {
   const context = canvas.getContext('2d');
   if (!context) return;
   const [width, height] = [size.width, size.height].map((side) =>
@@ -255,7 +263,7 @@ export function paintCanvas(canvas, { size, draw }, scale = roomOf(canvas).scale
  * @param {Pick<Event, 'target'>} event
  * @returns {Target | null}
  */
-export function selectionAt({ target }) {
+export function eventTarget({ target }) {
   for (const kind of /** @type {const} */ (['node', 'message'])) {
     const id = /** @type {Element} */ (target)
       .closest(`[data-${kind}]`)
@@ -271,11 +279,11 @@ export function selectionAt({ target }) {
  * @param {Event} event
  */
 export function selectClicked(store, event) {
-  const clicked = selectionAt(event);
-  if (!clicked) return;
-  const isSelected = sameTarget(store.state().selection, clicked);
+  const clickedTarget = eventTarget(event);
+  if (!clickedTarget) return;
+  const isSelected = sameTarget(store.state().selection, clickedTarget);
   const isButton = /** @type {Element} */ (event.target).closest('button') !== null;
-  store.dispatch({ type: 'select', target: isSelected && isButton ? null : clicked });
+  store.dispatch({ type: 'select', target: isSelected && isButton ? null : clickedTarget });
 }
 
 /**
@@ -283,7 +291,7 @@ export function selectClicked(store, event) {
  * @param {Host} host
  * @param {(event: PointerEvent) => Target | null} [hitTest]
  */
-export function trackHover({ el, store, signal }, hitTest = selectionAt) {
+export function trackHover({ el, store, signal }, hitTest = eventTarget) {
   /** @param {Target | null} target */
   const hover = (target) => {
     el.classList.toggle('points', target !== null);
@@ -324,36 +332,36 @@ function pixelRatio({ devicePixelRatio, document }) {
  * Calls a function when the resolution changes: the window moved to another screen, or the page was
  * zoomed.
  * @param {Window} view
- * @param {() => void} changed
+ * @param {() => void} onChange
  * @param {AbortSignal} [signal] ends the watching
  */
-export function watchPixelRatio(view, changed, signal) {
-  const follow = () => {
-    watchPixelRatio(view, changed, signal);
-    changed();
+export function watchPixelRatio(view, onChange, signal) {
+  const onResolutionChange = () => {
+    watchPixelRatio(view, onChange, signal);
+    onChange();
   };
   view
     .matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`)
-    .addEventListener('change', follow, { once: true, signal });
+    .addEventListener('change', onResolutionChange, { once: true, signal });
 }
 
 /**
  * Calls a function when the size, the colours or the resolution of an element may have changed.
  * @param {HTMLElement} el
- * @param {() => void} changed
+ * @param {() => void} onChange
  * @param {AbortSignal} signal ends the watching
  */
-function watchAppearance(el, changed, signal) {
-  const resized = new ResizeObserver(changed);
-  for (const part of [el, ...el.querySelectorAll('canvas')]) resized.observe(part);
-  const themed = new MutationObserver(changed);
-  themed.observe(document.documentElement, { attributes: true });
+function watchAppearance(el, onChange, signal) {
+  const resizeObserver = new ResizeObserver(onChange);
+  for (const part of [el, ...el.querySelectorAll('canvas')]) resizeObserver.observe(part);
+  const themeObserver = new MutationObserver(onChange);
+  themeObserver.observe(document.documentElement, { attributes: true });
   for (const query of ['(prefers-color-scheme: dark)', '(forced-colors: active)'])
-    matchMedia(query).addEventListener('change', changed, { signal });
-  watchPixelRatio(window, changed, signal);
+    matchMedia(query).addEventListener('change', onChange, { signal });
+  watchPixelRatio(window, onChange, signal);
   signal.addEventListener('abort', () => {
-    resized.disconnect();
-    themed.disconnect();
+    resizeObserver.disconnect();
+    themeObserver.disconnect();
   });
 }
 

@@ -5,15 +5,15 @@
 import { capitalize, t } from '../i18n/index.js';
 import { worldRuns } from '../store/state.js';
 import { edgesOf } from '../trace/run.js';
-import { clipped } from '../trace/fields.js';
+import { truncate } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
-import { decodeValue, keysOf } from '../trace/scenario.js';
+import { decodeValue, keysWithRole } from '../trace/scenario.js';
 import { faultText } from '../ui/fault-menus.js';
-import { labelOf, optionName } from '../ui/fields.js';
+import { settingLabel, optionLabel } from '../ui/fields.js';
 import { nodesPhrase, nodePhrase, timeText } from '../ui/names.js';
 import { markedValue, plainText } from '../ui/values.js';
 import { firstSentence } from './story/headline.js';
-import { badges, summaryOf } from './verdicts.js';
+import { badges, summaryBadge } from './verdicts.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
@@ -31,14 +31,14 @@ const VALUE_MAX = 40;
  * The edges of a complete graph with more nodes than this are not compared, because that would be
  * too slow.
  */
-const COMPLETE_MAX = 100;
+const COMPLETE_GRAPH_NODES_MAX = 100;
 
 /**
  * For each setting that is a long list, a function that returns the list's items as texts. The
  * caption of a compared run names only the items that the other run lacks.
  * @type {Record<string, (side: Side) => string[]>}
  */
-const LISTS = {
+const LIST_ITEMS = {
   edges: ({ run }) => edgesOf(run.trace.header).map((ends) => ends.join('–')),
   inputs({ run }) {
     const { header } = run.trace;
@@ -60,19 +60,19 @@ const LISTS = {
 /**
  * Describes one setting of a run for its caption, using the label of its control if it has one.
  * @param {string} key
- * @param {Side} own
+ * @param {Side} side
  * @param {Side} other
  * @returns {string} empty if there is nothing to say about this side
  */
-function settingText(key, own, other) {
-  const { parsed, run } = own;
+function settingText(key, side, other) {
+  const { parsed, run } = side;
   const isHuge = (/** @type {Side} */ { run: { trace } }) =>
-    trace.header.complete && trace.header.n > COMPLETE_MAX;
-  if (key in LISTS && !(key === 'edges' && [own, other].some(isHuge))) {
-    const others = new Set(LISTS[key](other));
-    const only = LISTS[key](own).filter((item) => !others.has(item));
-    const items = only.slice(0, ITEMS_MAX).join('; ');
-    const more = Math.max(0, only.length - ITEMS_MAX);
+    trace.header.complete && trace.header.n > COMPLETE_GRAPH_NODES_MAX;
+  if (key in LIST_ITEMS && !(key === 'edges' && [side, other].some(isHuge))) {
+    const others = new Set(LIST_ITEMS[key](other));
+    const extraItems = LIST_ITEMS[key](side).filter((item) => !others.has(item));
+    const items = extraItems.slice(0, ITEMS_MAX).join('; ');
+    const more = Math.max(0, extraItems.length - ITEMS_MAX);
     return items && t('comparison-only', { key, items, more });
   }
   const controls = run.ui.controls(parsed);
@@ -88,9 +88,9 @@ function settingText(key, own, other) {
   if (value === undefined || (key === 'strategy' && parsed.faulty.length === 0)) return '';
   const control = controls.find((one) => (one.key ?? one.name) === key && one.value === value);
   return t('comparison-setting', {
-    fact: control?.label ?? labelOf(parsed, key),
+    fact: control?.label ?? settingLabel(parsed, key),
     value:
-      control?.textOf?.(value) ?? clipped(optionName(parsed, key, decodeValue(value)), VALUE_MAX),
+      control?.textOf?.(value) ?? truncate(optionLabel(parsed, key, decodeValue(value)), VALUE_MAX),
   });
 }
 
@@ -100,18 +100,20 @@ function settingText(key, own, other) {
  * @param {ParsedScenario} other
  */
 function differingKeys(one, other) {
-  const given = [...new Set([...one.given, ...other.given])];
+  const explicitKeys = [...new Set([...one.given, ...other.given])];
   // Skip redundant keys: an explicit edge list covers the other graph settings, and the list of
   // faulty nodes covers their number.
-  const replaced = given.includes('edges') ? keysOf('graph').filter((key) => key !== 'edges') : [];
-  const skipped = [...keysOf('text', 'label'), ...replaced, 't', 'faulty'];
-  const keys = given.filter(
-    (key) => !skipped.includes(key) && one.values[key] !== other.values[key],
+  const redundantKeys = explicitKeys.includes('edges')
+    ? keysWithRole('graph').filter((key) => key !== 'edges')
+    : [];
+  const skippedKeys = [...keysWithRole('text', 'label'), ...redundantKeys, 't', 'faulty'];
+  const keys = explicitKeys.filter(
+    (key) => !skippedKeys.includes(key) && one.values[key] !== other.values[key],
   );
   return [...(`${one.faulty}` === `${other.faulty}` ? [] : ['faulty']), ...keys];
 }
 
-const titlesOf = memoizeLast(
+const comparisonTitles = memoizeLast(
   /**
    * @param {readonly Run[]} runs
    * @param {...ParsedScenario} settings
@@ -135,18 +137,18 @@ const titlesOf = memoizeLast(
  * @param {number} side 0 for the run before the change, and 1 for the run on the page
  * @returns {import('./worlds.js').Caption}
  */
-export function sideOf(state, side) {
+export function comparisonCaption(state, side) {
   const { comparison, preview, now } = state;
   const runs = worldRuns(state);
   const run = runs[side];
   const settings = /** @type {ParsedScenario[]} */ ([comparison?.parsed, preview?.parsed]);
   const { ticks } = run.trace.header;
   const name = t(side === 0 ? 'comparison-side.before' : 'comparison-side.after');
-  const { verdict, label } = summaryOf(badges(run, now));
+  const { verdict, label } = summaryBadge(badges(run, now));
   const hasEnded = now >= ticks;
   return {
     name: hasEnded ? t('comparison-ended', { name, time: timeText(ticks) }) : name,
-    title: titlesOf(runs, ...settings)[side],
+    title: comparisonTitles(runs, ...settings)[side],
     verdict,
     label,
     text: firstSentence(

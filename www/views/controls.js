@@ -8,9 +8,9 @@ import { repeat } from 'lit/directives/repeat.js';
 import { t } from '../i18n/index.js';
 import { outdatedEdit } from '../store/commands/edits.js';
 import { nextSeed } from '../store/controls.js';
-import { exampleOf, EXAMPLES } from '../store/examples.js';
+import { findExample, EXAMPLES } from '../store/examples.js';
 import { showNotice, usableSettings } from '../store/state.js';
-import { amountOf, baseAlgorithm } from '../trace/scenario.js';
+import { parseAmount, baseAlgorithm } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
 import { button } from '../ui/buttons.js';
 import { options } from '../ui/fields.js';
@@ -18,7 +18,7 @@ import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
 import { cancelOnEscape, defineView, onValue } from '../ui/view.js';
 
-/** @import { ChangesOf } from '../store/commands/controls.js' */
+/** @import { ComputeChanges } from '../store/commands/controls.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Control } from '../store/controls.js' */
 /** @import { State } from '../store/state.js' */
@@ -44,29 +44,29 @@ const STEPS = {
  */
 function stepper(control, move) {
   const { name, label, value, positions } = control;
-  const least = Number(positions[0]);
-  const most = Number(positions.at(-1));
+  const min = Number(positions[0]);
+  const max = Number(positions.at(-1));
   /**
    * Renders the minus or plus button. It uses `aria-disabled`, because a disabled button would lose
    * the focus.
-   * @param {'less' | 'more'} way
+   * @param {'less' | 'more'} direction
    */
-  const step = (way) => html`<button class="ghost tool" data-step=${way} tabindex="-1"
-    aria-label=${t(`control-step.${way}`, { label })} aria-disabled=${!STEPS[way](control)}
-    @click=${() => move(STEPS[way])}
-    >${way === 'less' ? icons.minus : icons.plus}</button>`;
-  const typed = (/** @type {Event} */ event) => {
+  const step = (direction) => html`<button class="ghost tool" data-step=${direction} tabindex="-1"
+    aria-label=${t(`control-step.${direction}`, { label })} aria-disabled=${!STEPS[direction](control)}
+    @click=${() => move(STEPS[direction])}
+    >${direction === 'less' ? icons.minus : icons.plus}</button>`;
+  const onTyped = (/** @type {Event} */ event) => {
     const field = /** @type {HTMLInputElement} */ (event.target);
     const got = Math.round(field.valueAsNumber);
-    const used = field.value === '' ? value : String(clamp(got, least, most));
+    const used = field.value === '' ? value : String(clamp(got, min, max));
     field.value = used;
-    if (got < least || got > most)
-      move(() => used, t('control-clamped', { label, got, used, least, most }));
+    if (got < min || got > max)
+      move(() => used, t('control-clamped', { label, got, used, least: min, most: max }));
     else if (used !== value) move(() => used);
   };
-  return html`<span class="field counter" title=${t('control-range', { least, most })}>${step('less')}
-    <input id="control-${name}" type="number" min=${least} max=${most} .value=${value}
-      data-digits=${value.length} title=${t('control-range', { least, most })} @change=${typed}>
+  return html`<span class="field counter" title=${t('control-range', { least: min, most: max })}>${step('less')}
+    <input id="control-${name}" type="number" min=${min} max=${max} .value=${value}
+      data-digits=${value.length} title=${t('control-range', { least: min, most: max })} @change=${onTyped}>
     ${step('more')}</span>`;
 }
 
@@ -84,8 +84,8 @@ function select({ name, value, positions, textOf = String }, move) {
  * @type {Form}
  */
 function slider({ name, value, positions, textOf = String }, move) {
-  const index = positions.findLastIndex((position) => amountOf(position) <= amountOf(value));
-  const choose = onValue((chosen) => move(() => positions[Number(chosen)]));
+  const index = positions.findLastIndex((position) => parseAmount(position) <= parseAmount(value));
+  const choose = onValue((position) => move(() => positions[Number(position)]));
   /** @param {{ target: HTMLInputElement }} event */
   const beginDrag = ({ target }) =>
     cancelOnEscape(() => {
@@ -106,15 +106,15 @@ const FORMS = { stepper, select, slider };
  * @param {State} state
  * @param {Commands} commands
  */
-function examples({ preview, scenario }, { openRun }) {
+function examplesMenu({ preview, scenario }, { openRun }) {
   const base = baseAlgorithm(preview?.parsed?.algorithm);
-  const own = EXAMPLES.filter(({ algorithm }) => baseAlgorithm(algorithm) === base);
-  if (own.length === 0) return nothing;
+  const algorithmExamples = EXAMPLES.filter(({ algorithm }) => baseAlgorithm(algorithm) === base);
+  if (algorithmExamples.length === 0) return nothing;
   return menu(
     { id: 'examples', label: html`${t('control-examples')}${icons.chevron}` },
-    own.map(
+    algorithmExamples.map(
       (example) => html`<button data-example=${example.name}
-        aria-current=${example === exampleOf(scenario)}
+        aria-current=${example === findExample(scenario)}
         @click=${() => openRun(example.text)}>${example.title}</button>`,
     ),
   );
@@ -123,14 +123,14 @@ function examples({ preview, scenario }, { openRun }) {
 /**
  * The names of the two controls that a phone shows, from left to right.
  * @param {Control[]} controls
- * @param {string[]} before the names that it has shown so far
- * @param {string} touched the name of the control in use, which keeps its place
+ * @param {string[]} previousNames the names that it has shown so far
+ * @param {string} activeControl the name of the control in use, which keeps its place
  */
-function pairOf(controls, before, touched) {
+function phoneControlNames(controls, previousNames, activeControl) {
   const names = sort(controls, ({ isMain }) => !isMain).map(({ name }) => name);
-  if (!before.includes(touched)) return names.slice(0, 2);
-  const [other] = names.filter((name) => name !== touched);
-  return before.map((name) => (name === touched ? name : other));
+  if (!previousNames.includes(activeControl)) return names.slice(0, 2);
+  const [other] = names.filter((name) => name !== activeControl);
+  return previousNames.map((name) => (name === activeControl ? name : other));
 }
 
 /** @type {Mount<{ commands: Commands }>} */
@@ -140,28 +140,28 @@ export const mount = defineView(({ store, update }, { commands }) => {
    * until the run with the new settings has been computed.
    * @type {Map<string, string>}
    */
-  const chosen = new Map();
+  const pendingValues = new Map();
   /** The number of changes whose run is not shown yet. */
-  let pending = 0;
+  let pendingCount = 0;
   /** A small screen shows only the first row of controls, until the user asks for more. */
   let isExpanded = false;
   /** @type {string[]} */
-  let pair = [];
-  let touched = '';
+  let phoneControls = [];
+  let activeControl = '';
 
   function toggleExpanded() {
     isExpanded = !isExpanded;
-    touched = '';
+    activeControl = '';
     update();
   }
 
-  /** @param {ChangesOf} changesOf */
-  async function change(changesOf) {
-    pending += 1;
+  /** @param {ComputeChanges} computeChanges */
+  async function change(computeChanges) {
+    pendingCount += 1;
     update();
-    await commands.changeControl(changesOf);
-    pending -= 1;
-    if (pending === 0) chosen.clear();
+    await commands.changeControl(computeChanges);
+    pendingCount -= 1;
+    if (pendingCount === 0) pendingValues.clear();
     update();
   }
 
@@ -169,18 +169,19 @@ export const mount = defineView(({ store, update }, { commands }) => {
    * Changes a control's value and displays the new value immediately. Edits wait in a queue, so
    * `choice` is evaluated again against the latest scenario when this edit is applied. Three quick
    * clicks on plus therefore add three.
-   * @param {Control} shown
+   * @param {Control} shownControl
    * @param {Choice} choice
    * @param {string} [notice] shown with the new run
    */
-  async function move(shown, choice, notice) {
+  async function move(shownControl, choice, notice) {
     const { ui, preview } = store.state();
-    touched = shown.name;
-    chosen.set(shown.name, choice(shown) ?? shown.value);
+    activeControl = shownControl.name;
+    pendingValues.set(shownControl.name, choice(shownControl) ?? shownControl.value);
     await change((parsed) => {
-      const isSame = baseAlgorithm(parsed.algorithm) === baseAlgorithm(preview?.parsed?.algorithm);
-      const controls = isSame ? ui?.controls(parsed) : [];
-      const control = controls?.find(({ name }) => name === shown.name);
+      const isSameAlgorithm =
+        baseAlgorithm(parsed.algorithm) === baseAlgorithm(preview?.parsed?.algorithm);
+      const controls = isSameAlgorithm ? ui?.controls(parsed) : [];
+      const control = controls?.find(({ name }) => name === shownControl.name);
       if (!control) store.dispatch(outdatedEdit());
       const position = control && choice(control);
       return control && position ? control.change(position) : null;
@@ -189,16 +190,16 @@ export const mount = defineView(({ store, update }, { commands }) => {
   }
 
   /** @param {Control} control */
-  function labelled(control) {
+  function labelledControl(control) {
     const { name, label, form } = control;
-    const shown = { ...control, value: chosen.get(name) ?? control.value };
-    return html`<div class="control" data-control=${name} data-column=${pair.indexOf(name) + 1}>
+    const shownControl = { ...control, value: pendingValues.get(name) ?? control.value };
+    return html`<div class="control" data-control=${name} data-column=${phoneControls.indexOf(name) + 1}>
       <label for="control-${name}">${label}</label>
-      ${FORMS[form](shown, (choice, notice) => move(shown, choice, notice))}</div>`;
+      ${FORMS[form](shownControl, (choice, notice) => move(shownControl, choice, notice))}</div>`;
   }
 
   /** @param {string} seed */
-  const anotherRun = (seed) => html`<div class="control">
+  const anotherRunButton = (seed) => html`<div class="control">
     <span id="seed">${t('control-seed', { seed })}</span>
     <button class="field" data-action="another-run" aria-describedby="seed"
       @click=${() => change(nextSeed)}
@@ -211,13 +212,13 @@ export const mount = defineView(({ store, update }, { commands }) => {
     render(state) {
       const parsed = usableSettings(state);
       const controls = (parsed && state.ui?.controls(parsed)) || [];
-      if (pending === 0 && state.opened?.from !== 'controls') touched = '';
-      pair = pairOf(controls, pair, touched);
+      if (pendingCount === 0 && state.opened?.from !== 'controls') activeControl = '';
+      phoneControls = phoneControlNames(controls, phoneControls, activeControl);
       return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}
           >${t('control-more')}${icons.chevron}</button>
-        <div class="control-row" aria-busy=${pending > 0}>
-          ${repeat(controls, ({ name }) => name, labelled)}${parsed && anotherRun(parsed.seed)}</div>
-        <div class="control-links">${examples(state, commands)}
+        <div class="control-row" aria-busy=${pendingCount > 0}>
+          ${repeat(controls, ({ name }) => name, labelledControl)}${parsed && anotherRunButton(parsed.seed)}</div>
+        <div class="control-links">${examplesMenu(state, commands)}
           ${button('settings', t('settings-title'), openSettings, 'ghost')}</div>`;
     },
   };

@@ -7,7 +7,7 @@ import { html } from 'lit';
 import { t } from '../i18n/index.js';
 import { iconButton } from '../ui/buttons.js';
 import { coloredText, plainText, shape } from '../ui/values.js';
-import { eventOf, eventWithOutput } from '../ui/events.js';
+import { readEvent, eventWithOutput } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView, isHovered, onValue, textScale } from '../ui/view.js';
 import { noRunNote } from './placeholder.js';
@@ -38,13 +38,13 @@ const SEARCHED_MAX = 20_000;
  * @param {number} viewport the height of the visible area, in px
  * @param {number} [row] the height of a row
  */
-export function windowOf(length, scrollTop, viewport, row = ROW_PX) {
+export function visibleWindow(length, scrollTop, viewport, row = ROW_PX) {
   const height = Math.min(length * row, HEIGHT_PX_MAX);
   const scale = height > viewport ? (length * row - viewport) / (height - viewport) : 1;
-  const virtual = scrollTop * scale;
-  const first = Math.max(Math.floor(virtual / row) - OVERSCAN, 0);
-  const last = Math.min(Math.ceil((virtual + viewport) / row) + OVERSCAN, length);
-  return { height, scale, first, last, top: first * row - virtual + scrollTop };
+  const virtualScrollTop = scrollTop * scale;
+  const first = Math.max(Math.floor(virtualScrollTop / row) - OVERSCAN, 0);
+  const last = Math.min(Math.ceil((virtualScrollTop + viewport) / row) + OVERSCAN, length);
+  return { height, scale, first, last, top: first * row - virtualScrollTop + scrollTop };
 }
 
 /**
@@ -130,7 +130,7 @@ function searchBar(store, search, onChange) {
  */
 function eventRow(store, run, event, match) {
   const current = currentEvent(store);
-  const { letter, message, lie, tick } = eventOf(run, event);
+  const { letter, message, lie, tick } = readEvent(run, event);
   const classes = {
     'event-now': event === current,
     'event-later': event > current,
@@ -158,7 +158,12 @@ export const mount = defineView(({ el, store, query, update, keep }) => {
   const rowHeight = () => ROW_PX * textScale();
   function measure() {
     const { scrollTop = 0, clientHeight = 0 } = query('.log-list') ?? {};
-    return windowOf(store.run()?.trace.events.length ?? 0, scrollTop, clientHeight, rowHeight());
+    return visibleWindow(
+      store.run()?.trace.events.length ?? 0,
+      scrollTop,
+      clientHeight,
+      rowHeight(),
+    );
   }
   function scrollToCurrent() {
     const list = query('.log-list');
@@ -190,9 +195,9 @@ export const mount = defineView(({ el, store, query, update, keep }) => {
       const { height, top } = measure();
       query('.log-spacer').style.blockSize = `${height}px`;
       query('.log-window').style.transform = `translateY(${top}px)`;
-      const moved = state.now !== previous?.now || state.phase !== previous.phase;
-      const resized = query('.log-list').clientHeight !== viewport;
-      if (resized || (moved && !isHovered(el))) scrollToCurrent();
+      const hasMoved = state.now !== previous?.now || state.phase !== previous.phase;
+      const isResized = query('.log-list').clientHeight !== viewport;
+      if (isResized || (hasMoved && !isHovered(el))) scrollToCurrent();
     },
   };
 });

@@ -9,10 +9,10 @@ import { wrapText } from '../draw/text-layout.js';
 import { t } from '../i18n/index.js';
 import { worldRuns } from '../store/state.js';
 import { FIGURE_SIZE } from '../ui/picture.js';
-import { sideOf } from './comparison.js';
+import { comparisonCaption } from './comparison.js';
 import { spacetimeFigure } from './spacetime/figure.js';
 import { MARGIN, withLegend } from './stage/legend.js';
-import { sceneOf } from './stage/scene.js';
+import { buildScene } from './stage/scene.js';
 import { stageFigure } from './stage/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
@@ -40,15 +40,15 @@ const SIDE = { height: 400, line: 18 };
  * @returns {Scene}
  */
 function withoutAnswers(scene) {
-  const none = new Uint32Array();
+  const noIds = new Uint32Array();
   const index = {
     ...scene.index,
     decision: () => null,
     decidedAt: () => null,
     inFlight: () => [],
     isFalse: () => false,
-    falseMessages: none,
-    lies: none,
+    falseMessages: noIds,
+    lies: noIds,
   };
   return { ...scene, run: { ...scene.run, index }, index, hasAnswers: false };
 }
@@ -60,8 +60,8 @@ function withoutAnswers(scene) {
  */
 function figureScene(run, state) {
   const selection = state.selection?.kind === 'node' ? state.selection : null;
-  const still = { ...state, selection, hover: null, picked: null, playing: false };
-  return { ...sceneOf(run, still), remarked: null };
+  const stillState = { ...state, selection, hover: null, picked: null, playing: false };
+  return { ...buildScene(run, stillState), storyNode: null };
 }
 
 /**
@@ -82,7 +82,7 @@ function comparisonFigure(state) {
   const { width } = FIGURE_SIZE;
   let height = 0;
   const sides = worldRuns(state).map((run, i) => {
-    const { name, title, label } = sideOf(state, i);
+    const { name, title, label } = comparisonCaption(state, i);
     const heading = [name, title, label].filter(Boolean).join(' · ');
     const lines = wrapText(heading, width - 2 * MARGIN, 14);
     const scene = figureScene(run, { ...state, selection: null });
@@ -113,7 +113,7 @@ function comparisonFigure(state) {
  * @returns {Record<string, (hasAnswers: boolean) => Picture | Promise<Picture>>} a function for
  *   each figure. `hasAnswers` may be false only if there is no `examObstacle`
  */
-export function figuresOf(run, state, commands) {
+export function availableFigures(run, state, commands) {
   /** @type {Record<string, Figure>} */
   const figures = {
     stage: (scene) =>

@@ -56,13 +56,13 @@ export const worlds = switchView(({ lesson, comparison }) =>
  * @param {Pick<Store, 'run'>} store
  * @returns {View | null} the algorithm's own diagram for the current run, if it has one
  */
-export function ownDiagram(store) {
+export function algorithmDiagram(store) {
   const run = store.run();
   return run?.ui.diagram?.(run) ?? null;
 }
 
 /** @type {View} */
-const diagram = switchView((_, store) => ownDiagram(store) ?? spacetime);
+const diagram = switchView((_, store) => algorithmDiagram(store) ?? spacetime);
 
 /**
  * All views of the side panel, by name. The name appears in URLs (`?view=name`) and in the key of

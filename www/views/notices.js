@@ -4,7 +4,7 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
 import { showNotice } from '../store/state.js';
-import { shortened } from '../trace/scenario.js';
+import { withCodeElided } from '../trace/scenario.js';
 import { linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { withKeyAsCode } from '../ui/values.js';
@@ -16,7 +16,15 @@ import { defineView } from '../ui/view.js';
 /** @import { Mount } from '../ui/view.js' */
 
 /** The error codes for which the notice offers a bug report to copy. */
-const FAILURES = ['NO_CORE', 'NO_WASM', 'NO_WORKER', 'NO_START', 'SILENT', 'CRASH', 'FAILED'];
+const REPORTABLE_CODES = [
+  'NO_CORE',
+  'NO_WASM',
+  'NO_WORKER',
+  'NO_START',
+  'SILENT',
+  'CRASH',
+  'FAILED',
+];
 
 /**
  * The text of a bug report: the version, the error, the scenario without its program, and the
@@ -25,13 +33,13 @@ const FAILURES = ['NO_CORE', 'NO_WASM', 'NO_WORKER', 'NO_START', 'SILENT', 'CRAS
  * @param {Notice} notice
  * @param {string} agent the name and version of the browser
  */
-export function reportOf({ scenario, opened, description }, notice, agent) {
-  const asked = opened?.text ?? '';
+export function bugReportText({ scenario, opened, description }, notice, agent) {
+  const requestedText = opened?.text ?? '';
   return [
     `Bivouac, major version ${description?.engine ?? 'unknown'}`,
     `${notice.code}: ${notice.detail ?? notice.message}`,
-    shortened(scenario),
-    ...(asked === scenario ? [] : [`asked for: ${shortened(asked)}`]),
+    withCodeElided(scenario),
+    ...(requestedText === scenario ? [] : [`asked for: ${withCodeElided(requestedText)}`]),
     agent,
   ].join('\n');
 }
@@ -49,8 +57,8 @@ function remedy(notice, store, { stopEngine, waitForEngine }) {
     return html`${linkButton('halt', t('notice-stop'), stopEngine)}
       ${linkButton('wait', t('notice-keep-waiting'), waitForEngine)}`;
   }
-  if (!FAILURES.includes(notice.code)) return nothing;
-  const text = reportOf(store.state(), notice, navigator.userAgent);
+  if (!REPORTABLE_CODES.includes(notice.code)) return nothing;
+  const text = bugReportText(store.state(), notice, navigator.userAgent);
   const copy = async () => {
     if (await copyText(text)) store.dispatch(showNotice('COPIED', t('notice-report-copied')));
   };

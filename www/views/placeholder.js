@@ -3,10 +3,10 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { isMistake } from '../store/state.js';
-import { paramsOf } from '../trace/scenario.js';
+import { isScenarioError } from '../store/state.js';
+import { parseParams } from '../trace/scenario.js';
 import { button } from '../ui/buttons.js';
-import { defineView, paint, roomOf } from '../ui/view.js';
+import { defineView, paint, measurePictureArea } from '../ui/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { State } from '../store/state.js' */
@@ -34,9 +34,9 @@ function progressBar({ progress }, commands) {
  * compute the result without simulating.
  * @param {State} state
  */
-export function knownResult({ phase, preview, ui }) {
+export function resultWithoutRun({ phase, preview, ui }) {
   if (phase !== 'refused' || !preview?.parsed) return null;
-  if (preview.errors.some(isMistake)) return null;
+  if (preview.errors.some(isScenarioError)) return null;
   return ui?.resultWithoutRun?.(preview.parsed) ?? null;
 }
 
@@ -45,10 +45,10 @@ export const mount = defineView(({ store, query }, { commands }) => ({
   reads: ['phase', 'progress', 'preview'],
   responsive: true,
   updated(state) {
-    const result = knownResult(state);
+    const result = resultWithoutRun(state);
     if (!result) return;
     const svg = query('.known-result');
-    const room = roomOf(svg);
+    const room = measurePictureArea(svg);
     paint(svg, result.picture(room), room.scale);
   },
   render(state) {
@@ -57,14 +57,14 @@ export const mount = defineView(({ store, query }, { commands }) => ({
     if (phase === 'running') return progressBar(state, commands);
     if (phase === 'refused') {
       const result =
-        knownResult(state) && html`<svg class="known-result" aria-hidden="true"></svg>`;
+        resultWithoutRun(state) && html`<svg class="known-result" aria-hidden="true"></svg>`;
       const repair = () => store.dispatch({ type: 'dialog', dialog: 'settings' });
       return [result, button('repair', t('settings-repair'), repair, 'primary')];
     }
-    const again = () => {
+    const runAgain = () => {
       const { scenario, opened, comparison } = store.state();
       // A link that names a moment still opens there. Other runs play from the start.
-      if (opened?.from === 'link' && paramsOf(opened.text).at)
+      if (opened?.from === 'link' && parseParams(opened.text).at)
         commands.openRun(opened.text, {
           from: 'link',
           compare: comparison?.scenario,
@@ -74,6 +74,6 @@ export const mount = defineView(({ store, query }, { commands }) => ({
         commands.openRun(scenario || (opened?.text ?? ''), { from: 'settings', confirmed: true });
     };
     const label = t(phase === 'asking' ? 'settings-run-anyway' : 'settings-run-again');
-    return button('again', label, again, 'primary');
+    return button('again', label, runAgain, 'primary');
   },
 }));

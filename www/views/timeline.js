@@ -9,17 +9,17 @@ import * as icons from '../ui/icons.js';
 import { roundText } from '../ui/names.js';
 import { SPEEDS } from '../store/state.js';
 import { t } from '../i18n/index.js';
-import { spreadOut } from '../trace/time-scale.js';
+import { sliderScale } from '../trace/time-scale.js';
 import { MS } from '../trace/time.js';
-import { listedEntries, storyOf } from './story/shown.js';
-import { stepFrom } from './story/step.js';
+import { listedEntries, displayedStory } from './story/shown.js';
+import { stepAction } from './story/step.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Action, State } from '../store/state.js' */
 
 /**
- * @typedef {(actionOf: () => Action) => void} Move dispatches an action once all queued edits have
+ * @typedef {(createAction: () => Action) => void} Move dispatches an action once all queued edits have
  *   produced their run
  */
 
@@ -27,10 +27,10 @@ import { stepFrom } from './story/step.js';
  * The scale that maps ticks to positions on the slider.
  * @param {Store} store
  */
-function scaleOf(store) {
+function currentSliderScale(store) {
   const state = store.state();
-  const ticks = storyOf(state, store.run()).map(({ tick }) => Math.min(tick, state.ticks));
-  return spreadOut(ticks, state.ticks);
+  const ticks = displayedStory(state, store.run()).map(({ tick }) => Math.min(tick, state.ticks));
+  return sliderScale(ticks, state.ticks);
 }
 
 /** @param {State} state */
@@ -47,8 +47,8 @@ function timeText({ now, ticks: end }) {
 function seekTo(store, move, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
-  const along = (event.clientX - left) / Math.max(width, 1);
-  move(() => ({ type: 'seek', now: scaleOf(store).moment(along) }));
+  const fraction = (event.clientX - left) / Math.max(width, 1);
+  move(() => ({ type: 'seek', now: currentSliderScale(store).moment(fraction) }));
 }
 
 /**
@@ -74,19 +74,19 @@ function beginDrag(store, move, event) {
  */
 function slider(state, store, move) {
   const run = store.run();
-  const ready = state.phase === 'ready' && run;
-  const { height: share } = scaleOf(store);
-  const percent = (/** @type {number} */ tick) => `${(100 * share(tick)).toFixed(3)}%`;
+  const isReady = state.phase === 'ready' && run;
+  const { height: toFraction } = currentSliderScale(store);
+  const percent = (/** @type {number} */ tick) => `${(100 * toFraction(tick)).toFixed(3)}%`;
   const x = percent(state.now);
   const round = run && roundText(run.trace.header, state.now);
-  const story = listedEntries(storyOf(state, run));
+  const story = listedEntries(displayedStory(state, run));
   const lines = story.map(
     ({ tick, wrong }) => svg`<line class="mark" ?data-wrong=${wrong && tick <= state.now}
     x1=${percent(tick)} x2=${percent(tick)} y1="0.4em" y2="2em" />`,
   );
   return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
-      aria-valuetext=${[timeText(state), round].filter(Boolean).join(', ')} aria-disabled=${!ready}
+      aria-valuetext=${[timeText(state), round].filter(Boolean).join(', ')} aria-disabled=${!isReady}
       @pointerdown=${(/** @type {PointerEvent} */ event) => beginDrag(store, move, event)}
       @pointermove=${(/** @type {PointerEvent} */ event) => {
         const track = /** @type {Element} */ (event.currentTarget);
@@ -108,8 +108,8 @@ function slider(state, store, move) {
 function controls(state, store, move) {
   const disabled = state.phase !== 'ready';
   /** @type {(name: string, icon: unknown, by: 1 | -1) => unknown} */
-  const step = (name, icon, by) =>
-    iconButton(name, icon, t(`timeline-${name}`), () => move(() => stepFrom(store, by)), {
+  const step = (name, icon, direction) =>
+    iconButton(name, icon, t(`timeline-${name}`), () => move(() => stepAction(store, direction)), {
       disabled,
     });
   const action = state.playing ? 'pause' : 'play';
@@ -123,9 +123,9 @@ function controls(state, store, move) {
 /** @type {import('../ui/view.js').Mount<{ commands: Commands }>} */
 export const mount = defineView(({ store }, { commands }) => {
   /** @type {Move} */
-  const move = (actionOf) => commands.afterRun(() => store.dispatch(actionOf()));
+  const move = (createAction) => commands.afterRun(() => store.dispatch(createAction()));
   return {
-    reads: ['now', 'phase', 'playing', 'ticks', (state) => storyOf(state, store.run())],
+    reads: ['now', 'phase', 'playing', 'ticks', (state) => displayedStory(state, store.run())],
     render: (state) => html`${controls(state, store, move)}${slider(state, store, move)}`,
   };
 });
@@ -140,8 +140,8 @@ export const speed = defineView(({ store }, { commands }) => ({
     const choose = onValue((speed) => store.dispatch({ type: 'speed', speed: Number(speed) }));
     const speeds = options(SPEEDS, state.speed, (speed) => t('timeline-speed.option', { speed }));
     const toEnd = () => commands.afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
-    const looks = { look: 'tool tool-end', disabled: state.phase !== 'ready' };
-    return html`${iconButton('end', icons.toEnd, t('timeline-end'), toEnd, looks)}
+    const buttonOptions = { look: 'tool tool-end', disabled: state.phase !== 'ready' };
+    return html`${iconButton('end', icons.toEnd, t('timeline-end'), toEnd, buttonOptions)}
       <select aria-label=${t('timeline-speed')} @change=${choose}>${speeds}</select>`;
   },
 }));

@@ -3,7 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { comparableStep, current, redoStep, undoStep } from '../store/history.js';
+import { comparableStep, currentStep, redoStep, undoStep } from '../store/history.js';
 import { iconButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
@@ -19,17 +19,17 @@ export const mount = defineView((_, { commands }) => ({
       @click=${commands.toggleComparison}>${t('comparison-toggle')}</button>`;
     // Show the undo and redo buttons only once the user has edited a scenario. Opening a scenario
     // can be undone too, but only with the keyboard shortcut.
-    const hasChanges = current(history)?.madeHere || redoStep(history);
+    const hasChanges = currentStep(history)?.isMadeHere || redoStep(history);
     /** @type {(action: 'undo' | 'redo', step: unknown, keys: string) => unknown} */
-    const move = (action, step, keys) =>
+    const historyButton = (action, step, keys) =>
       iconButton(action, icons[action], t(`history-${action}`), commands[action], {
         disabled: !step,
         keys,
       });
-    const steps = [
-      move('undo', undoStep(history), 'Control+Z'),
-      move('redo', redoStep(history), 'Control+Shift+Z'),
+    const historyButtons = [
+      historyButton('undo', undoStep(history), 'Control+Z'),
+      historyButton('redo', redoStep(history), 'Control+Shift+Z'),
     ];
-    return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? steps : nothing}`;
+    return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? historyButtons : nothing}`;
   },
 }));

@@ -1,17 +1,17 @@
 // The badges that show each property's verdict at the playhead.
 
 import { html, nothing } from 'lit';
-import { titleOfProperty, violationText, withEnd } from '../i18n/core.js';
+import { propertyTitle, violationText, withEndReason } from '../i18n/core.js';
 import { textWidth } from '../draw/pen.js';
-import { has, idFor, t } from '../i18n/index.js';
-import { hasCome } from '../trace/timeline.js';
+import { hasTranslation, specificKey, t } from '../i18n/index.js';
+import { isReached } from '../trace/timeline.js';
 import { TAMPERED } from '../trace/votes.js';
-import { namesIn, nodePhraseFor } from '../ui/names.js';
+import { customNames, nodePhraseFor } from '../ui/names.js';
 import { plainText, valueText } from '../ui/values.js';
-import { failureText, sentences } from '../ui/events.js';
+import { failureText, joinSentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView, textScale } from '../ui/view.js';
-import { knownResult } from './placeholder.js';
+import { resultWithoutRun } from './placeholder.js';
 
 /** @import { Header, PropertyInfo, Verdict, Violation } from '../pkg/types.js' */
 /** @import { State } from '../store/state.js' */
@@ -33,11 +33,12 @@ export function reasonText(header, violation) {
     const index = text === 't' && !header.program ? TAMPERED : header.values.indexOf(text);
     return index < 0 ? text : valueText(header, index);
   });
-  const own = idFor(header, `violation.${violation.reason}`);
-  if (!has(own)) return violationText({ ...violation, values }, namesIn(header));
+  const specificId = specificKey(header, `violation.${violation.reason}`);
+  if (!hasTranslation(specificId))
+    return violationText({ ...violation, values }, customNames(header));
   const names = violation.nodes.map(nodePhraseFor(header));
   const args = { first: names[0], last: names.at(-1), one: values[0], other: values.at(-1) };
-  return withEnd(t(own, { ...args, faulty: header.faulty.length }), violation);
+  return withEndReason(t(specificId, { ...args, faulty: header.faulty.length }), violation);
 }
 
 /**
@@ -49,8 +50,8 @@ export function reasonText(header, violation) {
  * @returns {string | false}
  */
 export function neutralLabel(header, { reason }) {
-  const id = idFor(header, `neutral.${reason}`);
-  return header.faulty.length === 0 && has(id) && t(id);
+  const id = specificKey(header, `neutral.${reason}`);
+  return header.faulty.length === 0 && hasTranslation(id) && t(id);
 }
 
 /**
@@ -67,13 +68,13 @@ export const definitionText = ({ name, kind, definition }) =>
  * @param {string} name the name of a property or of an error
  * @param {Verdict} verdict
  */
-export function labelOf({ properties }, name, verdict) {
+export function verdictLabel({ properties }, name, verdict) {
   const isPython = properties.find((one) => one.name === name)?.definition === 'python';
-  const property = titleOfProperty(name);
+  const property = propertyTitle(name);
   if (verdict !== 'violated') return t('verdict-label', { property, verdict });
   if (isPython) return t('verdict-violated.python', { property });
-  const own = `verdict-violated.${name}`;
-  return t(has(own) ? own : 'verdict-violated', { property });
+  const specificId = `verdict-violated.${name}`;
+  return t(hasTranslation(specificId) ? specificId : 'verdict-violated', { property });
 }
 
 /**
@@ -82,12 +83,13 @@ export function labelOf({ properties }, name, verdict) {
  * @param {string} [reason]
  * @returns {Badge}
  */
-function badgeOf(property, verdict, reason = '') {
+function createBadge(property, verdict, reason = '') {
   const { name, definition } = property;
-  const own = `property-${definition}.${verdict}`;
-  const here = reason || t(has(own) ? own : 'verdict-here', { verdict });
-  const label = labelOf({ properties: [property] }, name, verdict);
-  return { name, verdict, label, help: sentences(definitionText(property), here) };
+  const specificId = `property-${definition}.${verdict}`;
+  const statusText =
+    reason || t(hasTranslation(specificId) ? specificId : 'verdict-here', { verdict });
+  const label = verdictLabel({ properties: [property] }, name, verdict);
+  return { name, verdict, label, help: joinSentences(definitionText(property), statusText) };
 }
 
 /**
@@ -95,14 +97,15 @@ function badgeOf(property, verdict, reason = '') {
  * @param {Badge[]} all
  * @returns {Pick<Badge, 'verdict' | 'label'>}
  */
-export function summaryOf(all) {
-  const having = (/** @type {Verdict} */ verdict) => all.filter((one) => one.verdict === verdict);
-  const violated = having('violated');
+export function summaryBadge(all) {
+  const withVerdict = (/** @type {Verdict} */ verdict) =>
+    all.filter((one) => one.verdict === verdict);
+  const violated = withVerdict('violated');
   if (violated.length > 0) return violated.find(({ isMain }) => isMain) ?? violated[0];
-  const verdict = having('open').length > 0 ? 'open' : 'held';
-  const counted = verdict === 'open' ? all : having('held');
-  if (counted.length < 2) return counted[0] ?? all[0];
-  return { verdict, label: t(`verdict-many.${verdict}`, { count: counted.length }) };
+  const verdict = withVerdict('open').length > 0 ? 'open' : 'held';
+  const countedBadges = verdict === 'open' ? all : withVerdict('held');
+  if (countedBadges.length < 2) return countedBadges[0] ?? all[0];
+  return { verdict, label: t(`verdict-many.${verdict}`, { count: countedBadges.length }) };
 }
 
 /**
@@ -116,11 +119,11 @@ export function badges(run, tick) {
   const { header } = run.trace;
   const { output, property_error: error } = run.report;
   const relevance = run.ui.relevance?.(run) ?? {};
-  const shown = header.properties.filter(({ name }) => relevance[name] !== 'none');
-  const all = shown.map((property) => {
+  const relevantProperties = header.properties.filter(({ name }) => relevance[name] !== 'none');
+  const all = relevantProperties.map((property) => {
     const { verdict, violation } = run.index.verdict(tick, property.name);
     const soFar = verdict === 'held' && tick < header.ticks ? t('verdict-here.so-far') : '';
-    const badge = badgeOf(
+    const badge = createBadge(
       property,
       verdict,
       violation ? plainText(reasonText(header, violation)) : soFar,
@@ -134,9 +137,9 @@ export function badges(run, tick) {
    * @param {string} help
    */
   const addError = (name, help) =>
-    all.push({ name, verdict: 'violated', label: labelOf(header, name, 'violated'), help });
-  if (output?.error && hasCome(header, output.error, tick)) addError('error', failureText(run));
-  if (error && hasCome(header, error, tick)) addError('property_error', violationText(error));
+    all.push({ name, verdict: 'violated', label: verdictLabel(header, name, 'violated'), help });
+  if (output?.error && isReached(header, output.error, tick)) addError('error', failureText(run));
+  if (error && isReached(header, error, tick)) addError('property_error', violationText(error));
   return all;
 }
 
@@ -147,11 +150,11 @@ export function badges(run, tick) {
  */
 function shownBadges(state, run) {
   const { now, preview } = state;
-  const known = knownResult(state) && preview?.parsed?.result?.verdict;
+  const knownVerdicts = resultWithoutRun(state) && preview?.parsed?.result?.verdict;
   return run
     ? badges(run, now)
     : (preview?.parsed?.properties ?? []).map((property) =>
-        badgeOf(property, known?.[property.name] ?? 'open'),
+        createBadge(property, knownVerdicts?.[property.name] ?? 'open'),
       );
 }
 
@@ -166,7 +169,7 @@ export function verdicts(state, run, width = Infinity) {
   const all = shownBadges(state, run);
   const labels = all.map(({ label }) => label).join('');
   const isNarrow = textWidth(labels, BADGE.size) + all.length * BADGE.frame > width;
-  const summary = isNarrow && summaryOf(all);
+  const summary = isNarrow && summaryBadge(all);
   const button = summary
     ? html`<button class="verdict-item verdict-${summary.verdict}" popovertarget="verdict-list"
         >${icons.verdict[summary.verdict]}<span>${summary.label}</span></button>`

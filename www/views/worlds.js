@@ -3,15 +3,15 @@
 // the algorithm's UI may draw it differently.
 
 import { html, nothing } from 'lit';
-import { titleOfProperty } from '../i18n/core.js';
-import { has, t } from '../i18n/index.js';
+import { propertyTitle } from '../i18n/core.js';
+import { hasTranslation, t } from '../i18n/index.js';
 import { worldRuns } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
-import { defineView, paintCanvas, pointIn, roomOf } from '../ui/view.js';
-import { sideOf } from './comparison.js';
-import { describeNode, drawFrame, frameOf, hitTest, layoutCache } from './stage/frame.js';
-import { sceneOf } from './stage/scene.js';
+import { defineView, paintCanvas, pointerPosition, measurePictureArea } from '../ui/view.js';
+import { comparisonCaption } from './comparison.js';
+import { describeNode, drawFrame, buildFrame, hitTest, createLayoutCache } from './stage/frame.js';
+import { buildScene } from './stage/scene.js';
 import { chooseOnStage } from './stage/view.js';
 import { definitionText, reasonText } from './verdicts.js';
 
@@ -42,7 +42,7 @@ import { definitionText, reasonText } from './verdicts.js';
  */
 
 /** At most this many nodes of each run are described to screen readers. */
-const DESCRIBED_MAX = 12;
+const DESCRIBED_NODES_MAX = 12;
 
 /**
  * Finds a property that a run has violated by the given tick.
@@ -50,7 +50,7 @@ const DESCRIBED_MAX = 12;
  * @param {number} tick
  * @returns {string | null} the first violated property
  */
-export const violationIn = ({ trace, index }, tick) =>
+export const firstViolatedProperty = ({ trace, index }, tick) =>
   trace.header.properties.find(({ name }) => index.verdict(tick, name).violation)?.name ?? null;
 
 /**
@@ -59,7 +59,7 @@ export const violationIn = ({ trace, index }, tick) =>
  * @param {State} state
  * @returns {World[]}
  */
-function worldsOf(state) {
+function displayedWorlds(state) {
   const { lesson } = state;
   const tick = lesson?.phase === 'asking' ? 0 : state.now;
   return worldRuns(state).map((run, i) => {
@@ -67,7 +67,7 @@ function worldsOf(state) {
     // side panel describes only that run.
     const selection = !lesson && i === 1 ? state.selection : null;
     const picked = selection && state.picked;
-    const scene = sceneOf(run, { ...state, now: tick, selection, picked, hover: null });
+    const scene = buildScene(run, { ...state, now: tick, selection, picked, hover: null });
     const groupSize = lesson?.show.worlds[i]?.groupSize ?? 1;
     return { run, tick, groupSize, scene };
   });
@@ -86,14 +86,20 @@ function lessonCaption(show, world, i) {
   const { header } = run.trace;
   const heading = { name: t('worlds-number', { world: i + 1 }), title: show.worlds[i]?.label };
   const parts = run.ui.lesson?.world;
-  const name = violationIn(run, tick) ?? parts?.property(world) ?? header.properties[0]?.name;
+  const name =
+    firstViolatedProperty(run, tick) ?? parts?.property(world) ?? header.properties[0]?.name;
   const property = header.properties.find((one) => one.name === name);
   const { verdict, violation } = run.index.verdict(tick, name);
   if (!property || (verdict !== 'held' && !violation)) return heading;
-  const own = parts ? `${parts.verdictKey}.${name}` : '';
-  const why = violation ? reasonText(header, violation) : definitionText(property);
-  const label = t('worlds-verdict', { name, property: titleOfProperty(name), verdict });
-  return { ...heading, verdict, label, text: has(own) ? t(own, { verdict }) : why };
+  const specificId = parts ? `${parts.verdictKey}.${name}` : '';
+  const explanation = violation ? reasonText(header, violation) : definitionText(property);
+  const label = t('worlds-verdict', { name, property: propertyTitle(name), verdict });
+  return {
+    ...heading,
+    verdict,
+    label,
+    text: hasTranslation(specificId) ? t(specificId, { verdict }) : explanation,
+  };
 }
 
 /**
@@ -110,16 +116,16 @@ function card(state, world, i) {
     verdict,
     label,
     text = '',
-  } = lesson ? lessonCaption(lesson.show, world, i) : sideOf(state, i);
-  const described = Math.min(run.trace.header.n, DESCRIBED_MAX);
-  const nodes = Array.from({ length: described }, (_, id) => describeNode(scene, id));
-  const words =
+  } = lesson ? lessonCaption(lesson.show, world, i) : comparisonCaption(state, i);
+  const describedCount = Math.min(run.trace.header.n, DESCRIBED_NODES_MAX);
+  const nodes = Array.from({ length: describedCount }, (_, id) => describeNode(scene, id));
+  const verdictLine =
     verdict &&
     html`<p class="world-${verdict}">${icons.verdict[verdict]}
     <span><b>${label}</b> <span class="world-long">${coloredText(text)}</span></span></p>`;
   return html`<li class="world" ?data-broken=${verdict === 'violated'}>
     <p class="world-title"><span class="kicker">${name}</span> <b title=${title}>${title}</b></p>
-    <div class="world-verdict">${words}</div>
+    <div class="world-verdict">${verdictLine}</div>
     <canvas role="img" aria-label=${nodes.join('; ')} data-world=${i}></canvas>
     ${lesson && run.ui.lesson?.world?.below(world)}</li>`;
 }
@@ -129,9 +135,9 @@ export const mount = defineView(({ el, store, update, signal }) => {
   // A narrow stage has room for only one of the side-by-side runs, so repaint when the user chooses
   // another.
   el.closest('.stage')?.addEventListener('change', update, { signal });
-  const layoutOf = layoutCache();
+  const cachedLayout = createLayoutCache();
   /** @type {(world: World, size: Size) => Frame} */
-  const stageOf = ({ scene }, size) => frameOf(scene, layoutOf(scene, size));
+  const frameFor = ({ scene }, size) => buildFrame(scene, cachedLayout(scene, size));
 
   /**
    * Handles a click. In the second run of a comparison it selects as on the stage.
@@ -139,16 +145,16 @@ export const mount = defineView(({ el, store, update, signal }) => {
    */
   function choose(event) {
     const canvas = /** @type {HTMLElement} */ (event.target);
-    const world = worldsOf(store.state())[1];
+    const world = displayedWorlds(store.state())[1];
     if (store.state().lesson || !world || canvas.dataset.world !== '1') return;
-    const { x, y } = pointIn(canvas, event);
-    chooseOnStage(store, hitTest(stageOf(world, roomOf(canvas)), x, y));
+    const { x, y } = pointerPosition(canvas, event);
+    chooseOnStage(store, hitTest(frameFor(world, measurePictureArea(canvas)), x, y));
   }
 
   return {
     responsive: true,
     render(state) {
-      const worlds = worldsOf(state);
+      const worlds = displayedWorlds(state);
       const show = state.lesson?.show;
       if (!show && worlds.length === 0) return nothing;
       return html`<div class="worlds" data-count=${worlds.length} ?data-comparison=${!show}
@@ -157,14 +163,14 @@ export const mount = defineView(({ el, store, update, signal }) => {
         ${show && worlds[0]?.run.ui.lesson?.world?.footer(worlds, show)}</div>`;
     },
     updated(state) {
-      const worlds = worldsOf(state);
+      const worlds = displayedWorlds(state);
       el.querySelectorAll('canvas').forEach((canvas, i) => {
         if (canvas.clientWidth === 0 || canvas.clientHeight === 0) return;
-        const size = roomOf(canvas);
-        const own = state.lesson && worlds[i].run.ui.lesson?.world?.draw(worlds[i], size);
+        const size = measurePictureArea(canvas);
+        const customDraw = state.lesson && worlds[i].run.ui.lesson?.world?.draw(worlds[i], size);
         paintCanvas(canvas, {
           size,
-          draw: own ?? ((pen) => drawFrame(pen, stageOf(worlds[i], size))),
+          draw: customDraw ?? ((pen) => drawFrame(pen, frameFor(worlds[i], size))),
         });
       });
     },

@@ -5,7 +5,7 @@
 // files, and on any static host.
 
 import { SMALL_CORE, FULL_CORE } from '../pkg/cores.js';
-import { addressOfPage, setTimer } from '../platform/browser.js';
+import { pageAddress, setTimer } from '../platform/browser.js';
 import { MissingFile, showProgress, withRetry } from '../platform/loading.js';
 import { decompress } from '../platform/packed-text.js';
 import { Client } from './client.js';
@@ -19,11 +19,11 @@ import { EngineError } from './supervised-worker.js';
 
 /**
  * Wraps the gzipped, base64-encoded core of embed.html in a Response, as if it had been fetched.
- * @param {string} packed
+ * @param {string} base64
  * @returns {Response}
  */
-const unpacked = (packed) =>
-  new Response(decompress(packed, 'gzip'), { headers: { 'Content-Type': 'application/wasm' } });
+const embeddedCoreResponse = (base64) =>
+  new Response(decompress(base64, 'gzip'), { headers: { 'Content-Type': 'application/wasm' } });
 
 /**
  * Reads a response to its end while showing the download progress.
@@ -57,11 +57,11 @@ async function download({ url, bytes }, cache) {
     response.headers.get('Content-Type') === 'application/wasm'
       ? WebAssembly.compileStreaming(response)
       : response.arrayBuffer().then(WebAssembly.compile);
-  const [received, compiled] = await Promise.allSettled([downloading, compiling]);
+  const [received, compilation] = await Promise.allSettled([downloading, compiling]);
   showProgress(null);
   if (received.status === 'rejected') throw new TypeError(`${received.reason}: ${url}`);
   // Many hosts answer a request for a missing file with index.html.
-  if (compiled.status === 'rejected' && received.value !== bytes) throw new MissingFile(url);
+  if (compilation.status === 'rejected' && received.value !== bytes) throw new MissingFile(url);
   return compiling;
 }
 
@@ -79,9 +79,10 @@ const EMPTY_MODULE = new Uint8Array([0, 0x61, 0x73, 0x6d, 1, 0, 0, 0]);
  */
 async function compile(core) {
   // embed.html holds the core, gzipped and as base64.
-  const packed = Array.from(document.querySelectorAll('script.core'), (part) => part.textContent);
+  const base64 = Array.from(document.querySelectorAll('script.core'), (part) => part.textContent);
   try {
-    if (packed.length > 0) return await WebAssembly.compileStreaming(unpacked(packed.join('')));
+    if (base64.length > 0)
+      return await WebAssembly.compileStreaming(embeddedCoreResponse(base64.join('')));
     return await download(core, 'default');
   } catch (cause) {
     await WebAssembly.compile(EMPTY_MODULE).catch((refusal) => {
@@ -95,9 +96,9 @@ async function compile(core) {
 
 /**
  * @param {Core} core
- * @param {(url: string) => string} trust converts a script URL for the Trusted Types policy
+ * @param {(url: string) => string} toTrustedUrl converts a script URL for the Trusted Types policy
  */
-function environmentOf(core, trust) {
+function createEnvironment(core, toTrustedUrl) {
   // Start workers from a Blob URL, which also works in sandboxed frames and from local files.
   const url = URL.createObjectURL(new Blob([core.worker], { type: 'text/javascript' }));
   /** @type {Promise<WebAssembly.Module> | null} */
@@ -113,7 +114,7 @@ function environmentOf(core, trust) {
   }
 
   return {
-    spawn: () => new Worker(trust(url)),
+    spawn: () => new Worker(toTrustedUrl(url)),
     loadCore: () => withRetry(load),
     /** Downloads the core before it is needed. The user sees neither progress nor failure. */
     prefetch: () => void load(),
@@ -129,19 +130,21 @@ function environmentOf(core, trust) {
  */
 export function startEngine() {
   // With Trusted Types, the address of a script must come from a policy.
-  const plain = { createScriptURL: (/** @type {string} */ url) => url };
-  const policy = Reflect.get(window, 'trustedTypes')?.createPolicy('bivouac', plain) ?? plain;
-  const trust = (/** @type {string} */ url) => policy.createScriptURL(url);
-  const fullCore = environmentOf(FULL_CORE, trust);
+  const passThroughPolicy = { createScriptURL: (/** @type {string} */ url) => url };
+  const policy =
+    Reflect.get(window, 'trustedTypes')?.createPolicy('bivouac', passThroughPolicy) ??
+    passThroughPolicy;
+  const toTrustedUrl = (/** @type {string} */ url) => policy.createScriptURL(url);
+  const fullCore = createEnvironment(FULL_CORE, toTrustedUrl);
   const smallCore = SMALL_CORE && {
-    ...environmentOf(SMALL_CORE, trust),
+    ...createEnvironment(SMALL_CORE, toTrustedUrl),
     fits: fitsSmallCore.bind(null, SMALL_CORE),
   };
   const client = new Client(fullCore, smallCore);
-  const { hash, searchParams } = new URL(addressOfPage());
+  const { hash, searchParams } = new URL(pageAddress());
   // Start a worker now only if the URL shows whether the small or the full WebAssembly module is
   // needed. Otherwise the page must first find the scenario, for example in a lesson.
-  const isKnown = hash.startsWith('#v=') || (hash === '' && !searchParams.has('s'));
-  if (isKnown || !smallCore) client.prepare(hash.slice(1));
+  const isCoreKnown = hash.startsWith('#v=') || (hash === '' && !searchParams.has('s'));
+  if (isCoreKnown || !smallCore) client.prepare(hash.slice(1));
   return { client, fullCore, smallCore };
 }

@@ -1,14 +1,14 @@
 // A pool of workers for sweeps, the checker and the questions in lessons. Requests wait in one
 // queue, and each free worker takes the next one.
 
-import { EngineError, stopped, SupervisedWorker } from './supervised-worker.js';
+import { EngineError, stoppedError, SupervisedWorker } from './supervised-worker.js';
 import { clamp } from '../trace/clamp.js';
 
 /** @import { AnswerTo, Request } from '../pkg/bivouac_wasm.js' */
 /** @import { RequestOptions, WorkerEnvironment } from './supervised-worker.js' */
 
 /** The error codes after which the worker has been replaced, so a retry may succeed. */
-const REPLACED = ['CRASH', 'NO_START', 'SILENT'];
+const RETRYABLE_CODES = ['CRASH', 'NO_START', 'SILENT'];
 const TRIES_MAX = 3;
 const WORKERS_MAX = 8;
 
@@ -24,7 +24,7 @@ export function workerCountFor({ hardwareConcurrency }) {
 /** Distributes requests over several workers, and retries a request whose worker has crashed. */
 export class Pool {
   /** @type {SupervisedWorker[]} */
-  #free;
+  #idleWorkers;
   /** @type {((worker: SupervisedWorker) => Promise<void>)[]} */
   #queue = [];
 
@@ -33,7 +33,7 @@ export class Pool {
    * @param {number} size how many workers
    */
   constructor(environment, size) {
-    this.#free = Array.from({ length: size }, () => new SupervisedWorker(environment));
+    this.#idleWorkers = Array.from({ length: size }, () => new SupervisedWorker(environment));
   }
 
   /**
@@ -46,22 +46,22 @@ export class Pool {
    */
   request(request, options = {}) {
     return new Promise((resolve, reject) => {
-      if (options.signal?.aborted) return reject(stopped());
-      options.signal?.addEventListener('abort', () => reject(stopped()));
+      if (options.signal?.aborted) return reject(stoppedError());
+      options.signal?.addEventListener('abort', () => reject(stoppedError()));
       /** @param {SupervisedWorker} worker */
       const task = (worker) => requestWithRetries(worker, request, options).then(resolve, reject);
       if (options.first) this.#queue.unshift(task);
       else this.#queue.push(task);
-      this.#work();
+      this.#drainQueue();
     });
   }
 
   /** Lets a free worker, if there is one, take tasks until the queue is empty. */
-  async #work() {
-    const worker = this.#free.pop();
+  async #drainQueue() {
+    const worker = this.#idleWorkers.pop();
     if (!worker) return;
     while (this.#queue.length > 0) await this.#queue.shift()?.(worker);
-    this.#free.push(worker);
+    this.#idleWorkers.push(worker);
   }
 }
 
@@ -77,7 +77,7 @@ async function requestWithRetries(worker, request, options) {
     try {
       return await worker.request(request, options);
     } catch (cause) {
-      if (!(cause instanceof EngineError && REPLACED.includes(cause.code))) throw cause;
+      if (!(cause instanceof EngineError && RETRYABLE_CODES.includes(cause.code))) throw cause;
       if (tries < TRIES_MAX) continue;
       const summary = `${JSON.stringify(request).slice(0, 200)} failed ${tries} times.`;
       throw new EngineError({ code: cause.code, message: `${summary} ${cause.message}` });

@@ -2,7 +2,7 @@
 // algorithms, but no Python, checks, sweeps or questions.
 
 import { unpack } from '../platform/packed-text.js';
-import { paramsOf } from '../trace/scenario.js';
+import { parseParams } from '../trace/scenario.js';
 
 /**
  * If a compressed scenario expands to more than this many bytes, it is sent to the full WebAssembly
@@ -25,10 +25,11 @@ const ARGUMENTS = /[(%]/;
  * @returns {Promise<boolean>}
  */
 export async function fitsSmallCore({ algorithms, keys }, text) {
-  const { z, ...plain } = paramsOf(text);
+  const { z, ...params } = parseParams(text);
   const unpacked = z === undefined ? '' : await unpack(z, UNPACKED_MAX);
   if (unpacked === null) return false;
-  const { alg = algorithms[0], ...rest } = { ...plain, ...paramsOf(unpacked) };
-  const isKnown = algorithms.includes(alg) && Object.keys(rest).every((key) => keys.includes(key));
-  return isKnown && !ARGUMENTS.test(rest.schedule ?? '');
+  const { alg = algorithms[0], ...rest } = { ...params, ...parseParams(unpacked) };
+  const knowsAllKeys =
+    algorithms.includes(alg) && Object.keys(rest).every((key) => keys.includes(key));
+  return knowsAllKeys && !ARGUMENTS.test(rest.schedule ?? '');
 }

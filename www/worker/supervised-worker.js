@@ -17,7 +17,7 @@ export class EngineError extends Error {
 }
 
 /** The error with which a cancelled request is rejected. */
-export const stopped = () => new EngineError({ code: 'STOPPED', message: 'Stopped.' });
+export const stoppedError = () => new EngineError({ code: 'STOPPED', message: 'Stopped.' });
 
 /**
  * @typedef {object} WorkerLike the part of a Worker that is used here
@@ -80,11 +80,11 @@ export class SupervisedWorker {
   #lastId = 0;
   #isWatching = false;
   #silentSeconds = 0;
-  #stalled = false;
+  #isStalled = false;
   /**
    * Called with true when a run or search has reported no progress for 5 s, and with false when the
    * stall ends.
-   * @type {(stalled: boolean) => void}
+   * @type {(isStalled: boolean) => void}
    */
   onStall = () => {};
 
@@ -102,7 +102,7 @@ export class SupervisedWorker {
    */
   request(request, { onProgress, signal } = {}) {
     return new Promise((resolve, reject) => {
-      if (signal?.aborted) return reject(stopped());
+      if (signal?.aborted) return reject(stoppedError());
       const id = ++this.#lastId;
       const message = { id, request };
       if (this.#pending.size === 0) this.#silentSeconds = 0;
@@ -124,7 +124,7 @@ export class SupervisedWorker {
 
   /** Ends the worker, which frees its memory. */
   close() {
-    this.#fail(stopped());
+    this.#fail(stoppedError());
   }
 
   /**
@@ -189,10 +189,10 @@ export class SupervisedWorker {
    * @param {unknown} reason
    */
   #fail(reason) {
-    const open = [...this.#pending.values()];
+    const requests = [...this.#pending.values()];
     this.#pending.clear();
     this.#terminate();
-    for (const { reject } of open) reject(reason);
+    for (const { reject } of requests) reject(reason);
   }
 
   #terminate() {
@@ -206,7 +206,7 @@ export class SupervisedWorker {
   #stop(id) {
     const pending = this.#pending.get(id);
     if (!pending) return;
-    pending.reject(stopped());
+    pending.reject(stoppedError());
     pending.onProgress = undefined;
     if (!this.#hasCore) return void this.#pending.delete(id);
     this.#worker?.postMessage({ id, request: null });
@@ -255,11 +255,11 @@ export class SupervisedWorker {
     this.#setStalled(false);
   }
 
-  /** @param {boolean} stalled */
-  #setStalled(stalled) {
-    const reports = [...this.#pending.values()].some(({ onProgress }) => onProgress);
-    if (stalled === this.#stalled || (stalled && !reports)) return;
-    this.#stalled = stalled;
-    this.onStall(stalled);
+  /** @param {boolean} isStalled */
+  #setStalled(isStalled) {
+    const hasLongRequest = [...this.#pending.values()].some(({ onProgress }) => onProgress);
+    if (isStalled === this.#isStalled || (isStalled && !hasLongRequest)) return;
+    this.#isStalled = isStalled;
+    this.onStall(isStalled);
   }
 }

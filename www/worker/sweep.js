@@ -28,7 +28,7 @@
  * The runs for each combination of settings are split into this many tasks, so that several workers
  * can share them.
  */
-const TASKS = 10;
+const TASKS_PER_CELL = 10;
 
 /**
  * Runs a sweep in the worker pool, and calls `onCell` as the runs for each combination of settings
@@ -41,23 +41,23 @@ const TASKS = 10;
 export async function runSweep(pool, sweep, { onCell, onProgress, signal } = {}) {
   const { axes, fact, marked, runs } = sweep;
   const cells = await pool.request({ cells: { text: sweep.text, axes } }, { signal });
-  const start = (/** @type {number} */ task) => Math.floor((task * runs) / TASKS);
-  let done = 0;
+  const firstRunOfTask = (/** @type {number} */ task) => Math.floor((task * runs) / TASKS_PER_CELL);
+  let finishedTasks = 0;
 
   /**
    * @param {string} text
    * @param {number} index
    */
   async function runCell(text, index) {
-    const samples = Array.from({ length: TASKS }, async (_, task) => {
-      const sample = { text, fact, from: start(task), to: start(task + 1) };
+    const samples = Array.from({ length: TASKS_PER_CELL }, async (_, task) => {
+      const sample = { text, fact, from: firstRunOfTask(task), to: firstRunOfTask(task + 1) };
       const part = await pool.request({ sample }, { signal });
-      onProgress?.(++done / (TASKS * cells.length));
+      onProgress?.(++finishedTasks / (TASKS_PER_CELL * cells.length));
       return part;
     });
     const parts = await Promise.all(samples);
-    const sum = { run_set: { text, fact, marked, runs: parts.flat() } };
-    const cell = await pool.request(sum, { signal, first: true });
+    const aggregateRequest = { run_set: { text, fact, marked, runs: parts.flat() } };
+    const cell = await pool.request(aggregateRequest, { signal, first: true });
     onCell?.(index, cell);
     return cell;
   }

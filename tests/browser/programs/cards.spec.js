@@ -1,7 +1,7 @@
 // A reader changes a run of Raft. The cards are read as a screen reader gets them.
 
 import { expect, test } from '../support/test.js';
-import { writeTime } from '../../../www/trace/time.js';
+import { formatScenarioTime } from '../../../www/trace/time.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
 /**
@@ -145,7 +145,7 @@ for (const readerOf of [mouse, keyboard]) {
     await playUntil(page, reader, /follower, term 2.*log: 1; 2; 2 y, 3 of 3 committed/);
 
     const now = await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow');
-    await expect(page).toHaveURL(new RegExp(`heal.*at=${writeTime(Number(now))}`));
+    await expect(page).toHaveURL(new RegExp(`heal.*at=${formatScenarioTime(Number(now))}`));
     const other = await context.newPage();
     await open(other, page.url());
     expect(await digest(other)).toBe(await digest(page));

@@ -9,19 +9,19 @@ import { DEFAULT_TABLE } from '../../../www/algorithms/gossip/table/model.js';
 import { view as paymentTable } from '../../../www/algorithms/gossip/table/view.js';
 import * as votes from '../../../www/algorithms/neighbours/diagram.js';
 import { eventText } from '../../../www/ui/events.js';
-import { titleOf } from '../../../www/ui/names.js';
+import { runTitle } from '../../../www/ui/names.js';
 import { plainText } from '../../../www/ui/values.js';
-import { sideOf } from '../../../www/views/comparison.js';
+import { comparisonCaption } from '../../../www/views/comparison.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { spacetimeFigure } from '../../../www/views/spacetime/figure.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
-import { describeNode, drawFrame, frameOf, layOut } from '../../../www/views/stage/frame.js';
-import { legendOf } from '../../../www/views/stage/legend.js';
-import { sceneOf } from '../../../www/views/stage/scene.js';
-import { headlineOf } from '../../../www/views/story/headline.js';
+import { describeNode, drawFrame, buildFrame, layOut } from '../../../www/views/stage/frame.js';
+import { stageLegend } from '../../../www/views/stage/legend.js';
+import { buildScene } from '../../../www/views/stage/scene.js';
+import { entryHeadline } from '../../../www/views/story/headline.js';
 import { messagesText, storyList } from '../../../www/views/story/list.js';
-import { shownEntry, storyOf } from '../../../www/views/story/shown.js';
+import { shownEntry, displayedStory } from '../../../www/views/story/shown.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { reportTree } from '../support/core.js';
 import { inspect, sentenceIn, storeAt, textOf } from '../support/store.js';
@@ -168,7 +168,7 @@ const textIn = (markup) =>
  * @returns {Passage[]}
  */
 function storyIn(store) {
-  const story = storyOf(store.state(), store.run());
+  const story = displayedStory(store.state(), store.run());
   const items = markupOf(storyList(store, story)).matchAll(
     /class="story-text">(.*?)<span class="story-time">(.*?)<\/span>/gs,
   );
@@ -223,7 +223,7 @@ function diagramsIn(store, run) {
   const request = /** @type {const} */ ({ by: 'events', zoom: 0, scrolled: 0 });
   const scrolled = layOutSpacetime(run, PANEL, request).along(store.state().now) - PANEL.height / 2;
   const layout = layOutSpacetime(run, PANEL, { ...request, scrolled: Math.max(0, scrolled) });
-  const scene = spacetime.sceneOf(store, run);
+  const scene = spacetime.buildSpacetimeScene(store, run);
   return {
     ...(diagram && { diagram: marksOf(diagram.draw) }),
     ...(hasMessages && { spacetime: marksOf((pen) => drawSpacetime(pen, scene, layout)) }),
@@ -307,7 +307,7 @@ export function open(scenario) {
     const narration = [
       headlineIn(store),
       ...(tick === state.ticks ? run.ui.story(run) : []).map((entry) =>
-        passage('headline', textOf(headlineOf(entry)), { tick: entry.tick }),
+        passage('headline', textOf(entryHeadline(entry)), { tick: entry.tick }),
       ),
       passage('story', messagesText(run)),
       ...badges(run, tick).map(({ label, help, verdict }) =>
@@ -316,8 +316,8 @@ export function open(scenario) {
     ];
     if (isOnlyNarrated(run.trace.header))
       return { ...NO_PICTURES, tick, selection, story, passages: narration };
-    const scene = sceneOf(run, state);
-    const frame = frameOf(scene, layOut(scene, STAGE_SIZES[size % STAGE_SIZES.length]));
+    const scene = buildScene(run, state);
+    const frame = buildFrame(scene, layOut(scene, STAGE_SIZES[size % STAGE_SIZES.length]));
     /** @type {(kind: 'node' | 'message', id: number) => Passage} */
     const details = (kind, id) =>
       passage('details', textIn(inspect(store, { kind, id })), { [kind]: id });
@@ -326,12 +326,12 @@ export function open(scenario) {
     const forms = paymentTablesIn(store, run);
     const tables = Object.fromEntries(forms.map(({ form, cells }) => [form, cells]));
     const comparison = { scenario, parsed: state.preview?.parsed ?? undefined, runs: [run, run] };
-    const side = sideOf({ ...state, comparison }, 1);
+    const side = comparisonCaption({ ...state, comparison }, 1);
     const passages = [
       ...narration,
       passage('comparison', side.name),
       passage('headline', plainText(side.text ?? '')),
-      passage('title', titleOf(state)),
+      passage('title', runTitle(state)),
       ...rows.map((row) =>
         passage('event', plainText(eventText(run, row)), { row, tick: run.trace.events.time[row] }),
       ),
@@ -339,7 +339,7 @@ export function open(scenario) {
       ...nodes.map((id) => passage('description', describeNode(scene, id), { node: id })),
       ...messages.map((id) => details('message', id)),
       ...forms.map(({ form, text }) => passage(form, text)),
-      ...legendOf(frame).map((entry) =>
+      ...stageLegend(frame).map((entry) =>
         passage('legend', entry.text, { mark: entry.draw && marksOf(entry.draw)[0] }),
       ),
       ...(scene.trace.header.family === 'votes'

@@ -3,9 +3,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { faultyMessages, setLies } from '../../../www/store/fault-schedule.js';
-import { byKind } from '../../../www/trace/events-by-kind.js';
+import { eventsByKind } from '../../../www/trace/events-by-kind.js';
 import { eventText } from '../../../www/ui/events.js';
-import { figuresOf } from '../../../www/views/figures.js';
+import { availableFigures } from '../../../www/views/figures.js';
 import { marksOf } from '../claims/observe.js';
 import { troublesOf } from '../support/placed.js';
 import { load, storeAt } from '../support/store.js';
@@ -13,7 +13,7 @@ import { load, storeAt } from '../support/store.js';
 /** @type {(keys: string, name: string, hasAnswers?: boolean) => any} */
 function figureOf(keys, name, hasAnswers = true) {
   const store = /** @type {any} */ (storeAt(`v=2&alg=sm&${keys}`, 1));
-  return figuresOf(store.run(), store.state(), /** @type {any} */ ({}))[name](hasAnswers);
+  return availableFigures(store.run(), store.state(), /** @type {any} */ ({}))[name](hasAnswers);
 }
 
 /** @type {(picture: any, style: RegExp) => string[]} */
@@ -68,7 +68,7 @@ test('the toggles follow the chains that exist, and a chosen lie returns with it
 test('a forgery whose fields were not recorded is not said to be early', () => {
   const run = load('v=2&alg=sm&n=470&t=468&m=1');
   const { header, events } = run.trace;
-  const event = byKind(run.trace)
+  const event = eventsByKind(run.trace)
     .events('reject')
     .find((one) => events.message[one] >= (header.fields_truncated ?? Infinity));
   assert.match(eventText(run, Number(event)), /rejected \{r:retreat:0:\d+\}\.$/);

@@ -184,7 +184,7 @@ test('from OM(3) on, Details and lessons call a branch a majority of majorities'
     ['v=2&alg=om&n=10&t=3', /a majority of majorities/],
     [SEVEN, /the majority of its reports/],
   ])) {
-    const scene = { ...sceneOf(text, 1), followedNode: 1, remarked: 2 };
+    const scene = { ...sceneOf(text, 1), followedNode: 1, storyNode: 2 };
     const context = /** @type {any} */ ({ run: scene.run, state: { now: scene.now } });
     assert.match(reasonOf(context, 1), words);
     assert.match(markupOf(inboxContent(scene, 1, scene.reportTree, ROOM.height)), words);

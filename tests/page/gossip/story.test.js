@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { has, suffixesOf, t } from '../../../www/i18n/index.js';
+import { hasTranslation, keySuffixes, t } from '../../../www/i18n/index.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { endingOf } from '../support/store.js';
 import { realIndex } from '../support/network-run.js';
@@ -57,14 +57,17 @@ test('every type and every outcome of a message has a sentence', () => {
     'block_request',
     ...trace.header.message_kinds.map(({ name }) => name),
   ]) {
-    assert.ok(has(`details-type-${type}`) && has(`payments-event-message.${type}`), type);
+    assert.ok(
+      hasTranslation(`details-type-${type}`) && hasTranslation(`payments-event-message.${type}`),
+      type,
+    );
   }
   for (const outcome of trace.header.outcomes) {
-    assert.ok(has(`details-outcome.${outcome}`), outcome);
+    assert.ok(hasTranslation(`details-outcome.${outcome}`), outcome);
   }
 });
 
 test('the steps of the lottery begin with mining, and say when there are pings', () => {
-  assert.equal(suffixesOf('about-lottery.step-')[0], 'mine');
+  assert.equal(keySuffixes('about-lottery.step-')[0], 'mine');
   assert.match(t('about-lottery.step-link'), /^Only with network=p2psimpy/);
 });

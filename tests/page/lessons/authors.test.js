@@ -5,14 +5,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
-import { problemsOfAnswers, readLesson } from '../../../www/lessons/check.js';
+import { checkAnswers, readLesson } from '../../../www/lessons/check.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
-import { answerTo, isAnswer } from '../../../www/lessons/tasks.js';
+import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors.js';
 import { ask, parse } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
-import { reasonOf } from '../../../www/i18n/core.js';
+import { requestErrorText } from '../../../www/i18n/core.js';
 
 const core = { preview: parse, ask };
 
@@ -98,7 +98,7 @@ test('mistakes of an author name the line, what was got and what is allowed', as
 test('answers that the author gives are marked without the core', async () => {
   const lesson = parseLesson(stepWith(CHOICES + NUMBER));
   const none = { preview: parse, ask: () => assert.fail('The core was asked.') };
-  assert.deepEqual(await problemsOfAnswers(lesson, none), []);
+  assert.deepEqual(await checkAnswers(lesson, none), []);
   /**
    * @param {number} step
    * @param {string[]} all
@@ -106,8 +106,8 @@ test('answers that the author gives are marked without the core', async () => {
   async function marks(step, all) {
     const { question, scenario } = lesson.steps[step];
     assert.ok(question);
-    const { answer } = await answerTo(question, scenario, none);
-    return all.map((given) => isAnswer(question, given, answer));
+    const { answer } = await findCorrectAnswer(question, scenario, none);
+    return all.map((given) => isCorrectAnswer(question, given, answer));
   }
   assert.deepEqual(await marks(1, ['1', '2', '3']), [false, true, false]);
   assert.ok((await marks(2, ['0.3', '0,33', ' .2 ', '0.4'])).every((mark) => mark === true));
@@ -184,7 +184,7 @@ test('an unknown property lists those of the run', () => {
   const refuses = (name, text, expected) =>
     assert.throws(
       () => ask(name, text),
-      (/** @type {Error} */ error) => (assert.match(reasonOf(error), expected), true),
+      (/** @type {Error} */ error) => (assert.match(requestErrorText(error), expected), true),
     );
   refuses(
     'invariant_big',
@@ -207,7 +207,7 @@ test('a misspelt key is refused with its line, wherever it stands in a lesson', 
   ]) {
     const text = lessonText(step);
     const { lesson, problems } = await readLesson(text, core);
-    const [found] = lesson ? await problemsOfAnswers(lesson, core) : problems;
+    const [found] = lesson ? await checkAnswers(lesson, core) : problems;
     const line = text.split('\n').findIndex((one) => one.startsWith(marker)) + 1;
     assert.equal(found?.line, line, text);
     assert.match(found.problem, /powr.*power|stratgy.*strategy|sed.*seed/s, text);

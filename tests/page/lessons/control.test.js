@@ -6,8 +6,8 @@ import { test } from 'node:test';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { createControl, createOpener } from '../../../www/lessons/control.js';
-import { paramsOf } from '../../../www/trace/scenario.js';
+import { createLessonController, createOpener } from '../../../www/lessons/control.js';
+import { parseParams } from '../../../www/trace/scenario.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { lessonPage } from '../support/lesson-page.js';
@@ -41,7 +41,7 @@ function openLesson(schedule = () => {}) {
         settings: {},
       },
     });
-  const control = createControl(store, {
+  const control = createLessonController(store, {
     commands: /** @type {any} */ ({
       ask: async () => ({ runs: [], ...(await answered) }),
       openRun: async (/** @type {string} */ text) => opened.push(text) > 0,
@@ -212,7 +212,7 @@ for (const name of ['three-generals', 'oral-messages', 'lottery'])
       const unanswered = seen();
       if (question) await control.answer(question.answers[0]?.value ?? '1');
       if (goal?.tries) await control.change({ schedule: '' });
-      if (goal && show.parts.includes('actions')) await act(paramsOf(goal.solution));
+      if (goal && show.parts.includes('actions')) await act(parseParams(goal.solution));
       for (let tries = 0; tries < 20 && phase() !== 'done'; tries++) {
         if (phase() !== 'playing') await control.showSolution();
         store.dispatch({ type: 'seek', now: Infinity });

@@ -10,7 +10,7 @@ import { withParams } from '../../../www/trace/scenario.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { createControl, createOpener } from '../../../www/lessons/control.js';
+import { createLessonController, createOpener } from '../../../www/lessons/control.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { FILE_MAX } from '../../../www/ui/open-file.js';
@@ -34,7 +34,7 @@ async function openTab({ text = TEXT, core = CORE } = {}) {
     commands: { ...core, openRun: async () => true, closeRun() {} },
     progress: createProgress(createDocuments(null)),
   };
-  const control = createControl(store, {
+  const control = createLessonController(store, {
     ...services,
     opener: createOpener(store, { ...services, reducesMotion: () => true }),
   });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseLesson } from '../../../www/lessons/parse.js';
-import { isWithinReach, stepsOf, withSettings } from '../../../www/lessons/tasks.js';
+import { canEnterSolution, expandRange, withSettings } from '../../../www/lessons/tasks.js';
 import { parse } from '../support/core.js';
 
 test('a range has its ends, and at most 20 round steps between them', () => {
@@ -18,9 +18,9 @@ test('a range has its ends, and at most 20 round steps between them', () => {
       '500ms 600ms 700ms 800ms 900ms 1s 1.1s 1.2s 1.3s 1.4s 1.5s 1.6s 1.7s 1.8s 1.9s 2s',
     ],
   ]) {
-    assert.equal(stepsOf(range)?.join(' '), steps);
+    assert.equal(expandRange(range)?.join(' '), steps);
   }
-  for (const text of ['flat', '7..3', '1..2x', '0.5']) assert.equal(stepsOf(text), null);
+  for (const text of ['flat', '7..3', '1..2x', '0.5']) assert.equal(expandRange(text), null);
 });
 
 test('the core accepts every step of a goal, and a solution must be one of them', () => {
@@ -42,8 +42,8 @@ Done.
 :::
 `;
   const [{ goal, scenario }] = parseLesson(lesson).steps;
-  assert.ok(goal && isWithinReach(goal));
-  assert.ok(!isWithinReach({ ...goal, solution: 'loss=17%' }));
+  assert.ok(goal && canEnterSolution(goal));
+  assert.ok(!canEnterSolution({ ...goal, solution: 'loss=17%' }));
   for (const { key, range } of goal.settings) {
     assert.equal(range?.length, 11);
     for (const step of range) assert.ok(parse(withSettings(scenario, { [key]: step })).ok, step);

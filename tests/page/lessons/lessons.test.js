@@ -7,18 +7,18 @@ import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
 import { sentencesOf } from '../support/fluent.js';
 import { withoutMoment } from '../../../www/trace/scenario.js';
-import { normalAddress } from '../../../www/platform/browser.js';
+import { normalizeAddress } from '../../../www/platform/browser.js';
 import { pack, unpack } from '../../../www/platform/packed-text.js';
 import { reduce } from '../../../www/store/reducer.js';
-import { SHOW_ALL } from '../../../www/store/lesson-state.js';
+import { DEFAULT_SHOW } from '../../../www/store/lesson-state.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
-import { noticesOfParameters } from '../../../www/app/frame.js';
-import { lessonAddress, lessonIn } from '../../../www/store/address.js';
-import { problemsOfAnswers, problemsOfRuns } from '../../../www/lessons/check.js';
+import { parameterNotices } from '../../../www/app/frame.js';
+import { lessonAddress, parseLessonAddress } from '../../../www/store/address.js';
+import { checkAnswers, checkRuns } from '../../../www/lessons/check.js';
 import { typeset } from '../../../www/markdown/parse.js';
 import { readSource } from '../../../www/markdown/source.js';
 import { LessonError, parseLesson } from '../../../www/lessons/parse.js';
-import { answerTo, isAnswer } from '../../../www/lessons/tasks.js';
+import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { currentLesson } from '../../../www/app/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
@@ -44,8 +44,8 @@ const core = { preview: parse, ask };
 for (const { language, name, lesson } of ALL) {
   test(`${language}/${name}: it runs, has its answers, and its goals can be reached`, async () => {
     assert.deepEqual(await typeset(lesson), []);
-    assert.deepEqual(await problemsOfRuns(lesson, core), []);
-    assert.deepEqual(await problemsOfAnswers(lesson, core), []);
+    assert.deepEqual(await checkRuns(lesson, core), []);
+    assert.deepEqual(await checkAnswers(lesson, core), []);
   });
 
   test(`${language}/${name}: its steps are short, and no goal has only one way left`, () => {
@@ -256,11 +256,11 @@ What?
 :::
 `);
   assert.deepEqual(
-    (await problemsOfRuns(lesson, core)).map(({ line }) => line),
+    (await checkRuns(lesson, core)).map(({ line }) => line),
     [5],
   );
   assert.deepEqual(
-    (await problemsOfAnswers(lesson, core)).map(({ line }) => line),
+    (await checkAnswers(lesson, core)).map(({ line }) => line),
     [11, 23],
   );
 });
@@ -272,16 +272,18 @@ test('a computed number may differ from a choice, or from what is typed, by the 
       `${BEGIN}:::question{ask="greatest messages in 3 runs with m=1" tolerance="${tolerance}"}\n` +
         `How many?\n\n${choices}\n\n---\n\nNine.\n:::`,
     );
-  assert.equal((await problemsOfAnswers(asked(0.5), core)).length, 1);
+  assert.equal((await checkAnswers(asked(0.5), core)).length, 1);
   for (const [lesson, right, wrong] of /** @type {const} */ ([
     [asked(2), '10', '7'],
     [asked(2, ''), '11', '12'],
   ])) {
     const [{ question, scenario }] = lesson.steps;
     assert.ok(question);
-    assert.deepEqual(await problemsOfAnswers(lesson, core), []);
-    const { answer } = await answerTo(question, scenario, core);
-    assert.ok(isAnswer(question, right, answer) && !isAnswer(question, wrong, answer));
+    assert.deepEqual(await checkAnswers(lesson, core), []);
+    const { answer } = await findCorrectAnswer(question, scenario, core);
+    assert.ok(
+      isCorrectAnswer(question, right, answer) && !isCorrectAnswer(question, wrong, answer),
+    );
   }
 });
 
@@ -316,7 +318,7 @@ const lessonAt = (name, step) => ({
   runSets: [],
   settings: {},
   problem: '',
-  show: SHOW_ALL,
+  show: DEFAULT_SHOW,
   remarks: [],
   solutionTicks: [],
   runs: [],
@@ -355,16 +357,16 @@ test('an address names a lesson and a step, and the address of a run names none'
   const lesson = lessonAt('three-generals', 2);
   assert.equal(lessonAddress(lesson), 'lesson=three-generals.3');
   const { name, packed } = lesson;
-  assert.deepEqual(lessonIn(lessonAddress(lesson)), { name, packed, step: 2 });
-  assert.deepEqual(lessonIn('lesson=three-generals'), { name, packed, step: 0 });
-  assert.equal(lessonIn('v=2&alg=om&n=4'), null);
+  assert.deepEqual(parseLessonAddress(lessonAddress(lesson)), { name, packed, step: 2 });
+  assert.deepEqual(parseLessonAddress('lesson=three-generals'), { name, packed, step: 0 });
+  assert.equal(parseLessonAddress('v=2&alg=om&n=4'), null);
 });
 
 test('an address can hold a whole lesson; a damaged or too long one is refused', async () => {
   const text = lessonText('three-generals', 'de');
   const packed = pack(text);
   const address = lessonAddress({ ...lessonAt('text-1a2b', 1), packed });
-  assert.deepEqual(lessonIn(address), { name: '', packed, step: 1 });
+  assert.deepEqual(parseLessonAddress(address), { name: '', packed, step: 1 });
   assert.equal(await unpack(packed, 12_000), text);
   assert.equal(await unpack(packed.slice(0, -9), 12_000), null);
   assert.equal(await unpack(pack('x'.repeat(9001)), 9000), null);
@@ -417,8 +419,8 @@ test('the lesson and every question in the guide for lecturers work', async () =
   const lessons = blocksOf('markdown').map(parseLesson);
   for (const one of lessons) {
     assert.deepEqual(await typeset(one), []);
-    assert.deepEqual(await problemsOfRuns(one, core), []);
-    assert.deepEqual(await problemsOfAnswers(one, core), []);
+    assert.deepEqual(await checkRuns(one, core), []);
+    assert.deepEqual(await checkAnswers(one, core), []);
   }
   const [lesson] = lessons;
   const [, table] = GUIDE.split('| `ask` or `want` | answers |');
@@ -435,9 +437,9 @@ test('every frame and every button that the guide for lecturers names is there',
   const addresses = [...frames.matchAll(/src="([^"]+)"/g)].map(([, address]) => address);
   assert.equal(addresses.length, 2);
   for (const address of addresses) {
-    const { searchParams, hash } = new URL(normalAddress(address));
-    assert.deepEqual(noticesOfParameters(searchParams), []);
-    const place = lessonIn(hash.slice(1));
+    const { searchParams, hash } = new URL(normalizeAddress(address));
+    assert.deepEqual(parameterNotices(searchParams), []);
+    const place = parseLessonAddress(hash.slice(1));
     if (place) assert.ok(lessonOf(place.name).steps[place.step]);
     else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);
   }

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { listOf, paramsOf } from '../../../www/trace/scenario.js';
+import { splitList, parseParams } from '../../../www/trace/scenario.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { lessonNames, lessonOf } from '../support/lessons.js';
@@ -24,9 +24,9 @@ async function secondsOf({ store, control, act, watch }, { question, goal, trial
   else if (goal && (goal.against || goal.settings.length > 0)) moves.push(control.showSolution);
   else if (goal) {
     // The run waits for each action at a node.
-    const { schedule, ...others } = paramsOf(goal.solution);
-    const entries = listOf(schedule);
-    for (let done = listOf(paramsOf(scenario).schedule).length; done < entries.length; done++)
+    const { schedule, ...others } = parseParams(goal.solution);
+    const entries = splitList(schedule);
+    for (let done = splitList(parseParams(scenario).schedule).length; done < entries.length; done++)
       moves.push(() => act({ schedule: entries.slice(0, done + 1) }));
     if (!schedule) moves.push(() => act(others));
   }

@@ -6,9 +6,9 @@ import { test } from 'node:test';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { lieEntry, faultyMessages } from '../../../www/store/fault-schedule.js';
 import { changedLesson } from '../../../www/store/lesson-state.js';
-import { paramsOf, withoutMoment, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, withoutMoment, withParams } from '../../../www/trace/scenario.js';
 import { MS } from '../../../www/trace/time.js';
-import { phasesOf } from '../../../www/views/spacetime/phases.js';
+import { findPhases } from '../../../www/views/spacetime/phases.js';
 import { ask } from '../support/core.js';
 import { lessonOf, lessonText } from '../support/lessons.js';
 import { draw, sceneAt } from '../support/stage.js';
@@ -171,7 +171,7 @@ function pictureAt(name, step, tick, size) {
 test('each remark has no more phases than its step asks for, and the tallies of one node', () => {
   for (const name of Object.keys(TOLD)) {
     lessonOf(name).steps.forEach(({ remarks, show }, index) => {
-      const phases = phasesOf(load(scenarioOf(name, index + 1)));
+      const phases = findPhases(load(scenarioOf(name, index + 1)));
       for (const { from, text } of remarks) {
         const svg = pictureAt(name, index + 1, from ?? Infinity);
         const drawn = phases.filter(({ ids }) =>
@@ -204,7 +204,7 @@ test('the others accept only B from the new primary', () => {
   const whole = withParams(scenarioOf('pbft', 5), { until: null });
   assert.equal(load(whole).report.decisions.join(''), 'bbbb');
   const lies = [0, 2, 3].map((to) => `alter-1-to-${to}-msg-4-says-a`);
-  const schedule = [paramsOf(whole).schedule, ...lies];
+  const schedule = [parseParams(whole).schedule, ...lies];
   const { index, report } = load(withParams(whole, { faulty: 1, strategy: 'honest', schedule }));
   assert.deepEqual([index.decision(200 * MS, 2), report.decisions[2]], [null, 'b']);
 });
@@ -216,7 +216,7 @@ test('whoever follows the advice prevents a decision, and each prepare has a hig
     const schedule = `request-0-at-0ms('a'),timeout-2-at-8ms,timeout-0-at-${ms}ms`;
     const text = withParams(scenarioOf('paxos', 6), { schedule });
     assert.equal(ask(goal?.want ?? '', text).answer, 'yes', text);
-    const names = phasesOf(load(text)).map(({ name }) => name);
+    const names = findPhases(load(text)).map(({ name }) => name);
     const prepares = names.filter((name) => name.startsWith('prepare'));
     assert.deepEqual(prepares, ['prepare 3', 'prepare 5', 'prepare 6']);
   }

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { paramsOf, sameRun, withParams } from '../../../www/trace/scenario.js';
-import { storyOf } from '../../../www/views/story/shown.js';
+import { parseParams, sameRun, withParams } from '../../../www/trace/scenario.js';
+import { displayedStory } from '../../../www/views/story/shown.js';
 import { recordOf } from '../claims/record.js';
 import { GENERALS } from './remarks/generals.js';
 import { momentOf } from './remarks/moment.js';
@@ -24,7 +24,7 @@ const PREDICATES = { ...GENERALS, ...VOTES, ...PAYMENTS, ...PROGRAMS };
  * @param {Store} store
  */
 function shownRemarks(store) {
-  const story = storyOf(store.state(), store.run());
+  const story = displayedStory(store.state(), store.run());
   return story.flatMap(({ text, tick, isRemark }, i) => {
     const last = story[i + 1] ? Math.max(tick, story[i + 1].tick - 1) : Infinity;
     return isRemark ? { text, first: tick, last } : [];
@@ -60,7 +60,7 @@ function otherRuns({ store, control, act }, { goal, show, scenario }) {
   const samples = (store.state().lesson?.runSets ?? []).flatMap((runs) =>
     runs.seeds.map((seed) => withParams(runs.scenario, { seed })),
   );
-  const sample = samples.find((text) => paramsOf(text).seed !== paramsOf(scenario).seed);
+  const sample = samples.find((text) => parseParams(text).seed !== parseParams(scenario).seed);
   const hasControls = goal?.solution && (goal.against || goal.settings.length > 0);
   return [
     sample && (() => control.watch(sample)),

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { changedLesson } from '../../../www/store/lesson-state.js';
-import { paramsOf, sameRun, withoutMoment, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, sameRun, withoutMoment, withParams } from '../../../www/trace/scenario.js';
 import { parseTime } from '../../../www/trace/time.js';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { treePicture } from '../../../www/algorithms/generals/tree.js';
@@ -135,7 +135,7 @@ test('every split of the four miners forks the chain, and healing leaves two sta
     assert.ok(measuresOf(text).forks > 0, text);
   }
   const { scenario, goal } = lessonOf('lottery').steps[4];
-  const healed = load(withParams(scenario, paramsOf(goal?.solution ?? '')));
+  const healed = load(withParams(scenario, parseParams(goal?.solution ?? '')));
   const moves = chainOf(healed).reorganisations.map(({ node, depth }) => [node, depth]);
   assert.deepEqual(moves?.map(String).sort(), ['0,2', '1,2']);
 });
@@ -155,7 +155,7 @@ test('even a low tree shows the reports that the remark counts', () => {
     [4, 1, '2 : 2'],
     [4, 3, '2 : 2'],
   ])) {
-    const scene = { ...sceneAt(runOf('oral-messages', step)), followedNode: 2, remarked: traced };
+    const scene = { ...sceneAt(runOf('oral-messages', step)), followedNode: 2, storyNode: traced };
     run(scenarioOf('oral-messages', step));
     const tree = reportTree(scene.trace.header.ticks, 2);
     const svg = svgOf(treePicture(scene, tree, { width: 300, height: 160 }), LIGHT);
@@ -181,7 +181,7 @@ test('the tasks among neighbours can be solved as their texts say', () => {
   const moreB = withParams(scenarioOf('neighbours', 1), { inputs: 'b,b,b,b,a,a' });
   assert.equal(ask('decision of 5', moreB).answer, 'b');
   const groups = scenarioOf('neighbours', 3);
-  const joined = withParams(groups, { edges: `${paramsOf(groups).edges},0-3,1-3` });
+  const joined = withParams(groups, { edges: `${parseParams(groups).edges},0-3,1-3` });
   assert.equal(ask('convergence', joined).answer, 'held');
 });
 

@@ -9,14 +9,14 @@ import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { treePicture } from '../../../www/algorithms/generals/tree.js';
 import { readLesson } from '../../../www/lessons/check.js';
 import { worldScenario } from '../../../www/lessons/show.js';
-import { storyOf } from '../../../www/views/story/shown.js';
-import { changedLesson, SHOW_ALL } from '../../../www/store/lesson-state.js';
-import { paramsOf, withoutMoment, withParams } from '../../../www/trace/scenario.js';
-import { UNSURE } from '../../../www/trace/votes.js';
+import { displayedStory } from '../../../www/views/story/shown.js';
+import { changedLesson, DEFAULT_SHOW } from '../../../www/store/lesson-state.js';
+import { parseParams, withoutMoment, withParams } from '../../../www/trace/scenario.js';
+import { NO_PROPOSAL } from '../../../www/trace/votes.js';
 import { resultLine } from '../../../www/algorithms/generals/inbox.js';
 import { arrowsOf } from '../../../www/algorithms/generals/stage/arrows.js';
 import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';
-import { violationIn } from '../../../www/views/worlds.js';
+import { firstViolatedProperty } from '../../../www/views/worlds.js';
 import { ask, parse, reportTree } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { lessonOf } from '../support/lessons.js';
@@ -33,17 +33,19 @@ const OM = 'v=2&alg=om&messengers=each';
 
 /** @param {string} choice */
 const worldsWith = (choice) =>
-  RULES.show.worlds.map((world) => load(worldScenario(RULES.scenario, world, paramsOf(choice))));
+  RULES.show.worlds.map((world) => load(worldScenario(RULES.scenario, world, parseParams(choice))));
 
 /**
  * @param {object} change
  * @returns {object} a state with a step that shows this
  */
-const showing = (change) => ({ lesson: changedLesson(null, { show: { ...SHOW_ALL, ...change } }) });
+const showing = (change) => ({
+  lesson: changedLesson(null, { show: { ...DEFAULT_SHOW, ...change } }),
+});
 
 test('each of the four rules for three generals fails in some world', () => {
   const broken = RULES.trial?.choices.map(({ value }) =>
-    worldsWith(value).map((run) => violationIn(run, Infinity)),
+    worldsWith(value).map((run) => firstViolatedProperty(run, Infinity)),
   );
   assert.deepEqual(broken, [
     ['validity', null, null],
@@ -104,7 +106,7 @@ test('a loyal pair gets the same messages in two worlds, as a general among thre
     ],
   );
   assert.deepEqual(
-    [one, two, three].map((run) => violationIn(run, Infinity)),
+    [one, two, three].map((run) => firstViolatedProperty(run, Infinity)),
     ['validity', null, null],
   );
 });
@@ -142,7 +144,7 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
         // The trace does not record the message of a node to itself, which comes first.
         const counted = [header.inputs[node], ...heard].slice(0, header.n - 2);
         const winner = [0, 1].find((one) => counted.filter((v) => v === one).length >= needed);
-        assert.equal(index.votes.proposal(1, node), winner ?? UNSURE, `${settings}, ${seed}`);
+        assert.equal(index.votes.proposal(1, node), winner ?? NO_PROPOSAL, `${settings}, ${seed}`);
       }
     }
   }
@@ -253,7 +255,9 @@ test('one remark at a time is shown: from its time on, and only in its run', asy
   );
   const { store, control } = lessonPage({ load: () => /** @type {any} */ (lesson) });
   const shown = () =>
-    storyOf(store.state(), store.run()).flatMap(({ text, isRemark }) => (isRemark ? text : []));
+    displayedStory(store.state(), store.run()).flatMap(({ text, isRemark }) =>
+      isRemark ? text : [],
+    );
   await control.open('a', 0);
   assert.deepEqual(shown(), ['Gone', 'Early', 'Late']);
   await control.watch(withParams(store.state().scenario, { n: 5 }));

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { textWidth } from '../../../www/draw/pen.js';
-import { boxAround, overlap } from '../../../www/draw/text-layout.js';
+import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { minersOf } from '../../../www/algorithms/lottery/miners.js';
 import { placeTree } from '../../../www/algorithms/lottery/stage/layout.js';
 import { drawFrame, hitTest } from '../../../www/views/stage/frame.js';
@@ -50,7 +50,7 @@ for (const [name, text] of Object.entries(RUNS)) {
         boxAround(at, grid.block.width / 2, grid.block.height / 2),
       );
       for (const box of boxes) {
-        assert.equal(boxes.filter((other) => overlap(box, other)).length, 1, `at ${tick}`);
+        assert.equal(boxes.filter((other) => overlaps(box, other)).length, 1, `at ${tick}`);
         assert.ok(box.x + box.width <= size.width && box.y + box.height <= size.height);
       }
       for (const node of minersOf(run).ids) {
@@ -139,7 +139,7 @@ test('no share crosses the link to the attacker’s first block', () => {
     );
     assert.equal(shares.length, 2, `at a height of ${height}`);
     for (const { text = '', x, y } of shares)
-      assert.ok(!overlap(link, { x, y: y - 11, width: textWidth(text, 13), height: 12 }), text);
+      assert.ok(!overlaps(link, { x, y: y - 11, width: textWidth(text, 13), height: 12 }), text);
   }
 });
 

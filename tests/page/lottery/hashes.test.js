@@ -9,7 +9,7 @@ import { setImmediate } from 'node:timers/promises';
 import { BlockCopy, commandFor } from '../../../www/algorithms/lottery/blocks/copy.js';
 import { blocksView } from '../../../www/algorithms/lottery/blocks/view.js';
 import { chainOf } from '../../../www/algorithms/lottery/chain.js';
-import { figuresOf } from '../../../www/views/figures.js';
+import { availableFigures } from '../../../www/views/figures.js';
 import { built } from '../../browser/support/site.js';
 import { marksOf } from '../claims/observe.js';
 import { isIn, lotteryOf } from '../claims/oracles/lottery/lottery.js';
@@ -73,7 +73,8 @@ function open(scenario, query = async (request) => call(request)) {
   return {
     copy,
     blocks: chainOf(run).blocks,
-    figure: async () => marksOf((await figuresOf(run, store.state(), commands).blocks(true)).draw),
+    figure: async () =>
+      marksOf((await availableFigures(run, store.state(), commands).blocks(true)).draw),
     async show(around = '', now = store.state().ticks) {
       Object.assign(store.state(), { now, stage: { around } });
       render();

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { nothing } from 'lit';
 import { manyRuns } from '../../../www/algorithms/lottery/many-runs.js';
 import { moves, winners } from '../../../www/algorithms/lottery/moves.js';
-import { momentOf } from '../../../www/store/commands/edits.js';
+import { currentMoment } from '../../../www/store/commands/edits.js';
 import { addFault } from '../../../www/store/fault-schedule.js';
 import { withoutMoment } from '../../../www/trace/scenario.js';
 import { lotteryOf } from '../claims/oracles/lottery/lottery.js';
@@ -17,7 +17,7 @@ import { markupOf } from '../support/template.js';
 
 /** @param {string} scenario */
 function endOf(scenario) {
-  const moment = momentOf(storeAt(scenario));
+  const moment = currentMoment(storeAt(scenario));
   assert.ok(moment);
   return { ...moment, now: moment.run.trace.header.ticks };
 }

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controls } from '../../../www/algorithms/lottery/controls.js';
-import { badges, summaryOf } from '../../../www/views/verdicts.js';
+import { badges, summaryBadge } from '../../../www/views/verdicts.js';
 import { createChecker } from '../claims/check.js';
 import * as lottery from '../claims/oracles/lottery/index.js';
 import * as shared from '../claims/oracles/shared/index.js';
@@ -84,6 +84,6 @@ test('the delay has a control with every strategy', () => {
 
 test('the summary of the badges and the last headline name the double spend first', () => {
   const run = load(`${DOUBLE_SPEND}&power=0.4`);
-  assert.equal(summaryOf(badges(run, Infinity)).label, 'A coin was spent twice');
+  assert.equal(summaryBadge(badges(run, Infinity)).label, 'A coin was spent twice');
   assert.match(sentenceAt(run, run.trace.header.ticks), /^The merchant was cheated/);
 });

@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { controls } from '../../../www/algorithms/neighbours/controls.js';
-import { paramsOf } from '../../../www/trace/scenario.js';
+import { parseParams } from '../../../www/trace/scenario.js';
 import { openFile, readFile } from '../../../www/ui/open-file.js';
 import { pageWith } from '../support/commands.js';
 
@@ -17,7 +17,7 @@ async function open(settings, content) {
   await openFile(new File([content], 'net.txt'), page.store, page);
   const { scenario, notices } = page.store.state();
   const notice = [notices[0].message, notices[0].snippet].join('').replace(/[\u2068\u2069]/g, '');
-  return { given: paramsOf(scenario), notice, isSameRun: page.store.run() === before };
+  return { given: parseParams(scenario), notice, isSameRun: page.store.run() === before };
 }
 
 test('the notice counts what was dropped, and names each setting that was removed', async () => {
@@ -26,7 +26,7 @@ test('the notice counts what was dropped, and names each setting that was remove
       '&positions=0,0,9,9&names=p,q',
     `# A title\nx y 7\n${'y x\n'.repeat(4)}${'z z\n'.repeat(5)}`,
   );
-  assert.deepEqual(given, paramsOf('v=2&alg=neighbours&n=3&tie=own&edges=0-1&names=x,y,z'));
+  assert.deepEqual(given, parseParams('v=2&alg=neighbours&n=3&tie=own&edges=0-1&names=x,y,z'));
   assert.match(notice, /3 nodes and one .* as names.*parts: 2\. Loops dropped: 5\./);
   assert.match(notice, /edges dropped: 4\..*columns were dropped: 1\./);
   const removed = notice.split('removed: ')[1].match(/\w+/g)?.sort();

@@ -3,10 +3,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range, sum } from 'd3-array';
-import { scaleOf } from '../../../www/views/many-runs/chart.js';
+import { axisScale } from '../../../www/views/many-runs/chart.js';
 import { planSweep } from '../../../www/views/many-runs/plan.js';
-import { barsOf } from '../../../www/views/many-runs/runs.js';
-import { figureOf, openCount, summaryOf } from '../../../www/views/many-runs/texts.js';
+import { histogramBars } from '../../../www/views/many-runs/runs.js';
+import { statisticValue, openCount, summaryTexts } from '../../../www/views/many-runs/texts.js';
 import { runSweep } from '../../../www/worker/sweep.js';
 import { call, parse } from '../support/core.js';
 import { uiOf } from '../support/store.js';
@@ -75,10 +75,10 @@ for (const [keys, takesA] of Object.entries(RULES))
   test(`with ${keys}, the points have the chances of the Markov chain, and the line those of the voter model`, async () => {
     const { plan, points } = await firstChart(`n=${NODES}&graph=complete&${keys}`);
     assert.equal(points.length, 9);
-    assert.doesNotMatch(scaleOf(plan.axes[0]).label, /logarithmic/);
+    assert.doesNotMatch(axisScale(plan.axes[0]).label, /logarithmic/);
     for (const { share, runs } of points) {
       assert.equal(runs.share?.of, 1000);
-      assertNear(figureOf(runs), exactChance(share, takesA), 1000);
+      assertNear(statisticValue(runs), exactChance(share, takesA), 1000);
       const error = Number(plan.baseline?.at(share)) - exactChance(share, RULES['sample=1']);
       assert.ok(Math.abs(error) < 1e-6);
     }
@@ -90,9 +90,11 @@ test('on a grid, the runs that alternate for ever are counted separately', async
   for (const { share: p, runs } of points) {
     const open = openCount(runs);
     assertNear(open / 1000, 2 * p * (1 - p), 1000);
-    assertNear(figureOf(runs), p ** 2 / (p ** 2 + (1 - p) ** 2), 1000 - open);
-    const bars = Object.fromEntries(barsOf(runs.values).map((bar) => [bar.tick, bar.runs.length]));
-    assert.deepEqual(summaryOf(runs), [
+    assertNear(statisticValue(runs), p ** 2 / (p ** 2 + (1 - p) ** 2), 1000 - open);
+    const bars = Object.fromEntries(
+      histogramBars(runs.values).map((bar) => [bar.tick, bar.runs.length]),
+    );
+    assert.deepEqual(summaryTexts(runs), [
       `${bars.A} of ${bars.A + bars.B} runs`,
       `A is the most common value at the end; unfinished and not counted: ${bars['∞']}`,
     ]);

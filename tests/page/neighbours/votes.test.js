@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { decode } from '../../../www/trace/decode.js';
-import { UNSURE, valueName } from '../../../www/trace/votes.js';
+import { NO_PROPOSAL, valueName } from '../../../www/trace/votes.js';
 import { plainText } from '../../../www/ui/values.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { layOutDiagram } from '../../../www/algorithms/neighbours/diagram.js';
@@ -117,7 +117,7 @@ test('the table under Ben-Or’s nodes grows with the playhead, and counts the h
 });
 
 test('a proposal of no value has its own name', () => {
-  assert.equal(valueName({ values: ['a', 'b'] }, UNSURE), 'u');
+  assert.equal(valueName({ values: ['a', 'b'] }, NO_PROPOSAL), 'u');
   assert.equal(valueName({ values: ['a', 'b'] }, 1), 'b');
   assert.equal(valueName({ values: ['a', 'b'] }, null), null);
 });

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { boxAround, overlap } from '../../../www/draw/text-layout.js';
+import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { nextCommand } from '../../../www/store/fault-schedule.js';
 import { baseSpeed, playbackScale } from '../../../www/trace/playback-speed.js';
@@ -105,7 +105,7 @@ test('five cards fit on each screen', () => {
     layout.boxes.forEach((box) => {
       assert.ok(box.x >= 0 && box.x + box.width <= size.width && box.y >= 0);
       for (const other of layout.boxes) {
-        assert.ok(other === box || !overlap(box, other));
+        assert.ok(other === box || !overlaps(box, other));
       }
     });
   }
@@ -208,7 +208,7 @@ test('no label or envelope of PBFT covers another', () => {
     const boxes = messages
       .filter(({ id }) => text.includes(`data-message="${id}"`))
       .map((message) => message.box ?? boxAround(message, 10, 7.5));
-    assert.ok(!boxes.some((a, i) => boxes.slice(0, i).some((b) => overlap(a, b))), String(now));
+    assert.ok(!boxes.some((a, i) => boxes.slice(0, i).some((b) => overlaps(a, b))), String(now));
   }
 });
 
@@ -246,7 +246,7 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
       const inner = boxes.map(({ x, y, width, height }) => {
         return { x: x + 2, y: y + 2, width: width - 4, height: height - 4 };
       });
-      const isCovered = inner.some((a, i) => inner.slice(0, i).some((b) => overlap(a, b)));
+      const isCovered = inner.some((a, i) => inner.slice(0, i).some((b) => overlaps(a, b)));
       assert.ok(!isCovered, `${size.width} at ${tick}`);
     }
   }

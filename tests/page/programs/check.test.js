@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { modelText } from '../../../www/programs/checker/view.js';
-import { storyText, violationText } from '../../../www/i18n/core.js';
+import { counterexampleStepText, violationText } from '../../../www/i18n/core.js';
 import { setLanguage } from '../../../www/i18n/index.js';
 import { LIBRARY } from '../../../www/programs/library.js';
 import { scenarioOf } from '../support/library.js';
@@ -13,7 +13,7 @@ import { checkText, isChecked } from '../../../www/programs/checker/fault-model.
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { sameRun, withParams } from '../../../www/trace/scenario.js';
 import { buttonText, result } from '../../../www/programs/checker/view.js';
-import { shownEntry, storyOf } from '../../../www/views/story/shown.js';
+import { shownEntry, displayedStory } from '../../../www/views/story/shown.js';
 import { runCheck } from '../../../www/programs/checker/job.js';
 import { pageWithPrograms } from '../support/commands.js';
 import { ask, call, parse } from '../support/core.js';
@@ -81,7 +81,7 @@ test('counterexamples of different properties are told in sentences', async () =
     const { model, story, violation } = await reportOf(textOf(name, RUN), 200);
     assert.ok(violation, name);
     assert.match(
-      [modelText(model), ...story.map(storyText), violationText(violation)].join(' '),
+      [modelText(model), ...story.map(counterexampleStepText), violationText(violation)].join(' '),
       pattern,
     );
   }
@@ -154,7 +154,7 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
     shownEntry(page.state(), page.run())?.wrong ?? '',
     /against the loyal commander’s order/,
   );
-  const story = storyOf(page.state(), page.run()).map(({ text }) => text);
+  const story = displayedStory(page.state(), page.run()).map(({ text }) => text);
   assert.match(story.join(), /General \d is a traitor/);
   assert.doesNotMatch(story.join(), /Node|relay|Byzantine/);
   await page.openRun(base);
@@ -261,7 +261,10 @@ test('a counterexample names both rounds of a late lie, and a changed decision i
     'utf8',
   );
   const { story } = await reportOf(`alg=program&rounds=2&py=${encodeURIComponent(late)}`, 500);
-  assert.match(story.map(storyText).join('\n'), /, round=1\) from node \d in round 2\./);
+  assert.match(
+    story.map(counterexampleStepText).join('\n'),
+    /, round=1\) from node \d in round 2\./,
+  );
 
   const model = 'n=2&f=0&faults=crash&timing=sync&problem=custom';
   const fickle = encodeURIComponent("def start(me): me.decide('a'); me.decide('b')");
@@ -271,6 +274,9 @@ test('a counterexample names both rounds of a late lie, and a changed decision i
 
   context.after(() => setLanguage('en'));
   await setLanguage('de');
-  assert.match(story.map(storyText).join('\n'), /, round=1\) von Knoten \d in Runde 2\./);
+  assert.match(
+    story.map(counterexampleStepText).join('\n'),
+    /, round=1\) von Knoten \d in Runde 2\./,
+  );
   assert.match(markupOf(result(/** @type {any} */ ({ report }))), /Verletzt: Unwiderruflichkeit/);
 });

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { helpOf } from '../../../www/i18n/core.js';
+import { settingHelp } from '../../../www/i18n/core.js';
 import { t } from '../../../www/i18n/index.js';
 import { withSettings } from '../../../www/lessons/tasks.js';
 import { LIBRARY } from '../../../www/programs/library.js';
@@ -33,7 +33,7 @@ for (const algorithm of LIBRARY) {
     for (const text of [t(`about-${name}.summary`).split('[')[0], sources[0]]) {
       assert.ok(page.includes(text), text);
     }
-    assert.match(helpOf(name, 'f'), /me\.f/);
+    assert.match(settingHelp(name, 'f'), /me\.f/);
   });
 }
 

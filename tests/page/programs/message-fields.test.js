@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
-import { csvOf } from '../../../www/trace/csv.js';
+import { toCsvChunks } from '../../../www/trace/csv.js';
 import { fieldsOf, fieldsText, kindOf } from '../../../www/trace/fields.js';
 import { plainText } from '../../../www/ui/values.js';
 import { eventText } from '../../../www/ui/events.js';
@@ -41,7 +41,7 @@ test('a message without a value shows its kind and fields everywhere', () => {
   assert.doesNotMatch(log(run), /\?/);
   const card = inspect(store, { kind: 'message', id: 0 });
   assert.match(card, /<code>Ask<\/code>.*<dt>last<\/dt>.*<code>\(1, 'x'\)<\/code>/s);
-  assert.match([...csvOf(trace)].join(''), /,Ask,+"\{""kind"":""Ask"",""last"":/);
+  assert.match([...toCsvChunks(trace)].join(''), /,Ask,+"\{""kind"":""Ask"",""last"":/);
   const drawn = stagePicture(store, { width: 900, height: 700 });
   assert.ok(drawn);
   const { pen, tree } = svgPen(drawn.size, LIGHT);

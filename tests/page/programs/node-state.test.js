@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { dataText, fieldsText } from '../../../www/trace/fields.js';
 import { hasStates, stateAt } from '../../../www/trace/node-state.js';
 import { valueName } from '../../../www/trace/votes.js';
-import { itemsOf, stateAt as recordedAt } from '../../../www/trace/node-state.js';
+import { asArray, stateAt as recordedAt } from '../../../www/trace/node-state.js';
 import { call } from '../support/core.js';
 import { load, storeAt, inspect } from '../support/store.js';
 
@@ -57,7 +57,7 @@ def end_round(me, round):
 `;
 
 /** @type {(...moment: Parameters<typeof recordedAt>) => unknown[]} */
-const logAt = (...moment) => itemsOf(recordedAt(...moment)?.fields.get('log') ?? []);
+const logAt = (...moment) => asArray(recordedAt(...moment)?.fields.get('log') ?? []);
 
 test('the recorded states of a program are those of a replay', () => {
   const { trace } = load(

@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { addFault, setLies } from '../../../www/store/fault-schedule.js';
-import { csvOf } from '../../../www/trace/csv.js';
+import { toCsvChunks } from '../../../www/trace/csv.js';
 import { valueNames } from '../../../www/trace/votes.js';
 import { eventText } from '../../../www/ui/events.js';
 import { countsText, plainText } from '../../../www/ui/values.js';
@@ -28,7 +28,7 @@ test('the stage, the counts and the CSV show values as Python writes them', () =
   assert.match(serialize(tree), />\w+ 2\.5</);
   const { header } = run.trace;
   assert.equal(plainText(countsText(header, header.inputs)), '2.5 ×2 · (1, 2) ×1');
-  assert.match([...csvOf(run.trace)].join(''), /,"\(1, 2\)",/);
+  assert.match([...toCsvChunks(run.trace)].join(''), /,"\(1, 2\)",/);
 });
 
 test('a string is never read as markup, and a long one is cut', () => {

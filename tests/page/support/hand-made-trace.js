@@ -2,7 +2,7 @@
 // supplies everything else: the header, the width of each column, and the numbers of the names.
 
 import assert from 'node:assert/strict';
-import { absent, decode } from '../../../www/trace/decode.js';
+import { emptyCellValue, decode } from '../../../www/trace/decode.js';
 import { run } from './core.js';
 
 /**
@@ -33,7 +33,7 @@ export function handMadeTrace(scenario, changes, tables) {
       trace[table][key] = Reflect.get(column, 'constructor').from(
         rows,
         (/** @type {Row} */ row) => {
-          const cell = row[key] ?? absent(column);
+          const cell = row[key] ?? emptyCellValue(column);
           if (typeof cell === 'number') return cell;
           assert.ok(names[`${table}.${key}`].includes(cell), `no ${key} is called ${cell}`);
           return names[`${table}.${key}`].indexOf(cell);

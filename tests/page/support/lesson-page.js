@@ -1,13 +1,13 @@
 // The page's lessons with the real store, commands, core and player, but without a document.
 
-import { createControl, createOpener } from '../../../www/lessons/control.js';
+import { createLessonController, createOpener } from '../../../www/lessons/control.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
 import { withParams } from '../../../www/trace/scenario.js';
-import { sceneOf } from '../../../www/views/stage/scene.js';
+import { buildScene } from '../../../www/views/stage/scene.js';
 import { emptyPage } from './commands.js';
 import { ask } from './core.js';
 import { lessonOf } from './lessons.js';
@@ -36,7 +36,13 @@ export function lessonPage({ reducesMotion = false, load = lessonOf } = {}) {
     loadLesson: async (name) => load(name),
     reducesMotion: () => reducesMotion,
   });
-  const control = createControl(store, { commands, progress, opener, names: [], firstRun: '' });
+  const control = createLessonController(store, {
+    commands,
+    progress,
+    opener,
+    names: [],
+    firstRun: '',
+  });
   const nextFrame = startClock(store);
 
   /** Calls the listeners of the store, and waits for the work that they start. */
@@ -63,7 +69,7 @@ export function lessonPage({ reducesMotion = false, load = lessonOf } = {}) {
     for (await settle(); store.state().playing && frames < FRAMES_MAX; frames++) {
       nextFrame();
       // Drawing worlds asks for the story of each, which evicts the cached story of the player.
-      for (const world of store.state().lesson?.runs ?? []) sceneOf(world, store.state());
+      for (const world of store.state().lesson?.runs ?? []) buildScene(world, store.state());
       await settle();
     }
     return (frames * FRAME_MS) / 1000;

@@ -7,7 +7,7 @@ import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
 import { treePicture } from '../../../www/algorithms/generals/tree.js';
-import { sceneOf } from '../../../www/views/stage/scene.js';
+import { buildScene } from '../../../www/views/stage/scene.js';
 import { reportTree } from './core.js';
 import * as votes from '../../../www/algorithms/neighbours/diagram.js';
 import { scenarios } from './scenarios.js';
@@ -37,12 +37,15 @@ function spacetimePicture(store, size) {
   const whole = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled: 0 });
   const scrolled = whole.along(now) - size.height / 2;
   const layout = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled });
-  return { size, draw: (pen) => drawSpacetime(pen, spacetime.sceneOf(store, run), layout) };
+  return {
+    size,
+    draw: (pen) => drawSpacetime(pen, spacetime.buildSpacetimeScene(store, run), layout),
+  };
 }
 
 /** @type {Draw} */
 function treeOfGeneral(store, size) {
-  const scene = sceneOf(/** @type {Run} */ (store.run()), store.state());
+  const scene = buildScene(/** @type {Run} */ (store.run()), store.state());
   return treePicture(scene, reportTree(scene.now, 1), size);
 }
 

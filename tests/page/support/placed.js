@@ -3,8 +3,8 @@
 
 import { textWidth } from '../../../www/draw/pen.js';
 import { pointBetween } from '../../../www/draw/points.js';
-import { styleOf } from '../../../www/draw/styles.js';
-import { boxAround, overlap } from '../../../www/draw/text-layout.js';
+import { resolveStyle } from '../../../www/draw/styles.js';
+import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 
 /** @import { Picture } from '../../../www/ui/picture.js' */
 /** @import { Box, Pen, Point } from '../../../www/draw/pen.js' */
@@ -148,7 +148,7 @@ function partsOf(picture) {
     text(text, x, y, name, ink) {
       if (name === 'flag-text' && flies) add('flag', `the flag ${text}`, label ?? FLAG);
       if (INSIDE.includes(name.split('.')[0]) && KINDS[name] !== 'letter') return;
-      const style = styleOf(name);
+      const style = resolveStyle(name);
       const size = ink?.size ?? style.size ?? 12;
       const width = WIDE * textWidth(text, size, style.weight);
       const left = { start: 0, middle: width / 2, end: width }[style.anchor ?? 'start'];
@@ -251,7 +251,7 @@ export function troublesOf(picture, clashes = IN_PASSING) {
           clashes[one.kind]?.includes(other.kind) &&
           !(one.kind === 'tag' && at === position + 1) && // Its own text.
           !(one.style === 'disc-name' && at === position - 1) && // It sits on its own node's rim.
-          overlap(one, other) &&
+          overlaps(one, other) &&
           (other.kind !== one.kind || at > position),
       )
       .map(({ what }) => `“${one.what}” and “${what}”`),
@@ -297,7 +297,7 @@ export function measure({ size, draw }) {
     shape: () => pen,
     paint,
     text(text, x, y, name, ink) {
-      const { size: usual = 12, anchor = 'start' } = styleOf(name);
+      const { size: usual = 12, anchor = 'start' } = resolveStyle(name);
       const height = ink?.size ?? usual;
       const width = WIDE * textWidth(text, height);
       const left = x - { start: 0, middle: width / 2, end: width }[anchor];

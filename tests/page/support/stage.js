@@ -3,9 +3,9 @@
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
-import { drawFrame, frameOf, layOut } from '../../../www/views/stage/frame.js';
-import { drawLegend, LEGEND_HEIGHT, legendOf } from '../../../www/views/stage/legend.js';
-import { sceneOf } from '../../../www/views/stage/scene.js';
+import { drawFrame, buildFrame, layOut } from '../../../www/views/stage/frame.js';
+import { drawLegend, LEGEND_HEIGHT, stageLegend } from '../../../www/views/stage/legend.js';
+import { buildScene } from '../../../www/views/stage/scene.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 /** @import { Frame, Scene } from '../../../www/views/stage/scene.js' */
@@ -15,16 +15,16 @@ import { sceneOf } from '../../../www/views/stage/scene.js';
  * @param {object} [state] what differs from the start
  */
 export const sceneAt = (run, state) =>
-  sceneOf(/** @type {Run} */ (run), { ...INITIAL_STATE, ...state });
+  buildScene(/** @type {Run} */ (run), { ...INITIAL_STATE, ...state });
 
 /**
  * @param {Scene} scene
  * @returns {Frame & {text: string, drawn: number[]}}
  */
 export function draw(scene, size = { width: 1060, height: 700 }) {
-  const frame = frameOf(scene, layOut(scene, size));
+  const frame = buildFrame(scene, layOut(scene, size));
   const { pen, tree } = svgPen(size, LIGHT);
   drawFrame(pen, frame);
-  drawLegend(pen, legendOf(frame), { ...size, height: LEGEND_HEIGHT });
+  drawLegend(pen, stageLegend(frame), { ...size, height: LEGEND_HEIGHT });
   return { ...frame, text: serialize(tree), drawn: frame.messages.map(({ id }) => id) };
 }

@@ -10,10 +10,10 @@ import { parse, run } from './core.js';
 import { markupOf } from './template.js';
 import { plainText } from '../../../www/ui/values.js';
 import { card } from '../../../www/views/details/view.js';
-import { sentenceOf } from '../../../www/views/story/headline.js';
-import { sceneOf } from '../../../www/views/stage/scene.js';
+import { currentHeadline } from '../../../www/views/story/headline.js';
+import { buildScene } from '../../../www/views/stage/scene.js';
 import { stageFigure } from '../../../www/views/stage/view.js';
-import { sentences } from '../../../www/ui/events.js';
+import { joinSentences } from '../../../www/ui/events.js';
 
 /** @import { Run } from '../../../www/trace/run.js' */
 /** @import { Store } from '../../../www/store/store.js' */
@@ -92,11 +92,11 @@ export const inspect = (store, selection) =>
   );
 
 /**
- * @param {{ text: string, wrongBefore?: string, wrong?: string }} entry of a story
+ * @param {{ text: string, earlierFailure?: string, wrong?: string }} entry of a story
  * @returns {string}
  */
-export const textOf = ({ text, wrongBefore, wrong }) =>
-  plainText(sentences(wrongBefore, wrong, text));
+export const textOf = ({ text, earlierFailure, wrong }) =>
+  plainText(joinSentences(earlierFailure, wrong, text));
 
 /**
  * The entries of a run's story, as texts.
@@ -119,7 +119,7 @@ export const endingOf = (known) => storyTexts(known).at(-1) ?? '';
 export function sentenceAt(known, tick, change) {
   const { ticks } = known.trace.header;
   return textOf(
-    sentenceOf({ ...INITIAL_STATE, phase: 'ready', now: tick, ticks, ...change }, known),
+    currentHeadline({ ...INITIAL_STATE, phase: 'ready', now: tick, ticks, ...change }, known),
   );
 }
 
@@ -127,7 +127,7 @@ export function sentenceAt(known, tick, change) {
  * The sentence above the stage.
  * @param {Pick<Store, 'state' | 'run'>} store
  */
-export const sentenceIn = (store) => textOf(sentenceOf(store.state(), store.run()));
+export const sentenceIn = (store) => textOf(currentHeadline(store.state(), store.run()));
 
 /**
  * The tick of a moment that a link can name.
@@ -154,4 +154,4 @@ export function reasonAt(run, now, node) {
  * @param {import('../../../www/draw/pen.js').Size} size
  */
 export const stagePicture = (store, size) =>
-  stageFigure(sceneOf(/** @type {Run} */ (store.run()), store.state()), size);
+  stageFigure(buildScene(/** @type {Run} */ (store.run()), store.state()), size);

@@ -1,10 +1,10 @@
 // Explains why a node of Ben-Or holds its value: the proposals that it counted, and what followed.
 
 import { t } from '../../i18n/index.js';
-import { UNSURE } from '../../trace/votes.js';
-import { sentences } from '../../ui/events.js';
+import { NO_PROPOSAL } from '../../trace/votes.js';
+import { joinSentences } from '../../ui/events.js';
 import { valueText } from '../../ui/values.js';
-import { byValue, lastEvent, liesText } from '../../views/details/reason.js';
+import { groupByValue, lastEvent, liesText } from '../../views/details/reason.js';
 import { voteIn } from '../neighbours/reason.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -45,17 +45,20 @@ export function reasonOf(run, tick, node) {
   const last = decision ?? lastEvent(run, tick, node, ['hold', 'toss']);
   const open = decision === undefined && t('reason-undecided');
   if (last === undefined || events.round[last] === 0)
-    return sentences(t('reason-input', { value: valueText(header, header.inputs[node]) }), open);
+    return joinSentences(
+      t('reason-input', { value: valueText(header, header.inputs[node]) }),
+      open,
+    );
   const round = events.round[last];
   const { ids, votes } = proposalsBefore(run, last);
-  const parts = byValue(votes).map(([value, { length: count }]) =>
-    value === UNSURE
+  const parts = groupByValue(votes).map(([value, { length: count }]) =>
+    value === NO_PROPOSAL
       ? t('reason-proposals.empty', { count })
       : t('reason-proposals.value', { count, value: valueText(header, value) }),
   );
   const hasTossed = run.index.votes.toss(round, node) !== null;
   const result = decision !== undefined ? 'decides' : hasTossed ? 'tosses' : 'adopts';
-  return sentences(
+  return joinSentences(
     t('reason-proposals', { round, proposals: parts.join('; ') }),
     t(`reason-proposals.${result}`, { value: valueText(header, events.value[last]) }),
     liesText(run, ids),

@@ -6,8 +6,8 @@ import {
   delayControl,
   faultyChanges,
   lossControl,
-  setting,
-  wholeNumbers,
+  settingControl,
+  integerStrings,
 } from '../../store/controls.js';
 import { strategyChoice } from '../../ui/fields.js';
 import { COMMANDER } from './orders.js';
@@ -76,7 +76,7 @@ const armyControls = (army) => [
     form: 'stepper',
     label: t('control-generals'),
     value: String(army.n),
-    positions: wholeNumbers(LOYAL_MIN + 1, GENERALS_MAX),
+    positions: integerStrings(LOYAL_MIN + 1, GENERALS_MAX),
     change: (n) =>
       changesFor({ ...withTraitors(army, Math.min(army.traitors, +n - LOYAL_MIN)), n: +n }),
   },
@@ -85,7 +85,7 @@ const armyControls = (army) => [
     form: 'stepper',
     label: t('control-traitors'),
     value: String(army.traitors),
-    positions: wholeNumbers(0, GENERALS_MAX - LOYAL_MIN),
+    positions: integerStrings(0, GENERALS_MAX - LOYAL_MIN),
     change: (traitors) => changesFor(withTraitors(army, +traitors)),
   },
 ];
@@ -136,7 +136,7 @@ const ruleControl = ({ n, m }, { algorithm, values }) => ({
   form: 'select',
   label: t('control-rule'),
   value: values.rule === 'flat' ? 'flat' : String(m),
-  positions: [...wholeNumbers(0, DEPTH_MAX[algorithm]), ...(values.rule ? ['flat'] : [])],
+  positions: [...integerStrings(0, DEPTH_MAX[algorithm]), ...(values.rule ? ['flat'] : [])],
   textOf: (rule) =>
     rule === 'flat' ? t('control-rule.flat') : `${algorithm.toUpperCase()}(${rule})`,
   change: (rule) =>
@@ -169,10 +169,10 @@ const messagesControl = ({ n, m, parsed }) => ({
  * @param {ParsedScenario} parsed
  */
 const messengerControls = (parsed) => [
-  setting(parsed, 'rounds', {
+  settingControl(parsed, 'rounds', {
     form: 'stepper',
     label: t('control-messengers'),
-    positions: wholeNumbers(1, MESSENGERS_MAX),
+    positions: integerStrings(1, MESSENGERS_MAX),
   }),
   lossControl(parsed),
   delayControl(parsed),

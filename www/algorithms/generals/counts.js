@@ -6,7 +6,7 @@ import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
-import { namesIn, nodeLabel } from '../../ui/names.js';
+import { customNames, nodeLabel } from '../../ui/names.js';
 import { COMMANDER, reportOf } from './orders.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -38,7 +38,7 @@ function table(generals, heard, { flat, recursive }) {
   const traitor = html`${icons.mask}<span class="unseen">${t('generals-stage-byzantine')}</span>`;
   /** @param {number} id */
   const row = (id) => html`<tr>
-    <th scope="row">${nodeLabel(namesIn(generals), id)} ${generals.faulty.includes(id) ? traitor : nothing}</th>
+    <th scope="row">${nodeLabel(customNames(generals), id)} ${generals.faulty.includes(id) ? traitor : nothing}</th>
     <td data-heard=${id}>${heard ? pairText(heard[id]) : '—'}</td>
     <td>${decisionLetter(flat?.decisions[id])}</td><td>${decisionLetter(recursive?.decisions[id])}</td></tr>`;
   const ids = range(COMMANDER + 1, Math.min(generals.n, GENERALS_MAX));

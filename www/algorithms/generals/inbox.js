@@ -6,7 +6,7 @@ import { html, nothing } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../draw/values.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { fateOf } from '../../trace/messages.js';
+import { finalOutcome } from '../../trace/messages.js';
 import * as icons from '../../ui/icons.js';
 import { nodePhrase } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
@@ -74,7 +74,7 @@ function signedRows(run, tick, node) {
   const { trace } = run;
   return inboxAt(trace, tick, node).map((event) => {
     const id = trace.events.message[event];
-    const fate = fateOf(trace, id);
+    const fate = finalOutcome(trace, id);
     const chain = coloredText(chainText(run, id));
     const content =
       fate === 'delivered'

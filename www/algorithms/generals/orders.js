@@ -1,9 +1,9 @@
 // Queries about the orders that the generals of a run give, receive and hold.
 
 import { t } from '../../i18n/index.js';
-import { eventKind, present } from '../../trace/decode.js';
+import { eventKind, readCell } from '../../trace/decode.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 
 /** @import { GeneralsExtension, RunReport } from '../../pkg/types.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -58,7 +58,7 @@ export const reportOf = ({ report }) => report;
  */
 const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
   const { round, node } = trace.events;
-  const events = byKind(trace)
+  const events = eventsByKind(trace)
     .events('arrive', 'silence')
     .filter((event) => round[event] === 1 || isSigned({ trace }));
   // Reversed, so that each general's first event wins in the Map.
@@ -76,7 +76,7 @@ const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
 export function orderHeld(run, tick, node) {
   const { header, events } = run.trace;
   const event = orderEvents(run.trace).get(node) ?? -1;
-  const received = events.time[event] <= tick ? present(events.value, event) : null;
+  const received = events.time[event] <= tick ? readCell(events.value, event) : null;
   const given = header.inputs[COMMANDER] ?? header.values.indexOf(reportOf(run).order ?? '');
   return run.index.decision(tick, node) ?? (node === COMMANDER ? given : received);
 }
@@ -97,9 +97,9 @@ export const silencesOf = ({ trace, index }, tick, node) =>
  * @param {import('../../views/stage/scene.js').Scene} scene
  * @returns {number | null}
  */
-export function tracedGeneral({ trace, remarked, followedNode }) {
+export function tracedGeneral({ trace, storyNode, followedNode }) {
   const isTreeShown = followedNode !== null && hasTree({ trace });
-  return isTreeShown && remarked !== followedNode && remarked !== COMMANDER ? remarked : null;
+  return isTreeShown && storyNode !== followedNode && storyNode !== COMMANDER ? storyNode : null;
 }
 
 /**

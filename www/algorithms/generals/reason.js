@@ -2,8 +2,8 @@
 // the core, and are not recomputed here.
 
 import { capitalize, formatList, t } from '../../i18n/index.js';
-import { sentences } from '../../ui/events.js';
-import { LISTED_MAX, namesIn, nodeLabel, nodesPhrase } from '../../ui/names.js';
+import { joinSentences } from '../../ui/events.js';
+import { LISTED_NODES_MAX, customNames, nodeLabel, nodesPhrase } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import { liesText, programReason, votesText } from '../../views/details/reason.js';
 import {
@@ -30,9 +30,14 @@ import { tallyArguments, votesOf } from './votes.js';
  * @param {number[]} ids
  */
 function branchesText(header, ids) {
-  const names = ids.filter((id) => id !== COMMANDER).map((id) => nodeLabel(namesIn(header), id));
+  const names = ids
+    .filter((id) => id !== COMMANDER)
+    .map((id) => nodeLabel(customNames(header), id));
   const args = { count: names.length, names: formatList(names) };
-  const branches = t(names.length > LISTED_MAX ? 'reason-branches.many' : 'reason-branches', args);
+  const branches = t(
+    names.length > LISTED_NODES_MAX ? 'reason-branches.many' : 'reason-branches',
+    args,
+  );
   const commander = ids.includes(COMMANDER) && nodesPhrase(header, [COMMANDER]);
   return formatList([commander, names.length > 0 && branches].flatMap((text) => text || []));
 }
@@ -52,12 +57,12 @@ function recursiveTexts({ trace, index }, tick, node) {
   const given = votes.filter(({ isMissing }) => !isMissing);
   const said = votesText(header, given, isDeep ? branchesText : nodesPhrase);
   const missing = silencesOf({ trace, index }, tick, node).length - silent.length;
-  const text = sentences(
+  const text = joinSentences(
     said && `${capitalize(said)}.`,
     silent.length > 0 &&
       t('reason-om.silent', { who: nodesPhrase(header, silent), count: silent.length }),
   );
-  const remark = sentences(
+  const remark = joinSentences(
     isDeep && t('reason-om.branch', { m: Number(header.settings.m) }),
     missing > 0 && t('story-vote.missing', { count: missing }),
   );
@@ -79,7 +84,7 @@ function decisionReason(run, tick, node) {
     .list(tick, node)
     .some(({ from }) => from === COMMANDER);
   const followsOrder = isFlat(run) && header.settings.tie === 'first' && hasOrder;
-  return sentences(
+  return joinSentences(
     recursive?.text ?? t('reason-om.flat'),
     t('reason-om.votes', votes),
     votes.isTie && t(followsOrder ? 'reason-om.tie-order' : 'reason-om.tie'),
@@ -101,7 +106,7 @@ function signedReason(run, tick, node) {
   const chains = additionsAt(trace, tick, node).map((one) => chainText(run, message[cause[one]]));
   const count = chains.length;
   const decision = index.decision(tick, node);
-  return sentences(
+  return joinSentences(
     t('reason-sm', {
       count,
       chains: formatList(chains),
@@ -131,7 +136,7 @@ export function reasonOf({ state, run }, node) {
   const tick = index.decidedAt(node);
   if (tick !== null && tick <= state.now) return decisionReason(run, tick, node);
   const order = orderHeld(run, state.now, node);
-  return sentences(
+  return joinSentences(
     order !== null && t('reason-om.order', { value: valueText(trace.header, order) }),
     t('reason-undecided'),
     t('reason-om.waits', { count: index.arrivals(state.now, node).length }),
@@ -160,7 +165,7 @@ function receiptReason(run, tick, node) {
   const id = messagesTo(run, decidedAt(node) ?? 0, node).find(
     (one) => messages.round[one] === round,
   );
-  return sentences(
+  return joinSentences(
     t('reason-receipt', { round }),
     id === undefined
       ? t('reason-receipt.missing')

@@ -5,12 +5,19 @@
 import { html, noChange, nothing } from 'lit';
 import { ORIGIN } from '../../draw/points.js';
 import { t, tFor } from '../../i18n/index.js';
-import { listenerOf } from '../../trace/run.js';
+import { defaultNode } from '../../trace/run.js';
 import { nodePhrase } from '../../ui/names.js';
-import { defineView, paint, roomOf, selectClicked, textScale, trackHover } from '../../ui/view.js';
+import {
+  defineView,
+  paint,
+  measurePictureArea,
+  selectClicked,
+  textScale,
+  trackHover,
+} from '../../ui/view.js';
 import { shownNode } from '../../views/details/parts.js';
-import { entry, falseKeyOf, lineSymbol, withLegend } from '../../views/stage/legend.js';
-import { sceneOf } from '../../views/stage/scene.js';
+import { legendEntry, falseMessageKey, lineSymbol, withLegend } from '../../views/stage/legend.js';
+import { buildScene } from '../../views/stage/scene.js';
 import { forecast } from './counts.js';
 import { inboxTable, resultLine } from './inbox.js';
 import { COMMANDER, hasRelays, hasTree, isFlat, tracedGeneral } from './orders.js';
@@ -88,11 +95,11 @@ export async function figure(scene, commands) {
   } = scene;
   // Show General 1 if no lieutenant is selected or otherwise singled out. `||` deliberately skips
   // id 0 as well, because the commander receives no reports.
-  const node = selection?.id || listenerOf(run) || 1;
+  const node = selection?.id || defaultNode(run) || 1;
   const tree = await commands.query({ report_tree: { tick: now, node } });
   const hidden = tree.levels.length - shownLevels(tree, FIGURE_TREE.height).length;
   const symbol = (/** @type {string} */ value) =>
-    entry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
+    legendEntry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
   return withLegend(treePicture(scene, tree, FIGURE_TREE), [
     { text: `${t('inbox-of', { node: nodePhrase(header, node) })}.` },
     { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
@@ -100,9 +107,9 @@ export async function figure(scene, commands) {
     symbol('a'),
     symbol('r'),
     run.index.falseMessages.length > 0 &&
-      entry(tFor(header, falseKeyOf(run.index)), lineSymbol('lie', 10)),
+      legendEntry(tFor(header, falseMessageKey(run.index)), lineSymbol('lie', 10)),
     tree.levels.some(({ heard }) => heard.includes('s')) &&
-      entry(t('stage-missing'), lineSymbol('silence', 10)),
+      legendEntry(t('stage-missing'), lineSymbol('silence', 10)),
   ]);
 }
 
@@ -120,7 +127,7 @@ export const mount = defineView((host, { commands }) => {
       // Keep the previous run's inbox until the new run is ready, so that the stage does not change
       // size.
       if (!run) return state.phase === 'refused' ? forecast(state.preview?.parsed) : noChange;
-      const scene = sceneOf(run, state);
+      const scene = buildScene(run, state);
       const node = shownNode(state, run);
       if (!hasRelays(run) || node === COMMANDER) return nothing;
       const isDeep = hasTree(run);
@@ -135,7 +142,7 @@ export const mount = defineView((host, { commands }) => {
     },
     updated() {
       if (!drawn) return;
-      const { width, scale } = roomOf(query('.inbox-note'));
+      const { width, scale } = measurePictureArea(query('.inbox-note'));
       paint(
         query('svg.tree'),
         treePicture(drawn.scene, drawn.tree, { width, height: roomIn(el) }),

@@ -4,10 +4,10 @@
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { fieldsOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { fateOf } from '../../trace/messages.js';
+import { finalOutcome } from '../../trace/messages.js';
 import { sentValue } from '../../trace/votes.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -38,7 +38,7 @@ export const forgedSigner = (trace, id) =>
 
 /** The events in which a general rejects a forgery. Other rejected messages came too early. */
 export const forgeriesOf = memoizeWeak((/** @type {Trace} */ trace) =>
-  byKind(trace)
+  eventsByKind(trace)
     .events('reject')
     .filter((event) => forgedSigner(trace, trace.events.message[event]) !== undefined),
 );
@@ -50,7 +50,7 @@ export const forgeriesOf = memoizeWeak((/** @type {Trace} */ trace) =>
  * @param {number} id
  */
 export function shownFate({ trace, index }, id) {
-  const fate = fateOf(trace, id);
+  const fate = finalOutcome(trace, id);
   const isHidden =
     fate === 'rejected' &&
     index.falseMessages.length === 0 &&
@@ -72,9 +72,9 @@ function byGeneral(eventsOf) {
 }
 
 /** The events in which a lieutenant adds an order to V. Their causes are the arrivals. */
-export const additionsAt = byGeneral((trace) => byKind(trace).events('add_order'));
+export const additionsAt = byGeneral((trace) => eventsByKind(trace).events('add_order'));
 /** The events in which a message reaches a lieutenant, whether or not it counts. */
-export const inboxAt = byGeneral((trace) => byKind(trace).events('arrive', 'late', 'reject'));
+export const inboxAt = byGeneral((trace) => eventsByKind(trace).events('arrive', 'late', 'reject'));
 export const forgeriesAt = byGeneral(forgeriesOf);
 
 /**

@@ -2,25 +2,25 @@
 
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { byKind } from '../../trace/events-by-kind.js';
-import { eventKind, present } from '../../trace/decode.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
+import { eventKind, readCell } from '../../trace/decode.js';
 import { isLockstep, lockstepRound } from '../../trace/lockstep.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
-import { runningHonest } from '../../trace/votes.js';
-import { sentences } from '../../ui/events.js';
+import { runningHonestNodes } from '../../trace/votes.js';
+import { joinSentences } from '../../ui/events.js';
 import { nodePhraseFor, nodePhrase, nodesPhrase } from '../../ui/names.js';
 import { markedValue, valueText } from '../../ui/values.js';
 import {
   decidedText,
   decisionEntries,
-  decisionsOf,
+  honestDecisions,
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
 import {
   eventEntry,
-  firstEvent,
+  firstEventEntry,
   participantsText,
   defineStory,
 } from '../../views/story/entries.js';
@@ -36,8 +36,8 @@ import { tallyArguments } from './votes.js';
 const QUOTED_MAX = 2;
 
 export const story = defineStory((run) => ({
-  start: sentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
-  events: hasRelays(run) ? relayEntries(run) : decisionEntries(run, decisionsOf(run)),
+  start: joinSentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
+  events: hasRelays(run) ? relayEntries(run) : decisionEntries(run, honestDecisions(run)),
   end: endText(run),
 }));
 
@@ -45,7 +45,7 @@ export const story = defineStory((run) => ({
 const roundsWithMessages = memoizeWeak(
   (/** @type {Run['trace']} */ trace) =>
     new Set(
-      byKind(trace)
+      eventsByKind(trace)
         .messages('send')
         .map((id) => trace.messages.round[id]),
     ),
@@ -60,7 +60,7 @@ export function status(run, tick) {
   const span = lockstepRound(run.trace.header, tick);
   if (span && tick < span.to && !roundsWithMessages(run.trace).has(span.round))
     return t('story-generals.quiet');
-  const loyal = runningHonest(run, tick).filter((node) => node !== COMMANDER);
+  const loyal = runningHonestNodes(run, tick).filter((node) => node !== COMMANDER);
   const count = loyal.filter((node) => run.index.decision(tick, node) !== null).length;
   return hasRelays(run) ? t('story-generals.status', { count, all: loyal.length }) : '';
 }
@@ -74,7 +74,7 @@ export function roundOf(run, event) {
   const { header, events } = run.trace;
   if (!hasRelays(run)) return undefined;
   if (eventKind(run.trace, event) === 'decide') return Number(header.settings.m) + 1;
-  return present(events.message, event) === null || isOutOfStep(run, event)
+  return readCell(events.message, event) === null || isOutOfStep(run, event)
     ? undefined
     : events.round[event];
 }
@@ -93,7 +93,7 @@ const isOutOfStep = ({ trace, index }, event) =>
  */
 function relayEntries(run) {
   const { header, events, messages } = run.trace;
-  const regular = byKind(run.trace)
+  const regular = eventsByKind(run.trace)
     .events('send', 'withhold')
     .filter((event) => !isOutOfStep(run, event));
   const sends = groupBy(regular, (one) => events.round[one]);
@@ -115,7 +115,7 @@ function relayEntries(run) {
     })),
     ...silenceEntries(run),
     ...(isSigned(run) ? signatureEntries(run) : []),
-    ...firstEvent(run, earlyRejections(run)),
+    ...firstEventEntry(run, earlyRejections(run)),
     ...[...lateArrivals(run.trace).values()].slice(0, 1).map((event) => eventEntry(run, event)),
     ...decisionEntries(run, generalsDecisions(run), (event) =>
       (isSigned(run) ? choiceText : voteText)(run, event),
@@ -129,7 +129,9 @@ function relayEntries(run) {
  * @param {Run} run
  */
 const generalsDecisions = (run) =>
-  decisionsOf(run).filter((event) => !hasRelays(run) || run.trace.events.node[event] !== COMMANDER);
+  honestDecisions(run).filter(
+    (event) => !hasRelays(run) || run.trace.events.node[event] !== COMMANDER,
+  );
 
 /**
  * The story entry that says which order the commander sends to which lieutenants.
@@ -138,7 +140,7 @@ const generalsDecisions = (run) =>
  */
 function orderEntries(run) {
   const { header, messages } = run.trace;
-  const orders = byKind(run.trace)
+  const orders = eventsByKind(run.trace)
     .messages('send')
     .filter((id) => messages.round[id] === 1 && !run.index.faults.isExtra(id));
   if (orders.length === 0) return [];
@@ -157,7 +159,7 @@ function orderEntries(run) {
     {
       tick: messages.departed[lie ?? orders[0]],
       round: 1,
-      text: sentences(texts.length > 1 && tFor(header, 'story-order.split'), ...texts),
+      text: joinSentences(texts.length > 1 && tFor(header, 'story-order.split'), ...texts),
       names: lie === undefined ? [] : ['first-lie'],
     },
   ];
@@ -179,7 +181,7 @@ function voteText(run, event) {
   };
   const silences = isFlat(run) ? [] : silencesOf(run, events.time[event], node);
   const count = silences.filter((one) => events.round[one] > 1).length;
-  return sentences(
+  return joinSentences(
     t('story-vote', args),
     silences.length > count && t('story-vote.no-order', args),
     count > 0 && t('story-vote.missing', { count }),
@@ -205,7 +207,7 @@ function choiceText({ trace }, event) {
  * @param {Run} run
  */
 const earlyRejections = (run) =>
-  byKind(run.trace)
+  eventsByKind(run.trace)
     .events('reject')
     .filter((event) => isOutOfStep(run, event) && !forgeriesOf(run.trace).includes(event));
 
@@ -218,7 +220,7 @@ const earlyRejections = (run) =>
 function signatureEntries(run) {
   const { trace, index } = run;
   const { node, time, round, message, cause } = trace.events;
-  const additions = byKind(trace)
+  const additions = eventsByKind(trace)
     .events('add_order')
     .filter((event) => !index.faults.byzantine(time[event], node[event]));
   const firsts = Object.entries({
@@ -233,7 +235,7 @@ function signatureEntries(run) {
     });
     return eventEntry(run, cause[event], text);
   });
-  return [...firstEvent(run, forgeriesOf(trace)), ...firsts];
+  return [...firstEventEntry(run, forgeriesOf(trace)), ...firsts];
 }
 
 /** @param {Run} run */

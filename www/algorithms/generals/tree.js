@@ -5,7 +5,7 @@
 import { sum } from 'd3-array';
 import { drawShape } from '../../draw/figures.js';
 import { t } from '../../i18n/index.js';
-import { highlightOf } from '../../views/stage/scene.js';
+import { highlightStyle } from '../../views/stage/scene.js';
 import { shortName } from './graph/rounds.js';
 import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 
@@ -191,7 +191,7 @@ function drawEdge(pen, { index }, { level, i, parent, x, y, isMajority, message 
  * @param {number} r
  */
 function drawHighlight(pen, scene, { x, y, message }, r) {
-  const highlight = message !== null && highlightOf(scene, 'message', message);
+  const highlight = message !== null && highlightStyle(scene, 'message', message);
   if (highlight) pen.ellipse(x, y, r + 4).paint(highlight);
 }
 

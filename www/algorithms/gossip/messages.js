@@ -2,7 +2,7 @@
 // others are control messages: they ask for payments, announce them, or keep connections alive.
 
 import { range } from 'd3-array';
-import { present } from '../../trace/decode.js';
+import { readCell } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
@@ -34,7 +34,7 @@ export function carriedBy(trace, id) {
   const { messages } = trace;
   const type = kindOf(trace, id);
   if (type === 'item') {
-    const payment = present(messages.about, id);
+    const payment = readCell(messages.about, id);
     return payment === null ? [] : [{ payment, value: messages.value[id] }];
   }
   return type === 'response' ? listedIn(trace, id) : [];
@@ -63,6 +63,6 @@ export function paymentsIn(trace, id) {
   const type = kindOf(trace, id);
   if (type === 'block' || type === 'block_request') return [];
   const listed = listedIn(trace, id).map(({ payment }) => payment);
-  const about = present(messages.about, id);
+  const about = readCell(messages.about, id);
   return listed.length > 0 || about === null ? listed : [about];
 }

@@ -2,7 +2,7 @@
 // and which messages have failed to arrive. All answers come from the events of the trace.
 
 import { range } from 'd3-array';
-import { intervals, bisectRightBy, groupBy } from '../../trace/binary-search.js';
+import { indexIntervals, bisectRightBy, groupBy } from '../../trace/binary-search.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { EventsByKind } from '../../trace/events-by-kind.js' */
@@ -85,6 +85,6 @@ function inboxesOf({ messages, header }) {
   const pending = Uint32Array.from(handled.keys())
     .filter((id) => outcome[id] === delivered && handled[id] > arrived[id])
     .sort((one, other) => arrived[one] - arrived[other]);
-  const waiting = intervals(pending, arrived, handled);
+  const waiting = indexIntervals(pending, arrived, handled);
   return (tick) => groupBy(waiting(tick), (id) => to[id]);
 }

@@ -3,7 +3,7 @@
 // query is a binary search in lists of events that are built once.
 
 import { bisectRight, range, sum } from 'd3-array';
-import { present } from '../../trace/decode.js';
+import { readCell } from '../../trace/decode.js';
 import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
@@ -173,7 +173,7 @@ function holder({ header, events }, byNode, about, count) {
     const event = upToNode[end - 1];
     // A reversal takes the payment out of the node's chain again.
     if (header.kinds[events.kind[event]] === 'reverse') return null;
-    const sender = peer[event] === who ? null : present(peer, event);
+    const sender = peer[event] === who ? null : readCell(peer, event);
     return { value: value[event], since: time[event], from: sender, event };
   };
 }

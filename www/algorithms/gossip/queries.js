@@ -1,6 +1,6 @@
 // Queries about the payments and the network of a run. They are prepared once for each run.
 
-import { byKind } from '../../trace/events-by-kind.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { network } from './network.js';
 import { paymentsOf } from './payments.js';
@@ -9,7 +9,7 @@ import { paymentsOf } from './payments.js';
 /** @import { Trace } from '../../trace/decode.js' */
 
 const prepare = memoizeWeak((/** @type {Trace} */ trace) => {
-  const kinds = byKind(trace);
+  const kinds = eventsByKind(trace);
   return { payments: paymentsOf(trace, kinds), network: network(trace, kinds) };
 });
 

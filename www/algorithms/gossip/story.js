@@ -4,14 +4,14 @@
 import { sum } from 'd3-array';
 import { html } from 'lit';
 import { algorithmTitle } from '../../i18n/core.js';
-import { formatPercent, suffixesOf, t, tFor } from '../../i18n/index.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { formatPercent, keySuffixes, t, tFor } from '../../i18n/index.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
-import { eventText, sentences } from '../../ui/events.js';
+import { eventText, joinSentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
 import { silenceEntries } from '../../views/story/decisions.js';
-import { firstEvent, participantsText, defineStory } from '../../views/story/entries.js';
+import { firstEventEntry, participantsText, defineStory } from '../../views/story/entries.js';
 import { paymentName } from './names.js';
 import { queriesOf } from './queries.js';
 
@@ -21,7 +21,7 @@ import { queriesOf } from './queries.js';
 
 /** The events in which a node keeps a forged payment. */
 export const forgeriesIn = memoizeWeak((/** @type {Run['trace']} */ trace) =>
-  byKind(trace)
+  eventsByKind(trace)
     .events('store')
     .filter((event) => trace.events.value[event] === TAMPERED),
 );
@@ -32,11 +32,11 @@ export const forgeriesIn = memoizeWeak((/** @type {Run['trace']} */ trace) =>
  * @param {Run} run
  */
 export function paymentEntries(run) {
-  const { events } = byKind(run.trace);
+  const { events } = eventsByKind(run.trace);
   return [
-    ...firstEvent(run, events('produce'), ['first-payment']),
-    ...firstEvent(run, forgeriesIn(run.trace), ['first-tampered']),
-    ...firstEvent(run, events('reject')),
+    ...firstEventEntry(run, events('produce'), ['first-payment']),
+    ...firstEventEntry(run, forgeriesIn(run.trace), ['first-tampered']),
+    ...firstEventEntry(run, events('reject')),
     ...undeliveredEntries(run),
   ];
 }
@@ -52,9 +52,9 @@ function undeliveredEntries(run) {
   const payment = list.find(({ id }) => wave(id)?.order.length === 0);
   if (!payment) return [];
   const failures = [
-    ...byKind(run.trace).events('lose', 'miss', 'refuse', 'reject', 'withhold', 'cut'),
+    ...eventsByKind(run.trace).events('lose', 'miss', 'refuse', 'reject', 'withhold', 'cut'),
   ].filter((event) => messages.about[events.message[event]] === payment.id);
-  const text = sentences(
+  const text = joinSentences(
     tFor(header, 'story-undelivered', { payment: paymentName(payment) }),
     ...failures.map((event) => eventText(run, event)),
   );
@@ -63,7 +63,7 @@ function undeliveredEntries(run) {
 
 /** The story of a gossip run; cached per run. */
 export const story = defineStory((run) => ({
-  start: sentences(t('story-gossip'), participantsText(run)),
+  start: joinSentences(t('story-gossip'), participantsText(run)),
   events: [...paymentEntries(run), ...firstLie(run), ...silenceEntries(run), ...spreadEntries(run)],
   end: gossipEndText(run),
 }));
@@ -97,10 +97,10 @@ function shareText(run, tick) {
 
 /** @param {Run} run */
 function firstLie(run) {
-  const lies = byKind(run.trace)
+  const lies = eventsByKind(run.trace)
     .events('send')
     .filter((event) => run.index.isLie(run.trace.events.message[event]));
-  return firstEvent(run, lies, ['first-lie']);
+  return firstEventEntry(run, lies, ['first-lie']);
 }
 
 /**
@@ -137,7 +137,7 @@ export function decideButtons({ report: { payments = [] } }, { stage }, commands
   const contested = payments.filter(({ decide }) => Object.keys(decide).length > 0);
   const payment = contested.find(({ subject }) => String(subject) === stage.follow) ?? contested[0];
   if (!payment) return null;
-  const buttons = suffixesOf('narration-decide.').map((name) => {
+  const buttons = keySuffixes('narration-decide.').map((name) => {
     const text = payment.decide[name];
     const open = () =>
       name === 'program'

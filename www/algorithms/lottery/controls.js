@@ -5,18 +5,18 @@ import { t } from '../../i18n/index.js';
 import {
   delayControl,
   durationText,
-  setting,
+  settingControl,
   percentText,
   sizeControls,
-  wholeNumbers,
+  integerStrings,
 } from '../../store/controls.js';
-import { listOf } from '../../trace/scenario.js';
+import { splitList } from '../../trace/scenario.js';
 import { strategyChoice } from '../../ui/fields.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
 
-const MINERS = [...wholeNumbers(2, 16), '20', '25', '30', '40', '50', '75', '100'];
+const MINERS = [...integerStrings(2, 16), '20', '25', '30', '40', '50', '75', '100'];
 const CONFIRMATIONS_MAX = 24;
 const POWERS = [5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 51, 55, 60].map((percent) =>
   String(percent / 100),
@@ -31,7 +31,7 @@ const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
  * @returns {string}
  */
 export function attackerPower({ n, faulty, values }) {
-  const listed = listOf(values.power).map(Number);
+  const listed = splitList(values.power).map(Number);
   if (listed.length === 1) return values.power;
   const powerOf = (/** @type {number[]} */ miners) => sum(miners, (miner) => listed[miner] ?? 1);
   return String(Number((powerOf(faulty) / powerOf(range(n))).toFixed(4)));
@@ -41,7 +41,7 @@ export function attackerPower({ n, faulty, values }) {
  * Whether a scenario lists the power of each miner.
  * @param {ParsedScenario['values']} values
  */
-const listsPowers = ({ power }) => listOf(power).length > 1;
+const listsPowers = ({ power }) => splitList(power).length > 1;
 
 /**
  * Returns the value of the setting `power` that gives the attackers together `share` of the mining
@@ -51,7 +51,7 @@ const listsPowers = ({ power }) => listOf(power).length > 1;
  * @param {number} share
  */
 function powerWith({ faulty, values }, share) {
-  const listed = listOf(values.power).map(Number);
+  const listed = splitList(values.power).map(Number);
   const attacker = sum(faulty, (miner) => listed[miner]);
   const honest = sum(listed) - attacker;
   if (!listsPowers(values) || attacker === 0 || honest === 0) return share;
@@ -107,17 +107,17 @@ export function controls(parsed) {
     textOf: percentText,
     change: (share) => ({ power: powerWith(parsed, +share) }),
   };
-  const blockTime = setting(parsed, 'block_time', {
+  const blockTime = settingControl(parsed, 'block_time', {
     form: 'slider',
     label: t('control-block-time'),
     positions: BLOCK_TIMES,
     textOf: durationText,
   });
-  const confirmations = setting(parsed, 'confirmations', {
+  const confirmations = settingControl(parsed, 'confirmations', {
     isMain: true,
     form: 'stepper',
     label: t('control-confirmations'),
-    positions: wholeNumbers(1, CONFIRMATIONS_MAX),
+    positions: integerStrings(1, CONFIRMATIONS_MAX),
   });
   return [
     { ...miners, positions: MINERS, label: t('control-miners') },

@@ -1,7 +1,7 @@
 // Explains why a miner has its chain, and what has become of the merchant's payment.
 
 import { t } from '../../i18n/index.js';
-import { sentences } from '../../ui/events.js';
+import { joinSentences } from '../../ui/events.js';
 import { nodePhrase, timeText } from '../../ui/names.js';
 import { switchArguments } from './story.js';
 import { paymentName, versionText } from '../gossip/names.js';
@@ -27,7 +27,7 @@ function chainReason(run, chain, tick, node) {
   if (!last) return t('reason-chain.empty');
   const miner = nodePhrase(run.trace.header, last.miner);
   const change = chain.reorganisations.findLast((one) => one.node === node && one.tick <= tick);
-  return sentences(
+  return joinSentences(
     t('reason-chain', { name: chain.nameOf(last.position), miner }),
     change &&
       t('reason-chain.switch', { ...switchArguments(run, change), time: timeText(change.tick) }),
@@ -59,13 +59,13 @@ function paymentText(run, chain, tick, node, followed) {
   if (node !== ledger.shop) return placement;
   if (!shipped) {
     const isUp = !run.index.faults.offline(tick, node);
-    return sentences(
+    return joinSentences(
       placement,
       isUp && t('reason-merchant.waits', { count: ledger.confirmations }),
     );
   }
   const version = versionText(payment, VERSION.a);
-  return sentences(
+  return joinSentences(
     placement,
     t('reason-merchant', { version, time: timeText(shipped.tick) }),
     unpaid && t('reason-merchant.unpaid'),
@@ -89,7 +89,7 @@ export function reasonOf({ run, state: { now: tick, stage } }, node) {
   const id = run.index.faults.faulty(tick, node)
     ? 'reason-chain.own-branch'
     : 'reason-chain.picked';
-  return sentences(
+  return joinSentences(
     isRelay(tick, node) && t('reason-chain.relay'),
     chainReason(run, chain, tick, node),
     isElsewhere && t(id, { name: chain.nameOf(own) }),

@@ -4,7 +4,7 @@ import { rollup, sort, sum } from 'd3-array';
 import { formatPercent, t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
-import { sentences } from '../../ui/events.js';
+import { joinSentences } from '../../ui/events.js';
 import { nodePhraseFor, nodePhrase, nodesPhrase } from '../../ui/names.js';
 import { firstAfterEachFault, defineStory } from '../../views/story/entries.js';
 import { paymentEntries } from '../gossip/story.js';
@@ -58,10 +58,10 @@ function minersText(run) {
   const count = tFor(header, 'story-participants', { n: ids.length });
   const attackers = ids.filter((node) => run.index.faults.faulty(0, node));
   const rule = t(chosen.size > 0 ? 'blocks-legend' : 'story-lottery');
-  if (attackers.length === 0) return sentences(rule, count);
+  if (attackers.length === 0) return joinSentences(rule, count);
   const isPool = attackers.some((node) => isRelay(0, node));
   const kind = isPool ? 'pool' : attackers.length > 1 ? 'rivals' : 'attacker';
-  return sentences(
+  return joinSentences(
     t(`story-lottery.${kind}`, {
       nodes: nodesPhrase(header, attackers),
       node: nodePhrase(header, attackers[0]),
@@ -338,12 +338,12 @@ function chainsText(run) {
   const shipped = entries.filter((entry) => entry.shipped);
   const unpaid = shipped.filter((entry) => entry.unpaid).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
-  return sentences(
+  return joinSentences(
     share && `${share}.`,
     shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
     diverted > 0 && t('story-payment.diverted', { count: diverted }),
     t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
-    count > 0 && sentences(t('story-chains.secret', { count }), neverPublishesText(run)),
+    count > 0 && joinSentences(t('story-chains.secret', { count }), neverPublishesText(run)),
     strandedText(run, entries),
   );
 }

@@ -5,11 +5,11 @@ import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { setInputs } from '../../store/fault-schedule.js';
 import { edgesOf } from '../../trace/run.js';
-import { keysOf, withoutParams, withParams } from '../../trace/scenario.js';
+import { keysWithRole, withoutParams, withParams } from '../../trace/scenario.js';
 import { valueNames } from '../../trace/votes.js';
 import { choiceButtons } from '../../ui/fields.js';
 import { letterLabel } from '../../ui/values.js';
-import { positionsOf } from '../../views/stage/dots/arrangements.js';
+import { computePositions } from '../../views/stage/dots/arrangements.js';
 import { hasRoundTable } from './stage-choice.js';
 
 /** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
@@ -30,9 +30,9 @@ export function toggleEdges({ run, scenario }, [node, ...peers]) {
     if (!edges.delete(edge)) edges.add(edge);
   }
   const graph = edges.size > 0 ? { edges: [...edges] } : { graph: 'random', p: 0 };
-  const positions = positionsOf(header);
+  const positions = computePositions(header);
   return {
-    text: withParams(withoutParams(scenario, keysOf('graph')), { ...graph, positions }),
+    text: withParams(withoutParams(scenario, keysWithRole('graph')), { ...graph, positions }),
     edit: { kind: 'edges', node, nodes: peers, tick: 0 },
   };
 }

@@ -1,8 +1,8 @@
 // The controls above a vote: the nodes, the liars among them, and how the nodes hear each other.
 
 import { t } from '../../i18n/index.js';
-import { sizeControls, wholeNumbers } from '../../store/controls.js';
-import { choiceControl, labelOf, strategyChoice } from '../../ui/fields.js';
+import { sizeControls, integerStrings } from '../../store/controls.js';
+import { choiceControl, settingLabel, strategyChoice } from '../../ui/fields.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -42,9 +42,9 @@ const ASKED = {
 const valuesControl = (parsed) => ({
   name: 'values',
   form: 'stepper',
-  label: labelOf(parsed, 'values'),
+  label: settingLabel(parsed, 'values'),
   value: parsed.values.values,
-  positions: wholeNumbers(2, VALUES_MAX),
+  positions: integerStrings(2, VALUES_MAX),
   change: (values) => ({
     values,
     shares: null,

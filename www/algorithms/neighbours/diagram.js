@@ -5,10 +5,10 @@ import { range } from 'd3-array';
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { select } from '../../store/state.js';
-import { sentences } from '../../ui/events.js';
-import { defineView, paint, pointIn, roomOf } from '../../ui/view.js';
+import { joinSentences } from '../../ui/events.js';
+import { defineView, paint, pointerPosition, measurePictureArea } from '../../ui/view.js';
 import { withLegend } from '../../views/stage/legend.js';
-import { sceneOf } from '../../views/stage/scene.js';
+import { buildScene } from '../../views/stage/scene.js';
 import { stageFigure } from '../../views/stage/view.js';
 import { hasRoundTable } from './stage-choice.js';
 import {
@@ -70,7 +70,7 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
  */
 export function picture(store, { width }) {
   const run = store.run();
-  return run && pictureOf(sceneOf(run, store.state()), layOutDiagram(run, width));
+  return run && pictureOf(buildScene(run, store.state()), layOutDiagram(run, width));
 }
 
 /**
@@ -92,7 +92,7 @@ export function noteText(run, width) {
   if (!run) return '';
   const { nodes, hasCounts } = layOutDiagram(run, width);
   const { n } = run.trace.header;
-  return sentences(
+  return joinSentences(
     t(hasCounts ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
     run.index.lies.length > 0 && t('votes-diagram.liars'),
     nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
@@ -119,19 +119,20 @@ export const mount = defineView(({ el, store, query }) => {
   function onClick(event) {
     const run = store.run();
     if (!run) return;
-    const { width, scale } = roomOf(el);
-    const { x, y } = pointIn(query('svg'), event, scale);
+    const { width, scale } = measurePictureArea(el);
+    const { x, y } = pointerPosition(query('svg'), event, scale);
     const table = layOutDiagram(run, width);
     const id = nodeInTable(table, x, y);
-    const round = roundInTable(sceneOf(run, store.state()), table, y);
+    const round = roundInTable(buildScene(run, store.state()), table, y);
     if (round !== undefined) store.dispatch({ type: 'seek', now: run.index.votes.endOf(round) });
     if (id !== null) store.dispatch(select('node', id));
   }
   return {
     responsive: true,
     render: () => html`<svg class="diagram" role="img" aria-label=${t('votes-diagram')}
-      @click=${onClick}></svg><p class="quiet small pad">${noteText(store.run(), roomOf(el).width)}
+      @click=${onClick}></svg><p class="quiet small pad">${noteText(store.run(), measurePictureArea(el).width)}
       ${t('votes-diagram.click')}</p>`,
-    updated: () => paint(query('svg'), picture(store, roomOf(el)), roomOf(el).scale),
+    updated: () =>
+      paint(query('svg'), picture(store, measurePictureArea(el)), measurePictureArea(el).scale),
   };
 });

@@ -5,20 +5,20 @@
 // shared.
 
 import { html, nothing } from 'lit';
-import { distanceTo, distanceToPath } from '../../draw/arrow.js';
+import { distanceToSegment, distanceToPath } from '../../draw/arrow.js';
 import { distanceBetween } from '../../draw/points.js';
 import { t } from '../../i18n/index.js';
 import { setInputs } from '../../store/fault-schedule.js';
-import { invitesActions } from '../../store/lesson-state.js';
+import { allowsNodeActions } from '../../store/lesson-state.js';
 import { sameTarget } from '../../store/state.js';
 import { valueNames } from '../../trace/votes.js';
 import { button } from '../../ui/buttons.js';
 import { withNote } from '../../ui/fault-menus.js';
-import { namesIn, nodeLabel } from '../../ui/names.js';
-import { cancelOnEscape, defineView, pointIn, roomOf } from '../../ui/view.js';
-import { frameOf, hitTest, layOut, nearest } from '../../views/stage/frame.js';
+import { customNames, nodeLabel } from '../../ui/names.js';
+import { cancelOnEscape, defineView, pointerPosition, measurePictureArea } from '../../ui/view.js';
+import { buildFrame, hitTest, layOut, nearest } from '../../views/stage/frame.js';
 import { linkPath } from '../../views/stage/links.js';
-import { sceneOf } from '../../views/stage/scene.js';
+import { buildScene } from '../../views/stage/scene.js';
 import { nextInput, toggleEdges, valueChoice } from './actions.js';
 import { field } from './field/renderer.js';
 import { COLUMNS_MAX, hasRoundTable, isField } from './stage-choice.js';
@@ -58,7 +58,7 @@ const REACH = 10;
  */
 export function nodesUnder({ nodes, r, square }, from, to) {
   const radius = Math.max(r, BRUSH_RADIUS * square.width);
-  return [...nodes.keys()].filter((id) => distanceTo({ from, to }, nodes[id]) <= radius);
+  return [...nodes.keys()].filter((id) => distanceToSegment({ from, to }, nodes[id]) <= radius);
 }
 
 /**
@@ -119,7 +119,7 @@ function connect(scene, size, start) {
  */
 function isEditable(state, run) {
   if (run.trace.header.algorithm !== 'neighbours' || state.comparison) return false;
-  return state.lesson ? invitesActions(state) : !('few' in document.documentElement.dataset);
+  return state.lesson ? allowsNodeActions(state) : !('few' in document.documentElement.dataset);
 }
 
 /**
@@ -145,9 +145,9 @@ function handleClick(store, commands, event) {
   const run = store.run();
   if (!run || !isEditable(state, run) || state.picked) return false;
   const canvas = /** @type {HTMLElement} */ (event.target);
-  const at = pointIn(canvas, event);
-  const scene = sceneOf(run, state);
-  const frame = frameOf(scene, layOut(scene, roomOf(canvas)));
+  const at = pointerPosition(canvas, event);
+  const scene = buildScene(run, state);
+  const frame = buildFrame(scene, layOut(scene, measurePictureArea(canvas)));
   // A column of the table only selects its node.
   if (frame.renderer.targetAt?.(frame, at.x, at.y)) return false;
   const target = hitTest(frame, at.x, at.y);
@@ -172,7 +172,7 @@ function handleClick(store, commands, event) {
  * @param {number[]} ends
  */
 function removeButton(run, commands, ends) {
-  const [from, to] = ends.map((id) => nodeLabel(namesIn(run.trace.header), id));
+  const [from, to] = ends.map((id) => nodeLabel(customNames(run.trace.header), id));
   const remove = () =>
     commands.editRun((moment) => (moment.run === run ? toggleEdges(moment, ends) : null));
   return button(
@@ -216,17 +216,17 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
       const tool = toolOf(state, run);
       if (!run || !tool || state.picked || event.button !== 0) return;
       const canvas = /** @type {HTMLElement} */ (event.target);
-      const start = pointIn(canvas, event);
+      const start = pointerPosition(canvas, event);
       const value = valueNames(run.trace.header)[chosen] ?? 'a';
       const begin = tool === 'brush' ? paint : connect;
-      const begun = begin(sceneOf(run, state), roomOf(canvas), start, value);
+      const begun = begin(buildScene(run, state), measurePictureArea(canvas), start, value);
       drag = begun && { ...begun, start };
       canvas.setPointerCapture(event.pointerId);
       cancelOnEscape(cancel);
     },
     pointermove(event) {
       if (!drag || event.buttons !== 1) return;
-      const at = pointIn(/** @type {Element} */ (event.target), event);
+      const at = pointerPosition(/** @type {Element} */ (event.target), event);
       hasMoved ||= distanceBetween(drag.start, at) >= DRAG_MIN;
       if (!hasMoved) return;
       store.dispatch({ type: 'play', on: false });

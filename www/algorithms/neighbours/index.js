@@ -4,7 +4,7 @@
 import { t } from '../../i18n/index.js';
 import { plainText } from '../../ui/values.js';
 import { note } from '../../views/details/parts.js';
-import { dots } from '../../views/stage/dots/renderer.js';
+import { dotsRenderer } from '../../views/stage/dots/renderer.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { actions } from './actions.js';
 import { controls } from './controls.js';
@@ -60,7 +60,7 @@ export default {
   controls,
   guaranteesNothing: true,
   firstStrategy: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
-  renderer: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dots),
+  renderer: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dotsRenderer),
   describe: (scene, node) => describeVoter(scene, node, isField(scene) ? hearingText : reasonOf),
   story,
   speedAt,

@@ -5,7 +5,7 @@
 import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { axis, lossAxis } from '../../store/controls.js';
-import { amountOf, listOf } from '../../trace/scenario.js';
+import { parseAmount, splitList } from '../../trace/scenario.js';
 import { LETTERS } from '../../trace/votes.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -53,7 +53,7 @@ export const faultyCounts = (n) =>
  */
 function shareAxis({ values, shares }) {
   const others = Number(values) - 1;
-  const weights = shares ? listOf(shares).map(amountOf) : Array(others + 1).fill(1);
+  const weights = shares ? splitList(shares).map(parseAmount) : Array(others + 1).fill(1);
   const rounded = (/** @type {number} */ share) => Number(share.toFixed(4));
   return axis('shares', [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9], {
     unit: 'share',

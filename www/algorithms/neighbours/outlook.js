@@ -2,7 +2,7 @@
 // model on which the result depends.
 
 import { t } from '../../i18n/index.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { neighboursOf } from '../../trace/run.js';
 import { nodePhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
@@ -84,5 +84,5 @@ export const observerText = ({ trace: { header }, report }) =>
  */
 export const lastVoteText = ({ trace }) =>
   trace.header.settings.update === 'in_place' &&
-  byKind(trace).events('crash', 'offline', 'lose', 'withhold').length > 0 &&
+  eventsByKind(trace).events('crash', 'offline', 'lose', 'withhold').length > 0 &&
   t('story-last-vote');

@@ -4,7 +4,7 @@
 import { groups } from 'd3-array';
 import { formatList, t } from '../../i18n/index.js';
 import { neighboursOf } from '../../trace/run.js';
-import { sentences } from '../../ui/events.js';
+import { joinSentences } from '../../ui/events.js';
 import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { votesText } from '../../views/details/reason.js';
@@ -53,7 +53,7 @@ function countedText(run, node, turn) {
   if (!header.has_messages) return t('reason-vote.last-change', args);
   const expected = isSampled ? [...new Set(turn.asked)] : neighboursOf(header, node);
   const silent = expected.filter((id) => votes.every(({ from }) => from !== id));
-  return sentences(
+  return joinSentences(
     t(isSampled ? 'reason-vote.sampled' : 'reason-vote', {
       ...args,
       votes: votesText(header, votes),
@@ -76,10 +76,10 @@ export function reasonOf(run, tick, node) {
   const turn = lastTurn(run, tick, node);
   const decided = run.index.decision(tick, node) !== null && t('reason-vote.decided');
   const input = valueText(header, header.inputs[node]);
-  if (!turn) return sentences(t('reason-vote.unchanged', { input }), decided);
+  if (!turn) return joinSentences(t('reason-vote.unchanged', { input }), decided);
   const { outcome, most: count, total: all, before, after } = turn;
   const [was, is] = [before, after].map((value) => valueText(header, value));
-  return sentences(
+  return joinSentences(
     countedText(run, node, turn),
     ...notesOn(run, turn),
     outcome === 'winner' && t('reason-rule', { rule: header.settings.rule, value: is, count, all }),

@@ -1,19 +1,19 @@
 // The story of a vote, its status line, and the wording of its events.
 
 import { t, tFor } from '../../i18n/index.js';
-import { byKind } from '../../trace/events-by-kind.js';
-import { runningHonest, valueChanges } from '../../trace/votes.js';
-import { sentences } from '../../ui/events.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
+import { runningHonestNodes, valueChanges } from '../../trace/votes.js';
+import { joinSentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
 import {
   agreementText,
   decisionEntries,
-  decisionsOf,
+  honestDecisions,
   inputsText,
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { firstEvent, defineStory } from '../../views/story/entries.js';
+import { firstEventEntry, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
 import { deadlockText, lastVoteText, observerText, relapseText } from './outlook.js';
 import { roundsOver } from './turns.js';
@@ -33,7 +33,7 @@ const VALUES_MAX = 3;
 export const story = defineStory((run) => {
   const { header, events } = run.trace;
   const { algorithm, settings } = header;
-  const kinds = byKind(run.trace);
+  const kinds = eventsByKind(run.trace);
   // True if the nodes decide by themselves. Otherwise the simulation, as an outside observer, ends
   // the vote once the nodes agree.
   const decides = settings.stop !== 'agreed';
@@ -42,7 +42,7 @@ export const story = defineStory((run) => {
   const agreement = agreementText(run);
   const deadlock = deadlockText(run);
   return {
-    start: sentences(
+    start: joinSentences(
       t(`story-rule.${settings.sample ? 'sampled' : algorithm}`, {
         ...settings,
         sample: Number(settings.sample),
@@ -52,22 +52,22 @@ export const story = defineStory((run) => {
     events: [
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
-      ...firstEvent(run, kinds.events('toss')),
+      ...firstEventEntry(run, kinds.events('toss')),
       ...(run.ui.hasOwnRounds ? [] : roundEntries(run)),
       // The observer notices unanimity one tick after the round ends, so move the entry back to
       // that end.
-      ...firstEvent(run, unanimous, names).map((entry) => ({
+      ...firstEventEntry(run, unanimous, names).map((entry) => ({
         ...entry,
         tick: run.index.votes.endOf(events.round[unanimous[0]]),
       })),
-      ...decisionEntries(run, decisionsOf(run)),
+      ...decisionEntries(run, honestDecisions(run)),
     ],
-    end: sentences(
-      agreement && sentences(relapseText(run), agreement),
+    end: joinSentences(
+      agreement && joinSentences(relapseText(run), agreement),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
     wrong: deadlock && t('story-deadlock', { rounds: Number(settings.rounds) }),
-    notes: sentences(deadlock, agreement && observerText(run), lastVoteText(run)),
+    notes: joinSentences(deadlock, agreement && observerText(run), lastVoteText(run)),
   };
 });
 
@@ -91,7 +91,7 @@ function censusOf({ trace, index: { votes, faults } }, tick, nodes) {
 
 /** @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['status']>} */
 export function status(run, tick) {
-  const nodes = runningHonest(run, tick);
+  const nodes = runningHonestNodes(run, tick);
   const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
   const args = { ...censusOf(run, tick, nodes), decided };
   if (nodes.length === 0) return '';
@@ -114,7 +114,7 @@ function roundEntries(run) {
     .filter((_, i) => REPORTED.includes(i + 1) || i === changing.length - 1)
     .flatMap((round) => {
       const tick = endOf(round);
-      const nodes = runningHonest(run, tick);
+      const nodes = runningHonestNodes(run, tick);
       // A node that crashes at tick 0 takes its starting value only when it restarts.
       const before = (/** @type {number} */ id) => held(endOf(round - 1), id) ?? header.inputs[id];
       const changed = nodes.filter((id) => held(tick, id) !== before(id)).length;

@@ -3,16 +3,16 @@
 // cycle. The stage shows only the latest rounds, and the tab "Diagram" shows more.
 
 import { range, sort } from 'd3-array';
-import { drawCross, rect, roundedRect } from '../../draw/figures.js';
+import { drawCross, addRect, addRoundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { centerOf, fitted, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { centerOf, shortenToFit, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
 import { valueName } from '../../trace/votes.js';
 import { nodeLabel } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
-import { highlightOf } from '../../views/stage/scene.js';
+import { highlightStyle } from '../../views/stage/scene.js';
 import { hasLocalRounds } from './stage-choice.js';
 import { lastSaid, lastTurn, roundsOver } from './turns.js';
 
@@ -185,7 +185,7 @@ export function drawTable(pen, scene, table, marked) {
   );
   const over = cells.filter(({ isOver }) => isOver);
   const later = cells.filter(({ isLater }) => isLater);
-  if (!scene.hasAnswers) for (const { box } of cells) rect(pen, box).paint('label-plate');
+  if (!scene.hasAnswers) for (const { box } of cells) addRect(pen, box).paint('label-plate');
   drawCells(pen, scene, over);
   if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
   rounds.forEach((round, row) => {
@@ -240,10 +240,10 @@ function drawCells(pen, scene, cells) {
     const { x, y } = centerOf(box);
     const r = Math.min(box.width, box.height) / 2;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
-    else rect(pen, box);
+    else addRect(pen, box);
     pen.paint(!isHonest ? 'cell-faulty' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
-      rect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
+      addRect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => drawCross(pen, r / 2, 'crashed', { width: r / 5 }));
     else if (name && box.width >= LETTER_FROM)
       pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'cell-text-faulty');
@@ -277,7 +277,7 @@ function drawCounts(pen, scene, cells, x, y) {
 function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   // A name that is too wide for its column is shortened, or else replaced by the node's id.
   const names = nodes.map((node) => {
-    const name = fitted(nodeLabel(scene.names, node), cell.width - 5, TEXT_MIN);
+    const name = shortenToFit(nodeLabel(scene.names, node), cell.width - 5, TEXT_MIN);
     return textWidth(name, TEXT_MIN) + 5 <= cell.width ? name : String(node);
   });
   const widest = Math.max(...names.map((name) => textWidth(name, TEXT_MIN)));
@@ -286,9 +286,9 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   nodes.forEach((node, column) => {
     const x = left + cell.width * column;
     if (column % stride === 0) pen.text(names[column], x + cell.width / 2, top - 5, 'axis-text');
-    const style = node === marked ? 'row-chosen' : highlightOf(scene, 'node', node);
+    const style = node === marked ? 'row-chosen' : highlightStyle(scene, 'node', node);
     const box = { x, y: top - 18, width: cell.width, height: 19 + rows * cell.height };
-    if (style) roundedRect(pen, box, Math.min(4, box.width / 4)).paint(style);
+    if (style) addRoundedRect(pen, box, Math.min(4, box.width / 4)).paint(style);
   });
 }
 

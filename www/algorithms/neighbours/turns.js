@@ -6,8 +6,8 @@
 import { rollup } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { groupBy, groupItems, itemsUpTo, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
-import { absent } from '../../trace/decode.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { emptyCellValue } from '../../trace/decode.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
 import { nodesPhrase } from '../../ui/names.js';
@@ -69,7 +69,7 @@ export function lastTurn({ trace, index }, tick, node) {
     tick: turns.tick[row],
     round: index.votes.roundOf(turns.tick[row]) || 1,
     asked: drawn.flatMap((node, i) => Array(asked.times[first + i]).fill(node)),
-    heard: [...own].filter((id) => id !== absent(own)),
+    heard: [...own].filter((id) => id !== emptyCellValue(own)),
     before: turns.before[row],
     after: turns.after[row],
     outcome: OUTCOMES[turns.outcome[row]],
@@ -131,7 +131,7 @@ export function notesOn(run, turn) {
 
 /** The messages of each sender, excluding duplicated and injected ones. */
 const sentBy = memoizeWeak((/** @type {Run} */ { trace, index }) => {
-  const own = byKind(trace)
+  const own = eventsByKind(trace)
     .messages('send')
     .filter((id) => !index.faults.isExtra(id));
   return groupItems(own, trace.messages.from, trace.header.n);

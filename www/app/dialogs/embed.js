@@ -7,7 +7,7 @@ import { t } from '../../i18n/index.js';
 import { isOneFile } from '../../platform/browser.js';
 import { dropDown, options } from '../../ui/fields.js';
 import { guideLink } from '../../ui/guide-link.js';
-import { titleOf } from '../../ui/names.js';
+import { runTitle } from '../../ui/names.js';
 import { viewTitle } from '../../views/index.js';
 import { FRAME_CHOICES } from '../frame.js';
 
@@ -36,7 +36,7 @@ const defaultOf = (key) => CHOICES[key][0];
  * lazy-loaded, because it would then be empty in print.
  * @param {{ address: string, link: string, title: string, sandbox: string }} frame
  */
-const htmlOf = ({ address, link, title, sandbox }) => `<iframe src="${escapeXml(address)}"
+const embedHtml = ({ address, link, title, sandbox }) => `<iframe src="${escapeXml(address)}"
   title="${escapeXml(title)}" width="720" height="480" style="max-width: 100%" data-external="1"
   sandbox="${sandbox}" allow="fullscreen; clipboard-write"></iframe>
 <p><a href="${escapeXml(link)}">${escapeXml(title)}</a></p>`;
@@ -49,34 +49,36 @@ const htmlOf = ({ address, link, title, sandbox }) => `<iframe src="${escapeXml(
  * @returns {(home: string, text: string) => unknown} renders the section, given the page's URL and
  *   the fragment to embed
  */
-export function embedPart(store, redraw, copyField) {
+export function createEmbedSection(store, redraw, copyField) {
   /** @type {Record<string, string>} */
-  const chosen = { controls: 'basic' };
+  const chosenOptions = { controls: 'basic' };
 
   /** @param {string} key */
   function choice(key, nameOf = (/** @type {string} */ one) => t(`embed-${key}.${one}`)) {
-    const items = options(CHOICES[key], chosen[key] ?? defaultOf(key), nameOf);
+    const items = options(CHOICES[key], chosenOptions[key] ?? defaultOf(key), nameOf);
     return dropDown(
       key,
       t(`embed-${key}`),
       items,
       (value) => {
-        chosen[key] = value;
+        chosenOptions[key] = value;
         redraw();
       },
       'control',
     );
   }
 
-  return (home, text) => {
+  return (pageUrl, text) => {
     const state = store.state();
-    const { kind, ...parameters } = chosen;
-    const changed = Object.entries(parameters).filter(([key, value]) => value !== defaultOf(key));
-    const fragment = [...changed.map((pair) => pair.join('=')), text].join('&');
-    const [page] = home.split(/[?#]/, 1);
+    const { kind, ...parameters } = chosenOptions;
+    const nonDefaultOptions = Object.entries(parameters).filter(
+      ([key, value]) => value !== defaultOf(key),
+    );
+    const fragment = [...nonDefaultOptions.map((pair) => pair.join('=')), text].join('&');
+    const [page] = pageUrl.split(/[?#]/, 1);
     const address = `${kind === 'strict' ? new URL('embed.html', page) : page}#${fragment}`;
     const sandbox = kind === 'strict' || isOneFile() ? SANDBOX : `${SANDBOX} allow-same-origin`;
-    const code = htmlOf({ address, sandbox, link: `${page}#${text}`, title: titleOf(state) });
+    const code = embedHtml({ address, sandbox, link: `${page}#${text}`, title: runTitle(state) });
     return html`<div class="control-row">${choice('controls')}
         ${choice('view', (name) => viewTitle(state, name))}${choice('autoplay')}
         ${isOneFile() ? nothing : choice('kind')}</div>

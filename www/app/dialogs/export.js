@@ -5,13 +5,13 @@ import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { download, fileName, isFramed, sleep } from '../../platform/browser.js';
 import { programOf } from '../../store/state.js';
-import { csvOf } from '../../trace/csv.js';
+import { toCsvChunks } from '../../trace/csv.js';
 import { atTick } from '../../trace/scenario.js';
 import { options } from '../../ui/fields.js';
-import { titleOf } from '../../ui/names.js';
+import { runTitle } from '../../ui/names.js';
 import { asPng, asSvg } from '../../ui/picture.js';
 import { figureIn, onValue } from '../../ui/view.js';
-import { examObstacle, figuresOf } from '../../views/figures.js';
+import { examObstacle, availableFigures } from '../../views/figures.js';
 import { viewTitle } from '../../views/index.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -27,21 +27,21 @@ import { viewTitle } from '../../views/index.js';
  *   allow it
  */
 
-const PARTS_PER_PAUSE = 8;
+const CHUNKS_PER_PAUSE = 8;
 
 /**
  * Returns all figures that can be exported: those of the run, plus the chart of the tab "Many runs"
  * if that tab is open.
  * @param {Store} store
  * @param {Commands} commands
- * @returns {ReturnType<typeof figuresOf>}
+ * @returns {ReturnType<typeof availableFigures>}
  */
 function allFigures(store, commands) {
   const run = store.run();
   const panel = document.getElementById('panel-body');
   const chart = panel && figureIn(panel)?.();
   return {
-    ...(run && figuresOf(run, store.state(), commands)),
+    ...(run && availableFigures(run, store.state(), commands)),
     ...(chart && { 'many-runs': () => chart }),
   };
 }
@@ -53,7 +53,7 @@ function allFigures(store, commands) {
  * @param {string} link the link to the run, which is stored in the SVG's metadata
  * @returns {Offer[]}
  */
-function formatsOf(view, draw, link) {
+function figureOffers(view, draw, link) {
   const svg = async () => asSvg(await draw(), link);
   async function png() {
     const canvas = await asPng(await svg());
@@ -70,12 +70,12 @@ function formatsOf(view, draw, link) {
  * regularly to keep the page responsive.
  * @param {Run} run
  */
-async function eventsOf({ trace }) {
+async function buildEventsCsv({ trace }) {
   /** @type {Blob[]} */
   const blobs = [];
-  for (const part of csvOf(trace)) {
+  for (const part of toCsvChunks(trace)) {
     blobs.push(new Blob([part]));
-    if (blobs.length % PARTS_PER_PAUSE === 0) await sleep(0);
+    if (blobs.length % CHUNKS_PER_PAUSE === 0) await sleep(0);
   }
   return new Blob(blobs, { type: 'text/csv' });
 }
@@ -84,14 +84,14 @@ async function eventsOf({ trace }) {
  * @param {Store} store
  * @returns {Offer[]}
  */
-function textsOf(store) {
+function textFileOffers(store) {
   const state = store.state();
   const run = store.run();
   const scenario = () =>
     new Blob([`${atTick(state.scenario, state.now)}\n`], { type: 'text/plain' });
   const program = () => new Blob([state.program.text], { type: 'text/x-python' });
   return [
-    ...(run ? [{ ending: 'csv', make: () => eventsOf(run) }] : []),
+    ...(run ? [{ ending: 'csv', make: () => buildEventsCsv(run) }] : []),
     { ending: 'bivouac', make: scenario },
     ...(programOf(state) ? [{ ending: 'py', make: program }] : []),
   ];
@@ -107,14 +107,14 @@ const sandboxNote = () => (isFramed() && window.origin === 'null' ? t('file-sand
  * @param {() => void} redraw
  * @returns {(link: string) => unknown} renders the section, given the link to the run
  */
-export function exportPart(store, commands, redraw) {
+export function createExportSection(store, commands, redraw) {
   /** The status message about the last export. */
   let status = '';
   /**
    * The name of the figure that the user has chosen to export. Until the user chooses, this is
    * empty and the figure of the open view is offered.
    */
-  let chosen = '';
+  let chosenFigure = '';
   let hasAnswers = true;
 
   /** @param {string} text */
@@ -128,7 +128,7 @@ export function exportPart(store, commands, redraw) {
     if (status === t('export-writing')) return;
     report(t('export-writing'));
     const suffix = view === 'stage' ? '' : `-${view}`;
-    const file = `${fileName(titleOf(store.state()))}${suffix}.${ending}`;
+    const file = `${fileName(runTitle(store.state()))}${suffix}.${ending}`;
     try {
       const blob = await make();
       if (blob) download(file, blob);
@@ -143,19 +143,21 @@ export function exportPart(store, commands, redraw) {
     >${t(`export-file.${offer.ending}`)}</button>`;
 
   /** @param {string} link */
-  function figurePart(link) {
+  function figureSection(link) {
     const state = store.state();
     const figures = allFigures(store, commands);
     const names = Object.keys(figures);
-    const view = [chosen, state.view, 'comparison', ...names].find((one) => names.includes(one));
+    const view = [chosenFigure, state.view, 'comparison', ...names].find((one) =>
+      names.includes(one),
+    );
     if (!view) return nothing;
     const choose = onValue((name) => {
-      chosen = name;
+      chosenFigure = name;
       redraw();
     });
     // A figure for an exam question hides the answers, such as decisions. Omit the link to the run
     // from its metadata, because the link would reveal them.
-    const offers = formatsOf(view, () => figures[view](hasAnswers), hasAnswers ? link : '');
+    const offers = figureOffers(view, () => figures[view](hasAnswers), hasAnswers ? link : '');
     /** @param {Event} event */
     function toggle({ target }) {
       hasAnswers = !(/** @type {HTMLInputElement} */ (target).checked);
@@ -173,6 +175,8 @@ export function exportPart(store, commands, redraw) {
       ${obstacle ? html`<p role="alert" class="small">${obstacle}</p>` : offers.map(button)}</div>`;
   }
 
-  return (link) => html`${figurePart(link)}<div class="buttons">${textsOf(store).map(button)}</div>
+  return (
+    link,
+  ) => html`${figureSection(link)}<div class="buttons">${textFileOffers(store).map(button)}</div>
     <p role="status" class="small export-said">${status}</p>`;
 }

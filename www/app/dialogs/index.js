@@ -6,7 +6,7 @@ import { until } from 'lit/directives/until.js';
 import { t } from '../../i18n/index.js';
 import { iconButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
-import { help } from '../keyboard.js';
+import { shortcutHelp } from '../keyboard.js';
 import { glossary } from '../../ui/glossary.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { settingsDialog } from './settings.js';
@@ -21,7 +21,7 @@ import { scrollToPanel } from '../panel.js';
 /**
  * The keys of the state that dialogs display. The open dialog is redrawn when one of them changes.
  */
-const READS = /** @type {const} */ (['phase', 'scenario', 'description']);
+const DISPLAYED_STATE_KEYS = /** @type {const} */ (['phase', 'scenario', 'description']);
 
 /**
  * Calls `close` when the user leaves the dialog: by Escape, the back gesture, or a click beside
@@ -54,7 +54,7 @@ export function mount(el, store, services) {
   /** @type {Record<string, Dialog>} */
   const dialogs = {
     settings: { title: t('settings-title'), ...settingsDialog(store, services, draw) },
-    help: { title: t('header-open.help'), body: help },
+    help: { title: t('header-open.help'), body: shortcutHelp },
     share: { title: t('share-title'), ...shareDialog(store, services, draw) },
     drafts: { title: t('drafts-title'), open: loadDrafts, body: () => draftList?.() },
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
@@ -69,7 +69,7 @@ export function mount(el, store, services) {
         )}</div>`,
     },
   };
-  let shown = false;
+  let isDialogShown = false;
   /** @type {(() => unknown) | undefined} */
   let draftList;
 
@@ -80,7 +80,7 @@ export function mount(el, store, services) {
   }
 
   function close() {
-    shown = false;
+    isDialogShown = false;
     store.dispatch({ type: 'dialog', dialog: null });
   }
 
@@ -89,10 +89,10 @@ export function mount(el, store, services) {
     if (/** @type {Element} */ (target).closest('button')) close();
   }
 
-  const current = () => store.state().dialog?.replace(/^term-.*/, 'glossary');
+  const currentDialog = () => store.state().dialog?.replace(/^term-.*/, 'glossary');
 
   function draw() {
-    const dialog = current();
+    const dialog = currentDialog();
     if (!dialog) return;
     const { title, body } = dialogs[dialog];
     render(
@@ -105,22 +105,22 @@ export function mount(el, store, services) {
   }
 
   function show() {
-    const dialog = current();
+    const dialog = currentDialog();
     if (dialog) dialogs[dialog].open?.();
     draw();
-    shown = dialog !== undefined;
-    if (shown && !el.open) el.showModal();
+    isDialogShown = dialog !== undefined;
+    if (isDialogShown && !el.open) el.showModal();
     /** @type {HTMLElement | null} */ (el.querySelector('.term-asked'))?.focus();
-    if (!shown && el.open) el.close();
+    if (!isDialogShown && el.open) el.close();
   }
 
-  onLeaving(el, () => shown, close);
+  onLeaving(el, () => isDialogShown, close);
   store.subscribe((state, before) => {
     // Also compare with the element, because the state looks unchanged if a dialog was closed and
     // reopened within one frame.
-    const agrees = (state.dialog !== null) === el.open;
-    if (state.dialog !== before.dialog || !agrees) show();
-    else if (READS.some((key) => state[key] !== before[key])) draw();
+    const isInSync = (state.dialog !== null) === el.open;
+    if (state.dialog !== before.dialog || !isInSync) show();
+    else if (DISPLAYED_STATE_KEYS.some((key) => state[key] !== before[key])) draw();
   });
   show();
 }

@@ -5,15 +5,15 @@
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
-import { errorText, helpOf, noticeText } from '../../i18n/core.js';
+import { errorText, settingHelp, noticeText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { newestScenario, withoutStaleLabels } from '../../store/history.js';
 import { LINK_MAX } from '../../store/address.js';
-import { isMistake } from '../../store/state.js';
+import { isScenarioError } from '../../store/state.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { decodeValue, isEditable, paramsOf, sameRun, withParams } from '../../trace/scenario.js';
+import { decodeValue, isEditable, parseParams, sameRun, withParams } from '../../trace/scenario.js';
 import { costCard } from '../../ui/cost.js';
-import { labelOf, optionName, options } from '../../ui/fields.js';
+import { settingLabel, optionLabel, options } from '../../ui/fields.js';
 import { withKeyAsCode } from '../../ui/values.js';
 import { onValue } from '../../ui/view.js';
 
@@ -26,7 +26,7 @@ import { onValue } from '../../ui/view.js';
 /**
  * The data for rendering the dialog's fields.
  * @typedef {object} Form
- * @property {Record<string, string>} given the values that are written in the scenario being
+ * @property {Record<string, string>} explicitValues the values that are written in the scenario being
  *   edited, without defaults
  * @property {ParsedScenario} parsed
  * @property {InputError[]} errors
@@ -39,9 +39,9 @@ import { onValue } from '../../ui/view.js';
  * @param {Param} param
  * @param {boolean} isProgram
  */
-function isOffered({ key, role, kind, prominent, algorithms, default: usual }, isProgram) {
+function isOffered({ key, role, kind, prominent, algorithms, default: defaultValue }, isProgram) {
   if (role === 'model')
-    return prominent || (!isProgram && algorithms.length > 0 && usual.type === 'value');
+    return prominent || (!isProgram && algorithms.length > 0 && defaultValue.type === 'value');
   if (role === 'label') return key !== 'at' && key !== 'd';
   if (kind.type === 'choice' && kind.values.length < 2) return false;
   return key !== 'alg' && role !== 'text' && role !== 'code';
@@ -52,19 +52,19 @@ function isOffered({ key, role, kind, prominent, algorithms, default: usual }, i
  * those that it sets explicitly.
  * @param {Description} description
  * @param {ParsedScenario} parsed
- * @param {Record<string, string>} given
+ * @param {Record<string, string>} explicitValues
  * @returns {Param[]}
  */
-export function settingsOf({ params }, { algorithm, values, has_program }, given) {
-  const own = params.filter(
+export function relevantParams({ params }, { algorithm, values, has_program }, explicitValues) {
+  const algorithmParams = params.filter(
     ({ algorithms }) => algorithms.length === 0 || algorithms.includes(algorithm),
   );
-  const has = (/** @type {string} */ key) => own.some((param) => param.key === key);
+  const has = (/** @type {string} */ key) => algorithmParams.some((param) => param.key === key);
   /** @param {Param} param */
-  const matters = ({ key, needs }) =>
-    key in given ||
+  const isRelevant = ({ key, needs }) =>
+    key in explicitValues ||
     needs.every(([other, choices]) => !has(other) || choices.includes(values[other]));
-  return own.filter((param) => isOffered(param, has_program) && matters(param));
+  return algorithmParams.filter((param) => isOffered(param, has_program) && isRelevant(param));
 }
 
 /**
@@ -73,9 +73,9 @@ export function settingsOf({ params }, { algorithm, values, has_program }, given
  * instead, so that each error appears next to its field.
  * @param {State} state
  */
-function textOf({ scenario, opened, preview }) {
-  const asked = withParams(opened?.text ?? '', { c: null, at: null });
-  return scenario && (preview?.ok || !isEditable(asked)) ? scenario : asked;
+function initialText({ scenario, opened, preview }) {
+  const openedText = withParams(opened?.text ?? '', { c: null, at: null });
+  return scenario && (preview?.ok || !isEditable(openedText)) ? scenario : openedText;
 }
 
 /** @param {InputError} error */
@@ -86,26 +86,26 @@ const errorLine = (error) => html`<b class="lie">${withKeyAsCode(errorText(error
  * @param {Form} form
  * @param {Param} param
  */
-function field({ given, parsed, errors, change }, { key, kind }) {
+function field({ explicitValues, parsed, errors, change }, { key, kind }) {
   const error = errors.find((one) => one.key === key);
-  const usual = decodeValue(parsed.values[key] ?? '');
+  const defaultValue = decodeValue(parsed.values[key] ?? '');
   const edit = onValue((text) => change({ [key]: text || null }));
-  const value = given[key] ?? usual;
-  const label = labelOf(parsed, key);
+  const value = explicitValues[key] ?? defaultValue;
+  const label = settingLabel(parsed, key);
   const repeatsLabel = label.toLowerCase().replaceAll(' ', '_') === key;
   const input =
     kind.type === 'choice'
       ? html`<select id="field-${key}" class="field" aria-describedby="note-${key}" @change=${edit}>
           ${options([...new Set([...kind.values, value])], value, (option) =>
-            option ? optionName(parsed, key, option) : '',
+            option ? optionLabel(parsed, key, option) : '',
           )}</select>`
       : html`<input id="field-${key}" class="field" autocomplete="off" spellcheck="false"
-          aria-describedby="note-${key}" aria-invalid=${error !== undefined} placeholder=${usual}
-          .value=${live(given[key] ?? '')} @input=${edit}>`;
+          aria-describedby="note-${key}" aria-invalid=${error !== undefined} placeholder=${defaultValue}
+          .value=${live(explicitValues[key] ?? '')} @input=${edit}>`;
   return html`<div class="setting">
     <label for="field-${key}">${label} ${repeatsLabel ? null : html`<code>${key}</code>`}</label>${input}
     <p id="note-${key}" class="setting-note">${
-      error ? errorLine(error) : helpOf(parsed.algorithm, key)
+      error ? errorLine(error) : settingHelp(parsed.algorithm, key)
     }</p></div>`;
 }
 
@@ -116,13 +116,13 @@ function field({ given, parsed, errors, change }, { key, kind }) {
  * @param {Form} form
  * @param {Param[]} params
  */
-const groups = (form, params) =>
+const fieldGroups = (form, params) =>
   repeat(
     groupBy(params, ({ role }) => role),
     ([role]) => role,
-    ([role, own]) => html`<fieldset><legend><h3>${t(`settings-group.${role}`)}</h3></legend>
+    ([role, roleParams]) => html`<fieldset><legend><h3>${t(`settings-group.${role}`)}</h3></legend>
       ${repeat(
-        own,
+        roleParams,
         ({ key }) => key,
         (param) => field(form, param),
       )}</fieldset>`,
@@ -132,8 +132,8 @@ const groups = (form, params) =>
  * Returns the errors and warnings about the scenario that is being edited, for the dialog's footer.
  * @param {Preview} preview
  */
-const objections = ({ errors, notices }) => [
-  ...errors.filter(isMistake).map(errorLine),
+const problemLines = ({ errors, notices }) => [
+  ...errors.filter(isScenarioError).map(errorLine),
   ...notices.map(noticeText),
 ];
 
@@ -150,7 +150,7 @@ export function settingsDialog(store, { commands }, redraw) {
    * survive closing the dialog, until the displayed scenario changes.
    */
   let text = '';
-  let original = '';
+  let originalText = '';
   /**
    * The core's result of parsing the edited text. Parsing is asynchronous, so this may lag behind
    * the text.
@@ -163,13 +163,13 @@ export function settingsDialog(store, { commands }, redraw) {
    */
   let parsed = null;
 
-  /** @param {string} typed */
-  async function edit(typed) {
-    text = typed;
+  /** @param {string} typedText */
+  async function edit(typedText) {
+    text = typedText;
     redraw();
     // Ignore a broken worker here: opening the run will report the failure.
-    const answer = await commands.preview(typed.trim(), true).catch(() => null);
-    if (text !== typed) return;
+    const answer = await commands.preview(typedText.trim(), true).catch(() => null);
+    if (text !== typedText) return;
     // Reload the core's description of all settings. Parsing may have switched from the small
     // WebAssembly module to the full one, which knows more settings.
     commands.describe();
@@ -181,24 +181,24 @@ export function settingsDialog(store, { commands }, redraw) {
    * Returns the dialog's scenario text in a form whose keys can be edited. A compressed text, or
    * one of version 1, is replaced with the core's normalised text.
    */
-  const editable = () => (isEditable(text) ? text : (parsed?.scenario ?? text));
+  const editableText = () => (isEditable(text) ? text : (parsed?.scenario ?? text));
   /** @param {Changes} changes */
-  const change = (changes) => edit(withParams(editable(), changes));
+  const change = (changes) => edit(withParams(editableText(), changes));
 
   /** @param {Event} event */
   async function run(event) {
     event.preventDefault();
-    const wasAsked = preview?.parsed?.cost.band === 'ask';
+    const wasCostShown = preview?.parsed?.cost.band === 'ask';
     const submitted = text;
     await edit(submitted);
     if (text !== submitted || preview?.ok === false) return;
-    original = '';
+    originalText = '';
     store.dispatch({ type: 'dialog', dialog: null });
     commands.afterEdits((open) => {
       const state = store.state();
       const isSame = sameRun(submitted, newestScenario(state));
       const next = isSame ? submitted : withoutStaleLabels(state.history, submitted);
-      return open(next.trim(), { from: 'settings', confirmed: wasAsked });
+      return open(next.trim(), { from: 'settings', confirmed: wasCostShown });
     });
   }
 
@@ -208,19 +208,19 @@ export function settingsDialog(store, { commands }, redraw) {
    */
   function followScenario() {
     const state = store.state();
-    if (textOf(state) === original) return;
-    original = text = textOf(state);
+    if (initialText(state) === originalText) return;
+    originalText = text = initialText(state);
     [preview, parsed] = [state.preview, state.preview?.parsed ?? null];
   }
 
   // An earlier edit of the run may finish after the dialog has opened. Show the resulting scenario,
   // unless the user has already typed something.
   store.subscribe((state, before) => {
-    if (state.dialog === 'settings' && state.preview !== before.preview && text === original)
+    if (state.dialog === 'settings' && state.preview !== before.preview && text === originalText)
       followScenario();
   });
 
-  async function drawSeed() {
+  async function setRandomSeed() {
     const before = text;
     const seed = await commands.randomSeed();
     // Do not overwrite what the user typed while the seed was being drawn.
@@ -230,9 +230,9 @@ export function settingsDialog(store, { commands }, redraw) {
   function fields() {
     const { description } = store.state();
     if (!description || !parsed) return nothing;
-    const given = paramsOf(editable());
-    const params = settingsOf(description, parsed, given);
-    return groups({ given, parsed, errors: preview?.errors ?? [], change }, params);
+    const explicitValues = parseParams(editableText());
+    const params = relevantParams(description, parsed, explicitValues);
+    return fieldGroups({ explicitValues, parsed, errors: preview?.errors ?? [], change }, params);
   }
 
   return {
@@ -246,9 +246,9 @@ export function settingsDialog(store, { commands }, redraw) {
           maxlength=${LINK_MAX} .value=${live(text)}
           @input=${onValue(edit)}></textarea></div>
       <footer><div class="cost" aria-live="polite">
-          ${preview && objections(preview).map((line) => html`<p class="setting-note">${line}</p>`)}
+          ${preview && problemLines(preview).map((line) => html`<p class="setting-note">${line}</p>`)}
           ${preview?.parsed && costCard(preview.parsed, change)}</div>
-        <button type="button" @click=${drawSeed}>${t('settings-new-seed')}</button>
+        <button type="button" @click=${setRandomSeed}>${t('settings-new-seed')}</button>
         <button class="primary" data-action="run" aria-disabled=${preview?.ok === false}
           >${t(preview?.parsed?.cost.band === 'ask' ? 'settings-run-anyway' : 'settings-run')}</button>
       </footer></form>`,

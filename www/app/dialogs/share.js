@@ -8,34 +8,34 @@ import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
 import {
-  addressOf,
+  buildLink,
   isLocal,
   LINK_MAX,
-  linkText,
+  linkFragment,
   viewOptionsOf,
   withComparison,
 } from '../../store/address.js';
-import { scenarioToShare, shareText, withDigest } from '../../store/share-link.js';
-import { embedPart } from './embed.js';
-import { exportPart } from './export.js';
+import { scenarioToShare, shareFragment, withDigest } from '../../store/share-link.js';
+import { createEmbedSection } from './embed.js';
+import { createExportSection } from './export.js';
 
 /** @import { Store } from '../../store/store.js' */
 
 /** The longest link with a QR code. Beyond it, the squares are too small for a phone's camera. */
-const QR_MAX = 1000;
+const QR_LINK_LENGTH_MAX = 1000;
 
 /**
  * Renders a link as a QR code, which is black on white in every theme.
  * @param {string} link
  */
 function qrCode(link) {
-  if (link.length > QR_MAX) return html`<p>${t('share-no-code')}</p>`;
+  if (link.length > QR_LINK_LENGTH_MAX) return html`<p>${t('share-no-code')}</p>`;
   const picture = toSvgDataURL(generate(link), { off: 'white' });
   return html`<img class="qr" alt=${t('share-code')} src=${picture}>`;
 }
 
 /** The dialog offers a file for longer links, because some mail and chat programs cut them. */
-const MAIL_MAX = 2000;
+const MAIL_LINK_LENGTH_MAX = 2000;
 
 /**
  * Returns the URL fragment to share: the current lesson step, or else the scenario with its run's
@@ -43,15 +43,18 @@ const MAIL_MAX = 2000;
  * @param {Store} store
  * @returns {string}
  */
-function fragmentOf(store) {
+function fragmentToShare(store) {
   const state = store.state();
-  if (state.lesson) return linkText(state);
-  const own = shareText({ ...state, scenario: scenarioToShare(state, store.run()?.report.digest) });
-  if (!state.comparison) return own;
+  if (state.lesson) return linkFragment(state);
+  const fragment = shareFragment({
+    ...state,
+    scenario: scenarioToShare(state, store.run()?.report.digest),
+  });
+  if (!state.comparison) return fragment;
   const { scenario, runs } = state.comparison;
   return withComparison(
-    own,
-    shareText({ scenario: withDigest(scenario, runs[0]?.report.digest), now: 0 }),
+    fragment,
+    shareFragment({ scenario: withDigest(scenario, runs[0]?.report.digest), now: 0 }),
   );
 }
 
@@ -71,18 +74,18 @@ const section = (name, content, isOpen) => html`<details name="share" ?open=${is
  */
 export function shareDialog(store, { href, commands }, redraw) {
   /** The text that this dialog last copied to the clipboard. */
-  let copied = '';
-  const files = exportPart(store, commands, redraw);
-  const embed = embedPart(store, redraw, copyField);
+  let copiedText = '';
+  const exportSection = createExportSection(store, commands, redraw);
+  const embedSection = createEmbedSection(store, redraw, copyField);
   function currentLink() {
     if (!hasAddress()) return null;
     const state = store.state();
-    return addressOf(href(), fragmentOf(store), state.lesson ? {} : viewOptionsOf(state));
+    return buildLink(href(), fragmentToShare(store), state.lesson ? {} : viewOptionsOf(state));
   }
 
   /** @param {string | null} text */
   async function copy(text) {
-    copied = text && (await copyText(text)) ? text : '';
+    copiedText = text && (await copyText(text)) ? text : '';
     redraw();
   }
 
@@ -97,15 +100,15 @@ export function shareDialog(store, { href, commands }, redraw) {
     return html`<div class="copy-row">
       <input id=${id} class="field" readonly .value=${text} aria-label=${label} @focus=${select}>
       <button class="primary" aria-live="polite" @click=${() => copy(text)}
-        >${t(copied === text ? 'share-copy.done' : 'share-copy')}</button></div>`;
+        >${t(copiedText === text ? 'share-copy.done' : 'share-copy')}</button></div>`;
   }
 
   /** @param {string} link */
-  const linkPart = (link) => html`<p role="status"
-      >${t(copied === link ? 'share-copied' : 'share-not-copied')}</p>
+  const linkSection = (link) => html`<p role="status"
+      >${t(copiedText === link ? 'share-copied' : 'share-not-copied')}</p>
     ${copyField(link, t('share-link'), 'share-link')}
     ${isLocal(link) ? html`<p>${t('share-local')}</p>` : nothing}
-    ${link.length > MAIL_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : nothing}
+    ${link.length > MAIL_LINK_LENGTH_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : nothing}
     ${section('qr', qrCode(link))}`;
 
   return {
@@ -113,13 +116,13 @@ export function shareDialog(store, { href, commands }, redraw) {
     body() {
       const link = currentLink();
       const digest = store.run()?.report.digest;
-      const isLong = link ? link.length > MAIL_MAX : hasAddress();
+      const isLong = link ? link.length > MAIL_LINK_LENGTH_MAX : hasAddress();
       const noLink = hasAddress()
         ? html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`
         : nothing;
-      return html`${link ? linkPart(link) : noLink}
-        ${store.state().lesson ? nothing : section('export', files(link ?? fragmentOf(store)), isLong)}
-        ${link && section('embed', embed(href(), fragmentOf(store)))}
+      return html`${link ? linkSection(link) : noLink}
+        ${store.state().lesson ? nothing : section('export', exportSection(link ?? fragmentToShare(store)), isLong)}
+        ${link && section('embed', embedSection(href(), fragmentToShare(store)))}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;
     },
   };

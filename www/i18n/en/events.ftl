@@ -1,6 +1,6 @@
 ## One sentence for each kind of event, in the past tense: event-KIND.
 ## An attribute is a variant for a special case;
-## variantsOf in ui/events.js lists them. $node and $peer are names, $value is what is sent or
+## applicableVariants in ui/events.js lists them. $node and $peer are names, $value is what is sent or
 ## decided, $held is what an honest node would have sent, and $message is event-message.
 
 event-send = { CAPITALIZE($node) } told { $peer }: { $value }.

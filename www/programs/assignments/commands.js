@@ -3,7 +3,7 @@
 
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { paramsOf } from '../../trace/scenario.js';
+import { parseParams } from '../../trace/scenario.js';
 import { addressInRun, addressOfSource, sourceAt, within } from './address.js';
 import { INITIAL_STATE, NO_CHECK, showNotice } from '../../store/state.js';
 import { EXERCISE } from '../editor/commands.js';
@@ -83,7 +83,7 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
     });
     if (!assignment) return;
     select({ ...assignment, isFromFile });
-    const draft = drafts.findOwn(({ base }) => paramsOf(base).assignment === address);
+    const draft = drafts.findOwn(({ base }) => parseParams(base).assignment === address);
     await (draft ? program.openProgramDraft(draft, from) : restartAssignment(assignment, from));
     program.showEditor();
   }

@@ -4,9 +4,9 @@ import { sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
-import { errorText, titleOfProperty } from '../../i18n/core.js';
+import { errorText, propertyTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { drawText, problemList } from '../../markdown/draw.js';
+import { renderMarkdown, problemList } from '../../markdown/draw.js';
 import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
 import { readSource } from '../../markdown/source.js';
 import { copyText } from '../../platform/browser.js';
@@ -38,7 +38,7 @@ function taskText(text) {
     problems.push({ line: lineOf(node), problem }),
   );
   if (problems.length > 0) return plain(problems);
-  const draw = () => drawText(read.tree.children);
+  const draw = () => renderMarkdown(read.tree.children);
   // Until the formulas are typeset, and if that cannot be loaded, they are shown in TeX.
   const whole = typeset(read).then((wrong) => (wrong.length > 0 ? plain(wrong) : draw()), draw);
   return until(whole, draw());
@@ -82,7 +82,7 @@ export function assignmentTask(assignment, store, { restartAssignment }) {
  * @param {AssignmentCase} graded
  */
 function resultText({ result, runs, unjudged, report, errors }, { budget }) {
-  const property = report?.heading && titleOfProperty(report.heading);
+  const property = report?.heading && propertyTitle(report.heading);
   const sentence = t(`core-grade.${result}`, { runs, unjudged, budget, property });
   return [sentence, ...errors.map(errorText)].join(' ');
 }

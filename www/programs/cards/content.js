@@ -7,12 +7,12 @@ import { textWidth } from '../../draw/pen.js';
 import { TEXT_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { withoutClients } from '../../trace/clients.js';
+import { nonClientCount } from '../../trace/clients.js';
 import { fieldsOf, shortText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { fieldHistory, itemsOf, mostAtOnce, stateAt } from '../../trace/node-state.js';
+import { fieldHistory, asArray, maxFieldsSetAtOnce, stateAt } from '../../trace/node-state.js';
 import { sentValue, valueName } from '../../trace/votes.js';
-import { namesIn, nodeLabel } from '../../ui/names.js';
+import { customNames, nodeLabel } from '../../ui/names.js';
 import { countValues } from '../../views/stage/dots/tally.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -93,7 +93,7 @@ export const letterIn = ({ header }, data) =>
  * @param {Data} data
  */
 export function entryOf(data) {
-  const parts = /** @type {Tagged | null} */ (data)?.record?.map(([, one]) => one) ?? itemsOf(data);
+  const parts = /** @type {Tagged | null} */ (data)?.record?.map(([, one]) => one) ?? asArray(data);
   const command = parts.at(-1) ?? null;
   return {
     epoch: parts.length > 1 && Number.isInteger(parts[0]) ? Number(parts[0]) : null,
@@ -124,7 +124,7 @@ function answersIn(trace, data) {
     ([node, answer]) =>
       Number.isInteger(node) &&
       Number(node) >= 0 &&
-      Number(node) < withoutClients(trace.header) &&
+      Number(node) < nonClientCount(trace.header) &&
       (answer === null || typeof answer === 'boolean' || letterIn(trace, answer)),
   );
   return isTally ? new Map(pairs) : null;
@@ -140,7 +140,7 @@ function answersIn(trace, data) {
  */
 function tallyOf(trace, fields, name) {
   const given = answersIn(trace, fields.get(name) ?? null);
-  const answers = range(withoutClients(trace.header)).map(
+  const answers = range(nonClientCount(trace.header)).map(
     (node) => /** @type {Answer} */ (given?.get(node)),
   );
   const values = countValues(answers.filter((answer) => typeof answer === 'string'));
@@ -158,7 +158,7 @@ function tallyOf(trace, fields, name) {
  */
 function entryNamed(name, fields) {
   const index = Number(/entry[ _](\d+)$/.exec(name)?.[1]);
-  const data = itemsOf(fields.get('log') ?? [])[index - 1];
+  const data = asArray(fields.get('log') ?? [])[index - 1];
   if (data === undefined) return null;
   const { epoch } = entryOf(data);
   const epochName = EPOCHS.find((one) => epoch !== null && Number(fields.get(one)) > epoch);
@@ -182,7 +182,7 @@ function entryNamed(name, fields) {
  */
 function lineOf(trace, name, data) {
   const { hasLog, epochName } = formatOf(trace);
-  const [epoch, second, ...rest] = itemsOf(data ?? null);
+  const [epoch, second, ...rest] = asArray(data ?? null);
   const isPair = epochName !== undefined && Number.isInteger(epoch) && rest.length === 0;
   const value = hasLog ? null : letterIn(trace, isPair ? (second ?? data) : data);
   const letter = value && valueStyle(value).letter + (isPair ? `, ${epochName} ${epoch}` : '');
@@ -202,11 +202,11 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
   );
   const others = free.filter((name) => !tallies.includes(name));
   const starts = (history.get('role') ?? [])
-    .slice(0, withoutClients(trace.header))
+    .slice(0, nonClientCount(trace.header))
     .map(({ json }) => json);
   const usual = greatest(groupBy(starts, String).values(), (same) => same.length);
   const longestLog = greatest(history.get('log') ?? [], ({ json }) => json.length);
-  const entries = itemsOf(JSON.parse(longestLog?.json ?? '[]')).map(entryOf);
+  const entries = asArray(JSON.parse(longestLog?.json ?? '[]')).map(entryOf);
   return {
     /**
      * The names of the fields that a card lists as ordinary lines, starting with the term, view or
@@ -226,7 +226,7 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
      * How many tallies (fields that collect other nodes' answers, such as votes) each card reserves
      * space for.
      */
-    slots: Math.min(TALLIES_MAX, mostAtOnce(trace, tallies)),
+    slots: Math.min(TALLIES_MAX, maxFieldsSetAtOnce(trace, tallies)),
     /** The name of a timer that is too long for the cards, and is shown in the legend instead. */
     longTimer: range(trace.header.n)
       .map((id) => stateAt(trace, 0, id)?.timers[0]?.name ?? '')
@@ -265,7 +265,7 @@ export const gridOf = memoizeWeak((/** @type {Trace} */ trace) => {
   /** @type {(all: Data[][]) => string[]} */
   const headsOf = (all) =>
     range(max(all, ({ length }) => length) ?? 0).map((i) =>
-      nodeLabel(isByNode(all) ? namesIn(trace.header) : [], i),
+      nodeLabel(isByNode(all) ? customNames(trace.header) : [], i),
     );
   /** @type {Row[]} */
   const rows = [];
@@ -318,7 +318,7 @@ export function cardOf({ trace, index, now }, id) {
         ? value
         : null,
     hasDecided: decision !== null,
-    log: itemsOf(fields.get('log') ?? []).map(entryOf),
+    log: asArray(fields.get('log') ?? []).map(entryOf),
     committed: Number(fields.get('committed')) || 0,
     /** The next timer, and the fraction of its duration that remains. */
     timer: timer && {
@@ -335,7 +335,7 @@ export function cardOf({ trace, index, now }, id) {
  * @param {Field} field
  */
 function provenIn(trace, [, data]) {
-  const [value, ...others] = itemsOf(data).map((item) => {
+  const [value, ...others] = asArray(data).map((item) => {
     const inner = new Map(/** @type {Tagged | null} */ (item)?.record);
     return inner.has('signers') ? letterIn(trace, inner.get('value')) : null;
   });
@@ -379,6 +379,6 @@ export function contentOf(trace, id) {
     hue: hasLog && epoch !== null ? hueOf(epoch) : (shown ?? 'u'),
     /** Yes or no, if exactly one field is a Boolean. */
     answer: answers.length === 1 ? Boolean(answers[0][1]) : null,
-    entries: itemsOf(entries ?? []).map(entryOf),
+    entries: asArray(entries ?? []).map(entryOf),
   };
 }

@@ -3,7 +3,7 @@
 // around any cards between its sender and its receiver.
 
 import { angleBetween, onCircle, pointAround, pointBetween } from '../../draw/points.js';
-import { boxAround, centerOf, overlap } from '../../draw/text-layout.js';
+import { boxAround, centerOf, overlaps } from '../../draw/text-layout.js';
 import { normalize } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
 import { formatOf, gridOf, TALLIES_MAX } from './content.js';
@@ -177,7 +177,7 @@ function routeBetween(from, to, nodes, card, size) {
     .map((one) => boxAround(one, rx, ry));
   const isFree = (/** @type {Point} */ point) => {
     const spot = boxAround(point, 0);
-    return overlap({ x: 0, y: 0, ...size }, spot) && !others.some((box) => overlap(box, spot));
+    return overlaps({ x: 0, y: 0, ...size }, spot) && !others.some((box) => overlaps(box, spot));
   };
   return routes.find(({ at }) => SHARES.every((share) => isFree(at(share)))) ?? routes[0];
 }

@@ -4,7 +4,7 @@
 import { range } from 'd3-array';
 import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { fieldHistory, itemsOf, stateAt } from '../../trace/node-state.js';
+import { fieldHistory, asArray, stateAt } from '../../trace/node-state.js';
 import { earlierFirst } from '../../trace/time.js';
 import { entryOf } from './content.js';
 
@@ -40,7 +40,7 @@ const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
     const state = (states[node] ??= {});
     for (const { name, json } of all) state[name] = JSON.parse(json);
     if (index.faults.byzantine(tick, node)) continue;
-    itemsOf(state.log ?? []).forEach((entry, i) => {
+    asArray(state.log ?? []).forEach((entry, i) => {
       const { command } = entryOf(entry);
       if (!appended.has(command)) appended.set(command, tick);
       if (i < Number(state.committed)) commits[i] ??= { tick, command };
@@ -69,7 +69,7 @@ export function fateOf(run, tick, command) {
   const { commits, appended } = logHistory(run);
   if (commits.some((one) => one.command === command && one.tick <= tick)) return 'committed';
   const hasIt = (/** @type {number} */ node) =>
-    itemsOf(stateAt(run.trace, tick, node)?.fields.get('log') ?? []).some(
+    asArray(stateAt(run.trace, tick, node)?.fields.get('log') ?? []).some(
       (entry) => entryOf(entry).command === command,
     );
   const wasAppended = (appended.get(command) ?? Infinity) <= tick;

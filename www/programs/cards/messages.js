@@ -1,20 +1,20 @@
 // Draws the messages between cards: an arrow, and on it a label with the kind and the main fields.
 // Where a label has no space, an envelope travels. A cross marks a loss.
 
-import { along, drawArrow } from '../../draw/arrow.js';
-import { drawCross, roundedRect } from '../../draw/figures.js';
+import { addPath, drawArrow } from '../../draw/arrow.js';
+import { drawCross, addRoundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
+import { boxAround, centerOf, overlaps, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { KIND_MAX, messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
 import { recordedOutcome } from '../../trace/decode.js';
-import { clipped, programKindOf } from '../../trace/fields.js';
+import { truncate, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
 import { nodeLabel } from '../../ui/names.js';
-import { progress, reachOf, routeOf } from '../../views/stage/messages.js';
+import { transitProgress, reachedFraction, routeOf } from '../../views/stage/messages.js';
 import { contentOf, formatOf } from './content.js';
 import { withTags } from './layout.js';
 import { drawEntry, tagBoxes } from './nodes.js';
@@ -65,7 +65,7 @@ function createLabel({ trace, index, names }, { size }, id) {
   const { epoch, proven, earlier, value } = content;
   const signers = index.signers(id).map((node) => nodeLabel(names, node));
   const text = [
-    earlier ? clipped(programKindOf(trace, id), KIND_MAX) : messageLabel(trace, id),
+    earlier ? truncate(programKindOf(trace, id), KIND_MAX) : messageLabel(trace, id),
     proven && t('stage-proof', { value: valueStyle(proven).letter }),
     !hasLog &&
       !proven &&
@@ -73,7 +73,7 @@ function createLabel({ trace, index, names }, { size }, id) {
       `(${size.width >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
     earlier &&
       value &&
-      `· ${clipped(earlier.name, KIND_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
+      `· ${truncate(earlier.name, KIND_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
     signers.join('·'),
   ]
     .filter(Boolean)
@@ -109,7 +109,7 @@ const labelOf = (scene, layout, id) =>
 export function messageBox(scene, layout, { id, x, y }) {
   const half = labelOf(scene, layout, id).width / 2;
   // Shift the label of a message that a partition stops, to leave space for its cross.
-  const aside = reachOf(scene, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
+  const aside = reachedFraction(scene, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
   const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + aside };
   return boxAround(center, half, LABEL.height / 2);
 }
@@ -125,7 +125,7 @@ function freeSpan(scene, layout, id) {
   const { at } = routeOf(scene, layout, id);
   const free = SHARES.filter((share) => {
     const label = messageBox(scene, layout, { id, ...at(share) });
-    return !layout.boxes.some((box) => overlap(box, label));
+    return !layout.boxes.some((box) => overlaps(box, label));
   });
   const span = [free[0], free[free.length - 1]];
   return span[1] - span[0] >= SPAN_MIN ? span : [0, 1];
@@ -140,7 +140,7 @@ function freeSpan(scene, layout, id) {
  */
 export function shareOf(scene, layout, id) {
   const [start, end] = (cacheOf(layout).spans[id] ??= freeSpan(scene, layout, id));
-  return Math.min(start + (end - start) * progress(scene, id), reachOf(scene, id));
+  return Math.min(start + (end - start) * transitProgress(scene, id), reachedFraction(scene, id));
 }
 
 /**
@@ -149,7 +149,7 @@ export function shareOf(scene, layout, id) {
  * @param {number} id
  */
 function isStopped(scene, layout, id) {
-  const reach = reachOf(scene, id);
+  const reach = reachedFraction(scene, id);
   return reach < 1 && shareOf(scene, layout, id) >= reach;
 }
 
@@ -160,7 +160,7 @@ function isStopped(scene, layout, id) {
  * @param {boolean} [hasFlap]
  */
 export function drawEnvelope(pen, hue, hasFlap = true) {
-  roundedRect(pen, boxAround(ORIGIN, 10, 7.5), 2).paint(`message.${hue}`);
+  addRoundedRect(pen, boxAround(ORIGIN, 10, 7.5), 2).paint(`message.${hue}`);
   if (hasFlap) pen.move(-9, -6).line(0, 1.5).line(9, -6).paint(`message-route.${hue}`);
 }
 
@@ -184,7 +184,7 @@ export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
   const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
   pen.group({ x: box.x, y: centerOf(box).y }, () => {
     const outline = (by = 0) =>
-      roundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
+      addRoundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
     if (isHighlighted) outline(4).paint('halo');
     outline().paint(isFalse ? 'message-lie' : `message.${hue}`);
     pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `value-text.${hue}`);
@@ -209,7 +209,7 @@ export function drawDots(pen, frame) {
     if (box || isStopped(frame, frame.layout, id) || !placeLabel([own], taken)) continue;
     const { hue, answer, value } = labelOf(frame, frame.layout, id);
     const isFree =
-      value && !withTags(frame.layout).some((card) => overlap(boxAround({ x, y }, 6), card));
+      value && !withTags(frame.layout).some((card) => overlaps(boxAround({ x, y }, 6), card));
     pen.group({ x, y, data: { message: id } }, () => {
       drawEnvelope(pen, hue, answer === null && !isFree);
       if (answer !== null) drawAnswer(pen, answer);
@@ -228,8 +228,10 @@ export function drawRoutes(pen, frame) {
   const isCrowded = frame.messages.length > ARROWS_MAX;
   /** @param {{ id: number, route: Route }} message */
   const wayOf = ({ id, route }) =>
-    reachOf(frame, id) < 1 ? { from: route.from, to: route.at(reachOf(frame, id)) } : route;
-  for (const loss of lossesOf(frame, frame.layout)) along(pen, wayOf(loss)).paint('route-lost');
+    reachedFraction(frame, id) < 1
+      ? { from: route.from, to: route.at(reachedFraction(frame, id)) }
+      : route;
+  for (const loss of lossesOf(frame, frame.layout)) addPath(pen, wayOf(loss)).paint('route-lost');
   for (const { id, route, isFalse, isRelated } of frame.messages) {
     const { hue } = labelOf(frame, frame.layout, id);
     const style = isFalse ? 'lie' : `message-route.${hue}`;
@@ -261,11 +263,11 @@ export function lossesOf(scene, layout) {
   const marks = [];
   for (const id of index.inFlightDuring(now - LOSS_MS * baseSpeed(trace), now)) {
     if (!['lost', 'missed', 'rejected'].includes(recordedOutcome(trace, id))) continue;
-    if (progress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
+    if (transitProgress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
     const route = routeOf(scene, layout, id);
-    const reach = reachOf(scene, id);
+    const reach = reachedFraction(scene, id);
     const card = withTags(layout)[to[id]];
-    const isClear = (/** @type {number} */ share) => !overlap(card, boxAround(route.at(share), 5));
+    const isClear = (/** @type {number} */ share) => !overlaps(card, boxAround(route.at(share), 5));
     const end = reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1);
     const boxes = LOSS_SHIFTS.map((shift) => boxAround(route.at(clamp(end + shift, 0, 1)), LOSS));
     const others = [

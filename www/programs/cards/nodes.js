@@ -2,19 +2,25 @@
 // then its role and other fields, and at the bottom its log or its value. Coordinates are relative
 // to the card's upper left corner.
 
-import { crown, drawShape, mask, roundedRect, textAt } from '../../draw/figures.js';
+import {
+  drawCrown,
+  drawShape,
+  drawMask,
+  addRoundedRect,
+  drawCenteredText,
+} from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, centerOf, fitted, TEXT_MIN } from '../../draw/text-layout.js';
+import { boxAround, centerOf, shortenToFit, TEXT_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { commandText, commandsOf, isClient } from '../../trace/clients.js';
-import { clipped, dataText, shortText } from '../../trace/fields.js';
+import { commandText, commandsUpTo, isClient } from '../../trace/clients.js';
+import { truncate, dataText, shortText } from '../../trace/fields.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
 import { literalOf, valueName } from '../../trace/votes.js';
 import { nodeLabel } from '../../ui/names.js';
 import { drawCheck } from '../../views/stage/dots/nodes.js';
-import { faultOf, highlightOf, isCrashed } from '../../views/stage/scene.js';
+import { faultKind, highlightStyle, isCrashed } from '../../views/stage/scene.js';
 import { cardOf, columnWidth, entryText, formatOf, gridOf, hueOf, letterIn } from './content.js';
 import { TAG, TALLY } from './layout.js';
 import { fateOf, isReplicatedLog } from './logs.js';
@@ -76,14 +82,14 @@ function drawCard(pen, frame, id) {
   const { width, height } = frame.layout.card;
   const card = cardOf(frame, id);
   const crashed = isCrashed(frame, id);
-  const fault = faultOf(frame, id);
+  const fault = faultKind(frame, id);
   const outline = (/** @type {number} */ by) =>
-    roundedRect(
+    addRoundedRect(
       pen,
       { x: -by, y: -by, width: width + 2 * by, height: height + 2 * by },
       form.padding + 3 + by,
     );
-  const highlight = highlightOf(frame, 'node', id);
+  const highlight = highlightStyle(frame, 'node', id);
   if (highlight) outline(5).paint(highlight);
   outline(0).paint(crashed ? 'card-crashed' : card.isLeader ? `card-leader.${card.hue}` : 'card');
   pen.group({ opacity: crashed ? 0.7 : 1 }, () => {
@@ -100,7 +106,7 @@ function drawCard(pen, frame, id) {
       drawRole(pen, form, t('stage-crashed'), 'plate.t'),
     );
   } else if (card.role) drawRoleOf(pen, form, card);
-  if (fault === 'byzantine') pen.group({ x: width - 2, y: height - 4 }, mask);
+  if (fault === 'byzantine') pen.group({ x: width - 2, y: height - 4 }, drawMask);
   if (fault === 'crash' && !crashed) outline(-3).paint('may-crash');
   drawEvent(pen, frame, id);
   drawClient(pen, frame, id);
@@ -155,7 +161,7 @@ function drawGrid(pen, { trace, layout }, { fields }, bottom) {
       ? text
       : text === 'unknown'
         ? '?'
-        : clipped(text, Math.floor(pitch / 10));
+        : truncate(text, Math.floor(pitch / 10));
   let y = bottom - rows.length * line;
   pen.rect(padding, y - 14, width - 2 * padding, 1.5).paint('ground');
   pen.text(t(isByNode ? 'stage-card.about' : 'stage-card.index'), padding, y, 'note');
@@ -172,7 +178,7 @@ function drawGrid(pen, { trace, layout }, { fields }, bottom) {
       const hue = value ?? valueName(trace.header, code) ?? 'u';
       const isFilled = i === undefined && text;
       const box = boxAround({ x: xOf(j), y: y - 4 }, pitch / 2 - 1, line / 2 - 1);
-      roundedRect(pen, box, 4).paint(isFilled ? `plate.${hue}` : 'ground');
+      addRoundedRect(pen, box, 4).paint(isFilled ? `plate.${hue}` : 'ground');
       pen.text(shortened(text), xOf(j), y, isFilled ? 'cell-text' : `value-text.${hue}`);
     });
   }
@@ -187,10 +193,10 @@ function drawGrid(pen, { trace, layout }, { fields }, bottom) {
 function drawCommand(pen, { run, now, layout: { form } }, id) {
   const { width, padding, line, lines, beside } = form;
   drawRole(pen, form, t('spacetime-client'), 'plate.u');
-  const command = commandsOf(run, id, now).at(-1);
+  const command = commandsUpTo(run, id, now).at(-1);
   if (!command || lines < 2) return;
   const space = width - padding - (beside > 1 ? indentOf(form) : padding);
-  const text = fitted(commandText(command, now), space, TEXT_MIN, 700);
+  const text = shortenToFit(commandText(command, now), space, TEXT_MIN, 700);
   pen.text(text, width - padding, padding + 2 * line, 'card-field.u');
 }
 
@@ -223,14 +229,25 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
   const isShort = name.length <= NAME_MAX;
   // A longer name goes above the card, leaving space for a leader's crown.
   if (!isShort)
-    pen.text(fitted(name, form.width - indentOf(form), TEXT_MIN), indentOf(form), -4, 'note');
+    pen.text(shortenToFit(name, form.width - indentOf(form), TEXT_MIN), indentOf(form), -4, 'note');
   pen.group(discOf(form), () => {
     if (timer) drawTimer(pen, form.disc, timer.left);
     else pen.ellipse(0, 0, form.disc).paint('timer-track', { width: 1.5 });
-    textAt(pen, isShort ? name : String(id), ORIGIN, 'disc-count', Math.max(TEXT_MIN, form.disc));
+    drawCenteredText(
+      pen,
+      isShort ? name : String(id),
+      ORIGIN,
+      'disc-count',
+      Math.max(TEXT_MIN, form.disc),
+    );
     const hasRoom = form.beside > 1 && form.lines >= form.beside;
     if (timer && timer.name !== formatOf(trace).longTimer && hasRoom)
-      pen.text(fitted(timer.name, indentOf(form) - 4, TEXT_MIN), 0, form.disc + 15, 'axis-text');
+      pen.text(
+        shortenToFit(timer.name, indentOf(form) - 4, TEXT_MIN),
+        0,
+        form.disc + 15,
+        'axis-text',
+      );
   });
 }
 
@@ -243,8 +260,8 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
 function drawRole(pen, form, text, plate, ink = 'cell-text') {
   const x = indentOf(form);
   const box = { x, y: form.padding - 1, width: form.width - form.padding - x, height: form.line };
-  roundedRect(pen, box, 6).paint(plate);
-  textAt(pen, fitted(text, box.width, TEXT_MIN, 700), centerOf(box), ink, 12.5);
+  addRoundedRect(pen, box, 6).paint(plate);
+  drawCenteredText(pen, shortenToFit(text, box.width, TEXT_MIN, 700), centerOf(box), ink, 12.5);
 }
 
 /**
@@ -255,7 +272,7 @@ function drawRole(pen, form, text, plate, ink = 'cell-text') {
 function drawRoleOf(pen, form, { role, isLeader, standsOut, hue }) {
   if (isLeader) {
     drawRole(pen, form, role, `plate.${hue}`);
-    pen.group({ x: discOf(form).x, y: form.padding - 3 }, crown);
+    pen.group({ x: discOf(form).x, y: form.padding - 3 }, drawCrown);
   } else if (standsOut) drawRole(pen, form, role, `plate-outline.${hue}`, `value-text.${hue}`);
   else drawRole(pen, form, role, 'ground', 'card-role');
 }
@@ -287,8 +304,13 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
       return;
     }
     const forValue = Math.max(space / 2, space - textWidth(name, TEXT_MIN));
-    const shown = fitted(text, forValue, TEXT_MIN, 700);
-    pen.text(fitted(name, space - textWidth(shown, TEXT_MIN, 700), TEXT_MIN), left, y, 'note');
+    const shown = shortenToFit(text, forValue, TEXT_MIN, 700);
+    pen.text(
+      shortenToFit(name, space - textWidth(shown, TEXT_MIN, 700), TEXT_MIN),
+      left,
+      y,
+      'note',
+    );
     pen.text(shown, right, y, `card-field.${value ?? 'u'}`);
   });
 }
@@ -304,10 +326,10 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
 export function drawEntry(pen, box, entry, isCommitted) {
   const hue = hueOf(entry.epoch);
   const size = Math.max(TEXT_MIN, box.height / 2 + 1);
-  roundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'plate-outline'}.${hue}`);
-  const text = fitted(entryText(entry), box.width + 2, size, 700);
+  addRoundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'plate-outline'}.${hue}`);
+  const text = shortenToFit(entryText(entry), box.width + 2, size, 700);
   const style = isCommitted ? 'cell-text' : `value-text.${hue}`;
-  if (text) textAt(pen, text, centerOf(box), style, size);
+  if (text) drawCenteredText(pen, text, centerOf(box), style, size);
 }
 
 /**
@@ -330,7 +352,7 @@ function drawLog(pen, { trace }, { log, committed }, { width, height }) {
     const box = { x: left + cell * pitch, y: 0, width: pitch - 3, height };
     const at = skipped + cell;
     if (skipped > 0 && cell === 0) pen.text(`+${at + 1}`, centerOf(box).x, baseline, 'card-role');
-    else if (at >= log.length) roundedRect(pen, box, 4).paint('ground');
+    else if (at >= log.length) addRoundedRect(pen, box, 4).paint('ground');
     else {
       const data = { entry: at + 1, committed: String(at < committed) };
       pen.group({ data }, () => drawEntry(pen, box, log[at], at < committed));
@@ -348,13 +370,13 @@ function drawValue(pen, { value, hasDecided }, { width, height }) {
   if (value === null) return;
   const { letter } = valueStyle(value, 9);
   const text = t(hasDecided ? 'stage-card.decided' : 'stage-card.holds', { value: letter });
-  roundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'plate-outline'}.${value}`);
+  addRoundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'plate-outline'}.${value}`);
   const size = Math.max(TEXT_MIN, height / 2 + 1);
   const free = width - textWidth(text, size, 700);
   if (!literalOf(value) && free > 2 * height)
     drawShape(pen, value, height / 2, height / 2, 5, hasDecided ? 'surface' : `dot.${value}`);
   const style = hasDecided ? 'cell-text' : `value-text.${value}`;
-  textAt(pen, free > 0 ? text : letter, centerOf(box), style, size);
+  drawCenteredText(pen, free > 0 ? text : letter, centerOf(box), style, size);
   if (hasDecided) pen.group({ x: width - 2, y: 2 }, () => drawCheck(pen, 7, 0));
 }
 
@@ -407,12 +429,14 @@ function drawClient(pen, frame, id) {
   const command = commandIn(frame, request.event);
   const fate = fateOf(frame.run, frame.now, command);
   const { width, height } = frame.layout.card;
-  const short = t(`stage-command.${fate}`, { command: clipped(command, 6) });
+  const short = t(`stage-command.${fate}`, { command: truncate(command, 6) });
   const long = t('stage-command', { fate: short });
   const text = textWidth(long, TEXT_MIN, 700) < width ? long : short;
   pen.group({ x: width / 2, y: height + 5, data: { command, fate } }, () => {
     const box = boxAround(ORIGIN, textWidth(text, TEXT_MIN, 700) / 2 + 4, 8);
-    roundedRect(pen, box).paint({ committed: 'tally-chip', lost: 'plate.t', open: 'event' }[fate]);
+    addRoundedRect(pen, box).paint(
+      { committed: 'tally-chip', lost: 'plate.t', open: 'event' }[fate],
+    );
     pen.text(text, 0, 4.2, 'cell-text');
   });
 }
@@ -440,10 +464,10 @@ function eventAt({ trace, index, now }, id) {
 function drawEvent(pen, frame, id) {
   const event = eventAt(frame, id);
   if (!event) return;
-  const command = clipped(commandIn(frame, event.event), 6);
+  const command = truncate(commandIn(frame, event.event), 6);
   const text = t(`stage-event.${event.kind}`, { command });
   const half = textWidth(text, TEXT_MIN, 700) / 2 + 6;
   const center = { x: frame.layout.card.width - half, y: -6 };
-  roundedRect(pen, boxAround(center, half, 8.5)).paint('event');
+  addRoundedRect(pen, boxAround(center, half, 8.5)).paint('event');
   pen.text(text, center.x, center.y + 4.3, 'cell-text');
 }

@@ -1,16 +1,16 @@
 // The renderer of programs with few nodes: each node is a card with its state, and each message is a
 // label with its kind.
 
-import { along } from '../../draw/arrow.js';
-import { roundedRect } from '../../draw/figures.js';
+import { addPath } from '../../draw/arrow.js';
+import { addRoundedRect } from '../../draw/figures.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
 import { KIND_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { clipped, programKindOf } from '../../trace/fields.js';
+import { truncate, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { entry, maskSymbol } from '../../views/stage/legend.js';
-import { faultOf, isCrashed } from '../../views/stage/scene.js';
+import { legendEntry, maskSymbol } from '../../views/stage/legend.js';
+import { faultKind, isCrashed } from '../../views/stage/scene.js';
 import { cardOf, entryText, formatOf } from './content.js';
 import { layOut } from './layout.js';
 import {
@@ -64,9 +64,9 @@ function drawLinks(pen, frame) {
   const { route } = frame.layout;
   const { edges, complete } = frame.trace.header;
   for (const edge of complete ? [] : edges)
-    if (!frame.index.faults.isCut(frame.now, ...edge)) along(pen, route(...edge)).paint('link');
+    if (!frame.index.faults.isCut(frame.now, ...edge)) addPath(pen, route(...edge)).paint('link');
   drawRoutes(pen, frame);
-  for (const message of frame.withheld) along(pen, message.route).paint('silence');
+  for (const message of frame.withheld) addPath(pen, message.route).paint('silence');
 }
 
 const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
@@ -82,30 +82,30 @@ function legend(frame) {
   const unnamed = frame.messages
     .filter(({ box }) => !box)
     .map(({ id }) => programKindOf(trace, id));
-  const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => clipped(kind, KIND_MAX));
-  const faults = frame.layout.nodes.map((_, id) => faultOf(frame, id));
+  const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => truncate(kind, KIND_MAX));
+  const faults = frame.layout.nodes.map((_, id) => faultKind(frame, id));
   /**
    * @param {string} id
    * @param {(pen: Pen) => void} draw
    */
-  const symbol = (id, draw, more = {}) => entry(t(id), draw, { width: 14, ...more });
+  const symbol = (id, draw, more = {}) => legendEntry(t(id), draw, { width: 14, ...more });
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
-    roundedRect(pen, boxAround(ORIGIN, 6), 3).paint(style);
+    addRoundedRect(pen, boxAround(ORIGIN, 6), 3).paint(style);
   const entries = [
-    kinds.length > 0 && entry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
+    kinds.length > 0 && legendEntry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
     hasLog && symbol('stage-log.committed', square('plate.a')),
     hasLog && symbol('stage-log.uncommitted', square('plate-outline.a')),
     hasLog &&
       epochName !== undefined &&
-      entry(
+      legendEntry(
         t('stage-log.entry', { epoch: epochName }),
         (pen) => pen.text('2 x', 0, 4, 'value-text.b'),
         { optional: true },
       ),
     trace.header.program?.wake &&
-      entry(
+      legendEntry(
         longTimer
-          ? t('stage-timer.named', { name: clipped(longTimer, KIND_MAX) })
+          ? t('stage-timer.named', { name: truncate(longTimer, KIND_MAX) })
           : t('stage-timer'),
         (pen) => drawTimer(pen, 6.5, 0.7),
         { width: 14, optional: true },
@@ -135,7 +135,7 @@ export function describeCard(scene, id) {
   const { role, lines, tallies, log, committed } = cardOf(scene, id);
   return [
     role,
-    ...lines.map(({ name, text }) => text && `${name} ${clipped(text, SPOKEN_FIELD_MAX)}`),
+    ...lines.map(({ name, text }) => text && `${name} ${truncate(text, SPOKEN_FIELD_MAX)}`),
     ...tallies.map((tally) => `${tally.name} ${tallyText(tally)}`),
     formatOf(trace).hasLog &&
       t('stage-log', {

@@ -1,9 +1,9 @@
 // Draws what a node has collected from the others, such as votes: one chip for each node, and above
 // them how many there are and how many it needs.
 
-import { roundedRect } from '../../draw/figures.js';
+import { addRoundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { fitted, TEXT_MIN } from '../../draw/text-layout.js';
+import { shortenToFit, TEXT_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 
@@ -62,7 +62,7 @@ export function drawTally(pen, tally, width, hasChips) {
   const isExplained = entry?.earlier && !entry.isCommitted;
   const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : short;
   const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
-  pen.text(fitted(name, spaceBeside(text), TEXT_MIN), 0, 13, 'note');
+  pen.text(shortenToFit(name, spaceBeside(text), TEXT_MIN), 0, 13, 'note');
   pen.text(text, width, 13, isReached ? 'tally-reached' : 'axis-end-strong');
   if (!hasChips) return;
   const pitch = (width + 3) / answers.length;
@@ -91,6 +91,6 @@ function drawChip(pen, node, answer, width, entry) {
       : entry?.isCommitted === false
         ? [`plate-outline.${hue}`, `value-text.${hue}`]
         : [hue ? `plate.${hue}` : 'tally-chip', 'cell-text'];
-  roundedRect(pen, { x: 0, y: 0, width, height: 16 }).paint(plate);
+  addRoundedRect(pen, { x: 0, y: 0, width, height: 16 }).paint(plate);
   pen.text(text, width / 2, 12, ink);
 }

@@ -2,7 +2,7 @@
 // counterexample. The core does both exactly as for `bivouac check` and `bivouac grade`.
 
 import { sum } from 'd3-array';
-import { reasonOf } from '../../i18n/core.js';
+import { requestErrorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
 import { runCheck } from './job.js';
@@ -10,7 +10,7 @@ import { assignmentOf, within } from '../assignments/address.js';
 import { baseScenario, showsCounterexample } from '../../store/counterexample.js';
 import { checkText, isChecked, nextRun } from './fault-model.js';
 import { NO_CHECK, programOf, select } from '../../store/state.js';
-import { latest } from '../../store/commands/task.js';
+import { latestOnly } from '../../store/commands/task.js';
 
 /** @import { Grade, Series } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */
@@ -19,7 +19,7 @@ import { latest } from '../../store/commands/task.js';
 /** @import { EditQueue } from '../../store/commands/edit-queue.js' */
 
 /**
- * @typedef {object} Work
+ * @typedef {object} SweepProgress
  * @property {Pool} pool
  * @property {AbortSignal} signal
  * @property {(change: Partial<Check>) => void} update
@@ -27,7 +27,7 @@ import { latest } from '../../store/commands/task.js';
 
 /**
  * Runs the search for a counterexample, and stores its report.
- * @param {Work} work
+ * @param {SweepProgress} work
  * @param {string} text
  * @param {Series[]} series the batches of random runs that earlier searches have tried; this search
  *   appends its own
@@ -48,7 +48,7 @@ async function search({ pool, signal, update }, text, series, from) {
 /**
  * Grades a program on all test cases of an assignment. The checker's report for the first failing
  * case is put into the state, so that its counterexample can be shown.
- * @param {Work} work
+ * @param {SweepProgress} work
  * @param {OpenAssignment} assignment
  * @param {string} program
  */
@@ -85,7 +85,7 @@ async function grade({ pool, signal, update }, assignment, program) {
  */
 function failureText(failure) {
   if (failure.code === 'STOPPED') return t('core-check.stopped');
-  return t('check-failed', { reason: reasonOf(failure) });
+  return t('check-failed', { reason: requestErrorText(failure) });
 }
 
 /**
@@ -125,7 +125,7 @@ export function createCheck(
 
   /** @type {Series[]} */
   let series = [];
-  const check = latest(async (signal) => {
+  const check = latestOnly(async (signal) => {
     // Wait for all queued edits, so that the check applies to the latest scenario.
     await afterRun(() => {});
     const from = nextRun(state());

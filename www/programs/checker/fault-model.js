@@ -6,8 +6,8 @@
 
 import { libraryAlgorithm } from '../library.js';
 import {
-  keysOf,
-  paramsOf,
+  keysWithRole,
+  parseParams,
   sameRun,
   scenarioWith,
   withoutParams,
@@ -34,7 +34,7 @@ export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
  */
 export function firstLineOf(program) {
   const line = FIRST_LINE.exec(program)?.[1];
-  return line === undefined ? null : paramsOf(line.trim().replace(/\s+/g, '&'));
+  return line === undefined ? null : parseParams(line.trim().replace(/\s+/g, '&'));
 }
 
 /**
@@ -46,10 +46,10 @@ function statedModel(state) {
   const stated = programOf(state) && firstLineOf(state.program.text);
   if (stated) return stated;
   // Omit the deadline and the requests, which the checker chooses itself.
-  const given = Object.entries(paramsOf(baseScenario(state)));
+  const given = Object.entries(parseParams(baseScenario(state)));
   return Object.fromEntries(
     given.filter(
-      ([key]) => keysOf('model').includes(key) && !['deadline', 'requests'].includes(key),
+      ([key]) => keysWithRole('model').includes(key) && !['deadline', 'requests'].includes(key),
     ),
   );
 }
@@ -101,10 +101,10 @@ export function firstLineEdit(state, changes) {
 export function checkText(state) {
   // An assignment's test cases say which faults to try, so only the program is taken from the page.
   if (addressInRun(state)) return scenarioWith({ py: state.program.text });
-  const given = paramsOf(baseScenario(state));
+  const given = parseParams(baseScenario(state));
   const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};
   const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, ...program });
-  const { inputs = '', values = '', power = '' } = paramsOf(base);
+  const { inputs = '', values = '', power = '' } = parseParams(base);
   const { t, ...model } = modelOf(state);
   // Let the checker choose the inputs, unless they are the only place that says which numbers or
   // strings the program works with.
@@ -116,7 +116,7 @@ export function checkText(state) {
   // If `power` is a single number, it is the mining power of the faulty nodes. The checker has yet
   // to choose those nodes, so remove the setting.
   if (!power.includes(',')) chosen.push('power');
-  const ofOneRun = keysOf('faulty', 'fault', 'seed', 'label', 'model');
+  const ofOneRun = keysWithRole('faulty', 'fault', 'seed', 'label', 'model');
   const settings = withoutParams(base, [...ofOneRun, ...chosen]);
   return withParams(settings, { t_max: t, ...model });
 }

@@ -1,10 +1,10 @@
 // Shows the progress of a check, and its result in one line.
 
 import { html, nothing } from 'lit';
-import { fieldsOf, titleOfProperty } from '../../i18n/core.js';
+import { toTranslationArguments, propertyTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { isChecked, nextRun } from './fault-model.js';
-import { sentences } from '../../ui/events.js';
+import { joinSentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 
 /** @import { CheckReport, ModelReport } from '../../pkg/types.js' */
@@ -39,10 +39,10 @@ export const resultLine = (isGood, text) =>
  */
 export function modelText(model) {
   const fields = {
-    ...fieldsOf(model),
+    ...toTranslationArguments(model),
     problem: model.problem && t(`check-model-problem.${model.problem}`),
     signatures: model.signatures && t(`check-model-signatures.${model.signatures}`),
-    properties: model.properties.map(titleOfProperty).join(', '),
+    properties: model.properties.map(propertyTitle).join(', '),
     deadline: model.deadline_ms,
     grace: model.grace_ms,
   };
@@ -63,7 +63,7 @@ export function modelText(model) {
 
 /** @param {CheckReport} report */
 function headline({ result, heading, runs, unjudged }) {
-  const property = heading && titleOfProperty(heading);
+  const property = heading && propertyTitle(heading);
   return t(`core-check.${result}`, { property, runs, judged: runs - unjudged });
 }
 
@@ -74,12 +74,12 @@ function headline({ result, heading, runs, unjudged }) {
 export function result({ report, message }) {
   if (!report) return message;
   const { violation, model, early_end, unjudged } = report;
-  const warnings = sentences(
+  const warnings = joinSentences(
     report.result === 'not_found' && model.t === 0 && t('core-check.no_faulty'),
     unjudged > 0 && t('core-check.unjudged', { unjudged }),
   );
   const isGood = !violation && unjudged < report.runs;
-  const notes = sentences(early_end && t(`core-check.${early_end}`), modelText(model));
+  const notes = joinSentences(early_end && t(`core-check.${early_end}`), modelText(model));
   return html`<details><summary>${resultLine(isGood, headline(report))}
     <span class="small">${warnings}</span>
     <span class="link small">${t('check-searched')}</span></summary>

@@ -1,7 +1,7 @@
 // Saves the programs that the user types into the editor in the browser's storage. Each saved
 // program is called a draft.
 
-import { attempt } from '../../platform/browser.js';
+import { tryOrNull } from '../../platform/browser.js';
 
 /** @import { Documents } from '../../platform/documents.js' */
 
@@ -39,7 +39,7 @@ const draftsOf = (documents, ids = documents.ids('python')) =>
  */
 export function createDrafts(scope, documents) {
   const kind = 'python';
-  let id = attempt(() => scope?.sessionStorage.getItem(SELECTED_KEY)) ?? '';
+  let id = tryOrNull(() => scope?.sessionStorage.getItem(SELECTED_KEY)) ?? '';
   /**
    * Returns the saved program that this browser tab is editing. The choice survives a reload.
    * @returns {Draft | null}
@@ -54,7 +54,7 @@ export function createDrafts(scope, documents) {
    */
   function select(draft, fromLink = false) {
     [id, isFromLink] = [draft?.id ?? '', draft ? draft.isFromLink : fromLink];
-    attempt(() => scope?.sessionStorage.setItem(SELECTED_KEY, id));
+    tryOrNull(() => scope?.sessionStorage.setItem(SELECTED_KEY, id));
   }
 
   /**

@@ -6,7 +6,7 @@ import { repeat } from 'lit/directives/repeat.js';
 import { fileName, download, isFramed } from '../../platform/browser.js';
 import { language, t } from '../../i18n/index.js';
 import { FIRST_LINE } from '../checker/fault-model.js';
-import { paramsOf } from '../../trace/scenario.js';
+import { parseParams } from '../../trace/scenario.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Documents } from '../../platform/documents.js' */
@@ -24,7 +24,7 @@ const TITLE_MAX = 80;
  * @param {Draft} draft
  */
 function titleOf({ text, base }) {
-  const { assignment, title } = paramsOf(base);
+  const { assignment, title } = parseParams(base);
   const line = /[^#\s].*/.exec(text.replace(FIRST_LINE, ''))?.[0];
   return ((assignment && title) || line || t('drafts-untitled')).slice(0, TITLE_MAX);
 }

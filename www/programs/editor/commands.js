@@ -9,7 +9,7 @@ import { newestScenario } from '../../store/history.js';
 import { stepShows } from '../../store/lesson-state.js';
 import { LINK_MAX } from '../../store/address.js';
 import { programError, programOf } from '../../store/state.js';
-import { paramsOf, withoutSize, withParams } from '../../trace/scenario.js';
+import { parseParams, withoutSize, withParams } from '../../trace/scenario.js';
 import { EXAMPLES } from '../../store/examples.js';
 import { DEFAULT_SCENARIO, programIn } from '../library.js';
 
@@ -40,9 +40,10 @@ export const isExercise = (program) => program.includes(programIn(EXERCISE).spli
  * @param {string} py
  */
 function withProgramText(scenario, py) {
-  const { title, problem, assignment } = paramsOf(scenario);
+  const { title, problem, assignment } = parseParams(scenario);
   const before = programIn(scenario);
-  const losesTitle = py !== before && EXAMPLES.some(({ text }) => paramsOf(text).title === title);
+  const losesTitle =
+    py !== before && EXAMPLES.some(({ text }) => parseParams(text).title === title);
   const keepsProblem = assignment || firstLineOf(py)?.problem === firstLineOf(before)?.problem;
   return withParams(scenario, {
     py,
@@ -70,7 +71,7 @@ export function editedScenario(state) {
  */
 function withSizeOf(scenario, text) {
   const [after, before] = [text, programIn(scenario)].map((one) => firstLineOf(one) ?? {});
-  const resizes = after.n && after.n !== before.n && after.n !== paramsOf(scenario).n;
+  const resizes = after.n && after.n !== before.n && after.n !== parseParams(scenario).n;
   const sized = resizes
     ? withParams(withoutSize(scenario), { n: after.n, schedule: null })
     : scenario;
@@ -110,7 +111,7 @@ function followRuns(store, drafts) {
     [scenario, program] = [baseScenario(state), programOf(state)];
     if (keepsText) return drafts.rebase(scenario);
     const draft = drafts.find(({ base }) => programIn(base) === programIn(scenario));
-    return show(draft, draft?.text, state.opened?.from === 'link' && 'py' in paramsOf(scenario));
+    return show(draft, draft?.text, state.opened?.from === 'link' && 'py' in parseParams(scenario));
   }
 
   /**
@@ -121,8 +122,8 @@ function followRuns(store, drafts) {
   async function showRefused({ opened, preview }) {
     const error = programError(preview);
     if (!error || opened?.from !== 'link') return;
-    const { z } = paramsOf(opened.text);
-    const { py } = paramsOf(z ? ((await unpack(z, LINK_MAX)) ?? '') : opened.text);
+    const { z } = parseParams(opened.text);
+    const { py } = parseParams(z ? ((await unpack(z, LINK_MAX)) ?? '') : opened.text);
     if (!py || store.state().opened !== opened) return;
     show(null, py, true);
     store.dispatch({ type: 'editProgram', change: { error } });

@@ -4,9 +4,9 @@
 import { range, union } from 'd3-array';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { suffixesOf, t } from '../../i18n/index.js';
+import { keySuffixes, t } from '../../i18n/index.js';
 import { modelOf } from '../checker/fault-model.js';
-import { paramsOf } from '../../trace/scenario.js';
+import { parseParams } from '../../trace/scenario.js';
 import { onValue } from '../../ui/view.js';
 
 /** @import { State } from '../../store/state.js' */
@@ -28,7 +28,7 @@ const numbers = (from, to, given) =>
   [...union(range(from, to + 1), [Number(given)])].filter(Number.isInteger);
 
 /** @param {string} key */
-const valuesOf = (key) => suffixesOf(`check-model-${key}.`);
+const valuesOf = (key) => keySuffixes(`check-model-${key}.`);
 
 /**
  * Renders the menus. A setting that the program does not state stays empty until the user chooses
@@ -46,7 +46,7 @@ export function modelRow(state, change) {
    */
   const menu = (key, current, choices) => html`<select class="field" name="check-${key}" required
     aria-label=${t(`check-model-${key}`)}
-    @change=${onValue((text) => change(paramsOf(text)))}>
+    @change=${onValue((text) => change(parseParams(text)))}>
     ${
       choices.some(([pairs]) => pairs === current)
         ? nothing

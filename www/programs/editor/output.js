@@ -10,7 +10,7 @@ import { linkButton } from '../../ui/buttons.js';
 import { nodePhrase, timeText } from '../../ui/names.js';
 import { API } from './api.js';
 import { tickOf } from '../../trace/time.js';
-import { hasCome } from '../../trace/timeline.js';
+import { isReached } from '../../trace/timeline.js';
 
 /** @import { InputError, ProgramCall, RunError } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
@@ -105,7 +105,7 @@ export function variables({ node, variables: all }, run) {
  * @param {Run} run
  */
 export function printed({ now }, run) {
-  const lines = run.report.output?.printed.filter((line) => hasCome(run.trace.header, line, now));
+  const lines = run.report.output?.printed.filter((line) => isReached(run.trace.header, line, now));
   if (!lines?.length) return nothing;
   const items = () =>
     lines.map(

@@ -19,7 +19,7 @@ import { baseAlgorithm, withoutParams } from '../../trace/scenario.js';
  * @param {string} [message] the text of a notice to show, if any
  * @returns {Result}
  */
-const resultOf = (comparison, message) => ({
+const comparisonResult = (comparison, message) => ({
   comparison,
   notices: message ? [{ code: 'COMPARISON', message }] : [],
 });
@@ -30,24 +30,27 @@ const resultOf = (comparison, message) => ({
  * variant. Otherwise the result has no comparison, and a notice with the reason.
  * @param {Pick<Client, 'parse'>} client
  * @param {Comparison | null} comparison
- * @param {Preview} second
+ * @param {Preview} currentPreview
  * @returns {Promise<Result>} the comparison without the current run, which is about to be replaced
  */
-export async function readComparison(client, comparison, second) {
-  if (!comparison) return resultOf(null);
+export async function readComparison(client, comparison, currentPreview) {
+  if (!comparison) return comparisonResult(null);
   const isNew = !comparison.parsed;
   const { parsed, errors, notices } = isNew
     ? await client.parse(comparison.scenario, true)
     : { parsed: comparison.parsed, errors: [], notices: [] };
-  const tooLarge = isNew && second.errors.find(({ code }) => code === 'E_COST');
+  const tooLarge = isNew && currentPreview.errors.find(({ code }) => code === 'E_COST');
   const error = errors[0] ?? tooLarge;
-  const cut = notices.find(({ code }) => code === 'E_CUT');
-  const reason = cut ? noticeText(cut) : error && errorText(error);
-  if (reason) return resultOf(null, t('comparison-refused', { reason }));
-  if (!parsed || baseAlgorithm(parsed.algorithm) !== baseAlgorithm(second.parsed?.algorithm))
-    return resultOf(null, t('comparison-refused.algorithm'));
+  const truncation = notices.find(({ code }) => code === 'E_CUT');
+  const reason = truncation ? noticeText(truncation) : error && errorText(error);
+  if (reason) return comparisonResult(null, t('comparison-refused', { reason }));
+  if (
+    !parsed ||
+    baseAlgorithm(parsed.algorithm) !== baseAlgorithm(currentPreview.parsed?.algorithm)
+  )
+    return comparisonResult(null, t('comparison-refused.algorithm'));
   const scenario = withoutParams(parsed.scenario, ['at', 'd']);
-  return resultOf({ scenario, parsed, runs: comparison.runs.slice(0, 1) });
+  return comparisonResult({ scenario, parsed, runs: comparison.runs.slice(0, 1) });
 }
 
 /**
@@ -58,12 +61,12 @@ export async function readComparison(client, comparison, second) {
  * @returns {Promise<Result & { run: Run }>}
  */
 export async function computeWithComparison({ scenario, comparison }, compute) {
-  if (!comparison) return { run: await compute(scenario), ...resultOf(null) };
+  if (!comparison) return { run: await compute(scenario), ...comparisonResult(null) };
   const [cached] = comparison.runs;
   // The worker answers later queries about the run that it computed last, so the order matters.
   const earlier = cached ?? (await compute(comparison.scenario));
   const run = await compute(scenario);
   const differs = !cached && !earlier.report.digest.startsWith(comparison.parsed?.digest ?? '');
   const message = differs ? t('comparison-not-shared') : '';
-  return { run, ...resultOf({ ...comparison, runs: [earlier, run] }, message) };
+  return { run, ...comparisonResult({ ...comparison, runs: [earlier, run] }, message) };
 }

@@ -5,12 +5,12 @@
 
 import { range } from 'd3-array';
 import { t } from '../../i18n/index.js';
-import { listOf, paramsOf, withParams } from '../../trace/scenario.js';
+import { splitList, parseParams, withParams } from '../../trace/scenario.js';
 import { nextSeed } from '../controls.js';
 import { baseScenario } from '../counterexample.js';
 import { withoutLies } from '../fault-schedule.js';
 import { newestScenario, withoutStaleLabels } from '../history.js';
-import { isMistake } from '../state.js';
+import { isScenarioError } from '../state.js';
 
 /** @import { Preview, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Changes } from '../../trace/scenario.js' */
@@ -20,16 +20,16 @@ import { isMistake } from '../state.js';
 /** @import { EditQueue } from './edit-queue.js' */
 
 /**
- * @typedef {(parsed: ParsedScenario) => Changes | null} ChangesOf computes the changes from the
+ * @typedef {(parsed: ParsedScenario) => Changes | null} ComputeChanges computes the changes from the
  *   latest settings; null means that nothing changes
  */
 
 /** Changing one of these settings discards the lies that the user chose for individual messages. */
-const LIARS = ['n', 't', 'faulty', 'strategy'];
+const KEYS_THAT_RESET_LIES = ['n', 't', 'faulty', 'strategy'];
 /** The settings that are lists with one item per node. */
-const BY_NODE = ['inputs', 'power', 'regions'];
+const PER_NODE_KEYS = ['inputs', 'power', 'regions'];
 /** The settings that are hand-made lists, apart from the fault schedule. */
-const LISTS = [...BY_NODE, 'edges', 'shares', 'names', 'latency'];
+const LIST_KEYS = [...PER_NODE_KEYS, 'edges', 'shares', 'names', 'latency'];
 /**
  * If a change of a control leaves a random network graph disconnected, up to this many other seeds
  * are tried. After that, the graph's density is reset to its default.
@@ -45,21 +45,23 @@ const REPAIRS_MAX = 2 * SEEDS_MAX;
  * @returns {Changes}
  */
 function resizedLists(parsed, n) {
-  const given = paramsOf(parsed.scenario);
+  const params = parseParams(parsed.scenario);
   /** @type {Changes} */
   const changes = {};
-  for (const key of BY_NODE) {
-    const items = listOf(given[key]);
+  for (const key of PER_NODE_KEYS) {
+    const items = splitList(params[key]);
     // In an election, no two nodes may have the same input.
     const mayRepeat = key !== 'inputs' || parsed.values.problem !== 'election';
     if (items.length === parsed.n && (n < parsed.n || mayRepeat))
       changes[key] = range(n).map((id) => items[id % parsed.n]);
   }
-  if (given.edges) {
-    const kept = listOf(given.edges).filter((edge) => edge.split('-').every((id) => +id < n));
-    changes.edges = [...kept, ...range(parsed.n, n).map((id) => `${id - 1}-${id}`)];
+  if (params.edges) {
+    const remainingEdges = splitList(params.edges).filter((edge) =>
+      edge.split('-').every((id) => +id < n),
+    );
+    changes.edges = [...remainingEdges, ...range(parsed.n, n).map((id) => `${id - 1}-${id}`)];
   }
-  if (n < parsed.n) changes.names = listOf(given.names).toSpliced(n, parsed.n - n);
+  if (n < parsed.n) changes.names = splitList(params.names).toSpliced(n, parsed.n - n);
   return changes;
 }
 
@@ -70,14 +72,16 @@ function resizedLists(parsed, n) {
  * @returns {Notice | null} null if nothing was removed
  */
 function removalNotice(before, after) {
-  const [old, changed] = [before, after].map(paramsOf);
+  const [oldParams, newParams] = [before, after].map(parseParams);
   // Skip a setting that is a single number rather than a list, such as `power` when it gives only
   // the attacker's share.
-  const gone = LISTS.filter((key) => old[key] && isNaN(+old[key]) && !changed[key]);
-  const count = listOf(old.schedule).length - listOf(changed.schedule).length;
-  if (count > 0) gone.push('schedule');
-  if (gone.length === 0) return null;
-  const what = gone.map((key) => t(`control-removed.${key}`, { count })).join(', ');
+  const removedKeys = LIST_KEYS.filter(
+    (key) => oldParams[key] && isNaN(+oldParams[key]) && !newParams[key],
+  );
+  const count = splitList(oldParams.schedule).length - splitList(newParams.schedule).length;
+  if (count > 0) removedKeys.push('schedule');
+  if (removedKeys.length === 0) return null;
+  const what = removedKeys.map((key) => t(`control-removed.${key}`, { count })).join(', ');
   return { code: 'REMOVED', message: t('control-removed', { what }) };
 }
 
@@ -87,7 +91,7 @@ function removalNotice(before, after) {
  * @param {number} tries the number of attempts so far
  * @returns {Changes}
  */
-function connect(parsed, tries) {
+function nextGraphAttempt(parsed, tries) {
   if (tries === SEEDS_MAX) return { p: null, degree: null };
   return { ...nextSeed(parsed), graph_seed: null };
 }
@@ -97,23 +101,23 @@ function connect(parsed, tries) {
  * further change that resolves an error or warning that the core reports.
  * @param {string} text the changed scenario
  * @param {Preview} preview the result of parsing `text`
- * @param {Changes} wanted the changes that the user asked for
+ * @param {Changes} requestedChanges the changes that the user asked for
  * @param {number} tries the number of repairs so far
  * @returns {Changes | null} null if the scenario is fine or cannot be repaired
  */
-function repairOf(text, { errors, notices, parsed }, wanted, tries) {
-  const error = errors.find(isMistake);
-  const faults = listOf(paramsOf(text).schedule);
+function findRepair(text, { errors, notices, parsed }, requestedChanges, tries) {
+  const error = errors.find(isScenarioError);
+  const faults = splitList(parseParams(text).schedule);
   if (error?.key === 'schedule' && faults.includes(error.got))
     return { schedule: faults.filter((entry) => entry !== error.got) };
   if (error) return { [error.key]: null };
   if (parsed?.cost.band === 'refuse') {
-    const smaller =
-      parsed.cost.nearest.find(({ key }) => !(key in wanted)) ?? parsed.cost.nearest[0];
-    return smaller ? { [smaller.key]: smaller.value } : null;
+    const cheaperSetting =
+      parsed.cost.nearest.find(({ key }) => !(key in requestedChanges)) ?? parsed.cost.nearest[0];
+    return cheaperSetting ? { [cheaperSetting.key]: cheaperSetting.value } : null;
   }
-  const isSplit = notices.some(({ code }) => code === 'GROUPS');
-  if (parsed && isSplit && !parsed.values.edges) return connect(parsed, tries);
+  const isDisconnected = notices.some(({ code }) => code === 'GROUPS');
+  if (parsed && isDisconnected && !parsed.values.edges) return nextGraphAttempt(parsed, tries);
   const notice = notices.filter((one) => 'key' in one).find(({ code }) => code !== 'GROUPS');
   return notice ? { [notice.key]: null } : null;
 }
@@ -129,24 +133,30 @@ export function createChangeControl(store, client, { afterEdits }) {
    * The scenario of the last run that the user saw. After a quick series of changes, the notice
    * about removed settings compares with this scenario.
    */
-  let lastSeen = '';
+  let lastSeenScenario = '';
 
   /**
    * Applies a control's changes to the scenario `base`, and repairs any conflicts.
    * @param {string} base
-   * @param {ChangesOf} changesOf
+   * @param {ComputeChanges} computeChanges
    * @returns {Promise<string | null>} the new scenario; null if nothing changes
    */
-  async function changed(base, changesOf) {
+  async function applyAndRepair(base, computeChanges) {
     const { scenario, preview, history } = store.state();
     const { parsed } = preview && base === scenario ? preview : await client.parse(base, true);
-    const wanted = parsed && changesOf(parsed);
-    if (!wanted) return null;
-    const lies = LIARS.some((key) => key in wanted) ? withoutLies(parsed.scenario) : {};
-    const changes = { ...lies, ...resizedLists(parsed, Number(wanted.n ?? parsed.n)), ...wanted };
+    const requestedChanges = parsed && computeChanges(parsed);
+    if (!requestedChanges) return null;
+    const lies = KEYS_THAT_RESET_LIES.some((key) => key in requestedChanges)
+      ? withoutLies(parsed.scenario)
+      : {};
+    const changes = {
+      ...lies,
+      ...resizedLists(parsed, Number(requestedChanges.n ?? parsed.n)),
+      ...requestedChanges,
+    };
     let text = withoutStaleLabels(history, withParams(parsed.scenario, changes));
     for (let tries = 0; tries < REPAIRS_MAX; tries++) {
-      const repair = repairOf(text, await client.parse(text, true), wanted, tries);
+      const repair = findRepair(text, await client.parse(text, true), requestedChanges, tries);
       if (!repair) break;
       text = withParams(text, repair);
     }
@@ -155,20 +165,20 @@ export function createChangeControl(store, client, { afterEdits }) {
 
   /**
    * Resolves when the new run is shown, or has been superseded by another.
-   * @param {ChangesOf} changesOf
+   * @param {ComputeChanges} computeChanges
    */
-  return (changesOf) =>
+  return (computeChanges) =>
     afterEdits(async (open) => {
       const state = store.state();
       const base = baseScenario(state, newestScenario(state));
-      if (!state.isOpening || state.opened?.from !== 'controls') lastSeen = base;
+      if (!state.isOpening || state.opened?.from !== 'controls') lastSeenScenario = base;
       // Ignore a broken worker here: opening the run will report the failure.
-      const text = await changed(base, changesOf).catch(() => base);
+      const text = await applyAndRepair(base, computeChanges).catch(() => base);
       if (text === null) return;
       await open(text, {
         from: 'controls',
         confirmed: true,
-        notice: removalNotice(lastSeen, text),
+        notice: removalNotice(lastSeenScenario, text),
       });
     });
 }

@@ -20,10 +20,10 @@ export function createDescribe(store, client) {
   }
 
   /** @type {unknown} the preview for which the description was last prefetched */
-  let described = null;
+  let prefetchedFor = null;
   store.subscribe(({ preview, phase }) => {
-    if (preview === described || phase === 'running') return;
-    described = preview;
+    if (preview === prefetchedFor || phase === 'running') return;
+    prefetchedFor = preview;
     loadTexts().then(load, () => {});
   });
   return () => withRetry(loadTexts).then(load);

@@ -1,8 +1,8 @@
 // Runs the current algorithm on the network of an edge list. This module is loaded on demand.
 
-import { errorText, fieldsOf } from '../../i18n/core.js';
+import { errorText, toTranslationArguments } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { keysOf, paramsOf, withoutParams, withoutSize } from '../../trace/scenario.js';
+import { keysWithRole, parseParams, withoutParams, withoutSize } from '../../trace/scenario.js';
 import { newestScenario } from '../history.js';
 
 /**
@@ -20,23 +20,34 @@ export async function openEdgeList(list, store, client, open) {
   }
   if ('Err' in list) {
     // The line of Python is shown as code below the sentence, instead of at its end.
-    const reason = t(`core-edge-list.${list.Err.code}`, { ...fieldsOf(list.Err), python: '' });
+    const reason = t(`core-edge-list.${list.Err.code}`, {
+      ...toTranslationArguments(list.Err),
+      python: '',
+    });
     return refuse(reason, 'python' in list.Err ? list.Err.python : undefined);
   }
   const { settings, counts, quotes, notice } = list.Ok;
 
-  const old = withoutParams(newestScenario(store.state()), ['n', 'title', 'd', ...keysOf('graph')]);
-  const kept = withoutParams(withoutSize(old), ['schedule', 'names']);
-  const hasEdges = (await client.parse(`${kept}&n=2&edges=0-1`, true)).parsed?.values.edges;
-  const scenario = `${hasEdges ? kept : 'alg=neighbours'}&${settings}`;
+  const withoutGraph = withoutParams(newestScenario(store.state()), [
+    'n',
+    'title',
+    'd',
+    ...keysWithRole('graph'),
+  ]);
+  const withoutNodeSettings = withoutParams(withoutSize(withoutGraph), ['schedule', 'names']);
+  const acceptsEdges = (await client.parse(`${withoutNodeSettings}&n=2&edges=0-1`, true)).parsed
+    ?.values.edges;
+  const scenario = `${acceptsEdges ? withoutNodeSettings : 'alg=neighbours'}&${settings}`;
   const [error] = (await client.parse(scenario, true)).errors;
   if (error) return refuse(errorText(error));
 
   const sentences = notice.map((code) => t(`core-edge-list.${code}`, { ...counts, ...quotes }));
-  const removed = Object.keys(paramsOf(old)).filter((key) => !(key in paramsOf(kept)));
-  if (!hasEdges) sentences.push(t('file-edges.neighbours'));
-  else if (removed.length > 0)
-    sentences.push(t('file-edges.removed', { keys: removed.join(', ') }));
+  const removedKeys = Object.keys(parseParams(withoutGraph)).filter(
+    (key) => !(key in parseParams(withoutNodeSettings)),
+  );
+  if (!acceptsEdges) sentences.push(t('file-edges.neighbours'));
+  else if (removedKeys.length > 0)
+    sentences.push(t('file-edges.removed', { keys: removedKeys.join(', ') }));
   await open(scenario, {
     from: 'network',
     notice: { code: 'EDGES', message: sentences.join(' ') },

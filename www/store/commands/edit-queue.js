@@ -11,9 +11,9 @@
 
 /**
  * Creates the edit queue around the commands that open runs.
- * @param {ReturnType<typeof createOpenRun>} runs
+ * @param {ReturnType<typeof createOpenRun>} runCommands
  */
-export function createEditQueue(runs) {
+export function createEditQueue(runCommands) {
   /**
    * `end` resolves once the last task in the queue has opened its scenario or finished, so that the
    * next task may start. Replacing this object drops all waiting tasks.
@@ -29,21 +29,21 @@ export function createEditQueue(runs) {
    * @returns {Promise<void>} resolves when the task has finished, or was dropped
    */
   async function enqueue(isReady, task) {
-    const own = queue;
-    const before = own.end;
-    let endTurn = () => {};
-    own.end = new Promise((resolve) => (endTurn = resolve));
+    const queueAtStart = queue;
+    const previousTask = queueAtStart.end;
+    let releaseNextTask = () => {};
+    queueAtStart.end = new Promise((resolve) => (releaseNextTask = resolve));
     /** @type {OpenRun} */
     const open = async (text, options) => {
-      endTurn();
-      return own === queue && runs.openRun(text, options);
+      releaseNextTask();
+      return queueAtStart === queue && runCommands.openRun(text, options);
     };
     try {
-      await before;
+      await previousTask;
       await isReady();
-      if (own === queue) await task(open);
+      if (queueAtStart === queue) await task(open);
     } finally {
-      endTurn();
+      releaseNextTask();
     }
   }
 
@@ -52,23 +52,23 @@ export function createEditQueue(runs) {
      * Queues a task that needs only the newest scenario, which is `newestScenario(state)`.
      * @param {(open: OpenRun) => unknown} task
      */
-    afterEdits: (task) => enqueue(runs.whenRecorded, task),
+    afterEdits: (task) => enqueue(runCommands.whenRecorded, task),
     /**
      * Queues a task that needs the run of the newest scenario, such as a fault or a seek.
      * @param {(open: OpenRun) => unknown} task
      */
-    afterRun: (task) => enqueue(runs.whenShown, task),
+    afterRun: (task) => enqueue(runCommands.whenShown, task),
     /**
      * @type {OpenRun} Opens an unrelated scenario immediately, and drops the queued edits of the
      *   old one.
      */
     openRun(text, options) {
       clear();
-      return runs.openRun(text, options);
+      return runCommands.openRun(text, options);
     },
     closeRun() {
       clear();
-      runs.closeRun();
+      runCommands.closeRun();
     },
   };
 }

@@ -4,7 +4,7 @@
 import { comparableStep, newestScenario, withoutStaleLabels } from '../history.js';
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { isMistake, showNotice } from '../state.js';
+import { isScenarioError, showNotice } from '../state.js';
 
 /** @import { EditedRun, RunMoment } from '../fault-schedule.js' */
 /** @import { Store } from '../store.js' */
@@ -16,7 +16,7 @@ import { isMistake, showNotice } from '../state.js';
  * @param {Pick<Store, 'state' | 'run'>} store
  * @returns {RunMoment | null} null if there is no run
  */
-export function momentOf(store) {
+export function currentMoment(store) {
   const { scenario, preview, now } = store.state();
   const run = store.run();
   return run && preview?.parsed ? { run, scenario, parsed: preview.parsed, now } : null;
@@ -36,7 +36,7 @@ export const outdatedEdit = () => showNotice('OUTDATED', t('notice-outdated-edit
  */
 export function createEdits(store, client, { afterEdits, afterRun }) {
   /** @param {1 | -1} direction */
-  const move = (direction) =>
+  const moveInHistory = (direction) =>
     afterEdits((open) => {
       const { steps, at } = store.state().history;
       const step = at + direction;
@@ -46,21 +46,21 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
   /**
    * Applies an edit to the latest run. If the core rejects the edited scenario, for example because
    * its schedule has too many entries, the old run is kept and a notice gives the reason.
-   * @param {(moment: RunMoment) => EditedRun | null} editOf returns null if nothing is to change
+   * @param {(moment: RunMoment) => EditedRun | null} computeEdit returns null if nothing is to change
    */
-  function editRun(editOf) {
+  function editRun(computeEdit) {
     const algorithm = store.state().preview?.parsed?.algorithm;
     return afterRun(async (open) => {
-      const moment = momentOf(store);
+      const moment = currentMoment(store);
       if (!moment || moment.parsed.algorithm !== algorithm) return store.dispatch(outdatedEdit());
-      const edited = editOf(moment);
+      const edited = computeEdit(moment);
       if (!edited) return;
       const { text, edit, dropped = 0 } = edited;
       const { history, lesson } = store.state();
       const scenario = withoutStaleLabels(history, text);
       // Ignore a broken worker here: opening the run will report the failure.
       const preview = await client.parse(scenario, true).catch(() => null);
-      const error = preview?.errors.find(isMistake);
+      const error = preview?.errors.find(isScenarioError);
       if (error) return store.dispatch(showNotice(error.code, errorText(error)));
       const message = t('fault-dropped', { count: dropped });
       const notice = dropped > 0 && !lesson ? { code: 'REMOVED', message } : null;
@@ -77,5 +77,5 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
       return open(newestScenario(state), { from: 'comparison', compare, confirmed: true });
     });
 
-  return { undo: () => move(-1), redo: () => move(1), editRun, toggleComparison };
+  return { undo: () => moveInHistory(-1), redo: () => moveInHistory(1), editRun, toggleComparison };
 }

@@ -24,26 +24,26 @@ import { runSweep } from '../../worker/sweep.js';
 /** @typedef {ReturnType<typeof import('../../programs/services.js').createPrograms>} Programs */
 /**
  * The dependencies of the lazily loaded services for Python programs.
- * @typedef {{ store: Store, client: Client, pool: Pool, queue: import('./edit-queue.js').EditQueue }} ProgramParts
+ * @typedef {{ store: Store, client: Client, pool: Pool, queue: import('./edit-queue.js').EditQueue }} ProgramDependencies
  */
 
 /**
  * Creates the `commands` object that views receive.
- * @param {object} parts
- * @param {Store} parts.store
- * @param {Client} parts.client runs the displayed scenario and answers queries about it
- * @param {Client} parts.otherClient computes the runs that lessons show side by side
- * @param {Pool} parts.pool runs many scenarios
- * @param {(text: string) => unknown} parts.openLesson
- * @param {(parts: ProgramParts) => Promise<Programs>} parts.loadPrograms
- * @param {import('./open-run.js').LoadUi} parts.loadUi
- * @param {(ms: number) => Promise<unknown>} [parts.wait] the timer that decides when a run counts
+ * @param {object} dependencies
+ * @param {Store} dependencies.store
+ * @param {Client} dependencies.client runs the displayed scenario and answers queries about it
+ * @param {Client} dependencies.otherClient computes the runs that lessons show side by side
+ * @param {Pool} dependencies.pool runs many scenarios
+ * @param {(text: string) => unknown} dependencies.openLesson
+ * @param {(parts: ProgramDependencies) => Promise<Programs>} dependencies.loadPrograms
+ * @param {import('./open-run.js').LoadUi} dependencies.loadUi
+ * @param {(ms: number) => Promise<unknown>} [dependencies.wait] the timer that decides when a run counts
  *   as slow
- * @param {() => Promise<unknown>} [parts.whenOffline] resolves once a download has failed
- * @param {() => boolean} [parts.reducesMotion]
+ * @param {() => Promise<unknown>} [dependencies.whenOffline] resolves once a download has failed
+ * @param {() => boolean} [dependencies.reducesMotion]
  */
-export function createCommands(parts) {
-  const { store, client, otherClient, pool, openLesson, loadUi, loadPrograms } = parts;
+export function createCommands(dependencies) {
+  const { store, client, otherClient, pool, openLesson, loadUi, loadPrograms } = dependencies;
   /** @type {Promise<Programs> | undefined} */
   let loading;
   /** @type {() => Promise<Programs>} Loads the services for Python programs on first use. */
@@ -52,8 +52,8 @@ export function createCommands(parts) {
       store.dispatch({ type: 'programsLoaded', programs });
       return programs;
     }));
-  const runs = createOpenRun(store, client, { loadUi, programs }, parts);
-  const queue = createEditQueue(runs);
+  const runCommands = createOpenRun(store, client, { loadUi, programs }, dependencies);
+  const queue = createEditQueue(runCommands);
   return {
     ...queue,
     programs,
@@ -69,7 +69,7 @@ export function createCommands(parts) {
       const { openAssignmentFile, openProgramText, showEditor } = await programs();
       return kind === 'python' ? openProgramText(text).then(showEditor) : openAssignmentFile(text);
     },
-    stopRun: runs.stopRun,
+    stopRun: runCommands.stopRun,
     describe: createDescribe(store, client),
     changeControl: createChangeControl(store, client, queue),
     ...createEdits(store, client, queue),

@@ -2,7 +2,7 @@
 //
 // `openRun` has four steps:
 // 1. `parse` gets a `Preview` with errors, settings and cost from the core, and loads the UI.
-// 2. `phaseOf` decides whether the scenario runs now. An expensive one needs the user's consent.
+// 2. `decidePhase` decides whether the scenario runs now. An expensive one needs the user's consent.
 // 3. `compute` simulates the scenario in the worker, and decodes and indexes its trace.
 // 4. `show` puts the run into the store, and sets the playhead.
 //
@@ -14,7 +14,7 @@ import { whenDownloadFails } from '../../platform/loading.js';
 import { decode } from '../../trace/decode.js';
 import { wouldFlash } from '../../trace/playback-speed.js';
 import { lastTickOf } from '../../trace/run.js';
-import { paramsOf, withoutMoment, withParams } from '../../trace/scenario.js';
+import { parseParams, withoutMoment, withParams } from '../../trace/scenario.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { splitComparison } from '../address.js';
 import { EXAMPLES } from '../examples.js';
@@ -41,14 +41,14 @@ import { unlessAborted } from './task.js';
  * @property {Notice | null} [notice] a problem that was found before the text was parsed
  */
 /**
- * @typedef {object} Derived what `openRun` derives from its arguments
+ * @typedef {object} DerivedOptions what `openRun` derives from its arguments
  * @property {string | null} moment a named moment to open the run at, such as `first-lie`
  * @property {string} plain the scenario without that moment, which the core would reject
  * @property {boolean} isEdited true if the user may have changed the scenario since it was shared.
  *   The digest in its parameter `d` then no longer describes its run, and is not checked
  * @property {AbortSignal} signal aborted when the run is stopped, closed or replaced
  */
-/** @typedef {Opened & Options & Derived} Request */
+/** @typedef {Opened & Options & DerivedOptions} Request */
 /** @typedef {Extract<Action, { type: 'parsed' }>} ParsedAction */
 /**
  * @typedef {(subject: { algorithm: string, family: string }) =>
@@ -60,7 +60,7 @@ import { unlessAborted } from './task.js';
  * After an edit, the old run stays visible for up to this long while the new run is computed. Then
  * a progress indicator replaces it.
  */
-const SEAMLESS_MS = 300;
+const KEEP_OLD_RUN_MS = 300;
 
 /**
  * Decides whether a parsed scenario runs now, needs confirmation, or cannot run. A scenario with a
@@ -68,12 +68,12 @@ const SEAMLESS_MS = 300;
  * @param {Request} request
  * @param {ParsedAction} parsedAction
  */
-function phaseOf({ confirmed }, { preview, comparison }) {
+function decidePhase({ confirmed }, { preview, comparison }) {
   const { parsed } = preview;
   if (parsed?.has_program && programError(preview)) return 'invalid';
   if (!parsed || parsed.cost.band === 'refuse') return 'refused';
-  const first = comparison?.runs.length === 0 ? comparison.parsed : null;
-  return [parsed, first].some((one) => one?.cost.band === 'ask') && !confirmed
+  const earlierSettings = comparison?.runs.length === 0 ? comparison.parsed : null;
+  return [parsed, earlierSettings].some((one) => one?.cost.band === 'ask') && !confirmed
     ? 'asking'
     : 'running';
 }
@@ -118,19 +118,19 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    * @type {{ controller: AbortController, recorded?: Promise<boolean>,
    *   timeouts: Promise<boolean>[], shown?: Promise<void> }}
    */
-  let newest = { controller: new AbortController(), timeouts: [] };
+  let latestOpening = { controller: new AbortController(), timeouts: [] };
   /** The scenario of the last run that was shown. */
-  let lastShown = '';
+  let lastShownScenario = '';
 
   /**
    * Parses a scenario, runs it and shows the run. Failures are shown as notices.
-   * @param {string} whole the scenario, which may include a `compare` parameter
+   * @param {string} textWithComparison the scenario, which may include a `compare` parameter
    * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & Options} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
-  async function openRun(whole, { confirmed, notice, ...options } = {}) {
-    newest.controller.abort();
-    const { text, compare } = splitComparison(whole);
+  async function openRun(textWithComparison, { confirmed, notice, ...options } = {}) {
+    latestOpening.controller.abort();
+    const { text, compare } = splitComparison(textWithComparison);
     dispatch({
       type: 'open',
       from: 'example',
@@ -149,7 +149,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     const parsing = parse(request);
     const shown = parsing
       .then(async (parsedAction) => {
-        const phase = phaseOf(request, parsedAction);
+        const phase = decidePhase(request, parsedAction);
         if (phase !== 'running') return showWithoutRun(parsedAction, phase);
         const computed = await compute(request, parsedAction);
         show(request, parsedAction, computed);
@@ -157,9 +157,9 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       .catch((cause) => (signal.aborted ? undefined : fail(request, cause)));
 
     const recorded = parsing.then(Boolean, () => false);
-    const giveUp = () => wait(SEAMLESS_MS).then(whenOffline);
-    const timeouts = isEdit ? [] : [giveUp().then(() => false)];
-    newest = { controller, recorded, timeouts, shown };
+    const waitUntilOffline = () => wait(KEEP_OLD_RUN_MS).then(whenOffline);
+    const timeouts = isEdit ? [] : [waitUntilOffline().then(() => false)];
+    latestOpening = { controller, recorded, timeouts, shown };
     await shown;
     return store.state().opened === opened;
   }
@@ -193,7 +193,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    * @param {string} text
    */
   function preloadUi(text) {
-    const { alg } = paramsOf(text);
+    const { alg } = parseParams(text);
     const example = EXAMPLES.find(({ algorithm }) => algorithm === alg);
     if (example) loadUi(example).catch(() => {});
   }
@@ -201,7 +201,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   /**
    * Removes the old run, and shows the controls and notices of the new scenario.
    * @param {ParsedAction} parsedAction
-   * @param {ReturnType<typeof phaseOf>} phase
+   * @param {ReturnType<typeof decidePhase>} phase
    */
   function showWithoutRun(parsedAction, phase) {
     store.setRun(null);
@@ -221,12 +221,12 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       ...(await computeRun(client, scenario, { signal, onProgress })),
       ui: /** @type {Run['ui']} */ (parsedAction.ui),
     }));
-    // Keep showing the old run for up to `SEAMLESS_MS`. A run that fails also replaces the old one,
+    // Keep showing the old run for up to `KEEP_OLD_RUN_MS`. A run that fails also replaces the old one,
     // so that the button "Run again" and the controls refer to the failed scenario.
     const keepsOldRun =
-      SOURCES[from].isSeamless &&
+      SOURCES[from].keepsOldRun &&
       store.state().phase === 'ready' &&
-      (await Promise.race([computing.catch(() => null), wait(SEAMLESS_MS)]));
+      (await Promise.race([computing.catch(() => null), wait(KEEP_OLD_RUN_MS)]));
     if (!keepsOldRun && !signal.aborted) showWithoutRun(parsedAction, 'running');
     return computing;
   }
@@ -243,7 +243,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     // If the old run is still on the page, then so is its scenario.
     if (store.run()) dispatch(parsedAction);
     store.setRun(run);
-    lastShown = parsedAction.scenario;
+    lastShownScenario = parsedAction.scenario;
     for (const notice of [
       ...noticesAfterRun(request, parsedAction.preview, run.report),
       ...notices,
@@ -270,9 +270,9 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    */
   function findMoment(run, moment) {
     const story = run.ui.story(run);
-    const found = story.find(({ names }) => names?.includes(moment));
-    if (!found) dispatch({ type: 'notice', notice: missingMomentNotice(moment, story) });
-    return found?.tick ?? 0;
+    const entry = story.find(({ names }) => names?.includes(moment));
+    if (!entry) dispatch({ type: 'notice', notice: missingMomentNotice(moment, story) });
+    return entry?.tick ?? 0;
   }
 
   /**
@@ -286,11 +286,16 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     store.setRun(null);
     dispatch({ type: 'failed', notice });
     const { history, lesson } = store.state();
-    const step = history.steps.findLastIndex(({ text }) => text === lastShown);
+    const step = history.steps.findLastIndex(({ text }) => text === lastShownScenario);
     const isChange = (from === 'controls' || from === 'faults') && !lesson && step >= 0;
     if (notice.code !== 'E_MEMORY' || !isChange) return;
-    const undone = { ...notice, message: t('notice-change-undone') };
-    await openRun(lastShown, { from: 'history', step, confirmed: true, notice: undone });
+    const undoNotice = { ...notice, message: t('notice-change-undone') };
+    await openRun(lastShownScenario, {
+      from: 'history',
+      step,
+      confirmed: true,
+      notice: undoNotice,
+    });
   }
 
   /**
@@ -299,21 +304,21 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    * because the old run must stay usable without a network.
    * @returns {Promise<boolean | undefined>} whether the history has the scenario
    */
-  const whenRecorded = () => Promise.race([newest.recorded, ...newest.timeouts]);
+  const whenRecorded = () => Promise.race([latestOpening.recorded, ...latestOpening.timeouts]);
 
   /** Waits until the most recently opened run is shown, has failed or was stopped. */
   async function whenShown() {
-    if (await whenRecorded()) await newest.shown;
+    if (await whenRecorded()) await latestOpening.shown;
   }
 
   function stopRun() {
     dispatch({ type: 'stop' });
-    newest.controller.abort();
+    latestOpening.controller.abort();
   }
 
   /** Removes the current run from the page, because another one is about to be opened. */
   function closeRun() {
-    newest.controller.abort();
+    latestOpening.controller.abort();
     store.setRun(null);
     dispatch({ type: 'phase', phase: 'starting' });
   }

@@ -1,6 +1,6 @@
 // Queries to the core about the displayed run, for details that are not in its trace.
 
-import { latest } from './task.js';
+import { latestOnly } from './task.js';
 import { sleep } from '../../platform/browser.js';
 
 /** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */
@@ -28,23 +28,23 @@ export function createQueries(store, client) {
    *   this run, which may still belong to an earlier request
    */
   function createQuery(onAnswer) {
-    const send = latest((_, /** @type {() => Promise<void>} */ work) => work());
+    const send = latestOnly((_, /** @type {() => Promise<void>} */ work) => work());
     /** @type {{ run: unknown, key: string, answer: any }} */
-    let known = { run: null, key: '', answer: null };
+    let cache = { run: null, key: '', answer: null };
     return (request) => {
       const run = store.run();
       const key = JSON.stringify(request);
-      if (known.run !== run) known = { run, key: '', answer: null };
-      const asked = known;
-      if (run && asked.key !== key) {
-        asked.key = key;
+      if (cache.run !== run) cache = { run, key: '', answer: null };
+      const cacheEntry = cache;
+      if (run && cacheEntry.key !== key) {
+        cacheEntry.key = key;
         send(async () => {
-          asked.answer = await client.request(request).catch(() => asked.answer);
+          cacheEntry.answer = await client.request(request).catch(() => cacheEntry.answer);
           if (store.run() === run) onAnswer();
           await sleep(THROTTLE_MS);
         });
       }
-      return asked.answer;
+      return cacheEntry.answer;
     };
   }
 

@@ -2,8 +2,8 @@
 
 /**
  * @template {any[]} A
- * @typedef {((...args: A) => Promise<boolean>) & { abort: () => void }} Latest a function wrapped
- *   by `latest`. Its promise says whether the call was still the most recent one when it ended.
+ * @typedef {((...args: A) => Promise<boolean>) & { abort: () => void }} LatestOnly a function wrapped
+ *   by `latestOnly`. Its promise says whether the call was still the most recent one when it ended.
  *   `abort` cancels the running call
  */
 
@@ -12,26 +12,26 @@
  * running call and waits for it to end. The new call is skipped if an even newer one arrives first.
  * @template {any[]} A
  * @param {(signal: AbortSignal, ...args: A) => Promise<unknown>} work
- * @returns {Latest<A>}
+ * @returns {LatestOnly<A>}
  */
-export function latest(work) {
-  let newest = new AbortController();
+export function latestOnly(work) {
+  let latestController = new AbortController();
   /** @type {Promise<unknown>} */
-  let working = Promise.resolve();
+  let runningCall = Promise.resolve();
 
   /** @param {A} args */
   async function call(...args) {
-    newest.abort();
-    newest = new AbortController();
-    const { signal } = newest;
-    await working;
+    latestController.abort();
+    latestController = new AbortController();
+    const { signal } = latestController;
+    await runningCall;
     if (signal.aborted) return false;
     const result = work(signal, ...args);
-    working = result.catch(() => {});
+    runningCall = result.catch(() => {});
     await result;
     return !signal.aborted;
   }
-  return Object.assign(call, { abort: () => newest.abort() });
+  return Object.assign(call, { abort: () => latestController.abort() });
 }
 
 /**

@@ -10,7 +10,7 @@ import { computeRun } from './open-run.js';
  * UI for such a run.
  * @param {import('../../pkg/types.js').Header} header
  */
-const drawnAs = (header) =>
+const headerForUi = (header) =>
   header.settings.problem === 'generals' && header.n === 3
     ? { ...header, family: 'generals' }
     : header;
@@ -32,7 +32,10 @@ export function createComputeRuns(client, loadUi) {
     const runs = scenarios.map((scenario) => {
       const run = queue.then(() => computeRun(client, scenario, { signal }));
       queue = run.catch(() => {});
-      return run.then(async (one) => ({ ...one, ui: await loadUi(drawnAs(one.trace.header)) }));
+      return run.then(async (computedRun) => ({
+        ...computedRun,
+        ui: await loadUi(headerForUi(computedRun.trace.header)),
+      }));
     });
     return Promise.all(runs);
   };

@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
 import { followedNode } from '../../store/lesson-state.js';
-import { listenerOf } from '../../trace/run.js';
+import { defaultNode } from '../../trace/run.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { State } from '../../store/state.js' */
@@ -39,7 +39,7 @@ export function shownNode(state, run) {
   const { selection } = state;
   const selected =
     selection?.kind === 'message' ? run.trace.messages.to[selection.id] : selection?.id;
-  return followedNode(state, run) ?? selected ?? listenerOf(run);
+  return followedNode(state, run) ?? selected ?? defaultNode(run);
 }
 
 /**

@@ -4,10 +4,10 @@
 
 import { groups, sort } from 'd3-array';
 import { t } from '../../i18n/index.js';
-import { eventKind, present } from '../../trace/decode.js';
-import { clipped } from '../../trace/fields.js';
-import { changesOf } from '../../trace/node-state.js';
-import { eventOf, eventText, sentences } from '../../ui/events.js';
+import { eventKind, readCell } from '../../trace/decode.js';
+import { truncate } from '../../trace/fields.js';
+import { changesUpTo } from '../../trace/node-state.js';
+import { readEvent, eventText, joinSentences } from '../../ui/events.js';
 import { nodesPhrase, timeText } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 
@@ -24,10 +24,10 @@ export const NAME_MAX = 32;
  * @param {Vote[]} votes
  * @returns {[number, Vote[]][]} the votes grouped by value, the largest group first
  */
-export const byValue = (votes) =>
+export const groupByValue = (votes) =>
   sort(
     groups(votes, ({ value }) => value),
-    ([, alike]) => -alike.length,
+    ([, group]) => -group.length,
   );
 
 /**
@@ -37,8 +37,8 @@ export const byValue = (votes) =>
  * @param {typeof nodesPhrase} [namesOf]
  */
 export function votesText(header, votes, namesOf = nodesPhrase) {
-  const parts = byValue(votes).map(([value, alike]) => {
-    const senders = alike.map(({ from }) => from);
+  const parts = groupByValue(votes).map(([value, group]) => {
+    const senders = group.map(({ from }) => from);
     const args = { who: namesOf(header, senders), value: valueText(header, value) };
     return t('reason-says', { ...args, count: senders.length });
   });
@@ -53,16 +53,18 @@ export function votesText(header, votes, namesOf = nodesPhrase) {
 export function liesText({ trace: { header, messages }, index }, ids) {
   /**
    * @param {string} key
-   * @param {number[]} some message ids
+   * @param {number[]} messageIds message ids
    */
-  function sendersText(key, some) {
-    const senders = [...new Set(some.map((id) => messages.from[id]))];
-    return some.length > 0 && t(key, { who: nodesPhrase(header, senders), count: senders.length });
+  function sendersText(key, messageIds) {
+    const senders = [...new Set(messageIds.map((id) => messages.from[id]))];
+    return (
+      messageIds.length > 0 && t(key, { who: nodesPhrase(header, senders), count: senders.length })
+    );
   }
-  const altered = ids.filter((id) => index.isFalse(id) && !index.isLie(id));
-  return sentences(
+  const alteredIds = ids.filter((id) => index.isFalse(id) && !index.isLie(id));
+  return joinSentences(
     sendersText('reason-lies', ids.filter(index.isLie)),
-    sendersText('reason-altered', altered),
+    sendersText('reason-altered', alteredIds),
   );
 }
 
@@ -85,14 +87,14 @@ export const lastEvent = ({ trace, index }, tick, node, kinds) =>
  */
 function causeText(run, id) {
   const { trace } = run;
-  const { tick, node } = eventOf(run, id);
-  const cause = present(trace.events.cause, id);
+  const { tick, node } = readEvent(run, id);
+  const cause = readCell(trace.events.cause, id);
   if (cause !== null) return t('reason-program.cause', { event: eventText(run, cause) });
-  const fired = changesOf(trace, tick, node).filter(
+  const firedTimers = changesUpTo(trace, tick, node).filter(
     (one) => one.kind === 'timer_fired' && one.tick === tick,
   );
-  if (fired.length !== 1) return '';
-  return t('reason-program.timer', { name: clipped(fired[0].name, NAME_MAX) });
+  if (firedTimers.length !== 1) return '';
+  return t('reason-program.timer', { name: truncate(firedTimers[0].name, NAME_MAX) });
 }
 
 /**
@@ -106,11 +108,15 @@ export function programReason(run, tick, node) {
   const { header, events } = run.trace;
   const decision = lastEvent(run, tick, node, ['decide']);
   const id = decision ?? lastEvent(run, tick, node, ['hold']);
-  const isOpen = decision === undefined && run.index.votes.deciders.includes(node);
-  const open = isOpen && t('reason-undecided');
-  if (id === undefined) return sentences(open);
+  const isUndecided = decision === undefined && run.index.votes.deciders.includes(node);
+  const undecidedText = isUndecided && t('reason-undecided');
+  if (id === undefined) return joinSentences(undecidedText);
   const args = { value: valueText(header, events.value[id]), time: timeText(events.time[id]) };
-  if (id !== decision && events.round[id] === 0) return sentences(t('reason-input', args), open);
-  const what = t(id === decision ? 'reason-program.decides' : 'reason-program.takes', args);
-  return sentences(what, causeText(run, id), open);
+  if (id !== decision && events.round[id] === 0)
+    return joinSentences(t('reason-input', args), undecidedText);
+  const valueSentence = t(
+    id === decision ? 'reason-program.decides' : 'reason-program.takes',
+    args,
+  );
+  return joinSentences(valueSentence, causeText(run, id), undecidedText);
 }

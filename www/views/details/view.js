@@ -8,10 +8,10 @@ import { errorText } from '../../i18n/core.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { select } from '../../store/state.js';
 import { recordedOutcome } from '../../trace/decode.js';
-import { fateOf } from '../../trace/messages.js';
+import { finalOutcome } from '../../trace/messages.js';
 import { isClient } from '../../trace/clients.js';
 import {
-  clipped,
+  truncate,
   dataText,
   fieldsOf,
   hasValues,
@@ -27,15 +27,20 @@ import { clamp } from '../../trace/clamp.js';
 import { linkButton } from '../../ui/buttons.js';
 import {
   messageName,
-  namesIn,
+  customNames,
   nodeLabel,
   nodePhraseFor,
   nodePhrase,
   timeText,
 } from '../../ui/names.js';
 import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
-import { sentences, signersText } from '../../ui/events.js';
-import { faultList, menuOf, messageFaultMenu, nodeFaultMenu } from '../../ui/fault-menus.js';
+import { joinSentences, signersText } from '../../ui/events.js';
+import {
+  faultList,
+  createMenuContext,
+  messageFaultMenu,
+  nodeFaultMenu,
+} from '../../ui/fault-menus.js';
 import { liesSection } from '../../ui/lies.js';
 import { defineView, onValue, switchView } from '../../ui/view.js';
 import { fact, facts, note, section, shownNode } from './parts.js';
@@ -48,7 +53,7 @@ import { NAME_MAX } from './reason.js';
 /** @import { Field, Tagged } from '../../trace/fields.js' */
 /** @import { Context } from './parts.js' */
 
-/** @typedef {Parameters<typeof liesSection>[2]} PickedLies */
+/** @typedef {Parameters<typeof liesSection>[2]} LieSectionChoice */
 
 /** The tab "Details" lists at most this many of a node's neighbours and timers. */
 const NEIGHBOURS_MAX = 40;
@@ -97,7 +102,7 @@ function nodeChoice({ store, run }, node) {
  * @param {Context} context
  * @param {number} node
  */
-function roleOf({ state, run: { trace, index } }, node) {
+function roleText({ state, run: { trace, index } }, node) {
   if (isClient(trace.header, node)) return t('details-role.client');
   const { crashed, byzantine, faulty } = index.faults;
   if (crashed(state.now, node)) return t('details-role.crashed');
@@ -115,7 +120,7 @@ function roleOf({ state, run: { trace, index } }, node) {
  */
 function reason({ state: { now }, run: { trace, index } }, node, text) {
   if (!text) return null;
-  const all = sentences(
+  const all = joinSentences(
     text,
     index.faults.byzantine(now, node) && tFor(trace.header, 'reason-faulty'),
     index.faults.crashed(now, node) && t('reason-crashed'),
@@ -127,18 +132,18 @@ function reason({ state: { now }, run: { trace, index } }, node, text) {
  * @param {Context} context
  * @param {number} node
  * @param {unknown} algorithmView
- * @param {PickedLies} picked
+ * @param {LieSectionChoice} sectionChoice
  */
-function nodeCard(context, node, algorithmView, picked) {
+function nodeCard(context, node, algorithmView, sectionChoice) {
   const { store, run, commands } = context;
-  const menu = !context.state.lesson && menuOf(store, commands);
-  const own = run.ui.details?.node(context, node) ?? {};
+  const menu = !context.state.lesson && createMenuContext(store, commands);
+  const additions = run.ui.details?.node(context, node) ?? {};
   return html`<header data-node=${node}>${nodeChoice(context, node)}
-      <p class="role quiet">${[roleOf(context, node), own.subtitle].filter(Boolean).join(' · ')}</p></header>
-    ${menu ? liesSection(menu, node, picked) : nothing}
-    ${reason(context, node, own.reason)}${algorithmView}
-    ${facts([...(own.facts ?? []), neighbours(context, node)])}
-    ${own.sections} ${nodeFaultMenu(store, run, node, commands)}
+      <p class="role quiet">${[roleText(context, node), additions.subtitle].filter(Boolean).join(' · ')}</p></header>
+    ${menu ? liesSection(menu, node, sectionChoice) : nothing}
+    ${reason(context, node, additions.reason)}${algorithmView}
+    ${facts([...(additions.facts ?? []), neighboursFact(context, node)])}
+    ${additions.sections} ${nodeFaultMenu(store, run, node, commands)}
     ${nodeState(context, node)}`;
 }
 
@@ -146,7 +151,7 @@ function nodeCard(context, node, algorithmView, picked) {
  * @param {Context} context
  * @param {number} node
  */
-function neighbours(
+function neighboursFact(
   {
     run: {
       trace: { header },
@@ -156,8 +161,8 @@ function neighbours(
 ) {
   if (header.complete) return null;
   const all = neighboursOf(header, node);
-  const listed = all.slice(0, NEIGHBOURS_MAX).map((other) => nodeLabel(namesIn(header), other));
-  const names = listed.join(', ') + (all.length > NEIGHBOURS_MAX ? ' …' : '');
+  const labels = all.slice(0, NEIGHBOURS_MAX).map((other) => nodeLabel(customNames(header), other));
+  const names = labels.join(', ') + (all.length > NEIGHBOURS_MAX ? ' …' : '');
   return fact(t('details-neighbours'), t('details-neighbours.some', { count: all.length, names }));
 }
 
@@ -169,8 +174,8 @@ function fieldFact([name, data]) {
   const error = /** @type {Tagged | null} */ (data)?.error;
   const value = error
     ? html`<span class="lie">${errorText(error)}</span>`
-    : html`<code>${clipped(dataText(data), VALUE_MAX)}</code>`;
-  return fact(clipped(name, NAME_MAX), value);
+    : html`<code>${truncate(dataText(data), VALUE_MAX)}</code>`;
+  return fact(truncate(name, NAME_MAX), value);
 }
 
 /**
@@ -184,12 +189,12 @@ function nodeState({ state, run: { trace } }, node) {
   if (!hasStates(trace, state.now)) return note(t('details-state.truncated'));
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
-      t('details-timer', { name: clipped(name, NAME_MAX) }),
+      t('details-timer', { name: truncate(name, NAME_MAX) }),
       t('details-timer.due', { ms: Math.ceil(Math.max(0, due - state.now) / MS) }),
     );
-  const own = stateAt(trace, state.now, node);
-  if (!own) return null;
-  const { fields, timers } = own;
+  const snapshot = stateAt(trace, state.now, node);
+  if (!snapshot) return null;
+  const { fields, timers } = snapshot;
   return section(
     t('details-state'),
     facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)]),
@@ -205,18 +210,18 @@ function nodeState({ state, run: { trace } }, node) {
 function messageCard(context, id, algorithmView) {
   const { store, run, commands } = context;
   const { trace } = run;
-  const own = run.ui.details?.message?.(context, id) ?? {};
+  const additions = run.ui.details?.message?.(context, id) ?? {};
   const kind = kindOf(trace, id);
   const fields = [
-    kind && fact(t('details-message.kind'), html`<code>${clipped(kind, VALUE_MAX)}</code>`),
+    kind && fact(t('details-message.kind'), html`<code>${truncate(kind, VALUE_MAX)}</code>`),
     fieldsOf(trace, id).map(fieldFact),
   ];
   return html`<header data-message=${id}><h2>${messageName(trace, id)}</h2>
-      <p class="role quiet">${own.subtitle}</p></header>
+      <p class="role quiet">${additions.subtitle}</p></header>
     ${algorithmView}
-    ${messageValue(context, id)} ${facts([...(own.facts ?? []), !own.hidesFields && fields])}
+    ${messageValue(context, id)} ${facts([...(additions.facts ?? []), !additions.hidesFields && fields])}
     ${note(id >= (trace.header.fields_truncated ?? Infinity) && t('details-message.truncated'))}
-    ${note(signersText(run, id))} ${own.sections}
+    ${note(signersText(run, id))} ${additions.sections}
     ${messageFaultMenu(store, run, id, commands)} ${messageTimes(context, id)}`;
 }
 
@@ -241,7 +246,7 @@ function messageValue({ run: { trace, index } }, id) {
  * The outcomes that mean that a message got as far as its receiver, whether or not the receiver
  * accepted it.
  */
-const REACHED = ['delivered', 'late', 'missed', 'refused', 'rejected'];
+const ARRIVED_OUTCOMES = ['delivered', 'late', 'missed', 'refused', 'rejected'];
 
 /**
  * When a message is sent and received, and what has become of it up to the playhead.
@@ -252,11 +257,11 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
   const { header, messages } = run.trace;
   const { queued, departed, arrived, handled } = messages;
   const outcome = recordedOutcome(run.trace, id);
-  const hasLeft = REACHED.includes(outcome) || departed[id] < arrived[id];
+  const hasLeft = ARRIVED_OUTCOMES.includes(outcome) || departed[id] < arrived[id];
   const steps = {
     queued: handled.length === 0 && queued[id],
     departed: hasLeft && departed[id],
-    arrived: REACHED.includes(outcome) && arrived[id],
+    arrived: ARRIVED_OUTCOMES.includes(outcome) && arrived[id],
     handled: outcome === 'delivered' && handled.length > 0 && handled[id],
   };
   const times = Object.entries(steps).map(
@@ -268,8 +273,8 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
       ),
   );
   /** @type {string} */
-  let status = fateOf(run.trace, id);
-  if (REACHED.includes(outcome) && now < handled[id]) status = 'unread';
+  let status = finalOutcome(run.trace, id);
+  if (ARRIVED_OUTCOMES.includes(outcome) && now < handled[id]) status = 'unread';
   if (now < Math.min(arrived[id], ticks)) status = now < departed[id] ? 'unsent' : 'in-transit';
   const to = nodePhrase(header, messages.to[id]);
   const text = tFor(header, `details-outcome.${status}`, { to });
@@ -282,19 +287,19 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
  * @param {Store} store
  * @param {Commands} commands
  * @param {unknown} algorithmView the element in which the algorithm's own details view is mounted
- * @param {PickedLies} picked
+ * @param {LieSectionChoice} sectionChoice
  */
-export function card(state, store, commands, algorithmView, picked) {
+export function card(state, store, commands, algorithmView, sectionChoice) {
   const run = store.run();
   if (state.phase !== 'ready' || !run)
     return html`<p class="quiet note">${t('panel-no-run')}</p>${algorithmView}`;
   const context = { state, store, run, commands };
   const { selection } = state;
-  const selected =
+  const content =
     selection?.kind === 'message'
       ? messageCard(context, selection.id, algorithmView)
-      : nodeCard(context, shownNode(state, run), algorithmView, picked);
-  return html`${selected}${faultList(store, run, commands)}`;
+      : nodeCard(context, shownNode(state, run), algorithmView, sectionChoice);
+  return html`${content}${faultList(store, run, commands)}`;
 }
 
 /** @type {View} */
@@ -302,19 +307,19 @@ const algorithmView = switchView(({ ui }) => ui?.details?.view);
 
 /** @type {View} */
 export const mount = defineView(({ store, update }, { commands }) => {
-  const own = document.createElement('div');
-  /** @type {PickedLies} */
-  const picked = {
+  const algorithmElement = document.createElement('div');
+  /** @type {LieSectionChoice} */
+  const sectionChoice = {
     title: '',
     pick(title) {
-      picked.title = title;
+      sectionChoice.title = title;
       update();
     },
   };
   return {
     reads: ['now', 'phase', 'selection', 'preview', 'stage'],
     render: (state) =>
-      html`<article class="card">${card(state, store, commands, own, picked)}</article>`,
-    dispose: algorithmView(own, store, { commands }),
+      html`<article class="card">${card(state, store, commands, algorithmElement, sectionChoice)}</article>`,
+    dispose: algorithmView(algorithmElement, store, { commands }),
   };
 });

@@ -3,28 +3,28 @@
 // shortly before. The core declares each algorithm's steps.
 
 import { bisectRight } from 'd3-array';
-import { eventKind, present } from '../../trace/decode.js';
+import { eventKind, readCell } from '../../trace/decode.js';
 import { kindOf } from '../../trace/fields.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Algorithm, AlgorithmStep } from '../../pkg/types.js' */
 
 /** How many events before the playhead are searched for the current step. */
-const REACH = 600;
+const LOOKBACK_EVENTS = 600;
 /**
  * A step of the algorithm with a higher `weight` stays highlighted for this fraction of the run's
  * duration, even if events of less important steps follow.
  */
-const LASTING = 1 / 250;
+const HIGHLIGHT_FRACTION = 1 / 250;
 
 /**
  * @param {Run} run
  * @param {number} event
  * @returns {(step: AlgorithmStep) => boolean} whether the event belongs to a step
  */
-function belongingTo({ trace }, event) {
+function stepMatcher({ trace }, event) {
   const { header, events, messages } = trace;
-  const message = present(events.message, event);
+  const message = readCell(events.message, event);
   const kind = eventKind(trace, event);
   const round = events.round[event];
   const type = message === null ? '' : kindOf(trace, message);
@@ -49,16 +49,16 @@ export function algorithmStepAt(run, tick, algorithms) {
   const { header, events } = run.trace;
   const { steps = [] } = algorithms.find(({ name }) => name === header.algorithm) ?? {};
   const end = bisectRight(events.time, tick);
-  const since = events.time[end - 1] - events.time[events.length - 1] * LASTING;
-  let found = null;
+  const since = events.time[end - 1] - events.time[events.length - 1] * HIGHLIGHT_FRACTION;
+  let stepName = null;
   let weight = -1;
-  for (let event = end - 1; event >= Math.max(end - REACH, 0); event -= 1) {
-    if (found && events.time[event] < since) break;
-    const step = steps.find(belongingTo(run, event));
+  for (let event = end - 1; event >= Math.max(end - LOOKBACK_EVENTS, 0); event -= 1) {
+    if (stepName && events.time[event] < since) break;
+    const step = steps.find(stepMatcher(run, event));
     if (step && step.weight > weight) {
-      found = step.name;
+      stepName = step.name;
       weight = step.weight;
     }
   }
-  return found;
+  return stepName;
 }

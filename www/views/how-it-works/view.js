@@ -2,14 +2,14 @@
 // sources. It highlights the step that the run is at.
 
 import { html, nothing } from 'lit';
-import { suffixesOf, t } from '../../i18n/index.js';
+import { keySuffixes, t } from '../../i18n/index.js';
 import { EXAMPLES } from '../../store/examples.js';
 import { button } from '../../ui/buttons.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
 import { defineView } from '../../ui/view.js';
 import { algorithmStepAt } from './step.js';
-import { algorithmTitle, builtInName } from '../../i18n/core.js';
+import { algorithmTitle, helpTextAlgorithm } from '../../i18n/core.js';
 import { baseAlgorithm, withParams } from '../../trace/scenario.js';
 
 /** @import { Store } from '../../store/store.js' */
@@ -21,14 +21,15 @@ import { baseAlgorithm, withParams } from '../../trace/scenario.js';
  * @param {string} prefix
  * @returns {string[][]} pairs of the rest of the key and the translated text
  */
-const sentencesOf = (prefix) => suffixesOf(prefix).map((name) => [name, t(prefix + name)]);
+const translationsWithPrefix = (prefix) =>
+  keySuffixes(prefix).map((name) => [name, t(prefix + name)]);
 
 /**
  * @param {string} prefix selects the UI texts whose key starts with this prefix
  * @param {Store} store
  */
 const bulletList = (prefix, store) =>
-  html`<ul>${sentencesOf(prefix).map(
+  html`<ul>${translationsWithPrefix(prefix).map(
     ([, text]) => html`<li>${withGlossaryLinks(text, store)}</li>`,
   )}</ul>`;
 
@@ -38,13 +39,15 @@ const bulletList = (prefix, store) =>
  * @param {Store} store
  */
 function steps(algorithm, current, store) {
-  const mark = html`<span class="unseen">${t('algorithm-page.now')}</span>`;
-  const items = sentencesOf(`about-${builtInName(algorithm)}.step-`).map(([step, text]) => {
-    const isCurrent = step === current;
-    return html`<li class="step" data-step=${step}
+  const currentMarker = html`<span class="unseen">${t('algorithm-page.now')}</span>`;
+  const items = translationsWithPrefix(`about-${helpTextAlgorithm(algorithm)}.step-`).map(
+    ([step, text]) => {
+      const isCurrent = step === current;
+      return html`<li class="step" data-step=${step}
       aria-current=${isCurrent ? 'step' : nothing}
-      >${withGlossaryLinks(text, store)}${isCurrent ? mark : nothing}</li>`;
-  });
+      >${withGlossaryLinks(text, store)}${isCurrent ? currentMarker : nothing}</li>`;
+    },
+  );
   return html`<h3>${t('algorithm-page.steps')}</h3>
     <ol class="steps">${items}</ol>`;
 }
@@ -76,7 +79,7 @@ export function algorithmPage(state, store, services, sources = state.ui?.source
   if (!parsed) return nothing;
   const { algorithm } = parsed;
   const step = run ? algorithmStepAt(run, state.now, state.description?.algorithms ?? []) : null;
-  const here = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(parsed)}`;
+  const conditions = html`<h4>${t('algorithm-page.here')}</h4>${conditionList(parsed)}`;
   const answers =
     parsed.has_program || baseAlgorithm(algorithm) !== algorithm ? [] : questions(state, services);
   const openGlossary = () => store.dispatch({ type: 'dialog', dialog: 'glossary' });
@@ -87,7 +90,7 @@ export function algorithmPage(state, store, services, sources = state.ui?.source
     ${bulletList(`about-${algorithm}.guarantee-`, store)}
     <h3>${t('algorithm-page.assumptions')}</h3>
     ${bulletList(`about-${algorithm}.assumption-`, store)}
-    ${parsed.conditions.length ? here : nothing}
+    ${parsed.conditions.length ? conditions : nothing}
     ${
       answers.length > 0
         ? html`<h3>${t('algorithm-page.questions')}</h3>

@@ -5,9 +5,9 @@ import { dot, frame, line, link, rect, ruleX, text } from '@observablehq/plot';
 import { html } from 'lit';
 import { formatNumber, formatShortPercent, t } from '../../i18n/index.js';
 import { lineSymbol, withLegend } from '../stage/legend.js';
-import { extentOf, figure, savedChart, steps, widthOf } from './figure.js';
-import { positionsOf } from './plan.js';
-import { isWrong } from './runs.js';
+import { stepWidth, selectableChart, chartPicture, discreteScale, labelWidth } from './figure.js';
+import { cellPositions } from './plan.js';
+import { isFailure } from './runs.js';
 import {
   axisValue,
   boundText,
@@ -15,11 +15,11 @@ import {
   openCount,
   cellName,
   cellText,
-  figureOf,
+  statisticValue,
   PER_MILLE,
   settingsText,
-  shownName,
-  withoutNumber,
+  quantityName,
+  nonNumericCount,
 } from './texts.js';
 
 /** @import { PlotOptions, ScaleOptions } from '@observablehq/plot' */
@@ -64,14 +64,14 @@ const OPEN_BARS = {
  * linear, or logarithmic with a label that says so.
  * @param {Axis} axis
  */
-export function scaleOf(axis) {
+export function axisScale(axis) {
   const { values, label, unit } = axis;
   const last = values.length - 1;
   const isLog =
     unit !== 'share' && values[0] > 0 && values[last] >= LOGARITHMIC_AXIS_FROM * values[0];
   const amounts = isLog ? values.map(Math.log) : values;
   const range = amounts[last] - amounts[0] || 1;
-  return steps(
+  return discreteScale(
     values.map((_, i) => axisValue(axis, i)),
     isLog ? t('runs-logarithmic', { label }) : label,
     amounts.map((amount) => (last * (amount - amounts[0])) / range),
@@ -92,10 +92,10 @@ const shortFormat = ({ sweep }) =>
  * fault-tolerance bound and the settings beyond it.
  * @param {Cell[]} cells
  */
-function bordersOf(cells) {
-  const possible = cells.filter(({ runs }) => runs.values.length > 0);
-  return possible.flatMap(({ x, y, runs }) =>
-    possible
+function boundSegments(cells) {
+  const cellsWithRuns = cells.filter(({ runs }) => runs.values.length > 0);
+  return cellsWithRuns.flatMap(({ x, y, runs }) =>
+    cellsWithRuns
       .filter((other) => Math.abs(other.x - x) + Math.abs(other.y - y) === 1)
       .filter((other) => boundText(runs) && !other.runs.beyond)
       .map((other) => {
@@ -110,17 +110,17 @@ function bordersOf(cells) {
 /**
  * The vertical Plot scale for the results of a sweep.
  * @param {Plan} plan
- * @param {number[]} figures the number that the chart shows for each combination of settings
+ * @param {number[]} results the number that the chart shows for each combination of settings
  * @returns {ScaleOptions}
  */
-export function figureScale(plan, figures) {
+export function resultScale(plan, results) {
   const { fact, marked } = plan.sweep;
-  const label = shownName(fact, marked);
+  const label = quantityName(fact, marked);
   const scale = { label, grid: true, nice: true, ticks: 4, tickFormat: shortFormat(plan) };
-  const least = Math.min(...figures);
-  const most = Math.max(0, ...figures);
-  if (marked || most === 0) return { ...scale, domain: [0, 1] };
-  if (least === 0 || most < LOGARITHMIC_FROM * least) return { ...scale, zero: true };
+  const min = Math.min(...results);
+  const max = Math.max(0, ...results);
+  if (marked || max === 0) return { ...scale, domain: [0, 1] };
+  if (min === 0 || max < LOGARITHMIC_FROM * min) return { ...scale, zero: true };
   return { ...scale, type: 'log', label: t('runs-logarithmic', { label }) };
 }
 
@@ -129,20 +129,20 @@ export function figureScale(plan, figures) {
  * @param {Cell[]} cells
  * @returns {PlotOptions}
  */
-function points(plan, cells) {
+function pointChartOptions(plan, cells) {
   const { axes, baseline, sweep } = plan;
-  const known = cells.filter(({ value }) => value !== null);
-  const expected = cells.flatMap(({ x, runs }) =>
+  const cellsWithValue = cells.filter(({ value }) => value !== null);
+  const formulaPoints = cells.flatMap(({ x, runs }) =>
     runs.formula ? [[x, runs.formula.mean_pm * PER_MILLE]] : [],
   );
-  const usual = baseline ? axes[0].values.map((value, x) => [x, baseline.at(value)]) : [];
-  const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && withoutNumber(runs) > 0;
-  const withOpenRuns = known.filter(({ runs }) => openCount(runs) > 0);
+  const baselinePoints = baseline ? axes[0].values.map((value, x) => [x, baseline.at(value)]) : [];
+  const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && nonNumericCount(runs) > 0;
+  const withOpenRuns = cellsWithValue.filter(({ runs }) => openCount(runs) > 0);
   const marks = [
     frame({ anchor: 'bottom' }),
-    ruleX(bordersOf(cells), { x: 'x1', strokeWidth: 3 }),
-    line(usual, { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
-    line(expected, { curve: 'monotone-x' }),
+    ruleX(boundSegments(cells), { x: 'x1', strokeWidth: 3 }),
+    line(baselinePoints, { stroke: 'var(--ink-2)', strokeDasharray: '5 4' }),
+    line(formulaPoints, { curve: 'monotone-x' }),
     ruleX(withOpenRuns, {
       x: 'x',
       ...(omitsOpen(sweep) ? OPEN_BARS.separate : OPEN_BARS.stacked),
@@ -150,10 +150,10 @@ function points(plan, cells) {
       strokeWidth: 10,
     }),
     ruleX(
-      known.filter(({ runs }) => runs.share),
+      cellsWithValue.filter(({ runs }) => runs.share),
       { x: 'x', y1: ({ runs }) => runs.share.low, y2: ({ runs }) => runs.share.high },
     ),
-    dot(known, {
+    dot(cellsWithValue, {
       x: 'x',
       y: 'value',
       r: 5,
@@ -162,14 +162,14 @@ function points(plan, cells) {
     }),
     text(
       cells.filter(({ value }) => value === null),
-      { x: 'x', text: signOf, frameAnchor: 'bottom', dy: -12 },
+      { x: 'x', text: cellSymbol, frameAnchor: 'bottom', dy: -12 },
     ),
   ];
-  const y = figureScale(
+  const y = resultScale(
     plan,
-    known.map(({ value }) => Number(value)),
+    cellsWithValue.map(({ value }) => Number(value)),
   );
-  return { height: 270, x: scaleOf(axes[0]), y, marks };
+  return { height: 270, x: axisScale(axes[0]), y, marks };
 }
 
 /**
@@ -179,7 +179,7 @@ function points(plan, cells) {
  * @param {Pick<Cell, 'runs' | 'value'>} cell
  * @returns {string | null} null if the cell shows its number
  */
-export function signOf({ runs, value }) {
+export function cellSymbol({ runs, value }) {
   const { values, marked } = runs;
   if (marked === 'held' && value === 1) return boundText(runs) ? '?' : '✓';
   if (value !== null) return null;
@@ -191,15 +191,16 @@ export function signOf({ runs, value }) {
  * The colour and opacity of a heat-map cell: red in proportion to the failed runs, green if the
  * property held in all runs, and otherwise a shade for the cell's number.
  * @param {Cell} cell
- * @param {number} most
+ * @param {number} max
  * @returns {[string, number]}
  */
-function shadeOf({ runs, value }, most) {
-  const wrong = runs.values.filter((one) => isWrong(runs, one)).length;
-  if (wrong > 0) return ['var(--violated)', 0.15 + (0.35 * wrong) / runs.values.length];
-  if (signOf({ runs, value }) === '✓') return ['var(--held)', 0.25];
+function cellShade({ runs, value }, max) {
+  const failureCount = runs.values.filter((one) => isFailure(runs, one)).length;
+  if (failureCount > 0)
+    return ['var(--violated)', 0.15 + (0.35 * failureCount) / runs.values.length];
+  if (cellSymbol({ runs, value }) === '✓') return ['var(--held)', 0.25];
   if (runs.marked || value === null) return ['var(--ink-2)', runs.values.length > 0 ? 0.1 : 0];
-  return ['var(--accent)', 0.05 + (0.45 * value) / (most || 1)];
+  return ['var(--accent)', 0.05 + (0.45 * value) / (max || 1)];
 }
 
 /**
@@ -207,21 +208,22 @@ function shadeOf({ runs, value }, most) {
  * @param {Cell[]} cells
  * @returns {PlotOptions}
  */
-function heatMap(plan, cells) {
-  const [across, up] = plan.axes;
-  const most = Math.max(...cells.map(({ value }) => value ?? 0));
+function heatMapOptions(plan, cells) {
+  const [xAxis, yAxis] = plan.axes;
+  const max = Math.max(...cells.map(({ value }) => value ?? 0));
   const openSign = omitsOpen(plan.sweep) ? '*' : '≥';
   const figureText = (/** @type {Cell} */ { runs, value }) =>
     (openCount(runs) > 0 ? openSign : '') + shortFormat(plan)(Number(value));
-  const x = scaleOf(across);
+  const x = axisScale(xAxis);
   /**
    * The text in a cell. It is empty if the cell is too narrow.
    * @param {Cell} cell
    */
   function label(cell) {
-    const short = figureText(cell);
+    const cellFigure = figureText(cell);
     return (
-      signOf(cell) ?? (widthOf(short, across.values.length) <= extentOf(x, cell.x) ? short : '')
+      cellSymbol(cell) ??
+      (labelWidth(cellFigure, xAxis.values.length) <= stepWidth(x, cell.x) ? cellFigure : '')
     );
   }
   const marks = [
@@ -231,26 +233,26 @@ function heatMap(plan, cells) {
       y1: ({ y }) => y - 0.5,
       y2: ({ y }) => y + 0.5,
       inset: 1,
-      fill: (cell) => shadeOf(cell, most)[0],
-      fillOpacity: (cell) => shadeOf(cell, most)[1],
+      fill: (cell) => cellShade(cell, max)[0],
+      fillOpacity: (cell) => cellShade(cell, max)[1],
     }),
     text(cells, { x: 'x', y: 'y', text: label }),
-    link(bordersOf(cells), { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2', strokeWidth: 3 }),
+    link(boundSegments(cells), { x1: 'x1', x2: 'x2', y1: 'y1', y2: 'y2', strokeWidth: 3 }),
   ];
-  const height = 68 + Math.min(44 * up.values.length, 260);
-  return { height, x, y: scaleOf(up), opacity: { type: 'identity' }, marks };
+  const height = 68 + Math.min(44 * yAxis.values.length, 260);
+  return { height, x, y: axisScale(yAxis), opacity: { type: 'identity' }, marks };
 }
 
 /**
  * @param {Plan} plan
  * @param {Cell[]} cells
  */
-function legendOf({ axes, baseline, sweep }, cells) {
+function legendEntries({ axes, baseline, sweep }, cells) {
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
-  const bound = [...new Set(bordersOf(cells).map((border) => border.bound))].join('; ');
+  const bound = [...new Set(boundSegments(cells).map((border) => border.bound))].join('; ');
   const hasOpenRuns = cells.some(({ runs }) => openCount(runs) > 0);
-  const isPartial = cells.some(({ runs, value }) => value !== null && withoutNumber(runs) > 0);
-  const signs = cells.map(signOf);
+  const isPartial = cells.some(({ runs, value }) => value !== null && nonNumericCount(runs) > 0);
+  const signs = cells.map(cellSymbol);
   const isHeatMap = axes.length > 1;
   const isOmitted = omitsOpen(sweep);
   const entries = {
@@ -277,22 +279,23 @@ function legendOf({ axes, baseline, sweep }, cells) {
  *   while they are being computed
  * @returns {Cell[]}
  */
-const cellsOf = ({ axes }, results) =>
-  positionsOf(axes).flatMap(([x, y = 0], i) => {
+const finishedCells = ({ axes }, results) =>
+  cellPositions(axes).flatMap(([x, y = 0], i) => {
     const runs = results[i];
     return runs
-      ? [{ x, y, runs, value: runs.values.includes('error') ? null : figureOf(runs) }]
+      ? [{ x, y, runs, value: runs.values.includes('error') ? null : statisticValue(runs) }]
       : [];
   });
 
-/** @type {typeof points} */
-const optionsOf = (plan, cells) => (plan.axes.length > 1 ? heatMap : points)(plan, cells);
+/** @type {typeof pointChartOptions} */
+const plotOptions = (plan, cells) =>
+  (plan.axes.length > 1 ? heatMapOptions : pointChartOptions)(plan, cells);
 
 /**
  * The symbols of the lines in the legend of a figure.
  * @type {Record<string, (pen: Pen) => void>}
  */
-const LINES = {
+const LEGEND_SYMBOLS = {
   bound: (pen) => pen.move(-9, 0).line(9, 0).paint('ink-line', { width: 3 }),
   formula: lineSymbol('ink-line', 9),
   baseline: (pen) => pen.move(-9, 0).line(-3, 0).move(3, 0).line(9, 0).paint('ink-line'),
@@ -304,38 +307,41 @@ const LINES = {
  * @param {(RunSet | undefined)[]} results the runs for each combination of settings
  */
 export function chartFigure(plan, results) {
-  const cells = cellsOf(plan, results);
-  const entries = legendOf(plan, cells).map(({ kind, text }) => ({ text, draw: LINES[kind] }));
+  const cells = finishedCells(plan, results);
+  const entries = legendEntries(plan, cells).map(({ kind, text }) => ({
+    text,
+    draw: LEGEND_SYMBOLS[kind],
+  }));
   // The axes of a heat map do not say what its cells show, so the legend does.
   const subject =
-    plan.axes.length > 1 ? [{ text: shownName(plan.sweep.fact, plan.sweep.marked) }] : [];
+    plan.axes.length > 1 ? [{ text: quantityName(plan.sweep.fact, plan.sweep.marked) }] : [];
   const settings = [{ text: settingsText(plan) }].filter(({ text }) => text);
-  return withLegend(savedChart(optionsOf(plan, cells)), [...subject, ...entries, ...settings]);
+  return withLegend(chartPicture(plotOptions(plan, cells)), [...subject, ...entries, ...settings]);
 }
 
 /**
  * Renders the interactive chart and its legend.
  * @param {Plan} plan
  * @param {(RunSet | undefined)[]} results the runs for each combination of settings
- * @param {number} chosen the index in `results` of the combination that the user selected
+ * @param {number} selectedIndex the index in `results` of the combination that the user selected
  * @param {(index: number) => void} choose
  */
-export function chart(plan, results, chosen, choose) {
+export function chart(plan, results, selectedIndex, choose) {
   const { axes } = plan;
-  const positions = positionsOf(axes);
-  const cells = cellsOf(plan, results);
+  const positions = cellPositions(axes);
+  const cells = finishedCells(plan, results);
   const choices = positions.map((position, i) => ({
     label: cellText(cellName(axes, position), results[i]),
-    isChosen: i === chosen,
+    isChosen: i === selectedIndex,
     choose: () => choose(i),
   }));
   const rows = (axes[1]?.values ?? [0]).map((_, y) =>
     choices.filter((_, i) => (positions[i][1] ?? 0) === y),
   );
   const name = axes.length > 1 ? 'cells' : 'points';
-  const items = legendOf(plan, cells).map(
+  const items = legendEntries(plan, cells).map(
     ({ kind, text }) => html`<li data-line=${kind}>${text}</li>`,
   );
-  return html`${figure(optionsOf(plan, cells), name, t('runs-chart'), rows)}
+  return html`${selectableChart(plotOptions(plan, cells), name, t('runs-chart'), rows)}
     <ul class="runs-legend">${items}</ul>`;
 }

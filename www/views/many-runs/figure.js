@@ -6,7 +6,7 @@ import { plot } from '@observablehq/plot';
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { PAPER } from '../../draw/palette.js';
-import { branch } from '../../draw/svg.js';
+import { svgElement } from '../../draw/svg.js';
 import { TEXT_MIN } from '../../draw/text-layout.js';
 
 /** @import { PlotOptions } from '@observablehq/plot' */
@@ -26,7 +26,7 @@ import { TEXT_MIN } from '../../draw/text-layout.js';
  * for the radio buttons.
  */
 const FRAME = { width: 400, marginTop: 24, marginRight: 8, marginBottom: 44, marginLeft: 48 };
-const SAVED_WIDTH = 560;
+const EXPORT_WIDTH = 560;
 /** Roughly how many characters fit along an axis. */
 const AXIS_CHARACTERS = 52;
 
@@ -47,15 +47,16 @@ export const radio = (name, { label, isChosen, choose }, style = '') =>
  * @param {string} label the title of the axis
  * @param {number[]} places the position of each step, from 0 to the last index
  */
-export function steps(labels, label, places = [...labels.keys()]) {
+export function discreteScale(labels, label, places = [...labels.keys()]) {
   /** @param {number} place */
   const tickFormat = (place) => labels[places.indexOf(place)];
   /** @param {number} place */
-  const reach = (place) => widthOf(`${tickFormat(place)} `, labels.length) / 2;
+  const halfLabelWidth = (place) => labelWidth(`${tickFormat(place)} `, labels.length) / 2;
   /** @type {number[]} */
   const ticks = [];
   for (const place of places.toReversed())
-    if (ticks.every((tick) => place + reach(place) <= tick - reach(tick))) ticks.push(place);
+    if (ticks.every((tick) => place + halfLabelWidth(place) <= tick - halfLabelWidth(tick)))
+      ticks.push(place);
   return {
     label,
     labelArrow: /** @type {const} */ (true),
@@ -80,7 +81,7 @@ export function steps(labels, label, places = [...labels.keys()]) {
  * @param {number} count the number of steps on the axis
  * @returns {number}
  */
-export const widthOf = (text, count) => (text.length * count) / AXIS_CHARACTERS;
+export const labelWidth = (text, count) => (text.length * count) / AXIS_CHARACTERS;
 
 /**
  * Returns the width that one value occupies on a chart's axis, where 1 is the width that it would
@@ -89,7 +90,7 @@ export const widthOf = (text, count) => (text.length * count) / AXIS_CHARACTERS;
  * @param {number} step
  * @returns {number}
  */
-export function extentOf(scale, step) {
+export function stepWidth(scale, step) {
   const place = scale?.transform ?? Number;
   return place(step + 0.5) - place(step - 0.5);
 }
@@ -101,19 +102,19 @@ export function extentOf(scale, step) {
  * @param {string} label
  * @param {Choice[][]} rows from the bottom to the top
  */
-export function figure(options, name, label, rows) {
+export function selectableChart(options, name, label, rows) {
   const chart = plot({ ...FRAME, ...options });
   // Remove Plot's inline style element, which the content security policy forbids.
   chart.querySelector('style')?.remove();
   chart.setAttribute('aria-hidden', 'true');
   /** @type {(row: Choice[], y: number) => unknown} */
-  const rowOf = (row, y) =>
-    html`<div .style=${`flex-grow: ${extentOf(options.y, y)}`}>${row.map((choice, x) =>
-      radio(name, choice, `flex-grow: ${extentOf(options.x, x)}`),
+  const renderRow = (row, y) =>
+    html`<div .style=${`flex-grow: ${stepWidth(options.y, y)}`}>${row.map((choice, x) =>
+      radio(name, choice, `flex-grow: ${stepWidth(options.x, x)}`),
     )}</div>`;
   return html`<div class="runs-figure">${chart}
     <div role="radiogroup" aria-label=${label} data-choices=${name}>
-      ${rows.map(rowOf)}</div></div>`;
+      ${rows.map(renderRow)}</div></div>`;
 }
 
 /**
@@ -122,13 +123,17 @@ export function figure(options, name, label, rows) {
  * @param {Node} node
  * @returns {Tree | string}
  */
-function treeOf(node) {
+function toSvgTree(node) {
   if (!(node instanceof Element)) return node.textContent ?? '';
   const attributes = Array.from(node.attributes, ({ name, value }) => [
     name,
     value.replace(/var\(--(.+)\)|currentColor/, (_, token = 'ink') => PAPER[token]),
   ]);
-  return branch(node.tagName, Object.fromEntries(attributes), [...node.childNodes].map(treeOf));
+  return svgElement(
+    node.tagName,
+    Object.fromEntries(attributes),
+    [...node.childNodes].map(toSvgTree),
+  );
 }
 
 /**
@@ -136,8 +141,8 @@ function treeOf(node) {
  * @param {PlotOptions} options must include `height`
  * @returns {Picture}
  */
-export function savedChart(options) {
-  const size = { width: SAVED_WIDTH, height: Number(options.height) };
+export function chartPicture(options) {
+  const size = { width: EXPORT_WIDTH, height: Number(options.height) };
   const marks = plot({ ...FRAME, ...options, ...size }).querySelectorAll(':scope > :not(style)');
   const attributes = {
     fill: PAPER.ink,
@@ -145,5 +150,5 @@ export function savedChart(options) {
     'font-size': String(TEXT_MIN),
     'text-anchor': 'middle',
   };
-  return { size, draw() {}, chart: branch('g', attributes, [...marks].map(treeOf)) };
+  return { size, draw() {}, chart: svgElement('g', attributes, [...marks].map(toSvgTree)) };
 }

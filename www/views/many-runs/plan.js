@@ -4,9 +4,9 @@
 import { sort } from 'd3-array';
 import { withoutLies } from '../../store/fault-schedule.js';
 import {
-  amountOf,
-  keysOf,
-  paramsOf,
+  parseAmount,
+  keysWithRole,
+  parseParams,
   withoutParams,
   withoutSize,
   withParams,
@@ -22,12 +22,12 @@ import { MS } from '../../trace/time.js';
  * These settings can end a run before its result is known, so the caption under a sweep's chart
  * always states their values.
  */
-const LIMITS = ['until', 'rounds', 'blocks'];
+const LIMIT_KEYS = ['until', 'rounds', 'blocks'];
 /**
  * The scenario keys that apply only to the displayed run, such as its seed and its title. They are
  * removed from the scenario that the sweep repeats.
  */
-const UNSHARED = ['c', 'seed', ...keysOf('label')];
+const SINGLE_RUN_KEYS = ['c', 'seed', ...keysWithRole('label')];
 
 /**
  * The quantities that the chart can show. `name=value` means the fraction of runs with that value,
@@ -35,7 +35,7 @@ const UNSHARED = ['c', 'seed', ...keysOf('label')];
  * @param {ManyRuns} offer
  * @param {ParsedScenario} parsed
  */
-export function factsOf({ measures }, { properties }) {
+export function chartableFacts({ measures }, { properties }) {
   const names = ['all', ...properties.map(({ name }) => name)];
   return [...names.map((name) => `${name}=held`), ...measures];
 }
@@ -45,14 +45,15 @@ export function factsOf({ measures }, { properties }) {
  * algorithm's default chart.
  * @param {ManyRuns} offer
  * @param {ParsedScenario} parsed
- * @param {ManyRunsChoice | null} chosen
+ * @param {ManyRunsChoice | null} userChoice
  */
-export function choiceOf(offer, parsed, chosen) {
+export function resolveChoice(offer, parsed, userChoice) {
   const isOffered = (/** @type {string} */ key) => offer.axes.some((axis) => axis.key === key);
-  const fits = chosen?.keys.every(isOffered) && factsOf(offer, parsed).includes(chosen.show);
-  if (!chosen || !fits) return offer.first;
-  const alone = offer.axes.find(({ key, tied }) => tied && chosen.keys.includes(key));
-  return alone ? { ...chosen, keys: [alone.key] } : chosen;
+  const isApplicable =
+    userChoice?.keys.every(isOffered) && chartableFacts(offer, parsed).includes(userChoice.show);
+  if (!userChoice || !isApplicable) return offer.first;
+  const tiedAxis = offer.axes.find(({ key, tied }) => tied && userChoice.keys.includes(key));
+  return tiedAxis ? { ...userChoice, keys: [tiedAxis.key] } : userChoice;
 }
 
 /**
@@ -64,7 +65,7 @@ export function choiceOf(offer, parsed, chosen) {
 function currentValue({ key, unit, current }, { values, faulty }) {
   if (current !== undefined) return current;
   if (key === 't') return faulty.length;
-  return key in values ? amountOf(values[key]) / (unit === 'ms' ? MS : 1) : NaN;
+  return key in values ? parseAmount(values[key]) / (unit === 'ms' ? MS : 1) : NaN;
 }
 
 /**
@@ -91,8 +92,8 @@ const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values
  * @param {ParsedScenario} parsed
  * @param {string[]} keys the keys that the sweep varies
  */
-function resizable(scenario, { n, faulty }, keys) {
-  const params = paramsOf(scenario);
+function withoutSizeSettings(scenario, { n, faulty }, keys) {
+  const params = parseParams(scenario);
   const isRandom = params.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
   const isListed = isRandom && params.faulty !== 'random' && !keys.includes('t');
   return withParams(withoutSize(withParams(scenario, withoutLies(scenario))), {
@@ -131,17 +132,17 @@ export function planSweep(scenario, parsed, offer, choice) {
   const keys = axes.flatMap(variedKeys);
   const isResized = keys.includes('n') || keys.includes('t');
   const sweepBase = withParams(
-    isResized ? resizable(scenario, parsed, keys) : scenario,
+    isResized ? withoutSizeSettings(scenario, parsed, keys) : scenario,
     Object.assign({}, offer.fixed, ...axes.map(({ needs }) => needs)),
   );
-  const text = withoutParams(sweepBase, [...UNSHARED, ...keys]);
+  const text = withoutParams(sweepBase, [...SINGLE_RUN_KEYS, ...keys]);
   const [fact, marked = null] = show.split('=');
-  const isOwnQuestion = show === offer.first.show && `${keys}` === `${offer.first.keys}`;
-  const runs = (isOwnQuestion && offer.firstRuns) || offer.runs;
-  const [shownParams, sweepParams] = [scenario, text].map(paramsOf);
+  const isInitialChart = show === offer.first.show && `${keys}` === `${offer.first.keys}`;
+  const runs = (isInitialChart && offer.firstRuns) || offer.runs;
+  const [shownParams, sweepParams] = [scenario, text].map(parseParams);
   const strategy = keys.includes('t') ? (sweepParams.strategy ?? parsed.values.strategy) : '';
   const placement = keys.includes('t') ? (sweepParams.faulty ?? 'last') : '';
-  const unlisted = [...keys, ...UNSHARED, ...(placement ? ['strategy', 'faulty'] : [])];
+  const unlistedKeys = [...keys, ...SINGLE_RUN_KEYS, ...(placement ? ['strategy', 'faulty'] : [])];
   return {
     algorithm: parsed.algorithm,
     family: parsed.family,
@@ -149,18 +150,18 @@ export function planSweep(scenario, parsed, offer, choice) {
     sweep: { text, axes: axes.map(axisText).reverse(), fact, marked, runs },
     settings: Object.entries(sweepParams).filter(
       ([key, value]) =>
-        !unlisted.includes(key) &&
-        (LIMITS.includes(key) || value !== (shownParams[key] ?? parsed.values[key])),
+        !unlistedKeys.includes(key) &&
+        (LIMIT_KEYS.includes(key) || value !== (shownParams[key] ?? parsed.values[key])),
     ),
     leftOut: Object.keys(shownParams).filter(
-      (key) => !(key in sweepParams) && !unlisted.includes(key),
+      (key) => !(key in sweepParams) && !unlistedKeys.includes(key),
     ),
     hasSchedule: Boolean(sweepParams.schedule),
     strategy,
     placement,
-    question: isOwnQuestion ? offer.question : '',
+    question: isInitialChart ? offer.question : '',
     note: axes.find((axis) => axis.note)?.note ?? '',
-    baseline: isOwnQuestion ? offer.baseline : undefined,
+    baseline: isInitialChart ? offer.baseline : undefined,
   };
 }
 
@@ -169,16 +170,16 @@ export function planSweep(scenario, parsed, offer, choice) {
  * @param {Axis[]} axes
  * @returns {number[][]} for each combination, its index on each axis
  */
-export function positionsOf([across, up]) {
-  const row = (/** @type {number[]} */ ...y) => across.values.map((_, x) => [x, ...y]);
-  return up ? up.values.flatMap((_, y) => row(y)) : row();
+export function cellPositions([xAxis, yAxis]) {
+  const row = (/** @type {number[]} */ ...y) => xAxis.values.map((_, x) => [x, ...y]);
+  return yAxis ? yAxis.values.flatMap((_, y) => row(y)) : row();
 }
 
 /**
  * Finds the combination of settings in a sweep that matches the displayed scenario.
  * @param {Axis[]} axes
  * @param {ParsedScenario} parsed
- * @returns {number} an index into `positionsOf(axes)`. On an axis that lacks the scenario's value,
+ * @returns {number} an index into `cellPositions(axes)`. On an axis that lacks the scenario's value,
  *   the first value is used
  */
 export function currentCell(axes, parsed) {

@@ -7,14 +7,14 @@ import { rectY, ruleY } from '@observablehq/plot';
 import { html, nothing } from 'lit';
 import { formatNumber, formatPercent, t } from '../../i18n/index.js';
 import { withParams } from '../../trace/scenario.js';
-import { figure, radio, steps } from './figure.js';
-import { expectedText, factName, letterOf, resultText, summaryOf } from './texts.js';
+import { selectableChart, radio, discreteScale } from './figure.js';
+import { expectedText, factName, resultLetter, resultText, summaryTexts } from './texts.js';
 import { linkButton } from '../../ui/buttons.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */
 
 /**
- * @typedef {object} Watching
+ * @typedef {object} RunOpener
  * @property {string} shown the scenario that was opened last
  * @property {(scenario: string) => void} open
  */
@@ -28,7 +28,7 @@ const BARS_MAX = 10;
 /** The winners of more votes than this are shown as bars, because squares would fill the tab. */
 const WINNER_SQUARES_MAX = 100;
 /** @type {Record<string, string | undefined>} */
-const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
+const RESULT_SYMBOLS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };
 
 /**
  * Decides whether one run of a sweep is drawn in red.
@@ -36,7 +36,7 @@ const SIGNS = { held: '✓', violated: '×', open: '…', vacuous: '–', error:
  * @param {string} value
  * @returns {boolean} whether a run with this result counts as a failure
  */
-export const isWrong = ({ statistic, marked }, value) =>
+export const isFailure = ({ statistic, marked }, value) =>
   ['violated', 'error'].includes(value) ||
   (statistic === 'percent' && value === marked && Number.isFinite(Number(value)));
 
@@ -44,18 +44,20 @@ export const isWrong = ({ statistic, marked }, value) =>
  * @param {RunSet} runs
  * @param {number} index
  */
-const scenarioOf = ({ scenario, seeds }, index) => withParams(scenario, { seed: seeds[index] });
+const scenarioWithSeed = ({ scenario, seeds }, index) =>
+  withParams(scenario, { seed: seeds[index] });
 
 /**
  * @param {RunSet} runs
- * @param {Watching} watching
+ * @param {RunOpener} runOpener
  */
 function squares(runs, { shown, open }) {
   const all = runs.values.map((value, i) => {
-    const scenario = scenarioOf(runs, i);
+    const scenario = scenarioWithSeed(runs, i);
     const label = t('runs-square', { run: i + 1, result: resultText(runs.fact, value) });
-    const tone = isWrong(runs, value) ? 'wrong' : value === 'held' ? 'held' : nothing;
-    const sign = SIGNS[value] ?? (tone === 'wrong' ? SIGNS.violated : letterOf(value));
+    const tone = isFailure(runs, value) ? 'wrong' : value === 'held' ? 'held' : nothing;
+    const sign =
+      RESULT_SYMBOLS[value] ?? (tone === 'wrong' ? RESULT_SYMBOLS.violated : resultLetter(value));
     return html`<label data-tone=${tone}>
       ${radio('runs', { label, isChosen: scenario === shown, choose: () => open(scenario) })}
       <span aria-hidden="true">${sign}</span>
@@ -71,44 +73,46 @@ function squares(runs, { shown, open }) {
  * @param {string[]} values
  * @returns {Bar[]}
  */
-export function barsOf(values) {
+export function histogramBars(values) {
   const numbers = values.map(Number).filter(Number.isFinite);
-  const [least = 0, most = -1] = extent(numbers);
-  const width = Math.ceil((most - least + 1) / BARS_MAX) || 1;
-  const where = (/** @type {(value: string) => boolean} */ fits) =>
+  const [min = 0, max = -1] = extent(numbers);
+  const width = Math.ceil((max - min + 1) / BARS_MAX) || 1;
+  const indicesWhere = (/** @type {(value: string) => boolean} */ fits) =>
     range(values.length).filter((i) => fits(values[i]));
-  const bars = range(least, most + 1, width).map((from) => {
+  const bars = range(min, max + 1, width).map((from) => {
     const to = from + width - 1;
     const tick = formatNumber(from) + (width > 1 ? `–${formatNumber(to)}` : '');
-    const runs = where((value) => from <= Number(value) && Number(value) <= to);
+    const runs = indicesWhere((value) => from <= Number(value) && Number(value) <= to);
     return { value: tick, tick, runs };
   });
-  const others = [...new Set(values)].filter((value) => SIGNS[value] ?? letterOf(value)).sort();
-  const other = (/** @type {string} */ value) => {
-    const tick = value === 'open' ? '∞' : (SIGNS[value] ?? letterOf(value));
-    return { value, tick, runs: where((one) => one === value) };
+  const others = [...new Set(values)]
+    .filter((value) => RESULT_SYMBOLS[value] ?? resultLetter(value))
+    .sort();
+  const otherBar = (/** @type {string} */ value) => {
+    const tick = value === 'open' ? '∞' : (RESULT_SYMBOLS[value] ?? resultLetter(value));
+    return { value, tick, runs: indicesWhere((one) => one === value) };
   };
-  return [...bars, ...others.map(other)];
+  return [...bars, ...others.map(otherBar)];
 }
 
 /**
  * Renders a link to one of the runs, for a set in which all runs have the same result.
  * @param {RunSet} runs
- * @param {Watching} watching
+ * @param {RunOpener} runOpener
  */
-const sameRuns = (runs, { open }) =>
-  html`<p>${linkButton('watch-run', t('runs-watch'), () => open(scenarioOf(runs, 0)))}</p>`;
+const singleRunLink = (runs, { open }) =>
+  html`<p>${linkButton('watch-run', t('runs-watch'), () => open(scenarioWithSeed(runs, 0)))}</p>`;
 
 /**
  * @param {RunSet} runs
- * @param {Watching} watching
+ * @param {RunOpener} runOpener
  */
 function histogram(runs, { shown, open }) {
-  const bars = barsOf(runs.values);
-  const choices = bars.map(({ value, runs: own }) => ({
-    label: t('runs-bar', { result: resultText(runs.fact, value), count: own.length }),
-    isChosen: own.some((index) => scenarioOf(runs, index) === shown),
-    choose: own.length > 0 ? () => open(scenarioOf(runs, own[0])) : null,
+  const bars = histogramBars(runs.values);
+  const choices = bars.map(({ value, runs: runIndices }) => ({
+    label: t('runs-bar', { result: resultText(runs.fact, value), count: runIndices.length }),
+    isChosen: runIndices.some((index) => scenarioWithSeed(runs, index) === shown),
+    choose: runIndices.length > 0 ? () => open(scenarioWithSeed(runs, runIndices[0])) : null,
   }));
   const ticks = bars.map(({ tick }) => tick);
   const half = Math.min(0.46, bars.length / 16);
@@ -117,20 +121,22 @@ function histogram(runs, { shown, open }) {
       x1: (_, i) => i - half,
       x2: (_, i) => i + half,
       y: (bar) => bar.runs.length,
-      fill: (bar) => (SIGNS[bar.value] ? 'var(--violated)' : 'var(--accent)'),
+      fill: (bar) => (RESULT_SYMBOLS[bar.value] ? 'var(--violated)' : 'var(--accent)'),
     }),
     ruleY([0]),
   ];
-  const most = Math.max(...bars.map((bar) => bar.runs.length));
-  const y = { label: t('runs-axis'), ticks: Math.min(3, most), tickFormat: 'd' };
-  const options = { height: 170, x: steps(ticks, factName(runs.fact)), y, marks };
-  return figure(options, 'runs', t('runs-heading', { count: runs.values.length }), [choices]);
+  const max = Math.max(...bars.map((bar) => bar.runs.length));
+  const y = { label: t('runs-axis'), ticks: Math.min(3, max), tickFormat: 'd' };
+  const options = { height: 170, x: discreteScale(ticks, factName(runs.fact)), y, marks };
+  return selectableChart(options, 'runs', t('runs-heading', { count: runs.values.length }), [
+    choices,
+  ]);
 }
 
 /** @param {RunSet} runs */
-function figures(runs) {
+function summary(runs) {
   const { formula, share } = runs;
-  const [result, meaning] = summaryOf(runs);
+  const [result, meaning] = summaryTexts(runs);
   const interval =
     share && t('runs-interval', { low: formatPercent(share.low), high: formatPercent(share.high) });
   return html`<div class="run-figures">
@@ -140,7 +146,7 @@ function figures(runs) {
     </div>`;
 }
 
-const FORMS = { squares, bars: histogram, same: sameRuns };
+const FORMS = { squares, bars: histogram, same: singleRunLink };
 
 /**
  * Chooses how to display runs that differ only in their seed: as one square each if the chart shows
@@ -149,7 +155,7 @@ const FORMS = { squares, bars: histogram, same: sameRuns };
  * @param {RunSet} runs
  * @returns {keyof typeof FORMS}
  */
-export function formOf({ fact, statistic, values }) {
+export function chooseForm({ fact, statistic, values }) {
   const areMany = fact === 'winner' && values.length > WINNER_SQUARES_MAX;
   if (statistic === 'percent' && !areMany) return 'squares';
   return new Set(values).size > 1 ? 'bars' : 'same';
@@ -160,18 +166,18 @@ export function formOf({ fact, statistic, values }) {
  * summary of their results.
  * @param {string} title
  * @param {RunSet} runs
- * @param {Watching} watching
+ * @param {RunOpener} runOpener
  */
-export function runsPart(title, runs, watching) {
+export function runsPart(title, runs, runOpener) {
   const { formula, values } = runs;
-  const form = formOf(runs);
-  const isShown = values.some((_, i) => scenarioOf(runs, i) === watching.shown);
+  const form = chooseForm(runs);
+  const isShown = values.some((_, i) => scenarioWithSeed(runs, i) === runOpener.shown);
   const hint = t(`runs-heading.${isShown && form !== 'same' ? 'shown' : form}`, {
     count: values.length,
   });
   return html`<section class="run-set">
     <p>${title && html`<b>${title}.</b>`} ${values.length > 0 ? hint : nothing}</p>
-    ${values.length > 0 ? FORMS[form](runs, watching) : nothing}
-    ${figures(runs)}
+    ${values.length > 0 ? FORMS[form](runs, runOpener) : nothing}
+    ${summary(runs)}
     ${formula && html`<p class="quiet small">${t(`runs-formula-${formula.name}.note`)}</p>`}</section>`;
 }

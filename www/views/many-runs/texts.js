@@ -1,10 +1,17 @@
 // Texts and number formatting for the tab "Many runs". A "fact" is what a sweep records about each
 // run: a property or a measure.
 
-import { titleOfProperty } from '../../i18n/core.js';
-import { capitalize, formatNumber, formatPercent, has, rounded, t } from '../../i18n/index.js';
-import { labelOf, optionName } from '../../ui/fields.js';
-import { sentences } from '../../ui/events.js';
+import { propertyTitle } from '../../i18n/core.js';
+import {
+  capitalize,
+  formatNumber,
+  formatPercent,
+  hasTranslation,
+  roundKeepingExtremes,
+  t,
+} from '../../i18n/index.js';
+import { settingLabel, optionLabel } from '../../ui/fields.js';
+import { joinSentences } from '../../ui/events.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */
 /** @import { Axis } from '../../store/algorithm-ui.js' */
@@ -13,21 +20,22 @@ import { sentences } from '../../ui/events.js';
 export const PER_MILLE = 1e-3;
 
 /** @param {number} value */
-const decimal = (value) => formatNumber(rounded(value, 1), { maximumFractionDigits: 20 });
+const formatDecimal = (value) =>
+  formatNumber(roundKeepingExtremes(value, 1), { maximumFractionDigits: 20 });
 
 /**
  * The translated name of a property or measure.
  * @param {string} fact
  */
 export const factName = (fact) =>
-  has(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : titleOfProperty(fact);
+  hasTranslation(`runs-fact-${fact}`) ? t(`runs-fact-${fact}`) : propertyTitle(fact);
 
 /**
  * Formats the result of one run in a sweep as a capital letter, such as A.
  * @param {string} value the result of a run
  * @returns {string} the capital letter if the result is a node value such as `a`; otherwise empty
  */
-export const letterOf = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() : '');
+export const resultLetter = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() : '');
 
 /**
  * Describes the result of one run in words.
@@ -36,10 +44,10 @@ export const letterOf = (value) => (/^[a-z]$/.test(value) ? value.toUpperCase() 
  * @returns {string}
  */
 export function resultText(fact, value) {
-  const own = `runs-fact-${fact}.is-${value}`;
-  if (has(own)) return t(own);
-  if (letterOf(value)) return t(`runs-fact-${fact}.is`, { value: letterOf(value) });
-  const id = has(`runs-value.${value}`) ? `runs-value.${value}` : 'runs-result';
+  const specificId = `runs-fact-${fact}.is-${value}`;
+  if (hasTranslation(specificId)) return t(specificId);
+  if (resultLetter(value)) return t(`runs-fact-${fact}.is`, { value: resultLetter(value) });
+  const id = hasTranslation(`runs-value.${value}`) ? `runs-value.${value}` : 'runs-result';
   return t(id, { fact: factName(fact), value });
 }
 
@@ -50,7 +58,7 @@ export function resultText(fact, value) {
  * @param {string | null} [marked] if the chart shows the fraction of runs with a certain result,
  *   such as `held`, that result
  */
-export const shownName = (fact, marked) =>
+export const quantityName = (fact, marked) =>
   !marked || marked === 'held' ? factName(fact) : resultText(fact, marked);
 
 /**
@@ -84,14 +92,14 @@ export function cellName(axes, position) {
 export function settingsText(plan) {
   const { settings, leftOut, strategy, placement } = plan;
   /** @param {string[]} setting */
-  const named = ([key, value]) =>
-    t('runs-result', { fact: labelOf(plan, key), value: optionName(plan, key, value) });
-  const does = optionName(plan, 'strategy', strategy);
-  const labels = leftOut.map((key) => labelOf(plan, key));
-  return sentences(
-    strategy && t('runs-strategy', { who: labelOf(plan, 'strategy'), does }),
+  const settingText = ([key, value]) =>
+    t('runs-result', { fact: settingLabel(plan, key), value: optionLabel(plan, key, value) });
+  const strategyLabel = optionLabel(plan, 'strategy', strategy);
+  const labels = leftOut.map((key) => settingLabel(plan, key));
+  return joinSentences(
+    strategy && t('runs-strategy', { who: settingLabel(plan, 'strategy'), does: strategyLabel }),
     placement && t(`runs-placement.${placement}`),
-    settings.length > 0 && t('runs-settings', { settings: settings.map(named).join('; ') }),
+    settings.length > 0 && t('runs-settings', { settings: settings.map(settingText).join('; ') }),
     plan.hasSchedule && t('runs-schedule'),
     labels.length > 0 && t('runs-left-out', { settings: labels.join('; ') }),
   );
@@ -102,7 +110,7 @@ export function settingsText(plan) {
  * @param {RunSet} runs
  * @returns {number | null} the set's summary statistic: a fraction, a mean or a maximum
  */
-export function figureOf({ statistic, share, mean, marked }) {
+export function statisticValue({ statistic, share, mean, marked }) {
   if (statistic === 'percent') return share?.share ?? null;
   return statistic === 'mean' ? mean : Number(marked);
 }
@@ -112,7 +120,8 @@ export function figureOf({ statistic, share, mean, marked }) {
  * @param {RunSet} runs
  * @returns {number} how many runs have a result that is not a number
  */
-export const withoutNumber = ({ values }) => values.filter((value) => isNaN(Number(value))).length;
+export const nonNumericCount = ({ values }) =>
+  values.filter((value) => isNaN(Number(value))).length;
 
 /**
  * Counts the runs for one combination of settings whose result is `open`.
@@ -135,9 +144,9 @@ export const omitsOpen = ({ fact }) => fact === 'winner';
  * @param {RunSet} runs
  * @returns {[string, string]} the formatted number, and a text that says what it measures
  */
-export function summaryOf(runs) {
+export function summaryTexts(runs) {
   const { fact, statistic, share, marked, values } = runs;
-  const figure = figureOf(runs);
+  const figure = statisticValue(runs);
   if (values.length === 0) return ['', t('runs-none.impossible')];
   if (values.includes('error')) {
     const count = values.filter((value) => value === 'error').length;
@@ -151,9 +160,9 @@ export function summaryOf(runs) {
       count > 0 ? t('runs-count.open', { result, count, isOmitted: omitsOpen(runs) }) : result;
     return [t('runs-count', { count: share.count, all: share.of }), meaning];
   }
-  const count = values.length - withoutNumber(runs);
+  const count = values.length - nonNumericCount(runs);
   const kind = count < values.length ? 'some' : statistic;
-  return [decimal(figure), t(`runs-statistic.${kind}`, { fact: factName(fact), count })];
+  return [formatDecimal(figure), t(`runs-statistic.${kind}`, { fact: factName(fact), count })];
 }
 
 /**
@@ -163,7 +172,7 @@ export function summaryOf(runs) {
  */
 export function expectedText({ formula, statistic }) {
   if (!formula) return '';
-  const format = statistic === 'percent' ? formatPercent : decimal;
+  const format = statistic === 'percent' ? formatPercent : formatDecimal;
   // The core rounds to thousandths, and no formula is exactly 0, so 0 means "less than 0.001".
   return formula.mean_pm === 0 ? `< ${format(PER_MILLE)}` : format(formula.mean_pm * PER_MILLE);
 }
@@ -176,7 +185,7 @@ export function expectedText({ formula, statistic }) {
  */
 export function boundText({ beyond }) {
   const id = `runs-bound-${beyond?.replace(/\W+/g, '-')}`;
-  return has(id) ? t(id) : '';
+  return hasTranslation(id) ? t(id) : '';
 }
 
 /**
@@ -188,7 +197,7 @@ export function cellText(name, runs) {
   if (!runs) return `${name}. ${t('runs-none.pending')}`;
   const parts = [
     name,
-    summaryOf(runs).filter(Boolean).join(': '),
+    summaryTexts(runs).filter(Boolean).join(': '),
     runs.formula && `${expectedText(runs)} ${t('runs-formula')}`,
     boundText(runs) && t('runs-beyond', { bound: boundText(runs) }),
   ];

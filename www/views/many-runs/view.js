@@ -10,9 +10,9 @@ import { button } from '../../ui/buttons.js';
 import { dropDown, options } from '../../ui/fields.js';
 import { defineView } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
-import { choiceOf, currentCell, factsOf, planSweep, positionsOf } from './plan.js';
+import { resolveChoice, currentCell, chartableFacts, planSweep, cellPositions } from './plan.js';
 import { runsPart } from './runs.js';
-import { cellName, settingsText, shownName, summaryOf } from './texts.js';
+import { cellName, settingsText, quantityName, summaryTexts } from './texts.js';
 
 /** @import { RunSet, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -22,7 +22,7 @@ import { cellName, settingsText, shownName, summaryOf } from './texts.js';
 /** @import { Plan } from './plan.js' */
 
 /**
- * @typedef {object} Work
+ * @typedef {object} SweepProgress
  * @property {string} key the sweep as JSON, to detect changes
  * @property {'running' | 'done' | 'stopped' | 'failed'} phase
  * @property {number} progress from 0 to 1
@@ -35,17 +35,17 @@ import { cellName, settingsText, shownName, summaryOf } from './texts.js';
  * The interval between redraws during a sweep. Drawing more often would slow the sweep, because
  * workers get no new tasks while the page draws.
  */
-const SHOW_MS = 200;
+const REDRAW_MS = 200;
 
 /**
  * The chosen chart and its sweep. They are kept outside the view, so that they survive switching to
  * another tab.
  */
-const kept = {
+const tabState = {
   algorithm: '',
   choice: /** @type {ManyRunsChoice | null} */ (null),
   plan: /** @type {Plan | null} */ (null),
-  work: /** @type {Work | null} */ (null),
+  work: /** @type {SweepProgress | null} */ (null),
   /**
    * The scenario of the run that the user opened from the chart. While that run is displayed, the
    * chart stays as it is instead of starting a new sweep.
@@ -59,16 +59,16 @@ const kept = {
  * @param {ManyRunsChoice} choice
  * @param {(choice: ManyRunsChoice) => void} choose
  */
-function selects(offer, parsed, { show, keys }, choose) {
+function chartSelectors(offer, parsed, { show, keys }, choose) {
   const [first, second = ''] = keys;
   const all = offer.axes.map(({ key }) => key);
   const axisName = (/** @type {string} */ key) =>
     offer.axes.find((axis) => axis.key === key)?.label ?? '–';
   const showName = (/** @type {string} */ text) => {
     const [fact, marked] = text.split('=');
-    return shownName(fact, marked);
+    return quantityName(fact, marked);
   };
-  const against = (/** @type {string[]} */ ...next) => ({
+  const choiceWithAxes = (/** @type {string[]} */ ...next) => ({
     show,
     keys: [...new Set(next)].filter(Boolean),
   });
@@ -79,18 +79,20 @@ function selects(offer, parsed, { show, keys }, choose) {
    */
   const select = (name, list, next) =>
     dropDown(name, t(`runs-choose.${name}`), list, (value) => choose(next(value)));
-  const untied = offer.axes.filter(({ tied }) => !tied).map(({ key }) => key);
-  const others = ['', ...untied.filter((key) => key !== first)];
-  const secondAxis = select('and', options(others, second, axisName), (key) => against(first, key));
+  const untiedKeys = offer.axes.filter(({ tied }) => !tied).map(({ key }) => key);
+  const others = ['', ...untiedKeys.filter((key) => key !== first)];
+  const secondAxis = select('and', options(others, second, axisName), (key) =>
+    choiceWithAxes(first, key),
+  );
   return html`<div class="runs-choices">
-    ${select('show', options(factsOf(offer, parsed), show, showName), (show) => ({ show, keys }))}
-    ${select('against', options(all, first, axisName), (key) => against(key, second))}
-    ${untied.includes(first) && others.length > 1 ? secondAxis : nothing}</div>`;
+    ${select('show', options(chartableFacts(offer, parsed), show, showName), (show) => ({ show, keys }))}
+    ${select('against', options(all, first, axisName), (key) => choiceWithAxes(key, second))}
+    ${untiedKeys.includes(first) && others.length > 1 ? secondAxis : nothing}</div>`;
 }
 
 /**
  * @param {Plan} plan
- * @param {Work} work
+ * @param {SweepProgress} work
  * @param {() => void} toggle stops the sweep, or restarts it
  */
 function status({ question, note }, { phase, progress, failure }, toggle) {
@@ -106,16 +108,16 @@ function status({ question, note }, { phase, progress, failure }, toggle) {
  * @param {Plan} plan
  * @param {Commands} commands
  * @param {() => void} update
- * @returns {Work}
+ * @returns {SweepProgress}
  */
-function start({ sweep }, commands, update) {
-  kept.work?.controller.abort();
+function startSweep({ sweep }, commands, update) {
+  tabState.work?.controller.abort();
   const controller = new AbortController();
   const key = JSON.stringify(sweep);
-  /** @type {Work} */
+  /** @type {SweepProgress} */
   const work = { key, phase: 'running', progress: 0, cells: [], controller, failure: '' };
-  const timer = setInterval(update, SHOW_MS);
-  const end = (/** @type {Partial<Work>} */ change) => {
+  const timer = setInterval(update, REDRAW_MS);
+  const end = (/** @type {Partial<SweepProgress>} */ change) => {
     Object.assign(work, change);
     clearInterval(timer);
     controller.abort();
@@ -145,15 +147,15 @@ function start({ sweep }, commands, update) {
  * @param {Task} task
  * @param {ParsedScenario} parsed
  * @param {Plan} plan
- * @param {Work} work
+ * @param {SweepProgress} work
  */
 function lessonChart(task, parsed, plan, { cells }) {
   const [key, values] = plan.sweep.axes[0].split('=');
   const pick = (/** @type {number} */ index) =>
     key === task.settingKey() && task.change({ [key]: values.split(',')[index] });
-  const chosen = currentCell(plan.axes, parsed);
-  return html`<p class="small">${cells[chosen] && summaryOf(cells[chosen]).join(': ')}</p>
-    ${chart(plan, cells, chosen, pick)}`;
+  const selectedIndex = currentCell(plan.axes, parsed);
+  return html`<p class="small">${cells[selectedIndex] && summaryTexts(cells[selectedIndex]).join(': ')}</p>
+    ${chart(plan, cells, selectedIndex, pick)}`;
 }
 
 /** @type {Mount<{ commands: Commands, task?: Task }>} */
@@ -162,18 +164,18 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
    * The index of the chart point that the user selected, and the scenario that was displayed at
    * that time. The selection is ignored once the scenario changes.
    */
-  const input = keep({ picked: { index: 0, scenario: '' } });
+  const viewState = keep({ picked: { index: 0, scenario: '' } });
 
   /** @param {ManyRunsChoice} choice */
   function choose(choice) {
-    Object.assign(kept, { choice, opened: '' });
-    input.picked = { index: 0, scenario: '' };
+    Object.assign(tabState, { choice, opened: '' });
+    viewState.picked = { index: 0, scenario: '' };
     update();
   }
 
   /** @param {string} scenario */
   function open(scenario) {
-    kept.opened = scenario;
+    tabState.opened = scenario;
     commands.openRun(scenario);
   }
 
@@ -181,18 +183,20 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
    * @param {State} state
    * @param {ParsedScenario} parsed
    * @param {Plan} plan
-   * @param {Work} work
+   * @param {SweepProgress} work
    */
   function results({ scenario, opened }, parsed, plan, { cells }) {
-    const chosen =
-      input.picked.scenario === scenario ? input.picked.index : currentCell(plan.axes, parsed);
+    const selectedIndex =
+      viewState.picked.scenario === scenario
+        ? viewState.picked.index
+        : currentCell(plan.axes, parsed);
     const pick = (/** @type {number} */ index) => {
-      input.picked = { index, scenario };
+      viewState.picked = { index, scenario };
       update();
     };
-    const name = cellName(plan.axes, positionsOf(plan.axes)[chosen]);
-    const runs = cells[chosen];
-    return html`${chart(plan, cells, chosen, pick)}
+    const name = cellName(plan.axes, cellPositions(plan.axes)[selectedIndex]);
+    const runs = cells[selectedIndex];
+    return html`${chart(plan, cells, selectedIndex, pick)}
       <p class="quiet small">${settingsText(plan)}</p>
       ${runs ? runsPart(name, runs, { shown: opened?.text ?? '', open }) : nothing}`;
   }
@@ -203,32 +207,36 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
       const parsed = usableSettings(state);
       const offer = parsed && state.ui?.manyRuns(parsed);
       if (!parsed || !offer) return noRunNote();
-      if (kept.algorithm !== parsed.algorithm)
-        Object.assign(kept, { algorithm: parsed.algorithm, choice: null });
-      const wanted = task ? { ...offer.first, keys: [task.settingKey()] } : kept.choice;
-      const choice = choiceOf(offer, parsed, wanted);
-      const staying = state.opened?.text === kept.opened && kept.plan;
-      const plan = staying || planSweep(state.scenario, parsed, offer, choice);
-      const isCurrent = kept.work?.key === JSON.stringify(plan.sweep);
-      const work = (isCurrent && kept.work) || start(plan, commands, update);
-      Object.assign(kept, { plan, work });
+      if (tabState.algorithm !== parsed.algorithm)
+        Object.assign(tabState, { algorithm: parsed.algorithm, choice: null });
+      const requestedChoice = task
+        ? { ...offer.first, keys: [task.settingKey()] }
+        : tabState.choice;
+      const choice = resolveChoice(offer, parsed, requestedChoice);
+      const frozenPlan = state.opened?.text === tabState.opened && tabState.plan;
+      const plan = frozenPlan || planSweep(state.scenario, parsed, offer, choice);
+      const isCurrent = tabState.work?.key === JSON.stringify(plan.sweep);
+      const work = (isCurrent && tabState.work) || startSweep(plan, commands, update);
+      Object.assign(tabState, { plan, work });
       const toggle = () => {
-        if (work.phase !== 'running') kept.work = null;
+        if (work.phase !== 'running') tabState.work = null;
         work.controller.abort();
         update();
       };
       if (task)
         return html`${lessonChart(task, parsed, plan, work)}
           ${work.phase === 'done' ? nothing : status(plan, work, toggle)}`;
-      return html`<div class="many-runs">${selects(offer, parsed, choice, choose)}
+      return html`<div class="many-runs">${chartSelectors(offer, parsed, choice, choose)}
         ${status(plan, work, toggle)}${results(state, parsed, plan, work)}</div>`;
     },
     figure: () =>
-      kept.plan && kept.work?.phase === 'done' ? chartFigure(kept.plan, kept.work.cells) : null,
+      tabState.plan && tabState.work?.phase === 'done'
+        ? chartFigure(tabState.plan, tabState.work.cells)
+        : null,
     dispose() {
-      if (kept.work?.phase !== 'running') return;
-      kept.work.controller.abort();
-      kept.work = null;
+      if (tabState.work?.phase !== 'running') return;
+      tabState.work.controller.abort();
+      tabState.work = null;
     },
   };
 });

@@ -3,20 +3,20 @@
 
 import { sort } from 'd3-array';
 import { drawArrow } from '../../draw/arrow.js';
-import { glyph, roundedRect } from '../../draw/figures.js';
+import { addShape, addRoundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { pointBetween } from '../../draw/points.js';
-import { boxAround, overlap, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
+import { boxAround, overlaps, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { isClient } from '../../trace/clients.js';
 import { programKindOf } from '../../trace/fields.js';
-import { fateOf } from '../../trace/messages.js';
+import { finalOutcome } from '../../trace/messages.js';
 import { sentValue } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { halfThickness } from './history.js';
-import { boxAt, placeOf, pointAt } from './layout.js';
-import { focused, lastDrawn } from './scene.js';
+import { boxAt, toDiagramCoordinates, pointAt } from './layout.js';
+import { focusedIds, lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Trace } from '../../trace/decode.js' */
@@ -36,11 +36,11 @@ export const ARROWS_MAX = 700;
  */
 export const LANE_MIN = 3;
 /**
- * With more than `MANY` arrows in view, all are drawn thin. With more than `FEW`, they no longer
+ * With more than `THIN_ARROWS_FROM` arrows in view, all are drawn thin. With more than `SCALED_ARROWS_MAX`, they no longer
  * get thicker in an enlarged picture.
  */
-const MANY = 150;
-const FEW = 40;
+const THIN_ARROWS_FROM = 150;
+const SCALED_ARROWS_MAX = 40;
 const WITHHELD_MAX = 200;
 const LABELS_MAX = 24;
 const LABEL_HEIGHT = 16;
@@ -48,18 +48,18 @@ const LABEL_HEIGHT = 16;
  * Where along a message's arrow its label may be placed when a lesson shows part of the space-time
  * diagram, as fractions of the arrow's length, the best first.
  */
-const LABEL_SHARES = [0.5, 0.65, 0.35, 0.8, 0.2];
+const LABEL_FRACTIONS = [0.5, 0.65, 0.35, 0.8, 0.2];
 /** The minimum distance in px between two labels with the same message kind. */
-const REPEAT_MIN = 90;
+const REPEATED_LABEL_GAP = 90;
 const OPACITY = { future: 0.22, unrelated: 0.4, aside: 0.2, failed: 0.6 };
 const WIDTH = { thin: 0.7, usual: 1, lie: 1.6, highlighted: 2.2 };
 /**
  * Where the arrow of an undelivered message ends, as a fraction of its length: for a lost message,
  * for one that the receiver did not accept, and for a withheld one.
  */
-const END = { lost: 0.3, other: 0.9, withheld: 0.82 };
+const UNDELIVERED_END = { lost: 0.3, other: 0.9, withheld: 0.82 };
 /** How far apart two arrows with the same ends and different values lie, in px. */
-const TWIN_GAP = 5;
+const PARALLEL_ARROW_GAP = 5;
 
 /**
  * Estimates, without listing them, how many arrows the visible part of the space-time diagram has.
@@ -67,10 +67,11 @@ const TWIN_GAP = 5;
  * @param {SpacetimeLayout} layout
  * @returns {number} roughly how many messages are in flight during the visible window
  */
-export const countIn = (scene, layout) =>
+export const estimateArrowCount = (scene, layout) =>
   Math.max(
     0,
-    scene.index.counts(lastDrawn(scene, layout)).departed - scene.index.counts(layout.from).arrived,
+    scene.index.counts(lastDrawnTick(scene, layout)).departed -
+      scene.index.counts(layout.from).arrived,
   );
 
 /**
@@ -80,9 +81,9 @@ export const countIn = (scene, layout) =>
  * @returns {number[] | null} the messages to draw as arrows; null if there are too many or the
  *   lanes are too narrow
  */
-export function messagesIn(scene, layout) {
-  if (countIn(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_MIN) return null;
-  const ids = scene.index.inFlightDuring(layout.from, lastDrawn(scene, layout));
+export function visibleMessages(scene, layout) {
+  if (estimateArrowCount(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_MIN) return null;
+  const ids = scene.index.inFlightDuring(layout.from, lastDrawnTick(scene, layout));
   if (ids.length > ARROWS_MAX) return null;
   return scene.excerpt ? ids.filter(scene.excerpt.has) : ids;
 }
@@ -94,7 +95,7 @@ export function messagesIn(scene, layout) {
  * @param {number} id
  * @returns {Line}
  */
-export function lineOf({ trace }, layout, id) {
+export function messageLine({ trace }, layout, id) {
   const { messages } = trace;
   const departed = messages.departed[id];
   const arrived = messages.arrived[id];
@@ -103,8 +104,8 @@ export function lineOf({ trace }, layout, id) {
   const stepAt = (/** @type {number} */ tick) =>
     layout.steps.find((step) => step.message === id && step.tick === tick)?.along;
   const start = stepAt(departed) ?? layout.along(departed);
-  const beyond = isUnfinished(trace, id) ? layout.padding : 0;
-  const end = stepAt(arrived) ?? layout.firstAlong(arrived) + beyond;
+  const overshoot = isUnfinished(trace, id) ? layout.padding : 0;
+  const end = stepAt(arrived) ?? layout.firstAlong(arrived) + overshoot;
   // A client's requests are drawn as bars on its lifeline, so its messages start and end at the
   // edge of those bars.
   const across = (/** @type {number} */ node) =>
@@ -118,10 +119,10 @@ export function lineOf({ trace }, layout, id) {
 /**
  * The point at a fraction of a line's length.
  * @param {Line} line
- * @param {number} share
+ * @param {number} fraction
  * @returns {Point}
  */
-export const pointOn = ({ from, to }, share) => pointBetween(from, to, share);
+export const pointOn = ({ from, to }, fraction) => pointBetween(from, to, fraction);
 
 /**
  * Adds a straight segment to the pen's path.
@@ -146,8 +147,8 @@ export const isUnfinished = ({ header, messages }, id) =>
  * @param {number} id
  * @returns {string | null}
  */
-export function failureOf(trace, id) {
-  const outcome = fateOf(trace, id);
+export function deliveryFailure(trace, id) {
+  const outcome = finalOutcome(trace, id);
   if (isUnfinished(trace, id)) return null;
   return ['delivered', 'pending', 'withheld'].includes(outcome) ? null : outcome;
 }
@@ -156,16 +157,16 @@ export function failureOf(trace, id) {
  * @param {SpacetimeScene} scene
  * @param {number} id
  */
-const isSelected = (scene, id) => focused(scene, 'message').includes(id);
+const isSelected = (scene, id) => focusedIds(scene, 'message').includes(id);
 
 /**
  * Whether a message, its sender or its receiver is selected.
  * @param {SpacetimeScene} scene
  * @param {number} id
  */
-function isNear(scene, id) {
+function touchesSelection(scene, id) {
   const ends = [scene.trace.messages.from[id], scene.trace.messages.to[id]];
-  return isSelected(scene, id) || focused(scene, 'node').some((node) => ends.includes(node));
+  return isSelected(scene, id) || focusedIds(scene, 'node').some((node) => ends.includes(node));
 }
 
 /**
@@ -174,7 +175,7 @@ function isNear(scene, id) {
  * @param {SpacetimeScene} scene
  * @param {number} id
  */
-const isAside = ({ excerpt, trace: { messages } }, id) =>
+const isOutsideEmphasis = ({ excerpt, trace: { messages } }, id) =>
   excerpt !== undefined && ![null, messages.from[id], messages.to[id]].includes(excerpt.node);
 
 /**
@@ -182,12 +183,12 @@ const isAside = ({ excerpt, trace: { messages } }, id) =>
  * @param {number} id
  * @returns {number}
  */
-function opacityOf(scene, id) {
+function messageOpacity(scene, id) {
   if (scene.told?.size) return scene.told.has(id) || isSelected(scene, id) ? 1 : OPACITY.unrelated;
   if (scene.trace.messages.departed[id] > scene.now) return OPACITY.future;
-  if (isAside(scene, id) && !isNear(scene, id)) return OPACITY.aside;
+  if (isOutsideEmphasis(scene, id) && !touchesSelection(scene, id)) return OPACITY.aside;
   const hasFocus = scene.selection !== null || scene.hover !== null;
-  return hasFocus && !isNear(scene, id) ? OPACITY.unrelated : 1;
+  return hasFocus && !touchesSelection(scene, id) ? OPACITY.unrelated : 1;
 }
 
 /**
@@ -195,7 +196,7 @@ function opacityOf(scene, id) {
  * @param {number} id
  * @returns {{ value: string | null, hue: string }}
  */
-function contentOf({ run, trace }, id) {
+function messageAppearance({ run, trace }, id) {
   const value = sentValue(trace, id);
   return run.ui.spacetime?.messageOf(trace, id) ?? { value, hue: value ?? 'u' };
 }
@@ -211,9 +212,12 @@ function contentOf({ run, trace }, id) {
  */
 export function drawMessages(pen, scene, layout, ids, tallies) {
   const { from, to, departed, arrived } = scene.trace.messages;
-  const isEmphasized = (/** @type {number} */ id) => scene.index.isFalse(id) || isNear(scene, id);
+  const isEmphasized = (/** @type {number} */ id) =>
+    scene.index.isFalse(id) || touchesSelection(scene, id);
   const width =
-    ids.length > MANY ? WIDTH.thin : WIDTH.usual * (ids.length > FEW ? 1 : layout.scale);
+    ids.length > THIN_ARROWS_FROM
+      ? WIDTH.thin
+      : WIDTH.usual * (ids.length > SCALED_ARROWS_MAX ? 1 : layout.scale);
   /**
    * The colour of the first arrow between each pair of points. An arrow of another colour between
    * the same points is shifted aside.
@@ -222,10 +226,10 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
   const hues = new Map();
   for (const id of sort(ids, isEmphasized)) {
     const ends = `${from[id]} ${to[id]} ${departed[id]} ${arrived[id]}`;
-    const { hue } = contentOf(scene, id);
+    const { hue } = messageAppearance(scene, id);
     if (!hues.has(ends)) hues.set(ends, hue);
-    const shift = hues.get(ends) === hue ? 0 : TWIN_GAP * layout.scale;
-    const group = { ...pointAt(layout, 0, shift), opacity: opacityOf(scene, id) };
+    const shift = hues.get(ends) === hue ? 0 : PARALLEL_ARROW_GAP * layout.scale;
+    const group = { ...pointAt(layout, 0, shift), opacity: messageOpacity(scene, id) };
     pen.group({ ...group, data: { message: id } }, () =>
       drawMessage(pen, scene, layout, { id, width, tallies }),
     );
@@ -240,12 +244,12 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
  * @param {number} r the radius of the head
  * @returns {number}
  */
-function headShare({ from, to }, tallies, r) {
+function headFraction({ from, to }, tallies, r) {
   const dx = Math.abs(to.x - from.x);
   const dy = Math.abs(to.y - from.y);
-  const box = tallies.find((one) => overlap(one, boxAround(to, 1)));
-  const covered = box ? Math.min(box.width / 2 / dx, box.height / 2 / dy) : 0;
-  return Math.max(0, 1 - covered - r / (Math.hypot(dx, dy) || 1));
+  const box = tallies.find((one) => overlaps(one, boxAround(to, 1)));
+  const coveredFraction = box ? Math.min(box.width / 2 / dx, box.height / 2 / dy) : 0;
+  return Math.max(0, 1 - coveredFraction - r / (Math.hypot(dx, dy) || 1));
 }
 
 /**
@@ -254,9 +258,9 @@ function headShare({ from, to }, tallies, r) {
  * @param {SpacetimeLayout} layout
  * @param {Line} line
  */
-function pastShare({ now }, layout, { from, to }) {
-  const first = placeOf(layout, from).along;
-  const last = placeOf(layout, to).along;
+function elapsedFraction({ now }, layout, { from, to }) {
+  const first = toDiagramCoordinates(layout, from).along;
+  const last = toDiagramCoordinates(layout, to).along;
   return (layout.along(now) - first) / Math.max(last - first, Number.EPSILON);
 }
 
@@ -268,33 +272,33 @@ function pastShare({ now }, layout, { from, to }) {
  */
 function drawMessage(pen, scene, layout, { id, width, tallies }) {
   const { departed, arrived } = scene.trace.messages;
-  const line = lineOf(scene, layout, id);
-  const { value, hue } = contentOf(scene, id);
-  const failure = failureOf(scene.trace, id);
+  const line = messageLine(scene, layout, id);
+  const { value, hue } = messageAppearance(scene, id);
+  const failure = deliveryFailure(scene.trace, id);
   const r = clamp(layout.lane * 0.16, 2.4, 4.6 * layout.scale);
-  const failedAt = failure === 'lost' ? END.lost : END.other;
-  const whole = failure ? failedAt : headShare(line, tallies, r);
+  const failedAt = failure === 'lost' ? UNDELIVERED_END.lost : UNDELIVERED_END.other;
+  const endFraction = failure ? failedAt : headFraction(line, tallies, r);
   const hasArrived = scene.now >= arrived[id] && !isUnfinished(scene.trace, id);
-  const past = hasArrived ? 1 : pastShare(scene, layout, line);
-  const isInFlight = departed[id] <= scene.now && past < whole;
-  const end = pointOn(line, scene.isOnStage ? clamp(past, 0, whole) : whole);
+  const elapsed = hasArrived ? 1 : elapsedFraction(scene, layout, line);
+  const isInFlight = departed[id] <= scene.now && elapsed < endFraction;
+  const end = pointOn(line, scene.isOnStage ? clamp(elapsed, 0, endFraction) : endFraction);
   const { shape } = valueStyle(value ?? 'u');
 
   if (isSelected(scene, id)) segment(pen, line.from, end).paint('relay-path', { width: 7 });
   const isFalse = scene.index.isFalse(id);
   const isHighlighted = isSelected(scene, id) || scene.told?.has(id);
-  const least = isHighlighted ? WIDTH.highlighted : isFalse ? WIDTH.lie * layout.scale : 0;
+  const minWidth = isHighlighted ? WIDTH.highlighted : isFalse ? WIDTH.lie * layout.scale : 0;
   const hasTip = !(isInFlight && scene.isOnStage) && !isUnfinished(scene.trace, id);
   const tip = failure ? 'lost' : shape;
   pen.group({ opacity: failure && !isInFlight && !isHighlighted ? OPACITY.failed : 1 }, () =>
     drawArrow(pen, { from: line.from, to: end }, `${isFalse ? 'ride-lie' : 'ride'}.${hue}`, {
-      width: Math.max(width, least),
+      width: Math.max(width, minWidth),
       tip: hasTip ? tip : null,
       r,
     }),
   );
-  const { x, y } = pointOn(line, past);
-  if (isInFlight && past > 0) glyph(pen, shape, x, y, r).paint(`dot.${hue}`);
+  const { x, y } = pointOn(line, elapsed);
+  if (isInFlight && elapsed > 0) addShape(pen, shape, x, y, r).paint(`dot.${hue}`);
 }
 
 /**
@@ -305,11 +309,11 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
  */
 export function drawWithheld(pen, scene, layout) {
   const { from, to, queued } = scene.trace.messages;
-  const until = lastDrawn(scene, layout);
+  const until = lastDrawnTick(scene, layout);
   for (const id of scene.index.withheld(until, until - layout.from + 1).slice(0, WITHHELD_MAX)) {
     const step = layout.steps.find(({ message }) => message === id);
     const start = pointAt(layout, step?.along ?? layout.along(queued[id]), layout.across(from[id]));
-    const end = pointAt(layout, 10, (to[id] - from[id]) * layout.lane * END.withheld);
+    const end = pointAt(layout, 10, (to[id] - from[id]) * layout.lane * UNDELIVERED_END.withheld);
     const opacity = queued[id] > scene.now ? OPACITY.future : 1;
     pen.group({ ...start, opacity, data: { message: id } }, () => {
       pen.move(0, 0).line(end.x, end.y).paint('silence');
@@ -329,25 +333,32 @@ export function drawWithheld(pen, scene, layout) {
  */
 export function drawLabels(pen, scene, layout, ids) {
   const { told, trace } = scene;
-  const isMain = (/** @type {number} */ id) => (told?.size ? told.has(id) : isNear(scene, id));
-  const selected = ids.filter((id) => isSelected(scene, id));
+  const isMain = (/** @type {number} */ id) =>
+    told?.size ? told.has(id) : touchesSelection(scene, id);
+  const selectedIds = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter((id) => !isSelected(scene, id));
-  const hasRoom = Boolean(told?.size) && ids.length <= MANY;
-  const around = others.filter((id) => hasRoom && !isMain(id) && programKindOf(trace, id));
+  const hasRoom = Boolean(told?.size) && ids.length <= THIN_ARROWS_FROM;
+  const contextMessages = others.filter((id) => hasRoom && !isMain(id) && programKindOf(trace, id));
   const area = labelArea(layout);
   /** @type {(Box & { text: string })[]} */
-  const taken = [];
-  for (const id of [...selected, ...others.filter(isMain), ...around]) {
-    if (taken.length === LABELS_MAX) break;
-    const line = lineOf(scene, layout, id);
-    const drawn = scene.isOnStage ? clamp(pastShare(scene, layout, line), 0, 1) : 1;
-    const middle = pointOn(line, drawn / 2);
-    if (!overlap(area, boxAround(middle, 1)) && !isSelected(scene, id)) continue;
-    const text = labelOf(scene, id, isSelected(scene, id));
+  const occupiedBoxes = [];
+  for (const id of [...selectedIds, ...others.filter(isMain), ...contextMessages]) {
+    if (occupiedBoxes.length === LABELS_MAX) break;
+    const line = messageLine(scene, layout, id);
+    const drawnFraction = scene.isOnStage ? clamp(elapsedFraction(scene, layout, line), 0, 1) : 1;
+    const middle = pointOn(line, drawnFraction / 2);
+    if (!overlaps(area, boxAround(middle, 1)) && !isSelected(scene, id)) continue;
+    const text = arrowLabel(scene, id, isSelected(scene, id));
     if (!text) continue;
     const box = labelBox(text, middle, layout, 1);
-    const repeats = taken.some((one) => one.text === text && Math.abs(one.y - box.y) < REPEAT_MIN);
-    if ((repeats && around.includes(id)) || !placeLabel([{ ...box, text }], taken)) continue;
+    const isRepeated = occupiedBoxes.some(
+      (one) => one.text === text && Math.abs(one.y - box.y) < REPEATED_LABEL_GAP,
+    );
+    if (
+      (isRepeated && contextMessages.includes(id)) ||
+      !placeLabel([{ ...box, text }], occupiedBoxes)
+    )
+      continue;
     drawLabel(pen, text, box, scene.index.isFalse(id) ? 'label-lie' : 'label-strong');
   }
 }
@@ -359,31 +370,31 @@ export function drawLabels(pen, scene, layout, ids) {
  * @param {Pen} pen
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
- * @param {Box[]} taken the boxes that vote counts and captions already occupy
+ * @param {Box[]} occupiedBoxes the boxes that vote counts and captions already occupy
  */
-export function drawKeyLabels(pen, scene, layout, taken) {
+export function drawKeyLabels(pen, scene, layout, occupiedBoxes) {
   const { run, trace, now, excerpt } = scene;
   const { from, to, departed } = trace.messages;
   const sent = (excerpt?.phases ?? [])
     .flatMap(({ ids = [] }) => ids)
-    .filter((id) => departed[id] < now && !failureOf(trace, id));
+    .filter((id) => departed[id] < now && !deliveryFailure(trace, id));
   const keyLabelOf = (/** @type {number} */ id) => run.ui.spacetime?.keyLabel(run, id, now);
   const received = sent.filter((id) => to[id] === excerpt?.node && keyLabelOf(id));
-  const own = sent.filter(
-    (id) => from[id] === excerpt?.node && contentOf(scene, id).value && !keyLabelOf(id),
+  const sentByNode = sent.filter(
+    (id) => from[id] === excerpt?.node && messageAppearance(scene, id).value && !keyLabelOf(id),
   );
-  const written = new Set();
-  for (const id of [...received, ...own]) {
+  const drawnTexts = new Set();
+  for (const id of [...received, ...sentByNode]) {
     const text = keyLabelOf(id) ?? messageLabel(trace, id);
-    const line = lineOf(scene, layout, id);
-    const places = LABEL_SHARES.filter((share) => share < pastShare(scene, layout, line)).map(
-      (share) => labelBox(text, pointOn(line, share), layout, layout.scale),
-    );
-    const box = !written.has(text) && placeLabel(places, taken);
+    const line = messageLine(scene, layout, id);
+    const places = LABEL_FRACTIONS.filter(
+      (fraction) => fraction < elapsedFraction(scene, layout, line),
+    ).map((fraction) => labelBox(text, pointOn(line, fraction), layout, layout.scale));
+    const box = !drawnTexts.has(text) && placeLabel(places, occupiedBoxes);
     if (!box) continue;
-    written.add(text);
+    drawnTexts.add(text);
     drawLabel(pen, text, box, 'label-strong');
-    if (keyLabelOf(id)) roundedRect(pen, box, 3).paint('selected', { width: 1.5 });
+    if (keyLabelOf(id)) addRoundedRect(pen, box, 3).paint('selected', { width: 1.5 });
   }
 }
 
@@ -422,18 +433,18 @@ function drawLabel(pen, text, { x, y, width, height }, style) {
 /**
  * @param {SpacetimeScene} scene
  * @param {number} id
- * @param {boolean} isWhole
+ * @param {boolean} isDetailed
  * @returns {string}
  */
-function labelOf({ trace, index }, id, isWhole) {
+function arrowLabel({ trace, index }, id, isDetailed) {
   const { messages } = trace;
   // Blocks and control messages carry no value.
   const hasLabel = trace.header.program || sentValue(trace, id) !== null;
   const value = hasLabel ? messageLabel(trace, id) : '';
-  if (!isWhole) return value;
+  if (!isDetailed) return value;
   const path = [...index.path(id), messages.to[id]].join(' › ');
   const content = hasLabel ? `${path}: ${value}` : path;
-  const failure = failureOf(trace, id);
+  const failure = deliveryFailure(trace, id);
   if (failure !== null) return `${content}, ${t(`spacetime-failures.${failure}`)}`;
   const held = messageLabel(trace, id, messages.held[id]);
   return index.isLie(id) ? `${path}: ${t('spacetime-lie', { held, value })}` : content;

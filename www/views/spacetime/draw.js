@@ -2,37 +2,37 @@
 // arrow for each message. It also finds what is at a point of it.
 
 import { least, range } from 'd3-array';
-import { distanceTo } from '../../draw/arrow.js';
-import { crown, drawCross, mask, rect, roundedRect } from '../../draw/figures.js';
+import { distanceToSegment } from '../../draw/arrow.js';
+import { drawCrown, drawCross, drawMask, addRect, addRoundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
-import { boxAround, fitted, placeLabel, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { boxAround, shortenToFit, placeLabel, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
 import { groupItems, itemsUpTo } from '../../trace/binary-search.js';
 import { isClient } from '../../trace/clients.js';
 import { eventKind } from '../../trace/decode.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { fateOf } from '../../trace/messages.js';
+import { finalOutcome } from '../../trace/messages.js';
 import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
-import { sentences } from '../../ui/events.js';
-import { namesIn, timeText } from '../../ui/names.js';
+import { joinSentences } from '../../ui/events.js';
+import { customNames, timeText } from '../../ui/names.js';
 import {
-  countIn,
+  estimateArrowCount,
   drawMessages,
   drawKeyLabels,
   drawLabels,
   drawWithheld,
   LANE_MIN,
-  lineOf,
-  messagesIn,
+  messageLine,
+  visibleMessages,
   segment,
 } from './arrows.js';
 import { drawHistory } from './history.js';
-import { boxAt, NAME_ROW, NAME_ROWS, placeOf, pointAt } from './layout.js';
+import { boxAt, NAME_ROW, NAME_ROWS, toDiagramCoordinates, pointAt } from './layout.js';
 import { drawMarks, drawNotes, drawSteps, placeNotes } from './marks.js';
-import { bandsOf } from './phases.js';
-import { focused, formatOf, lastDrawn } from './scene.js';
+import { shadedBands } from './phases.js';
+import { focusedIds, formatOf, lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Target } from '../../store/state.js' */
@@ -43,15 +43,15 @@ import { focused, formatOf, lastDrawn } from './scene.js';
 const BANDS_MAX = 400;
 /** The font size of a phase's name at scale 1. */
 const NAME_SIZE = TEXT_MIN;
-/** The radius of a node at scale 1, in px. Below `least`, a node is drawn as its number only. */
-const NODE = { most: 14, least: 8, gap: 8 };
+/** The radius of a node at scale 1, in px. Below `minRadius`, a node is drawn as its number only. */
+const NODE = { maxRadius: 14, minRadius: 8, gap: 8 };
 /**
  * The width of a lifeline's highlight in px, which is also the minimum distance between node
  * numbers.
  */
-const LANE_MARK = 26;
+const LANE_HIGHLIGHT_WIDTH = 26;
 /** How close the pointer must be to an arrow to hit it, in px. */
-const REACH = 7;
+const HIT_DISTANCE = 7;
 
 /**
  * Draws the visible window of the space-time diagram.
@@ -60,29 +60,29 @@ const REACH = 7;
  * @param {SpacetimeLayout} layout
  */
 export function drawSpacetime(pen, scene, layout) {
-  const ids = messagesIn(scene, layout);
+  const ids = visibleMessages(scene, layout);
   // If there are too many messages, only those of the selection are drawn.
   const isSent = (/** @type {number} */ id) =>
-    id < scene.trace.messages.length && fateOf(scene.trace, id) !== 'withheld';
-  const shown = ids ?? focused(scene, 'message').filter(isSent);
+    id < scene.trace.messages.length && finalOutcome(scene.trace, id) !== 'withheld';
+  const drawnIds = ids ?? focusedIds(scene, 'message').filter(isSent);
   const notes = ids ? placeNotes(scene, layout) : { tallies: [], captions: [] };
   const tallyBoxes = notes.tallies.map(({ box }) => box);
   drawBands(pen, scene, layout);
   drawLifelines(pen, scene, layout);
   drawPlayhead(pen, scene, layout);
-  drawMessages(pen, scene, layout, shown, tallyBoxes);
+  drawMessages(pen, scene, layout, drawnIds, tallyBoxes);
   if (layout.lane >= LANE_MIN) {
     drawWithheld(pen, scene, layout);
     drawMarks(pen, scene, layout);
     drawHistory(pen, scene, layout);
   }
-  drawHead(pen, scene, layout);
+  drawNodeHeader(pen, scene, layout);
   drawNotes(pen, notes, layout);
-  if (scene.excerpt && focused(scene, 'message').length === 0)
+  if (scene.excerpt && focusedIds(scene, 'message').length === 0)
     drawKeyLabels(pen, scene, layout, [...tallyBoxes, ...notes.captions.map(({ box }) => box)]);
-  else drawLabels(pen, scene, layout, shown);
+  else drawLabels(pen, scene, layout, drawnIds);
   drawSteps(pen, layout);
-  if (!scene.isOnStage) drawFoot(pen, scene, layout, ids);
+  if (!scene.isOnStage) drawFooter(pen, scene, layout, ids);
 }
 
 /**
@@ -91,7 +91,7 @@ export function drawSpacetime(pen, scene, layout) {
  * @param {SpacetimeLayout} layout
  * @returns {Span}
  */
-function breadthOf({ isSideways, lanes, scale, size }) {
+function crossSpan({ isSideways, lanes, scale, size }) {
   if (!isSideways) return { start: 0, end: size.width };
   const row = scale * NAME_ROW;
   return { start: lanes.start - row * NAME_ROWS.above, end: lanes.end + row * NAME_ROWS.below };
@@ -104,9 +104,9 @@ function breadthOf({ isSideways, lanes, scale, size }) {
  * @param {SpacetimeLayout} layout
  */
 function drawBands(pen, scene, layout) {
-  const bands = bandsOf(scene.run);
-  const named = scene.excerpt?.phases ?? bands;
-  const last = lastDrawn(scene, layout);
+  const bands = shadedBands(scene.run);
+  const labelledBands = scene.excerpt?.phases ?? bands;
+  const last = lastDrawnTick(scene, layout);
   const isVisible = (/** @type {Phase} */ { from, until }) => until >= layout.from && from <= last;
   if (bands.filter(isVisible).length > BANDS_MAX) return;
   let count = 0;
@@ -118,15 +118,15 @@ function drawBands(pen, scene, layout) {
     count += 1;
     if (count % 2 === 1 || !isVisible(band)) continue;
     const along = { start: layout.along(band.from), end: layout.along(band.until) };
-    rect(pen, boxAt(layout, along, breadthOf(layout))).paint('band-even');
+    addRect(pen, boxAt(layout, along, crossSpan(layout))).paint('band-even');
   }
   /** @type {Box[]} */
-  const taken = [];
-  for (const band of named.filter(isVisible)) {
-    const box = placeLabel(nameBoxes(band, layout), taken);
+  const occupiedBoxes = [];
+  for (const band of labelledBands.filter(isVisible)) {
+    const box = placeLabel(nameBoxes(band, layout), occupiedBoxes);
     if (!box) continue;
     const size = layout.scale * NAME_SIZE;
-    const text = fitted(band.name, box.width, size, 600);
+    const text = shortenToFit(band.name, box.width, size, 600);
     pen.text(text, box.x + box.width / 2, box.y + size, 'band-text', { size });
   }
 }
@@ -137,7 +137,7 @@ function drawBands(pen, scene, layout) {
  * @param {SpacetimeLayout} layout
  * @returns {Box[]}
  */
-function nameBoxes({ name, from, until, isLow }, layout) {
+function nameBoxes({ name, from, until, isInLowerHalf }, layout) {
   const { time, lanes, scale } = layout;
   const start = Math.max(layout.along(from), time.start);
   const end = Math.min(layout.along(until), time.end);
@@ -150,7 +150,7 @@ function nameBoxes({ name, from, until, isLow }, layout) {
   const x = clamp((start + end) / 2, time.start + half, time.end - half);
   const above = range(NAME_ROWS.above).map((i) => lanes.start - row * (i + 0.5));
   const below = range(NAME_ROWS.below).map((i) => lanes.end + row * (i + 0.5));
-  const rows = isLow ? [...below, ...above] : [...above, ...below];
+  const rows = isInLowerHalf ? [...below, ...above] : [...above, ...below];
   return rows.map((y) => boxAround({ x, y }, half, row / 2 - 0.5));
 }
 
@@ -163,13 +163,13 @@ function nameBoxes({ name, from, until, isLow }, layout) {
 function drawLifelines(pen, scene, layout) {
   const { n, ticks } = scene.trace.header;
   const { time, lane, steps } = layout;
-  const half = Math.min(lane, layout.scale * LANE_MARK) / 2;
+  const half = Math.min(lane, layout.scale * LANE_HIGHLIGHT_WIDTH) / 2;
   for (const node of new Set([
-    ...focused(scene, 'node'),
-    scene.excerpt?.node ?? scene.remarked ?? n,
+    ...focusedIds(scene, 'node'),
+    scene.excerpt?.node ?? scene.storyNode ?? n,
   ])) {
     const across = { start: layout.across(node) - half, end: layout.across(node) + half };
-    if (node < n) rect(pen, boxAt(layout, time, across)).paint('lane-near');
+    if (node < n) addRect(pen, boxAt(layout, time, across)).paint('lane-near');
   }
   if (lane < LANE_MIN) return;
   const start = Math.max(time.start, steps[0]?.along ?? 0);
@@ -178,8 +178,8 @@ function drawLifelines(pen, scene, layout) {
 }
 
 /** The events in which a node goes down or comes back, by node. */
-const outagesOf = memoizeWeak((/** @type {SpacetimeScene['trace']} */ trace) => {
-  const events = byKind(trace).events('crash', 'restart', 'offline', 'online');
+const outagesByNode = memoizeWeak((/** @type {SpacetimeScene['trace']} */ trace) => {
+  const events = eventsByKind(trace).events('crash', 'restart', 'offline', 'online');
   return groupItems(events, trace.events.node, trace.header.n);
 });
 
@@ -198,10 +198,10 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
   let from = start;
   let style = 'lifeline';
   for (const event of itemsUpTo(
-    outagesOf(scene.trace),
+    outagesByNode(scene.trace),
     node,
     events.time,
-    lastDrawn(scene, layout),
+    lastDrawnTick(scene, layout),
   )) {
     const tick = events.time[event];
     const along = clamp(layout.along(tick), start, end);
@@ -223,15 +223,15 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
   const { time, lanes, steps } = layout;
   const along = steps.find((one) => one.isCurrent && one.tick === now)?.along ?? layout.along(now);
   if (along < time.start - 1 || along > time.end + 1) return;
-  const breadth = layout.isSideways ? lanes : breadthOf(layout);
+  const breadth = layout.isSideways ? lanes : crossSpan(layout);
   const start = pointAt(layout, along, breadth.start);
   const end = pointAt(layout, along, breadth.end);
   pen.group({ opacity: isOnStage ? 0.35 : 1 }, () => segment(pen, start, end).paint('playhead'));
   // On the stage, omit the time label, because the timeline below already shows it.
   if (isOnStage) return;
   const fitsBefore = along > time.start + (layout.isSideways ? 60 : 24);
-  const shifted = layout.isSideways ? { x: 56, y: -5 } : { x: -6, y: 14 };
-  const { x, y } = fitsBefore ? { x: -6, y: -5 } : shifted;
+  const fallbackOffset = layout.isSideways ? { x: 56, y: -5 } : { x: -6, y: 14 };
+  const { x, y } = fitsBefore ? { x: -6, y: -5 } : fallbackOffset;
   pen.text(timeText(now), end.x + x, end.y + y, 'now-text');
 }
 
@@ -240,7 +240,7 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
  * @param {SpacetimeLayout} layout
  * @returns {number}
  */
-export const nodeRadius = ({ lane, scale }) => Math.min(scale * NODE.most, lane * 0.4);
+export const nodeRadius = ({ lane, scale }) => Math.min(scale * NODE.maxRadius, lane * 0.4);
 
 /**
  * The centre of a node's circle, just before the start of its lifeline.
@@ -257,13 +257,14 @@ export const nodePoint = (layout, node) =>
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */
-function drawHead(pen, scene, layout) {
-  const head = boxAt(layout, { start: 0, end: layout.time.start }, breadthOf(layout));
-  rect(pen, head).paint(scene.isOnStage ? 'paper' : 'surface');
-  const isNumber = nodeRadius(layout) < NODE.least;
+function drawNodeHeader(pen, scene, layout) {
+  const head = boxAt(layout, { start: 0, end: layout.time.start }, crossSpan(layout));
+  addRect(pen, head).paint(scene.isOnStage ? 'paper' : 'surface');
+  const isNumber = nodeRadius(layout) < NODE.minRadius;
   for (let node = 0; node < scene.trace.header.n; node++) {
-    const isFocused = focused(scene, 'node').includes(node);
-    if (isNumber && node % Math.ceil(LANE_MARK / layout.lane) !== 0 && !isFocused) continue;
+    const isFocused = focusedIds(scene, 'node').includes(node);
+    if (isNumber && node % Math.ceil(LANE_HIGHLIGHT_WIDTH / layout.lane) !== 0 && !isFocused)
+      continue;
     pen.group({ ...nodePoint(layout, node), data: { node } }, () => {
       if (isNumber) pen.text(String(node), 0, 4, isFocused ? 'count-strong' : 'count');
       else drawNode(pen, scene, layout, node);
@@ -284,18 +285,18 @@ function drawNode(pen, scene, layout, node) {
   const isByzantine = index.faults.byzantine(now, node);
   const value = isByzantine ? null : valueName(trace.header, index.decision(now, node) ?? held);
   const size = clamp(r, TEXT_MIN, 13 * layout.scale);
-  const room = (layout.isSideways ? layout.time.start - NODE.gap : layout.lane) - NODE.gap;
-  const given = fitted(namesIn(trace.header)[node] ?? '', room, size, 600);
-  const hasName = given !== '' && textWidth(given, size, 600) <= room;
-  const name = hasName ? given : String(node);
+  const nameWidthMax = (layout.isSideways ? layout.time.start - NODE.gap : layout.lane) - NODE.gap;
+  const customName = shortenToFit(customNames(trace.header)[node] ?? '', nameWidthMax, size, 600);
+  const hasName = customName !== '' && textWidth(customName, size, 600) <= nameWidthMax;
+  const name = hasName ? customName : String(node);
   // A name stretches the circle, away from the lifeline.
   const rx = hasName ? Math.max(r, textWidth(name, size, 600) / 2 + 3) : r;
   const x = layout.isSideways ? r - rx : 0;
   const outline = (/** @type {number} */ margin) =>
     hasName
-      ? roundedRect(pen, boxAround({ x, y: 0 }, rx + margin, r + margin))
+      ? addRoundedRect(pen, boxAround({ x, y: 0 }, rx + margin, r + margin))
       : pen.ellipse(0, 0, r + margin);
-  if (focused(scene, 'node').includes(node)) outline(5).paint('selected', { width: 2 });
+  if (focusedIds(scene, 'node').includes(node)) outline(5).paint('selected', { width: 2 });
   if (isClient(trace.header, node)) {
     pen.text(t('spacetime-client'), x, -0.2 * size, 'count');
     pen.text(name, x, 0.9 * size, 'node-text', { size });
@@ -303,8 +304,9 @@ function drawNode(pen, scene, layout, node) {
   }
   outline(0).paint(value === null ? 'node' : `node-held.${value}`);
   pen.text(name, x, size * 0.36, 'node-text', { size });
-  if (run.ui.spacetime?.isLeader(run, now, node)) pen.group({ x, y: -r - 1, scale: r / 20 }, crown);
-  if (isByzantine) pen.group({ x: x + rx - 0.2 * r, y: 0.8 * r, scale: r / 20 }, mask);
+  if (run.ui.spacetime?.isLeader(run, now, node))
+    pen.group({ x, y: -r - 1, scale: r / 20 }, drawCrown);
+  if (isByzantine) pen.group({ x: x + rx - 0.2 * r, y: 0.8 * r, scale: r / 20 }, drawMask);
 }
 
 /**
@@ -313,9 +315,9 @@ function drawNode(pen, scene, layout, node) {
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  */
-export const undrawnText = (scene, layout) =>
+export const noArrowsText = (scene, layout) =>
   t(layout.lane < LANE_MIN ? 'spacetime-lanes' : 'spacetime-too-many', {
-    seen: countIn(scene, layout),
+    seen: estimateArrowCount(scene, layout),
   });
 
 /**
@@ -324,18 +326,18 @@ export const undrawnText = (scene, layout) =>
  * @param {SpacetimeLayout} layout
  * @param {number[] | null} ids
  */
-function drawFoot(pen, scene, layout, ids) {
+function drawFooter(pen, scene, layout, ids) {
   const { width, height } = layout.size;
   const top = height - layout.foot;
   pen.rect(0, top, width, layout.foot).paint('surface');
   const advice = layout.lane < LANE_MIN ? '' : t('spacetime-zoom-advice');
   const all = scene.index.counts(Infinity).departed;
   const text = ids
-    ? sentences(
+    ? joinSentences(
         t('spacetime-each', { seen: ids.length, all }),
         !layout.isToScale && t('spacetime-uneven'),
       )
-    : sentences(undrawnText(scene, layout), advice);
+    : joinSentences(noArrowsText(scene, layout), advice);
   const lines = wrapText(text, width - 16, 12);
   const baseline = top + layout.foot / 2 + 5 - 7.5 * (lines.length - 1);
   lines.forEach((line, i) => pen.text(line, width / 2, baseline + 15 * i, 'caption-middle'));
@@ -349,14 +351,14 @@ function drawFoot(pen, scene, layout, ids) {
  * @returns {Target | null}
  */
 export function hitTest(scene, layout, point) {
-  const { along, across } = placeOf(layout, point);
+  const { along, across } = toDiagramCoordinates(layout, point);
   if (along < layout.time.start) {
     const node = Math.floor((across - layout.lanes.start) / layout.lane);
     return node >= 0 && node < scene.trace.header.n ? { kind: 'node', id: node } : null;
   }
-  if (scene.isOnStage && along > layout.along(scene.now) + REACH) return null;
+  if (scene.isOnStage && along > layout.along(scene.now) + HIT_DISTANCE) return null;
   /** @param {number} id */
-  const distanceOf = (id) => distanceTo(lineOf(scene, layout, id), point);
-  const id = least(messagesIn(scene, layout) ?? [], distanceOf);
-  return id !== undefined && distanceOf(id) < REACH ? { kind: 'message', id } : null;
+  const distanceOf = (id) => distanceToSegment(messageLine(scene, layout, id), point);
+  const id = least(visibleMessages(scene, layout) ?? [], distanceOf);
+  return id !== undefined && distanceOf(id) < HIT_DISTANCE ? { kind: 'message', id } : null;
 }

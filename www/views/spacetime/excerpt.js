@@ -4,7 +4,7 @@
 import { clamp } from '../../trace/clamp.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
 import { isUnfinished } from './arrows.js';
-import { phasesOf } from './phases.js';
+import { findPhases } from './phases.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Phase } from './phases.js' */
@@ -22,7 +22,7 @@ import { phasesOf } from './phases.js';
  * When a lesson shows only the latest phases of a run and a new phase begins, the diagram scrolls
  * to it during this fraction of the new phase's duration.
  */
-const SLIDE_SHARE = 0.25;
+const SLIDE_FRACTION = 0.25;
 
 /**
  * Chooses the part of the run that a lesson's space-time diagram shows at the current tick: the
@@ -30,45 +30,46 @@ const SLIDE_SHARE = 0.25;
  * @param {Run} run
  * @param {number} now
  * @param {number | null} node
- * @param {number} most the maximum number of phases
+ * @param {number} maxPhases the maximum number of phases
  * @returns {Excerpt | undefined} none if the run has no phases
  */
-export function excerptOf(run, now, node, most) {
-  const all = phasesOf(run).filter(({ ids }) => ids?.some((id) => !isUnfinished(run.trace, id)));
+export function chooseExcerpt(run, now, node, maxPhases) {
+  const all = findPhases(run).filter(({ ids }) => ids?.some((id) => !isUnfinished(run.trace, id)));
   if (all.length === 0) return undefined;
   // If the run ends in the middle of some phases, the visible period stops at the end of the last
   // complete phase.
-  const latest = all.length < phasesOf(run).length ? Math.min(now, all[all.length - 1].until) : now;
+  const visibleUntil =
+    all.length < findPhases(run).length ? Math.min(now, all[all.length - 1].until) : now;
   const { height } = timeScaleOf(run, 'events');
   /** @param {number} tick */
   function phasesAt(tick) {
-    const begun = all.filter(({ from }) => from < tick).length;
-    return all.slice(0, Math.max(begun, most)).slice(-most);
+    const startedCount = all.filter(({ from }) => from < tick).length;
+    return all.slice(0, Math.max(startedCount, maxPhases)).slice(-maxPhases);
   }
-  /** @param {Phase[]} some */
-  const spanOf = (some) => ({
-    start: height(Math.min(now, some[0].from)),
-    end: height(Math.max(latest, ...some.map(({ until }) => until))),
+  /** @param {Phase[]} visiblePhases */
+  const spanOf = (visiblePhases) => ({
+    start: height(Math.min(now, visiblePhases[0].from)),
+    end: height(Math.max(visibleUntil, ...visiblePhases.map(({ until }) => until))),
   });
 
   const phases = phasesAt(now);
-  const newest = phases[phases.length - 1];
-  const before = spanOf(phasesAt(newest.from));
+  const newestPhase = phases[phases.length - 1];
+  const before = spanOf(phasesAt(newestPhase.from));
   const after = spanOf(phases);
-  const moved = clamp(
-    (now - newest.from) / (SLIDE_SHARE * (newest.until - newest.from) || 1),
+  const slideProgress = clamp(
+    (now - newestPhase.from) / (SLIDE_FRACTION * (newestPhase.until - newestPhase.from) || 1),
     0,
     1,
   );
   const span = {
-    start: before.start + moved * (after.start - before.start),
-    end: before.end + moved * (after.end - before.end),
+    start: before.start + slideProgress * (after.start - before.start),
+    end: before.end + slideProgress * (after.end - before.end),
   };
 
   // A phase lists only one message per arrow, so also include the others that the same node sends
   // at the same tick.
   const { from, departed } = run.trace.messages;
-  const startOf = (/** @type {number} */ id) => `${from[id]} ${departed[id]}`;
-  const starts = new Set(phases.flatMap(({ ids = [] }) => ids.map(startOf)));
-  return { phases, node, span, has: (id) => starts.has(startOf(id)) };
+  const departureKey = (/** @type {number} */ id) => `${from[id]} ${departed[id]}`;
+  const departureKeys = new Set(phases.flatMap(({ ids = [] }) => ids.map(departureKey)));
+  return { phases, node, span, has: (id) => departureKeys.has(departureKey(id)) };
 }

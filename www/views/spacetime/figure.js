@@ -9,11 +9,11 @@ import { valueNames } from '../../trace/votes.js';
 import { timeText } from '../../ui/names.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
 import { markedValue, plainText } from '../../ui/values.js';
-import { drawFrame, frameOf } from '../stage/frame.js';
-import { entry, legendOf, lineSymbol, withLegend } from '../stage/legend.js';
+import { drawFrame, buildFrame } from '../stage/frame.js';
+import { legendEntry, stageLegend, lineSymbol, withLegend } from '../stage/legend.js';
 import { pointAt } from './layout.js';
 import { drawBlockName } from './marks.js';
-import { layOutWhole, spacetime } from './renderer.js';
+import { layOutWholeRun, spacetimeRenderer } from './renderer.js';
 import { segment } from './arrows.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
@@ -37,18 +37,21 @@ function drawAxis(pen, { index, now }, layout) {
   const { isSideways, size } = layout;
   const across = isSideways ? size.height : size.width;
   /** @type {Box[]} */
-  const taken = [];
+  const occupiedBoxes = [];
   // Ticks that are close in time can be far apart on the axis, but are rounded to the same label.
-  const written = new Set();
+  const drawnTexts = new Set();
   /** @param {number} tick */
   function drawTick(tick) {
     const text = timeText(tick);
     const half = textWidth(text, TEXT_MIN) / 2;
     const along = layout.along(tick);
     const at = pointAt(layout, along, across + 8 + (isSideways ? TEXT_MIN / 2 : half));
-    if (written.has(text) || !placeLabel([boxAround(at, half + LABEL_GAP, LABEL_GAP)], taken))
+    if (
+      drawnTexts.has(text) ||
+      !placeLabel([boxAround(at, half + LABEL_GAP, LABEL_GAP)], occupiedBoxes)
+    )
       return;
-    written.add(text);
+    drawnTexts.add(text);
     const [from, to] = [across, across + 5].map((side) => pointAt(layout, along, side));
     segment(pen, from, to).paint('route-strong');
     pen.text(text, at.x, at.y + 4, 'axis-text');
@@ -74,8 +77,8 @@ const arrowSymbol = (value) => (/** @type {Pen} */ pen) => {
  */
 export function spacetimeFigure(scene) {
   const { header } = scene.trace;
-  const layout = layOutWhole(scene, FIGURE_SIZE.width - AXIS.width);
-  const frame = frameOf(scene, { renderer: spacetime, layout });
+  const layout = layOutWholeRun(scene, FIGURE_SIZE.width - AXIS.width);
+  const frame = buildFrame(scene, { renderer: spacetimeRenderer, layout });
   const hasBlocks = scene.trace.events.kind.includes(header.kinds.indexOf('mine'));
   const values = hasBlocks || header.program ? [] : valueNames(header);
   /** @param {Pen} pen */
@@ -85,8 +88,10 @@ export function spacetimeFigure(scene) {
   }
   return withLegend({ size: { ...FIGURE_SIZE, height: layout.size.height + AXIS.height }, draw }, [
     { text: `${t('spacetime-title')}. ${t('spacetime-uneven')}` },
-    ...values.map((value) => entry(plainText(markedValue(header, value)), arrowSymbol(value))),
-    ...(hasBlocks ? [entry(t('spacetime-block'), (pen) => drawBlockName(pen, '1'))] : []),
-    ...legendOf(frame),
+    ...values.map((value) =>
+      legendEntry(plainText(markedValue(header, value)), arrowSymbol(value)),
+    ),
+    ...(hasBlocks ? [legendEntry(t('spacetime-block'), (pen) => drawBlockName(pen, '1'))] : []),
+    ...stageLegend(frame),
   ]);
 }

@@ -1,11 +1,11 @@
 // Draws the clients' commands in the space-time diagram. Each command is a bar on its client's
 // lifeline, from the request to the answer.
 
-import { roundedRect } from '../../draw/figures.js';
-import { fitted } from '../../draw/text-layout.js';
-import { commandsOf, commandText, resultText, withoutClients } from '../../trace/clients.js';
+import { addRoundedRect } from '../../draw/figures.js';
+import { shortenToFit } from '../../draw/text-layout.js';
+import { commandsUpTo, commandText, resultText, nonClientCount } from '../../trace/clients.js';
 import { boxAt } from './layout.js';
-import { lastDrawn } from './scene.js';
+import { lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Command } from '../../trace/clients.js' */
@@ -23,7 +23,7 @@ const THICKNESS = { sideways: 20, downward: 84 };
  * A client's command is drawn as a bar on its lifeline. The bar may fill at most this fraction of
  * the distance between two lifelines.
  */
-const LANE_SHARE = 0.94;
+const LANE_FRACTION_MAX = 0.94;
 const CORNER = 4;
 /** A bar narrower than this, in px, is drawn without text. */
 const TEXT_WIDTH_MIN = 28;
@@ -34,7 +34,7 @@ const TEXT_WIDTH_MIN = 28;
  * @returns {number} how far a command bar extends on each side of its lifeline, in px
  */
 export const halfThickness = ({ isSideways, lane, scale }) =>
-  Math.min(LANE_SHARE * lane, scale * THICKNESS[isSideways ? 'sideways' : 'downward']) / 2;
+  Math.min(LANE_FRACTION_MAX * lane, scale * THICKNESS[isSideways ? 'sideways' : 'downward']) / 2;
 
 /**
  * Draws the bar of one command, styled by its state.
@@ -44,7 +44,7 @@ export const halfThickness = ({ isSideways, lane, scale }) =>
  */
 export function drawBar(pen, box, state) {
   const corner = Math.min(CORNER, box.width / 2, box.height / 2);
-  roundedRect(pen, box, corner).paint(`command-${state}`);
+  addRoundedRect(pen, box, corner).paint(`command-${state}`);
 }
 
 /**
@@ -55,15 +55,15 @@ export function drawBar(pen, box, state) {
  */
 export function drawHistory(pen, scene, layout) {
   const { header } = scene.trace;
-  const last = lastDrawn(scene, layout);
-  for (let client = withoutClients(header); client < header.n; client++) {
-    const commands = commandsOf(scene.run, client, last);
+  const last = lastDrawnTick(scene, layout);
+  for (let client = nonClientCount(header); client < header.n; client++) {
+    const commands = commandsUpTo(scene.run, client, last);
     commands.forEach((command, i) => {
       // A client that does not retry sends its next command while this one is still unanswered. The
       // next bar then covers this one.
-      const covered = commands[i + 1]?.requested ?? Infinity;
+      const coveredFrom = commands[i + 1]?.requested ?? Infinity;
       if (command.answered < layout.from) return;
-      pen.group({ data: { client } }, () => drawCommand(pen, scene, layout, command, covered));
+      pen.group({ data: { client } }, () => drawCommand(pen, scene, layout, command, coveredFrom));
     });
   }
 }
@@ -73,11 +73,11 @@ export function drawHistory(pen, scene, layout) {
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {Command} command
- * @param {number} covered the tick from which the bar of the client's next command hides this one
+ * @param {number} coveredFrom the tick from which the bar of the client's next command hides this one
  */
-function drawCommand(pen, scene, layout, command, covered) {
-  const known = scene.isOnStage ? scene.now : scene.trace.header.ticks;
-  const last = Math.min(command.answered, lastDrawn(scene, layout));
+function drawCommand(pen, scene, layout, command, coveredFrom) {
+  const knownUntil = scene.isOnStage ? scene.now : scene.trace.header.ticks;
+  const last = Math.min(command.answered, lastDrawnTick(scene, layout));
   const middle = layout.across(command.client);
   const half = halfThickness(layout);
   /** @param {number} until a tick */
@@ -86,15 +86,15 @@ function drawCommand(pen, scene, layout, command, covered) {
     const along = { start, end: Math.max(start, layout.along(until)) };
     return boxAt(layout, along, { start: middle - half, end: middle + half });
   };
-  const unviolated = command.answered <= known ? 'answered' : 'open';
-  const state = command.violated <= known ? 'violated' : unviolated;
+  const answerState = command.answered <= knownUntil ? 'answered' : 'open';
+  const state = command.violated <= knownUntil ? 'violated' : answerState;
   drawBar(pen, boxUntil(last), state);
 
   const lines = layout.isSideways
-    ? [commandText(command, known)]
-    : [command.operation, resultText(command, known)];
+    ? [commandText(command, knownUntil)]
+    : [command.operation, resultText(command, knownUntil)];
   const style = state === 'violated' ? 'command-text-violated' : 'label-strong';
-  drawLines(pen, lines, boxUntil(Math.min(last, covered)), style, layout.scale);
+  drawLines(pen, lines, boxUntil(Math.min(last, coveredFrom)), style, layout.scale);
 }
 
 /**
@@ -112,6 +112,6 @@ function drawLines(pen, lines, { x, y, width, height }, style, scale) {
   const top = y + (height - lines.length * line) / 2;
   lines.forEach((text, i) => {
     const baseline = top + i * line + 0.95 * size;
-    pen.text(fitted(text, width - 2, size, 600), x + width / 2, baseline, style, { size });
+    pen.text(shortenToFit(text, width - 2, size, 600), x + width / 2, baseline, style, { size });
   });
 }

@@ -2,9 +2,9 @@
 // Time runs from left to right in a wide picture, and downward otherwise. Positions are therefore
 // given *along* time and *across* the lanes, in px. Only the visible window of the run is laid out.
 
-import { stretched, timeScaleOf } from '../../trace/time-scale.js';
+import { stretchScale, timeScaleOf } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
-import { phasesOf } from './phases.js';
+import { findPhases } from './phases.js';
 
 /** @import { Box, Point, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -33,14 +33,14 @@ export const ZOOM_MAX = 7;
  * visible window.
  * @type {Record<TimeScaleKind, (window: number) => number>}
  */
-export const STEP = { events: () => 15, rounds: () => 300, time: (window) => 2 * window };
+export const UNIT_LENGTH = { events: () => 15, rounds: () => 300, time: (window) => 2 * window };
 /** The height of a row of phase names at scale 1, in px. */
 export const NAME_ROW = 15;
 /**
  * The number of rows for phase names above and below the lanes, when time runs from left to right.
  */
 export const NAME_ROWS = { above: 2, below: 1 };
-const FOOT = 44;
+const FOOTER_HEIGHT = 44;
 const WINDOW_MIN = 60;
 const LANE_MAX = 140;
 /**
@@ -51,10 +51,10 @@ const LANE_MAX = 140;
 const DOWNWARD = { head: 54, padding: 18, gutter: 60, phaseGutter: 88, end: 12 };
 const SIDEWAYS = { head: 46, namedHead: 100, padding: 36 };
 /**
- * Marks and text are enlarged, up to `most` times, when each node's strip is wider than `lane` px
+ * Marks and text are enlarged, up to `max` times, when each node's strip is wider than `lane` px
  * and the picture is wider than `width` px.
  */
-const SCALE = { lane: 70, width: 620, most: 1.4 };
+const SCALE = { lane: 70, width: 620, max: 1.4 };
 
 /**
  * @param {Run} run
@@ -62,7 +62,7 @@ const SCALE = { lane: 70, width: 620, most: 1.4 };
  * @param {number} foot
  */
 function downwardAxes(run, size, foot) {
-  const gutter = phasesOf(run).length > 0 ? DOWNWARD.phaseGutter : DOWNWARD.gutter;
+  const gutter = findPhases(run).length > 0 ? DOWNWARD.phaseGutter : DOWNWARD.gutter;
   return {
     time: { start: DOWNWARD.head, end: size.height - foot },
     lanes: { start: gutter, end: size.width - DOWNWARD.end },
@@ -79,16 +79,16 @@ function downwardAxes(run, size, foot) {
 function sidewaysAxes(run, size, foot) {
   const { n, names } = run.trace.header;
   const fit = Math.min(size.height / (n + 1) / SCALE.lane, size.width / SCALE.width);
-  const scale = clamp(fit, 1, SCALE.most);
+  const scale = clamp(fit, 1, SCALE.max);
   const top = scale * NAME_ROW * NAME_ROWS.above;
   const bottom = size.height - foot - scale * NAME_ROW * NAME_ROWS.below;
-  const unused = Math.max(0, bottom - top - n * LANE_MAX);
+  const spareHeight = Math.max(0, bottom - top - n * LANE_MAX);
   return {
     time: {
       start: scale * (names.some(Boolean) ? SIDEWAYS.namedHead : SIDEWAYS.head),
       end: size.width,
     },
-    lanes: { start: top + unused / 2, end: bottom - unused / 2 },
+    lanes: { start: top + spareHeight / 2, end: bottom - spareHeight / 2 },
     padding: scale * SIDEWAYS.padding,
     scale,
   };
@@ -101,7 +101,11 @@ function sidewaysAxes(run, size, foot) {
  * @param {Size} size
  * @param {LayoutRequest} request
  */
-export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, steps = [] }) {
+export function layOutSpacetime(
+  run,
+  size,
+  { by, zoom, scrolled, foot = FOOTER_HEIGHT, steps = [] },
+) {
   const { n, ticks } = run.trace.header;
   const hasSteps = steps.length > 0;
   const isSideways = size.width > size.height && !hasSteps;
@@ -110,15 +114,15 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
   const window = Math.max(time.end - time.start, WINDOW_MIN);
   const marks = steps.map(({ tick, top }) => ({ tick, height: top - time.start - padding }));
   const timeScale = hasSteps
-    ? stretched(timeScaleOf(run, 'events'), marks, padding)
+    ? stretchScale(timeScaleOf(run, 'events'), marks, padding)
     : timeScaleOf(run, by);
-  const step = hasSteps ? 1 : STEP[by](window) * 2 ** zoom;
+  const step = hasSteps ? 1 : UNIT_LENGTH[by](window) * 2 ** zoom;
   const length = Math.max(window, timeScale.length * step + 2 * padding);
   const unit = hasSteps ? 1 : (length - 2 * padding) / timeScale.length;
-  const before = clamp(scrolled, 0, length - window);
-  const origin = time.start + padding - before;
+  const scrollOffset = clamp(scrolled, 0, length - window);
+  const origin = time.start + padding - scrollOffset;
   const lane = (lanes.end - lanes.start) / n;
-  const placed = steps.map((one) => ({ ...one, along: one.top - before }));
+  const placedSteps = steps.map((one) => ({ ...one, along: one.top - scrollOffset }));
   const along = (/** @type {number} */ tick) => origin + timeScale.height(tick) * unit;
   const moment = (/** @type {number} */ at) =>
     clamp(timeScale.moment((at - origin) / unit), 0, ticks);
@@ -137,7 +141,7 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
     /** The lengths of the visible window and of the whole run along the time axis, in px. */
     window,
     length,
-    steps: placed,
+    steps: placedSteps,
     across: (/** @type {number} */ node) => lanes.start + lane * (node + 0.5),
     /** The position of a tick along the time axis. It may lie outside the window. */
     along,
@@ -146,7 +150,7 @@ export function layOutSpacetime(run, size, { by, zoom, scrolled, foot = FOOT, st
      * counterexample share the tick, this is the position of the first step rather than the last.
      */
     firstAlong: (/** @type {number} */ tick) =>
-      placed.find((one) => one.tick === tick)?.along ?? along(tick),
+      placedSteps.find((one) => one.tick === tick)?.along ?? along(tick),
     moment,
     /** The first visible tick and the last one. */
     from: moment(time.start),
@@ -169,7 +173,7 @@ export const pointAt = ({ isSideways }, along, across) =>
  * @param {SpacetimeLayout} layout
  * @param {Point} point
  */
-export const placeOf = ({ isSideways }, { x, y }) =>
+export const toDiagramCoordinates = ({ isSideways }, { x, y }) =>
   isSideways ? { along: x, across: y } : { along: y, across: x };
 
 /**
@@ -181,8 +185,8 @@ export const placeOf = ({ isSideways }, { x, y }) =>
  */
 export function boxAt(layout, along, across) {
   const { x, y } = pointAt(layout, along.start, across.start);
-  const far = pointAt(layout, along.end, across.end);
-  return { x, y, width: far.x - x, height: far.y - y };
+  const farCorner = pointAt(layout, along.end, across.end);
+  return { x, y, width: farCorner.x - x, height: farCorner.y - y };
 }
 
 /**
@@ -194,6 +198,6 @@ export function boxAt(layout, along, across) {
  */
 export function zoomToFit(run, size, by) {
   const { window, padding } = layOutSpacetime(run, size, { by, zoom: 0, scrolled: 0 });
-  const unzoomed = timeScaleOf(run, by).length * STEP[by](window);
+  const unzoomed = timeScaleOf(run, by).length * UNIT_LENGTH[by](window);
   return Math.min(0, Math.floor(Math.log2((window - 2 * padding) / unzoomed)));
 }

@@ -2,7 +2,7 @@
 // counts (tallies) and captions that the algorithm's UI supplies; and the numbers of a
 // counterexample's steps.
 
-import { drawShape, rect, roundedRect, textAt } from '../../draw/figures.js';
+import { drawShape, addRect, addRoundedRect, drawCenteredText } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround, centerOf, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
@@ -13,7 +13,7 @@ import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { ARROWS_MAX } from './arrows.js';
 import { pointAt } from './layout.js';
-import { formatOf, lastDrawn } from './scene.js';
+import { formatOf, lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Excerpt } from './excerpt.js' */
@@ -48,7 +48,7 @@ export function drawMarks(pen, scene, layout) {
   const { holdsValues } = formatOf(scene.run);
   const r = clamp(layout.lane * 0.3, 4, 8.5 * layout.scale);
   for (let node = 0; node < header.n; node++) {
-    const marks = scene.index.nodeEvents(node, layout.from, lastDrawn(scene, layout));
+    const marks = scene.index.nodeEvents(node, layout.from, lastDrawnTick(scene, layout));
     if (marks.length > ARROWS_MAX) continue;
     for (const event of marks) {
       const kind = eventKind(scene.trace, event);
@@ -83,7 +83,9 @@ export function drawMarks(pen, scene, layout) {
  * @param {string} name
  */
 export function drawBlockName(pen, name) {
-  roundedRect(pen, boxAround(ORIGIN, textWidth(name, TEXT_MIN, 700) / 2 + 4, 8), 3).paint('mark');
+  addRoundedRect(pen, boxAround(ORIGIN, textWidth(name, TEXT_MIN, 700) / 2 + 4, 8), 3).paint(
+    'mark',
+  );
   pen.text(name, 0, 4, 'count-strong');
 }
 
@@ -96,9 +98,9 @@ export function drawBlockName(pen, name) {
 function drawMark(pen, kind, value, r) {
   if (kind === 'toss') pen.ellipse(0, 0, r).paint(`coin.${value}`);
   else if (kind === 'decide') {
-    rect(pen, boxAround(ORIGIN, r)).paint(`decided.${value}`);
+    addRect(pen, boxAround(ORIGIN, r)).paint(`decided.${value}`);
     const { text, size } = fittedValue(value, 2 * r, r * 1.4);
-    if (2 * r >= size) textAt(pen, text, ORIGIN, 'flag-text', size);
+    if (2 * r >= size) drawCenteredText(pen, text, ORIGIN, 'flag-text', size);
   } else drawShape(pen, value, 0, 0, r);
 }
 
@@ -132,16 +134,16 @@ export function placeNotes({ run, now, excerpt }, layout) {
   const hasRoom = layout.lane >= NOTE_LANE_MIN && layout.steps.length === 0;
   if (!spacetime || !hasRoom) return { tallies, captions };
   /** @type {Box[]} */
-  const taken = [];
+  const occupiedBoxes = [];
   for (let node = 0; node < run.trace.header.n; node++) {
     const notes = spacetime.notesOf(run, node, layout.from, Math.min(now, layout.until));
-    const shown = excerpt ? inExcerpt(run, excerpt, node, notes) : notes;
-    for (const { tick, tally, captions: lines } of shown.toReversed()) {
+    const visibleNotes = excerpt ? notesForExcerpt(run, excerpt, node, notes) : notes;
+    for (const { tick, tally, captions: lines } of visibleNotes.toReversed()) {
       const at = pointAt(layout, layout.along(tick), layout.across(node));
       const tallyBox = tally && tallyBoxAt(at, tally.text, layout);
-      if (tallyBox && placeLabel([tallyBox], taken))
+      if (tallyBox && placeLabel([tallyBox], occupiedBoxes))
         tallies.push({ ...tally, box: tallyBox, node });
-      const box = lines.length > 0 && placeLabel(captionBoxesAt(at, lines, layout), taken);
+      const box = lines.length > 0 && placeLabel(captionBoxesAt(at, lines, layout), occupiedBoxes);
       if (box) captions.push({ lines, box, node });
     }
   }
@@ -158,10 +160,10 @@ export function placeNotes({ run, now, excerpt }, layout) {
  * @param {Note[]} notes
  * @returns {Note[]}
  */
-function inExcerpt({ trace, index }, excerpt, node, notes) {
+function notesForExcerpt({ trace, index }, excerpt, node, notes) {
   const start = excerpt.phases[0].from;
   const hasTallies = [null, node].includes(excerpt.node);
-  const shown = notes.map((note) => {
+  const visibleNotes = notes.map((note) => {
     const { tally, tick } = note;
     const isLast = note === notes.findLast((other) => other.tally?.name === tally?.name);
     // Hide a count of just one vote, because it would look like the node's own vote.
@@ -170,9 +172,9 @@ function inExcerpt({ trace, index }, excerpt, node, notes) {
     return { ...note, tally: { ...tally, text: `${tally.name}: ${tally.text}` } };
   });
   const value = valueName(trace.header, index.decision(start - 1, node));
-  if (value === null || index.faults.byzantine(start, node)) return shown;
+  if (value === null || index.faults.byzantine(start, node)) return visibleNotes;
   const text = t('spacetime-decided', { value: valueStyle(value).letter });
-  return [{ tick: start, tally: null, captions: [{ text, value }] }, ...shown];
+  return [{ tick: start, tally: null, captions: [{ text, value }] }, ...visibleNotes];
 }
 
 /**
@@ -183,8 +185,8 @@ function inExcerpt({ trace, index }, excerpt, node, notes) {
  * @param {SpacetimeLayout} layout
  */
 function boxInside({ x, y }, width, height, { size, time, isSideways }) {
-  const inside = clamp(x, (isSideways ? time.start : 0) + width / 2, size.width - width / 2 - 2);
-  return boxAround({ x: inside, y }, width / 2, height / 2);
+  const clampedX = clamp(x, (isSideways ? time.start : 0) + width / 2, size.width - width / 2 - 2);
+  return boxAround({ x: clampedX, y }, width / 2, height / 2);
 }
 
 /**
@@ -220,9 +222,9 @@ function captionBoxesAt({ x, y }, lines, layout) {
  */
 export function drawTally(pen, { text, value, isReached }, box) {
   const size = (TALLY.size * box.height) / TALLY.height;
-  roundedRect(pen, box).paint(`${isReached ? 'plate' : 'message'}.${value}`);
+  addRoundedRect(pen, box).paint(`${isReached ? 'plate' : 'message'}.${value}`);
   const style = isReached ? 'flag-text' : `value-text.${value}`;
-  textAt(pen, text, centerOf(box), style, size);
+  drawCenteredText(pen, text, centerOf(box), style, size);
 }
 
 /**

@@ -7,7 +7,7 @@ import { KIND_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { isClient } from '../../trace/clients.js';
-import { clipped, programKindOf } from '../../trace/fields.js';
+import { truncate, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -19,7 +19,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @property {number} from the departure tick of its median message
  * @property {number} until the arrival tick of its median message
  * @property {number[]} [ids] its messages
- * @property {boolean} [isLow] true if only the nodes with the higher half of the ids take part
+ * @property {boolean} [isInLowerHalf] true if only the nodes with the higher half of the ids take part
  */
 
 /**
@@ -28,16 +28,16 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @param {number[]} ids by departure
  * @returns {number[][]}
  */
-function seriesOf({ messages: { departed, arrived } }, ids) {
+function splitIntoBursts({ messages: { departed, arrived } }, ids) {
   /** @type {number[][]} */
-  const series = [];
+  const bursts = [];
   let lastArrival = -1;
   for (const id of ids) {
-    if (departed[id] >= lastArrival) series.push([]);
-    series[series.length - 1].push(id);
+    if (departed[id] >= lastArrival) bursts.push([]);
+    bursts[bursts.length - 1].push(id);
     lastArrival = Math.max(lastArrival, arrived[id]);
   }
-  return series;
+  return bursts;
 }
 
 /**
@@ -48,14 +48,14 @@ function seriesOf({ messages: { departed, arrived } }, ids) {
  * @param {number[]} ids
  * @returns {Phase}
  */
-function phaseOf({ header, messages }, name, ids) {
+function buildPhase({ header, messages }, name, ids) {
   const { from, to, departed, arrived, outcome } = messages;
   const delivered = ids.filter((id) => header.outcomes[outcome[id]] === 'delivered');
   const nodes = [...ids.map((id) => from[id]), ...delivered.map((id) => to[id])];
-  const isLow = nodes.every((node) => 2 * node >= header.n - 1);
+  const isInLowerHalf = nodes.every((node) => 2 * node >= header.n - 1);
   const median = (/** @type {ArrayLike<number>} */ ticks) =>
     sort(ids.map((id) => ticks[id]))[(ids.length - 1) >> 1];
-  return { name, from: median(departed), until: median(arrived), ids, isLow };
+  return { name, from: median(departed), until: median(arrived), ids, isInLowerHalf };
 }
 
 /**
@@ -63,7 +63,7 @@ function phaseOf({ header, messages }, name, ids) {
  * messages with the same sender, receiver and departure, only the first is listed, because they are
  * drawn as one arrow.
  */
-const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
+const messageKinds = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
   const { spacetime } = ui;
   if (!spacetime) return [];
   const { from, to, departed } = trace.messages;
@@ -75,7 +75,7 @@ const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
   const byArrow = groupBy(ids, (id) => `${from[id]} ${to[id]} ${departed[id]}`);
   return [...byArrow.values()].map(([id]) => ({
     id,
-    kind: clipped(programKindOf(trace, id), KIND_MAX),
+    kind: truncate(programKindOf(trace, id), KIND_MAX),
     epoch: spacetime.messageOf(trace, id).epoch,
   }));
 });
@@ -84,18 +84,19 @@ const kindsOf = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
  * Returns true if the names of a run's phases need their epoch (a term, view or ballot number),
  * because the run has more than one epoch.
  */
-export const namesEpochs = memoizeWeak(
-  (/** @type {Run} */ run) => new Set(kindsOf(run).flatMap(({ epoch }) => epoch ?? [])).size > 1,
+export const hasSeveralEpochs = memoizeWeak(
+  (/** @type {Run} */ run) =>
+    new Set(messageKinds(run).flatMap(({ epoch }) => epoch ?? [])).size > 1,
 );
 
 /** @type {(run: Run) => Phase[]} the phases of a run, sorted by time */
-export const phasesOf = memoizeWeak((run) => {
-  const byName = groupBy(kindsOf(run), ({ kind, epoch }) =>
-    namesEpochs(run) && epoch !== null ? `${kind} ${epoch}` : kind,
+export const findPhases = memoizeWeak((run) => {
+  const byName = groupBy(messageKinds(run), ({ kind, epoch }) =>
+    hasSeveralEpochs(run) && epoch !== null ? `${kind} ${epoch}` : kind,
   );
   const phases = [...byName].flatMap(([name, messages]) => {
     const ids = messages.map(({ id }) => id);
-    return seriesOf(run.trace, ids).map((series) => phaseOf(run.trace, name, series));
+    return splitIntoBursts(run.trace, ids).map((burst) => buildPhase(run.trace, name, burst));
   });
   return sort(phases, (phase) => phase.from);
 });
@@ -104,8 +105,8 @@ export const phasesOf = memoizeWeak((run) => {
  * The shaded bands of the diagram: the phases of a run, or else its rounds.
  * @type {(run: Run) => Phase[]}
  */
-export const bandsOf = memoizeWeak((run) => {
-  if (phasesOf(run).length > 0) return phasesOf(run);
+export const shadedBands = memoizeWeak((run) => {
+  if (findPhases(run).length > 0) return findPhases(run);
   return run.index.roundBands().map(({ round, from, to }, i, all) => ({
     name: t('spacetime-round', { round }),
     from,

@@ -5,22 +5,28 @@ import { range, sort } from 'd3-array';
 import { drawCross } from '../../draw/figures.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
-import { idFor, t } from '../../i18n/index.js';
-import { historyOf } from '../../trace/clients.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { specificKey, t } from '../../i18n/index.js';
+import { commandHistory } from '../../trace/clients.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
-import { entry, falseKeyOf, lineSymbol, maskSymbol, namedEntry } from '../stage/legend.js';
+import {
+  legendEntry,
+  falseMessageKey,
+  lineSymbol,
+  maskSymbol,
+  translatedEntry,
+} from '../stage/legend.js';
 import { straightRoute } from '../stage/route.js';
 import { hasByzantine } from '../stage/scene.js';
-import { failureOf, messagesIn } from './arrows.js';
-import { drawSpacetime, hitTest, nodePoint, nodeRadius, undrawnText } from './draw.js';
-import { excerptOf } from './excerpt.js';
+import { deliveryFailure, visibleMessages } from './arrows.js';
+import { drawSpacetime, hitTest, nodePoint, nodeRadius, noArrowsText } from './draw.js';
+import { chooseExcerpt } from './excerpt.js';
 import { drawBar } from './history.js';
-import { layOutSpacetime, STEP } from './layout.js';
+import { layOutSpacetime, UNIT_LENGTH } from './layout.js';
 import { drawTally } from './marks.js';
-import { namesEpochs } from './phases.js';
+import { hasSeveralEpochs } from './phases.js';
 import { formatOf } from './scene.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
@@ -40,31 +46,31 @@ const FIGURE_LANE = 70;
  * The typical transit time of a message, which determines the diagram's zoom, is the median over
  * the first this many messages.
  */
-const SAMPLE = 200;
+const TRANSIT_SAMPLE_SIZE = 200;
 /** The playhead's position in the window while it scrolls, as a fraction of the window's length. */
 const PLAYHEAD_AT = 0.85;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
-export const spacetime = {
+export const spacetimeRenderer = {
   showsCrashes: true,
   layOut,
-  drawBackground: (pen, frame) => drawSpacetime(pen, onStage(frame), windowOf(frame)),
+  drawBackground: (pen, frame) => drawSpacetime(pen, stageScene(frame), layOutWindow(frame)),
   // `drawBackground` draws the whole diagram, so the other drawing steps do nothing.
   drawNodes() {},
   drawMessage() {},
   messageBox: (_scene, _layout, message) => boxAround(message, 0),
   obstacles: () => [],
-  targetAt: (frame, x, y) => hitTest(onStage(frame), windowOf(frame), { x, y }),
+  targetAt: (frame, x, y) => hitTest(stageScene(frame), layOutWindow(frame), { x, y }),
   legend,
 };
 
-const onStage = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
+const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
   const { run, now, focus, selection } = frame;
   const node = selection?.kind === 'node' ? selection.id : (focus?.node ?? null);
   // In a lesson, show only the latest phases of the run, unless it has clients: their requests
   // belong to no phase and would disappear.
   const isExcerpt = focus && run.trace.header.clients === 0;
-  const excerpt = isExcerpt ? excerptOf(run, now, node, focus.phases) : undefined;
+  const excerpt = isExcerpt ? chooseExcerpt(run, now, node, focus.phases) : undefined;
   return { ...frame, isOnStage: true, excerpt };
 });
 
@@ -73,12 +79,12 @@ const onStage = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
  * evenly.
  * @param {Run} run
  */
-function usualFlight(run) {
+function medianTransit(run) {
   const { departed, arrived } = run.trace.messages;
   const { height } = timeScaleOf(run, 'events');
   const flights = run.index
     .inFlightDuring(0, Infinity)
-    .slice(0, SAMPLE)
+    .slice(0, TRANSIT_SAMPLE_SIZE)
     .map((id) => height(arrived[id]) - height(departed[id]));
   return Math.max(1, sort(flights)[flights.length >> 1] ?? 1);
 }
@@ -90,7 +96,11 @@ function usualFlight(run) {
 function layOut({ run }, size) {
   const longerSide = Math.max(size.width, size.height);
   const flight = Math.max(FLIGHT_MIN.length, FLIGHT_MIN.share * longerSide);
-  return layOutAt(run, size, Math.log2(flight / usualFlight(run) / STEP.events(longerSide)));
+  return layOutAt(
+    run,
+    size,
+    Math.log2(flight / medianTransit(run) / UNIT_LENGTH.events(longerSide)),
+  );
 }
 
 /**
@@ -99,8 +109,8 @@ function layOut({ run }, size) {
  * @param {Scene} scene
  * @param {number} width
  */
-export function layOutWhole({ run }, width) {
-  const length = (FLIGHT_MIN.length * timeScaleOf(run, 'events').length) / usualFlight(run);
+export function layOutWholeRun({ run }, width) {
+  const length = (FLIGHT_MIN.length * timeScaleOf(run, 'events').length) / medianTransit(run);
   const lanes = FIGURE_LANE * (run.trace.header.n + 1);
   const height = length < width ? Math.min(lanes, width - 1) : Math.round(width * Math.SQRT2);
   return layOutAt(run, { width, height }, -Infinity);
@@ -130,13 +140,13 @@ function layOutAt(run, size, zoom) {
 }
 
 /** @param {SpacetimeFrame} frame */
-function windowOf(frame) {
-  const { run, now, excerpt } = onStage(frame);
+function layOutWindow(frame) {
+  const { run, now, excerpt } = stageScene(frame);
   const { size, request, start } = frame.layout;
   if (excerpt) {
     const { span } = excerpt;
     const step = (start.window - 2 * start.padding) / (span.end - span.start || 1);
-    const zoom = Math.log2(step / STEP.events(start.window));
+    const zoom = Math.log2(step / UNIT_LENGTH.events(start.window));
     return layOutSpacetime(run, size, { ...request, zoom, scrolled: span.start * step });
   }
   const scrolled = start.along(now) - start.time.start - PLAYHEAD_AT * start.window;
@@ -145,7 +155,7 @@ function windowOf(frame) {
 
 /** Whether any message of a run fails to arrive in time. */
 const hasLosses = memoizeWeak((/** @type {Run} */ { trace, index }) =>
-  index.inFlightDuring(0, Infinity).some((id) => failureOf(trace, id)),
+  index.inFlightDuring(0, Infinity).some((id) => deliveryFailure(trace, id)),
 );
 
 /** @param {SpacetimeFrame} frame */
@@ -156,7 +166,7 @@ function legend(frame) {
    * @param {string} id
    * @param {(pen: Pen) => void} draw
    */
-  const symbol = (id, draw, width = 14) => namedEntry(trace.header, id, draw, { width });
+  const symbol = (id, draw, width = 14) => translatedEntry(trace.header, id, draw, { width });
   /**
    * @param {number} count
    * @param {boolean} isReached
@@ -167,8 +177,8 @@ function legend(frame) {
   const bar = (/** @type {'answered' | 'violated'} */ state) => (/** @type {Pen} */ pen) =>
     drawBar(pen, boxAround(ORIGIN, 12, 6), state);
   const lateKey = lateArrivals(trace).size > 0 ? 'spacetime-late' : 'stage-lost';
-  const lostKey = byKind(trace).events('reject').length > 0 ? 'spacetime-rejected' : lateKey;
-  const history = historyOf(run);
+  const lostKey = eventsByKind(trace).events('reject').length > 0 ? 'spacetime-rejected' : lateKey;
+  const history = commandHistory(run);
   const entries = [
     history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
     history.some(({ violated }) => violated <= frame.now) &&
@@ -178,14 +188,18 @@ function legend(frame) {
     hasLosses(run) && symbol(lostKey, (pen) => drawCross(pen, 4, 'undelivered')),
     run.index.faults.hasCrash && symbol('stage-crashed', (pen) => drawCross(pen, 6, 'crashed')),
     run.index.falseMessages.length > 0 &&
-      symbol(falseKeyOf(run.index), lineSymbol('ride-lie.u'), 26),
+      symbol(falseMessageKey(run.index), lineSymbol('ride-lie.u'), 26),
     run.index.hasWithheld && symbol('stage-missing', lineSymbol('silence'), 26),
-    hasByzantine(frame) && symbol(idFor(trace.header, 'stage-byzantine'), maskSymbol),
-    namesEpochs(run) &&
+    hasByzantine(frame) && symbol(specificKey(trace.header, 'stage-byzantine'), maskSymbol),
+    hasSeveralEpochs(run) &&
       epochName !== undefined &&
-      entry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),
+      legendEntry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),
   ];
-  const window = windowOf(frame);
-  const isDrawn = messagesIn(onStage(frame), window) !== null;
-  return { entries, captions: [!isDrawn && undrawnText(onStage(frame), window)], isWhole: true };
+  const window = layOutWindow(frame);
+  const isDrawn = visibleMessages(stageScene(frame), window) !== null;
+  return {
+    entries,
+    captions: [!isDrawn && noArrowsText(stageScene(frame), window)],
+    isWhole: true,
+  };
 }

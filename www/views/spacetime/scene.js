@@ -14,7 +14,7 @@
  * @property {number} now
  * @property {Target | null} selection
  * @property {Target | null} hover
- * @property {number | null} [remarked] the node that the current story entry is about
+ * @property {number | null} [storyNode] the node that the current story entry is about
  * @property {Set<number>} [told] the ids of the messages that the steps of the checker's
  *   counterexample mention; they are highlighted
  * @property {import('./excerpt.js').Excerpt} [excerpt] if set, only this part of the run is drawn
@@ -68,7 +68,7 @@ export const formatOf = (run) =>
  * @param {Target['kind']} kind
  * @returns {number[]} the nodes or messages that are selected or under the pointer
  */
-export const focused = ({ selection, hover }, kind) =>
+export const focusedIds = ({ selection, hover }, kind) =>
   [selection, hover].flatMap((target) => (target?.kind === kind ? target.id : []));
 
 /**
@@ -77,5 +77,5 @@ export const focused = ({ selection, hover }, kind) =>
  * @param {{ until: number }} layout
  * @returns {number}
  */
-export const lastDrawn = ({ isOnStage, now }, { until }) =>
+export const lastDrawnTick = ({ isOnStage, now }, { until }) =>
   isOnStage ? Math.min(now, until) : until;

@@ -3,12 +3,12 @@
 // axis so that each event lines up with its step.
 
 import { html, nothing } from 'lit';
-import { storyText } from '../../i18n/core.js';
+import { counterexampleStepText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
 import { entryText, storyList } from '../story/list.js';
-import { currentEntry, storyOf } from '../story/shown.js';
+import { currentEntryIndex, displayedStory } from '../story/shown.js';
 
 /** @import { CheckReport } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
@@ -19,9 +19,9 @@ import { currentEntry, storyOf } from '../story/shown.js';
 
 /**
  * The vertical gap between two steps of a counterexample in the list, in px: `event` for each event
- * between the steps, but no more than `most`.
+ * between the steps, but no more than `max`.
  */
-const GAP = { event: 14, most: 130 };
+const GAP = { event: 14, max: 130 };
 
 /**
  * Returns the steps of the checker's counterexample, with the one at the current tick marked.
@@ -29,9 +29,10 @@ const GAP = { event: 14, most: 130 };
  * @param {Run | null} run
  * @returns {Step[]} empty unless the displayed run is the counterexample of a Python program
  */
-export function stepsOf(state, run) {
-  const story = showsCounterexample(state) && run?.trace.header.program ? storyOf(state, run) : [];
-  const current = currentEntry(state, story);
+export function counterexampleSteps(state, run) {
+  const story =
+    showsCounterexample(state) && run?.trace.header.program ? displayedStory(state, run) : [];
+  const current = currentEntryIndex(state, story);
   return story.map((entry, index) => ({ ...entry, isCurrent: index === current }));
 }
 
@@ -41,7 +42,10 @@ export function stepsOf(state, run) {
  * @param {Step[]} steps
  * @param {CheckReport} report
  */
-export const heading = (steps, { violation, folded }) => html`<div class="check-heading"
+export const counterexampleHeading = (
+  steps,
+  { violation, folded },
+) => html`<div class="check-heading"
   tabindex="0"><p>${entryText(steps[steps.length - 1])}</p>
   ${violation?.states.map(
     ({ node, fields }) =>
@@ -49,7 +53,7 @@ export const heading = (steps, { violation, folded }) => html`<div class="check-
   )}${
     folded.length > 0
       ? html`<details class="small"><summary>${t('check-folded')}</summary>
-        ${folded.map((step) => html`<p>${storyText(step)}</p>`)}</details>`
+        ${folded.map((step) => html`<p>${counterexampleStepText(step)}</p>`)}</details>`
       : nothing
   }</div>`;
 
@@ -63,6 +67,6 @@ export function stepList(store, steps, run) {
   const { height } = timeScaleOf(run, 'events');
   return storyList(store, steps, (index) => {
     const events = height(steps[index].tick) - height(steps[index - 1]?.tick ?? 0);
-    return Math.min(GAP.event * events, GAP.most);
+    return Math.min(GAP.event * events, GAP.max);
   });
 }

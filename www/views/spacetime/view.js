@@ -10,10 +10,17 @@ import { clamp } from '../../trace/clamp.js';
 import { choiceButtons } from '../../ui/fields.js';
 import { iconButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
-import { defineView, isHovered, paint, pointIn, roomOf, trackHover } from '../../ui/view.js';
+import {
+  defineView,
+  isHovered,
+  paint,
+  pointerPosition,
+  measurePictureArea,
+  trackHover,
+} from '../../ui/view.js';
 import { drawSpacetime, hitTest } from './draw.js';
-import { layOutSpacetime, placeOf, ZOOM_MAX, zoomToFit } from './layout.js';
-import { heading, stepList, stepsOf } from './steps.js';
+import { layOutSpacetime, toDiagramCoordinates, ZOOM_MAX, zoomToFit } from './layout.js';
+import { counterexampleHeading, stepList, counterexampleSteps } from './steps.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -27,7 +34,7 @@ import { heading, stepList, stepsOf } from './steps.js';
 /** @typedef {Pick<LayoutRequest, 'by' | 'zoom'>} Scale */
 
 /** The assumed size of the diagram, in px, until it has been painted once. */
-const FIRST_SIZE = { width: 900, height: 1200 };
+const INITIAL_SIZE = { width: 900, height: 1200 };
 /**
  * The maximum scroll length in px, because browsers cannot scroll a much longer element. In a
  * longer run, time moves faster than the scroll position.
@@ -37,7 +44,7 @@ const SCROLL_LENGTH_MAX = 8_000_000;
  * The diagram scrolls to follow the playhead once the playhead is outside this part of the visible
  * window (0 is the window's start, 1 its end).
  */
-const IN_SIGHT = { start: 0.08, end: 0.85 };
+const VISIBLE_RANGE = { start: 0.08, end: 0.85 };
 /** The diagram is not painted in an element narrower than this, in px. */
 const WIDTH_MIN = 40;
 
@@ -47,9 +54,9 @@ const WIDTH_MIN = 40;
  * @param {Run} run
  * @returns {SpacetimeScene}
  */
-export function sceneOf(store, run) {
+export function buildSpacetimeScene(store, run) {
   const { now, selection, hover } = store.state();
-  const told = stepsOf(store.state(), run).flatMap(({ message }) => message ?? []);
+  const told = counterexampleSteps(store.state(), run).flatMap(({ message }) => message ?? []);
   return {
     run,
     trace: run.trace,
@@ -64,15 +71,15 @@ export function sceneOf(store, run) {
 /**
  * Renders the toolbar: the choice of time scale, and the zoom buttons.
  * @param {Scale} scale
- * @param {number} least the minimum zoom
+ * @param {number} minZoom the minimum zoom
  * @param {boolean} hasRounds
  * @param {(change: Partial<Scale>) => void} set
  */
-function tools({ by, zoom }, least, hasRounds, set) {
+function toolbar({ by, zoom }, minZoom, hasRounds, set) {
   /** @type {(name: string, icon: unknown, to: number) => unknown} */
   const zoomButton = (name, icon, to) =>
     iconButton(name, icon, t(`spacetime-${name}`), () => set({ zoom: to }), {
-      disabled: to === zoom || to < least || to > ZOOM_MAX,
+      disabled: to === zoom || to < minZoom || to > ZOOM_MAX,
     });
   const scales = choiceButtons(
     t('spacetime-by'),
@@ -84,7 +91,7 @@ function tools({ by, zoom }, least, hasRounds, set) {
   return html`<div class="buttons canvas-tools">${scales}
     <span class="zooms">${zoomButton('zoom-out', icons.minus, zoom - 1)}
       ${zoomButton('zoom-in', icons.plus, zoom + 1)}
-      ${zoomButton('whole', icons.fit, least)}</span></div>`;
+      ${zoomButton('whole', icons.fit, minZoom)}</span></div>`;
 }
 
 /**
@@ -95,16 +102,19 @@ function tools({ by, zoom }, least, hasRounds, set) {
  * @param {State} state
  * @param {Scale} scale
  */
-function viewportOf(box, run, state, scale) {
+function layOutViewport(box, run, state, scale) {
   const items = box.querySelectorAll('li');
-  const beside = box.querySelector('.story')?.clientWidth ?? 0;
-  const room = roomOf({ clientWidth: box.clientWidth - beside, clientHeight: box.clientHeight });
-  const steps = stepsOf(state, run).map((step, i) => ({
+  const stepListWidth = box.querySelector('.story')?.clientWidth ?? 0;
+  const room = measurePictureArea({
+    clientWidth: box.clientWidth - stepListWidth,
+    clientHeight: box.clientHeight,
+  });
+  const steps = counterexampleSteps(state, run).map((step, i) => ({
     ...step,
     top: (items[i].offsetTop + items[i].offsetHeight / 2) / room.scale,
   }));
-  const whole = layOutSpacetime(run, room, { ...scale, steps, scrolled: 0 });
-  const { length, window, isSideways } = whole;
+  const unscrolledLayout = layOutSpacetime(run, room, { ...scale, steps, scrolled: 0 });
+  const { length, window, isSideways } = unscrolledLayout;
   const offset = isSideways ? 'scrollLeft' : 'scrollTop';
   const overflow = Math.min((length - window) * room.scale, SCROLL_LENGTH_MAX);
   const stretch = overflow > 0 ? (length - window) / overflow : 1;
@@ -122,17 +132,18 @@ function viewportOf(box, run, state, scale) {
      */
     scrollTo(tick, position) {
       const step = layout.steps.find((one) => one.isCurrent && one.tick === tick);
-      const share = ((step?.along ?? layout.along(tick)) - layout.time.start) / window;
-      if (position === undefined && share > IN_SIGHT.start && share < IN_SIGHT.end) return;
-      box[offset] += ((share - (position ?? 0.5)) * window) / stretch;
+      const fraction = ((step?.along ?? layout.along(tick)) - layout.time.start) / window;
+      if (position === undefined && fraction > VISIBLE_RANGE.start && fraction < VISIBLE_RANGE.end)
+        return;
+      box[offset] += ((fraction - (position ?? 0.5)) * window) / stretch;
     },
   };
 }
 
 /**
  * Gives the empty box around the canvas the length of the whole run.
- * @param {HTMLElement} whole
- * @param {ReturnType<typeof viewportOf>} viewport
+ * @param {HTMLElement} unscrolledLayout
+ * @param {ReturnType<typeof layOutViewport>} viewport
  */
 function resize({ style }, { layout: { isSideways }, room: { width, height, scale }, overflow }) {
   style.inlineSize = isSideways ? `${width * scale + overflow}px` : '';
@@ -141,28 +152,29 @@ function resize({ style }, { layout: { isSideways }, room: { width, height, scal
 
 /**
  * Scrolls with the playhead.
- * @param {ReturnType<typeof viewportOf>} viewport
+ * @param {ReturnType<typeof layOutViewport>} viewport
  * @param {State} state
  * @param {State | null} previous
- * @param {boolean} isHeld true while the mouse is over the diagram, which pauses auto-scrolling
+ * @param {boolean} isPaused true while the mouse is over the diagram, which pauses auto-scrolling
  */
-function follow({ scrollTo }, state, previous, isHeld) {
+function followPlayhead({ scrollTo }, state, previous, isPaused) {
   const isNewRun = state.phase !== previous?.phase || state.scenario !== previous.scenario;
   const hasMoved = state.now !== previous?.now || state.entry !== previous.entry;
-  if (isNewRun || (hasMoved && !isHeld)) scrollTo(state.now);
+  if (isNewRun || (hasMoved && !isPaused)) scrollTo(state.now);
 }
 
 /** @type {Mount<ViewServices>} */
 export const mount = defineView((host) => {
   const { store, query, update } = host;
   /** @type {SpacetimeLayout | null} */
-  let painted = null;
+  let paintedLayout = null;
   let magnification = 1;
-  const input = host.keep({ scale: /** @type {Scale} */ ({ by: 'events', zoom: 0 }) });
+  const viewState = host.keep({ scale: /** @type {Scale} */ ({ by: 'events', zoom: 0 }) });
   const box = () => query('.canvas-scroll');
-  const viewport = (/** @type {Run} */ run) => viewportOf(box(), run, store.state(), input.scale);
-  const leastZoom = (/** @type {Run} */ run) =>
-    zoomToFit(run, painted?.size ?? FIRST_SIZE, input.scale.by);
+  const viewport = (/** @type {Run} */ run) =>
+    layOutViewport(box(), run, store.state(), viewState.scale);
+  const minZoomFor = (/** @type {Run} */ run) =>
+    zoomToFit(run, paintedLayout?.size ?? INITIAL_SIZE, viewState.scale.by);
 
   /**
    * Changes the time scale or zoom. The diagram stays centred on the playhead if that was visible,
@@ -172,9 +184,9 @@ export const mount = defineView((host) => {
   function setScale(change) {
     const run = store.run();
     const { now } = store.state();
-    if (!run || !painted) return;
-    const { from, until } = painted;
-    input.scale = { ...input.scale, ...change };
+    if (!run || !paintedLayout) return;
+    const { from, until } = paintedLayout;
+    viewState.scale = { ...viewState.scale, ...change };
     update();
     viewport(run).scrollTo(now >= from && now <= until ? now : (from + until) / 2, 0.5);
   }
@@ -189,27 +201,28 @@ export const mount = defineView((host) => {
     if (!run || event.ctrlKey || event.metaKey || event.altKey || !(step || zoom)) return;
     event.preventDefault();
     event.stopPropagation();
-    if (zoom) setScale({ zoom: clamp(input.scale.zoom + zoom, leastZoom(run), ZOOM_MAX) });
-    const id = step ? nextMessage(sceneOf(store, run), step) : null;
+    if (zoom) setScale({ zoom: clamp(viewState.scale.zoom + zoom, minZoomFor(run), ZOOM_MAX) });
+    const id = step ? nextMessage(buildSpacetimeScene(store, run), step) : null;
     if (id === null) return;
     store.dispatch(select('message', id));
     viewport(run).scrollTo(run.trace.messages.departed[id]);
   }
   /** @param {MouseEvent} event */
-  const pointOf = (event) => pointIn(query('canvas'), event, magnification);
+  const pointOf = (event) => pointerPosition(query('canvas'), event, magnification);
   /** @param {MouseEvent} event */
   function targetAt(event) {
     const run = store.run();
-    if (!run || !painted || event.target !== query('canvas')) return null;
-    return hitTest(sceneOf(store, run), painted, pointOf(event));
+    if (!run || !paintedLayout || event.target !== query('canvas')) return null;
+    return hitTest(buildSpacetimeScene(store, run), paintedLayout, pointOf(event));
   }
   /** @param {MouseEvent} event */
   function onClick(event) {
     const hit = targetAt(event);
     if (hit) return store.dispatch({ type: 'select', target: hit });
-    if (!painted) return;
-    const { along } = placeOf(painted, pointOf(event));
-    if (along > painted.time.start) store.dispatch({ type: 'seek', now: painted.moment(along) });
+    if (!paintedLayout) return;
+    const { along } = toDiagramCoordinates(paintedLayout, pointOf(event));
+    if (along > paintedLayout.time.start)
+      store.dispatch({ type: 'seek', now: paintedLayout.moment(along) });
   }
 
   trackHover(host, targetAt);
@@ -218,10 +231,10 @@ export const mount = defineView((host) => {
     render(state, run) {
       if (run && !run.trace.header.has_messages)
         return html`<p class="quiet pad">${t('spacetime-no-messages')}</p>`;
-      const steps = stepsOf(state, run);
+      const steps = counterexampleSteps(state, run);
       const report = steps.length > 0 && state.check.report;
       return html`<div class="spacetime">
-        ${report ? heading(steps, report) : tools(input.scale, run ? leastZoom(run) : 0, Boolean(run?.index.votes.hasRounds), setScale)}
+        ${report ? counterexampleHeading(steps, report) : toolbar(viewState.scale, run ? minZoomFor(run) : 0, Boolean(run?.index.votes.hasRounds), setScale)}
         <div class="canvas-scroll" tabindex="-1" @scroll=${update}>
           ${run && report ? stepList(store, steps, run) : nothing}
           <div class="canvas-whole"><canvas class="canvas-view" role="img" tabindex="0"
@@ -232,14 +245,14 @@ export const mount = defineView((host) => {
       const run = store.run();
       if (!run?.trace.header.has_messages || box().clientWidth < WIDTH_MIN) return;
       resize(query('.canvas-whole'), viewport(run));
-      follow(viewport(run), state, previous, isHovered(box()));
+      followPlayhead(viewport(run), state, previous, isHovered(box()));
       const { layout, room } = viewport(run);
-      const scene = sceneOf(store, run);
+      const scene = buildSpacetimeScene(store, run);
       magnification = room.scale;
       const draw = (/** @type {Pen} */ pen) => drawSpacetime(pen, scene, layout);
       paint(query('canvas'), { size: layout.size, draw }, magnification);
       Object.assign(query('canvas').dataset, { from: layout.from, until: layout.until });
-      painted = layout;
+      paintedLayout = layout;
     },
   };
 });
@@ -257,7 +270,8 @@ export function nextMessage({ trace: { messages }, index, selection, now }, step
     return all.at(step > 0 ? 0 : -1) ?? null;
   }
   const from = messages.departed[selection.id];
-  const near = step > 0 ? index.inFlightDuring(from, Infinity) : index.inFlightDuring(0, from);
-  const position = near.indexOf(selection.id);
-  return (position < 0 ? null : near[position + step]) ?? null;
+  const candidates =
+    step > 0 ? index.inFlightDuring(from, Infinity) : index.inFlightDuring(0, from);
+  const position = candidates.indexOf(selection.id);
+  return (position < 0 ? null : candidates[position + step]) ?? null;
 }

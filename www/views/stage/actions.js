@@ -5,7 +5,7 @@
 import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { momentOf } from '../../store/commands/edits.js';
+import { currentMoment } from '../../store/commands/edits.js';
 import {
   addFault,
   heal,
@@ -15,7 +15,7 @@ import {
   toggleFaulty,
   turnNow,
 } from '../../store/fault-schedule.js';
-import { invitesActions, stepShows } from '../../store/lesson-state.js';
+import { allowsNodeActions, stepShows } from '../../store/lesson-state.js';
 import { select } from '../../store/state.js';
 import { isClient } from '../../trace/clients.js';
 import { sentValue } from '../../trace/votes.js';
@@ -26,10 +26,10 @@ import {
   canTimeOut,
   faultButton,
   isChangeable,
-  menuOf,
+  createMenuContext,
   takesRequests,
   timeNote,
-  valuesOf,
+  sendableValues,
   withNote,
 } from '../../ui/fault-menus.js';
 import * as icons from '../../ui/icons.js';
@@ -66,8 +66,8 @@ const SPLIT = {
     // Ignore clients that can reach all nodes, because they belong to no group.
     const nodes = picked.filter((id) => groups.some((group) => group.includes(id)));
     const isPicked = (/** @type {number} */ id) => nodes.includes(id);
-    const divides = groups.some((group) => group.some(isPicked) && !group.every(isPicked));
-    return divides ? addFault(moment, { kind: 'isolate', nodes: sort(nodes) }) : null;
+    const splitsGroup = groups.some((group) => group.some(isPicked) && !group.every(isPicked));
+    return splitsGroup ? addFault(moment, { kind: 'isolate', nodes: sort(nodes) }) : null;
   },
 };
 
@@ -82,13 +82,13 @@ function roleButton(menu, node) {
   const appliesNow = (moment) =>
     moment.now > 0 && !isOver(moment) && !moment.run.index.faults.crashed(moment.now, node);
   /** @param {RunMoment} moment */
-  const turn = (moment) => (appliesNow(moment) ? turnNow : toggleFaulty)(moment, node);
+  const toggleRole = (moment) => (appliesNow(moment) ? turnNow : toggleFaulty)(moment, node);
   const { run, now, parsed } = menu;
   const isFaulty = appliesNow(menu)
     ? run.index.faults.faulty(now, node)
     : parsed.faulty.includes(node);
   const label = tFor(parsed, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
-  return html`<button data-fault="turn" @click=${() => menu.editRun(turn)}
+  return html`<button data-fault="turn" @click=${() => menu.editRun(toggleRole)}
     >${withNote(label, appliesNow(menu) ? 'now' : 'start')}</button>`;
 }
 
@@ -102,16 +102,16 @@ function roleButton(menu, node) {
 function nodeButtons(menu, node, isInLesson) {
   const { run, now } = menu;
   const { header } = run.trace;
-  const own = run.ui.actions?.(menu, node);
+  const algorithmButtons = run.ui.actions?.(menu, node);
   // Offer no fault buttons in a trace without messages, or for the clients of a Python program,
   // which never fail.
   const canFail = header.has_messages && !(header.program && isClient(header, node));
-  if (!canFail || (own && isInLesson)) return [own];
+  if (!canFail || (algorithmButtons && isInLesson)) return [algorithmButtons];
   const isUp = !run.index.faults.crashed(now, node);
   const request = (/** @type {RunMoment} */ moment) =>
     addFault(moment, { kind: 'request', node, value: nextCommand(moment) });
   return [
-    own,
+    algorithmButtons,
     actionButton(menu, { kind: isUp ? 'crash' : 'restart' }, () =>
       menu.editRun((moment) => toggleCrashed(moment, node)),
     ),
@@ -135,13 +135,17 @@ function nodeButtons(menu, node, isInLesson) {
  */
 function messageButtons(menu, message) {
   if (!isChangeable(menu.run, message)) return [];
-  const says = sentValue(menu.run.trace, message);
-  const others = says === null ? [] : valuesOf(menu).filter((value) => value !== says);
+  const currentValue = sentValue(menu.run.trace, message);
+  const otherValues =
+    currentValue === null ? [] : sendableValues(menu).filter((value) => value !== currentValue);
   const note = timeNote(menu, { kind: 'alter', message });
   const alter = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
     @click=${() => applyFault(menu, { kind: 'alter', message, value })}
     >${withNote(html`${t('fault-label.alter')} ${letterLabel(value)}`, note)}</button>`;
-  return [faultButton(menu, { kind: 'drop', message }), ...others.slice(0, VALUES_MAX).map(alter)];
+  return [
+    faultButton(menu, { kind: 'drop', message }),
+    ...otherValues.slice(0, VALUES_MAX).map(alter),
+  ];
 }
 
 /**
@@ -166,12 +170,12 @@ function selectionRow(menu, { kind, id }, isInLesson) {
 function pickingRow(store, menu, { name, edit }, picked) {
   function finish() {
     const nodes = store.state().picked;
-    const moment = momentOf(store);
+    const moment = currentMoment(store);
     if (!nodes || !moment || !edit(moment, nodes)) return;
     store.dispatch({ type: 'pick', node: null });
     // Restore the original selection, which the arrow keys may have moved during picking.
     store.dispatch(select('node', nodes[0]));
-    menu.editRun((newest) => edit(newest, nodes));
+    menu.editRun((latestMoment) => edit(latestMoment, nodes));
   }
   const nodes = nodesPhrase(menu.run.trace.header, picked);
   const label = t(`pick-${name}.done`);
@@ -184,7 +188,7 @@ function pickingRow(store, menu, { name, edit }, picked) {
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store }, { commands }) => {
   /** The action for which the user picks nodes. */
-  let pending = SPLIT;
+  let pendingAction = SPLIT;
   function focusStage() {
     const stage = store.state().comparison ? '#worlds' : '.stage-canvas';
     /** @type {HTMLElement} */ (el.ownerDocument.querySelector(stage)).focus();
@@ -193,7 +197,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
   /** @type {ActionMenu['pickButton']} */
   function pickButton(action, node, note = 'start') {
     function begin() {
-      pending = action;
+      pendingAction = action;
       store.dispatch({ type: 'pick', node });
       focusStage();
     }
@@ -209,11 +213,11 @@ export const mount = defineView(({ el, store }, { commands }) => {
     reads: ['selection', 'picked', 'now', 'lesson', 'preview', store.run],
     render(state) {
       const { selection, picked, lesson, now } = state;
-      const mayAct = !lesson || (invitesActions(state) && stepShows(state, 'actions'));
-      const menu = mayAct && menuOf(store, commands);
+      const mayAct = !lesson || (allowsNodeActions(state) && stepShows(state, 'actions'));
+      const menu = mayAct && createMenuContext(store, commands);
       if (!menu) return nothing;
       const row = picked
-        ? pickingRow(store, menu, pending, picked)
+        ? pickingRow(store, menu, pendingAction, picked)
         : selection && selectionRow({ ...menu, pickButton }, selection, lesson !== null);
       const canHeal = !picked && menu.run.index.faults.partitioned(now);
       return html`${row && html`<div class="action-row">${row}</div>`}

@@ -1,17 +1,17 @@
 // One frame of the stage, for any renderer: layout, drawing, hit testing, and descriptions of the
-// nodes for screen readers. To draw a frame, call `sceneOf` (scene.js), `layOut`, `frameOf` and
+// nodes for screen readers. To draw a frame, call `buildScene` (scene.js), `layOut`, `buildFrame` and
 // `drawFrame`.
 
-import { drawCross, slash } from '../../draw/figures.js';
+import { drawCross, addSlash } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { nodePhrase, nodesPhrase } from '../../ui/names.js';
-import { wordOf } from '../../ui/values.js';
-import { spacetime } from '../spacetime/renderer.js';
+import { valueWord } from '../../ui/values.js';
+import { spacetimeRenderer } from '../spacetime/renderer.js';
 import { drawLabels } from './labels.js';
 import { drawCuts, drawLinks, drawRelayPath } from './links.js';
-import { drawGroupMarks, drawGroupTints, groupsOf } from './partition.js';
+import { drawGroupMarks, drawGroupTints, partitionGroups } from './partition.js';
 import { drawDots, locateMessages } from './messages.js';
-import { faultOf, isCrashed, isOffline } from './scene.js';
+import { faultKind, isCrashed, isOffline } from './scene.js';
 import { centerOf } from '../../draw/text-layout.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
@@ -19,7 +19,7 @@ import { centerOf } from '../../draw/text-layout.js';
 /** @import { Frame, Layout, Scene, Renderer } from './scene.js' */
 
 /** How close the pointer must be to a small message or node to hit it, in px. */
-const REACH = { message: 9, node: 20 };
+const HIT_DISTANCE = { message: 9, node: 20 };
 
 /**
  * @typedef {{ renderer: Renderer<any>, layout: Layout }} Arrangement a renderer together with the
@@ -34,20 +34,20 @@ const REACH = { message: 9, node: 20 };
  * @returns {Arrangement}
  */
 export function layOut(scene, size) {
-  const renderer = scene.isSpacetime ? spacetime : scene.run.ui.renderer(scene);
+  const renderer = scene.isSpacetime ? spacetimeRenderer : scene.run.ui.renderer(scene);
   return { renderer, layout: renderer.layOut(scene, size) };
 }
 
 /** Returns a version of `layOut` that reuses a run's last layout until one of its inputs changes. */
-export function layoutCache() {
+export function createLayoutCache() {
   /** @type {WeakMap<Scene['run'], Arrangement & { key: string }>} */
   const cache = new WeakMap();
   return (/** @type {Scene} */ scene, /** @type {Size} */ size) => {
     const { run, isSpacetime, hasIds, followedNode } = scene;
     const key = [isSpacetime, hasIds, followedNode, size.width, size.height].join();
-    let last = cache.get(run);
-    if (last?.key !== key) cache.set(run, (last = { key, ...layOut(scene, size) }));
-    return last;
+    let cached = cache.get(run);
+    if (cached?.key !== key) cache.set(run, (cached = { key, ...layOut(scene, size) }));
+    return cached;
   };
 }
 
@@ -57,7 +57,7 @@ export function layoutCache() {
  * @param {Arrangement} arrangement
  * @returns {Frame}
  */
-export const frameOf = (scene, { renderer, layout }) => ({
+export const buildFrame = (scene, { renderer, layout }) => ({
   ...scene,
   layout,
   renderer,
@@ -118,7 +118,7 @@ function drawOutages(pen, frame) {
   centers.forEach((at, id) => {
     if (isOffline(frame, id))
       pen.group({ ...at, data: { offline: id } }, () =>
-        slash(pen, size).paint('strike', { width }),
+        addSlash(pen, size).paint('strike', { width }),
       );
     else if (isCrashed(frame, id) && !frame.renderer.showsCrashes)
       pen.group({ ...at, data: { crashed: id } }, () => drawCross(pen, size, 'crashed', { width }));
@@ -127,15 +127,15 @@ function drawOutages(pen, frame) {
 
 /**
  * Finds the node or message at a point of the stage. In order of preference: a message's full
- * picture, a node, or the nearest message or node within `REACH`.
+ * picture, a node, or the nearest message or node within `HIT_DISTANCE`.
  * @param {Frame} frame
  * @param {number} x
  * @param {number} y
  * @returns {State['selection']}
  */
 export function hitTest(frame, x, y) {
-  const own = frame.renderer.targetAt?.(frame, x, y);
-  if (own) return own;
+  const rendererTarget = frame.renderer.targetAt?.(frame, x, y);
+  if (rendererTarget) return rendererTarget;
   const { messages } = frame;
   const { nodes, centers = nodes, outline } = frame.layout;
   const distance = (/** @type {Point} */ at, rx = 1, ry = rx) =>
@@ -143,19 +143,19 @@ export function hitTest(frame, x, y) {
   /** @type {(center: Point, rx: number, ry: number) => number} at most 1 inside the box */
   const boxDistance = (center, rx, ry) =>
     Math.max(Math.abs(center.x - x) / rx, Math.abs(center.y - y) / ry);
-  const figure = nearest(messages, ({ box }) =>
+  const hitFigure = nearest(messages, ({ box }) =>
     box ? boxDistance(centerOf(box), box.width / 2, box.height / 2) : Infinity,
   );
-  if (figure) return { kind: 'message', id: figure.id };
+  if (hitFigure) return { kind: 'message', id: hitFigure.id };
   const targets = centers.map(({ x, y }, id) => ({ x, y, id }));
-  const inside = nearest(targets, (at) =>
+  const hitNode = nearest(targets, (at) =>
     outline.isBox
       ? boxDistance(at, outline.rx, outline.ry)
       : distance(at, outline.rx + 3, outline.ry + 3),
   );
-  const message = !inside && nearest(messages, (at) => distance(at, REACH.message));
+  const message = !hitNode && nearest(messages, (at) => distance(at, HIT_DISTANCE.message));
   if (message) return { kind: 'message', id: message.id };
-  const node = inside ?? nearest(targets, (at) => distance(at, REACH.node));
+  const node = hitNode ?? nearest(targets, (at) => distance(at, HIT_DISTANCE.node));
   return node && { kind: 'node', id: node.id };
 }
 
@@ -167,13 +167,13 @@ export function hitTest(frame, x, y) {
  * @returns {T | null} the nearest item; null if every distance exceeds 1
  */
 export function nearest(items, distanceOf) {
-  let least = 1;
-  let found = null;
+  let minDistance = 1;
+  let nearestItem = null;
   for (const item of items) {
     const distance = distanceOf(item);
-    if (distance <= least) [least, found] = [distance, item];
+    if (distance <= minDistance) [minDistance, nearestItem] = [distance, item];
   }
-  return found;
+  return nearestItem;
 }
 
 /**
@@ -184,9 +184,9 @@ export function nearest(items, distanceOf) {
  */
 export function describeNode(scene, id) {
   const { header } = scene.trace;
-  const fault = faultOf(scene, id);
+  const fault = faultKind(scene, id);
   const count = scene.index.waiting(scene.now, id).length;
-  const group = groupsOf(scene).find((ids) => ids.includes(id));
+  const group = partitionGroups(scene).find((ids) => ids.includes(id));
   return [
     capitalize(nodePhrase(header, id)),
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
@@ -209,7 +209,7 @@ export function describeNode(scene, id) {
  */
 export function describeValues(scene, id, held = scene.index.votes.held(scene.now, id)) {
   const { header } = scene.trace;
-  const words = header.values.map((value) => wordOf(header, value) || value);
+  const words = header.values.map((value) => valueWord(header, value) || value);
   const decision = scene.index.decision(scene.now, id);
   const status = decision !== null ? 'decided' : held !== null ? 'holds' : 'empty';
   return [

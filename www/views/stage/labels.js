@@ -5,8 +5,8 @@
 import { textWidth } from '../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
 import { messageLabel } from '../../draw/values.js';
-import { has, idFor, t } from '../../i18n/index.js';
-import { fateOf } from '../../trace/messages.js';
+import { hasTranslation, specificKey, t } from '../../i18n/index.js';
+import { finalOutcome } from '../../trace/messages.js';
 import { nodeLabel } from '../../ui/names.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -24,16 +24,16 @@ const GAPS = [2, 9];
  */
 export function drawLabels(pen, frame) {
   const { layout, renderer, messages } = frame;
-  const labels = labelsOf(frame);
+  const labels = collectLabels(frame);
   if (labels.length === 0) return;
-  const taken = [...renderer.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
+  const occupiedBoxes = [...renderer.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
   for (const { texts, style, anchor, required } of labels) {
     const candidates = (required ? texts.slice(0, 1) : texts).flatMap((text) => {
       const size = { width: textWidth(text, TEXT_MIN, 700), height: HEIGHT };
       return boxesBeside(anchor, size, layout.size, GAPS).map((box) => ({ ...box, text }));
     });
     const label =
-      placeLabel(candidates, taken, layout.size) ??
+      placeLabel(candidates, occupiedBoxes, layout.size) ??
       (required && placeLabel(candidates, [], layout.size));
     if (label) pen.text(label.text, label.x + label.width / 2, label.y + TEXT_MIN, style);
   }
@@ -43,27 +43,27 @@ export function drawLabels(pen, frame) {
  * The labels, the most important first, each with its texts from long to short.
  * @param {Frame} frame
  */
-function labelsOf(frame) {
+function collectLabels(frame) {
   const { messages, paused, renderer, layout } = frame;
-  const detailed = renderer.detailed && frame.form === 'figures';
+  const isDetailed = renderer.detailed && frame.form === 'figures';
   const others = (paused ? messages : []).filter(
     (one) => !one.isHighlighted && (one.box || (one.isRelated && one.isFalse)),
   );
   const labels = [];
   for (const message of [...messages.filter((one) => one.isHighlighted), ...others]) {
     const { id, box, isHighlighted, isRelated, isFalse } = message;
-    const path = isHighlighted || (detailed && isRelated) ? pathText(frame, id) : '';
-    const [fault, ...shorter] = faultTexts(frame, id, isFalse && (detailed || isRelated));
+    const path = isHighlighted || (isDetailed && isRelated) ? pathText(frame, id) : '';
+    const [fault, ...shorterTexts] = faultTexts(frame, id, isFalse && (isDetailed || isRelated));
     if (!path && !fault) continue;
     labels.push({
-      texts: [path && fault ? `${path}: ${fault}` : path || fault, ...shorter],
+      texts: [path && fault ? `${path}: ${fault}` : path || fault, ...shorterTexts],
       style: fault ? 'label-lie' : 'label',
       anchor: box ?? boxAround(message, 5),
       required: isHighlighted,
     });
     if (labels.length === LABELS_MAX) break;
   }
-  for (const message of paused && detailed ? frame.withheld : []) {
+  for (const message of paused && isDetailed ? frame.withheld : []) {
     const anchor = renderer.messageBox(frame, layout, message);
     labels.push({ texts: [t('stage-missing.short')], style: 'label-lie', anchor, required: false });
   }
@@ -77,9 +77,11 @@ function labelsOf(frame) {
  */
 function pathText({ trace, index, names }, id) {
   // Some algorithms label node 0 with a word instead of its id, such as the commander.
-  const first = `${idFor(trace.header, 'node-name')}.label`;
+  const firstNodeKey = `${specificKey(trace.header, 'node-name')}.label`;
   const name = (/** @type {number} */ node) =>
-    node === 0 && !names[0] && has(first) ? t(first) : nodeLabel(names, node);
+    node === 0 && !names[0] && hasTranslation(firstNodeKey)
+      ? t(firstNodeKey)
+      : nodeLabel(names, node);
   const path = [...index.path(id), trace.messages.to[id]].map(name).join(' › ');
   return index
     .signers(id)
@@ -98,12 +100,12 @@ function pathText({ trace, index, names }, id) {
  * @returns {string[]}
  */
 function faultTexts({ trace, index }, id, isFalse) {
-  if (fateOf(trace, id) === 'late') return [t('stage-late')];
-  const applied = index.faults
+  if (finalOutcome(trace, id) === 'late') return [t('stage-late')];
+  const faultKeys = index.faults
     .to(id)
     .map(({ kind }) => `stage-fault.${kind}`)
-    .filter(has);
-  if (applied.length > 0) return [Array.from(new Set(applied), (key) => t(key)).join(', ')];
+    .filter(hasTranslation);
+  if (faultKeys.length > 0) return [Array.from(new Set(faultKeys), (key) => t(key)).join(', ')];
   if (!isFalse || !index.isLie(id)) return [];
   const held = messageLabel(trace, id, trace.messages.held[id]);
   const args = { held, value: messageLabel(trace, id) };

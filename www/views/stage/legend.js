@@ -2,17 +2,17 @@
 // captions for anything that is too numerous to draw individually.
 
 import { sort, sum } from 'd3-array';
-import { drawCross, mask, slash } from '../../draw/figures.js';
+import { drawCross, drawMask, addSlash } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
-import { has, t, tFor } from '../../i18n/index.js';
-import { withoutClients } from '../../trace/clients.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { hasTranslation, t, tFor } from '../../i18n/index.js';
+import { nonClientCount } from '../../trace/clients.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
-import { drawGroupMark, groupsOf } from './partition.js';
-import { crossbar } from './route.js';
-import { reachOf } from './messages.js';
+import { drawGroupMark, partitionGroups } from './partition.js';
+import { addCrossbar } from './route.js';
+import { reachedFraction } from './messages.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -31,22 +31,22 @@ import { reachOf } from './messages.js';
  */
 
 /** A stage counts as narrow below this width, in px. */
-export const NARROW = 640;
+export const NARROW_STAGE_WIDTH = 640;
 /** The height of the legend in px, enough for two rows. */
 export const LEGEND_HEIGHT = 40;
 export const MARGIN = 18;
 const GAP = 14;
-const SYMBOL = 20;
-const ROW = 18;
+const SYMBOL_WIDTH = 20;
+const ROW_HEIGHT = 18;
 
 /**
  * Creates a legend entry from a text and a function that draws its symbol.
  * @param {string} text
  * @param {Entry['draw']} draw
- * @param {Partial<Entry>} [more]
+ * @param {Partial<Entry>} [options]
  * @returns {Entry}
  */
-export const entry = (text, draw, more) => ({ text, draw, ...more });
+export const legendEntry = (text, draw, options) => ({ text, draw, ...options });
 
 /**
  * Creates a legend entry whose text is the UI text with the key `id`. If that key has an attribute
@@ -54,11 +54,11 @@ export const entry = (text, draw, more) => ({ text, draw, ...more });
  * @param {Run['trace']['header']} header
  * @param {string} id
  * @param {Entry['draw']} draw
- * @param {Partial<Entry>} more
+ * @param {Partial<Entry>} options
  */
-export function namedEntry(header, id, draw, more) {
-  const short = has(`${id}.short`) ? t(`${id}.short`) : undefined;
-  return entry(tFor(header, id), draw, { short, ...more });
+export function translatedEntry(header, id, draw, options) {
+  const shortText = hasTranslation(`${id}.short`) ? t(`${id}.short`) : undefined;
+  return legendEntry(tFor(header, id), draw, { short: shortText, ...options });
 }
 
 /**
@@ -75,32 +75,37 @@ export function lineSymbol(style, half = 12) {
  * The legend symbol for a Byzantine node.
  * @param {Pen} pen
  */
-export const maskSymbol = (pen) => pen.group({ scale: 0.65 }, mask);
+export const maskSymbol = (pen) => pen.group({ scale: 0.65 }, drawMask);
 
-/** @param {Entry} entry */
-const indentOf = ({ draw, width = SYMBOL }) => (draw ? width + 6 : 0);
+/** @param {Entry} legendEntry */
+const symbolIndent = ({ draw, width = SYMBOL_WIDTH }) => (draw ? width + 6 : 0);
 
 /** @param {Entry[]} entries */
-const widthOf = (entries) =>
-  sum(entries, (one) => indentOf(one) + textWidth(one.text, TEXT_MIN) + GAP) - GAP;
+const rowWidth = (entries) =>
+  sum(entries, (item) => symbolIndent(item) + textWidth(item.text, TEXT_MIN) + GAP) - GAP;
 
 /**
  * All legend entries for a frame of the stage.
  * @param {Frame} frame
  * @returns {Entry[]}
  */
-export function legendOf(frame) {
-  const own = frame.renderer.legend(frame);
-  const captions = [...own.captions, ...(own.isWhole ? [] : captionsOf(frame))];
+export function stageLegend(frame) {
+  const rendererLegend = frame.renderer.legend(frame);
+  const captions = [
+    ...rendererLegend.captions,
+    ...(rendererLegend.isWhole ? [] : overflowCaptions(frame)),
+  ];
   const partition =
-    groupsOf(frame).length > 0 &&
-    entry(t('stage-group'), (pen) => drawGroupMark(pen, 1), { short: t('stage-group.short') });
+    partitionGroups(frame).length > 0 &&
+    legendEntry(t('stage-group'), (pen) => drawGroupMark(pen, 1), {
+      short: t('stage-group.short'),
+    });
   return [
     partition,
-    ...own.entries,
-    ...faultEntries(frame, !own.isWhole),
+    ...rendererLegend.entries,
+    ...faultEntries(frame, !rendererLegend.isWhole),
     ...captions.map((text) => text && { text }),
-  ].flatMap((one) => one || []);
+  ].flatMap((item) => item || []);
 }
 
 /**
@@ -110,18 +115,20 @@ export function legendOf(frame) {
  * @param {Size} size
  */
 export function drawLegend(pen, entries, { width, height }) {
-  const most = Math.floor(height / ROW);
-  const needed = entries.filter(({ optional }) => !optional);
+  const maxRows = Math.floor(height / ROW_HEIGHT);
+  const requiredEntries = entries.filter(({ optional }) => !optional);
   const rows =
-    rowsOf(entries, most, width) ?? rowsOf(needed, most, width) ?? shorten(needed, most, width);
+    wrapIntoRows(entries, maxRows, width) ??
+    wrapIntoRows(requiredEntries, maxRows, width) ??
+    shorten(requiredEntries, maxRows, width);
   rows.forEach((row, i) => {
-    const y = height / 2 + ROW * (i - (rows.length - 1) / 2);
-    row.forEach((one, position) => {
-      const { text, draw, width = SYMBOL, isFault } = one;
-      const x = widthOf(row.slice(0, position)) + GAP;
+    const y = height / 2 + ROW_HEIGHT * (i - (rows.length - 1) / 2);
+    row.forEach((item, position) => {
+      const { text, draw, width = SYMBOL_WIDTH, isFault } = item;
+      const x = rowWidth(row.slice(0, position)) + GAP;
       if (draw) pen.group({ x: x + width / 2, y }, draw);
       const style = isFault ? 'legend-lie' : 'legend';
-      pen.text(text, x + indentOf(one), y + 4, draw ? style : 'caption');
+      pen.text(text, x + symbolIndent(item), y + 4, draw ? style : 'caption');
     });
   });
 }
@@ -135,13 +142,13 @@ export function drawLegend(pen, entries, { width, height }) {
 export function withLegend(picture, entries) {
   const { size } = picture;
   const width = size.width - 2 * MARGIN;
-  const present = entries.flatMap((one) => one || []);
-  const lines = present.flatMap((one) =>
-    wrapText(one.text, width - indentOf(one), TEXT_MIN).map((text, i) =>
-      i === 0 ? { ...one, text } : { text },
+  const definedEntries = entries.flatMap((item) => item || []);
+  const lines = definedEntries.flatMap((item) =>
+    wrapText(item.text, width - symbolIndent(item), TEXT_MIN).map((text, i) =>
+      i === 0 ? { ...item, text } : { text },
     ),
   );
-  const height = ROW * (rowsOf(lines, Infinity, width) ?? lines).length;
+  const height = ROW_HEIGHT * (wrapIntoRows(lines, Infinity, width) ?? lines).length;
   return {
     ...picture,
     size: { width: size.width, height: size.height + height + GAP },
@@ -157,37 +164,38 @@ export function withLegend(picture, entries) {
 /**
  * Wraps the entries into rows. Returns null if they do not fit.
  * @param {Entry[]} entries
- * @param {number} most the maximum number of rows
+ * @param {number} maxRows the maximum number of rows
  * @param {number} width
  */
-function rowsOf(entries, most, width) {
+function wrapIntoRows(entries, maxRows, width) {
   /** @type {Entry[][]} */
   const rows = [[]];
-  for (const one of entries) {
-    if (widthOf([...rows[rows.length - 1], one]) > width) rows.push([]);
-    rows[rows.length - 1].push(one);
+  for (const item of entries) {
+    if (rowWidth([...rows[rows.length - 1], item]) > width) rows.push([]);
+    rows[rows.length - 1].push(item);
   }
-  return rows.length <= most && rows.every((row) => widthOf(row) <= width) ? rows : null;
+  return rows.length <= maxRows && rows.every((row) => rowWidth(row) <= width) ? rows : null;
 }
 
 /**
  * Switches to the short texts, and drops the widest entries until the rest fit. The first entry is
  * always kept.
  * @param {Entry[]} entries
- * @param {number} most the maximum number of rows
+ * @param {number} maxRows the maximum number of rows
  * @param {number} width
  * @returns {Entry[][]}
  */
-function shorten(entries, most, width) {
-  const short = entries.map((one) => ({ ...one, text: one.short ?? one.text }));
-  const widestFirst = sort(short.slice(1), (one) => -widthOf([one]));
-  for (const one of widestFirst)
-    if (!rowsOf(short, most, width)) short.splice(short.indexOf(one), 1);
-  return rowsOf(short, most, width) ?? [];
+function shorten(entries, maxRows, width) {
+  const shortEntries = entries.map((item) => ({ ...item, text: item.short ?? item.text }));
+  const widestFirst = sort(shortEntries.slice(1), (item) => -rowWidth([item]));
+  for (const item of widestFirst)
+    if (!wrapIntoRows(shortEntries, maxRows, width))
+      shortEntries.splice(shortEntries.indexOf(item), 1);
+  return wrapIntoRows(shortEntries, maxRows, width) ?? [];
 }
 
 /** @param {Frame} frame */
-function captionsOf({ trace: { header }, form, inFlight }) {
+function overflowCaptions({ trace: { header }, form, inFlight }) {
   const links = header.edges.length;
   const count = inFlight.length;
   if (form !== 'hidden') {
@@ -198,7 +206,7 @@ function captionsOf({ trace: { header }, form, inFlight }) {
   }
   const hidden = links === 0 ? 'messages' : count === 0 ? 'links' : 'both';
   return [
-    t('stage-squares', { count: withoutClients(header) }),
+    t('stage-squares', { count: nonClientCount(header) }),
     links + count > 0 && t(`stage-hidden.${hidden}`, { links, count }),
   ];
 }
@@ -208,7 +216,7 @@ function captionsOf({ trace: { header }, form, inFlight }) {
  * them are lies, or a broader term if faults have altered some.
  * @param {Run['index']} index
  */
-export const falseKeyOf = ({ lies, falseMessages }) =>
+export const falseMessageKey = ({ lies, falseMessages }) =>
   lies.length < falseMessages.length ? 'stage-false' : 'stage-lie';
 
 /**
@@ -223,23 +231,23 @@ function faultEntries(frame, hasRoutes) {
    * @param {Entry['draw']} draw
    */
   const fault = (id, draw, width = 26) =>
-    namedEntry(trace.header, id, draw, { width, isFault: true });
+    translatedEntry(trace.header, id, draw, { width, isFault: true });
   const cut = (/** @type {Pen} */ pen) => {
     lineSymbol('link-cut')(pen);
-    crossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
+    addCrossbar(pen, { x: 0, y: 0, angle: 0 }).paint('cut-bar');
   };
   const hasLines = !layout.nodesOnly;
   return [
     hasDowntime(run) &&
       !renderer.showsCrashes &&
       fault('stage-crashed', (pen) => drawCross(pen, 6, 'crashed'), 14),
-    byKind(trace).events('offline').length > 0 &&
-      fault('stage-offline', (pen) => slash(pen, 6).paint('strike'), 14),
+    eventsByKind(trace).events('offline').length > 0 &&
+      fault('stage-offline', (pen) => addSlash(pen, 6).paint('strike'), 14),
     hasLines && index.faults.cutLinks(now).length > 0 && fault('stage-cut', cut),
     hasLines &&
       hasRoutes &&
-      index.falseMessages.some((id) => reachOf(frame, id) === 1) &&
-      fault(falseKeyOf(index), lineSymbol('lie')),
+      index.falseMessages.some((id) => reachedFraction(frame, id) === 1) &&
+      fault(falseMessageKey(index), lineSymbol('lie')),
     hasLines && hasRoutes && index.hasWithheld && fault('stage-missing', lineSymbol('silence')),
   ];
 }

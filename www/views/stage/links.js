@@ -3,10 +3,10 @@
 
 import { pairs } from 'd3-array';
 import { groupBy } from '../../trace/binary-search.js';
-import { FAINT_MAX, reachOf } from './messages.js';
-import { along, drawArrow } from '../../draw/arrow.js';
-import { crossbar } from './route.js';
-import { highlightOf } from './scene.js';
+import { FAINT_MAX, reachedFraction } from './messages.js';
+import { addPath, drawArrow } from '../../draw/arrow.js';
+import { addCrossbar } from './route.js';
+import { highlightStyle } from './scene.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Message } from './messages.js' */
@@ -18,7 +18,7 @@ export const LINKS_MAX = 1500;
  * Up to this many links are drawn dark. More are drawn faintly, so that they do not hide the
  * messages.
  */
-export const DARK_MAX = 80;
+export const DARK_LINKS_MAX = 80;
 const LIES_MAX = 60;
 const ARROWS_MAX = 24;
 
@@ -30,14 +30,15 @@ const ARROWS_MAX = 24;
  */
 export function drawLinks(pen, frame, styleOf = linkStyle) {
   const { edges } = frame.trace.header;
-  const shown = edges.length > LINKS_MAX ? edges.filter((edge) => isRelated(frame, edge)) : edges;
-  const whole = shown.filter((edge) => !frame.index.faults.isCut(frame.now, ...edge));
-  for (const [style, links] of groupBy(whole, (edge) => styleOf(frame, edge))) {
-    for (const ends of links) along(pen, linkPath(frame.layout, ends));
+  const visibleEdges =
+    edges.length > LINKS_MAX ? edges.filter((edge) => isRelated(frame, edge)) : edges;
+  const uncutEdges = visibleEdges.filter((edge) => !frame.index.faults.isCut(frame.now, ...edge));
+  for (const [style, links] of groupBy(uncutEdges, (edge) => styleOf(frame, edge))) {
+    for (const ends of links) addPath(pen, linkPath(frame.layout, ends));
     pen.paint(style);
   }
   drawRoutes(pen, frame);
-  for (const { route } of frame.withheld) along(pen, route).paint('silence');
+  for (const { route } of frame.withheld) addPath(pen, route).paint('silence');
 }
 
 /**
@@ -57,8 +58,8 @@ export function linkPath({ nodes, bendOf }, [a, b]) {
  */
 export function drawCuts(pen, { index, now, layout: { route } }) {
   for (const link of index.faults.cutLinks(now)) {
-    along(pen, route(...link)).paint('link-cut');
-    crossbar(pen, route(...link).at(0.5)).paint('cut-bar');
+    addPath(pen, route(...link)).paint('link-cut');
+    addCrossbar(pen, route(...link).at(0.5)).paint('cut-bar');
   }
 }
 
@@ -66,7 +67,7 @@ export function drawCuts(pen, { index, now, layout: { route } }) {
  * @param {Scene} scene
  * @param {number[]} ends
  */
-const isRelated = (scene, ends) => ends.some((id) => highlightOf(scene, 'node', id));
+const isRelated = (scene, ends) => ends.some((id) => highlightStyle(scene, 'node', id));
 
 /**
  * The style name of a link: dotted if one end is offline, emphasized if one end is highlighted.
@@ -77,7 +78,7 @@ const isRelated = (scene, ends) => ends.some((id) => highlightOf(scene, 'node', 
 export function linkStyle(scene, ends) {
   if (ends.some((id) => scene.index.faults.offline(scene.now, id))) return 'link-closed';
   if (isRelated(scene, ends)) return 'link-related';
-  return scene.trace.header.edges.length > DARK_MAX ? 'link' : 'link-dark';
+  return scene.trace.header.edges.length > DARK_LINKS_MAX ? 'link' : 'link-dark';
 }
 
 /**
@@ -99,27 +100,27 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
  */
 function drawRoutes(pen, frame) {
   const { messages, renderer, form, paused } = frame;
-  const all = renderer.detailed && form === 'figures';
+  const showsAllRoutes = renderer.detailed && form === 'figures';
   // The links of a highlighted node are emphasized already, so routes beside them add nothing.
   const hasLinks = frame.trace.header.edges.length > 0;
-  const shown = messages.filter(
+  const routedMessages = messages.filter(
     (one) =>
-      (all || one.isFalse || (one.isRelated ? !hasLinks : one.content === 'other')) &&
-      reachOf(frame, one.id) === 1,
+      (showsAllRoutes || one.isFalse || (one.isRelated ? !hasLinks : one.content === 'other')) &&
+      reachedFraction(frame, one.id) === 1,
   );
-  const fewLies = shown.filter(({ isFalse }) => isFalse).length <= LIES_MAX;
-  const fewRelated = shown.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;
+  const hasFewLies = routedMessages.filter(({ isFalse }) => isFalse).length <= LIES_MAX;
+  const hasFewRelated = routedMessages.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;
   /** @param {Message} message */
   const styleOf = ({ content, isFalse, isRelated }) => {
     if (content === 'other') return messages.length > FAINT_MAX ? null : 'route-faint';
-    if (!all && !isRelated) return fewLies ? 'lie-faint' : null;
-    if (isFalse) return all && isRelated ? 'lie-strong' : 'lie';
-    return isRelated && fewRelated ? 'route-strong' : 'route';
+    if (!showsAllRoutes && !isRelated) return hasFewLies ? 'lie-faint' : null;
+    if (isFalse) return showsAllRoutes && isRelated ? 'lie-strong' : 'lie';
+    return isRelated && hasFewRelated ? 'route-strong' : 'route';
   };
-  for (const [style, alike] of groupBy(shown, styleOf)) {
+  for (const [style, group] of groupBy(routedMessages, styleOf)) {
     if (style === null) continue;
-    const hasArrows = !style.endsWith('faint') && (all ? paused : style !== 'route');
-    for (const route of new Set(alike.map((message) => message.route))) {
+    const hasArrows = !style.endsWith('faint') && (showsAllRoutes ? paused : style !== 'route');
+    for (const route of new Set(group.map((message) => message.route))) {
       drawArrow(pen, route, style, { tip: hasArrows ? 'head' : null });
     }
   }

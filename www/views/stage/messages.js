@@ -2,14 +2,14 @@
 // renderer's figures (such as flags), thousands as dots, and even more are only counted.
 
 import { sort } from 'd3-array';
-import { glyph } from '../../draw/figures.js';
+import { addShape } from '../../draw/figures.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { sentValue } from '../../trace/votes.js';
-import { isFiltered } from '../../store/lesson-state.js';
-import { highlightOf, isMessageShown } from './scene.js';
+import { showsOnlyFollowedNode } from '../../store/lesson-state.js';
+import { highlightStyle, isMessageShown } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Route } from './route.js' */
@@ -61,7 +61,7 @@ const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
  * @param {Layout} layout
  * @returns {Messages['form']}
  */
-export function formFor(count, { nodesOnly, figuresMax }) {
+export function chooseMessageForm(count, { nodesOnly, figuresMax }) {
   if (nodesOnly) return 'hidden';
   if (count <= DOTS_MAX) return count <= figuresMax ? 'figures' : 'dots';
   return 'counted';
@@ -77,17 +77,23 @@ export function formFor(count, { nodesOnly, figuresMax }) {
 export function locateMessages(scene, layout, renderer) {
   const isShown = (/** @type {number} */ id) => (renderer.isShown ?? isMessageShown)(scene, id);
   const all = scene.index.inFlight(scene.now);
-  const inFlight = isFiltered(scene) ? all.filter(isShown) : all;
+  const inFlight = showsOnlyFollowedNode(scene) ? all.filter(isShown) : all;
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
-    return { inFlight, form: formFor(inFlight.length, layout), messages: [], withheld: [] };
+    return {
+      inFlight,
+      form: chooseMessageForm(inFlight.length, layout),
+      messages: [],
+      withheld: [],
+    };
   }
   const shareOf = (/** @type {number} */ id) =>
-    renderer.shareOf?.(scene, layout, id) ?? Math.min(progress(scene, id), reachOf(scene, id));
+    renderer.shareOf?.(scene, layout, id) ??
+    Math.min(transitProgress(scene, id), reachedFraction(scene, id));
   const messages = inFlight.map((id) => locate(scene, layout, renderer, id, shareOf(id)));
-  const prominent = messages.filter(({ content }) => content !== 'other');
-  const form = formFor(prominent.length, layout);
-  if (form === 'figures') assignBoxes(scene, layout, renderer, prominent);
-  const withheld = [...justWithheld(scene)]
+  const prominentMessages = messages.filter(({ content }) => content !== 'other');
+  const form = chooseMessageForm(prominentMessages.length, layout);
+  if (form === 'figures') assignBoxes(scene, layout, renderer, prominentMessages);
+  const withheld = [...recentlyWithheld(scene)]
     .filter(isShown)
     .map((id) => locate(scene, layout, renderer, id, 0.35));
   return { inFlight, form, messages, withheld };
@@ -99,7 +105,7 @@ export function locateMessages(scene, layout, renderer) {
  * @param {number} id
  * @returns {number} 0 at departure, 1 at arrival
  */
-export function progress({ trace, now }, id) {
+export function transitProgress({ trace, now }, id) {
   const { departed, arrived } = trace.messages;
   return (now - departed[id]) / Math.max(1, arrived[id] - departed[id]);
 }
@@ -110,14 +116,14 @@ export function progress({ trace, now }, id) {
  * @param {number} id
  * @returns {number}
  */
-export function reachOf({ trace, index }, id) {
+export function reachedFraction({ trace, index }, id) {
   const { departed, from, to } = trace.messages;
   const isLost = recordedOutcome(trace, id) === 'lost';
   return isLost && index.faults.isCut(departed[id], from[id], to[id]) ? CUT_AT : 1;
 }
 
 /** @param {Scene} scene */
-function justWithheld({ trace, index, now }) {
+function recentlyWithheld({ trace, index, now }) {
   const span = Math.min(index.votes.endOf(1) / 4, trace.header.ticks / 20);
   return index.withheld(now, Math.max(1, Math.round(span))).slice(-WITHHELD_MAX);
 }
@@ -127,15 +133,16 @@ function justWithheld({ trace, index, now }) {
  * @param {Layout} layout
  * @param {Frame['renderer']} renderer
  * @param {number} id
- * @param {number} share how far along its route the message is, from 0 to 1
+ * @param {number} fraction how far along its route the message is, from 0 to 1
  * @returns {Message}
  */
-function locate(scene, layout, renderer, id, share) {
+function locate(scene, layout, renderer, id, fraction) {
   const { from, to } = scene.trace.messages;
   const route = routeOf(scene, layout, id);
-  const { x, y, angle } = route.at(share);
-  const isHighlighted = highlightOf(scene, 'message', id) !== null;
-  const end = highlightOf(scene, 'node', from[id]) ?? highlightOf(scene, 'node', to[id]);
+  const { x, y, angle } = route.at(fraction);
+  const isHighlighted = highlightStyle(scene, 'message', id) !== null;
+  const endHighlight =
+    highlightStyle(scene, 'node', from[id]) ?? highlightStyle(scene, 'node', to[id]);
   return {
     id,
     route,
@@ -145,7 +152,7 @@ function locate(scene, layout, renderer, id, share) {
     ...(renderer.contentOf ?? contentOf)(scene, id),
     isFalse: scene.index.isFalse(id),
     isHighlighted,
-    isRelated: isHighlighted || end !== null,
+    isRelated: isHighlighted || endHighlight !== null,
     box: null,
   };
 }
@@ -169,16 +176,16 @@ const contentOf = ({ trace }, id) => ({
  */
 function assignBoxes(scene, layout, renderer, messages) {
   const { rx, ry, isBox } = layout.outline;
-  const share = isBox ? 1 : 0.8;
-  const taken = layout.nodes.map((node) => boxAround(node, share * rx, share * ry));
-  taken.push(...(renderer.reserved?.(scene, layout) ?? []));
+  const fraction = isBox ? 1 : 0.8;
+  const occupiedBoxes = layout.nodes.map((node) => boxAround(node, fraction * rx, fraction * ry));
+  occupiedBoxes.push(...(renderer.reserved?.(scene, layout) ?? []));
   const order = sort(messages, (message) => !message.isHighlighted);
   for (const message of order) {
     moveToLane(scene, message, isBox);
     const box = renderer.messageBox(scene, layout, message);
     const mayCover = renderer.detailed || message.isHighlighted;
-    if (mayCover) taken.push(box);
-    if (mayCover || placeLabel([box], taken, layout.size)) message.box = box;
+    if (mayCover) occupiedBoxes.push(box);
+    if (mayCover || placeLabel([box], occupiedBoxes, layout.size)) message.box = box;
   }
 }
 
@@ -192,17 +199,18 @@ function assignBoxes(scene, layout, renderer, messages) {
 function moveToLane({ trace }, message, isWide) {
   const { from, to, departed } = trace.messages;
   const { id, angle } = message;
-  let before = 0;
+  let earlierCount = 0;
   for (let i = id - 1; from[i] === from[id] && departed[i] === departed[id]; i--) {
-    if (to[i] === to[id]) before++;
+    if (to[i] === to[id]) earlierCount++;
   }
   if (isWide) {
-    message.y += (before % LANES.count) * LANES.stacked;
+    message.y += (earlierCount % LANES.count) * LANES.stacked;
     return;
   }
   const right = -Math.sin(angle);
   const down = Math.cos(angle);
-  const offset = (before % LANES.count) * (Math.abs(right) * LANES.x + Math.abs(down) * LANES.y);
+  const offset =
+    (earlierCount % LANES.count) * (Math.abs(right) * LANES.x + Math.abs(down) * LANES.y);
   message.x += right * offset;
   message.y += down * offset;
 }
@@ -213,25 +221,25 @@ function moveToLane({ trace }, message, isWide) {
  * @param {Frame} frame
  */
 export function drawDots(pen, { messages, form }) {
-  const many = messages.length > FAINT_MAX;
+  const isCrowded = messages.length > FAINT_MAX;
   const r = messages.length > 3000 ? 2 : messages.length > 400 ? 3.2 : 4.2;
   const dots = form === 'dots' ? messages : messages.filter(({ box }) => !box);
   for (const { x, y } of dots.filter((dot) => dot.isHighlighted))
     pen.ellipse(x, y, 11).paint('halo');
-  if (form === 'figures' && !many) {
+  if (form === 'figures' && !isCrowded) {
     for (const dot of dots) {
       const options = { data: { message: dot.id } };
-      pen.group(options, () => paintDots(pen, [dot], dotStyle(dot, many), r));
+      pen.group(options, () => paintDots(pen, [dot], dotStyle(dot, isCrowded), r));
     }
     return;
   }
   // Dots that look alike are batched into one path. The styles are drawn in a fixed order, so that
   // overlapping dots do not flicker.
-  const styles = groupBy(dots, (dot) => dotStyle(dot, many));
-  for (const [style, ofStyle] of sort(styles, ([style]) => DOT_RANKS[style] ?? 0)) {
-    const values = groupBy(ofStyle, (dot) => dot.value);
-    for (const [, alike] of sort(values, ([value]) => value).reverse()) {
-      paintDots(pen, alike, style, r);
+  const styles = groupBy(dots, (dot) => dotStyle(dot, isCrowded));
+  for (const [style, dotsWithStyle] of sort(styles, ([style]) => DOT_RANKS[style] ?? 0)) {
+    const values = groupBy(dotsWithStyle, (dot) => dot.value);
+    for (const [, group] of sort(values, ([value]) => value).reverse()) {
+      paintDots(pen, group, style, r);
     }
   }
 }
@@ -244,26 +252,26 @@ const DOT_RANKS = { speck: -3, 'dot-faint': -2, 'dot-related': -1, dot: 1, 'dot-
 
 /**
  * @param {Message} message
- * @param {boolean} many
+ * @param {boolean} isCrowded
  * @returns {string}
  */
-function dotStyle({ content, isFalse, isRelated }, many) {
+function dotStyle({ content, isFalse, isRelated }, isCrowded) {
   if (content === 'value') return isFalse ? 'dot-lie' : 'dot';
-  if (content === 'other') return many ? 'speck' : isRelated ? 'dot-related' : 'dot-faint';
+  if (content === 'other') return isCrowded ? 'speck' : isRelated ? 'dot-related' : 'dot-faint';
   return content;
 }
 
 /**
  * @param {Pen} pen
- * @param {Message[]} alike
+ * @param {Message[]} group
  * @param {string} style
  * @param {number} r
  */
-function paintDots(pen, alike, style, r) {
-  const [{ content, value, isFalse, isRelated }] = alike;
+function paintDots(pen, group, style, r) {
+  const [{ content, value, isFalse, isRelated }] = group;
   const { shape } = valueStyle(value);
-  for (const { x, y } of alike) {
-    if (content === 'value') glyph(pen, shape, x, y, isFalse ? r + 0.8 : r);
+  for (const { x, y } of group) {
+    if (content === 'value') addShape(pen, shape, x, y, isFalse ? r + 0.8 : r);
     else if (content !== 'other') pen.rect(x - 2.4, y - 2.4, 4.8, 4.8);
     else if (style === 'speck') pen.rect(x - 0.7, y - 0.7, 1.4, 1.4);
     else pen.ellipse(x, y, isRelated ? 3.4 : 2.3);

@@ -1,7 +1,7 @@
 // Shows a network partition on the stage, in any renderer: the nodes of a group share a tint and a
 // Roman numeral.
 
-import { roundedRect } from '../../draw/figures.js';
+import { addRoundedRect } from '../../draw/figures.js';
 import { textWidth } from '../../draw/pen.js';
 import { distanceBetween, ORIGIN } from '../../draw/points.js';
 import { boxAround, TEXT_MIN } from '../../draw/text-layout.js';
@@ -25,7 +25,7 @@ const MARK_RADIUS = 9;
 const NUMERAL_FROM = 9;
 
 /** @param {number} group */
-const hueOf = (group) => HUES[group % HUES.length];
+const groupHue = (group) => HUES[group % HUES.length];
 
 /**
  * Lists the sets of nodes into which a network partition currently divides the run.
@@ -33,7 +33,7 @@ const hueOf = (group) => HUES[group % HUES.length];
  * @returns {number[][]} the groups of the partition at the playhead, the largest first; empty
  *   without a partition
  */
-export function groupsOf({ index: { faults }, now }) {
+export function partitionGroups({ index: { faults }, now }) {
   const groups = faults.partitioned(now) ? faults.groups(now) : [];
   return groups.length > 1 ? groups : [];
 }
@@ -48,12 +48,12 @@ export function drawGroupTints(pen, frame) {
   const margin = Math.min(MARGIN, outline.rx / 2);
   const rx = outline.rx + margin;
   const ry = outline.ry + margin;
-  groupsOf(frame).forEach((ids, group) => {
+  partitionGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
-      if (outline.isBox) roundedRect(pen, boxAround(centers[id], rx, ry), 2 * margin);
+      if (outline.isBox) addRoundedRect(pen, boxAround(centers[id], rx, ry), 2 * margin);
       else pen.ellipse(centers[id].x, centers[id].y, rx, ry);
     }
-    pen.group({ data: { partition: ids.join(' ') } }, () => pen.paint(`tint.${hueOf(group)}`));
+    pen.group({ data: { partition: ids.join(' ') } }, () => pen.paint(`tint.${groupHue(group)}`));
   });
 }
 
@@ -65,21 +65,22 @@ export function drawGroupTints(pen, frame) {
 export function drawGroupMarks(pen, frame) {
   const { nodes, centers = nodes, outline } = frame.layout;
   const hasNumerals = outline.rx >= NUMERAL_FROM && !frame.layout.columns;
-  const reach = outline.isBox ? 1 : 0.8;
+  const cornerFactor = outline.isBox ? 1 : 0.8;
   const clearance = outline.isBox ? 0 : outline.rx + MARK_RADIUS;
-  groupsOf(frame).forEach((ids, group) => {
+  partitionGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
       const { x, y } = centers[id];
       if (x > frame.layout.size.width) continue; // A client that is not drawn.
       const corners = [-1, 1].map((side) => ({
-        x: Math.max(MARK_RADIUS, x - reach * outline.rx - 2),
-        y: Math.max(MARK_RADIUS, y + side * (reach * outline.ry + 2)),
+        x: Math.max(MARK_RADIUS, x - cornerFactor * outline.rx - 2),
+        y: Math.max(MARK_RADIUS, y + side * (cornerFactor * outline.ry + 2)),
       }));
       const isFree = (/** @type {typeof ORIGIN} */ corner) =>
         centers.every((other, i) => i === id || distanceBetween(corner, other) > clearance);
       if (hasNumerals)
         pen.group(corners.find(isFree) ?? corners[0], () => drawGroupMark(pen, group));
-      else if (group > 0) pen.ellipse(x, y, 0.6 * outline.rx).paint(`group-mark.${hueOf(group)}`);
+      else if (group > 0)
+        pen.ellipse(x, y, 0.6 * outline.rx).paint(`group-mark.${groupHue(group)}`);
     }
   });
 }
@@ -93,7 +94,7 @@ export function drawGroupMark(pen, group) {
   const number = group + 1;
   const numeral = 'X'.repeat(number / 10) + ROMAN_UNITS[number % 10];
   const half = Math.max(MARK_RADIUS, textWidth(numeral, TEXT_MIN, 700) / 2 + 4);
-  roundedRect(pen, boxAround(ORIGIN, half, MARK_RADIUS));
-  pen.paint(`group-mark.${hueOf(group)}`);
+  addRoundedRect(pen, boxAround(ORIGIN, half, MARK_RADIUS));
+  pen.paint(`group-mark.${groupHue(group)}`);
   pen.text(numeral, 0, 4, 'group-number');
 }

@@ -16,7 +16,7 @@ import { clamp } from '../../trace/clamp.js';
  *   fraction of the route's length
  */
 
-const STEPS = 24;
+const ARC_LENGTH_STEPS = 24;
 /**
  * A curved route is cut off in steps of about `step` px. Its end loses at `most` this fraction of
  * the curve, and the fraction `left` always remains.
@@ -45,7 +45,7 @@ export function cacheRoutes(nodes, create) {
  * @param {Pen} pen
  * @param {Point & {angle: number}} at
  */
-export function crossbar(pen, { x, y, angle }) {
+export function addCrossbar(pen, { x, y, angle }) {
   const dx = 6.5 * Math.sin(angle);
   const dy = -6.5 * Math.cos(angle);
   return pen.move(x + dx, y + dy).line(x - dx, y - dy);
@@ -67,7 +67,7 @@ export function curvedRoute(sender, receiver, city, offset) {
   const right = angleBetween(from, to) + Math.PI / 2;
   const start = pointAround(from, right, offset);
   const end = pointAround(to, right, offset);
-  const bend = pointAround(bendRound(from, to, city), right, 2 * offset);
+  const bend = pointAround(bendAroundCity(from, to, city), right, 2 * offset);
   /**
    * The control point of the part of the curve between two parameters. If they are equal, it is a
    * point of the curve.
@@ -99,8 +99,8 @@ export function bentRoute(from, bend, to) {
     const { x, y } = pointBetween(before, after, u);
     return { x, y, angle: angleBetween(before, after) };
   }
-  const parameterAt = byArcLength(pointAt, STEPS);
-  return { from, bend, to, at: (share) => pointAt(parameterAt(clamp(share, 0, 1))) };
+  const parameterAt = parameterizeByArcLength(pointAt, ARC_LENGTH_STEPS);
+  return { from, bend, to, at: (fraction) => pointAt(parameterAt(clamp(fraction, 0, 1))) };
 }
 
 /**
@@ -118,15 +118,15 @@ export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) 
   if (distanceBetween(from, to) === 0) return loop(from, center, clearance);
   const angle = angleBetween(from, to);
   const right = angle + Math.PI / 2;
-  const start = pointAround(towards(from, to, clearance), right, offset);
-  const end = pointAround(towards(to, from, clearance), right, offset);
+  const start = pointAround(pointTowards(from, to, clearance), right, offset);
+  const end = pointAround(pointTowards(to, from, clearance), right, offset);
   const bend = pointBetween(start, end, 0.5);
   return {
     from: start,
     bend,
     to: end,
-    at: (share) => {
-      const { x, y } = pointBetween(start, end, clamp(share, 0, 1));
+    at: (fraction) => {
+      const { x, y } = pointBetween(start, end, clamp(fraction, 0, 1));
       return { x, y, angle };
     },
   };
@@ -139,10 +139,10 @@ export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) 
  * @returns {Route}
  */
 function loop(node, center, clearance) {
-  const away = angleBetween(center, node);
-  const start = pointAround(node, away - 0.6, clearance);
-  const bend = pointAround(node, away, 4 * clearance);
-  const end = pointAround(node, away + 0.6, clearance);
+  const outwardAngle = angleBetween(center, node);
+  const start = pointAround(node, outwardAngle - 0.6, clearance);
+  const bend = pointAround(node, outwardAngle, 4 * clearance);
+  const end = pointAround(node, outwardAngle + 0.6, clearance);
   return bentRoute(start, bend, end);
 }
 
@@ -155,7 +155,7 @@ function loop(node, center, clearance) {
  * @param {Ellipse} city
  * @returns {Point}
  */
-function bendRound(from, to, city) {
+function bendAroundCity(from, to, city) {
   const [a, b] = [from, to].map(({ x, y }) => ({
     x: (x - city.x) / city.rx,
     y: (y - city.y) / city.ry,
@@ -163,12 +163,12 @@ function bendRound(from, to, city) {
   const dx = b.x - a.x;
   const dy = b.y - a.y;
   const length = Math.hypot(dx, dy) || 1;
-  const share = clamp(-(a.x * dx + a.y * dy) / (length * length), 0.15, 0.85);
+  const fraction = clamp(-(a.x * dx + a.y * dy) / (length * length), 0.15, 0.85);
   const right = { x: -dy / length, y: dx / length };
-  const near = pointBetween(a, b, share);
-  const offset = near.x * right.x + near.y * right.y;
+  const nearestPoint = pointBetween(a, b, fraction);
+  const offset = nearestPoint.x * right.x + nearestPoint.y * right.y;
   const side = offset < -0.08 ? -1 : 1;
-  const push = Math.max(0, 1 - side * offset) / (2 * share * (1 - share));
+  const push = Math.max(0, 1 - side * offset) / (2 * fraction * (1 - fraction));
   const center = pointBetween(from, to, 0.5);
   return {
     x: center.x + side * right.x * push * city.rx,
@@ -183,10 +183,10 @@ function bendRound(from, to, city) {
  * @param {number} distance
  * @returns {Point}
  */
-export function towards(from, to, distance) {
+export function pointTowards(from, to, distance) {
   const length = distanceBetween(from, to) || 1;
-  const share = Math.min(distance / length, 0.45);
-  return pointBetween(from, to, share);
+  const fraction = Math.min(distance / length, 0.45);
+  return pointBetween(from, to, fraction);
 }
 
 /**
@@ -196,19 +196,19 @@ export function towards(from, to, distance) {
  * @param {number} steps the size of the lookup table
  * @returns {(share: number) => number}
  */
-export function byArcLength(pointAt, steps) {
+export function parameterizeByArcLength(pointAt, steps) {
   const lengths = new Float64Array(steps + 1);
   for (let i = 1, last = pointAt(0); i <= steps; i++) {
     const next = pointAt(i / steps);
     lengths[i] = lengths[i - 1] + distanceBetween(last, next);
     last = next;
   }
-  return (share) => {
-    const goal = share * lengths[steps];
+  return (fraction) => {
+    const targetLength = fraction * lengths[steps];
     // Start from a guess that is usually close, because a frame may need thousands of positions.
-    let i = Math.min(steps - 1, Math.floor(share * steps));
-    while (i > 0 && lengths[i] >= goal) i--;
-    while (i < steps - 1 && lengths[i + 1] < goal) i++;
-    return (i + (goal - lengths[i]) / (lengths[i + 1] - lengths[i] || 1)) / steps;
+    let i = Math.min(steps - 1, Math.floor(fraction * steps));
+    while (i > 0 && lengths[i] >= targetLength) i--;
+    while (i < steps - 1 && lengths[i + 1] < targetLength) i++;
+    return (i + (targetLength - lengths[i]) / (lengths[i + 1] - lengths[i] || 1)) / steps;
   };
 }

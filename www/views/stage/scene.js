@@ -2,8 +2,13 @@
 // and whatever else determines the picture. A `Renderer`, chosen by the algorithm's UI, decides
 // where the nodes are and how nodes and messages look.
 
-import { followedNode, isFiltered, stepShows, subjectNode } from '../../store/lesson-state.js';
-import { namesIn } from '../../ui/names.js';
+import {
+  followedNode,
+  showsOnlyFollowedNode,
+  stepShows,
+  remarkedNode,
+} from '../../store/lesson-state.js';
+import { customNames } from '../../ui/names.js';
 import { shownEntry } from '../story/shown.js';
 
 /** @import { Box, Pen, Point, Size } from '../../draw/pen.js' */
@@ -13,7 +18,7 @@ import { shownEntry } from '../story/shown.js';
 /** @import { Message, Messages } from './messages.js' */
 /** @import { Route } from './route.js' */
 
-/** @typedef {ReturnType<typeof sceneOf>} Scene */
+/** @typedef {ReturnType<typeof buildScene>} Scene */
 /**
  * The positions of things on the stage, in px. A layout never depends on the playhead. A renderer
  * may add its own properties.
@@ -95,7 +100,7 @@ function showsSpacetime({ trace, ui }, { lesson, stage }) {
  * @param {Run} run
  * @param {State} state
  */
-export function sceneOf(run, state) {
+export function buildScene(run, state) {
   const { now, selection, hover, picked } = state;
   const entry = shownEntry(state, run);
   return {
@@ -106,19 +111,19 @@ export function sceneOf(run, state) {
     selection,
     hover,
     picked,
-    names: namesIn(run.trace.header),
+    names: customNames(run.trace.header),
     paused: !state.playing,
     options: state.stage,
     isSpacetime: showsSpacetime(run, state),
     followedNode: followedNode(state, run),
     /** The node that the current story entry is about. */
-    remarked: entry?.node ?? null,
+    storyNode: entry?.node ?? null,
     /** The tick of the current story entry. The picture must not lag behind it. */
-    remarkedAt: entry?.tick ?? 0,
+    storyTick: entry?.tick ?? 0,
     /**
      * In a lesson: the node to emphasize in the space-time diagram, and how many phases to show.
      */
-    focus: state.lesson && { node: subjectNode(state), phases: state.lesson.show.phases },
+    focus: state.lesson && { node: remarkedNode(state), phases: state.lesson.show.phases },
     /** False only in a figure for an exam (views/figures.js). */
     hasAnswers: true,
     hasIds: stepShows(state, 'ids'),
@@ -132,7 +137,7 @@ export function sceneOf(run, state) {
  * @param {number} id a message
  */
 export const isMessageShown = (scene, id) =>
-  !isFiltered(scene) || scene.trace.messages.to[id] === scene.followedNode;
+  !showsOnlyFollowedNode(scene) || scene.trace.messages.to[id] === scene.followedNode;
 
 /**
  * How a node or message is highlighted.
@@ -141,13 +146,13 @@ export const isMessageShown = (scene, id) =>
  * @param {number} id
  * @returns {'selected' | 'hovered' | null} the name of the highlight's style, or null
  */
-export function highlightOf({ selection, hover, remarked, picked }, kind, id) {
+export function highlightStyle({ selection, hover, storyNode, picked }, kind, id) {
   if (kind === 'node' && picked?.includes(id)) return 'selected';
   // While the user picks several nodes for an action such as a partition, the selected node is only
   // the keyboard cursor, so it gets the weaker highlight.
   if (selection?.kind === kind && selection.id === id) return picked ? 'hovered' : 'selected';
   const isHovered = hover?.kind === kind && hover.id === id;
-  return isHovered || (kind === 'node' && id === remarked) ? 'hovered' : null;
+  return isHovered || (kind === 'node' && id === storyNode) ? 'hovered' : null;
 }
 
 /**
@@ -156,7 +161,7 @@ export function highlightOf({ selection, hover, remarked, picked }, kind, id) {
  * @param {number} id
  * @returns {'byzantine' | 'crash' | null}
  */
-export function faultOf(scene, id) {
+export function faultKind(scene, id) {
   if (!scene.index.faults.faulty(scene.now, id)) return null;
   return scene.index.faults.byzantine(scene.now, id) ? 'byzantine' : 'crash';
 }
@@ -188,7 +193,7 @@ export const nodeOpacity = (scene, id) => (scene.index.faults.offline(scene.now,
  * @param {Scene} scene
  * @param {number} id
  */
-export const isByzantine = (scene, id) => faultOf(scene, id) === 'byzantine';
+export const isByzantine = (scene, id) => faultKind(scene, id) === 'byzantine';
 
 /**
  * Whether any node is Byzantine at the playhead.

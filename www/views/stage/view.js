@@ -6,10 +6,24 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
 import { stepShows } from '../../store/lesson-state.js';
-import { defineView, paintCanvas, pointIn, roomOf, switchView, trackHover } from '../../ui/view.js';
-import { describeNode, drawFrame, frameOf, hitTest, layOut, layoutCache } from './frame.js';
-import { drawLegend, LEGEND_HEIGHT, legendOf, withLegend } from './legend.js';
-import { sceneOf } from './scene.js';
+import {
+  defineView,
+  paintCanvas,
+  pointerPosition,
+  measurePictureArea,
+  switchView,
+  trackHover,
+} from '../../ui/view.js';
+import {
+  describeNode,
+  drawFrame,
+  buildFrame,
+  hitTest,
+  layOut,
+  createLayoutCache,
+} from './frame.js';
+import { drawLegend, LEGEND_HEIGHT, stageLegend, withLegend } from './legend.js';
+import { buildScene } from './scene.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -24,10 +38,10 @@ const OPTIONS_MAX = 256;
 /** @type {Mount} */
 export const mount = defineView((host) => {
   const { el, store, query } = host;
-  const layoutOf = layoutCache();
+  const cachedLayout = createLayoutCache();
   // The footer is rendered right after the canvas, so that Tab moves from the nodes to their
   // actions.
-  const foot = query('.stage-foot');
+  const footer = query('.stage-foot');
   /**
    * The frame that is currently on the canvas.
    * @type {Frame | null}
@@ -42,9 +56,9 @@ export const mount = defineView((host) => {
    *   changed
    */
   function paintLegend(isForced) {
-    const entries = frame ? legendOf(frame) : [];
+    const entries = frame ? stageLegend(frame) : [];
     const canvas = /** @type {HTMLCanvasElement} */ (query('.legend'));
-    const size = roomOf(canvas);
+    const size = measurePictureArea(canvas);
     const key = [size.width, ...entries.map(({ text }) => text)].join('\n');
     if (key === legendKey && !isForced) return;
     legendKey = key;
@@ -56,7 +70,7 @@ export const mount = defineView((host) => {
     const scene = currentScene(store);
     frame = null;
     if (scene) {
-      frame = frameOf(scene, layoutOf(scene, roomOf(canvas)));
+      frame = buildFrame(scene, cachedLayout(scene, measurePictureArea(canvas)));
       paintCanvas(canvas, pictureOf(frame));
     } else canvas.width = 0;
     // Expose what was drawn, so that browser tests and benchmarks can compare it with the trace.
@@ -67,7 +81,7 @@ export const mount = defineView((host) => {
   function targetAt(event) {
     const canvas = query('.stage-canvas');
     if (!frame || event.target !== canvas) return null;
-    const { x, y } = pointIn(canvas, event);
+    const { x, y } = pointerPosition(canvas, event);
     return hitTest(frame, x, y);
   }
   trackHover(host, targetAt);
@@ -76,7 +90,7 @@ export const mount = defineView((host) => {
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => html`${listBox(store, targetAt, columns)}${foot}`,
+    render: () => html`${listBox(store, targetAt, columns)}${footer}`,
     // Skip the first call: a responsive view is rendered again once its size is known.
     updated(state, previous) {
       if (!previous) return;
@@ -89,7 +103,7 @@ export const mount = defineView((host) => {
 /** @param {Pick<Store, 'run' | 'state'>} store */
 function currentScene(store) {
   const run = store.run();
-  return run && sceneOf(run, store.state());
+  return run && buildScene(run, store.state());
 }
 
 /**
@@ -115,8 +129,8 @@ function listBox(store, targetAt, columns) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
   const { selection } = store.state();
-  const active = selection?.kind === 'node' && selection.id < n ? selection.id : null;
-  const description = scene && active !== null && describeNode(scene, active);
+  const activeNode = selection?.kind === 'node' && selection.id < n ? selection.id : null;
+  const description = scene && activeNode !== null && describeNode(scene, activeNode);
   /** @param {KeyboardEvent} event */
   const onKey = (event) => {
     if (store.state().picked && ['Enter', ' '].includes(event.key)) {
@@ -131,13 +145,13 @@ function listBox(store, targetAt, columns) {
   };
   /** @param {number} id */
   const option = (id) => html`<div id="stage-node-${id}" role="option" aria-setsize=${n}
-    aria-posinset=${id + 1} aria-selected=${id === active}>${id === active ? description : id}</div>`;
-  const options = () => (n > OPTIONS_MAX ? [active ?? 0] : range(n)).map(option);
+    aria-posinset=${id + 1} aria-selected=${id === activeNode}>${id === activeNode ? description : id}</div>`;
+  const options = () => (n > OPTIONS_MAX ? [activeNode ?? 0] : range(n)).map(option);
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     aria-label=${scene ? tFor(scene.trace.header, 'stage-label.keys') : t('stage-label')}
-    aria-activedescendant=${active === null ? nothing : `stage-node-${active}`}
+    aria-activedescendant=${activeNode === null ? nothing : `stage-node-${activeNode}`}
     @click=${(/** @type {MouseEvent} */ event) => chooseOnStage(store, targetAt(event))} @keydown=${onKey}>
-    ${guard([n, active, description], options)}
+    ${guard([n, activeNode, description], options)}
   </canvas>`;
 }
 
@@ -172,8 +186,8 @@ const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFram
  */
 export function stageFigure(scene, size) {
   const height = size.height - LEGEND_HEIGHT;
-  const frame = frameOf(scene, layOut(scene, { ...size, height }));
-  return withLegend(pictureOf(frame), legendOf(frame));
+  const frame = buildFrame(scene, layOut(scene, { ...size, height }));
+  return withLegend(pictureOf(frame), stageLegend(frame));
 }
 
 /**

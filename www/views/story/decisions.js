@@ -2,14 +2,14 @@
 
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { present, recordedOutcome } from '../../trace/decode.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { readCell, recordedOutcome } from '../../trace/decode.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { lockstepRound } from '../../trace/lockstep.js';
-import { runningHonest } from '../../trace/votes.js';
-import { eventText, sentences } from '../../ui/events.js';
+import { runningHonestNodes } from '../../trace/votes.js';
+import { eventText, joinSentences } from '../../ui/events.js';
 import { nodePhraseFor } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
-import { eventEntry, firstEvent, participantsText, recordedRound } from './entries.js';
+import { eventEntry, firstEventEntry, participantsText, recordedRound } from './entries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './entries.js' */
@@ -29,8 +29,8 @@ const CHOSEN_LIES_MAX = 6;
 export function inputsText(run) {
   const { header } = run.trace;
   // Query tick -1, so that faults scheduled at tick 0 do not yet apply.
-  const inputs = runningHonest(run, -1).map((node) => run.index.votes.heldAfter(0, node));
-  return sentences(
+  const inputs = runningHonestNodes(run, -1).map((node) => run.index.votes.heldAfter(0, node));
+  return joinSentences(
     inputs.length > 0 && t('story-inputs', { counts: countsText(header, inputs) }),
     participantsText(run),
   );
@@ -79,18 +79,18 @@ export function lieEntries(run, lies) {
  * @param {Run} run
  */
 export const silenceEntries = (run) =>
-  firstEvent(run, byKind(run.trace).events('withhold'), ['first-silence']);
+  firstEventEntry(run, eventsByKind(run.trace).events('withhold'), ['first-silence']);
 
 /**
  * Lists the decisions that the Story may report.
  * @param {Run} run
  * @returns {number[]} the decision events of nodes that are not Byzantine
  */
-export function decisionsOf({ trace, index }) {
+export function honestDecisions({ trace, index }) {
   const { events } = trace;
-  return [...byKind(trace).events('decide')].filter(
+  return [...eventsByKind(trace).events('decide')].filter(
     (event) =>
-      present(events.value, event) !== null &&
+      readCell(events.value, event) !== null &&
       !index.faults.byzantine(events.time[event], events.node[event]),
   );
 }
@@ -106,14 +106,17 @@ export function decisionsOf({ trace, index }) {
 export function decisionEntries(run, decisions, textOf = (event) => eventText(run, event)) {
   const { time, value } = run.trace.events;
   const byValue = groupBy(decisions, (event) => value[event]);
-  const firsts = Array.from(byValue.values(), ([first]) => first);
+  const firstPerValue = Array.from(byValue.values(), ([first]) => first);
   const last = decisions[decisions.length - 1];
   // A decision at the very end of the run is left to the story's final entry.
-  const isLastReported = decisions.length > firsts.length && time[last] < run.trace.header.ticks;
-  return [...firsts.slice(0, VALUES_MAX), ...(isLastReported ? [last] : [])].map((event) => ({
-    ...eventEntry(run, event, textOf(event)),
-    names: time[event] === time[last] ? ['first-decision', 'last-decision'] : ['first-decision'],
-  }));
+  const isLastReported =
+    decisions.length > firstPerValue.length && time[last] < run.trace.header.ticks;
+  return [...firstPerValue.slice(0, VALUES_MAX), ...(isLastReported ? [last] : [])].map(
+    (event) => ({
+      ...eventEntry(run, event, textOf(event)),
+      names: time[event] === time[last] ? ['first-decision', 'last-decision'] : ['first-decision'],
+    }),
+  );
 }
 
 /**

@@ -7,15 +7,15 @@
 
 import { pairs, sort } from 'd3-array';
 import { errorText, limitText, violationText } from '../../i18n/core.js';
-import { has, idFor, t, tFor } from '../../i18n/index.js';
+import { hasTranslation, specificKey, t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { withoutClients } from '../../trace/clients.js';
-import { byKind } from '../../trace/events-by-kind.js';
+import { nonClientCount } from '../../trace/clients.js';
+import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
-import { eventText, failureText, sentences } from '../../ui/events.js';
+import { eventText, failureText, joinSentences } from '../../ui/events.js';
 import { nodesPhrase } from '../../ui/names.js';
-import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
+import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
 
 /** @import { Header, Violation } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -30,7 +30,7 @@ import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
  *   tick does not determine the round
  * @property {string} [wrong] the failure at this moment. It is shown in red before the text, and is
  *   the headline instead
- * @property {string} [wrongBefore] the run's main failure, if an earlier entry has reported it. The
+ * @property {string} [earlierFailure] the run's main failure, if an earlier entry has reported it. The
  *   last headline repeats it, but the Story does not
  * @property {string[]} [names] the names by which a link can refer to this moment, as in
  *   `at=first-lie`
@@ -45,7 +45,7 @@ import { labelOf, neutralLabel, reasonText } from '../verdicts.js';
  * The name by which a link refers to the moment of a run's first violation, as in
  * `at=first-wrong-decision`.
  */
-const VIOLATION = 'first-wrong-decision';
+const VIOLATION_MOMENT = 'first-wrong-decision';
 /** A story reports at most this many faults of one kind. */
 const FAULTS_MAX = 6;
 
@@ -68,25 +68,27 @@ const FAULTS_MAX = 6;
  * @param {(run: Run) => Narrative} narrate
  */
 export const defineStory = (narrate) =>
-  memoizeWeak((/** @type {Run} */ run) => completed(run, narrate(run)));
+  memoizeWeak((/** @type {Run} */ run) => completeStory(run, narrate(run)));
 
 /** @type {(run: Run, narrative: Narrative) => Entry[]} */
-function completed(run, { start, events, ...ending }) {
+function completeStory(run, { start, events, ...ending }) {
   const { ticks, settings } = run.trace.header;
-  const faults = faultsOf(run);
+  const faults = reportedFaults(run);
   // Within a tick, report crashes and message faults last: a message is sent before a fault hits
   // it, and a crash ends its node's activity.
-  const isLate = (/** @type {(typeof faults)[0]} */ { kind, message }) =>
+  const comesLastInTick = (/** @type {(typeof faults)[0]} */ { kind, message }) =>
     kind === 'crash' || message !== null;
   const all = [
     ...faultEntries(
       run,
-      faults.filter((fault) => !isLate(fault)),
+      faults.filter((fault) => !comesLastInTick(fault)),
     ),
-    ...firstOfMany(run, 'offline', ['first-crash']),
+    ...firstEventWithTotal(run, 'offline', ['first-crash']),
     ...events,
-    ...(Number(settings.loss) > 0 || Number(settings.miss) > 0 ? firstOfMany(run, 'lose') : []),
-    ...faultEntries(run, faults.filter(isLate)),
+    ...(Number(settings.loss) > 0 || Number(settings.miss) > 0
+      ? firstEventWithTotal(run, 'lose')
+      : []),
+    ...faultEntries(run, faults.filter(comesLastInTick)),
   ];
   const violations = violationEntries(run);
   const entries = [...all, ...violations.filter(({ tick }) => tick < ticks)]
@@ -96,7 +98,7 @@ function completed(run, { start, events, ...ending }) {
   // A violation belongs to the round of the event that causes it.
   for (const [before, entry] of pairs(entries))
     if (entry.wrong && entry.tick === before.tick) entry.round = before.round;
-  const names = violations.length > 0 ? ['last-decision', VIOLATION] : ['last-decision'];
+  const names = violations.length > 0 ? ['last-decision', VIOLATION_MOMENT] : ['last-decision'];
   return [{ tick: 0, text: start }, ...entries, { ...lastEntry(run, ending, violations), names }];
 }
 
@@ -116,7 +118,7 @@ function violationEntries(run) {
   return Array.from(byTick, ([tick, [main, ...others]]) => {
     const { wrong, text } = violationTexts(run, main);
     const more = others.map((one) => violationTexts(run, one).wrong);
-    return { tick, wrong, text: sentences(text, ...more), names: [VIOLATION] };
+    return { tick, wrong, text: joinSentences(text, ...more), names: [VIOLATION_MOMENT] };
   });
 }
 
@@ -128,13 +130,17 @@ function violationEntries(run) {
  */
 export function violationTexts({ trace: { header } }, violation) {
   const { property, reason, error, end } = violation;
-  const own = idFor(header, `story-wrong.${property}`);
+  const specificId = specificKey(header, `story-wrong.${property}`);
   const args = { rounds: Number(header.settings.rounds), end: end?.code ?? '' };
-  const wrong = has(own) ? t(own, args) : `${labelOf(header, property, 'violated')}.`;
+  const wrong = hasTranslation(specificId)
+    ? t(specificId, args)
+    : `${verdictLabel(header, property, 'violated')}.`;
   // For a Python property that returned false, the reason would only repeat the label.
   if (reason === 'false') return { wrong, text: error ? errorText(error) : '' };
   // Omit why the run has ended where that is obvious, or where `wrong` has counted the rounds.
-  const isObvious = ['stop', 'rest', has(own) && 'rounds'].includes(end?.code ?? '');
+  const isObvious = ['stop', 'rest', hasTranslation(specificId) && 'rounds'].includes(
+    end?.code ?? '',
+  );
   return { wrong, text: reasonText(header, { ...violation, end: isObvious ? null : end }) };
 }
 
@@ -150,26 +156,27 @@ function lastEntry(run, { end, wrong, notes }, violations) {
   const { report } = run;
   const { header } = run.trace;
   const tick = header.ticks;
-  const own = violations.find((one) => one.tick === tick);
+  const finalViolation = violations.find((one) => one.tick === tick);
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
-  if (error) return { tick, wrong: error, text: sentences(own?.wrong, own?.text) };
+  if (error)
+    return { tick, wrong: error, text: joinSentences(finalViolation?.wrong, finalViolation?.text) };
   // If a limit, such as the maximum time, cut the run off, say so, unless the explanation of the
   // first violation already names that limit.
-  const isLimitTold = report.violations[0]?.end?.code === report.limit?.code;
-  const text = sentences(
+  const isLimitReported = report.violations[0]?.end?.code === report.limit?.code;
+  const text = joinSentences(
     end,
-    own?.text,
+    finalViolation?.text,
     assumptionsText(header),
-    report.limit && !isLimitTold && limitText(report.limit),
+    report.limit && !isLimitReported && limitText(report.limit),
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
   );
-  const wrongBefore = violations[0] === own ? undefined : violations[0].wrong;
+  const earlierFailure = violations[0] === finalViolation ? undefined : violations[0].wrong;
   return {
     tick,
-    text: sentences(text || t('story-over'), notes),
-    wrong: own && (wrong || own.wrong),
-    wrongBefore,
+    text: joinSentences(text || t('story-over'), notes),
+    wrong: finalViolation && (wrong || finalViolation.wrong),
+    earlierFailure,
   };
 }
 
@@ -179,11 +186,12 @@ function lastEntry(run, { end, wrong, notes }, violations) {
  * @param {Header} header
  */
 function assumptionsText(header) {
-  const broken = header.broken_assumptions;
-  return sentences(
-    broken.length > 0 && t('story-assumption', { count: broken.length }),
-    ...broken.map((one) => tFor(header, `story-assumption.${one.name}`, one)),
-    broken.some((one) => 'has_crash' in one && one.has_crash) && t('story-assumption.crash'),
+  const brokenAssumptions = header.broken_assumptions;
+  return joinSentences(
+    brokenAssumptions.length > 0 && t('story-assumption', { count: brokenAssumptions.length }),
+    ...brokenAssumptions.map((one) => tFor(header, `story-assumption.${one.name}`, one)),
+    brokenAssumptions.some((one) => 'has_crash' in one && one.has_crash) &&
+      t('story-assumption.crash'),
   );
 }
 
@@ -192,14 +200,16 @@ function assumptionsText(header) {
  * these are reported only if the schedule asked for them.
  * @param {Run} run
  */
-function faultsOf({ index, report }) {
-  const scheduled = new Set(report.schedule?.map(({ event }) => event));
-  return index.faults.all.filter(({ kind, event }) => kind !== 'request' || scheduled.has(event));
+function reportedFaults({ index, report }) {
+  const scheduledEvents = new Set(report.schedule?.map(({ event }) => event));
+  return index.faults.all.filter(
+    ({ kind, event }) => kind !== 'request' || scheduledEvents.has(event),
+  );
 }
 
 /**
  * @param {Run} run
- * @param {ReturnType<typeof faultsOf>} faults
+ * @param {ReturnType<typeof reportedFaults>} faults
  * @returns {Entry[]}
  */
 function faultEntries(run, faults) {
@@ -209,13 +219,13 @@ function faultEntries(run, faults) {
     ({ kind, message }) => !(kind === 'alter' && message !== null && run.index.isLie(message)),
   );
   // Group faults of the same kind on the same link, and report only the first of each group.
-  const alike = groupBy(others, ({ event, kind, node, peer, message }) =>
+  const faultGroups = groupBy(others, ({ event, kind, node, peer, message }) =>
     message === null ? event : `${kind} ${node} ${peer}`,
   );
-  return [...groupBy(alike.values(), ([{ kind }]) => kind).values()].flatMap((ofKind) =>
-    ofKind.slice(0, FAULTS_MAX).map(([{ event }, ...more], i) => {
-      const omitted = i === FAULTS_MAX - 1 ? ofKind.slice(FAULTS_MAX).flat().length : 0;
-      const text = sentences(
+  return [...groupBy(faultGroups.values(), ([{ kind }]) => kind).values()].flatMap((groupsOfKind) =>
+    groupsOfKind.slice(0, FAULTS_MAX).map(([{ event }, ...more], i) => {
+      const omitted = i === FAULTS_MAX - 1 ? groupsOfKind.slice(FAULTS_MAX).flat().length : 0;
+      const text = joinSentences(
         eventText(run, event),
         more.length > 0 && t('story-more', { count: more.length }),
         omitted > 0 && t('story-more.omitted', { count: omitted }),
@@ -231,12 +241,12 @@ function faultEntries(run, faults) {
  * @param {'lose' | 'offline'} kind
  * @param {string[]} [names]
  */
-function firstOfMany(run, kind, names) {
-  const events = byKind(run.trace).events(kind);
+function firstEventWithTotal(run, kind, names) {
+  const events = eventsByKind(run.trace).events(kind);
   const total = events.length > 1 && t(`story-more.${kind}`, { count: events.length });
-  return firstEvent(run, events, names).map((one) => ({
+  return firstEventEntry(run, events, names).map((one) => ({
     ...one,
-    text: sentences(one.text, total),
+    text: joinSentences(one.text, total),
   }));
 }
 
@@ -264,20 +274,22 @@ export const eventEntry = (run, event, text = eventText(run, event)) => ({
 });
 
 /**
- * Makes story entries for the first `most` items, and again for the first `most` after each fault
+ * Makes story entries for the first `maxPerPeriod` items, and again for the first `maxPerPeriod` after each fault
  * such as a crash or partition. This shows the user the consequences of each fault.
  * @template {{ tick: number }} T
  * @param {Run} run
  * @param {T[]} all sorted by time
- * @param {number} most
+ * @param {number} maxPerPeriod
  * @param {(one: T) => Entry} entryOf
  * @returns {Entry[]}
  */
-export function firstAfterEachFault(run, all, most, entryOf) {
-  const faults = faultsOf(run).filter(({ message }) => message === null);
-  const told = faults.slice(0, FAULTS_MAX);
-  const periods = groupBy(all, ({ tick }) => told.findLastIndex((fault) => fault.tick <= tick));
-  return [...periods.values()].flatMap((some) => some.slice(0, most).map(entryOf));
+export function firstAfterEachFault(run, all, maxPerPeriod, entryOf) {
+  const faults = reportedFaults(run).filter(({ message }) => message === null);
+  const firstFaults = faults.slice(0, FAULTS_MAX);
+  const periods = groupBy(all, ({ tick }) =>
+    firstFaults.findLastIndex((fault) => fault.tick <= tick),
+  );
+  return [...periods.values()].flatMap((items) => items.slice(0, maxPerPeriod).map(entryOf));
 }
 
 /**
@@ -287,7 +299,7 @@ export function firstAfterEachFault(run, all, most, entryOf) {
  * @param {string[]} [names]
  * @returns {Entry[]}
  */
-export const firstEvent = (run, events, names) =>
+export const firstEventEntry = (run, events, names) =>
   Array.from(events.subarray(0, 1), (event) => ({ ...eventEntry(run, event), names }));
 
 /**
@@ -298,8 +310,8 @@ export function participantsText({ trace: { header } }) {
   const { byzantine } = header;
   const { strategy } = header.settings;
   const count = byzantine.length;
-  return sentences(
-    tFor(header, 'story-participants', { n: withoutClients(header) }),
+  return joinSentences(
+    tFor(header, 'story-participants', { n: nonClientCount(header) }),
     count > 0 &&
       tFor(header, 'story-faulty', { count, strategy, nodes: nodesPhrase(header, byzantine) }),
   );

@@ -7,11 +7,11 @@ import { t } from '../../i18n/index.js';
 import { isReplaying, worldRuns } from '../../store/state.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { plainText } from '../../ui/values.js';
-import { messageCount, refusalOf } from '../../ui/cost.js';
-import { sentences } from '../../ui/events.js';
+import { messageCountText, refusalText } from '../../ui/cost.js';
+import { joinSentences } from '../../ui/events.js';
 import { editText } from '../../ui/fault-menus.js';
 import { defineView } from '../../ui/view.js';
-import { knownResult } from '../placeholder.js';
+import { resultWithoutRun } from '../placeholder.js';
 import { entryText } from './list.js';
 import { shownEntry } from './shown.js';
 
@@ -36,8 +36,8 @@ export const firstSentence = (text) => text.split(SENTENCE_END, 1)[0];
  * @param {Omit<Entry, 'tick'>} [entry]
  * @returns {Headline}
  */
-export function headlineOf({ text, wrong, wrongBefore, isRemark } = { text: '' }) {
-  if (wrongBefore || wrong) return { text: '', wrong: wrongBefore || wrong };
+export function entryHeadline({ text, wrong, earlierFailure, isRemark } = { text: '' }) {
+  if (earlierFailure || wrong) return { text: '', wrong: earlierFailure || wrong };
   return { text: isRemark ? text : firstSentence(text) };
 }
 
@@ -47,15 +47,15 @@ export function headlineOf({ text, wrong, wrongBefore, isRemark } = { text: '' }
  * @param {Run | null} run
  * @returns {Headline}
  */
-export function sentenceOf(state, run) {
-  if (!run || state.phase !== 'ready') return { text: whyNoRun(state) };
+export function currentHeadline(state, run) {
+  if (!run || state.phase !== 'ready') return { text: noRunText(state) };
   if (isReplaying(state)) return { text: t('narration-replay') };
   if (state.headline) return state.headline;
   const entry = shownEntry(state, run);
   // An edit would describe only one of several runs that are shown side by side.
   const edit = worldRuns(state).length === 0 && newEditText(state, run);
   const text = edit || statusSince(entry, state, run);
-  return headlineOf(text ? { text } : entry);
+  return entryHeadline(text ? { text } : entry);
 }
 
 /**
@@ -87,12 +87,14 @@ const STATUS_CACHES = [0, 1].map(() =>
  */
 export function statusSince(entry, state, run) {
   if (!entry || entry.isRemark || worldRuns(state).length > 0) return undefined;
-  const [then, now] = [entry.tick, state.now].map((tick, i) => STATUS_CACHES[i](run, tick));
-  return then === now ? undefined : now;
+  const [statusAtEntry, statusNow] = [entry.tick, state.now].map((tick, i) =>
+    STATUS_CACHES[i](run, tick),
+  );
+  return statusAtEntry === statusNow ? undefined : statusNow;
 }
 
 /** @param {State} state */
-function whyNoRun(state) {
+function noRunText(state) {
   const { phase } = state;
   const parsed = state.preview?.parsed;
   // No text is needed, because the element #loading shows the progress.
@@ -100,9 +102,10 @@ function whyNoRun(state) {
   if (phase === 'ready') return t('narration-running');
   if (phase !== 'asking' && phase !== 'refused') return t(`narration-${phase}`);
   if (!parsed) return t('narration-unreadable');
-  if (phase === 'refused') return sentences(refusalOf(state.preview), knownResult(state)?.text);
+  if (phase === 'refused')
+    return joinSentences(refusalText(state.preview), resultWithoutRun(state)?.text);
   const { cost } = parsed.cost.band === 'ask' ? parsed : (state.comparison?.parsed ?? parsed);
-  return sentences(messageCount(cost), t('narration-long'));
+  return joinSentences(messageCountText(cost), t('narration-long'));
 }
 
 /**
@@ -114,25 +117,25 @@ function announcement(state, sentence) {
   if (state.lesson?.phase === 'asking') return t('narration-question');
   if (isReplaying(state)) return '';
   const messages = state.notices.slice(0, NOTICES_MAX).map(({ message }) => message);
-  return sentences(plainText(sentence), ...messages);
+  return joinSentences(plainText(sentence), ...messages);
 }
 
 export const mount = defineView(({ store }, /** @type {Services} */ { announce }) => {
-  let announced = '';
+  let announcedText = '';
   /** @param {State} state */
-  function wholeText(state) {
-    const { text, wrong } = sentenceOf(state, store.run());
-    return sentences(text, wrong);
+  function headlineText(state) {
+    const { text, wrong } = currentHeadline(state, store.run());
+    return joinSentences(text, wrong);
   }
   return {
-    reads: [wholeText, 'notices', 'lesson', 'phase'],
+    reads: [headlineText, 'notices', 'lesson', 'phase'],
     render: (state) => html`<p class="narration-text" ?data-whole=${state.phase !== 'ready'}
-      >${entryText(sentenceOf(state, store.run()))}</p>`,
+      >${entryText(currentHeadline(state, store.run()))}</p>`,
     updated(state) {
       // Announce only changed text, so as not to overwrite another view's announcement.
-      const text = announcement(state, wholeText(state));
-      if (text !== announced) announce(text);
-      announced = text;
+      const text = announcement(state, headlineText(state));
+      if (text !== announcedText) announce(text);
+      announcedText = text;
     },
   };
 });

@@ -8,7 +8,7 @@ import { isLockstep } from '../../trace/lockstep.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
-import { currentEntry, listedEntries, storyOf } from './shown.js';
+import { currentEntryIndex, listedEntries, displayedStory } from './shown.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Entry } from './entries.js' */
@@ -33,8 +33,8 @@ function momentText(store, { tick, round }, earlier) {
   if (!run?.index.votes.hasRounds || run.ui.hasOwnRounds || worldRuns(store.state()).length > 0)
     return timeText(tick);
   if (isLockstep(run.trace.header)) return timeText(tick);
-  const begun = earlier.findLast((one) => one.tick === tick && one.round)?.round ?? 0;
-  return t('story-moment', { round: Math.max(begun, run.index.votes.roundOf(tick)) });
+  const startedRound = earlier.findLast((one) => one.tick === tick && one.round)?.round ?? 0;
+  return t('story-moment', { round: Math.max(startedRound, run.index.votes.roundOf(tick)) });
 }
 
 /**
@@ -44,7 +44,7 @@ function momentText(store, { tick, round }, earlier) {
  * @param {(index: number) => number} [gapBefore] the space above an entry, in px
  */
 export function storyList(store, story, gapBefore = () => 0) {
-  const current = currentEntry(store.state(), story);
+  const current = currentEntryIndex(store.state(), story);
   /**
    * @param {Entry & { index: number }} entry
    * @param {number} position in the list
@@ -76,17 +76,17 @@ export const messagesText = ({ trace, report }) =>
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store }, { commands }) => {
   // Entries that the user has already seen remain listed when the playhead moves back.
-  let seen = { story: /** @type {Entry[]} */ ([]), count: 0 };
-  const shownStory = () => storyOf(store.state(), store.run());
+  let seenEntries = { story: /** @type {Entry[]} */ ([]), count: 0 };
+  const shownStory = () => displayedStory(store.state(), store.run());
   return {
     responsive: true,
-    reads: ['stage', shownStory, (state) => currentEntry(state, shownStory())],
+    reads: ['stage', shownStory, (state) => currentEntryIndex(state, shownStory())],
     render(state, run) {
       if (!run) return noRunNote();
       const story = shownStory();
-      const count = currentEntry(state, story) + 1;
-      if (story !== seen.story || count > seen.count) seen = { story, count };
-      return html`${storyList(store, story.slice(0, seen.count))}
+      const count = currentEntryIndex(state, story) + 1;
+      if (story !== seenEntries.story || count > seenEntries.count) seenEntries = { story, count };
+      return html`${storyList(store, story.slice(0, seenEntries.count))}
         ${state.now >= state.ticks ? run.ui.next?.(run, state, commands) : nothing}
         <button class="plain link story-events" id="view-events"
           @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>

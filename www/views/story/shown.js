@@ -2,17 +2,17 @@
 // the checker's counterexample, or several runs shown side by side. A lesson can replace parts of
 // it with its own comments (remarks).
 
-import { storyText } from '../../i18n/core.js';
+import { counterexampleStepText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
-import { exampleOf } from '../../store/examples.js';
+import { findExample } from '../../store/examples.js';
 import { showsCounterexample } from '../../store/counterexample.js';
-import { followedNode, isFiltered } from '../../store/lesson-state.js';
+import { followedNode, showsOnlyFollowedNode } from '../../store/lesson-state.js';
 import { worldRuns } from '../../store/state.js';
 import { lastTickOf } from '../../trace/run.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { nodePhrase } from '../../ui/names.js';
-import { labelOf } from '../verdicts.js';
+import { verdictLabel } from '../verdicts.js';
 import { violationTexts } from './entries.js';
 
 /** @import { CheckReport } from '../../pkg/types.js' */
@@ -24,7 +24,7 @@ import { violationTexts } from './entries.js';
 /** @type {Entry[]} */
 const NO_STORY = [];
 /** The codes of counterexample steps that are not about one particular node. */
-const OF_ALL_NODES = ['inputs', 'byzantines', 'no_faults'];
+const GLOBAL_STEP_CODES = ['inputs', 'byzantines', 'no_faults'];
 
 /**
  * The story to display for the current state. Repeated calls return the same array.
@@ -32,16 +32,16 @@ const OF_ALL_NODES = ['inputs', 'byzantines', 'no_faults'];
  * @param {Run | null} run
  * @returns {Entry[]} sorted by time
  */
-export function storyOf(state, run) {
+export function displayedStory(state, run) {
   if (!run || state.phase !== 'ready') return NO_STORY;
   const { lesson, scenario, check, edit } = state;
-  if (!lesson && worldRuns(state).length > 0) return ofComparison(worldRuns(state));
+  if (!lesson && worldRuns(state).length > 0) return comparisonStory(worldRuns(state));
   const report = showsCounterexample(state) ? check.report : null;
   const followed = followedNode(state, run);
   // Hide the comments that a lesson adds to the Story while its question is open (they would give
   // the answer away), and after the user edits the run (they describe the original run).
   const hasRemarks = lesson?.phase !== 'asking' && !edit && !state.isOpening;
-  return compose(
+  return composeStory(
     run,
     scenario,
     report,
@@ -52,7 +52,7 @@ export function storyOf(state, run) {
   );
 }
 
-const compose = memoizeLast(
+const composeStory = memoizeLast(
   /**
    * @param {Run} run
    * @param {string} scenario
@@ -65,10 +65,10 @@ const compose = memoizeLast(
   (run, scenario, report, worlds, remarks, followed, lastTick) => {
     // If the checker found this run for a Python program, the checker's list of steps becomes the
     // Story. A built-in algorithm keeps its usual Story.
-    if (report && run.trace.header.program) return ofCounterexample(run, report);
-    if (worlds?.length) return withRemarks(ofWorlds(worlds), remarks || [], worlds, lastTick);
+    if (report && run.trace.header.program) return counterexampleStory(run, report);
+    if (worlds?.length) return withRemarks(worldsStory(worlds), remarks || [], worlds, lastTick);
     const [start, ...rest] = run.ui.story(run);
-    const text = followedText(run, followed) ?? exampleOf(scenario)?.sentence ?? start.text;
+    const text = followedText(run, followed) ?? findExample(scenario)?.sentence ?? start.text;
     return withRemarks([{ ...start, text }, ...rest], remarks || [], [run], lastTick);
   },
 );
@@ -78,7 +78,7 @@ const compose = memoizeLast(
  * @param {number | null} node
  */
 function followedText({ trace }, node) {
-  if (node === null || !isFiltered({ followedNode: node, trace })) return null;
+  if (node === null || !showsOnlyFollowedNode({ followedNode: node, trace })) return null;
   return t('story-followed', { node: nodePhrase(trace.header, node) });
 }
 
@@ -87,18 +87,19 @@ function followedText({ trace }, node) {
  * @param {CheckReport} report
  * @returns {Entry[]}
  */
-function ofCounterexample(run, { story, violation }) {
+function counterexampleStory(run, { story, violation }) {
   const { header, events } = run.trace;
-  const at = (/** @type {{ ms: number }} */ moment) => Math.min(tickOf(moment), header.ticks);
+  const clampedTick = (/** @type {{ ms: number }} */ moment) =>
+    Math.min(tickOf(moment), header.ticks);
   const steps = story.map((step) => ({
-    tick: at(step),
-    text: storyText(step),
-    node: OF_ALL_NODES.includes(step.code) ? null : step.node,
+    tick: clampedTick(step),
+    text: counterexampleStepText(step),
+    node: GLOBAL_STEP_CODES.includes(step.code) ? null : step.node,
     event: step.event,
     message: step.message && step.event !== null ? events.message[step.event] : null,
   }));
   if (!violation) return steps;
-  return [...steps, { tick: at(violation), ...violationTexts(run, violation) }];
+  return [...steps, { tick: clampedTick(violation), ...violationTexts(run, violation) }];
 }
 
 /**
@@ -106,7 +107,7 @@ function ofCounterexample(run, { story, violation }) {
  * @param {readonly Run[]} worlds
  * @returns {Entry[]}
  */
-function ofWorlds(worlds) {
+function worldsStory(worlds) {
   const end = lastTickOf(worlds);
   const violations = worlds.flatMap(({ trace: { header }, report }, i) =>
     report.violations.slice(0, 1).map((violation) => ({
@@ -114,7 +115,7 @@ function ofWorlds(worlds) {
       text: '',
       wrong: t('worlds-violated', {
         world: i + 1,
-        label: labelOf(header, violation.property, 'violated'),
+        label: verdictLabel(header, violation.property, 'violated'),
       }),
     })),
   );
@@ -130,7 +131,7 @@ function ofWorlds(worlds) {
  * When the user compares two runs side by side, the Story has only a start and an end entry,
  * because each run is described by its own caption.
  */
-const ofComparison = memoizeLast(
+const comparisonStory = memoizeLast(
   /**
    * @param {readonly Run[]} runs
    * @returns {Entry[]}
@@ -152,15 +153,15 @@ const ofComparison = memoizeLast(
  */
 function withRemarks(entries, remarks, runs, lastTick) {
   const end = lastTickOf(runs);
-  const timed = remarks.map(({ text, node, from, until }) => {
+  const timedRemarks = remarks.map(({ text, node, from, until }) => {
     const tick = Math.min(from ?? end, lastTick);
     return { tick, text, node, isRemark: true, until: until ?? Infinity };
   });
   const remarkAt = (/** @type {number} */ tick) =>
-    timed.findLast((remark) => remark.tick <= tick && tick < remark.until);
+    timedRemarks.findLast((remark) => remark.tick <= tick && tick < remark.until);
   return [
     ...entries.filter(({ tick }) => !remarkAt(tick)),
-    ...timed.filter((remark) => remarkAt(remark.tick) === remark),
+    ...timedRemarks.filter((remark) => remarkAt(remark.tick) === remark),
   ].sort(earlierFirst);
 }
 
@@ -182,7 +183,7 @@ export function listedEntries(story) {
  * @param {Entry[]} story
  * @returns {number} -1 if the playhead is before all entries
  */
-export function currentEntry({ now, ticks, entry }, story) {
+export function currentEntryIndex({ now, ticks, entry }, story) {
   const latest = story.findLastIndex(({ tick }) => tick <= now);
   if (entry !== null && story[entry]?.tick === story[latest]?.tick) return entry;
   return now === 0 && ticks > 0 ? Math.min(latest, 0) : latest;
@@ -195,6 +196,6 @@ export function currentEntry({ now, ticks, entry }, story) {
  * @returns {Entry | undefined}
  */
 export function shownEntry(state, run) {
-  const story = storyOf(state, run);
-  return story[currentEntry(state, story)];
+  const story = displayedStory(state, run);
+  return story[currentEntryIndex(state, story)];
 }

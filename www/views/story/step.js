@@ -3,10 +3,10 @@
 import { bisectRight, range, sort } from 'd3-array';
 import { longestRun, worldRuns } from '../../store/state.js';
 import { isLockstep } from '../../trace/lockstep.js';
-import { startOf } from '../../trace/playback-speed.js';
+import { playbackStart } from '../../trace/playback-speed.js';
 import { eventText } from '../../ui/events.js';
-import { headlineOf } from './headline.js';
-import { currentEntry, storyOf } from './shown.js';
+import { entryHeadline } from './headline.js';
+import { currentEntryIndex, displayedStory } from './shown.js';
 
 /** @import { Action, Stop } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -16,7 +16,7 @@ import { currentEntry, storyOf } from './shown.js';
  * When a tick has several events, the one to describe is chosen by this priority of kinds.
  * @type {import('../../pkg/types.js').EventName[]}
  */
-const TOLD_FIRST = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arrive', 'depart'];
+const EVENT_PRIORITY = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 'arrive', 'depart'];
 /**
  * In a run with more rounds than this, Page Down stops only at story entries, not after every
  * round.
@@ -27,24 +27,24 @@ const ROUND_STOPS_MAX = 20;
  * The action for a single step: it seeks to the adjacent story entry or tick with an event,
  * whichever is nearer.
  * @param {Store} store
- * @param {1 | -1} by forward or back
+ * @param {1 | -1} direction forward or back
  * @returns {Action}
  */
-export function stepFrom(store, by) {
+export function stepAction(store, direction) {
   const state = store.state();
   const run = longestRun(store);
   const { now, ticks } = state;
   if (!run) return { type: 'seek', now };
-  const story = storyOf(state, run);
-  const index = adjacentEntry(state, story, by);
-  const next = Math.max(run.index.nextTick(now) ?? ticks, startOf(run.trace));
-  const tick = by === 1 ? next : (run.index.previousTick(now) ?? 0);
-  const isEntryNearer = by * story[index]?.tick <= by * tick;
+  const story = displayedStory(state, run);
+  const index = adjacentEntry(state, story, direction);
+  const next = Math.max(run.index.nextTick(now) ?? ticks, playbackStart(run.trace));
+  const tick = direction === 1 ? next : (run.index.previousTick(now) ?? 0);
+  const isEntryNearer = direction * story[index]?.tick <= direction * tick;
   if (isEntryNearer) return { type: 'seek', now: story[index].tick, entry: index };
   // An event would describe only one of several runs that are shown side by side.
   const event = worldRuns(state).length > 0 ? undefined : eventAt(run, tick);
   if (event === undefined) return { type: 'seek', now: tick };
-  return { type: 'seek', now: tick, headline: headlineOf({ text: eventText(run, event) }) };
+  return { type: 'seek', now: tick, headline: entryHeadline({ text: eventText(run, event) }) };
 }
 
 /**
@@ -69,19 +69,21 @@ const allStops = (run) => [
  * Where Page Down or Page Up stops next: at a story entry, or at the end of a round. A run in
  * lockstep stops only for its rounds. A comparison has the stops of both runs.
  * @param {Store} store
- * @param {1 | -1} by forward or back
+ * @param {1 | -1} direction forward or back
  * @returns {Stop | undefined} undefined at either end of the run
  */
-export function nextStop(store, by) {
+export function nextStop(store, direction) {
   const state = store.state();
   const run = longestRun(store);
   if (!run) return undefined;
-  const story = isLockstep(run.trace.header) ? [] : storyOf(state, run);
+  const story = isLockstep(run.trace.header) ? [] : displayedStory(state, run);
   const stops = state.comparison?.runs.flatMap(allStops) ?? roundStops(run);
-  const ahead = sort([...stops, state.ticks]).filter((tick) => by * tick > by * state.now);
-  const tick = ahead.at(by === 1 ? 0 : -1);
-  const entry = adjacentEntry(state, story, by);
-  if (story[entry] && !(by * story[entry].tick > by * Number(tick)))
+  const stopsAhead = sort([...stops, state.ticks]).filter(
+    (tick) => direction * tick > direction * state.now,
+  );
+  const tick = stopsAhead.at(direction === 1 ? 0 : -1);
+  const entry = adjacentEntry(state, story, direction);
+  if (story[entry] && !(direction * story[entry].tick > direction * Number(tick)))
     return { now: story[entry].tick, entry };
   return tick === undefined ? undefined : { now: tick };
 }
@@ -89,16 +91,16 @@ export function nextStop(store, by) {
 /**
  * @param {import('../../store/state.js').State} state
  * @param {import('./entries.js').Entry[]} story
- * @param {1 | -1} by
+ * @param {1 | -1} direction
  * @returns {number} the index of the entry after or before the playhead; it may be out of range
  */
-function adjacentEntry(state, story, by) {
-  const latest = currentEntry(state, story);
-  return by === -1 && story[latest]?.tick < state.now ? latest : latest + by;
+function adjacentEntry(state, story, direction) {
+  const latest = currentEntryIndex(state, story);
+  return direction === -1 && story[latest]?.tick < state.now ? latest : latest + direction;
 }
 
 /**
- * Picks the most interesting of the events at a tick, according to `TOLD_FIRST`.
+ * Picks the most interesting of the events at a tick, according to `EVENT_PRIORITY`.
  * @param {Run} run
  * @param {number} tick
  * @returns {number | undefined} the event to describe after stepping to this tick
@@ -107,6 +109,6 @@ export function eventAt({ trace: { header, events } }, tick) {
   const from = bisectRight(events.time, tick - 1);
   const kinds = events.kind.subarray(from, bisectRight(events.time, tick));
   if (kinds.length === 0) return undefined;
-  const found = TOLD_FIRST.map((kind) => kinds.indexOf(header.kinds.indexOf(kind)));
-  return from + (found.find((index) => index >= 0) ?? 0);
+  const indices = EVENT_PRIORITY.map((kind) => kinds.indexOf(header.kinds.indexOf(kind)));
+  return from + (indices.find((index) => index >= 0) ?? 0);
 }

@@ -2,21 +2,21 @@
 // current tick. Also finds the messages under the pointer.
 
 import { maxIndex, min } from 'd3-array';
-import { distanceTo, drawArrow } from '../../../draw/arrow.js';
-import { rect, roundedRect } from '../../../draw/figures.js';
+import { distanceToSegment, drawArrow } from '../../../draw/arrow.js';
+import { addRect, addRoundedRect } from '../../../draw/figures.js';
 import { distanceBetween, ORIGIN, pointAround } from '../../../draw/points.js';
-import { boxAround, centerOf, overlap, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, centerOf, overlaps, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { lockstepRound } from '../../../trace/lockstep.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import {
   drawLegend,
-  entry,
-  falseKeyOf,
+  legendEntry,
+  falseMessageKey,
   LEGEND_HEIGHT,
   lineSymbol,
 } from '../../../views/stage/legend.js';
-import { highlightOf } from '../../../views/stage/scene.js';
+import { highlightStyle } from '../../../views/stage/scene.js';
 import { isSigned } from '../orders.js';
 import { orderName, shownFate } from '../signatures.js';
 import { drawTag, tagBox, tagOf, trailStyle } from '../stage/arrows.js';
@@ -88,10 +88,10 @@ export function drawGraph(pen, graph) {
  * @param {() => void} draw
  */
 function drawSelectable(pen, graph, node, box, draw) {
-  const highlight = highlightOf(graph, 'node', node);
+  const highlight = highlightStyle(graph, 'node', node);
   pen.group({ data: { node } }, () => {
     draw();
-    if (highlight) roundedRect(pen, box).paint(highlight);
+    if (highlight) addRoundedRect(pen, box).paint(highlight);
   });
 }
 
@@ -242,13 +242,13 @@ function drawMatrix(pen, graph, round) {
     box: squareOf(graph, round, bundle),
     filled: 0,
   }));
-  for (const { box } of squares) rect(pen, box);
+  for (const { box } of squares) addRect(pen, box);
   pen.paint('ground');
   for (const outcome of [...ORDERS, 'lost']) {
     for (const square of squares) {
       const { box, bundle, byOutcome } = square;
       const height = (box.height * (byOutcome.get(outcome)?.length ?? 0)) / bundle.ids.length;
-      if (height > 0) rect(pen, { ...box, y: box.y + square.filled, height });
+      if (height > 0) addRect(pen, { ...box, y: box.y + square.filled, height });
       square.filled += height;
     }
     pen.paint(`order-${outcome}`);
@@ -261,7 +261,7 @@ function drawMatrix(pen, graph, round) {
     const outcome = byOutcome.has('lost') ? 'lost' : only;
     const center = centerOf(box);
     if (outcome) pen.text(letterOf(outcome), center.x, center.y + 5, `letter-${outcome}`);
-    if (bundle === chosen) rect(pen, boxAround(center, side / 2 + 1)).paint('selected');
+    if (bundle === chosen) addRect(pen, boxAround(center, side / 2 + 1)).paint('selected');
   }
 }
 
@@ -297,15 +297,15 @@ function legendOf({ run, trace: { header }, index, layout }) {
    * @param {string} text
    * @param {(pen: Pen) => void} draw
    */
-  const symbol = (text, draw) => entry(text, draw, { width: square.width });
+  const symbol = (text, draw) => legendEntry(text, draw, { width: square.width });
   const sample = (/** @type {string} */ outcome) => (/** @type {Pen} */ pen) => {
-    rect(pen, square).paint(`order-${outcome}`);
+    addRect(pen, square).paint(`order-${outcome}`);
     pen.text(letterOf(outcome), 0, 4.3, `letter-${outcome}`);
   };
-  const lieText = tFor(header, falseKeyOf(index));
+  const lieText = tFor(header, falseMessageKey(index));
   const lie = layout.isMatrix
     ? symbol(lieText, (pen) => corner(pen, square, square.width).paint('lie-corner'))
-    : entry(lieText, lineSymbol('lie-strong', 10));
+    : legendEntry(lieText, lineSymbol('lie-strong', 10));
   const fates = failuresIn(run);
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
@@ -319,7 +319,7 @@ function legendOf({ run, trace: { header }, index, layout }) {
     header.faulty.some(index.faults.everFaulty) &&
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
     index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),
-    hasVotes(run) && symbol(t('graph-column.own'), (pen) => rect(pen, square).paint('own-vote')),
+    hasVotes(run) && symbol(t('graph-column.own'), (pen) => addRect(pen, square).paint('own-vote')),
     { text: tFor(header, 'graph-commander.legend'), optional: true },
     hasVotes(run) && { text: t('graph-column.legend'), optional: true },
   ].flatMap((one) => one || []);
@@ -333,13 +333,13 @@ function legendOf({ run, trace: { header }, index, layout }) {
  */
 export function bundleAt(graph, point) {
   const { panels, isMatrix, route } = graph.layout;
-  const panel = panels.find((one) => overlap(one, boxAround(point, 1)));
+  const panel = panels.find((one) => overlaps(one, boxAround(point, 1)));
   if (!panel?.round) return undefined;
   const { round } = panel;
   const inside = { x: point.x - panel.x, y: point.y - panel.y };
   const drawn = round.bundles.filter((one) => endedIn(graph, one).length > 0);
   if (isMatrix)
-    return drawn.find((one) => overlap(squareOf(graph, round, one), boxAround(inside, 1)));
-  const distances = drawn.map(({ from, to }) => distanceTo(route(from, to), inside));
+    return drawn.find((one) => overlaps(squareOf(graph, round, one), boxAround(inside, 1)));
+  const distances = drawn.map(({ from, to }) => distanceToSegment(route(from, to), inside));
   return drawn[distances.indexOf(Math.min(REACH, ...distances))];
 }

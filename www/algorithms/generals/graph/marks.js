@@ -1,6 +1,6 @@
 // The marks for orders and generals that the execution graph's rounds and its table share.
 
-import { drawCross, mask } from '../../../draw/figures.js';
+import { drawCross, drawMask } from '../../../draw/figures.js';
 import { valueStyle } from '../../../draw/values.js';
 import { LINE } from './layout.js';
 import { shortName } from './rounds.js';
@@ -36,7 +36,7 @@ export function faultIn({ index: { faults }, now }, id, round) {
  * @param {Point} at
  */
 export function drawFault(pen, fault, at) {
-  if (fault === 'traitor') pen.group({ ...at, scale: 0.7 }, mask);
+  if (fault === 'traitor') pen.group({ ...at, scale: 0.7 }, drawMask);
   if (fault === 'crashed') pen.group(at, () => drawCross(pen, 5, 'decision'));
 }
 

@@ -2,7 +2,7 @@
 // current tick, and that decision. Its rows line up with those of the rounds' matrices.
 
 import { sum } from 'd3-array';
-import { rect } from '../../../draw/figures.js';
+import { addRect } from '../../../draw/figures.js';
 import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { formatNumber, t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -69,7 +69,7 @@ function drawVotes(pen, graph) {
   );
   /** @type {(style: string, applies: (square: (typeof squares)[0]) => boolean) => void} */
   function paint(style, applies) {
-    for (const square of squares.filter(applies)) rect(pen, boxAround(square, side / 2 - 1));
+    for (const square of squares.filter(applies)) addRect(pen, boxAround(square, side / 2 - 1));
     pen.paint(style);
   }
   paint('ground', ({ order }) => !order);

@@ -9,13 +9,13 @@ import { coloredText, valueText } from '../../../ui/values.js';
 import {
   defineView,
   paint,
-  pointIn,
-  roomOf,
+  pointerPosition,
+  measurePictureArea,
   selectClicked,
-  selectionAt,
+  eventTarget,
   trackHover,
 } from '../../../ui/view.js';
-import { sceneOf } from '../../../views/stage/scene.js';
+import { buildScene } from '../../../views/stage/scene.js';
 import { isSigned } from '../orders.js';
 import { chainText, shownFate } from '../signatures.js';
 import { bundleAt, drawGraph } from './draw.js';
@@ -44,7 +44,7 @@ const layoutFor = memoizeLast(
  */
 function graphIn(store, { width, height }) {
   const run = store.run();
-  return run && { ...sceneOf(run, store.state()), layout: layoutFor(run, width, height) };
+  return run && { ...buildScene(run, store.state()), layout: layoutFor(run, width, height) };
 }
 
 /**
@@ -123,7 +123,7 @@ export const mount = defineView((host) => {
   const { el, store, query } = host;
   trackHover(host);
   function room() {
-    const { width, height, scale } = roomOf(el);
+    const { width, height, scale } = measurePictureArea(el);
     return { width, height: height - HINT_HEIGHT, scale };
   }
   /** @param {Bundle} [bundle] */
@@ -135,9 +135,9 @@ export const mount = defineView((host) => {
 
   /** @param {MouseEvent} event */
   function onClick(event) {
-    if (selectionAt(event)) return selectClicked(store, event);
+    if (eventTarget(event)) return selectClicked(store, event);
     const graph = graphIn(store, room());
-    if (graph) select(bundleAt(graph, pointIn(query('svg'), event, room().scale)));
+    if (graph) select(bundleAt(graph, pointerPosition(query('svg'), event, room().scale)));
   }
 
   /** @param {KeyboardEvent} event */

@@ -5,7 +5,7 @@
 
 import { range, sort } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
-import { roundedRect } from '../../../draw/figures.js';
+import { addRoundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
@@ -13,9 +13,9 @@ import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
 import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { reachOf, routeOf } from '../../../views/stage/messages.js';
+import { reachedFraction, routeOf } from '../../../views/stage/messages.js';
 import { straightRoute } from '../../../views/stage/route.js';
-import { highlightOf, isMessageShown } from '../../../views/stage/scene.js';
+import { highlightStyle, isMessageShown } from '../../../views/stage/scene.js';
 import { COMMANDER, isSigned, tracedGeneral } from '../orders.js';
 import { orderName, shownFate } from '../signatures.js';
 
@@ -95,7 +95,7 @@ export function isShown(scene, id) {
  */
 function wayOf(frame, ids) {
   const route = routeOf(frame, frame.layout, ids[0]);
-  const reach = Math.max(...ids.map((id) => reachOf(frame, id)));
+  const reach = Math.max(...ids.map((id) => reachedFraction(frame, id)));
   return reach < 1 ? straightRoute(route.from, route.at(reach), 0, route.to) : route;
 }
 
@@ -111,7 +111,7 @@ export const arrowsOf = memoizeWeak((frame) => {
   const traced = tracedGeneral(frame);
   const isWanted = (/** @type {number} */ id) => {
     if (followedNode === null)
-      return n <= ALL_MAX || highlightOf(frame, 'node', to[id]) === 'selected';
+      return n <= ALL_MAX || highlightStyle(frame, 'node', to[id]) === 'selected';
     return traced === null ? isMessageShown(frame, id) : isReportOf(frame, id, traced);
   };
   // In SM(m), it matters how an order has reached the others, too.
@@ -204,7 +204,7 @@ export const tagBox = (at, { text }, size) =>
  */
 export function drawTag(pen, at, word, size) {
   const { text, value } = word;
-  roundedRect(pen, tagBox(at, word, size)).paint(`tag.${value ?? 'u'}`);
+  addRoundedRect(pen, tagBox(at, word, size)).paint(`tag.${value ?? 'u'}`);
   pen.text(text, at.x, at.y + 0.35 * size, value ? `tag-text.${value}` : 'tag-lost', { size });
 }
 

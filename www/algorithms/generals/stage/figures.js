@@ -1,7 +1,7 @@
 // The drawings for the stage of the generals: tents, banner, messenger, army and city. Each is
 // drawn at scale 1 with its base at the origin; the caller moves it into position with `pen.group`.
 
-import { flag } from '../../../draw/figures.js';
+import { drawFlag } from '../../../draw/figures.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 
@@ -57,7 +57,7 @@ function tent(pen) {
  */
 export function banner(pen, value, scale) {
   pen.move(0, -38).line(0, -82).paint('pole');
-  if (value !== null) pen.group({ x: 0.8, y: -82 }, () => flag(pen, value, scale));
+  if (value !== null) pen.group({ x: 0.8, y: -82 }, () => drawFlag(pen, value, scale));
   else pen.shape('M 0 -82 Q 4 -76 2 -70 Q 0 -66 1 -62').paint('furled');
 }
 

@@ -2,9 +2,9 @@
 // camps on a ring around it with the commander at the top, as large as the space allows.
 
 import { distanceBetween } from '../../../draw/points.js';
-import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { boxAround, overlaps } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
-import { byArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
+import { parameterizeByArcLength, cacheRoutes, curvedRoute } from '../../../views/stage/route.js';
 
 /** @import { Box, Ellipse, Point, Size } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
@@ -121,7 +121,7 @@ function routesBetween(camps, city, scale, riderScale) {
    */
   const endAt = ({ x, y }, margin, boxes) => ({
     at: { x, y: y - CAMP.middle * scale },
-    covers: (/** @type {Point} */ at) => boxes.some((box) => overlap(box, boxAround(at, margin))),
+    covers: (/** @type {Point} */ at) => boxes.some((box) => overlaps(box, boxAround(at, margin))),
   });
   /** @type {Ring['route']} */
   const route = cacheRoutes(camps, (from, to) => {
@@ -237,6 +237,6 @@ function spread(n, { x, y, rx, ry }) {
     const angle = turn * 2 * Math.PI;
     return { x: x - rx * Math.sin(angle), y: y - ry * Math.cos(angle) };
   };
-  const turnAt = byArcLength(pointAt, 1440);
+  const turnAt = parameterizeByArcLength(pointAt, 1440);
   return Array.from({ length: n }, (_, id) => pointAt(turnAt(id / n)));
 }

@@ -1,20 +1,25 @@
 // The renderer of the generals: nodes are camps around a city, and messages are riders with flags.
 
 import { range } from 'd3-array';
-import { FLAG_SCALE_MIN, crown, drawShape, flag, mask } from '../../../draw/figures.js';
+import { FLAG_SCALE_MIN, drawCrown, drawShape, drawFlag, drawMask } from '../../../draw/figures.js';
 import { clamp } from '../../../trace/clamp.js';
 import { banner, city, rider, tents } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
-import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
-import { shownOrder, valueStyle } from '../../../draw/values.js';
+import { shortenToFit, TEXT_MIN } from '../../../draw/text-layout.js';
+import { displayOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { nodeLabel, roundText } from '../../../ui/names.js';
-import { entry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
-import { progress } from '../../../views/stage/messages.js';
+import { legendEntry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
+import { transitProgress } from '../../../views/stage/messages.js';
 import { isLockstep } from '../../../trace/lockstep.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { isFiltered } from '../../../store/lesson-state.js';
-import { hasByzantine, highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
+import { showsOnlyFollowedNode } from '../../../store/lesson-state.js';
+import {
+  hasByzantine,
+  highlightStyle,
+  isByzantine,
+  nodeOpacity,
+} from '../../../views/stage/scene.js';
 import {
   COMMANDER,
   hasRelays,
@@ -132,7 +137,7 @@ function layOutNames(scene, arranged) {
     const given = scene.names[id];
     const suffix = isSigned(scene) && (given || id === COMMANDER) ? ` (${id})` : '';
     const room = width - textWidth(suffix, size, 700);
-    const text = (given ? fitted(given, room, size, 600) : roleName(id)) + suffix;
+    const text = (given ? shortenToFit(given, room, size, 600) : roleName(id)) + suffix;
     return textWidth(text, size, 600) <= width ? text : null;
   });
   const areDistinct = new Set(texts).size === texts.length;
@@ -223,7 +228,7 @@ function tagsOf(frame) {
   const isTraced = tracedGeneral(frame) !== null;
   // When a lesson shows one general's viewpoint, a panel lists the orders that this general
   // received. Omit the labels on the arrows if that panel shows the orders more clearly.
-  const isInInbox = followedNode !== null && (hasTree(frame) || isFiltered(frame));
+  const isInInbox = followedNode !== null && (hasTree(frame) || showsOnlyFollowedNode(frame));
   if (!hasRelays(frame) || (isInInbox && !isTraced)) return [];
   const isCrowded = trace.header.n === ALL_MAX && followedNode === null;
   // On a small stage, the long tags of SM(m) have room only if they may cover the city.
@@ -262,7 +267,7 @@ function drawCamp(pen, frame, { id, x, y }) {
   const value = !hasFlag
     ? null
     : (header.values[orderHeld(frame.run, frame.now, id) ?? -1] ?? null);
-  const highlight = highlightOf(frame, 'node', id);
+  const highlight = highlightStyle(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
     drawCampFigure(pen, frame.layout, { id, value, traitor });
@@ -279,15 +284,15 @@ export function drawCampFigure(pen, { scale, figure }, { id, value, traitor }) {
   const commands = id === COMMANDER;
   if (figure === 'disc') {
     drawDisc(pen, scale, value, traitor);
-    if (commands) pen.group({ y: -8 / scale, scale: 0.6 / scale }, crown);
+    if (commands) pen.group({ y: -8 / scale, scale: 0.6 / scale }, drawCrown);
     return;
   }
   pen.cached(`camp ${figure} ${value} ${commands} ${traitor}`, CAMP_BOX, (pen) => {
     if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
     tents(pen, figure);
     banner(pen, value, scale);
-    if (commands) pen.group({ y: -85 }, crown);
-    if (traitor) pen.group({ x: -17, y: -66 }, mask);
+    if (commands) pen.group({ y: -85 }, drawCrown);
+    if (traitor) pen.group({ x: -17, y: -66 }, drawMask);
   });
 }
 
@@ -328,7 +333,7 @@ function drawEmptyRiders(pen, frame) {
   if (frame.form !== 'figures' || frame.now >= trace.header.ticks) return;
   for (const id of index.returning(frame.now)) {
     const back = layout.route(trace.messages.to[id], trace.messages.from[id]);
-    draw(back.at(progress(frame, id) - 1), size * 0.86, 'rider-home');
+    draw(back.at(transitProgress(frame, id) - 1), size * 0.86, 'rider-home');
   }
 }
 
@@ -355,7 +360,7 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
       rider(pen, 'rider-rim');
       rider(pen, isFalse ? 'rider-lie' : 'rider');
     });
-    pen.group({ x: pole, y: top, scale: flagScale }, () => flag(pen, value, flagScale));
+    pen.group({ x: pole, y: top, scale: flagScale }, () => drawFlag(pen, value, flagScale));
   });
   if (!isSigned(frame)) return;
   // The seals follow the flag, as the signers follow the order in `attack:0:2`.
@@ -377,7 +382,7 @@ function drawNames(pen, frame) {
   const roundSize = clamp(width / 36, TEXT_MIN, 20);
   if (round) pen.text(round, roundSize, roundSize + 4, 'current-round', { size: roundSize });
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
-    if (!isShown && !highlightOf(frame, 'node', id)) return;
+    if (!isShown && !highlightStyle(frame, 'node', id)) return;
     // A generous box for the cached bitmap: it allows 1.5 times the font size per character.
     const box = scaled({ x, y }, size, 1.5 * text.length + 1, 1.4, 0.8);
     const style = isByzantine(frame, id) ? 'name-traitor' : 'name';
@@ -399,7 +404,7 @@ const symbolsIn = memoizeWeak((/** @type {Scene['run']} */ run) => {
     range(n).some((id) => isAtCamp(id, order)) ||
     (value.includes(order) && index.inFlightDuring(0, ticks).some((id) => value[id] === order));
   return {
-    orders: shownOrder(values).filter(occurs),
+    orders: displayOrder(values).filter(occurs),
     hasQueues: queued.some((tick, id) => tick < departed[id] && departed[id] <= ticks),
   };
 });
@@ -424,18 +429,21 @@ function legend(frame) {
   return {
     entries: [
       // Without answers, a missing entry would give away the decisions.
-      ...(frame.hasAnswers ? orders : shownOrder(header.values)).map((order) =>
+      ...(frame.hasAnswers ? orders : displayOrder(header.values)).map((order) =>
         valueEntry(header.values[order]),
       ),
-      hasByzantine(frame) && entry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
-      isSigned(frame) && frame.messages.some(({ box }) => box) && entry(t('stage-signature'), seal),
+      hasByzantine(frame) &&
+        legendEntry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
+      isSigned(frame) &&
+        frame.messages.some(({ box }) => box) &&
+        legendEntry(t('stage-signature'), seal),
       hasSets(frame) &&
         forgeriesOf(frame.trace).length > 0 &&
-        entry(t('stage-forgery'), (pen) => seal(pen, true)),
+        legendEntry(t('stage-forgery'), (pen) => seal(pen, true)),
       isMixed &&
-        entry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
-      isRiding && entry(t('stage-queued'), scrolls, { width: 16, optional: true }),
-      isRiding && entry(t('stage-returning'), returning, { width: 30, optional: true }),
+        legendEntry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
+      isRiding && legendEntry(t('stage-queued'), scrolls, { width: 16, optional: true }),
+      isRiding && legendEntry(t('stage-returning'), returning, { width: 30, optional: true }),
     ],
     captions: [
       figure !== 'disc' && bricks,
@@ -448,7 +456,7 @@ function legend(frame) {
 
 /** @param {string} value */
 function valueEntry(value) {
-  return entry(orderName(value), (pen) => {
+  return legendEntry(orderName(value), (pen) => {
     drawShape(pen, value, -6, 0, 5);
     pen.text(valueStyle(value).letter, 3, 4, `legend-value.${value}`);
   });

@@ -6,8 +6,8 @@ import { clamp } from '../../../trace/clamp.js';
 import { CAMP, tallyOffset } from './layout.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
-import { shownOrder } from '../../../draw/values.js';
-import { highlightOf } from '../../../views/stage/scene.js';
+import { displayOrder } from '../../../draw/values.js';
+import { highlightStyle } from '../../../views/stage/scene.js';
 import { votesOf } from '../votes.js';
 
 /** @import { Camp, Ring } from './layout.js' */
@@ -46,7 +46,7 @@ export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
   const counts = tally(scene.now, id);
   if (!counts.some(Boolean)) return;
   const decided = scene.index.decision(scene.now, id) !== null;
-  const order = shownOrder(values);
+  const order = displayOrder(values);
   const step = (BRICK.width + 4) * scale;
   const middle = x + side * tallyOffset(scale);
   const foot = y - 15;
@@ -64,7 +64,7 @@ export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
   // If the numbers would touch the next camp, only a highlighted camp shows them.
   const room = 2 * (gap - CAMP.half * scale - tallyOffset(scale));
   const fits = scale >= NUMBERS_FROM && textWidth(`${most} < ${most}`, TEXT_MIN, 700) <= room;
-  if (!fits && !highlightOf(scene, 'node', id)) return;
+  if (!fits && !highlightStyle(scene, 'node', id)) return;
   const [first, second] = order.map((value) => counts[value]);
   const sign = !decided ? '·' : first > second ? '>' : first < second ? '<' : '=';
   pen.text(`${first} ${sign} ${second}`, middle, foot + 20, decided ? 'count-strong' : 'count');
@@ -104,7 +104,7 @@ export function drawQueue(pen, scene, { scale }, camp) {
   pen.group({ x, y, scale: Math.max(0.5, scale) }, () =>
     pen.cached(`queue ${shown}`, QUEUE_BOX, (pen) => drawScrolls(pen, shown)),
   );
-  if (count > shown && (scale >= NUMBERS_FROM || highlightOf(scene, 'node', camp.id)))
+  if (count > shown && (scale >= NUMBERS_FROM || highlightStyle(scene, 'node', camp.id)))
     pen.text(String(count), x - 8 * scale, y + QUEUE_BOX.y * scale, 'count-start');
 }
 

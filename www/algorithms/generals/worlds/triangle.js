@@ -2,15 +2,15 @@
 // three may be a group of generals: their tents begin on a ring, and move together as the run
 // plays.
 
-import { crown, drawShape, flag, mask, roundedRect } from '../../../draw/figures.js';
+import { drawCrown, drawShape, drawFlag, drawMask, addRoundedRect } from '../../../draw/figures.js';
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
-import { progress } from '../../../views/stage/messages.js';
+import { transitProgress } from '../../../views/stage/messages.js';
 import { orderName } from '../signatures.js';
 import { banner, rider, tents } from '../stage/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { fateOf } from '../../../trace/messages.js';
+import { finalOutcome } from '../../../trace/messages.js';
 import { orderHeld, roleName } from '../orders.js';
 import { drawTag, drawTrail, textSize } from '../stage/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
@@ -154,7 +154,7 @@ export function firstMessage({ run, tick, groupSize }, from, to) {
   const id = messages.from.findIndex(
     (sender, i) => cornerOf(sender) === from && cornerOf(messages.to[i]) === to,
   );
-  const isThere = messages.arrived[id] <= tick && fateOf(run.trace, id) === 'delivered';
+  const isThere = messages.arrived[id] <= tick && finalOutcome(run.trace, id) === 'delivered';
   return isThere ? { value: orderOf(run, messages.value[id]), isLie: run.index.isLie(id) } : null;
 }
 
@@ -197,7 +197,7 @@ function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corne
   const width = 2 * half + 24 * scale;
   const bottom = y + 14 * scale;
   const box = { x: x - width / 2, y: top, width, height: bottom - top };
-  roundedRect(pen, box, 14 * scale).paint('group-ring');
+  addRoundedRect(pen, box, 14 * scale).paint('group-ring');
   const role = t('worlds-acts-as', { role: roleName(corner) });
   const fits = hasWords && textWidth(role, text, 600) < 1.3 * width;
   const isCovered = corner === 0 && corners[1].y - 102 * scale < bottom + text + 6;
@@ -217,11 +217,11 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
   const value = id === 0 ? orderHeld(run, tick, id) : run.index.decision(tick, id);
   pen.group({ x, y, scale, data: { node: id } }, () => {
     tents(pen, 'tent');
-    if (isTraitor) pen.group({ y: -62, scale: 1.5 }, mask);
+    if (isTraitor) pen.group({ y: -62, scale: 1.5 }, drawMask);
     // Of the generals that together act as the commander, only the real commander has a flag,
     // because that group just gives the order.
     else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value), scale);
-    if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, crown);
+    if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, drawCrown);
   });
   // A merged group has one shared name, which `drawGroup` draws.
   if (groupSize > 1 && merged === 1) return;
@@ -239,7 +239,7 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
 function drawMessage(pen, triangle, id) {
   const { run, tick, nodes, groupSize, scale, merged } = triangle;
   const { from, to, value } = run.trace.messages;
-  const share = progress({ trace: run.trace, now: tick }, id);
+  const share = transitProgress({ trace: run.trace, now: tick }, id);
   const order = orderOf(run, value[id]) ?? 'u';
   const [start, end] = [from[id], to[id]].map((node) => Math.floor(node / groupSize));
   if (start === end && merged === 1) return;
@@ -254,6 +254,6 @@ function drawMessage(pen, triangle, id) {
     pen.move(0, -34).line(0, -100).paint('ink-line', { width: 3 });
     const style = run.index.isLie(id) ? 'rider-lie' : 'rider';
     pen.group({ flip: Math.cos(angle) < 0 }, () => rider(pen, style));
-    pen.group({ y: -100, scale: 1.7 }, () => flag(pen, order, 1.7 * size));
+    pen.group({ y: -100, scale: 1.7 }, () => drawFlag(pen, order, 1.7 * size));
   });
 }

@@ -4,12 +4,12 @@
 import { drawArrow } from '../../../draw/arrow.js';
 import { drawCross } from '../../../draw/figures.js';
 import { eventKind } from '../../../trace/decode.js';
-import { byKind } from '../../../trace/events-by-kind.js';
+import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { valueName } from '../../../trace/votes.js';
-import { DARK_MAX, linkStyle } from '../../../views/stage/links.js';
-import { crossbar } from '../../../views/stage/route.js';
-import { reachOf, routeOf } from '../../../views/stage/messages.js';
+import { DARK_LINKS_MAX, linkStyle } from '../../../views/stage/links.js';
+import { addCrossbar } from '../../../views/stage/route.js';
+import { reachedFraction, routeOf } from '../../../views/stage/messages.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { followedIn, queriesOf } from '../queries.js';
 
@@ -31,7 +31,9 @@ export function connectionStyle(scene, ends) {
   if (ways === 0 || usual === 'link-closed') return 'link-closed';
   if (ways === 1) return 'link-one-way';
   if (usual === 'link-related') return usual;
-  return followedIn(scene) && scene.trace.header.edges.length > DARK_MAX ? 'link-faint' : 'link';
+  return followedIn(scene) && scene.trace.header.edges.length > DARK_LINKS_MAX
+    ? 'link-faint'
+    : 'link';
 }
 
 /**
@@ -68,7 +70,7 @@ export function rejectedCopies(scene) {
   const { events, messages } = scene.trace;
   const followed = followedIn(scene);
   if (!followed || followed.order.length > ARROWS_MAX) return [];
-  return Array.from(byKind(scene.trace).events('reject'))
+  return Array.from(eventsByKind(scene.trace).events('reject'))
     .filter((event) => events.time[event] <= scene.now)
     .map((event) => events.message[event])
     .filter((id) => messages.about[id] === followed.id);
@@ -88,10 +90,12 @@ export function drawUndelivered(pen, frame) {
     const kind = eventKind(trace, event);
     if (id >= messages.length) continue;
     const route = routeOf(frame, layout, id);
-    const { x, y, angle } = route.at(kind === 'lose' ? Math.min(0.5, reachOf(frame, id)) : 1);
+    const { x, y, angle } = route.at(
+      kind === 'lose' ? Math.min(0.5, reachedFraction(frame, id)) : 1,
+    );
     const opacity = 1 - (0.75 * (now - events.time[event])) / span;
     pen.group({ x, y, opacity, data: { undelivered: id } }, () => {
-      if (kind === 'refuse') crossbar(pen, { x: 0, y: 0, angle }).paint('undelivered');
+      if (kind === 'refuse') addCrossbar(pen, { x: 0, y: 0, angle }).paint('undelivered');
       else drawCross(pen, 4, 'undelivered');
     });
   }

@@ -3,15 +3,15 @@
 // same data.
 
 import { sum } from 'd3-array';
-import { textAt } from '../../../draw/figures.js';
+import { drawCenteredText } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { TEXT_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { drawDisc } from '../../../views/stage/dots/nodes.js';
-import { countValues, segmentsOf } from '../../../views/stage/dots/tally.js';
-import { highlightOf } from '../../../views/stage/scene.js';
+import { countValues, toSegments } from '../../../views/stage/dots/tally.js';
+import { highlightStyle } from '../../../views/stage/scene.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { paymentName, versionLetter } from '../names.js';
 import { VERSIONS } from '../payments.js';
@@ -91,7 +91,7 @@ export const look = {
     const followed = followedIn(frame);
     if (followed) drawRipple(pen, frame, followed.by[id]);
     const waiting = inboxesOf(frame).get(id);
-    if (waiting && (r >= LABEL_RADIUS_MIN || highlightOf(frame, 'node', id)))
+    if (waiting && (r >= LABEL_RADIUS_MIN || highlightStyle(frame, 'node', id)))
       drawInbox(pen, r, waiting.length);
   },
 
@@ -143,7 +143,7 @@ export function drawPie(pen, r, parts, total) {
   const size = Math.max(TEXT_MIN, r * 0.68);
   if (r < size) return;
   pen.ellipse(0, 0, 0.75 * size).paint('surface');
-  textAt(pen, String(drawn), ORIGIN, 'disc-count', size);
+  drawCenteredText(pen, String(drawn), ORIGIN, 'disc-count', size);
 }
 
 /**
@@ -177,8 +177,8 @@ export function tallyOf(scene) {
       payment,
     });
     const versions = nodes.map((id) => versionAt(scene, followed, id));
-    return { title, segments: segmentsOf(countValues(versions), count) };
+    return { title, segments: toSegments(countValues(versions), count) };
   }
-  const segments = segmentsOf(countVersions(scene, nodes), count * payments.madeBy(scene.now));
+  const segments = toSegments(countVersions(scene, nodes), count * payments.madeBy(scene.now));
   return { title: t('stage-count.payments', { count }), segments };
 }

@@ -1,15 +1,15 @@
-// The renderer for gossip, which extends the `dots` renderer with payments. A message is a flag
+// The renderer for gossip, which extends the `dotsRenderer` renderer with payments. A message is a flag
 // with its payment's version, or a row of symbols if it carries several payments.
 
 import { drawCross, drawShape } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { byKind } from '../../../trace/events-by-kind.js';
+import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { valueName } from '../../../trace/votes.js';
 import { drawDisc, drawNodes } from '../../../views/stage/dots/nodes.js';
-import { dots } from '../../../views/stage/dots/renderer.js';
+import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
 import { drawTally } from '../../../views/stage/dots/tally.js';
-import { entry } from '../../../views/stage/legend.js';
+import { legendEntry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
 import { carriedBy, hasControlMessages, isControlMessage, paymentsIn } from '../messages.js';
 import { followedIn } from '../queries.js';
@@ -27,10 +27,10 @@ const PAYMENTS_MAX = 4;
 
 /** @type {Renderer<DotLayout>} */
 export const network = {
-  ...dots,
+  ...dotsRenderer,
   contentOf,
   messageBox(scene, layout, message) {
-    if (message.content !== 'versions') return dots.messageBox(scene, layout, message);
+    if (message.content !== 'versions') return dotsRenderer.messageBox(scene, layout, message);
     const { length } = carriedBy(scene.trace, message.id);
     const box = boxAround(message, 4.5 + 4.5 * Math.min(PAYMENTS_MAX, length), 4.5);
     return length > PAYMENTS_MAX ? { ...box, width: box.width + 16 } : box;
@@ -42,7 +42,7 @@ export const network = {
   drawNodes: (pen, frame) => drawNodes(pen, frame, look),
   drawMessage(pen, frame, message, box) {
     const { id, x, y, content } = message;
-    if (content === 'value') return dots.drawMessage(pen, frame, message, box);
+    if (content === 'value') return dotsRenderer.drawMessage(pen, frame, message, box);
     if (message.isHighlighted) pen.ellipse(x, y, box.width / 2 + 10, 17).paint('halo');
     pen.group({ x, y }, () => drawVersions(pen, frame, id));
   },
@@ -96,7 +96,7 @@ function legend(frame) {
   const { trace, layout } = frame;
 
   const hasClients = trace.header.clients > 0;
-  const { events } = byKind(trace);
+  const { events } = eventsByKind(trace);
   const isLost = events('lose').length + events('refuse').length + events('miss').length > 0;
   const failure = isLost ? 'stage-undelivered' : events('reject').length > 0 && 'stage-rejected';
   const isComplete = trace.header.complete && !frame.index.faults.partitioned(frame.now);
@@ -104,15 +104,16 @@ function legend(frame) {
   return {
     // The most important entries come first.
     entries: [
-      ...dots.legend(frame).entries,
-      forgeriesIn(trace).length > 0 && entry(t('stage-forged'), (pen) => drawDisc(pen, 9, 't')),
+      ...dotsRenderer.legend(frame).entries,
+      forgeriesIn(trace).length > 0 &&
+        legendEntry(t('stage-forged'), (pen) => drawDisc(pen, 9, 't')),
       hasClients &&
         !followedIn(frame) &&
-        entry(t('stage-pie'), (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3)),
-      hasClients && entry(t('stage-client'), (pen) => pen.rect(-7, -7, 14, 14).paint('mark')),
+        legendEntry(t('stage-pie'), (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3)),
+      hasClients && legendEntry(t('stage-client'), (pen) => pen.rect(-7, -7, 14, 14).paint('mark')),
       hasControlMessages(trace) &&
-        entry(t('stage-request'), (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint')),
-      failure && entry(t(failure), mark, { width: 10, isFault: true }),
+        legendEntry(t('stage-request'), (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint')),
+      failure && legendEntry(t(failure), mark, { width: 10, isFault: true }),
     ],
     captions: [isComplete && !layout.nodesOnly && t('stage-complete')],
   };

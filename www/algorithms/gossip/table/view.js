@@ -9,7 +9,7 @@ import { valueStyle } from '../../../draw/values.js';
 import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { queriesOf } from '../queries.js';
-import { namesIn, nodeLabel, nodePhrase, timeText } from '../../../ui/names.js';
+import { customNames, nodeLabel, nodePhrase, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
 import { choiceButtons, dropDown, options } from '../../../ui/fields.js';
 import * as icons from '../../../ui/icons.js';
@@ -270,7 +270,7 @@ export const paymentTable = (confirms) =>
           input.table = { ...initial, show: input.table.show };
         input.digest = run.report.digest;
         const { table } = input;
-        const own = { ...state, table, change, confirms, names: namesIn(run.trace.header) };
+        const own = { ...state, table, change, confirms, names: customNames(run.trace.header) };
         return html`<div @click=${onClick}>${view(own, run)}</div>`;
       },
     };

@@ -1,8 +1,8 @@
 // The view "Blocks" as a printable figure. It shows the run's blocks without the user's edits, so
 // that a link determines it.
 
-import { roundedRect } from '../../../draw/figures.js';
-import { fitted, TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
+import { addRoundedRect } from '../../../draw/figures.js';
+import { shortenToFit, TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { FIGURE_SIZE } from '../../../ui/picture.js';
 import { excerptOf, labelsOf, requestHashes, shortHash } from './excerpt.js';
@@ -21,7 +21,7 @@ const LINE = 20;
  * @param {HashedBlock} hashed
  */
 function drawCard(pen, { title, origin, parent, isSecret }, { content, nonce, hash }) {
-  roundedRect(pen, { x: 0, y: 0, ...CARD }, 6).paint(isSecret ? 'block-secret' : 'node');
+  addRoundedRect(pen, { x: 0, y: 0, ...CARD }, 6).paint(isSecret ? 'block-secret' : 'node');
   const lines = [
     title,
     origin,
@@ -31,7 +31,12 @@ function drawCard(pen, { title, origin, parent, isSecret }, { content, nonce, ha
     `${t('hashes-field.hash')}: ${shortHash(hash)}`,
   ];
   lines.forEach((line, i) =>
-    pen.text(fitted(line, CARD.width - 10, TEXT_MIN), 8, (i + 1) * LINE, i ? 'note' : 'heading'),
+    pen.text(
+      shortenToFit(line, CARD.width - 10, TEXT_MIN),
+      8,
+      (i + 1) * LINE,
+      i ? 'note' : 'heading',
+    ),
   );
 }
 

@@ -1,9 +1,9 @@
 // Draws blocks: full size in the block tree, and as small chips at a miner or in transit.
 
-import { drawShape, mask, roundedRect } from '../../../draw/figures.js';
+import { drawShape, drawMask, addRoundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN, pointBetween } from '../../../draw/points.js';
-import { boxAround, centerOf, fitted, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, centerOf, shortenToFit, TEXT_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -74,7 +74,7 @@ export const chipBox = (at, name, height) =>
  */
 export function drawChip(pen, tree, position, box) {
   const { plate, ink } = stylesOf(tree, position);
-  roundedRect(pen, box, 4).paint(plate);
+  addRoundedRect(pen, box, 4).paint(plate);
   const { x, y } = centerOf(box);
   pen.text(tree.chain.nameOf(position), x, y + 4.5, ink);
 }
@@ -167,7 +167,7 @@ function drawBlock(pen, tree, position, at) {
   const hasSecondLine = height >= TWO_LINES_FROM && Boolean(subtitle || block?.payments.length);
   const size = clamp(Math.min(0.38 * height, (1.3 * width) / name.length), TEXT_MIN, 30);
   pen.group({ ...at, data: block ? { block: block.id, kind } : {} }, () => {
-    roundedRect(pen, boxAround(ORIGIN, width / 2, height / 2), Math.min(6, height / 3)).paint(
+    addRoundedRect(pen, boxAround(ORIGIN, width / 2, height / 2), Math.min(6, height / 3)).paint(
       plate,
     );
     if (height < TEXT_MIN) return;
@@ -187,7 +187,7 @@ function drawBlock(pen, tree, position, at) {
 function subtitlesOf({ scene, grid }, block) {
   if (!block) return [t('blocks-genesis')];
   const given = scene.names[block.miner];
-  if (given) return [fitted(given, grid.block.width, TEXT_MIN)];
+  if (given) return [shortenToFit(given, grid.block.width, TEXT_MIN)];
   return [
     nodePhrase(scene.trace.header, block.miner),
     t('blocks-by', { name: String(block.miner) }),
@@ -212,7 +212,7 @@ export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === '
 function drawPayments(pen, { purchase, scene }, { payments }, box) {
   const middle = centerOf(box).y;
   const watched = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
-  roundedRect(pen, box, 4).paint('surface');
+  addRoundedRect(pen, box, 4).paint('surface');
   if (watched && isDoubleSpend(scene) && payments.length === 1) {
     const scale = Math.min(box.width, box.height) / 26;
     return pen.group({ y: middle, scale }, () => drawPayee(pen, watched.value === VERSION.a));
@@ -244,5 +244,5 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
  */
 export function drawPayee(pen, isMerchant) {
   if (isMerchant) pen.group({ y: 10, scale: 0.42 }, shop);
-  else mask(pen);
+  else drawMask(pen);
 }

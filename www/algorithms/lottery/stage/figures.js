@@ -1,6 +1,6 @@
 // The small figures on the lottery's stage: die and shop.
 
-import { roundedRect } from '../../../draw/figures.js';
+import { addRoundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 
@@ -20,7 +20,9 @@ export const DIE_SIDE = 20;
  *   star
  */
 export function die(pen, face) {
-  roundedRect(pen, boxAround(ORIGIN, DIE_SIDE / 2), 4).paint(face === 'win' ? 'die-won' : 'scroll');
+  addRoundedRect(pen, boxAround(ORIGIN, DIE_SIDE / 2), 4).paint(
+    face === 'win' ? 'die-won' : 'scroll',
+  );
   if (face === 'win') return pen.shape(STAR).paint('surface');
   for (const cell of FACES[face % FACES.length])
     pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);

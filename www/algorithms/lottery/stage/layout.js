@@ -3,10 +3,10 @@
 
 import { range } from 'd3-array';
 import { clamp } from '../../../trace/clamp.js';
-import { withoutClients } from '../../../trace/clients.js';
+import { nonClientCount } from '../../../trace/clients.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
-import { asSquares } from '../../../views/stage/dots/arrangements.js';
+import { arrangeAsSquares } from '../../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
 import { ledgerOf } from '../ledger.js';
 import { fold, lanesOf, steadyTick, treeOf } from './tree.js';
@@ -65,7 +65,12 @@ function inRow(count, { width, height }) {
 function asDots(count, { width, height }) {
   const common = { form: /** @type {const} */ ('dots'), panel: { width: 0, line: 0 } };
   if (count > RING_DOTS_MAX) {
-    const { nodes, r } = asSquares(count, { x: 10, y: 2, width: width - 20, height: height - 14 });
+    const { nodes, r } = arrangeAsSquares(count, {
+      x: 10,
+      y: 2,
+      width: width - 20,
+      height: height - 14,
+    });
     return { ...common, nodes, r: 0.8 * r };
   }
   // Use two arcs with even horizontal spacing, because the ends of an ellipse would be crowded.
@@ -104,7 +109,7 @@ function arcRoute(one, other, { nodes, r }) {
  */
 export function layOut(scene, size) {
   const { header } = scene.trace;
-  const count = withoutClients(header);
+  const count = nonClientCount(header);
   const wanted = size.height * (header.clients > 0 ? SHARE.merchant : SHARE.usual);
   const height = Math.max(wanted, STRIP_MIN);
   const miners = (count > MINERS_MAX ? asDots : inRow)(count, { ...size, height });

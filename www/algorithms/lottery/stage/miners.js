@@ -2,15 +2,15 @@
 // dice, and the block that it builds on. The dice are only an illustration: their faces are derived
 // from the tick, whereas the wins come from the trace.
 
-import { mask, textAt } from '../../../draw/figures.js';
+import { drawMask, drawCenteredText } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { fitted, TEXT_MIN } from '../../../draw/text-layout.js';
+import { shortenToFit, TEXT_MIN } from '../../../draw/text-layout.js';
 import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
-import { highlightOf, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
+import { highlightStyle, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
 import { ledgerOf } from '../ledger.js';
 import { chipBox, drawChip, drawPayee, minerHue, stylesOf } from './blocks.js';
@@ -35,7 +35,7 @@ export function drawMiners(pen, tree) {
   const { scene, winner } = tree;
   const { nodes, form, r } = scene.layout;
   for (const node of minersOf(scene.run).ids) {
-    const highlight = highlightOf(scene, 'node', node);
+    const highlight = highlightStyle(scene, 'node', node);
     pen.group({ opacity: nodeOpacity(scene, node), data: { miner: node } }, () => {
       pen.group({ ...nodes[node], data: { node } }, () => {
         if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
@@ -64,9 +64,9 @@ function drawDisc(pen, tree, node) {
       ? stylesOf(tree, minersOf(scene.run).tip(scene.now, node))
       : minerStyles(tree, node);
   pen.ellipse(0, 0, r).paint(plate);
-  if (isAttacker && form === 'dots') pen.group({ scale: r / 21 }, mask);
+  if (isAttacker && form === 'dots') pen.group({ scale: r / 21 }, drawMask);
   else if (r >= LABEL_RADIUS_MIN)
-    textAt(pen, String(node), ORIGIN, ink, Math.max(TEXT_MIN, 0.85 * r));
+    drawCenteredText(pen, String(node), ORIGIN, ink, Math.max(TEXT_MIN, 0.85 * r));
   const isMerchant = ledgerOf(scene)?.shop === node;
   if (isMerchant || (isAttacker && form === 'row'))
     pen.group({ x: 0.8 * r, y: 0.7 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));
@@ -119,9 +119,9 @@ function drawPanel(pen, tree, node, hasWon) {
   const name = scene.names[node] || capitalize(nodePhrase(scene.trace.header, node));
   const full = `${name} · ${percent}`;
   // Where only one part fits, the disc shows the id in any case, and the dice show the power.
-  const short = scene.names[node] ? fitted(name, panel.width, size, 700) : percent;
+  const short = scene.names[node] ? shortenToFit(name, panel.width, size, 700) : percent;
   const title = textWidth(full, size, 700) <= panel.width ? full : short;
-  textAt(pen, title, startOf(0, 0), minerStyles(tree, node).ink, size);
+  drawCenteredText(pen, title, startOf(0, 0), minerStyles(tree, node).ink, size);
   if (!isMining(now, node)) return;
 
   const count = Math.max(1, Math.round(DICE * share(now, node)));

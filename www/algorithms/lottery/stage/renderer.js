@@ -1,12 +1,12 @@
 // The stage of a lottery: the merchant and the tree of all blocks, and below them the miners with
 // the blocks that travel between them.
 
-import { along } from '../../../draw/arrow.js';
-import { roundedRect } from '../../../draw/figures.js';
+import { addPath } from '../../../draw/arrow.js';
+import { addRoundedRect } from '../../../draw/figures.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { boxAround, overlap } from '../../../draw/text-layout.js';
+import { boxAround, overlaps } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { entry } from '../../../views/stage/legend.js';
+import { legendEntry } from '../../../views/stage/legend.js';
 import { GENESIS } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
@@ -55,7 +55,7 @@ export const lottery = {
 function targetAt(frame, x, y) {
   const { blocks, mined, grid, chain } = placeTree(frame);
   const { width, height } = grid.block;
-  const isHit = (/** @type {Box} */ box) => overlap(box, boxAround({ x, y }, 0));
+  const isHit = (/** @type {Box} */ box) => overlaps(box, boxAround({ x, y }, 0));
   const [position = GENESIS] =
     [...blocks].find(([, at]) => isHit(boxAround(at, width / 2, height / 2))) ?? [];
   const id =
@@ -76,7 +76,7 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
   const isComplete = 2 * links.length === ids.length * (ids.length - 1);
   if (isComplete || links.length > LINKS_MAX) return;
   for (const [one, other] of links)
-    if (!index.faults.isCut(now, one, other)) along(pen, layout.route(one, other));
+    if (!index.faults.isCut(now, one, other)) addPath(pen, layout.route(one, other));
   pen.paint('link');
 }
 
@@ -105,12 +105,12 @@ function legend(frame) {
    * @param {(pen: Pen) => void} draw
    */
   const symbol = (name, draw, optional = false) =>
-    entry(t(`blocks-legend.${name}`), (pen) => pen.group({ scale: 0.72 }, draw), {
+    legendEntry(t(`blocks-legend.${name}`), (pen) => pen.group({ scale: 0.72 }, draw), {
       width: 14,
       optional,
     });
   const block = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
-    roundedRect(pen, boxAround(ORIGIN, 9), 3).paint(style);
+    addRoundedRect(pen, boxAround(ORIGIN, 9), 3).paint(style);
   const entries = [
     form === 'dots'
       ? symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g'))
@@ -121,7 +121,9 @@ function legend(frame) {
     isPaid(VERSION.a) && symbol('merchant', (pen) => drawPayee(pen, true)),
     frame.hasAnswers &&
       purchase?.block != null &&
-      entry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1), { width: 14 }),
+      legendEntry(t('blocks-legend.confirmation'), (pen) => drawConfirmation(pen, 1), {
+        width: 14,
+      }),
     hasStale && symbol('stale', block('block-stale')),
   ];
   return {

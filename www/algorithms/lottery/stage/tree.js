@@ -4,7 +4,7 @@
 
 import { bisectRight, extent, greatest, sort, sum } from 'd3-array';
 import { groupBy } from '../../../trace/binary-search.js';
-import { byKind } from '../../../trace/events-by-kind.js';
+import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { chainOf, GENESIS } from '../chain.js';
 import { ledgerOf } from '../ledger.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
@@ -76,7 +76,7 @@ function freeLane(wanted, secret, taken) {
 /** The ticks at which a block is mined or a chain changes. */
 const changesOf = memoizeWeak((/** @type {Run} */ { trace }) =>
   Array.from(
-    byKind(trace).events('mine', 'head', 'reorganise'),
+    eventsByKind(trace).events('mine', 'head', 'reorganise'),
     (event) => trace.events.time[event],
   ),
 );
@@ -87,7 +87,7 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace }) =>
  * @param {Scene} scene
  * @returns {number}
  */
-export function steadyTick({ run, now, paused, remarkedAt }) {
+export function steadyTick({ run, now, paused, storyTick }) {
   if (paused) return now;
   const ticks = changesOf(run);
   const brief = FLICKER_MS * baseSpeed(run.trace);
@@ -96,7 +96,7 @@ export function steadyTick({ run, now, paused, remarkedAt }) {
     if (now - ticks[i] > 3 * brief) return now;
     shown = ticks[i] - 1;
   }
-  return Math.max(shown, remarkedAt);
+  return Math.max(shown, storyTick);
 }
 
 /**

@@ -1,12 +1,12 @@
 // The renderer for a vote among many neighbours: a field with one square per node. Two panels next
 // to it show the fraction of nodes with each value, and the neighbours of one node.
 
-import { rect } from '../../../draw/figures.js';
+import { addRect } from '../../../draw/figures.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
-import { dots } from '../../../views/stage/dots/renderer.js';
-import { entry, MARGIN, NARROW } from '../../../views/stage/legend.js';
+import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
+import { legendEntry, MARGIN, NARROW_STAGE_WIDTH } from '../../../views/stage/legend.js';
 import { hasByzantine } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawHearing, stateOf } from './hearing.js';
@@ -29,11 +29,11 @@ const hasLetters = ({ layout }) => 2 * layout.r >= LETTER_SIDE_MIN;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const field = {
-  ...dots,
+  ...dotsRenderer,
   layOut,
   obstacles: () => [],
   drawNodes(pen, frame) {
-    if (hasLetters(frame)) dots.drawNodes(pen, frame);
+    if (hasLetters(frame)) dotsRenderer.drawNodes(pen, frame);
     else drawRegions(pen, frame);
     drawStroke(pen, frame);
   },
@@ -46,7 +46,7 @@ export const field = {
   },
   legend(frame) {
     const { n, settings } = frame.trace.header;
-    const liar = entry(t('neighbours-stage-byzantine'), (pen) =>
+    const liar = legendEntry(t('neighbours-stage-byzantine'), (pen) =>
       pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'field-liar'),
     );
     const graph = ['grid', 'ring'].includes(settings.graph) ? settings.graph : 'other';
@@ -80,7 +80,7 @@ function halves({ x, y, width, height }) {
  * @returns {{ square: Box, shares: Box, hearing: Box }}
  */
 function divide({ width, height }) {
-  const margin = width < NARROW ? MARGIN / 2 : MARGIN;
+  const margin = width < NARROW_STAGE_WIDTH ? MARGIN / 2 : MARGIN;
   const inner = width - 2 * margin;
   const beside = Math.min(height, inner - PANEL.gap - PANEL.least);
   const above = Math.min(inner, height - PANEL.gap - PANEL.least);
@@ -163,7 +163,7 @@ function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
  */
 function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
   if (!stroke) return;
-  for (const id of stroke.nodes) rect(pen, boxAround(nodes[id], r));
+  for (const id of stroke.nodes) addRect(pen, boxAround(nodes[id], r));
   pen.paint(`cell.${stroke.value}`);
 }
 
@@ -176,5 +176,5 @@ function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
  */
 function drawFocus(pen, { layout: { nodes, r } }, node) {
   const half = 2 * r >= LETTER_SIDE_MIN ? r - 1 : Math.max(3 * r, 7);
-  rect(pen, boxAround(nodes[node], half)).paint('field-focus');
+  addRect(pen, boxAround(nodes[node], half)).paint('field-focus');
 }

@@ -4,7 +4,7 @@ import { range, sum } from 'd3-array';
 import { textWidth } from '../../../draw/pen.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
-import { byKind } from '../../../trace/events-by-kind.js';
+import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { valueNames } from '../../../trace/votes.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -26,7 +26,7 @@ const LABEL_HEIGHT_MIN = 14;
 const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   const { header, events } = trace;
   const faulty = new Set(header.faulty);
-  const holds = byKind(trace).events('hold');
+  const holds = eventsByKind(trace).events('hold');
   const held = new Int8Array(header.n).fill(-1);
   const counts = header.values.map(() => 0);
   let next = 0;

@@ -3,8 +3,8 @@
 // result, in a speech bubble.
 
 import { greatest, sort } from 'd3-array';
-import { along, drawArrow, firstPart } from '../../../draw/arrow.js';
-import { roundedRect } from '../../../draw/figures.js';
+import { addPath, drawArrow, firstPart } from '../../../draw/arrow.js';
+import { addRoundedRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { distanceBetween, pointBeside } from '../../../draw/points.js';
 import { boxAround, boxesBeside, centerOf, placeLabel } from '../../../draw/text-layout.js';
@@ -12,11 +12,11 @@ import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { flawOf, lastSaid, lastTurn, MIXED } from '../turns.js';
-import { runningHonest, valueName } from '../../../trace/votes.js';
+import { runningHonestNodes, valueName } from '../../../trace/votes.js';
 import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
-import { dots } from '../../../views/stage/dots/renderer.js';
-import { entry } from '../../../views/stage/legend.js';
+import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
+import { legendEntry } from '../../../views/stage/legend.js';
 import { drawLinks, linkPath } from '../../../views/stage/links.js';
 import { drawDots } from '../../../views/stage/messages.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
@@ -40,7 +40,7 @@ const GAPS = [4, 10, 24];
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const neighbours = {
-  ...dots,
+  ...dotsRenderer,
   layOut,
   obstacles: (frame) => nodeBoxes(frame.layout).concat(explanationOf(frame).bubble?.box ?? []),
   reserved: (_, layout) => nodeBoxes(layout),
@@ -49,7 +49,7 @@ export const neighbours = {
     const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : frame.options.edge;
     // Only false votes get a line of their own. More lines would hide the edges and arrows.
     drawLinks(pen, { ...frame, messages: frame.messages.filter(({ isFalse }) => isFalse) });
-    if (edge) along(pen, edge).paint('relay-path');
+    if (edge) addPath(pen, edge).paint('relay-path');
   },
   drawNodes(pen, frame) {
     const { focus, arrows, bubble } = explanationOf(frame);
@@ -57,12 +57,12 @@ export const neighbours = {
     // The edges to the neighbours that were asked stay marked even if they have no arrow.
     if (focus)
       for (const asked of new Set(focus.turn.asked))
-        along(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
+        addPath(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
     for (const id of arrows) drawHeard(pen, frame, id);
     if (bubble)
-      along(pen, { from: nodes[bubble.node], to: centerOf(bubble.box) }).paint('link-related');
+      addPath(pen, { from: nodes[bubble.node], to: centerOf(bubble.box) }).paint('link-related');
     if (focus) pen.ellipse(nodes[focus.node].x, nodes[focus.node].y, r + 4).paint('selected');
-    dots.drawNodes(pen, frame);
+    dotsRenderer.drawNodes(pen, frame);
     drawClaims(pen, frame);
   },
   messageBox: (_scene, _layout, message) => boxAround(message, 0.7 * VOTE.r),
@@ -78,8 +78,8 @@ export const neighbours = {
     if (bubble) drawBubble(pen, frame, bubble);
   },
   legend(frame) {
-    const { entries, captions } = dots.legend(frame);
-    const mixed = entry(t('votes-said'), (pen) => drawVote(pen, MIXED, 0, 0, 8));
+    const { entries, captions } = dotsRenderer.legend(frame);
+    const mixed = legendEntry(t('votes-said'), (pen) => drawVote(pen, MIXED, 0, 0, 8));
     return { entries: [...entries, frame.index.lies.length > 0 && mixed], captions };
   },
   targetAt({ layout }, x, y) {
@@ -145,13 +145,13 @@ function isOnArrow(frame, id) {
  * @returns {Focus | null}
  */
 function focusOf(scene) {
-  const { run, now, selection, remarked } = scene;
+  const { run, now, selection, storyNode } = scene;
   const { algorithm, settings, ticks } = scene.trace.header;
   const isSelected = selection?.kind === 'node';
   if (algorithm !== 'neighbours' || (now >= ticks && !isSelected)) return null;
-  const voters = runningHonest(scene, now);
+  const voters = runningHonestNodes(scene, now);
   const active =
-    settings.update === 'sync' ? remarked : greatest(voters, (id) => lastTurn(run, now, id)?.tick);
+    settings.update === 'sync' ? storyNode : greatest(voters, (id) => lastTurn(run, now, id)?.tick);
   const node = isSelected ? selection.id : (active ?? -1);
   const turn = voters.includes(node) && lastTurn(run, now, node);
   return turn ? { node, turn } : null;
@@ -236,7 +236,7 @@ function drawBubble(pen, frame, { node, turn, votes, box, heading, result }) {
   const { value } = frame.trace.messages;
   const center = centerOf(box);
   pen.group({ data: { explains: node } }, () => {
-    roundedRect(pen, box, 8).paint('bubble');
+    addRoundedRect(pen, box, 8).paint('bubble');
     pen.text(heading, center.x, box.y + 15, 'axis-text');
     votes.forEach((id, i, { length }) => {
       const x = center.x + VOTE.pitch * (i - (length - 1) / 2);

@@ -5,7 +5,7 @@ import { extent, min, range } from 'd3-array';
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
 import { distanceBetween, onCircle } from '../../../draw/points.js';
 import { centerOf } from '../../../draw/text-layout.js';
-import { listOf } from '../../../trace/scenario.js';
+import { splitList } from '../../../trace/scenario.js';
 import { clamp } from '../../../trace/clamp.js';
 
 /** @import { Box, Point } from '../../../draw/pen.js' */
@@ -21,18 +21,18 @@ const FORCE_STEPS = 240;
  * The scenario setting `positions` gives node coordinates from 0 to 1000, so this value is the
  * centre.
  */
-const HALF = 500;
+const COORDINATE_CENTER = 500;
 
 /**
  * @param {Point[]} nodes
- * @param {number} most
+ * @param {number} maxRadius
  * @returns {number} a radius at which no two nodes touch
  */
-function radiusFor(nodes, most) {
-  const near = min(nodes, (node, id) =>
+function radiusFor(nodes, maxRadius) {
+  const minDistance = min(nodes, (node, id) =>
     min(nodes.slice(0, id), (other) => distanceBetween(other, node)),
   );
-  return clamp((near ?? Infinity) * 0.33, RADIUS_MIN, most);
+  return clamp((minDistance ?? Infinity) * 0.33, RADIUS_MIN, maxRadius);
 }
 
 /**
@@ -41,11 +41,14 @@ function radiusFor(nodes, most) {
  * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
  * @returns {number[]} the setting `positions`: x and y of each node, from 0 to 1000
  */
-export function positionsOf({ n, edges, settings: { graph, positions } }) {
-  if (positions) return listOf(positions).map(Number);
+export function computePositions({ n, edges, settings: { graph, positions } }) {
+  if (positions) return splitList(positions).map(Number);
   const isCircle = graph === 'ring' || graph === 'complete';
-  const unit = graph === 'grid' ? lattice(n, edges) : byForces(n, isCircle ? [] : edges);
-  return unit.flatMap(({ x, y }) => [x, y]).map((at) => Math.round(HALF * (at + 1)));
+  const unitPoints =
+    graph === 'grid' ? lattice(n, edges) : arrangeByForces(n, isCircle ? [] : edges);
+  return unitPoints
+    .flatMap(({ x, y }) => [x, y])
+    .map((at) => Math.round(COORDINATE_CENTER * (at + 1)));
 }
 
 /**
@@ -54,24 +57,24 @@ export function positionsOf({ n, edges, settings: { graph, positions } }) {
  * @param {Pick<Header, 'n' | 'edges' | 'settings'>} header
  * @returns {(area: Box) => Arrangement}
  */
-export function byLinks(header) {
-  const all = positionsOf(header).map((at) => at / HALF - 1);
-  const unit = range(header.n).map((id) => ({
+export function arrangeByLinks(header) {
+  const all = computePositions(header).map((at) => at / COORDINATE_CENTER - 1);
+  const unitPoints = range(header.n).map((id) => ({
     x: all[2 * id],
     y: all[2 * id + 1],
   }));
-  const isCircle = unit.every(({ x, y }) => Math.abs(Math.hypot(x, y) - 1) < 0.01);
-  const [widest, tallest] = isCircle ? [1.7, 1.3] : [2.4, 1.5];
+  const isCircle = unitPoints.every(({ x, y }) => Math.abs(Math.hypot(x, y) - 1) < 0.01);
+  const [maxWidthRatio, maxHeightRatio] = isCircle ? [1.7, 1.3] : [2.4, 1.5];
   return (area) => {
-    const most = Math.min(28, area.width / 17, area.height / 11);
-    const margin = most + 12;
-    const wide = Math.max(20, area.width / 2 - margin - 4);
-    const high = Math.max(20, area.height / 2 - margin);
-    const rx = Math.min(wide, high * widest);
-    const ry = Math.min(high, wide * tallest);
+    const maxRadius = Math.min(28, area.width / 17, area.height / 11);
+    const margin = maxRadius + 12;
+    const halfWidth = Math.max(20, area.width / 2 - margin - 4);
+    const halfHeight = Math.max(20, area.height / 2 - margin);
+    const rx = Math.min(halfWidth, halfHeight * maxWidthRatio);
+    const ry = Math.min(halfHeight, halfWidth * maxHeightRatio);
     const center = centerOf(area);
-    const nodes = unit.map(({ x, y }) => ({ x: center.x + rx * x, y: center.y + ry * y }));
-    return { nodes, r: radiusFor(nodes, most) };
+    const nodes = unitPoints.map(({ x, y }) => ({ x: center.x + rx * x, y: center.y + ry * y }));
+    return { nodes, r: radiusFor(nodes, maxRadius) };
   };
 }
 
@@ -81,7 +84,7 @@ export function byLinks(header) {
  * @param {[number, number][]} edges
  * @returns {Point[]} coordinates from -1 to 1
  */
-function byForces(n, edges) {
+function arrangeByForces(n, edges) {
   const circle = onCircle(n);
   if (edges.length === 0) return circle;
   const nodes = circle.map(({ x, y }) => ({ x: 200 * x, y: 200 * y }));
@@ -102,7 +105,8 @@ function byForces(n, edges) {
  * @param {number} n
  * @param {[number, number][]} edges
  */
-export const gridWidth = (n, edges) => edges.find(([one, two]) => one === 0 && two > 1)?.[1] ?? n;
+export const gridWidth = (n, edges) =>
+  edges.find(([one, other]) => one === 0 && other > 1)?.[1] ?? n;
 
 /**
  * The positions of a grid graph's nodes, row by row.
@@ -137,7 +141,7 @@ export function normalize(points) {
  * @param {Box} area
  * @returns {Arrangement}
  */
-export function asSquares(n, area) {
+export function arrangeAsSquares(n, area) {
   const { width, height } = area;
   const middle = centerOf(area);
   const columns = Math.ceil(Math.sqrt((n * width) / height));

@@ -1,4 +1,4 @@
-// The layout for `dots`, the default renderer, which draws nodes as discs. It places the nodes,
+// The layout for `dotsRenderer`, the default renderer, which draws nodes as discs. It places the nodes,
 // their names and their links, and reserves space for the bar that counts the nodes by value.
 
 import { greatest, range } from 'd3-array';
@@ -8,16 +8,16 @@ import { pointBeside } from '../../../draw/points.js';
 import {
   boxAround,
   centerOf,
-  fitted,
-  overlap,
+  shortenToFit,
+  overlaps,
   placeLabel,
   TEXT_MIN,
 } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { nodeLabel } from '../../../ui/names.js';
-import { bentRoute, cacheRoutes, straightRoute, towards } from '../route.js';
-import { asSquares, byLinks, LABEL_RADIUS_MIN } from './arrangements.js';
+import { bentRoute, cacheRoutes, straightRoute, pointTowards } from '../route.js';
+import { arrangeAsSquares, arrangeByLinks, LABEL_RADIUS_MIN } from './arrangements.js';
 import { layOutTally } from './tally.js';
 
 /** @import { Box, Point, Size } from '../../../draw/pen.js' */
@@ -34,10 +34,10 @@ const FLAGS_MAX = 100;
 /** The stage area that one message flag needs, in px². It limits how many flags are drawn. */
 const FLAG_AREA = 3300;
 /** A name that does not fit is shortened to this width, in px. */
-const SHORT_NAME = 64;
+const SHORT_NAME_WIDTH = 64;
 const NAME_HEIGHT = 15;
 /** In a network with more links than this, all links are straight. */
-const BENT_MAX = 60;
+const BENT_LINKS_MAX = 60;
 /** How far the control point of a link may move sideways, in node radii, the best first. */
 const BENDS = range(0.5, 16, 0.5).flatMap((bend) => [bend, -bend]);
 /** The distance that a link keeps from the centres of other nodes, in node radii. */
@@ -58,9 +58,11 @@ export function layOut(scene, size, hasTally = true) {
     width: Math.max(40, size.width - 2 * margin),
     height: Math.max(40, tally.top - margin),
   };
-  const arranged = nodesOnly ? asSquares(scene.trace.header.n, area) : byLinksOf(scene.trace)(area);
-  const { nodes } = arranged;
-  const { bendOf, r } = bendLinks(scene.trace.header.edges, arranged, area);
+  const arrangement = nodesOnly
+    ? arrangeAsSquares(scene.trace.header.n, area)
+    : cachedArranger(scene.trace)(area);
+  const { nodes } = arrangement;
+  const { bendOf, r } = bendLinks(scene.trace.header.edges, arrangement, area);
   const center = centerOf(area);
   return {
     nodes,
@@ -74,27 +76,29 @@ export function layOut(scene, size, hasTally = true) {
     route: cacheRoutes(nodes, (from, to) => {
       const bend = bendOf(from, to);
       if (!bend) return straightRoute(from, to, r, center);
-      return bentRoute(towards(from, bend, r + 6), bend, towards(to, bend, r + 6));
+      return bentRoute(pointTowards(from, bend, r + 6), bend, pointTowards(to, bend, r + 6));
     }),
     figuresMax: Math.min(FLAGS_MAX, (area.width * area.height) / FLAG_AREA),
   };
 }
 
-const byLinksOf = memoizeWeak((/** @type {Run['trace']} */ { header }) => byLinks(header));
+const cachedArranger = memoizeWeak((/** @type {Run['trace']} */ { header }) =>
+  arrangeByLinks(header),
+);
 
 /**
  * Bends each link of a small network that would run through a third node. Moving that node would
  * not do, because nodes keep their positions when the user adds a link. If no curve finds a
  * way between the nodes, they shrink.
  * @param {[number, number][]} edges
- * @param {Arrangement} arranged
+ * @param {Arrangement} arrangement
  * @param {Box} area
  * @returns {{ bendOf: (from: Point, to: Point) => Point | undefined, r: number }} the control point
  *   of the link between two of the nodes, if it is bent, and the new radius of the nodes
  */
 function bendLinks(edges, { nodes, r }, area) {
-  if (edges.length > BENT_MAX) return { bendOf: () => undefined, r };
-  let narrowest = Infinity;
+  if (edges.length > BENT_LINKS_MAX) return { bendOf: () => undefined, r };
+  let minClearance = Infinity;
   const bends = new Map(nodes.map((node) => [node, new Map()]));
   for (const [from, to] of edges.map((ends) => ends.map((id) => nodes[id]))) {
     const others = nodes.filter((node) => node !== from && node !== to);
@@ -102,17 +106,17 @@ function bendLinks(edges, { nodes, r }, area) {
     const clearance = (bend) => distanceToPath({ from, bend, to }, others) / r;
     if (clearance() >= CLEARANCE) continue;
     const candidates = BENDS.map((radii) => pointBeside(from, to, radii * r)).filter((bend) =>
-      overlap(boxAround(firstPart({ from, bend, to }, 0.5).to, 0), area),
+      overlaps(boxAround(firstPart({ from, bend, to }, 0.5).to, 0), area),
     );
     const best =
       candidates.find((bend) => clearance(bend) >= CLEARANCE) ?? greatest(candidates, clearance);
-    narrowest = Math.min(narrowest, r * clearance(best));
+    minClearance = Math.min(minClearance, r * clearance(best));
     bends.get(from)?.set(to, best);
     bends.get(to)?.set(from, best);
   }
   return {
     bendOf: (from, to) => bends.get(from)?.get(to),
-    r: Math.min(r, Math.max(LABEL_RADIUS_MIN, narrowest - 3)),
+    r: Math.min(r, Math.max(LABEL_RADIUS_MIN, minClearance - 3)),
   };
 }
 
@@ -121,23 +125,26 @@ function bendLinks(edges, { nodes, r }, area) {
  * shortened, then replaced by the node's id. If even that does not fit, it is shown only while the
  * node is highlighted.
  * @param {Scene} scene
- * @param {Arrangement} arranged
+ * @param {Arrangement} arrangement
  * @param {Box} area
  * @returns {(Box & { text: string, fits: boolean })[]}
  */
 function layOutNames({ names, hasIds }, { nodes, r }, area) {
   /** @type {Box[]} */
-  const taken = [];
+  const occupiedBoxes = [];
   return nodes.map((node, id) => {
     const name = nodeLabel(names, id);
-    const plates = [name, fitted(name, SHORT_NAME, TEXT_MIN), String(id)].map((text) => {
-      const width = Math.max(NAME_HEIGHT, textWidth(text, TEXT_MIN) + 4);
-      const x = clamp(node.x + 0.75 * r - width / 2, 0, area.width - width);
-      return { x, y: node.y - 0.6 * r - NAME_HEIGHT, width, height: NAME_HEIGHT, text };
-    });
+    const plates = [name, shortenToFit(name, SHORT_NAME_WIDTH, TEXT_MIN), String(id)].map(
+      (text) => {
+        const width = Math.max(NAME_HEIGHT, textWidth(text, TEXT_MIN) + 4);
+        const x = clamp(node.x + 0.75 * r - width / 2, 0, area.width - width);
+        return { x, y: node.y - 0.6 * r - NAME_HEIGHT, width, height: NAME_HEIGHT, text };
+      },
+    );
     const isClear = (/** @type {Box} */ plate) =>
-      nodes.every((other) => other === node || !overlap(plate, boxAround(other, r - 2)));
-    const free = hasIds && r >= LABEL_RADIUS_MIN && placeLabel(plates.filter(isClear), taken);
-    return { ...(free || plates[0]), fits: Boolean(free) };
+      nodes.every((other) => other === node || !overlaps(plate, boxAround(other, r - 2)));
+    const freePlate =
+      hasIds && r >= LABEL_RADIUS_MIN && placeLabel(plates.filter(isClear), occupiedBoxes);
+    return { ...(freePlate || plates[0]), fits: Boolean(freePlate) };
   });
 }

@@ -1,14 +1,20 @@
 // Draws nodes as discs that show their value, with marks for their role and state. With hundreds of
 // nodes, each is a plain square.
 
-import { drawShape, mask, rect, roundedRect, textAt } from '../../../draw/figures.js';
+import {
+  drawShape,
+  drawMask,
+  addRect,
+  addRoundedRect,
+  drawCenteredText,
+} from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { TEXT_MIN, boxAround, centerOf } from '../../../draw/text-layout.js';
 import { fittedValue, valueStyle } from '../../../draw/values.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { valueName } from '../../../trace/votes.js';
-import { faultOf, highlightOf, isByzantine, isCrashed, nodeOpacity } from '../scene.js';
+import { faultKind, highlightStyle, isByzantine, isCrashed, nodeOpacity } from '../scene.js';
 import { LABEL_RADIUS_MIN } from './arrangements.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -16,7 +22,7 @@ import { LABEL_RADIUS_MIN } from './arrangements.js';
 /** @import { DotFrame } from './layout.js' */
 
 /** The radius of the ring around a node that may crash, in radii of its disc. */
-const RING = 1.24;
+const CRASH_RING_RADIUS = 1.24;
 /** The minimum half-width of a square, in px, for showing its letter. */
 const SQUARE_LETTER_FROM = 7.5;
 
@@ -35,20 +41,20 @@ const SQUARE_LETTER_FROM = 7.5;
  * @param {Scene} scene
  * @param {number} id
  */
-export const heldBy = ({ trace, index, now }, id) =>
+export const heldValueName = ({ trace, index, now }, id) =>
   valueName(trace.header, index.votes.held(now, id));
 
 /**
  * The default look: a node shows the value that it holds, and whether it has decided.
  * @type {NodeLook}
  */
-const HOLDING = {
-  disc: (pen, frame, id) => drawDisc(pen, frame.layout.r, heldBy(frame, id)),
+const DEFAULT_LOOK = {
+  disc: (pen, frame, id) => drawDisc(pen, frame.layout.r, heldValueName(frame, id)),
   marks(pen, frame, id) {
     if (!isByzantine(frame, id) && frame.index.decision(frame.now, id) !== null)
       drawDecided(pen, frame.layout.r);
   },
-  square: (scene, id) => (heldBy(scene, id) ? `cell.${heldBy(scene, id)}` : 'mark'),
+  square: (scene, id) => (heldValueName(scene, id) ? `cell.${heldValueName(scene, id)}` : 'mark'),
 };
 
 /**
@@ -57,7 +63,7 @@ const HOLDING = {
  * @param {DotFrame} frame
  * @param {NodeLook} [look]
  */
-export const drawNodes = (pen, frame, look = HOLDING) =>
+export const drawNodes = (pen, frame, look = DEFAULT_LOOK) =>
   (frame.layout.nodesOnly ? drawSquares : drawDiscs)(pen, frame, look);
 
 /**
@@ -68,20 +74,20 @@ export const drawNodes = (pen, frame, look = HOLDING) =>
 function drawDiscs(pen, frame, look) {
   const { nodes, names, r } = frame.layout;
   nodes.forEach(({ x, y }, id) => {
-    const highlight = highlightOf(frame, 'node', id);
-    const fault = faultOf(frame, id);
+    const highlight = highlightStyle(frame, 'node', id);
+    const fault = faultKind(frame, id);
     const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
       if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
       if (fault === 'byzantine') drawMasked(pen, r);
       else look.disc(pen, frame, id);
-      if (isUp && fault === 'crash') pen.ellipse(0, 0, r * RING).paint('may-crash');
+      if (isUp && fault === 'crash') pen.ellipse(0, 0, r * CRASH_RING_RADIUS).paint('may-crash');
       look.marks(pen, frame, id);
     });
     const name = names[id];
     if (!name.fits && !highlight) return;
-    roundedRect(pen, name).paint('label-plate');
-    textAt(pen, name.text, centerOf(name), 'disc-name');
+    addRoundedRect(pen, name).paint('label-plate');
+    drawCenteredText(pen, name.text, centerOf(name), 'disc-name');
   });
 }
 
@@ -93,12 +99,12 @@ function drawDiscs(pen, frame, look) {
  * @param {string | null} value
  */
 export function drawDisc(pen, r, value, isSquare = false) {
-  if (isSquare) rect(pen, boxAround(ORIGIN, 0.9 * r));
+  if (isSquare) addRect(pen, boxAround(ORIGIN, 0.9 * r));
   else pen.ellipse(0, 0, r);
   if (!value) return pen.paint('mark');
   pen.paint(`dot.${value}`);
   const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
-  if (r >= LABEL_RADIUS_MIN) textAt(pen, text, ORIGIN, 'disc-letter', size);
+  if (r >= LABEL_RADIUS_MIN) drawCenteredText(pen, text, ORIGIN, 'disc-letter', size);
   else drawShape(pen, value, 0, 0, r / 2, 'surface');
 }
 
@@ -115,7 +121,7 @@ const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
  */
 export function drawMasked(pen, r) {
   pen.ellipse(0, 0, r).paint('disc-faulty');
-  pen.group({ scale: r / 17 }, mask);
+  pen.group({ scale: r / 17 }, drawMask);
 }
 
 /**
@@ -142,16 +148,16 @@ function drawSquares(pen, frame, look) {
   const { nodes, r } = frame.layout;
 
   for (const [style, ids] of groupBy(nodes.keys(), (id) => squareStyle(frame, id, look))) {
-    for (const id of ids) rect(pen, boxAround(nodes[id], r * (r > 3 ? 0.9 : 0.96)));
+    for (const id of ids) addRect(pen, boxAround(nodes[id], r * (r > 3 ? 0.9 : 0.96)));
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
     const [, value] = style.split(/\.(.*)/);
     const letter = value && valueStyle(value).letter;
     if (!letter || r < SQUARE_LETTER_FROM || textWidth(letter, TEXT_MIN) > 2 * r) continue;
-    for (const id of ids) textAt(pen, letter, nodes[id], 'disc-letter');
+    for (const id of ids) drawCenteredText(pen, letter, nodes[id], 'disc-letter');
   }
   for (const id of nodes.keys()) {
-    const highlight = highlightOf(frame, 'node', id);
-    if (highlight) rect(pen, boxAround(nodes[id], r + 2)).paint(highlight);
+    const highlight = highlightStyle(frame, 'node', id);
+    if (highlight) addRect(pen, boxAround(nodes[id], r + 2)).paint(highlight);
   }
 }
 

@@ -1,18 +1,18 @@
 // The default renderer for networks. Nodes are discs. A message is a flag with its value, or a tag
 // with its kind or Python literal.
 
-import { flag, FLAG_SCALE_MIN, rect } from '../../../draw/figures.js';
+import { drawFlag, FLAG_SCALE_MIN, addRect } from '../../../draw/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, centerOf, TEXT_MIN } from '../../../draw/text-layout.js';
 import { messageLabel } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
-import { literalOf, runningHonest } from '../../../trace/votes.js';
-import { entry } from '../legend.js';
-import { faultOf, hasByzantine, isCrashed } from '../scene.js';
+import { literalOf, runningHonestNodes } from '../../../trace/votes.js';
+import { legendEntry } from '../legend.js';
+import { faultKind, hasByzantine, isCrashed } from '../scene.js';
 import { layOut } from './layout.js';
-import { drawCheck, drawMasked, drawNodes, heldBy } from './nodes.js';
-import { countValues, drawTally, segmentsOf } from './tally.js';
+import { drawCheck, drawMasked, drawNodes, heldValueName } from './nodes.js';
+import { countValues, drawTally, toSegments } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Message } from '../messages.js' */
@@ -20,7 +20,7 @@ import { countValues, drawTally, segmentsOf } from './tally.js';
 /** @import { DotFrame, DotLayout } from './layout.js' */
 
 /** @type {Renderer<DotLayout>} */
-export const dots = {
+export const dotsRenderer = {
   layOut,
   obstacles: ({ layout: { nodes, names, r } }) => [
     ...nodes.map((node) => boxAround(node, r)),
@@ -32,12 +32,12 @@ export const dots = {
   drawForeground(pen, frame) {
     const { bar } = frame.layout.tally;
     if (!bar) return;
-    const values = runningHonest(frame, frame.now).map((id) => heldBy(frame, id));
+    const values = runningHonestNodes(frame, frame.now).map((id) => heldValueName(frame, id));
     const title = t('stage-tally.honest', {
       count: values.length,
       hasCrash: frame.index.faults.hasCrash,
     });
-    drawTally(pen, bar, title, segmentsOf(countValues(values), values.length));
+    drawTally(pen, bar, title, toSegments(countValues(values), values.length));
   },
   legend,
 };
@@ -77,21 +77,21 @@ function drawMessage(pen, frame, message, box) {
   const center = centerOf(box);
   if (message.isHighlighted) pen.ellipse(center.x, center.y, box.width / 2 + 10, 17).paint('halo');
   if (isTag(frame.trace, id, value)) {
-    for (const style of ['flag-rim', `flag.${value}`]) rect(pen, box).paint(style);
-    if (isFalse) rect(pen, box).paint('flag-lie');
+    for (const style of ['flag-rim', `flag.${value}`]) addRect(pen, box).paint(style);
+    if (isFalse) addRect(pen, box).paint('flag-lie');
     pen.text(messageLabel(frame.trace, id), center.x, box.y + 12.5, 'flag-text');
-  } else pen.group({ x, y, scale: FLAG_SCALE_MIN }, () => drawFlag(pen, message));
+  } else pen.group({ x, y, scale: FLAG_SCALE_MIN }, () => drawMessageFlag(pen, message));
 }
 
 /**
  * @param {Pen} pen
  * @param {Message} message
  */
-function drawFlag(pen, { value, isFalse }) {
+function drawMessageFlag(pen, { value, isFalse }) {
   pen.move(0, 2).line(0, -26).paint('pole');
   pen.ellipse(0, 2, 2.6).paint('rider');
   pen.rect(0, -26, 31, 18).paint('flag-rim');
-  pen.group({ y: -26 }, () => flag(pen, value, FLAG_SCALE_MIN));
+  pen.group({ y: -26 }, () => drawFlag(pen, value, FLAG_SCALE_MIN));
   if (isFalse) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
 }
 
@@ -99,14 +99,14 @@ function drawFlag(pen, { value, isFalse }) {
 function legend(frame) {
   const { trace, index, layout } = frame;
   /** @param {Pen} pen */
-  const byzantine = (pen) => drawMasked(pen, 9);
+  const drawByzantineSymbol = (pen) => drawMasked(pen, 9);
   const entries = [
-    hasByzantine(frame) && entry(tFor(trace.header, 'stage-byzantine'), byzantine),
-    trace.header.faulty.some((id) => faultOf(frame, id) === 'crash' && !isCrashed(frame, id)) &&
+    hasByzantine(frame) && legendEntry(tFor(trace.header, 'stage-byzantine'), drawByzantineSymbol),
+    trace.header.faulty.some((id) => faultKind(frame, id) === 'crash' && !isCrashed(frame, id)) &&
       !layout.nodesOnly &&
-      entry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),
+      legendEntry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),
     index.votes.correct.some((id) => index.decidedAt(id) !== null) &&
-      entry(t('stage-decided'), (pen) => drawCheck(pen, 7.5, 0)),
+      legendEntry(t('stage-decided'), (pen) => drawCheck(pen, 7.5, 0)),
   ];
   return { entries, captions: [] };
 }

@@ -15,7 +15,7 @@ import { MARGIN } from '../legend.js';
  */
 
 /** The minimum stage height, in px, for showing the bar. */
-const SHOWN_FROM = 170;
+const STAGE_HEIGHT_MIN = 170;
 const HEIGHT = { bar: 22, title: 20 };
 /**
  * A coloured part of the bar shows its label only if at least this many px remain on each side of
@@ -35,14 +35,14 @@ const SHAPE_WIDTH = 17;
  * @param {boolean} hasTally
  */
 export function layOutTally(size, hasTally) {
-  if (!hasTally || size.height < SHOWN_FROM) return { top: size.height, bar: null };
+  if (!hasTally || size.height < STAGE_HEIGHT_MIN) return { top: size.height, bar: null };
   const width = size.width - 2 * MARGIN;
   const bar = { x: MARGIN, y: size.height - HEIGHT.bar - 2, width, height: HEIGHT.bar };
   return { top: bar.y - HEIGHT.title, bar };
 }
 
 /** Sorts 9 before 10. */
-const NATURAL = new Intl.Collator('en', { numeric: true });
+const NATURAL_ORDER = new Intl.Collator('en', { numeric: true });
 
 /**
  * Counts how often each value occurs, ignoring nulls.
@@ -50,9 +50,9 @@ const NATURAL = new Intl.Collator('en', { numeric: true });
  * @returns {[string, number][]} sorted by value
  */
 export function countValues(values) {
-  const counts = rollups(values.filter(Boolean), (alike) => alike.length, String);
+  const counts = rollups(values.filter(Boolean), (group) => group.length, String);
   const text = (/** @type {string} */ value) => literalOf(value) || value;
-  return counts.sort(([a], [b]) => NATURAL.compare(text(a), text(b)));
+  return counts.sort(([a], [b]) => NATURAL_ORDER.compare(text(a), text(b)));
 }
 
 /**
@@ -61,7 +61,7 @@ export function countValues(values) {
  * @param {number} total the number of nodes. Those not in `counts` get a segment for "no value"
  * @returns {Segment[]}
  */
-export function segmentsOf(counts, total) {
+export function toSegments(counts, total) {
   const segments = counts.map(([value, count]) => ({
     style: `cell.${value}`,
     text: countedValue(value, count, value === 't' ? t('stage-forged') : undefined),
@@ -69,8 +69,8 @@ export function segmentsOf(counts, total) {
     value,
   }));
   const count = total - sum(segments, (segment) => segment.count);
-  const none = { style: 'tally-none', text: t('stage-tally.none', { count }), count };
-  return count > 0 ? [...segments, none] : segments;
+  const noValueSegment = { style: 'tally-none', text: t('stage-tally.none', { count }), count };
+  return count > 0 ? [...segments, noValueSegment] : segments;
 }
 
 /**
@@ -81,12 +81,12 @@ export function segmentsOf(counts, total) {
  * @param {string} title
  * @param {Segment[]} segments
  */
-export function drawTally(pen, { x, y, width: whole, height }, title, segments) {
+export function drawTally(pen, { x, y, width: barWidth, height }, title, segments) {
   if (!segments.some(({ value }) => value)) return;
   pen.text(title, x, y - 6, 'legend');
   const total = sum(segments, ({ count }) => count);
   for (const { style, text, count, value } of segments) {
-    const width = (whole * count) / total;
+    const width = (barWidth * count) / total;
     const size = value ? 14 : 13;
     const padding = (width - textWidth(text, size, 700)) / 2;
     pen.group({ x, y, data: { tally: value ?? text, count } }, () => {
