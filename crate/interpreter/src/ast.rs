@@ -413,7 +413,7 @@ pub(crate) enum Comparison {
 }
 
 /// So many arguments or items are evaluated without an allocation.
-pub(crate) const FEW: usize = 4;
+pub(crate) const INLINE_ITEMS_MAX: usize = 4;
 /// The most levels of an expression.
 const HEIGHT_MAX: u8 = 60;
 
@@ -444,12 +444,13 @@ impl Expression {
         matches!(self.kind, ExpressionKind::Starred(_))
     }
 
-    /// The items, if it is a tuple of at most [`FEW`] items without a star, such as `a, b`.
+    /// The items, if it is a tuple of at most [`INLINE_ITEMS_MAX`] items without a star, such as
+    /// `a, b`.
     #[inline]
-    pub(crate) fn few_items(&self) -> Option<&[Expression]> {
+    pub(crate) fn short_tuple_items(&self) -> Option<&[Expression]> {
         match &self.kind {
             ExpressionKind::Tuple(items)
-                if items.len() <= FEW && !items.iter().any(Self::is_starred) =>
+                if items.len() <= INLINE_ITEMS_MAX && !items.iter().any(Self::is_starred) =>
             {
                 Some(items)
             }
@@ -489,20 +490,20 @@ impl Expression {
                     format.as_deref_mut().map_or(Ok(()), &mut *visit)
                 }
             }),
-            ExpressionKind::Not(one)
-            | ExpressionKind::Starred(one)
-            | ExpressionKind::Yield { value: one, .. }
-            | ExpressionKind::Negative(one)
-            | ExpressionKind::Positive(one)
-            | ExpressionKind::Invert(one)
-            | ExpressionKind::Attribute(one, _) => visit(one),
-            ExpressionKind::And(two)
-            | ExpressionKind::Walrus(two)
-            | ExpressionKind::Or(two)
-            | ExpressionKind::Binary(_, two)
-            | ExpressionKind::Subscript(two) => two.iter_mut().try_for_each(visit),
-            ExpressionKind::If(three) => three.iter_mut().try_for_each(visit),
-            ExpressionKind::Slice(four) => four.iter_mut().try_for_each(visit),
+            ExpressionKind::Not(operand)
+            | ExpressionKind::Starred(operand)
+            | ExpressionKind::Yield { value: operand, .. }
+            | ExpressionKind::Negative(operand)
+            | ExpressionKind::Positive(operand)
+            | ExpressionKind::Invert(operand)
+            | ExpressionKind::Attribute(operand, _) => visit(operand),
+            ExpressionKind::And(parts)
+            | ExpressionKind::Walrus(parts)
+            | ExpressionKind::Or(parts)
+            | ExpressionKind::Binary(_, parts)
+            | ExpressionKind::Subscript(parts) => parts.iter_mut().try_for_each(visit),
+            ExpressionKind::If(parts) => parts.iter_mut().try_for_each(visit),
+            ExpressionKind::Slice(parts) => parts.iter_mut().try_for_each(visit),
             ExpressionKind::Call(call) => {
                 let Call { function, arguments, named, .. } = &mut **call;
                 visit(function)?;

@@ -34,8 +34,9 @@ pub enum Data {
     Set(Vec<Data>),
     /// A record, such as a message: its type and its fields.
     Record(&'static str, Vec<(String, Data)>),
-    /// An instance, such as `Ballot(number=1)`: the name of its class, its value as the built-in type
-    /// that the class extends, if any, and its attributes. As with `pickle`, no `__init__` runs.
+    /// An instance, such as `Ballot(number=1)`: the name of its class, its value as the built-in
+    /// type that the class extends, if any, and its attributes. As with `pickle`, no `__init__`
+    /// runs.
     Instance(String, Box<Arguments>),
     /// A class, or a member of an enumeration, such as `Role.LEADER`.
     Name(String),
@@ -166,9 +167,9 @@ pub fn shortened(mut text: String, most: usize) -> String {
     text
 }
 
-/// Shortens `text` to about `most` characters, and keeps the places where it first differs from each
-/// of `others`. An ellipsis replaces each omitted part. Use it for values that a user has to compare,
-/// which [`shortened`] could cut to the same text.
+/// Shortens `text` to about `most` characters, and keeps the places where it first differs from
+/// each of `others`. An ellipsis replaces each omitted part. Use it for values that a user has to
+/// compare, which [`shortened`] could cut to the same text.
 ///
 /// To bound the work and the length, it reads `others` only if `text` is too long, compares with at
 /// most 16 of them, and keeps only the last 3 places, which are those of the most similar texts.
@@ -185,7 +186,7 @@ pub fn shortened_at_differences(
     let others = others.into_iter().take(OTHERS_MAX).filter(|other| other.as_ref() != text);
     let common = |other: &str| text.chars().zip(other.chars()).take_while(|(a, b)| a == b).count();
     let mut places: Vec<usize> = others.map(|other| common(other.as_ref())).collect();
-    places.sort_unstable_by(|one, two| two.cmp(one));
+    places.sort_unstable_by(|one, other| other.cmp(one));
     places.dedup();
     places.truncate(PLACES_MAX);
     // The beginning of the text and each place get an equal share of the characters.

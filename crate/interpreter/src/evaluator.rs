@@ -30,8 +30,8 @@ pub(crate) use copies::Copies;
 pub(crate) use repr::{float_repr, str_repr};
 
 use crate::ast::{
-    Binding, Expression, ExpressionKind, FEW, Function, FunctionId, Import, Operator, Program,
-    Statement, StatementKind,
+    Binding, Expression, ExpressionKind, Function, FunctionId, INLINE_ITEMS_MAX, Import, Operator,
+    Program, Statement, StatementKind,
 };
 use crate::budget::Budget;
 
@@ -202,9 +202,9 @@ impl<'a> Evaluator<'a> {
         match statement {
             StatementKind::Expression(value) => self.discard(value, frame)?,
             StatementKind::Assign(targets, value)
-                if let Some(values) = value.few_items()
+                if let Some(values) = value.short_tuple_items()
                     && let [target] = &targets[..]
-                    && let Some(targets) = target.few_items()
+                    && let Some(targets) = target.short_tuple_items()
                     && targets.len() == values.len() =>
             {
                 self.assign_pairwise(targets, values, frame)?;
@@ -358,8 +358,8 @@ impl<'a> Evaluator<'a> {
         frame: Handle,
     ) -> Result<()> {
         self.spend(values.len())?;
-        let mut buffer = [Value::None; FEW];
-        for (target, &value) in targets.iter().zip(self.eval_few(values, &mut buffer, frame)?) {
+        let mut buffer = [Value::None; INLINE_ITEMS_MAX];
+        for (target, &value) in targets.iter().zip(self.eval_inline(values, &mut buffer, frame)?) {
             self.assign(target, value, frame)?;
         }
         Ok(())
@@ -472,22 +472,23 @@ impl<'a> Evaluator<'a> {
     #[inline(never)]
     fn assign_compound(&mut self, target: &Expression, value: Value, frame: Handle) -> Result<()> {
         match &target.kind {
-            ExpressionKind::Attribute(of, name) => {
-                let of = self.eval(of, frame)?;
-                self.set_attribute(of, name, value, &target.cache)
+            ExpressionKind::Attribute(object, name) => {
+                let object = self.eval(object, frame)?;
+                self.set_attribute(object, name, value, &target.cache)
             }
-            ExpressionKind::Subscript(two) => {
-                let of = self.eval(&two[0], frame)?;
-                let index = self.eval(&two[1], frame)?;
-                self.set_item(of, index, value)
+            ExpressionKind::Subscript(parts) => {
+                let [object, index] = &**parts;
+                let object = self.eval(object, frame)?;
+                let index = self.eval(index, frame)?;
+                self.set_item(object, index, value)
             }
             ExpressionKind::Tuple(parts) | ExpressionKind::List(parts) => {
                 self.nested(|inner| inner.unpack(parts, value, frame))
             }
             ExpressionKind::Starred(inner) => self.assign(inner, value, frame),
-            ExpressionKind::Slice(four) => {
-                let (of, ends) = self.eval_slice_parts(four, frame)?;
-                self.set_slice(of, ends, Some(value))
+            ExpressionKind::Slice(parts) => {
+                let (object, ends) = self.eval_slice_parts(parts, frame)?;
+                self.set_slice(object, ends, Some(value))
             }
             _ => Err(Problem::NotAssignable.into()),
         }
@@ -504,20 +505,21 @@ impl<'a> Evaluator<'a> {
     ) -> Result<()> {
         let location = target.location;
         match &target.kind {
-            ExpressionKind::Attribute(of, name) => {
-                let of = self.eval(of, frame)?;
-                let old = self.cached_attribute(of, name, &target.cache).at(location)?;
+            ExpressionKind::Attribute(object, name) => {
+                let object = self.eval(object, frame)?;
+                let old = self.cached_attribute(object, name, &target.cache).at(location)?;
                 let value = self.eval(value, frame)?;
                 let new = self.in_place(operator, old, value).at(location)?;
-                self.set_attribute(of, name, new, &target.cache).at(location)
+                self.set_attribute(object, name, new, &target.cache).at(location)
             }
-            ExpressionKind::Subscript(two) => {
-                let of = self.eval(&two[0], frame)?;
-                let index = self.eval(&two[1], frame)?;
-                let old = self.get_item(of, index).at(location)?;
+            ExpressionKind::Subscript(parts) => {
+                let [object, index] = &**parts;
+                let object = self.eval(object, frame)?;
+                let index = self.eval(index, frame)?;
+                let old = self.get_item(object, index).at(location)?;
                 let value = self.eval(value, frame)?;
                 let new = self.in_place(operator, old, value).at(location)?;
-                self.set_item(of, index, new).at(location)
+                self.set_item(object, index, new).at(location)
             }
             _ => {
                 let old = self.eval(target, frame)?;
@@ -535,18 +537,19 @@ impl<'a> Evaluator<'a> {
                 let removed = variable.take();
                 removed.map(drop).ok_or_else(|| Problem::NoValue { name: name.to_string() }.into())
             }
-            ExpressionKind::Subscript(two) => {
-                let of = self.eval(&two[0], frame)?;
-                let index = self.eval(&two[1], frame)?;
-                self.del_item(of, index)
+            ExpressionKind::Subscript(parts) => {
+                let [object, index] = &**parts;
+                let object = self.eval(object, frame)?;
+                let index = self.eval(index, frame)?;
+                self.del_item(object, index)
             }
-            ExpressionKind::Attribute(of, name) => {
-                let of = self.eval(of, frame)?;
-                self.del_attribute(of, name)
+            ExpressionKind::Attribute(object, name) => {
+                let object = self.eval(object, frame)?;
+                self.del_attribute(object, name)
             }
-            ExpressionKind::Slice(four) => {
-                let (of, ends) = self.eval_slice_parts(four, frame)?;
-                self.set_slice(of, ends, None)
+            ExpressionKind::Slice(parts) => {
+                let (object, ends) = self.eval_slice_parts(parts, frame)?;
+                self.set_slice(object, ends, None)
             }
             _ => Err(Problem::NotAssignable.into()),
         }

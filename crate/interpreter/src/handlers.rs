@@ -18,9 +18,11 @@ fn signature(handler: &Handler) -> String {
 
 /// Whether a function can be called with these positional arguments.
 fn accepts(function: &Function, arguments: &[&str]) -> bool {
-    let positional = function.parameters.iter().filter(|one| one.kind <= ParameterKind::Positional);
-    let needed = positional.clone().filter(|one| one.default.is_none()).count();
-    let variadic = function.parameters.iter().any(|one| one.kind == ParameterKind::VarPositional);
+    let positional =
+        function.parameters.iter().filter(|parameter| parameter.kind <= ParameterKind::Positional);
+    let needed = positional.clone().filter(|parameter| parameter.default.is_none()).count();
+    let variadic =
+        function.parameters.iter().any(|parameter| parameter.kind == ParameterKind::VarPositional);
     needed <= arguments.len() && (variadic || arguments.len() <= positional.count())
 }
 
@@ -48,9 +50,10 @@ impl Program {
             let unused = rare.iter().filter(|_| !program.used.contains(&definition.name));
             handlers.iter().chain(unused).find(|(name, _)| **name == *definition.name)
         };
-        let assigned = program.definitions.iter().filter(|one| one.function.is_none());
-        let assigned = assigned.filter(|one| handler_of(one).is_some());
-        program.assigned = assigned.map(|one| one.name.clone()).collect();
+        let assigned =
+            program.definitions.iter().filter(|definition| definition.function.is_none());
+        let assigned = assigned.filter(|definition| handler_of(definition).is_some());
+        program.assigned = assigned.map(|definition| definition.name.clone()).collect();
         for definition in &program.definitions {
             let problem = match handler_of(definition) {
                 Some(handler) => program.check_signature(definition, handler),
@@ -112,14 +115,17 @@ impl Program {
     pub fn required_parameters(&self, name: &str) -> Vec<&str> {
         let Some(number) = self.top_level(name) else { return Vec::new() };
         let all = self.functions[number].parameters.iter();
-        let positional = all.filter(|one| one.kind <= ParameterKind::Positional);
-        positional.filter(|one| one.default.is_none()).map(|one| &*one.name).collect()
+        let positional = all.filter(|parameter| parameter.kind <= ParameterKind::Positional);
+        positional
+            .filter(|parameter| parameter.default.is_none())
+            .map(|parameter| &*parameter.name)
+            .collect()
     }
 
     /// A function that nobody calls is a mistake if a part of its name is nearly one of the words.
-    fn similar_property(&self, found: &Definition, words: &[&str]) -> Option<Problem> {
-        found.function.filter(|_| !self.used.contains(&found.name))?;
-        let name = found.name.to_ascii_lowercase();
+    fn similar_property(&self, definition: &Definition, words: &[&str]) -> Option<Problem> {
+        definition.function.filter(|_| !self.used.contains(&definition.name))?;
+        let name = definition.name.to_ascii_lowercase();
         let parts = || name.split('_').filter(|part| !part.is_empty());
         let (word, part) = words.iter().find_map(|word| {
             let is_near = |part: &&str| {
@@ -131,7 +137,7 @@ impl Program {
         let rest: Vec<&str> = glued.into_iter().chain(parts().filter(|it| *it != part)).collect();
         let rest = if rest.is_empty() { "NAME".into() } else { rest.join("_") };
         Some(Problem::SimilarProperty {
-            name: found.name.to_string(),
+            name: definition.name.to_string(),
             nearest: format!("{word}_{rest}"),
         })
     }
@@ -161,12 +167,12 @@ impl Program {
     /// A function that nobody calls is a mistake if it looks like a handler that is missing.
     fn check_name(
         &self,
-        found: &Definition,
+        definition: &Definition,
         handlers: &[Handler],
         rare: &[Handler],
     ) -> Option<Problem> {
-        let name = &found.name;
-        let function = &self.functions[found.function?];
+        let name = &definition.name;
+        let function = &self.functions[definition.function?];
         if !function.decorators.is_empty() || self.used.contains(name) {
             return None;
         }
@@ -182,9 +188,10 @@ impl Program {
             return None;
         }
         // A helper whose only call is in a comment has other parameters, such as `term`.
-        let looks_like = |one: &Handler| {
-            let mut names = function.parameters.iter().zip(one.1);
-            accepts(function, one.1) && names.all(|(own, wanted)| abbreviates(&own.name, wanted))
+        let looks_like = |handler: &Handler| {
+            let mut names = function.parameters.iter().zip(handler.1);
+            accepts(function, handler.1)
+                && names.all(|(own, wanted)| abbreviates(&own.name, wanted))
         };
         missing.any(looks_like).then(|| Problem::UnknownHandler {
             name: name.to_string(),

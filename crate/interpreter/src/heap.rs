@@ -133,7 +133,7 @@ pub(crate) enum Iter {
     /// A dictionary, the positions of the entries that are left, and its version at the start.
     Dict {
         view: View,
-        of: Handle,
+        source: Handle,
         indices: Range<usize>,
         version: u64,
         reversed: bool,
@@ -286,7 +286,8 @@ impl Heap {
             _ => None,
         };
         let all = self.objects.iter().enumerate();
-        let lines: Vec<_> = all.filter_map(|(index, one)| Some((index, line(one)?))).collect();
+        let lines: Vec<_> =
+            all.filter_map(|(index, object)| Some((index, line(object)?))).collect();
         self.has_cleanup = !lines.is_empty();
         self.mark_and_sweep(roots);
         let is_dropped = |index: usize| self.objects.get(index).and_then(line).is_none();
@@ -384,24 +385,24 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
         Object::Dict(dict) | Object::Set(dict) => {
             out.extend(dict.entries().flat_map(|(key, value)| [key, value]));
         }
-        Object::View(_, of) | Object::Initializer(of) => out.push(Value::Object(*of)),
+        Object::View(_, source) | Object::Initializer(source) => out.push(Value::Object(*source)),
         Object::Iterator(iterator) => match iterator.inner() {
-            Iter::Sequence(of, _)
-            | Iter::Reversed(of, _)
-            | Iter::Dict { of, .. }
-            | Iter::Enumerate(of, _) => out.push(Value::Object(*of)),
+            Iter::Sequence(source, _)
+            | Iter::Reversed(source, _)
+            | Iter::Dict { source, .. }
+            | Iter::Enumerate(source, _) => out.push(Value::Object(*source)),
             Iter::Range { .. } | Iter::Running | Iter::Exhausted => {}
             Iter::Delegated(_) => unreachable!("only one generator delegates to another"),
-            Iter::Set(of, _, left) | Iter::Function(_, of, left) => {
-                out.extend(left.iter().chain([&Value::Object(*of)]));
+            Iter::Set(source, _, left) | Iter::Function(_, source, left) => {
+                out.extend(left.iter().chain([&Value::Object(*source)]));
             }
-            Iter::Instance(of) => out.push(*of),
+            Iter::Instance(source) => out.push(*source),
             Iter::Generator(_, frame, open) => {
-                out.extend(open.iter().chain([frame]).map(|&one| Value::Object(one)));
+                out.extend(open.iter().chain([frame]).map(|&handle| Value::Object(handle)));
             }
-            Iter::Zip(all) => out.extend(all.iter().map(|&one| Value::Object(one))),
-            Iter::Map(function, of) | Iter::Filter(function, of) => {
-                out.extend([*function, Value::Object(*of)]);
+            Iter::Zip(all) => out.extend(all.iter().map(|&handle| Value::Object(handle))),
+            Iter::Map(function, source) | Iter::Filter(function, source) => {
+                out.extend([*function, Value::Object(*source)]);
             }
         },
         Object::Frame(slots, parent) => {
@@ -413,9 +414,9 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             out.push(Value::Object(*frame));
             out.extend(defaults.iter().flatten());
         }
-        Object::Method(of, _) => out.push(*of),
-        Object::BoundMethod(of, function) => out.extend([of, function]),
-        Object::Super(class, of) => out.extend([Value::Object(*class), *of]),
+        Object::Method(source, _) => out.push(*source),
+        Object::BoundMethod(source, function) => out.extend([source, function]),
+        Object::Super(class, source) => out.extend([Value::Object(*class), *source]),
         Object::Class(class) => {
             out.extend(class.ancestors.iter().copied().map(Value::Object));
             out.extend(class.attributes.iter().map(|(_, value)| *value));

@@ -79,8 +79,8 @@ impl Program {
                 Data::Set(self.literals(items).filter(|it| it.iter().all(is_key))?)
             }
             ExpressionKind::Dict(items) => {
-                let pair = |two: &[Expression]| {
-                    Some((self.literal(&two[0]).filter(is_key)?, self.literal(&two[1])?))
+                let pair = |entry: &[Expression]| {
+                    Some((self.literal(&entry[0]).filter(is_key)?, self.literal(&entry[1])?))
                 };
                 Data::Dict(items.chunks(2).map(pair).collect::<Option<_>>()?)
             }
@@ -96,7 +96,7 @@ impl Program {
             ExpressionKind::Name(name, _) if Builtin::named(name).is_some_and(Builtin::is_type) => {
                 Data::Name(name.to_string())
             }
-            ExpressionKind::Attribute(of, member) => match &of.kind {
+            ExpressionKind::Attribute(object, member) => match &object.kind {
                 ExpressionKind::Name(class, _) if is_class_name(class) => {
                     Data::Name(format!("{class}.{member}"))
                 }

@@ -86,8 +86,8 @@ impl Machine {
             Constant::Big(int) => Object::Big(int.clone()),
         };
         // They come first, so the index of a constant is that of its object.
-        for one in &program.constants {
-            heap.add(constant(one));
+        for entry in &program.constants {
+            heap.add(constant(entry));
         }
         let slots = vec![None; program.globals().len()];
         let globals = heap.add(Object::Frame(slots, None));
@@ -112,7 +112,7 @@ impl Machine {
         });
         evaluator.finish(result).at(Location { line: 1, column: 1 }).map_err(|error| *error)?;
         let steps = STEPS_MAX - evaluator.steps;
-        machine.count(steps).at(Location { line: 1, column: 1 }).map_err(|error| *error)?;
+        machine.settle_budget(steps).at(Location { line: 1, column: 1 }).map_err(|error| *error)?;
         Ok(machine)
     }
 
@@ -165,7 +165,7 @@ impl Machine {
         host: &mut dyn Host,
     ) -> Result<Data, Error> {
         let result = self.try_call(name, arguments, host);
-        let result = result.and_then(|(result, steps)| self.count(steps).map(|()| result));
+        let result = result.and_then(|(result, steps)| self.settle_budget(steps).map(|()| result));
         self.located(name, result)
     }
 
@@ -260,7 +260,7 @@ impl Machine {
     }
 
     /// Removes unused values after a call, and counts its steps and what is left.
-    fn count(&mut self, steps: u64) -> Result<()> {
+    fn settle_budget(&mut self, steps: u64) -> Result<()> {
         self.budget.spend(steps + (self.heap.bytes() - self.counted) / ALLOCATED_BYTES_PER_STEP)?;
         if self.heap.has_cleanup {
             self.refuse_dropped_cleanup()?;

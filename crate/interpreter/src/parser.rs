@@ -55,7 +55,7 @@ struct Parser {
     next: usize,
     depth: u32,
     /// In how many functions the current line is.
-    inside: u32,
+    function_depth: u32,
     functions: Vec<Function>,
     constants: Vec<Constant>,
 }
@@ -68,7 +68,7 @@ pub(crate) fn parse(text: &str, module: Module) -> Result<Program> {
         depth: 0,
         module,
         scope: Scope::default(),
-        inside: 0,
+        function_depth: 0,
         functions: vec![Function::default()],
         constants: Vec::new(),
     };
@@ -150,9 +150,9 @@ impl Parser {
 
     /// Takes a sign or a keyword if it comes next.
     fn eat(&mut self, wanted: &str) -> bool {
-        let there = self.check(wanted);
-        self.next += usize::from(there);
-        there
+        let is_next = self.check(wanted);
+        self.next += usize::from(is_next);
+        is_next
     }
 
     fn expect(&mut self, wanted: &'static str) -> Result<()> {
@@ -354,7 +354,7 @@ impl Parser {
                 self.functions[0].variables.extend(names.iter().cloned());
                 StatementKind::Global(names)
             }
-            "nonlocal" if self.inside < 2 => {
+            "nonlocal" if self.function_depth < 2 => {
                 return error(location, Problem::OutsideFunction { word });
             }
             "nonlocal" => StatementKind::Nonlocal(self.names()?),
@@ -385,13 +385,13 @@ impl Parser {
     fn assignment(&mut self) -> Result<StatementKind> {
         let first = self.yield_or_expressions()?;
         if let Some(operator) = self.augmented() {
-            let one = matches!(
+            let is_single_target = matches!(
                 first.kind,
                 ExpressionKind::Name(..)
                     | ExpressionKind::Attribute(..)
                     | ExpressionKind::Subscript(_)
             );
-            if !one {
+            if !is_single_target {
                 return error(first.location, Problem::NotAssignable);
             }
             return Ok(StatementKind::AugAssign(first, operator, self.yield_or_expressions()?));
@@ -541,14 +541,15 @@ impl Parser {
         Ok(vec![Statement { location, kind: StatementKind::Generator(self.functions.len(), body) }])
     }
 
-    /// Reads the body of a function in a scope of its own. The result has no name or parameters yet.
+    /// Reads the body of a function in a scope of its own. The result has no name or parameters
+    /// yet.
     fn function_body(&mut self, read: impl FnOnce(&mut Self) -> Result<Block>) -> Result<Function> {
         let inner =
             Scope { is_function: true, class: self.scope.class.clone(), ..Scope::default() };
         let outer = std::mem::replace(&mut self.scope, inner);
-        self.inside += 1;
+        self.function_depth += 1;
         let body = read(self)?;
-        self.inside -= 1;
+        self.function_depth -= 1;
         let inner = std::mem::replace(&mut self.scope, outer);
         let storage =
             if inner.has_closure || inner.yields { Storage::Frame } else { Storage::Stack };

@@ -51,7 +51,8 @@ impl Scope {
 enum Lookup {
     /// The index of its scope, and its slot there.
     Variable { scope: usize, slot: usize },
-    /// No variable has it. If `global` or `nonlocal` has declared it, it is no built-in name either.
+    /// No variable has it. If `global` or `nonlocal` has declared it, it is no built-in name
+    /// either.
     Missing { is_declared: bool },
 }
 
@@ -79,8 +80,11 @@ impl Resolver {
         let mut function = std::mem::take(&mut self.functions[number]);
         // Decorators and defaults belong to the scope around the definition.
         self.all(&mut function.decorators)?;
-        self.all(function.parameters.iter_mut().filter_map(|one| one.default.as_mut()))?;
-        let names: Names = function.parameters.iter().map(|one| one.name.clone()).collect();
+        self.all(
+            function.parameters.iter_mut().filter_map(|parameter| parameter.default.as_mut()),
+        )?;
+        let names: Names =
+            function.parameters.iter().map(|parameter| parameter.name.clone()).collect();
         let mut scope = Scope {
             is_class,
             storage: function.storage,
@@ -145,7 +149,7 @@ impl Resolver {
             }
             StatementKind::ClassDef(class) => self.class(class),
             StatementKind::Import(imports) => {
-                imports.iter_mut().try_for_each(|one| self.import(one))
+                imports.iter_mut().try_for_each(|import| self.import(import))
             }
             StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
@@ -325,8 +329,12 @@ impl Resolver {
             ExpressionKind::Name(_, Binding::Variable(levels, slot)) => {
                 Operand::Variable { levels, slot }
             }
-            ExpressionKind::Attribute(ref of, _) if of.operand.is_atom() => Operand::Attribute,
-            ExpressionKind::Subscript(ref two) if two.iter().all(|one| one.operand.is_atom()) => {
+            ExpressionKind::Attribute(ref object, _) if object.operand.is_atom() => {
+                Operand::Attribute
+            }
+            ExpressionKind::Subscript(ref parts)
+                if parts.iter().all(|part| part.operand.is_atom()) =>
+            {
                 Operand::Item
             }
             _ => Operand::Computed,
@@ -351,17 +359,18 @@ impl Resolver {
             | ExpressionKind::Set(parts)
             | ExpressionKind::Dict(parts) => self.items(parts),
             ExpressionKind::Call(call) => self.call(call),
-            ExpressionKind::Walrus(two) => {
-                self.expression(&mut two[1])?;
-                self.target(&mut two[0])?;
-                match two[0].kind {
+            ExpressionKind::Walrus(parts) => {
+                let [target, value] = &mut **parts;
+                self.expression(value)?;
+                self.target(target)?;
+                match target.kind {
                     ExpressionKind::Name(_, Binding::Local(_) | Binding::Variable(..)) => Ok(()),
                     _ => error(location, Problem::NotAssignable),
                 }
             }
-            ExpressionKind::Attribute(of, attribute) => {
-                self.expression(of)?;
-                if let ExpressionKind::Name(name, _) = &of.kind
+            ExpressionKind::Attribute(object, attribute) => {
+                self.expression(object)?;
+                if let ExpressionKind::Name(name, _) = &object.kind
                     && let Lookup::Variable { scope, .. } = self.lookup(name)
                     && let Some(module) = self.scopes[scope].modules.get(name)
                 {
@@ -423,16 +432,17 @@ impl Resolver {
         Lookup::Missing { is_declared }
     }
 
-    /// The way from the current scope to the variable at `slot` of the scope with the index `scope`.
+    /// The way from the current scope to the variable at `slot` of the scope with the index
+    /// `scope`.
     fn address(&self, scope: usize, slot: usize) -> Binding {
         match self.scopes[scope].storage {
             Storage::Stack => {
-                let above: usize = self.scopes[scope..].iter().map(|one| one.names.len()).sum();
+                let above: usize = self.scopes[scope..].iter().map(|other| other.names.len()).sum();
                 Binding::Local((above - slot) as u32)
             }
             Storage::Frame => {
                 let inner = &self.scopes[scope + 1..];
-                let levels = inner.iter().filter(|one| one.storage == Storage::Frame).count();
+                let levels = inner.iter().filter(|other| other.storage == Storage::Frame).count();
                 Binding::Variable(levels as u32, slot as u32)
             }
         }

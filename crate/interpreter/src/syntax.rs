@@ -113,7 +113,10 @@ impl Program {
             ExpressionKind::Attribute(_, name) => {
                 names.insert(name.to_string());
             }
-            ExpressionKind::Subscript(two) => names.extend(self.string_of(&two[1])),
+            ExpressionKind::Subscript(parts) => {
+                let [_, index] = &**parts;
+                names.extend(self.string_of(index));
+            }
             _ => {}
         });
     }
@@ -169,17 +172,17 @@ fn targets(statement: &StatementKind) -> &[Expression] {
 /// The expressions of a statement, without those in its blocks and patterns.
 fn expressions(statement: &StatementKind) -> Vec<&Expression> {
     match statement {
-        StatementKind::Expression(one)
-        | StatementKind::Return(Some(one))
-        | StatementKind::While(one, ..) => vec![one],
+        StatementKind::Expression(expression)
+        | StatementKind::Return(Some(expression))
+        | StatementKind::While(expression, ..) => vec![expression],
         StatementKind::AugAssign(target, _, value) | StatementKind::For(target, value, ..) => {
             vec![target, value]
         }
         StatementKind::Assign(targets, value) => targets.iter().chain([value]).collect(),
         StatementKind::Delete(all) | StatementKind::Raise(all) => all.iter().collect(),
         StatementKind::If(branches, _) => branches.iter().map(|(condition, _)| condition).collect(),
-        StatementKind::With(one, other, _) | StatementKind::Assert(one, other) => {
-            other.iter().chain([one]).collect()
+        StatementKind::With(expression, other, _) | StatementKind::Assert(expression, other) => {
+            other.iter().chain([expression]).collect()
         }
         StatementKind::Yield(parts) => parts.target.iter().chain([&parts.value]).collect(),
         StatementKind::Match(subject, cases) => {

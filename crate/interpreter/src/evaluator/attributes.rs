@@ -53,8 +53,8 @@ fn search_position(attributes: &Attributes, name: &str, cache: &InlineCache) -> 
 impl Evaluator<'_> {
     /// The attributes that are stored in the value itself.
     #[inline]
-    pub(super) fn own_attributes(&self, of: Value) -> &[(Arc<str>, Value)] {
-        match self.object(of) {
+    pub(super) fn own_attributes(&self, object: Value) -> &[(Arc<str>, Value)] {
+        match self.object(object) {
             Some(Object::Record(_, attributes) | Object::Function(.., attributes)) => attributes,
             Some(Object::Instance(instance)) => &instance.attributes,
             Some(Object::Class(class)) => &class.attributes,
@@ -63,13 +63,13 @@ impl Evaluator<'_> {
     }
 
     #[inline]
-    pub(super) fn own_attribute(&self, of: Value, name: &str) -> Option<Value> {
-        find_attribute(self.own_attributes(of), name)
+    pub(super) fn own_attribute(&self, object: Value, name: &str) -> Option<Value> {
+        find_attribute(self.own_attributes(object), name)
     }
 
     #[inline(always)]
-    fn attributes_mut(&mut self, of: Handle) -> &mut Attributes {
-        match self.heap.get_mut(of) {
+    fn attributes_mut(&mut self, object: Handle) -> &mut Attributes {
+        match self.heap.get_mut(object) {
             Object::Record(_, attributes) | Object::Function(.., attributes) => attributes,
             Object::Instance(instance) => &mut instance.attributes,
             Object::Class(class) => &mut class.attributes,
@@ -77,15 +77,15 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Whether `of` is the node, and its host has the method `name`.
+    /// Whether `object` is the node, and its host has the method `name`.
     #[inline]
-    pub(super) fn is_host_method(&self, of: Value, name: &str) -> bool {
-        of == Value::Object(self.me) && self.host.methods().iter().any(|it| same_name(it, name))
+    pub(super) fn is_host_method(&self, object: Value, name: &str) -> bool {
+        object == Value::Object(self.me) && self.host.methods().iter().any(|it| same_name(it, name))
     }
 
-    /// The function that `of.name` would bind to the instance `of`, if there is one.
-    pub(super) fn instance_method(&self, of: Value, name: &str) -> Option<Handle> {
-        let instance = self.instance(of)?;
+    /// The function that `object.name` would bind to the instance `object`, if there is one.
+    pub(super) fn instance_method(&self, object: Value, name: &str) -> Option<Handle> {
+        let instance = self.instance(object)?;
         let function = self.lookup(Value::Object(instance.class?), name)?.as_handle()?;
         let binds = matches!(self.heap.get(function), Object::Function(..))
             && name != "__new__"
@@ -120,46 +120,46 @@ impl Evaluator<'_> {
         }
     }
 
-    /// `of.name`, for an expression that has this cache.
+    /// `object.name`, for an expression that has this cache.
     #[inline(always)]
     pub(super) fn cached_attribute(
         &mut self,
-        of: Value,
+        object: Value,
         name: &Arc<str>,
         cache: &InlineCache,
     ) -> Result<Value> {
         if let Some(Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. })) =
-            self.object(of)
+            self.object(object)
             && let Some(position) = cached_position(attributes, name, cache)
         {
             return Ok(attributes[position].1);
         }
-        self.attribute(of, name)
+        self.attribute(object, name)
     }
 
-    /// `of.name`.
+    /// `object.name`.
     #[inline(never)]
-    pub(super) fn attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Value> {
-        self.find_attribute(of, name)?.map_or_else(|| self.attribute_error(of, name), Ok)
+    pub(super) fn attribute(&mut self, object: Value, name: &Arc<str>) -> Result<Value> {
+        self.find_attribute(object, name)?.map_or_else(|| self.attribute_error(object, name), Ok)
     }
 
-    /// `of.name`, with `None` in place of an `AttributeError`.
+    /// `object.name`, with `None` in place of an `AttributeError`.
     pub(super) fn optional_attribute(
         &mut self,
-        of: Value,
+        object: Value,
         name: &Arc<str>,
     ) -> Result<Option<Value>> {
-        let found = self.find_attribute(of, name);
+        let found = self.find_attribute(object, name);
         Ok(self.suppress("AttributeError", found)?.flatten())
     }
 
-    fn find_attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Option<Value>> {
-        let (receiver, inherited) = match self.object(of) {
-            Some(Object::Class(_)) => (of, self.lookup(of, name)),
-            _ if let Some(value) = self.own_attribute(of, name) => return Ok(Some(value)),
-            Some(Object::Record(..)) => match self.missing_field(of, name)? {
+    fn find_attribute(&mut self, object: Value, name: &Arc<str>) -> Result<Option<Value>> {
+        let (receiver, inherited) = match self.object(object) {
+            Some(Object::Class(_)) => (object, self.lookup(object, name)),
+            _ if let Some(value) = self.own_attribute(object, name) => return Ok(Some(value)),
+            Some(Object::Record(..)) => match self.missing_field(object, name)? {
                 Some(value) => return Ok(Some(value)),
-                None => (of, None),
+                None => (object, None),
             },
             Some(Object::Module(module)) => {
                 return Ok(Some(module.value(module.export(name, Module::MAIN)?)));
@@ -172,7 +172,7 @@ impl Evaluator<'_> {
             Some(&Object::Super(class, receiver)) => {
                 (receiver, self.lookup_after(class, receiver, name))
             }
-            _ => (of, self.special(of, name)),
+            _ => (object, self.special(object, name)),
         };
         if let Some(value) = inherited {
             return self.bind(value, receiver, name).map(Some);
@@ -180,17 +180,17 @@ impl Evaluator<'_> {
         if let Some(value) = self.native_attribute(receiver, name)? {
             return Ok(Some(value));
         }
-        if self.special(of, "__getattr__").is_none() {
+        if self.special(object, "__getattr__").is_none() {
             return Ok(None);
         }
         let name = self.new_str(name.clone())?;
-        self.call_special(of, "__getattr__", &[name])
+        self.call_special(object, "__getattr__", &[name])
     }
 
     /// An attribute that comes from a built-in type.
-    fn native_attribute(&mut self, of: Value, name: &Arc<str>) -> Result<Option<Value>> {
-        let plain = self.plain(of);
-        let native = self.native_type(of);
+    fn native_attribute(&mut self, object: Value, name: &Arc<str>) -> Result<Option<Value>> {
+        let plain = self.plain(object);
+        let native = self.native_type(object);
         let type_name = native.map_or(self.type_name(plain), Builtin::name);
         let method = Method::named(name);
         let has_method = |kind: Option<Builtin>| {
@@ -202,31 +202,32 @@ impl Evaluator<'_> {
             }
             _ if has_method(native) => {
                 let name = self.new_str(name.clone())?;
-                self.call_library("_unbound", &[of, name])?
+                self.call_library("_unbound", &[object, name])?
             }
             _ if missing_attributes(type_name).contains(&&**name) => {
                 return Err(unsupported(&format!("{type_name}.{name}")).into());
             }
-            "__class__" => self.type_of(of)?,
-            "__dict__" if self.has_attributes(of) && !self.has_only_slots(of) => {
-                self.call_library("_Namespace", &[of])?
+            "__class__" => self.type_of(object)?,
+            "__dict__" if self.has_attributes(object) && !self.has_only_slots(object) => {
+                self.call_library("_Namespace", &[object])?
             }
-            "__name__" if let Some(name) = self.defined_name(of) => {
+            "__name__" if let Some(name) = self.defined_name(object) => {
                 self.new_str(name.to_owned())?
             }
-            "__mro__" if self.class(of).is_some() => self.mro_tuple(of),
+            "__mro__" if self.class(object).is_some() => self.mro_tuple(object),
             "__annotations__" | "__bases__" | "__context__" | "__doc__" | "__module__"
             | "__qualname__" | "__subclasses__" | "__traceback__" => {
                 return Err(unsupported(name).into());
             }
             _ if let Some(method) = self.library_method(type_name, name) => {
-                self.bind(method, of, name)?
+                self.bind(method, object, name)?
             }
             _ => return Ok(None),
         }))
     }
 
-    /// Whether it is an instance, and all its classes have `__slots__`. In `CPython` these bases have.
+    /// Whether it is an instance, and all its classes have `__slots__`. In `CPython` these bases
+    /// have.
     fn has_only_slots(&self, value: Value) -> bool {
         let has_slots = |class: Value| {
             self.own_attribute(class, "__slots__").is_some()
@@ -258,16 +259,16 @@ impl Evaluator<'_> {
         )
     }
 
-    /// `of.name = value`, for an expression that has this cache.
+    /// `object.name = value`, for an expression that has this cache.
     #[inline]
     pub(super) fn set_attribute(
         &mut self,
-        of: Value,
+        object: Value,
         name: &Arc<str>,
         value: Value,
         cache: &InlineCache,
     ) -> Result<()> {
-        if let Value::Object(handle) = of
+        if let Value::Object(handle) = object
             && let Some(attributes) = self.unguarded_attributes(handle, name)
         {
             match cached_position(attributes, name, cache) {
@@ -285,25 +286,31 @@ impl Evaluator<'_> {
                 None => {}
             }
         }
-        self.set_guarded_attribute(of, name, value)
+        self.set_guarded_attribute(object, name, value)
     }
 
     #[inline(never)]
-    fn set_guarded_attribute(&mut self, of: Value, name: &Arc<str>, value: Value) -> Result<()> {
-        if self.special(of, "__setattr__").is_none() {
-            return self.store_attribute(of, name, value);
+    fn set_guarded_attribute(
+        &mut self,
+        object: Value,
+        name: &Arc<str>,
+        value: Value,
+    ) -> Result<()> {
+        if self.special(object, "__setattr__").is_none() {
+            return self.store_attribute(object, name, value);
         }
         let name = self.new_str(name.clone())?;
-        self.call_special(of, "__setattr__", &[name, value]).map(drop)
+        self.call_special(object, "__setattr__", &[name, value]).map(drop)
     }
 
-    /// The attributes of an object, if neither its class nor the host has a say in assigning `name`.
+    /// The attributes of an object, if neither its class nor the host has a say in assigning
+    /// `name`.
     #[inline(always)]
-    fn unguarded_attributes(&self, of: Handle, name: &str) -> Option<&Attributes> {
-        match self.heap.get(of) {
+    fn unguarded_attributes(&self, object: Handle, name: &str) -> Option<&Attributes> {
+        match self.heap.get(object) {
             Object::Record(_, attributes) => {
                 let is_guarded =
-                    of == self.me && (self.host.is_read_only(name) || self.host.watches(name));
+                    object == self.me && (self.host.is_read_only(name) || self.host.watches(name));
                 (!is_guarded).then_some(attributes)
             }
             Object::Instance(Instance { class: Some(class), attributes, .. }) => {
@@ -317,46 +324,47 @@ impl Evaluator<'_> {
     /// `object.__setattr__`.
     pub(super) fn store_attribute(
         &mut self,
-        of: Value,
+        object: Value,
         name: &Arc<str>,
         value: Value,
     ) -> Result<()> {
-        if let Some(descriptor) = self.special(of, name)
-            && self.call_special(descriptor, "__set__", &[of, value])?.is_some()
+        if let Some(descriptor) = self.special(object, name)
+            && self.call_special(descriptor, "__set__", &[object, value])?.is_some()
         {
             return Ok(());
         }
-        let handle = self.check_writable(of, name)?;
+        let handle = self.check_writable(object, name)?;
         if handle == self.me && self.host.watches(name) {
             let data = self.export(self.plain(value))?;
             self.host.set(name, &data)?;
         } else if handle != self.me
-            && self.has_only_slots(of)
-            && self.own_attribute(of, name).is_none()
+            && self.has_only_slots(object)
+            && self.own_attribute(object, name).is_none()
         {
             let name = self.new_str(name.clone())?;
-            self.call_library("_check_slot", &[of, name])?;
+            self.call_library("_check_slot", &[object, name])?;
         }
         self.set_field(handle, name, value);
-        if self.own_attributes(of).len() > ATTRIBUTES_MAX {
+        if self.own_attributes(object).len() > ATTRIBUTES_MAX {
             return Err(Problem::TooManyAttributes { most: ATTRIBUTES_MAX as u32 }.into());
         }
         Ok(())
     }
 
-    /// `del of.name`.
-    pub(super) fn del_attribute(&mut self, of: Value, name: &str) -> Result<()> {
-        let handle = self.check_writable(of, name)?;
-        if self.own_attribute(of, name).is_none() && self.missing_field(of, &name.into())?.is_none()
+    /// `del object.name`.
+    pub(super) fn del_attribute(&mut self, object: Value, name: &str) -> Result<()> {
+        let handle = self.check_writable(object, name)?;
+        if self.own_attribute(object, name).is_none()
+            && self.missing_field(object, &name.into())?.is_none()
         {
-            return self.attribute_error(of, name);
+            return self.attribute_error(object, name);
         }
         self.attributes_mut(handle).retain(|(known, _)| **known != *name);
         Ok(())
     }
 
-    fn check_writable(&self, of: Value, name: &str) -> Result<Handle> {
-        match of {
+    fn check_writable(&self, object: Value, name: &str) -> Result<Handle> {
+        match object {
             Value::Object(handle)
                 if handle == self.me
                     && (self.host.is_read_only(name) || self.host.methods().contains(&name)) =>
@@ -366,37 +374,39 @@ impl Evaluator<'_> {
             _ if ["__class__", "__dict__"].contains(&name) => {
                 Err(unsupported(&format!(".{name} = …")).into())
             }
-            Value::Object(handle) if self.has_attributes(of) && !self.heap.is_frozen(handle) => {
+            Value::Object(handle)
+                if self.has_attributes(object) && !self.heap.is_frozen(handle) =>
+            {
                 Ok(handle)
             }
-            _ if self.has_attributes(of)
-                || ["function", "module"].contains(&self.type_name(of)) =>
+            _ if self.has_attributes(object)
+                || ["function", "module"].contains(&self.type_name(object)) =>
             {
-                Err(unsupported(&format!("{}.{name} = …", self.class_name(of))).into())
+                Err(unsupported(&format!("{}.{name} = …", self.class_name(object))).into())
             }
             _ => raise(
                 "AttributeError",
-                &format!("'{}' object has no attribute '{name}'", self.class_name(of)),
+                &format!("'{}' object has no attribute '{name}'", self.class_name(object)),
             ),
         }
     }
 
     /// Stores an attribute, whatever its class or the host says.
-    pub(super) fn set_field(&mut self, of: Handle, name: &Arc<str>, value: Value) {
-        if let Object::Class(class) = self.heap.get_mut(of) {
+    pub(super) fn set_field(&mut self, object: Handle, name: &Arc<str>, value: Value) {
+        if let Object::Class(class) = self.heap.get_mut(object) {
             class.filter.insert(name);
         }
-        let attributes = self.attributes_mut(of);
+        let attributes = self.attributes_mut(object);
         match attributes.iter_mut().find(|(known, _)| same_name(known, name)) {
             Some((_, old)) => *old = value,
-            None => self.add_attribute(of, name, value),
+            None => self.add_attribute(object, name, value),
         }
     }
 
     /// Appends an attribute that the object does not have yet.
-    fn add_attribute(&mut self, of: Handle, name: &Arc<str>, value: Value) {
+    fn add_attribute(&mut self, object: Handle, name: &Arc<str>, value: Value) {
         self.heap.count_growth(FIELD_BYTES + name.len());
-        self.attributes_mut(of).push((name.clone(), value));
+        self.attributes_mut(object).push((name.clone(), value));
     }
 
     /// Whether a class may affect assignments to the attribute `name` of its instances.
@@ -420,11 +430,11 @@ impl Evaluator<'_> {
         }
     }
 
-    fn attribute_names(&self, of: Value) -> impl Iterator<Item = &str> {
-        let owners = [of].into_iter().chain(self.mro(self.type_of(of).unwrap_or(of)));
+    fn attribute_names(&self, object: Value) -> impl Iterator<Item = &str> {
+        let owners = [object].into_iter().chain(self.mro(self.type_of(object).unwrap_or(object)));
         let names = owners.flat_map(|owner| self.own_attributes(owner)).map(|(name, _)| &**name);
-        let native = self.builtin_type(self.plain(of)).into_iter().flat_map(Method::names_of);
-        let of_host = if of == Value::Object(self.me) { self.host.methods() } else { &[] };
+        let native = self.builtin_type(self.plain(object)).into_iter().flat_map(Method::names_of);
+        let of_host = if object == Value::Object(self.me) { self.host.methods() } else { &[] };
         names.chain(native).chain(of_host.iter().copied())
     }
 

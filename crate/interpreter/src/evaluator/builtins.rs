@@ -126,17 +126,19 @@ impl Evaluator<'_> {
     fn attribute_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         let name = self.identifier(function.name(), Self::argument(function.name(), args, 1)?)?;
         match (function, args) {
-            (Builtin::Getattr, &[of, _]) => self.attribute(of, &name),
-            (Builtin::Getattr, &[of, _, default]) => {
-                Ok(self.optional_attribute(of, &name)?.unwrap_or(default))
+            (Builtin::Getattr, &[object, _]) => self.attribute(object, &name),
+            (Builtin::Getattr, &[object, _, default]) => {
+                Ok(self.optional_attribute(object, &name)?.unwrap_or(default))
             }
-            (Builtin::Hasattr, &[of, _]) => {
-                Ok(Value::from(self.optional_attribute(of, &name)?.is_some()))
+            (Builtin::Hasattr, &[object, _]) => {
+                Ok(Value::from(self.optional_attribute(object, &name)?.is_some()))
             }
-            (Builtin::Setattr, &[of, _, value]) => {
-                self.set_attribute(of, &name, value, &InlineCache::default()).map(|()| Value::None)
+            (Builtin::Setattr, &[object, _, value]) => self
+                .set_attribute(object, &name, value, &InlineCache::default())
+                .map(|()| Value::None),
+            (Builtin::Delattr, &[object, _]) => {
+                self.del_attribute(object, &name).map(|()| Value::None)
             }
-            (Builtin::Delattr, &[of, _]) => self.del_attribute(of, &name).map(|()| Value::None),
             _ => {
                 raise("TypeError", &format!("wrong number of arguments for {}()", function.name()))
             }
@@ -209,14 +211,14 @@ impl Evaluator<'_> {
             )),
             Builtin::Frozenset => self.items(value).and_then(|items| self.new_frozenset(items)),
             Builtin::Any | Builtin::All => {
-                let all = function == Builtin::All;
+                let is_all = function == Builtin::All;
                 let items = self.iterator(value)?;
                 while let Some(item) = self.next(items)? {
-                    if self.truth(item)? != all {
-                        return Ok(Value::from(!all));
+                    if self.truth(item)? != is_all {
+                        return Ok(Value::from(!is_all));
                     }
                 }
-                Ok(Value::from(all))
+                Ok(Value::from(is_all))
             }
             Builtin::Bool => Ok(Value::from(self.truth(value)?)),
             Builtin::Str => {
@@ -263,8 +265,8 @@ impl Evaluator<'_> {
         }
         let digits = text.trim();
         let plain = digits.trim_start_matches(['-', '+']);
-        let valid = digits.len() - plain.len() <= 1 && plain.bytes().all(|b| b.is_ascii_digit());
-        let int = valid.then(|| digits.parse::<BigInt>().ok()).flatten();
+        let is_valid = digits.len() - plain.len() <= 1 && plain.bytes().all(|b| b.is_ascii_digit());
+        let int = is_valid.then(|| digits.parse::<BigInt>().ok()).flatten();
         let int = int.ok_or_else(|| Problem::NotANumber { text: text.to_string() })?;
         self.new_int(int)
     }
@@ -303,12 +305,12 @@ impl Evaluator<'_> {
                 self.is_instance(first, Self::argument(name, args, 1)?).map(Value::from)
             }
             Builtin::Issubclass => {
-                let of = Self::argument(name, args, 1)?;
-                let found = self.is_subclass(first, of)?;
-                if !found && !self.structural_tests(of).is_empty() {
+                let base = Self::argument(name, args, 1)?;
+                let found = self.is_subclass(first, base)?;
+                if !found && !self.structural_tests(base).is_empty() {
                     return Err(crate::error::unsupported(&format!(
                         "issubclass(…, {})",
-                        self.preview(of)
+                        self.preview(base)
                     ))
                     .into());
                 }
@@ -335,8 +337,10 @@ impl Evaluator<'_> {
             _ if let Some(result) = self.call_special(first, "__round__", &args[1..])? => {
                 Ok(result)
             }
-            _ => self
-                .round(self.plain(first), args.get(1).copied().filter(|&one| one != Value::None)),
+            _ => self.round(
+                self.plain(first),
+                args.get(1).copied().filter(|&argument| argument != Value::None),
+            ),
         }
     }
 
@@ -375,11 +379,12 @@ impl Evaluator<'_> {
     fn iterator_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         let name = function.name();
         if function == Builtin::Zip {
-            let all = args.iter().map(|&one| self.iterator(one)).collect::<Result<_>>()?;
-            return Ok(self.add(Object::Iterator(Iter::Zip(all))));
+            let iterators =
+                args.iter().map(|&argument| self.iterator(argument)).collect::<Result<_>>()?;
+            return Ok(self.add(Object::Iterator(Iter::Zip(iterators))));
         }
-        let two = !matches!(function, Builtin::Reversed | Builtin::Iter);
-        Self::check_arity(name, args, 1 + usize::from(two))?;
+        let takes_second = !matches!(function, Builtin::Reversed | Builtin::Iter);
+        Self::check_arity(name, args, 1 + usize::from(takes_second))?;
         let first = Self::argument(name, args, 0)?;
         let iterator = match function {
             Builtin::Next => {
@@ -400,11 +405,11 @@ impl Evaluator<'_> {
             }
             Builtin::Reversed => self.reversed(self.plain(first))?,
             _ => {
-                let of = self.iterator(Self::argument(name, args, 1)?)?;
+                let source = self.iterator(Self::argument(name, args, 1)?)?;
                 if function == Builtin::Map {
-                    Iter::Map(first, of)
+                    Iter::Map(first, source)
                 } else {
-                    Iter::Filter(first, of)
+                    Iter::Filter(first, source)
                 }
             }
         };

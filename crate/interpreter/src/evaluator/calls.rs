@@ -2,7 +2,9 @@
 
 use super::expressions::many_arguments;
 use super::{Evaluator, Flow};
-use crate::ast::{Call, Expression, ExpressionKind, FEW, Function, ParameterKind, Storage};
+use crate::ast::{
+    Call, Expression, ExpressionKind, Function, INLINE_ITEMS_MAX, ParameterKind, Storage,
+};
 use crate::cost;
 use crate::data::Arguments;
 use crate::error::{Problem, Result, raise};
@@ -38,13 +40,13 @@ impl Evaluator<'_> {
     #[inline(never)]
     pub(super) fn eval_call(&mut self, call: &Call, frame: Handle) -> Result<Value> {
         let callee = self.callee(call, frame)?;
-        let mut inline = [Value::None; FEW];
+        let mut inline = [Value::None; INLINE_ITEMS_MAX];
         let allocated;
-        let args = if call.has_star || call.arguments.len() > FEW {
+        let args = if call.has_star || call.arguments.len() > INLINE_ITEMS_MAX {
             allocated = self.eval_all(&call.arguments, frame)?;
             &allocated
         } else {
-            self.eval_few(&call.arguments, &mut inline, frame)?
+            self.eval_inline(&call.arguments, &mut inline, frame)?
         };
         let named;
         let keywords: &Keywords = if call.named.is_empty() {
@@ -58,28 +60,28 @@ impl Evaluator<'_> {
             Callee::Bound { function, receiver } => {
                 self.call_function(function, Some(receiver), args, keywords)
             }
-            Callee::Native(of, method) => self.call_native(of, method, args, keywords),
+            Callee::Native(object, method) => self.call_native(object, method, args, keywords),
             Callee::Host(name) => self.call_host(name, args, keywords),
         }
     }
 
     #[inline]
     fn callee<'c>(&mut self, call: &'c Call, frame: Handle) -> Result<Callee<'c>> {
-        let ExpressionKind::Attribute(of, name) = &call.function.kind else {
+        let ExpressionKind::Attribute(object, name) = &call.function.kind else {
             return self.eval(&call.function, frame).map(Callee::Value);
         };
-        let of = self.eval(of, frame)?;
-        if let (Value::Object(handle), Some(method)) = (of, call.method)
-            && self.builtin_type(of).is_some_and(|kind| method.belongs_to(kind))
+        let object = self.eval(object, frame)?;
+        if let (Value::Object(handle), Some(method)) = (object, call.method)
+            && self.builtin_type(object).is_some_and(|kind| method.belongs_to(kind))
         {
             return Ok(Callee::Native(handle, method));
         }
-        if self.is_host_method(of, name) {
+        if self.is_host_method(object, name) {
             return Ok(Callee::Host(name));
         }
-        match self.instance_method(of, name) {
-            Some(function) => Ok(Callee::Bound { function, receiver: of }),
-            None => self.attribute(of, name).map(Callee::Value),
+        match self.instance_method(object, name) {
+            Some(function) => Ok(Callee::Bound { function, receiver: object }),
+            None => self.attribute(object, name).map(Callee::Value),
         }
     }
 
@@ -104,10 +106,14 @@ impl Evaluator<'_> {
     #[inline(never)]
     fn call_object(&mut self, callee: Value, args: &[Value], keywords: &Keywords) -> Result<Value> {
         match (callee, self.object(callee)) {
-            (_, Some(&Object::Method(Value::Object(of), ref name))) => match Method::named(name) {
-                Some(method) if of != self.me => self.call_native(of, method, args, keywords),
-                _ => self.call_host(&name.clone(), args, keywords),
-            },
+            (_, Some(&Object::Method(Value::Object(object), ref name))) => {
+                match Method::named(name) {
+                    Some(method) if object != self.me => {
+                        self.call_native(object, method, args, keywords)
+                    }
+                    _ => self.call_host(&name.clone(), args, keywords),
+                }
+            }
             (_, Some(&Object::BoundMethod(receiver, function))) => {
                 self.call_on(function, receiver, args, keywords)
             }
@@ -247,32 +253,40 @@ impl Evaluator<'_> {
         keywords: &Keywords,
     ) -> Result<()> {
         let Function { name, parameters, .. } = code;
-        let most =
-            parameters.iter().take_while(|one| one.kind <= ParameterKind::Positional).count();
-        let given = most.min(self.locals.len() - base);
-        if parameters.get(most).is_some_and(|one| one.kind == ParameterKind::VarPositional) {
-            let extra = self.locals.drain(base + given..).flatten().collect();
+        let positional_max = parameters
+            .iter()
+            .take_while(|parameter| parameter.kind <= ParameterKind::Positional)
+            .count();
+        let positional_count = positional_max.min(self.locals.len() - base);
+        if parameters
+            .get(positional_max)
+            .is_some_and(|parameter| parameter.kind == ParameterKind::VarPositional)
+        {
+            let extra = self.locals.drain(base + positional_count..).flatten().collect();
             let extra = self.add(Object::Tuple(extra));
-            self.locals.resize(base + most, None);
+            self.locals.resize(base + positional_max, None);
             self.locals.push(Some(extra));
-        } else if self.locals.len() > base + most {
-            return many_arguments(name, most);
+        } else if self.locals.len() > base + positional_max {
+            return many_arguments(name, positional_max);
         }
         self.locals.resize(base + parameters.len(), None);
 
         let mut unknown = Vec::new();
         for keyword in keywords {
-            let slot = parameters.iter().position(|one| {
-                same_name(&one.name, &keyword.0)
-                    && matches!(one.kind, ParameterKind::Positional | ParameterKind::KeywordOnly)
+            let slot = parameters.iter().position(|parameter| {
+                same_name(&parameter.name, &keyword.0)
+                    && matches!(
+                        parameter.kind,
+                        ParameterKind::Positional | ParameterKind::KeywordOnly
+                    )
             });
             match slot {
-                Some(slot) if slot < given => return wrong_argument(name, &keyword.0),
+                Some(slot) if slot < positional_count => return wrong_argument(name, &keyword.0),
                 Some(slot) => self.locals[base + slot] = Some(keyword.1),
                 None => unknown.push(keyword.clone()),
             }
         }
-        if parameters.last().is_some_and(|one| one.kind == ParameterKind::VarKeyword) {
+        if parameters.last().is_some_and(|parameter| parameter.kind == ParameterKind::VarKeyword) {
             self.locals[base + parameters.len() - 1] = Some(self.new_namespace(unknown)?);
         } else {
             Self::no_keywords(name, &unknown)?;
@@ -281,7 +295,7 @@ impl Evaluator<'_> {
         let Object::Function(_, _, defaults, _) = self.heap.get(function) else {
             unreachable!("the type was checked")
         };
-        for slot in given..parameters.len() {
+        for slot in positional_count..parameters.len() {
             let Some(value) = self.locals[base + slot].or(defaults[slot]) else {
                 return missing_argument(name, &parameters[slot].name);
             };
@@ -294,28 +308,28 @@ impl Evaluator<'_> {
     #[inline(never)]
     fn call_native(
         &mut self,
-        of: Handle,
+        object: Handle,
         method: Method,
         args: &[Value],
         keywords: &Keywords,
     ) -> Result<Value> {
         self.spend(1)?;
-        let receiver = Value::Object(of);
+        let receiver = Value::Object(object);
         if self.is_general_form(method, args, keywords)
             && let Some(general) = self.library_method(self.type_name(receiver), method.name())
         {
             return self.call_on(general, receiver, args, keywords);
         }
         if method == Method::Sort {
-            return self.sort_in_place(of, args, keywords).map(|()| Value::None);
+            return self.sort_in_place(object, args, keywords).map(|()| Value::None);
         }
         Self::no_keywords(method.name(), keywords)?;
-        match self.heap.get(of) {
+        match self.heap.get(object) {
             Object::Str(text) => self.str_method(&text.clone(), method.name(), args),
-            Object::List(_) => self.list_method(of, method, args),
-            Object::Tuple(_) => self.tuple_method(of, method, args),
-            Object::Dict(_) => self.dict_method(of, method, args),
-            Object::Set(_) => self.set_method(of, method, args),
+            Object::List(_) => self.list_method(object, method, args),
+            Object::Tuple(_) => self.tuple_method(object, method, args),
+            Object::Dict(_) => self.dict_method(object, method, args),
+            Object::Set(_) => self.set_method(object, method, args),
             _ => unreachable!("no other type has methods in Rust"),
         }
     }
@@ -325,7 +339,7 @@ impl Evaluator<'_> {
     fn is_general_form(&self, method: Method, args: &[Value], keywords: &Keywords) -> bool {
         let is_usual = match method {
             Method::Startswith | Method::Endswith => {
-                matches!(args, &[one] if self.type_name(one) == "str")
+                matches!(args, &[argument] if self.type_name(argument) == "str")
             }
             Method::Count
             | Method::Difference

@@ -115,7 +115,8 @@ impl Evaluator<'_> {
     pub(super) fn lookup_after(&self, class: Handle, receiver: Value, name: &str) -> Option<Value> {
         let start =
             if self.class(receiver).is_some() { receiver } else { self.class_of(receiver)? };
-        let mut later = self.mro(start).skip_while(|&one| one != Value::Object(class)).skip(1);
+        let mut later =
+            self.mro(start).skip_while(|&ancestor| ancestor != Value::Object(class)).skip(1);
         later.find_map(|class| self.own_attribute(class, name))
     }
 
@@ -134,7 +135,8 @@ impl Evaluator<'_> {
         self.lookup(Value::Object(class), name)
     }
 
-    /// In place of a metaclass, `Enum` names the class with its own special methods in `_metaclass_`.
+    /// In place of a metaclass, `Enum` names the class with its own special methods in
+    /// `_metaclass_`.
     #[inline(never)]
     fn special_of_class(&self, class: &Class, name: &str) -> Option<Value> {
         self.lookup(self.class_attribute(class, "_metaclass_")?, name)
@@ -152,8 +154,8 @@ impl Evaluator<'_> {
         self.nested(|inner| inner.call_on(method, value, args, &[])).map(Some)
     }
 
-    /// Calls the method of an operator, or the reflected one of the right operand. That of a subclass
-    /// comes first in comparisons, and if it overrides the reflected method.
+    /// Calls the method of an operator, or the reflected one of the right operand. That of a
+    /// subclass comes first in comparisons, and if it overrides the reflected method.
     pub(super) fn call_operator(
         &mut self,
         name: &str,
@@ -202,11 +204,14 @@ impl Evaluator<'_> {
         Ok(self.call_special(attribute, "__get__", &args)?.unwrap_or(attribute))
     }
 
-    pub(super) fn is_instance(&mut self, value: Value, of: Value) -> Result<bool> {
-        if self.is_subclass(self.class_of(value).unwrap_or(Value::Builtin(Builtin::Object)), of)? {
+    pub(super) fn is_instance(&mut self, value: Value, classinfo: Value) -> Result<bool> {
+        if self.is_subclass(
+            self.class_of(value).unwrap_or(Value::Builtin(Builtin::Object)),
+            classinfo,
+        )? {
             return Ok(true);
         }
-        for test in self.structural_tests(of) {
+        for test in self.structural_tests(classinfo) {
             if self.call(test, &[value], &[])? == Value::True {
                 return Ok(true);
             }
@@ -217,39 +222,41 @@ impl Evaluator<'_> {
     /// An abstract class of the library, such as `Mapping`, tests its instances with a function
     /// `_accepts_`. Returns these functions for a class or a tuple of classes. `is_subclass` must
     /// have checked the tuple first.
-    pub(super) fn structural_tests(&self, of: Value) -> Vec<Value> {
-        match (of, self.object(self.plain(of))) {
-            (_, Some(Object::Tuple(all))) => {
-                all.iter().flat_map(|&one| self.structural_tests(one)).collect()
+    pub(super) fn structural_tests(&self, classinfo: Value) -> Vec<Value> {
+        match (classinfo, self.object(self.plain(classinfo))) {
+            (_, Some(Object::Tuple(members))) => {
+                members.iter().flat_map(|&member| self.structural_tests(member)).collect()
             }
             (Value::Object(class), _) if self.heap.is_frozen(class) => {
-                self.own_attribute(of, "_accepts_").into_iter().collect()
+                self.own_attribute(classinfo, "_accepts_").into_iter().collect()
             }
             _ => Vec::new(),
         }
     }
 
-    pub(super) fn is_subclass(&mut self, class: Value, of: Value) -> Result<bool> {
+    pub(super) fn is_subclass(&mut self, class: Value, classinfo: Value) -> Result<bool> {
         let Some(native) = self.native_type(class) else {
             return self.type_error("issubclass", class);
         };
-        match of {
+        match classinfo {
             Value::Builtin(base) if base.is_type() => Ok(base == native
                 || base == Builtin::Object
                 || (native, base) == (Builtin::Bool, Builtin::Int)),
-            _ if self.class(of).is_some() => Ok(self.mro(class).any(|ancestor| ancestor == of)),
-            _ if self.type_name(self.plain(of)) == "tuple" => {
-                for one in self.items(self.plain(of))? {
-                    if self.nested(|inner| inner.is_subclass(class, one))? {
+            _ if self.class(classinfo).is_some() => {
+                Ok(self.mro(class).any(|ancestor| ancestor == classinfo))
+            }
+            _ if self.type_name(self.plain(classinfo)) == "tuple" => {
+                for member in self.items(self.plain(classinfo))? {
+                    if self.nested(|inner| inner.is_subclass(class, member))? {
                         return Ok(true);
                     }
                 }
                 Ok(false)
             }
-            _ if matches!(of, Value::Builtin(_)) || self.instance(of).is_some() => {
-                Err(unsupported(&format!("isinstance(…, {})", self.preview(of))).into())
+            _ if matches!(classinfo, Value::Builtin(_)) || self.instance(classinfo).is_some() => {
+                Err(unsupported(&format!("isinstance(…, {})", self.preview(classinfo))).into())
             }
-            _ => self.type_error("isinstance", of),
+            _ => self.type_error("isinstance", classinfo),
         }
     }
 
@@ -304,7 +311,7 @@ impl Evaluator<'_> {
         let mut order = Vec::new();
         while lists.iter().any(|list| !list.is_empty()) {
             let is_free = |head: &Handle| {
-                lists.iter().all(|list| !list.iter().skip(1).any(|one| one == head))
+                lists.iter().all(|list| !list.iter().skip(1).any(|ancestor| ancestor == head))
             };
             let mut heads = lists.iter().filter_map(|list| list.first().copied());
             let Some(next) = heads.find(is_free) else {
@@ -316,7 +323,7 @@ impl Evaluator<'_> {
             self.spend(lists.len() / cost::LEVELS_PER_STEP)?;
             order.push(next);
             for list in &mut lists {
-                list.retain(|&one| one != next);
+                list.retain(|&ancestor| ancestor != next);
             }
         }
         Ok(order)

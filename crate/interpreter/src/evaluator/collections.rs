@@ -10,30 +10,30 @@ use crate::method::Method;
 use crate::value::Value;
 
 impl Evaluator<'_> {
-    /// `of[index]`.
-    pub(super) fn get_item(&mut self, of: Value, index: Value) -> Result<Value> {
-        match (of, self.object(of), index) {
+    /// `container[index]`.
+    pub(super) fn get_item(&mut self, container: Value, index: Value) -> Result<Value> {
+        match (container, self.object(container), index) {
             (_, Some(Object::List(items) | Object::Tuple(items)), Value::Int(int)) => {
                 Ok(items[position_of(int, items.len() as u64)? as usize])
             }
             (Value::Object(dict), Some(Object::Dict(_)), _) => {
                 self.value_of(dict, index)?.ok_or_else(|| self.key_error(index))
             }
-            _ => self.general_item(of, index),
+            _ => self.general_item(container, index),
         }
     }
 
     #[inline(never)]
-    fn general_item(&mut self, of: Value, index: Value) -> Result<Value> {
-        if let Some(item) = self.call_special(of, "__getitem__", &[index])? {
+    fn general_item(&mut self, container: Value, index: Value) -> Result<Value> {
+        if let Some(item) = self.call_special(container, "__getitem__", &[index])? {
             return Ok(item);
         }
-        if self.native_type(of).is_some() {
-            return self.call_library("_subscript_class", &[of, index]);
+        if self.native_type(container).is_some() {
+            return self.call_library("_subscript_class", &[container, index]);
         }
-        let receiver = of;
-        let of = self.plain(of);
-        let Value::Object(handle) = of else { return self.type_error("[]", of) };
+        let receiver = container;
+        let container = self.plain(container);
+        let Value::Object(handle) = container else { return self.type_error("[]", container) };
         if let Object::Dict(_) = self.heap.get(handle) {
             return match self.value_of(handle, index)? {
                 Some(value) => Ok(value),
@@ -43,9 +43,9 @@ impl Evaluator<'_> {
             };
         }
         if let Some(ends) = self.as_slice(index) {
-            return self.slice(of, ends);
+            return self.slice(container, ends);
         }
-        let Some(length) = self.length(of) else { return self.type_error("[]", of) };
+        let Some(length) = self.length(container) else { return self.type_error("[]", container) };
         match self.heap.get(handle) {
             Object::Str(text) => {
                 let text = text.clone();
@@ -56,7 +56,7 @@ impl Evaluator<'_> {
             Object::List(_) | Object::Tuple(_) | Object::Range(_) => {
                 Ok(self.item(handle, self.position(index, length)?).unwrap_or(Value::None))
             }
-            _ => self.type_error("[]", of),
+            _ => self.type_error("[]", container),
         }
     }
 
@@ -147,51 +147,51 @@ impl Evaluator<'_> {
         Ok(())
     }
 
-    /// `of[index] = value`.
-    pub(super) fn set_item(&mut self, of: Value, index: Value, value: Value) -> Result<()> {
-        if self.call_special(of, "__setitem__", &[index, value])?.is_some() {
+    /// `container[index] = value`.
+    pub(super) fn set_item(&mut self, container: Value, index: Value, value: Value) -> Result<()> {
+        if self.call_special(container, "__setitem__", &[index, value])?.is_some() {
             return Ok(());
         }
-        let of = self.plain(of);
+        let container = self.plain(container);
         if let Some(ends) = self.as_slice(index) {
-            return self.set_slice(of, ends, Some(value));
+            return self.set_slice(container, ends, Some(value));
         }
-        let Value::Object(handle) = of else { return self.type_error("[] =", of) };
+        let Value::Object(handle) = container else { return self.type_error("[] =", container) };
         match self.heap.get(handle) {
             Object::Dict(_) => self.insert(handle, index, value),
             Object::List(items) => {
-                self.check_mutable(of)?;
+                self.check_mutable(container)?;
                 let position = self.index(index, items.len())?;
                 self.sequence_mut(handle)[position] = value;
                 Ok(())
             }
-            _ => self.type_error("[] =", of),
+            _ => self.type_error("[] =", container),
         }
     }
 
-    /// `del of[index]`.
-    pub(super) fn del_item(&mut self, of: Value, index: Value) -> Result<()> {
-        if self.call_special(of, "__delitem__", &[index])?.is_some() {
+    /// `del container[index]`.
+    pub(super) fn del_item(&mut self, container: Value, index: Value) -> Result<()> {
+        if self.call_special(container, "__delitem__", &[index])?.is_some() {
             return Ok(());
         }
-        let of = self.plain(of);
+        let container = self.plain(container);
         if let Some(ends) = self.as_slice(index) {
-            return self.set_slice(of, ends, None);
+            return self.set_slice(container, ends, None);
         }
-        let Value::Object(handle) = of else { return self.type_error("del", of) };
+        let Value::Object(handle) = container else { return self.type_error("del", container) };
         match self.heap.get(handle) {
             Object::Dict(_) => {
                 self.remove(handle, index)?.map(drop).ok_or_else(|| self.key_error(index))
             }
             Object::List(items) => {
-                self.check_mutable(of)?;
+                self.check_mutable(container)?;
                 let length = items.len();
                 let position = self.index(index, length)?;
                 self.spend((length - position) / cost::ITEMS_PER_STEP)?;
                 self.sequence_mut(handle).remove(position);
                 Ok(())
             }
-            _ => self.type_error("del", of),
+            _ => self.type_error("del", container),
         }
     }
 
@@ -285,7 +285,7 @@ impl Evaluator<'_> {
     /// What lists and tuples have in common.
     pub(super) fn tuple_method(
         &mut self,
-        of: Handle,
+        container: Handle,
         method: Method,
         args: &[Value],
     ) -> Result<Value> {
@@ -294,18 +294,18 @@ impl Evaluator<'_> {
         Self::check_arity(name, args, 1)?;
         let item = Self::argument(name, args, 0)?;
         if method == Method::Index {
-            return self.index_of(of, item).map(|position| Value::Int(position as i64));
+            return self.index_of(container, item).map(|position| Value::Int(position as i64));
         }
         let mut count = 0;
-        for other in self.items(Value::Object(of))? {
+        for other in self.items(Value::Object(container))? {
             count += i64::from(self.equal(item, other)?);
         }
         Ok(Value::Int(count))
     }
 
     /// The position of an item that must be there.
-    fn index_of(&mut self, of: Handle, item: Value) -> Result<usize> {
-        self.find_item(of, item)?
+    fn index_of(&mut self, container: Handle, item: Value) -> Result<usize> {
+        self.find_item(container, item)?
             .ok_or_else(|| Problem::NotFound { value: self.preview(item) }.into())
     }
 
@@ -391,20 +391,20 @@ impl Evaluator<'_> {
     }
 
     /// The entries of the operand of `**`.
-    pub(super) fn mapping_entries(&mut self, of: Value) -> Result<Vec<(Value, Value)>> {
-        let plain = self.plain_mapping(of)?;
+    pub(super) fn mapping_entries(&mut self, container: Value) -> Result<Vec<(Value, Value)>> {
+        let plain = self.plain_mapping(container)?;
         let Some(Object::Dict(dict)) = self.object(plain) else {
-            return self.type_error("**", of);
+            return self.type_error("**", container);
         };
         let entries: Vec<_> = dict.entries().collect();
         self.spend(entries.len()).map(|()| entries)
     }
 
     /// A copy of a dictionary or a set.
-    pub(super) fn copy(&mut self, of: Handle) -> Result<Handle> {
-        let steps = self.dict(of).len();
+    pub(super) fn copy(&mut self, container: Handle) -> Result<Handle> {
+        let steps = self.dict(container).len();
         self.spend(steps)?;
-        Ok(self.heap.add(self.heap.get(of).clone()))
+        Ok(self.heap.add(self.heap.get(container).clone()))
     }
 
     pub(super) fn set_method(
@@ -511,7 +511,8 @@ impl Evaluator<'_> {
     }
 }
 
-/// The position that `index` names in a sequence of `length` items. A negative one counts from the end.
+/// The position that `index` names in a sequence of `length` items. A negative one counts from the
+/// end.
 #[inline]
 fn position_of(index: i64, length: u64) -> Result<u64> {
     let position = if index < 0 { index + length as i64 } else { index };

@@ -91,7 +91,8 @@ impl Evaluator<'_> {
         })
     }
 
-    /// Whether two values are the same object. Python does not say when equal numbers or strings are.
+    /// Whether two values are the same object. Python does not say when equal numbers or strings
+    /// are.
     fn identical(&mut self, left: Value, right: Value) -> Result<bool> {
         let single =
             |value| matches!(value, Value::None | Value::False | Value::True | Value::Builtin(_));
@@ -297,7 +298,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The first items that differ in two lists or tuples. An `__eq__` may change the lists meanwhile.
+    /// The first items that differ in two lists or tuples. An `__eq__` may change the lists
+    /// meanwhile.
     fn first_difference(&mut self, one: Handle, other: Handle) -> Result<Option<[Value; 2]>> {
         self.nested(|inner| {
             let mut index = 0;
@@ -314,9 +316,9 @@ impl Evaluator<'_> {
     }
 
     /// The position of the first item of a list or a tuple that equals `item`.
-    pub(super) fn find_item(&mut self, of: Handle, item: Value) -> Result<Option<usize>> {
+    pub(super) fn find_item(&mut self, container: Handle, item: Value) -> Result<Option<usize>> {
         let mut index = 0;
-        while let Some(&other) = self.sequence(of).get(index) {
+        while let Some(&other) = self.sequence(container).get(index) {
             if self.equal(item, other)? {
                 return Ok(Some(index));
             }
@@ -326,12 +328,12 @@ impl Evaluator<'_> {
     }
 
     /// Whether a value has an item, a key or a part.
-    pub(super) fn contains(&mut self, of: Value, item: Value) -> Result<bool> {
-        if let Some(result) = self.call_special(of, "__contains__", &[item])? {
+    pub(super) fn contains(&mut self, container: Value, item: Value) -> Result<bool> {
+        if let Some(result) = self.call_special(container, "__contains__", &[item])? {
             return self.truth(result);
         }
-        let of = self.plain(of);
-        let Value::Object(handle) = of else { return self.type_error("in", of) };
+        let container = self.plain(container);
+        let Value::Object(handle) = container else { return self.type_error("in", container) };
         match self.heap.get(handle) {
             Object::Str(text) => {
                 let text = text.clone();
@@ -343,7 +345,8 @@ impl Evaluator<'_> {
             }
             Object::Dict(_) | Object::Set(_) => {
                 // Python looks for a set among the frozen sets.
-                let is_set = self.builtin_type(item) == Some(Builtin::Set) && self.is_set_like(of);
+                let is_set =
+                    self.builtin_type(item) == Some(Builtin::Set) && self.is_set_like(container);
                 let item =
                     if is_set { self.builtin(Builtin::Frozenset, &[item], &[])? } else { item };
                 Ok(self.value_of(handle, item)?.is_some())
@@ -356,7 +359,7 @@ impl Evaluator<'_> {
             }
             Object::View(View::Keys, dict) => self.contains(Value::Object(*dict), item),
             _ => {
-                let iterator = self.iterator(of)?;
+                let iterator = self.iterator(container)?;
                 while let Some(other) = self.next(iterator)? {
                     if self.equal(item, other)? {
                         return Ok(true);

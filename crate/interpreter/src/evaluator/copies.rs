@@ -64,9 +64,14 @@ impl Evaluator<'_> {
         self.copies.as_ref()?.records.get(&record).copied()
     }
 
-    /// `of` has no attribute `name`. Returns the field, if `of` stands for a node that has it.
-    pub(super) fn missing_field(&mut self, of: Value, name: &Arc<str>) -> Result<Option<Value>> {
-        let Some((record, _)) = self.record(of) else { return Ok(None) };
+    /// `object` has no attribute `name`. Returns the field, if `object` stands for a node that has
+    /// it.
+    pub(super) fn missing_field(
+        &mut self,
+        object: Value,
+        name: &Arc<str>,
+    ) -> Result<Option<Value>> {
+        let Some((record, _)) = self.record(object) else { return Ok(None) };
         if let Some(node) = self.node_of(record) {
             return self.copy_field(record, node, name);
         }
@@ -77,16 +82,16 @@ impl Evaluator<'_> {
         Ok(None)
     }
 
-    /// The code is about to see all attributes of `of` without naming them.
-    pub(crate) fn complete_fields(&mut self, of: Value) -> Result<()> {
-        let Some((record, _)) = self.record(of) else { return Ok(()) };
+    /// The code is about to see all attributes of `object` without naming them.
+    pub(crate) fn complete_fields(&mut self, object: Value) -> Result<()> {
+        let Some((record, _)) = self.record(object) else { return Ok(()) };
         let Some(node) = self.node_of(record) else { return Ok(()) };
         let copy = self.host.field(node, FIELD_NAMES)?;
         let FieldCopy::Value(Data::List(names)) = &*copy else { unreachable!("names are a list") };
         let names: Vec<String> = names.iter().map(Data::to_text).collect();
         self.spend(names.len())?;
         for name in &names {
-            if !self.own_attributes(of).iter().any(|(known, _)| **known == **name) {
+            if !self.own_attributes(object).iter().any(|(known, _)| **known == **name) {
                 self.copy_field(record, node, &name.as_str().into())?;
             }
         }

@@ -3,8 +3,8 @@
 use super::Evaluator;
 use super::slices::SliceEnds;
 use crate::ast::{
-    Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FEW,
-    FormatPart, FunctionId, Storage,
+    Binding, Comparison, Comprehension, ComprehensionKind, Expression, ExpressionKind, FormatPart,
+    FunctionId, INLINE_ITEMS_MAX, Storage,
 };
 use crate::cost;
 use crate::error::{At, Problem, Result};
@@ -24,26 +24,28 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Evaluates the frequent kinds of expressions. The others are out of line, so that these do not
-    /// pay for their stack frames.
+    /// Evaluates the frequent kinds of expressions. The others are out of line, so that these do
+    /// not pay for their stack frames.
     #[inline(never)]
     fn dispatch(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
         match &expression.kind {
             ExpressionKind::Name(name, binding) => {
                 self.load(name, *binding, frame).at(expression.location)
             }
-            ExpressionKind::Attribute(of, name) => self.counted(expression, move |inner| {
-                let of = inner.eval(of, frame)?;
-                inner.cached_attribute(of, name, &expression.cache)
+            ExpressionKind::Attribute(object, name) => self.counted(expression, move |inner| {
+                let object = inner.eval(object, frame)?;
+                inner.cached_attribute(object, name, &expression.cache)
             }),
-            ExpressionKind::Subscript(two) => self.counted(expression, move |inner| {
-                let of = inner.eval(&two[0], frame)?;
-                let index = inner.eval(&two[1], frame)?;
-                inner.get_item(of, index)
+            ExpressionKind::Subscript(parts) => self.counted(expression, move |inner| {
+                let [object, index] = &**parts;
+                let object = inner.eval(object, frame)?;
+                let index = inner.eval(index, frame)?;
+                inner.get_item(object, index)
             }),
-            ExpressionKind::Binary(operator, two) => self.counted(expression, move |inner| {
-                let left = inner.eval(&two[0], frame)?;
-                let right = inner.eval(&two[1], frame)?;
+            ExpressionKind::Binary(operator, operands) => self.counted(expression, move |inner| {
+                let [left, right] = &**operands;
+                let left = inner.eval(left, frame)?;
+                let right = inner.eval(right, frame)?;
                 inner.binary(*operator, left, right)
             }),
             ExpressionKind::Compare(..) => self.eval_comparison(expression, frame).map(Value::from),
@@ -100,35 +102,38 @@ impl Evaluator<'_> {
                 self.new_set(parts)?
             }
             ExpressionKind::Dict(parts) => self.dict_display(parts, frame)?,
-            ExpressionKind::Walrus(two) => {
-                let value = self.eval(&two[1], frame)?;
-                self.assign(&two[0], value, frame)?;
+            ExpressionKind::Walrus(parts) => {
+                let [target, value] = &**parts;
+                let value = self.eval(value, frame)?;
+                self.assign(target, value, frame)?;
                 value
             }
             ExpressionKind::Format(pieces) => self.formatted(pieces, frame)?,
-            ExpressionKind::Not(one) => Value::from(!self.test(one, frame)?),
-            ExpressionKind::Negative(one)
-            | ExpressionKind::Positive(one)
-            | ExpressionKind::Invert(one) => {
-                let value = self.eval(one, frame)?;
+            ExpressionKind::Not(operand) => Value::from(!self.test(operand, frame)?),
+            ExpressionKind::Negative(operand)
+            | ExpressionKind::Positive(operand)
+            | ExpressionKind::Invert(operand) => {
+                let value = self.eval(operand, frame)?;
                 self.unary(kind, value)?
             }
-            ExpressionKind::And(two) => {
-                let left = self.condition(&two[0], frame)?;
-                if self.truth(left)? { self.condition(&two[1], frame)? } else { left }
+            ExpressionKind::And(operands) => {
+                let [left, right] = &**operands;
+                let left = self.condition(left, frame)?;
+                if self.truth(left)? { self.condition(right, frame)? } else { left }
             }
-            ExpressionKind::Or(two) => {
-                let left = self.condition(&two[0], frame)?;
-                if self.truth(left)? { left } else { self.eval(&two[1], frame)? }
+            ExpressionKind::Or(operands) => {
+                let [left, right] = &**operands;
+                let left = self.condition(left, frame)?;
+                if self.truth(left)? { left } else { self.eval(right, frame)? }
             }
-            ExpressionKind::If(three) => {
-                let [condition, if_true, if_false] = &**three;
+            ExpressionKind::If(parts) => {
+                let [condition, if_true, if_false] = &**parts;
                 let chosen = if self.test(condition, frame)? { if_true } else { if_false };
                 self.eval(chosen, frame)?
             }
-            ExpressionKind::Slice(four) => {
-                let (of, ends) = self.eval_slice_parts(four, frame)?;
-                self.slice(of, ends)?
+            ExpressionKind::Slice(parts) => {
+                let (object, ends) = self.eval_slice_parts(parts, frame)?;
+                self.slice(object, ends)?
             }
             ExpressionKind::Comprehension(code) => self.comprehension(code, frame)?,
             ExpressionKind::Lambda(number) => self.function(*number, frame)?,
@@ -170,7 +175,7 @@ impl Evaluator<'_> {
             };
             let left = inner.eval(left, frame)?;
             if let Comparison::In | Comparison::NotIn = sign
-                && let Some(items) = right.few_items()
+                && let Some(items) = right.short_tuple_items()
             {
                 return Ok(inner.is_among(left, items, frame)? == (sign == Comparison::In));
             }
@@ -182,8 +187,8 @@ impl Evaluator<'_> {
     /// `item in (a, b)`, without making the tuple.
     #[inline(never)]
     fn is_among(&mut self, item: Value, items: &[Expression], frame: Handle) -> Result<bool> {
-        let mut values = [Value::None; FEW];
-        for &other in self.eval_few(items, &mut values, frame)? {
+        let mut values = [Value::None; INLINE_ITEMS_MAX];
+        for &other in self.eval_inline(items, &mut values, frame)? {
             if self.equal(item, other)? {
                 return Ok(true);
             }
@@ -191,12 +196,12 @@ impl Evaluator<'_> {
         Ok(false)
     }
 
-    /// Evaluates at most [`FEW`] expressions without a star into `buffer`.
+    /// Evaluates at most [`INLINE_ITEMS_MAX`] expressions without a star into `buffer`.
     #[inline(always)]
-    pub(super) fn eval_few<'b>(
+    pub(super) fn eval_inline<'b>(
         &mut self,
         parts: &[Expression],
-        buffer: &'b mut [Value; FEW],
+        buffer: &'b mut [Value; INLINE_ITEMS_MAX],
         frame: Handle,
     ) -> Result<&'b [Value]> {
         for (value, part) in buffer.iter_mut().zip(parts) {

@@ -1,4 +1,5 @@
-//! Format specifications, as in `f'{x:>5.2f}'`. `str.format` and `%` are built on them in the library.
+//! Format specifications, as in `f'{x:>5.2f}'`. `str.format` and `%` are built on them in the
+//! library.
 
 use super::numbers::Number;
 use super::{Evaluator, float_repr};
@@ -93,11 +94,11 @@ impl Spec {
     }
 
     fn string(&self, text: &str) -> Option<String> {
-        let valid = matches!(self.kind, None | Some('s'))
+        let is_valid = matches!(self.kind, None | Some('s'))
             && self.sign.or(self.grouping).is_none()
             && self.align != Some('=');
         let cut: String = text.chars().take(self.precision.unwrap_or(usize::MAX)).collect();
-        valid.then(|| self.pad("", &cut, '<'))
+        is_valid.then(|| self.pad("", &cut, '<'))
     }
 
     fn integer(&self, number: Number) -> Option<String> {
@@ -114,7 +115,11 @@ impl Spec {
         if self.kind == Some('X') {
             digits.make_ascii_uppercase();
         }
-        Some(self.number(int.is_negative(), if self.alternate { prefix } else { "" }, digits))
+        Some(self.decorate_digits(
+            int.is_negative(),
+            if self.alternate { prefix } else { "" },
+            digits,
+        ))
     }
 
     fn float(&self, number: f64) -> Option<String> {
@@ -132,11 +137,11 @@ impl Spec {
             None if self.precision.is_none() => float_repr(size),
             kind => general(size, precision.max(1), kind.is_none()),
         };
-        Some(self.number(number.is_sign_negative() && !number.is_nan(), "", digits))
+        Some(self.decorate_digits(number.is_sign_negative() && !number.is_nan(), "", digits))
     }
 
     /// Adds the sign, the separators and the padding.
-    fn number(&self, negative: bool, prefix: &str, mut digits: String) -> String {
+    fn decorate_digits(&self, negative: bool, prefix: &str, mut digits: String) -> String {
         if let Some(separator) = self.grouping {
             let end = digits.find(|ch: char| !ch.is_ascii_digit()).unwrap_or(digits.len());
             for index in (1..end).rev().skip(2).step_by(3) {

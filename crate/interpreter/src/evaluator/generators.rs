@@ -23,7 +23,8 @@ const LOOP_ELSE: Value = Value::False;
 /// Where a `try` has paused after its body. Its note is a tuple of this number and a value.
 mod part {
     pub(super) const ELSE: usize = 0;
-    /// In `finally`, by how the statement goes on afterwards. The value is a result or an exception.
+    /// In `finally`, by how the statement goes on afterwards. The value is a result or an
+    /// exception.
     pub(super) const NEXT: usize = 1;
     pub(super) const BREAK: usize = 2;
     pub(super) const CONTINUE: usize = 3;
@@ -39,9 +40,9 @@ pub(super) type Sent = std::result::Result<Value, Value>;
 /// A generator while it runs.
 struct Resumption<'p> {
     frame: Handle,
-    /// For each open block, the outermost last: the index of its statement, then what its owner must
-    /// know, such as the number of a branch or the iterator of a loop. It is empty once the generator
-    /// is back at its `yield`.
+    /// For each open block, the outermost last: the index of its statement, then what its owner
+    /// must know, such as the number of a branch or the iterator of a loop. It is empty once the
+    /// generator is back at its `yield`.
     path: &'p mut Vec<Value>,
     sent: Sent,
     paused: bool,
@@ -84,9 +85,10 @@ impl Evaluator<'_> {
         if sent.is_err() && (is_new || matches!(state, Iter::Generator(..))) {
             *state = Iter::Exhausted;
         }
-        if let Iter::Instance(of) = *state {
+        if let Iter::Instance(instance) = *state {
             let (Ok(value) | Err(value)) = sent;
-            let step = self.call_library("_delegate", &[of, value, Value::from(sent.is_err())])?;
+            let step =
+                self.call_library("_delegate", &[instance, value, Value::from(sent.is_err())])?;
             let step = self.items(step)?;
             return Ok(if step[0] == Value::True { Break(step[1]) } else { Continue(step[1]) });
         }
@@ -121,11 +123,11 @@ impl Evaluator<'_> {
         };
         self.spend(1 + path.len() / cost::LEVELS_PER_STEP)?;
         path.pop();
-        let mut at =
+        let mut resumption =
             Resumption { frame, path, sent, paused: false, has_cleanup: false, cleanup_line: None };
-        let mut flow =
-            self.in_module(id.module, |inner| inner.resume_block(Value::None, body, &mut at));
-        if let (Some(line), Some(note)) = (at.cleanup_line, at.path.last_mut()) {
+        let mut flow = self
+            .in_module(id.module, |inner| inner.resume_block(Value::None, body, &mut resumption));
+        if let (Some(line), Some(note)) = (resumption.cleanup_line, resumption.path.last_mut()) {
             *note = Value::Int(line.into());
             self.heap.has_cleanup = true;
         }
@@ -133,27 +135,30 @@ impl Evaluator<'_> {
             error.unwind(&function.name);
         }
         match self.suppress("StopIteration", flow)? {
-            Some(Flow::Return(value)) => Ok(if at.paused { Continue(value) } else { Break(value) }),
+            Some(Flow::Return(value)) => {
+                Ok(if resumption.paused { Continue(value) } else { Break(value) })
+            }
             Some(_) => Ok(Break(Value::None)),
             None => raise("RuntimeError", "generator raised StopIteration"),
         }
     }
 
-    /// Runs a block, or the rest of it. A pause leaves it like `return`, and adds `note` to the path.
+    /// Runs a block, or the rest of it. A pause leaves it like `return`, and adds `note` to the
+    /// path.
     fn resume_block(
         &mut self,
         note: Value,
         block: &[Statement],
-        at: &mut Resumption,
+        resumption: &mut Resumption,
     ) -> Result<Flow> {
-        let first = at.path.pop().map_or(0, index_of);
+        let first = resumption.path.pop().map_or(0, index_of);
         for (index, statement) in block.iter().enumerate().skip(first) {
-            let flow = self.nested(|inner| inner.resume_statement(statement, at));
+            let flow = self.nested(|inner| inner.resume_statement(statement, resumption));
             let flow = flow.at(statement.location)?;
-            if at.paused {
-                at.path.extend([Value::Int(index as i64), note]);
-                if std::mem::take(&mut at.has_cleanup) {
-                    at.cleanup_line = Some(statement.location.line);
+            if resumption.paused {
+                resumption.path.extend([Value::Int(index as i64), note]);
+                if std::mem::take(&mut resumption.has_cleanup) {
+                    resumption.cleanup_line = Some(statement.location.line);
                 }
             }
             if !matches!(flow, Flow::Next) {
@@ -163,10 +168,14 @@ impl Evaluator<'_> {
         Ok(Flow::Next)
     }
 
-    fn resume_statement(&mut self, statement: &Statement, at: &mut Resumption) -> Result<Flow> {
+    fn resume_statement(
+        &mut self,
+        statement: &Statement,
+        resumption: &mut Resumption,
+    ) -> Result<Flow> {
         use StatementKind::{For, If, Match, Try, While, With};
-        let frame = at.frame;
-        let note = at.path.pop();
+        let frame = resumption.frame;
+        let note = resumption.path.pop();
         if !matches!(
             statement.kind,
             If(..) | Match(..) | While(..) | For(..) | Try(_) | With(..) | StatementKind::Yield(_)
@@ -184,7 +193,7 @@ impl Evaluator<'_> {
                     index += 1;
                 }
                 let body = branches.get(index).map_or(orelse, |branch| &branch.1);
-                self.resume_block(Value::Int(index as i64), body, at)
+                self.resume_block(Value::Int(index as i64), body, resumption)
             }
             Match(subject, cases) => {
                 let index = match note {
@@ -192,13 +201,13 @@ impl Evaluator<'_> {
                     None => self.matching_case(subject, cases, frame)?,
                 };
                 let body = cases.get(index).map_or(&[][..], |case| &case.body);
-                self.resume_block(Value::Int(index as i64), body, at)
+                self.resume_block(Value::Int(index as i64), body, resumption)
             }
             While(_, _, orelse) | For(_, _, _, orelse) if note == Some(LOOP_ELSE) => {
-                self.resume_block(LOOP_ELSE, orelse, at)
+                self.resume_block(LOOP_ELSE, orelse, resumption)
             }
             While(condition, body, orelse) => {
-                self.resume_loop(Value::None, body, orelse, at, |inner| {
+                self.resume_loop(Value::None, body, orelse, resumption, |inner| {
                     inner.advance_while(condition, frame)
                 })
             }
@@ -207,11 +216,11 @@ impl Evaluator<'_> {
                     Some(Value::Object(items)) => items,
                     _ => self.eval(source, frame).and_then(|items| self.iterator(items))?,
                 };
-                self.resume_loop(Value::Object(items), body, orelse, at, |inner| {
+                self.resume_loop(Value::Object(items), body, orelse, resumption, |inner| {
                     inner.advance_for(target, items, frame)
                 })
             }
-            Try(statement) => self.resume_try(statement, note, at),
+            Try(statement) => self.resume_try(statement, note, resumption),
             With(manager, target, body) => {
                 let (manager, assigned) = if let Some(manager) = note {
                     (manager, Ok(()))
@@ -220,11 +229,11 @@ impl Evaluator<'_> {
                     let value = self.enter_context(manager)?;
                     (manager, target.iter().try_for_each(|it| self.assign(it, value, frame)))
                 };
-                let result = assigned.and_then(|()| self.resume_block(manager, body, at));
-                at.has_cleanup = at.paused;
-                if at.paused { result } else { self.exit_context(manager, result) }
+                let result = assigned.and_then(|()| self.resume_block(manager, body, resumption));
+                resumption.has_cleanup = resumption.paused;
+                if resumption.paused { result } else { self.exit_context(manager, result) }
             }
-            StatementKind::Yield(statement) => self.resume_yield(statement, note, at),
+            StatementKind::Yield(statement) => self.resume_yield(statement, note, resumption),
             _ => unreachable!("other statements cannot pause"),
         }
     }
@@ -233,17 +242,19 @@ impl Evaluator<'_> {
         &mut self,
         statement: &Try,
         note: Option<Value>,
-        at: &mut Resumption,
+        resumption: &mut Resumption,
     ) -> Result<Flow> {
         let paused = match note.and_then(|note| self.object(note)) {
             Some(Object::Tuple(pair)) => Some((index_of(pair[0]), pair[1])),
             _ => None,
         };
         let mut result = match paused {
-            None => self.resume_block(Value::None, &statement.body, at).inspect(|_| {
+            None => self.resume_block(Value::None, &statement.body, resumption).inspect(|_| {
                 let mut classes = statement.handlers.iter().map(|handler| handler.class.as_ref());
-                at.has_cleanup = at.paused
-                    && classes.any(|one| one.is_none_or(|one| self.may_catch_exit(one, at.frame)));
+                resumption.has_cleanup = resumption.paused
+                    && classes.any(|class| {
+                        class.is_none_or(|class| self.may_catch_exit(class, resumption.frame))
+                    });
             }),
             Some((part::ELSE | part::NEXT, _)) => Ok(Flow::Next),
             Some((part::BREAK, _)) => Ok(Flow::Break),
@@ -253,16 +264,18 @@ impl Evaluator<'_> {
         };
         if !matches!(paused, Some((part::NEXT..=part::RAISE, _))) {
             result = match result {
-                Ok(Flow::Next) => self.resume_part(part::ELSE, Value::None, &statement.orelse, at),
+                Ok(Flow::Next) => {
+                    self.resume_part(part::ELSE, Value::None, &statement.orelse, resumption)
+                }
                 Err(error) => {
                     let index = paused.map(|(number, _)| number - part::HANDLER);
-                    self.resume_handler(error, &statement.handlers, index, at)
+                    self.resume_handler(error, &statement.handlers, index, resumption)
                 }
                 jump => jump,
             };
         }
-        if at.paused {
-            at.has_cleanup |= !statement.finally.is_empty();
+        if resumption.paused {
+            resumption.has_cleanup |= !statement.finally.is_empty();
             return result;
         }
         let (number, value) = match &mut result {
@@ -275,7 +288,7 @@ impl Evaluator<'_> {
                 None => return result,
             },
         };
-        match self.resume_part(number, value, &statement.finally, at)? {
+        match self.resume_part(number, value, &statement.finally, resumption)? {
             Flow::Next => result,
             jump => Ok(jump),
         }
@@ -284,7 +297,9 @@ impl Evaluator<'_> {
     /// Whether `except class` may catch `GeneratorExit`.
     fn may_catch_exit(&mut self, class: &Expression, frame: Handle) -> bool {
         match &class.kind {
-            ExpressionKind::Tuple(all) => all.iter().any(|one| self.may_catch_exit(one, frame)),
+            ExpressionKind::Tuple(members) => {
+                members.iter().any(|member| self.may_catch_exit(member, frame))
+            }
             ExpressionKind::Name(..) | ExpressionKind::Attribute(..) => self
                 .eval(class, frame)
                 .and_then(|class| self.is_subclass(library::builtin("GeneratorExit"), class))
@@ -298,10 +313,10 @@ impl Evaluator<'_> {
         number: usize,
         value: Value,
         block: &[Statement],
-        at: &mut Resumption,
+        resumption: &mut Resumption,
     ) -> Result<Flow> {
         let note = self.add(Object::Tuple(vec![Value::Int(number as i64), value]));
-        self.resume_block(note, block, at)
+        self.resume_block(note, block, resumption)
     }
 
     /// Runs the handler of an error, or goes on in the one with this index.
@@ -310,18 +325,19 @@ impl Evaluator<'_> {
         mut error: Box<Error>,
         handlers: &[Except],
         mut index: Option<usize>,
-        at: &mut Resumption,
+        resumption: &mut Resumption,
     ) -> Result<Flow> {
         let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
         if index.is_none() {
-            index = self.matching_handler(exception, handlers, at.frame)?;
+            index = self.matching_handler(exception, handlers, resumption.frame)?;
         }
         let Some(index) = index else { return Err(error) };
         self.handling.push(*error);
-        let result = self.resume_part(part::HANDLER + index, exception, &handlers[index].body, at);
+        let result =
+            self.resume_part(part::HANDLER + index, exception, &handlers[index].body, resumption);
         self.handling.pop();
-        if !at.paused {
-            self.unbind_exception(&handlers[index], at.frame);
+        if !resumption.paused {
+            self.unbind_exception(&handlers[index], resumption.frame);
         }
         result
     }
@@ -331,17 +347,17 @@ impl Evaluator<'_> {
         note: Value,
         body: &[Statement],
         orelse: &[Statement],
-        at: &mut Resumption,
+        resumption: &mut Resumption,
         advance: impl Fn(&mut Self) -> Result<bool>,
     ) -> Result<Flow> {
-        while !at.path.is_empty() || advance(self)? {
-            match self.resume_block(note, body, at)? {
+        while !resumption.path.is_empty() || advance(self)? {
+            match self.resume_block(note, body, resumption)? {
                 Flow::Break => return Ok(Flow::Next),
                 Flow::Return(value) => return Ok(Flow::Return(value)),
                 Flow::Next | Flow::Continue => {}
             }
         }
-        self.resume_block(LOOP_ELSE, orelse, at)
+        self.resume_block(LOOP_ELSE, orelse, resumption)
     }
 
     /// Pauses in `yield from source`. Python closes the source together with the generator, so
@@ -352,7 +368,9 @@ impl Evaluator<'_> {
                 *state = Iter::Delegated(std::mem::replace(state, Iter::Running).into());
                 false
             }
-            &mut Object::Iterator(Iter::Instance(of)) => self.special(of, "close").is_some(),
+            &mut Object::Iterator(Iter::Instance(instance)) => {
+                self.special(instance, "close").is_some()
+            }
             _ => false,
         }
     }
@@ -362,7 +380,7 @@ impl Evaluator<'_> {
         &mut self,
         statement: &Yield,
         note: Option<Value>,
-        at: &mut Resumption,
+        resumption: &mut Resumption,
     ) -> Result<Flow> {
         if let Some(Value::Object(source)) = note
             && let Object::Iterator(state) = self.heap.get_mut(source)
@@ -370,31 +388,36 @@ impl Evaluator<'_> {
         {
             *state = std::mem::replace(inner, Iter::Running);
         }
-        if let (Some(source @ Value::Object(_)), Err(exception)) = (note, at.sent)
+        if let (Some(source @ Value::Object(_)), Err(exception)) = (note, resumption.sent)
             && self.is_instance(exception, library::builtin("GeneratorExit"))?
         {
             self.call_library("_close", &[source])?;
             return self.raise_exception(exception);
         }
         let (note, step) = match note {
-            Some(Value::Object(source)) => (Value::Object(source), self.send(source, at.sent)?),
-            Some(_) => (Value::None, Break(at.sent.or_else(|it| self.raise_exception(it))?)),
+            Some(Value::Object(source)) => {
+                (Value::Object(source), self.send(source, resumption.sent)?)
+            }
+            Some(_) => {
+                (Value::None, Break(resumption.sent.or_else(|it| self.raise_exception(it))?))
+            }
             None if statement.delegates => {
-                let source = self.eval(&statement.value, at.frame)?;
+                let source = self.eval(&statement.value, resumption.frame)?;
                 let source = self.iterator(source)?;
                 (Value::Object(source), self.send(source, Ok(Value::None))?)
             }
-            None => (Value::None, Continue(self.eval(&statement.value, at.frame)?)),
+            None => (Value::None, Continue(self.eval(&statement.value, resumption.frame)?)),
         };
         match (step, &statement.target) {
             (Continue(value), _) => {
-                at.has_cleanup = note.as_handle().is_some_and(|source| self.delegate(source));
-                at.path.push(note);
-                at.paused = true;
+                resumption.has_cleanup =
+                    note.as_handle().is_some_and(|source| self.delegate(source));
+                resumption.path.push(note);
+                resumption.paused = true;
                 Ok(Flow::Return(value))
             }
             (Break(value), Some(target)) => {
-                self.assign(target, value, at.frame).map(|()| Flow::Next)
+                self.assign(target, value, resumption.frame).map(|()| Flow::Next)
             }
             (Break(_), None) => Ok(Flow::Next),
         }

@@ -12,9 +12,9 @@ impl Evaluator<'_> {
     pub(super) fn intrinsic(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         match (function, args) {
             (Builtin::Annotated, &[function]) => self.annotated_class(function),
-            (Builtin::Attributes, &[of]) => {
-                self.complete_fields(of)?;
-                self.new_namespace(self.own_attributes(of).to_vec())
+            (Builtin::Attributes, &[object]) => {
+                self.complete_fields(object)?;
+                self.new_namespace(self.own_attributes(object).to_vec())
             }
             (Builtin::Bind, &[function, receiver]) => {
                 Ok(self.add(Object::BoundMethod(receiver, function)))
@@ -51,10 +51,10 @@ impl Evaluator<'_> {
                 *self.seed = state.as_int();
                 Ok(Value::None)
             }
-            (Builtin::Select, &[of, names]) => {
+            (Builtin::Select, &[object, names]) => {
                 let mut values = self.items(names)?;
                 for value in &mut values {
-                    *value = self.attribute(of, &self.identifier("getattr", *value)?)?;
+                    *value = self.attribute(object, &self.identifier("getattr", *value)?)?;
                 }
                 Ok(self.add(Object::Tuple(values)))
             }
@@ -62,8 +62,8 @@ impl Evaluator<'_> {
                 self.as_iterator("send", generator).and_then(|it| self.send_or_stop(it, Ok(value)))
             }
             (Builtin::Storage, []) => Ok(self.storage()),
-            (Builtin::Store, &[of, name, value]) => self
-                .store_attribute(of, &self.identifier("setattr", name)?, value)
+            (Builtin::Store, &[object, name, value]) => self
+                .store_attribute(object, &self.identifier("setattr", name)?, value)
                 .map(|()| Value::None),
             (Builtin::Throw, &[generator, exception]) => self
                 .as_iterator("throw", generator)
@@ -87,7 +87,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// A dictionary for the library's state on this node. It follows the program's global variables.
+    /// A dictionary for the library's state on this node. It follows the program's global
+    /// variables.
     fn storage(&mut self) -> Value {
         if let Object::Frame(slots, _) = self.heap.get(self.globals)
             && let Some(&Some(storage)) = slots.get(self.program.globals().len())
@@ -107,7 +108,10 @@ impl Evaluator<'_> {
             return self.type_error("register", function);
         };
         let parameters = &self.function_code(id).parameters;
-        let name = parameters.iter().find_map(|one| one.annotation.as_deref()).unwrap_or_default();
+        let name = parameters
+            .iter()
+            .find_map(|parameter| parameter.annotation.as_deref())
+            .unwrap_or_default();
         self.find_class(name).map_err(|_| unsupported("register").into())
     }
 

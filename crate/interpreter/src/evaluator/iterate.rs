@@ -8,12 +8,12 @@ use crate::value::Value;
 
 impl Evaluator<'_> {
     /// An iterator over a value.
-    pub(super) fn iterator(&mut self, of: Value) -> Result<Handle> {
-        if let Some(result) = self.call_special(of, "__iter__", &[])? {
+    pub(super) fn iterator(&mut self, source: Value) -> Result<Handle> {
+        if let Some(result) = self.call_special(source, "__iter__", &[])? {
             return self.as_iterator("__iter__", result);
         }
-        let of = self.plain(of);
-        let Value::Object(handle) = of else { return self.type_error("for", of) };
+        let source = self.plain(source);
+        let Value::Object(handle) = source else { return self.type_error("for", source) };
         let iterator = match self.heap.get(handle) {
             Object::Iterator(_) => return Ok(handle),
             Object::List(_) | Object::Tuple(_) => Iter::Sequence(handle, 0),
@@ -26,7 +26,7 @@ impl Evaluator<'_> {
                 Iter::Sequence(self.heap.add(Object::Tuple(chars)), 0)
             }
             Object::Dict(_) => self.entries(View::Keys, handle, false),
-            &Object::View(view, of) => self.entries(view, of, false),
+            &Object::View(view, source) => self.entries(view, source, false),
             Object::Set(set) => {
                 let version = set.version();
                 let mut elements = set.elements(set.len());
@@ -34,10 +34,10 @@ impl Evaluator<'_> {
                 elements.reverse();
                 Iter::Set(handle, version, elements)
             }
-            _ if self.special(of, "__getitem__").is_some() => {
-                Iter::Instance(self.call_library("_IndexIterator", &[of])?)
+            _ if self.special(source, "__getitem__").is_some() => {
+                Iter::Instance(self.call_library("_IndexIterator", &[source])?)
             }
-            _ => return self.type_error("for", of),
+            _ => return self.type_error("for", source),
         };
         Ok(self.heap.add(Object::Iterator(iterator)))
     }
@@ -54,25 +54,25 @@ impl Evaluator<'_> {
     }
 
     /// An iterator that begins at the end of a value.
-    pub(super) fn reversed(&mut self, of: Value) -> Result<Iter> {
-        let (Value::Object(handle), Some(length)) = (of, self.length(of)) else {
-            return self.type_error("reversed", of);
+    pub(super) fn reversed(&mut self, source: Value) -> Result<Iter> {
+        let (Value::Object(handle), Some(length)) = (source, self.length(source)) else {
+            return self.type_error("reversed", source);
         };
         Ok(match self.heap.get(handle) {
             Object::Dict(_) => self.entries(View::Keys, handle, true),
-            &Object::View(view, of) => self.entries(view, of, true),
-            Object::Set(_) => return self.type_error("reversed", of),
+            &Object::View(view, source) => self.entries(view, source, true),
+            Object::Set(_) => return self.type_error("reversed", source),
             Object::Str(_) => {
-                let chars = self.items(of)?;
+                let chars = self.items(source)?;
                 Iter::Reversed(self.heap.add(Object::Tuple(chars)), length)
             }
             _ => Iter::Reversed(handle, length),
         })
     }
 
-    fn entries(&self, view: View, of: Handle, reversed: bool) -> Iter {
-        let dict = self.dict(of);
-        Iter::Dict { view, of, indices: dict.indices(), version: dict.version(), reversed }
+    fn entries(&self, view: View, source: Handle, reversed: bool) -> Iter {
+        let dict = self.dict(source);
+        Iter::Dict { view, source, indices: dict.indices(), version: dict.version(), reversed }
     }
 
     /// The letters of a string, each as a string.
@@ -87,10 +87,10 @@ impl Evaluator<'_> {
         self.spend(1)?;
         let state = self.iterator_mut(iterator);
         match state {
-            Iter::Sequence(of, next) => {
-                let of = *of;
+            Iter::Sequence(source, next) => {
+                let source = *source;
                 let index = std::mem::replace(next, *next + 1);
-                let item = self.sequence(of).get(index).copied();
+                let item = self.sequence(source).get(index).copied();
                 if item.is_none() {
                     *self.iterator_mut(iterator) = Iter::Exhausted;
                 }
@@ -140,22 +140,22 @@ impl Evaluator<'_> {
             Iter::Function(function, frame, path) => {
                 Ok(self.resume(*function, *frame, path, Ok(Value::None))?.continue_value())
             }
-            Iter::Set(of, version, _) if self.dict(*of).version() != *version => {
+            Iter::Set(source, version, _) if self.dict(*source).version() != *version => {
                 Err(Problem::Changed.into())
             }
             Iter::Set(_, _, left) => Ok(left.pop()),
-            Iter::Instance(of) => {
-                let item = self.call_special(*of, "__next__", &[]);
+            Iter::Instance(source) => {
+                let item = self.call_special(*source, "__next__", &[]);
                 self.suppress("StopIteration", item).map(Option::flatten)
             }
 
-            Iter::Reversed(of, left) => {
+            Iter::Reversed(source, left) => {
                 let Some(next) = left.checked_sub(1) else { return Ok(None) };
                 *left = next;
-                Ok(self.item(*of, next))
+                Ok(self.item(*source, next))
             }
-            Iter::Dict { view, of, indices, version, reversed } => {
-                let dict = self.dict(*of);
+            Iter::Dict { view, source, indices, version, reversed } => {
+                let dict = self.dict(*source);
                 let left = indices.len();
                 if dict.version() != *version {
                     return Err(Problem::Changed.into());
@@ -170,26 +170,26 @@ impl Evaluator<'_> {
                     View::Items => self.add(Object::Tuple(vec![key, value])),
                 }))
             }
-            Iter::Enumerate(of, count) => {
-                let Some(item) = self.next(*of)? else { return Ok(None) };
+            Iter::Enumerate(source, count) => {
+                let Some(item) = self.next(*source)? else { return Ok(None) };
                 let pair = Object::Tuple(vec![Value::Int(*count), item]);
                 *count = count.checked_add(1).ok_or(Problem::TooLarge)?;
                 Ok(Some(self.add(pair)))
             }
-            Iter::Zip(all) => {
-                let mut items = Vec::with_capacity(all.len());
-                for &one in &*all {
-                    let Some(item) = self.next(one)? else { return Ok(None) };
+            Iter::Zip(sources) => {
+                let mut items = Vec::with_capacity(sources.len());
+                for &source in &*sources {
+                    let Some(item) = self.next(source)? else { return Ok(None) };
                     items.push(item);
                 }
                 Ok((!items.is_empty()).then(|| self.add(Object::Tuple(items))))
             }
-            Iter::Map(function, of) => {
-                let Some(item) = self.next(*of)? else { return Ok(None) };
+            Iter::Map(function, source) => {
+                let Some(item) = self.next(*source)? else { return Ok(None) };
                 self.call(*function, &[item], &[]).map(Some)
             }
-            Iter::Filter(function, of) => loop {
-                let Some(item) = self.next(*of)? else { return Ok(None) };
+            Iter::Filter(function, source) => loop {
+                let Some(item) = self.next(*source)? else { return Ok(None) };
                 let accepted = match function {
                     Value::None => item,
                     _ => self.call(*function, &[item], &[])?,
@@ -202,8 +202,8 @@ impl Evaluator<'_> {
     }
 
     /// The item of a sequence at an index.
-    pub(super) fn item(&self, of: Handle, index: u64) -> Option<Value> {
-        match self.heap.get(of) {
+    pub(super) fn item(&self, source: Handle, index: u64) -> Option<Value> {
+        match self.heap.get(source) {
             Object::List(items) | Object::Tuple(items) => {
                 items.get(usize::try_from(index).ok()?).copied()
             }
@@ -213,15 +213,15 @@ impl Evaluator<'_> {
     }
 
     /// All items, as a list.
-    pub(super) fn items(&mut self, of: Value) -> Result<Vec<Value>> {
-        if let Value::Object(handle) = of
+    pub(super) fn items(&mut self, source: Value) -> Result<Vec<Value>> {
+        if let Value::Object(handle) = source
             && let Object::List(items) | Object::Tuple(items) = self.heap.get(handle)
         {
             let items = items.clone();
             self.spend(items.len())?;
             return Ok(items);
         }
-        let iterator = self.iterator(of)?;
+        let iterator = self.iterator(source)?;
         let mut items = Vec::new();
         while let Some(item) = self.next(iterator)? {
             items.push(item);

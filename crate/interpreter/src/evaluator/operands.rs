@@ -55,9 +55,9 @@ impl Evaluator<'_> {
     /// An object's own attribute, if it is where the inline cache of `expression` expects it.
     #[inline(never)]
     fn read_attribute(&mut self, expression: &Expression, frame: Handle) -> Option<Value> {
-        let ExpressionKind::Attribute(of, name) = &expression.kind else { return None };
+        let ExpressionKind::Attribute(object, name) = &expression.kind else { return None };
         let (Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. })) =
-            self.heap.get_own(self.atom(of, frame)?.as_handle()?)?
+            self.heap.get_own(self.atom(object, frame)?.as_handle()?)?
         else {
             return None;
         };
@@ -72,10 +72,11 @@ impl Evaluator<'_> {
     /// An item of a list, a tuple or a small dictionary.
     #[inline(never)]
     fn read_item(&mut self, expression: &Expression, frame: Handle) -> Option<Value> {
-        let ExpressionKind::Subscript(two) = &expression.kind else { return None };
-        let of = self.atom(&two[0], frame)?.as_handle()?;
-        let index = self.atom(&two[1], frame)?;
-        let item = match (self.heap.get_own(of)?, index) {
+        let ExpressionKind::Subscript(parts) = &expression.kind else { return None };
+        let [object, index] = &**parts;
+        let object = self.atom(object, frame)?.as_handle()?;
+        let index = self.atom(index, frame)?;
+        let item = match (self.heap.get_own(object)?, index) {
             (Object::Dict(dict), Value::Object(_)) => dict.get_identical(index)?,
             (Object::List(items) | Object::Tuple(items), Value::Int(index)) => {
                 *items.get(usize::try_from(index).ok()?)?

@@ -133,16 +133,16 @@ impl Evaluator<'_> {
 
     /// A string, a list or a tuple several times.
     fn repeat(&mut self, left: Value, right: Value) -> Result<Value> {
-        let (of, times) = match (left.as_int(), right.as_int()) {
+        let (sequence, times) = match (left.as_int(), right.as_int()) {
             (None, Some(times)) => (left, times),
             (Some(times), None) => (right, times),
             _ => return self.operand_error(Operator::Multiply, left, right),
         };
-        let Value::Object(handle) = of else {
+        let Value::Object(handle) = sequence else {
             return self.operand_error(Operator::Multiply, left, right);
         };
         let times = count(times);
-        let length = count(self.length(of).unwrap_or(0) as i64).saturating_mul(times);
+        let length = count(self.length(sequence).unwrap_or(0) as i64).saturating_mul(times);
         if matches!(self.heap.get(handle), Object::Str(_) | Object::List(_) | Object::Tuple(_)) {
             self.spend(length)?;
         }
@@ -162,10 +162,11 @@ impl Evaluator<'_> {
     /// Operators of sets and of what is like a set, and `|` of dictionaries.
     fn set_operation(&mut self, operator: Operator, left: Value, right: Value) -> Result<Value> {
         let kinds = (self.type_name(left), self.type_name(right));
-        if let (Value::Object(one), Operator::Or, ("dict", "dict")) = (left, operator, kinds) {
-            let both = self.copy(one)?;
-            self.update(both, right)?;
-            return Ok(Value::Object(both));
+        if let (Value::Object(left_dict), Operator::Or, ("dict", "dict")) = (left, operator, kinds)
+        {
+            let merged = self.copy(left_dict)?;
+            self.update(merged, right)?;
+            return Ok(Value::Object(merged));
         }
         // A view of a dictionary takes any iterable.
         let has_view =

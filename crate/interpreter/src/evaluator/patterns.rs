@@ -46,9 +46,9 @@ impl Evaluator<'_> {
         self.nested(|inner| match pattern {
             Pattern::Wildcard => Ok(true),
             Pattern::Value(Expression {
-                kind: ExpressionKind::Value(one @ (Value::None | Value::False | Value::True)),
+                kind: ExpressionKind::Value(singleton @ (Value::None | Value::False | Value::True)),
                 ..
-            }) => Ok(subject == *one),
+            }) => Ok(subject == *singleton),
             Pattern::Value(value) => {
                 let value = inner.eval(value, attempt.frame)?;
                 inner.compare(Comparison::Equal, subject, value)

@@ -26,20 +26,20 @@ impl Slice {
 }
 
 impl Evaluator<'_> {
-    /// `of[first:end:step]`.
-    pub(super) fn slice(&mut self, of: Value, ends: SliceEnds) -> Result<Value> {
-        if self.special(of, "__getitem__").is_some() {
+    /// `container[first:end:step]`.
+    pub(super) fn slice(&mut self, container: Value, ends: SliceEnds) -> Result<Value> {
+        if self.special(container, "__getitem__").is_some() {
             let slice = self.call_library("slice", &ends)?;
-            return self.get_item(of, slice);
+            return self.get_item(container, slice);
         }
-        let of = self.plain(of);
-        let Some(length) = self.length(of) else { return self.type_error("[:]", of) };
-        if let Some(Object::Range(_)) = self.object(of) {
+        let container = self.plain(container);
+        let Some(length) = self.length(container) else { return self.type_error("[:]", container) };
+        if let Some(Object::Range(_)) = self.object(container) {
             return Err(unsupported("range(…)[:]").into());
         }
         let slice = self.resolve_slice(ends, length)?;
         self.spend(slice.count)?;
-        let object = match self.object(of) {
+        let object = match self.object(container) {
             Some(Object::Str(text)) => {
                 let chars: Vec<char> = text.chars().collect();
                 self.spend(chars.len() / cost::CHARS_PER_STEP)?;
@@ -51,7 +51,7 @@ impl Evaluator<'_> {
             Some(Object::Tuple(items)) => {
                 Object::Tuple(slice.positions().map(|at| items[at]).collect())
             }
-            _ => return self.type_error("[:]", of),
+            _ => return self.type_error("[:]", container),
         };
         Ok(self.add(object))
     }
@@ -66,23 +66,26 @@ impl Evaluator<'_> {
         Some([end("start")?, end("stop")?, end("step")?])
     }
 
-    /// `of[first:end:step] = value`, or `del` without a value.
+    /// `container[first:end:step] = value`, or `del` without a value.
     pub(super) fn set_slice(
         &mut self,
-        of: Value,
+        container: Value,
         ends: SliceEnds,
         value: Option<Value>,
     ) -> Result<()> {
         let method = if value.is_some() { "__setitem__" } else { "__delitem__" };
-        if self.special(of, method).is_some() {
+        if self.special(container, method).is_some() {
             let slice = self.call_library("slice", &ends)?;
-            return self.call_special(of, method, &[&[slice], value.as_slice()].concat()).map(drop);
+            return self
+                .call_special(container, method, &[&[slice], value.as_slice()].concat())
+                .map(drop);
         }
-        let of = self.plain(of);
-        let (Value::Object(list), Some(Object::List(_))) = (of, self.object(of)) else {
-            return self.type_error("[:] =", of);
+        let container = self.plain(container);
+        let (Value::Object(list), Some(Object::List(_))) = (container, self.object(container))
+        else {
+            return self.type_error("[:] =", container);
         };
-        self.check_mutable(of)?;
+        self.check_mutable(container)?;
         let new = value.map_or(Ok(Vec::new()), |value| self.items(value))?;
         let length = self.sequence(list).len();
         self.spend(length / cost::ITEMS_PER_STEP)?;

@@ -63,8 +63,8 @@ impl Evaluator<'_> {
                 None => Ok(Data::big_int(self.repr(value)?)),
             },
             Object::Range(range) => {
-                let given = &range[..if range[2] == 1 { 2 } else { 3 }];
-                Ok(Data::call_of("range", given.iter().copied().map(Data::Int).collect()))
+                let arguments = &range[..if range[2] == 1 { 2 } else { 3 }];
+                Ok(Data::call_of("range", arguments.iter().copied().map(Data::Int).collect()))
             }
             _ => self.type_error("send", value),
         }
@@ -73,12 +73,12 @@ impl Evaluator<'_> {
     fn export_all(&mut self, values: Vec<Value>) -> Result<Vec<Data>> {
         // The step of each value is reserved before its memory: a long list may contain itself.
         self.spend(values.len())?;
-        let mut all = Vec::with_capacity(values.len());
+        let mut exported = Vec::with_capacity(values.len());
         for value in values {
             self.steps += 1;
-            all.push(self.nested(|inner| inner.export(value))?);
+            exported.push(self.nested(|inner| inner.export(value))?);
         }
-        Ok(all)
+        Ok(exported)
     }
 
     fn export_attributes(&mut self, attributes: Attributes) -> Result<Vec<(String, Data)>> {
@@ -130,7 +130,8 @@ impl Evaluator<'_> {
         names.iter().take(ATTRIBUTES_MAX).map(|&name| self.as_str(name)).collect()
     }
 
-    /// The plain value and the attributes of an instance. The items of a named tuple are attributes.
+    /// The plain value and the attributes of an instance. The items of a named tuple are
+    /// attributes.
     pub(super) fn instance_state(&self, value: Value) -> (Option<Value>, Attributes) {
         let attributes = self.own_attributes(value).to_vec();
         let names = self.type_of(value).ok().and_then(|class| self.tuple_fields(class));
@@ -146,7 +147,7 @@ impl Evaluator<'_> {
         let Object::Frame(globals, _) = self.heap.get(self.globals) else {
             unreachable!("variables are in frames")
         };
-        let imported = globals.iter().flatten().filter_map(|&one| match self.object(one)? {
+        let imported = globals.iter().flatten().filter_map(|&value| match self.object(value)? {
             Object::Module(module) => Some(*module),
             _ => None,
         });
@@ -162,8 +163,9 @@ impl Evaluator<'_> {
             .copied()
             .chain(Builtin::named(name).map(Value::Builtin))
             .chain(library);
-        let class = candidates
-            .find(|&one| self.native_type(one).is_some() && self.defined_name(one) == Some(name));
+        let class = candidates.find(|&value| {
+            self.native_type(value).is_some() && self.defined_name(value) == Some(name)
+        });
         class.ok_or_else(|| Problem::UnknownName { name: name.into() }.into())
     }
 

@@ -7,7 +7,7 @@ use crate::value::Value;
 /// Tuples are written as often as they occur, so their bytes may grow exponentially.
 const BYTES_MAX: usize = 1 << 20;
 
-fn number(mut number: u64, out: &mut Vec<u8>) {
+fn write_varint(mut number: u64, out: &mut Vec<u8>) {
     while number > 127 {
         out.push(number as u8 | 128);
         number >>= 7;
@@ -15,19 +15,19 @@ fn number(mut number: u64, out: &mut Vec<u8>) {
     out.push(number as u8);
 }
 
-fn tagged(tag: u8, count: usize, out: &mut Vec<u8>) {
+fn write_tag(tag: u8, count: usize, out: &mut Vec<u8>) {
     out.push(tag);
-    number(count as u64, out);
+    write_varint(count as u64, out);
 }
 
-fn text(tag: u8, text: &str, out: &mut Vec<u8>) {
-    tagged(tag, text.len(), out);
+fn write_text(tag: u8, text: &str, out: &mut Vec<u8>) {
+    write_tag(tag, text.len(), out);
     out.extend_from_slice(text.as_bytes());
 }
 
-fn names(attributes: &Attributes, out: &mut Vec<u8>) {
+fn write_names(attributes: &Attributes, out: &mut Vec<u8>) {
     for (name, _) in attributes {
-        text(b'.', name, out);
+        write_text(b'.', name, out);
     }
     out.push(b';');
 }
@@ -60,11 +60,11 @@ impl<'a> Encoder<'a> {
     /// whether it could be written.
     pub(crate) fn write(&mut self, roots: &[Value], out: &mut Vec<u8>) -> bool {
         let skipped = self.numbered.len();
-        let is_whole = self.write_reachable(roots, out);
+        let is_complete = self.write_reachable(roots, out);
         for index in self.numbered.drain(skipped..) {
             self.numbers[index] = 0;
         }
-        is_whole
+        is_complete
     }
 
     fn write_reachable(&mut self, roots: &[Value], out: &mut Vec<u8>) -> bool {
@@ -83,10 +83,10 @@ impl<'a> Encoder<'a> {
                 !matches!(object, Object::Str(_) | Object::Big(_) | Object::Tuple(_));
             if has_identity {
                 if self.heap.is_frozen(handle) || handle.index() < self.constants {
-                    tagged(b'!', handle.0 as usize, out);
+                    write_tag(b'!', handle.0 as usize, out);
                     continue;
                 } else if let seen @ 1.. = self.numbers[handle.index()] {
-                    tagged(b'@', seen as usize, out);
+                    write_tag(b'@', seen as usize, out);
                     continue;
                 }
                 self.skip(handle);
@@ -110,7 +110,7 @@ fn encode_scalar(value: Value, out: &mut Vec<u8>) {
         Value::Object(_) => unreachable!("an object is no scalar"),
     };
     out.push(tag);
-    number(bits, out);
+    write_varint(bits, out);
 }
 
 /// Writes what is not a value, and adds the values to `open`.
@@ -120,44 +120,44 @@ fn encode_object(object: &Object, open: &mut Vec<Value>, out: &mut Vec<u8>) -> b
         Object::Set(set) => open.extend(set.elements(set.len())),
         _ => trace(object, open),
     }
-    tagged(b'(', open.len() - before, out);
+    write_tag(b'(', open.len() - before, out);
     let is_bound = |slot: &Option<Value>| u8::from(slot.is_some());
     match object {
-        Object::Str(string) => text(b's', string, out),
+        Object::Str(string) => write_text(b's', string, out),
         Object::Tuple(_) => out.push(b't'),
         Object::List(_) => out.push(b'l'),
         Object::Dict(_) => out.push(b'd'),
         Object::Set(set) => out.push(if set.immutable { b'z' } else { b'e' }),
         Object::Frame(slots, _) => {
-            tagged(b'v', slots.len(), out);
+            write_tag(b'v', slots.len(), out);
             out.extend(slots.iter().map(is_bound));
         }
         Object::Function(id, _, defaults, attributes) => {
-            tagged(b'p', id.number, out);
+            write_tag(b'p', id.number, out);
             out.push(id.module.0);
             out.extend(defaults.iter().map(is_bound));
-            names(attributes, out);
+            write_names(attributes, out);
         }
         Object::Record(kind, fields) => {
-            text(b'r', kind, out);
-            names(fields, out);
+            write_text(b'r', kind, out);
+            write_names(fields, out);
         }
         Object::Class(class) => {
-            text(b'c', &class.name, out);
+            write_text(b'c', &class.name, out);
             out.push(class.native as u8);
-            names(&class.attributes, out);
+            write_names(&class.attributes, out);
         }
         Object::Instance(instance) => {
             out.extend([b'o', instance.class.is_some().into(), instance.plain.is_some().into()]);
-            names(&instance.attributes, out);
+            write_names(&instance.attributes, out);
         }
-        Object::Method(_, name) => text(b'm', name, out),
+        Object::Method(_, name) => write_text(b'm', name, out),
         Object::BoundMethod(..) => out.push(b'n'),
         Object::Initializer(_) => out.push(b'I'),
         // They depend on the history of their collection.
         Object::Iterator(Iter::Dict { .. } | Iter::Set(..)) => return false,
         // Rare objects are written with their handles. At worst, an unchanged one seems changed.
-        other => text(b'?', &format!("{other:?}"), out),
+        other => write_text(b'?', &format!("{other:?}"), out),
     }
     true
 }

@@ -199,8 +199,8 @@ impl Machine {
         let mut bytes = Vec::new();
         let entries = places.into_iter().map(|(place, value)| {
             let start = bytes.len();
-            let is_whole = encoder.write(&[value], &mut bytes);
-            (place, is_whole.then(|| bytes[start..].to_vec()))
+            let is_complete = encoder.write(&[value], &mut bytes);
+            (place, is_complete.then(|| bytes[start..].to_vec()))
         });
         GlobalState(entries.collect())
     }

@@ -45,11 +45,11 @@ impl Parser {
         }
         let mut parts = vec![first];
         while self.eat(",") {
-            let over = matches!(
+            let is_at_end = matches!(
                 self.peek(),
                 Token::Newline | Token::End | Token::Symbol("=" | ")" | "]" | "}" | ":" | ";")
             );
-            if over {
+            if is_at_end {
                 break;
             }
             parts.push(self.starred_or(Self::expression)?);
@@ -78,8 +78,8 @@ impl Parser {
             if *parser.peek_second() == Token::Symbol(":=") {
                 let target = parser.bound_name()?;
                 parser.advance();
-                let two = Box::new([target, parser.expression()?]);
-                return Expression::new(location, ExpressionKind::Walrus(two));
+                let parts = Box::new([target, parser.expression()?]);
+                return Expression::new(location, ExpressionKind::Walrus(parts));
             }
             let value = parser.disjunction()?;
             if !parser.eat("if") {
@@ -106,8 +106,8 @@ impl Parser {
     fn disjunction(&mut self) -> Result<Expression> {
         let mut left = self.conjunction()?;
         while self.eat("or") {
-            let two = Box::new([left, self.conjunction()?]);
-            left = Expression::new(two[0].location, ExpressionKind::Or(two))?;
+            let operands = Box::new([left, self.conjunction()?]);
+            left = Expression::new(operands[0].location, ExpressionKind::Or(operands))?;
         }
         Ok(left)
     }
@@ -115,8 +115,8 @@ impl Parser {
     fn conjunction(&mut self) -> Result<Expression> {
         let mut left = self.negation()?;
         while self.eat("and") {
-            let two = Box::new([left, self.negation()?]);
-            left = Expression::new(two[0].location, ExpressionKind::And(two))?;
+            let operands = Box::new([left, self.negation()?]);
+            left = Expression::new(operands[0].location, ExpressionKind::And(operands))?;
         }
         Ok(left)
     }
@@ -124,8 +124,8 @@ impl Parser {
     fn negation(&mut self) -> Result<Expression> {
         let location = self.location();
         if self.eat("not") {
-            let one = Box::new(self.nested(Self::negation)?);
-            return Expression::new(location, ExpressionKind::Not(one));
+            let operand = Box::new(self.nested(Self::negation)?);
+            return Expression::new(location, ExpressionKind::Not(operand));
         }
         self.comparison()
     }
@@ -174,8 +174,9 @@ impl Parser {
         let mut left = self.binary(level + 1)?;
         while let Some(sign) = signs.iter().find(|sign| self.eat(sign)) {
             let operator = operator(sign).expect("each sign has its operator");
-            let two = Box::new([left, self.binary(level + 1)?]);
-            left = Expression::new(two[0].location, ExpressionKind::Binary(operator, two))?;
+            let operands = Box::new([left, self.binary(level + 1)?]);
+            left =
+                Expression::new(operands[0].location, ExpressionKind::Binary(operator, operands))?;
         }
         Ok(left)
     }
@@ -185,13 +186,13 @@ impl Parser {
         let Some(sign) = ["-", "+", "~"].into_iter().find(|sign| self.eat(sign)) else {
             return self.power();
         };
-        let one = Box::new(self.nested(Self::unary)?);
+        let operand = Box::new(self.nested(Self::unary)?);
         Expression::new(
             location,
             match sign {
-                "-" => ExpressionKind::Negative(one),
-                "+" => ExpressionKind::Positive(one),
-                _ => ExpressionKind::Invert(one),
+                "-" => ExpressionKind::Negative(operand),
+                "+" => ExpressionKind::Positive(operand),
+                _ => ExpressionKind::Invert(operand),
             },
         )
     }
@@ -204,8 +205,8 @@ impl Parser {
         if !self.eat("**") {
             return Ok(base);
         }
-        let two = Box::new([base, self.nested(Self::unary)?]);
-        Expression::new(two[0].location, ExpressionKind::Binary(Operator::Power, two))
+        let operands = Box::new([base, self.nested(Self::unary)?]);
+        Expression::new(operands[0].location, ExpressionKind::Binary(Operator::Power, operands))
     }
 
     fn postfix(&mut self) -> Result<Expression> {
@@ -228,18 +229,18 @@ impl Parser {
         }
     }
 
-    fn subscript(&mut self, of: Expression, location: Location) -> Result<Expression> {
+    fn subscript(&mut self, object: Expression, location: Location) -> Result<Expression> {
         let none = || Expression::new(location, ExpressionKind::Value(Value::None));
         let first = if self.check(":") { none()? } else { self.expressions()? };
         if self.eat("]") {
-            return Expression::new(location, ExpressionKind::Subscript(Box::new([of, first])));
+            return Expression::new(location, ExpressionKind::Subscript(Box::new([object, first])));
         }
         self.expect(":")?;
         let end = if self.check("]") || self.check(":") { none()? } else { self.expression()? };
         let stepped = self.eat(":") && !self.check("]");
         let step = if stepped { self.expression()? } else { none()? };
         self.expect("]")?;
-        Expression::new(location, ExpressionKind::Slice(Box::new([of, first, end, step])))
+        Expression::new(location, ExpressionKind::Slice(Box::new([object, first, end, step])))
     }
 
     #[allow(clippy::type_complexity, reason = "the two kinds of arguments of a call")]

@@ -78,8 +78,9 @@ impl Hoister {
 
     fn block(&mut self, block: &mut Block) -> Result<()> {
         let mut statements = take(block).into_iter();
-        *block =
-            self.collect(|it| statements.try_for_each(|one| it.statement(one.location, one.kind)))?;
+        *block = self.collect(|it| {
+            statements.try_for_each(|statement| it.statement(statement.location, statement.kind))
+        })?;
         Ok(())
     }
 
@@ -201,25 +202,30 @@ impl Hoister {
         let is_or = matches!(expression.kind, ExpressionKind::Or(_));
         match &mut expression.kind {
             ExpressionKind::Yield { .. } => self.save(expression),
-            ExpressionKind::And(two) | ExpressionKind::Or(two) => {
+            ExpressionKind::And(operands) | ExpressionKind::Or(operands) => {
+                let [left, right] = &**operands;
                 let result = self.temporary(location)?;
-                self.assign(&result, two[0].clone())?;
-                let right = self.collect(|it| it.assign(&result, two[1].clone()))?;
+                self.assign(&result, left.clone())?;
+                let right = self.collect(|it| it.assign(&result, right.clone()))?;
                 let condition = if is_or { negated(result.clone())? } else { result.clone() };
                 self.push(location, StatementKind::If(vec![(condition, right)], Block::new()));
                 *expression = result;
                 Ok(())
             }
-            ExpressionKind::If(three) => {
+            ExpressionKind::If(parts) => {
+                let [condition, if_true, if_false] = &mut **parts;
                 let result = self.temporary(location)?;
-                self.expression(&mut three[0])?;
-                let body = self.collect(|it| it.assign(&result, three[1].clone()))?;
-                let orelse = self.collect(|it| it.assign(&result, three[2].clone()))?;
-                self.push(location, StatementKind::If(vec![(three[0].clone(), body)], orelse));
+                self.expression(condition)?;
+                let body = self.collect(|it| it.assign(&result, if_true.clone()))?;
+                let orelse = self.collect(|it| it.assign(&result, if_false.clone()))?;
+                self.push(location, StatementKind::If(vec![(condition.clone(), body)], orelse));
                 *expression = result;
                 Ok(())
             }
-            ExpressionKind::Walrus(two) => self.expression(&mut two[1]),
+            ExpressionKind::Walrus(parts) => {
+                let [_, value] = &mut **parts;
+                self.expression(value)
+            }
             ExpressionKind::Comprehension(code) => {
                 self.expression(&mut std::sync::Arc::make_mut(code).clauses[0].source)
             }
