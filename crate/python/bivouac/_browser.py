@@ -27,14 +27,14 @@ _MISSING_BROWSER = (
 _ADDRESS = "http://bivouac.localhost/"
 # The page opens with a small run, because without one it would begin a lesson.
 _FIRST_RUN = "v=2&alg=om&n=4"
-_CALL = """async ([name, argument]) => {
+_CALL_SCRIPT = """async ([name, argument]) => {
     const functions = await automate();
     try { return { value: await functions[name](argument) }; }
     catch (error) { return { error: error.message }; }
 }"""
 
 
-def _candidates():
+def _launch_options():
     """The Playwright launch options to try in order, each for one way of finding a browser."""
     if path := os.environ.get("BIVOUAC_BROWSER"):
         return [{"executable_path": path}]
@@ -45,7 +45,7 @@ def _candidates():
 
 async def call(page, name, argument=None):
     """Calls a function of www/app/automation.js. Raises `BivouacError` if the page refuses."""
-    answer = await page.evaluate(_CALL, [name, argument])
+    answer = await page.evaluate(_CALL_SCRIPT, [name, argument])
     if "error" in answer:
         raise BivouacError(answer["error"])
     return answer.get("value")
@@ -64,7 +64,7 @@ class Browser:
 
     def do(self, task):
         """Waits for the coroutine `task(self)`, and returns its result. Ctrl+C cancels it."""
-        future = asyncio.run_coroutine_threadsafe(self._alone(task), self._loop)
+        future = asyncio.run_coroutine_threadsafe(self._run_exclusively(task), self._loop)
         try:
             # On Windows, Ctrl+C does not end a wait that has no timeout.
             while not concurrent.futures.wait([future], timeout=0.2).done:
@@ -73,7 +73,7 @@ class Browser:
         finally:
             future.cancel()
 
-    async def _alone(self, task):
+    async def _run_exclusively(self, task):
         from playwright.async_api import Error as PlaywrightError
 
         async with self._lock:
@@ -93,7 +93,7 @@ class Browser:
 
         self._playwright = self._playwright or await async_playwright().start()
         reasons = []
-        for options in _candidates():
+        for options in _launch_options():
             try:
                 return await self._playwright.chromium.launch(
                     args=["--disable-gpu"], handle_sigint=False, **options
@@ -124,7 +124,7 @@ class Browser:
 
 
 @cache
-def _browser_of(process):
+def _browser_for_process(process):
     return Browser()
 
 
@@ -133,4 +133,4 @@ def in_browser(task):
     if not (find_spec("playwright") and find_spec("PIL")):
         raise BivouacError(_MISSING_EXTRA)
     # A forked process does not have the thread of its parent.
-    return _browser_of(os.getpid()).do(task)
+    return _browser_for_process(os.getpid()).do(task)

@@ -59,8 +59,8 @@ def executable():
     name = "bivouac.exe" if os.name == "nt" else "bivouac"
     schemes = [sysconfig.get_default_scheme(), sysconfig.get_preferred_scheme("user")]
     folders = [sysconfig.get_path("scripts", scheme) for scheme in schemes]
-    found = [path for path in (Path(folder) / name for folder in folders) if path.is_file()]
-    program = found[0] if found else shutil.which(name)
+    installed = [path for path in (Path(folder) / name for folder in folders) if path.is_file()]
+    program = installed[0] if installed else shutil.which(name)
     if program is None:
         raise FileNotFoundError(f"the command {name} is neither in {' nor in '.join(folders)}")
     return program
@@ -68,8 +68,8 @@ def executable():
 
 def progress_bar(is_shown, total=None):
     """A progress bar that only appears if the work takes more than a second."""
-    form = "{percentage:3.0f}%|{bar}| {remaining} left"
-    return tqdm(total=total, disable=not is_shown, delay=1, leave=False, bar_format=form)
+    bar_format = "{percentage:3.0f}%|{bar}| {remaining} left"
+    return tqdm(total=total, disable=not is_shown, delay=1, leave=False, bar_format=bar_format)
 
 
 def call(*words, progress=False):

@@ -22,13 +22,13 @@ _SECONDS_MAX = 150
 _PALETTE_FRAMES = 16
 
 
-def _one_of(name, value, allowed):
+def _require_one_of(name, value, allowed):
     if value not in allowed:
         choices = ", ".join(map(repr, allowed))
         raise BivouacError(f"{name} cannot be {value!r}. Allowed: {choices}")
 
 
-def _moment(at):
+def _format_moment(at):
     """Formats a moment as a link's `at` value. None, the end of the run, stays None."""
     if isinstance(at, timedelta):
         at /= timedelta(milliseconds=1)
@@ -73,7 +73,7 @@ class Figure:
         """Writes the figure to a file whose name ends in .svg, .png or .pdf."""
         path = Path(path)
         ending = path.suffix.lower()
-        _one_of("The ending of a figure's file", ending, (".svg", ".png", ".pdf"))
+        _require_one_of("The ending of a figure's file", ending, (".svg", ".png", ".pdf"))
         path.write_bytes(self.svg.encode() if ending == ".svg" else getattr(self, ending[1:]))
 
     def _size(self):
@@ -89,14 +89,14 @@ class Figure:
 
 def figure(run, view, at, node, answers, lang):
     """See `Run.figure`."""
-    _one_of("lang", lang, _LANGUAGES)
+    _require_one_of("lang", lang, _LANGUAGES)
     n = len(run.decisions)
     if node is not None and not (isinstance(node, Integral) and 0 <= node < n):
         raise BivouacError(f"node cannot be {node!r}. Allowed: 0 to {n - 1}")
     request = {
         "scenario": str(run.scenario),
         "view": str(view),
-        "at": _moment(at),
+        "at": _format_moment(at),
         "node": None if node is None else int(node),
         "answers": bool(answers),
     }
@@ -130,7 +130,7 @@ async def _record(page, request, speed, bar):
     )
 
 
-def _gif(frames):
+def _encode_gif(frames):
     """Encodes PNG frames as a GIF. They share one palette, so unchanged pixels are stored once."""
     from PIL import Image
 
@@ -160,9 +160,9 @@ def _gif(frames):
 def animation(run, path, start, end, speed, size, theme, lang, progress):
     """See `Run.animation`."""
     path = Path(path)
-    _one_of("The ending of an animation's file", path.suffix.lower(), (".gif",))
-    _one_of("lang", lang, _LANGUAGES)
-    _one_of("theme", theme, ("light", "dark"))
+    _require_one_of("The ending of an animation's file", path.suffix.lower(), (".gif",))
+    _require_one_of("lang", lang, _LANGUAGES)
+    _require_one_of("theme", theme, ("light", "dark"))
     if not (isinstance(speed, Real) and 0.1 <= speed <= 100):
         raise BivouacError(f"speed cannot be {speed!r}. Allowed: 0.1 to 100")
     sides = size if isinstance(size, tuple | list) and len(size) == 2 else [None]
@@ -170,7 +170,7 @@ def animation(run, path, start, end, speed, size, theme, lang, progress):
         raise BivouacError(f"size cannot be {size!r}. Allowed: (width, height), each 300 to 1920")
     if not path.absolute().parent.is_dir():
         raise FileNotFoundError(f"the folder {path.parent} does not exist")
-    request = {"scenario": str(run.scenario), "start": _moment(start), "end": _moment(end)}
+    request = {"scenario": str(run.scenario), "start": _format_moment(start), "end": _format_moment(end)}
 
     async def task(browser):
         viewport = {"width": int(size[0]), "height": int(size[1])}
@@ -180,5 +180,5 @@ def animation(run, path, start, end, speed, size, theme, lang, progress):
             return await _record(page, request, float(speed), bar)
 
     with progress_bar(progress) as bar:
-        path.write_bytes(_gif(in_browser(task)))
+        path.write_bytes(_encode_gif(in_browser(task)))
     return path

@@ -50,7 +50,7 @@ class Network:
         the graph suggests.
         """
         if key in NODE_SETS and value is not None and not isinstance(value, str):
-            return self._chosen_ids(key, to_builtin(value if is_list(value) else [value]))
+            return self._node_set_ids(key, to_builtin(value if is_list(value) else [value]))
         if key in PER_NODE and isinstance(value, Mapping):
             items = {self._id(key, node): item for node, item in value.items()}
             for id, node in enumerate(self._nodes_by_id):
@@ -65,7 +65,7 @@ class Network:
             warn([f"{key}: a list is in the order of {order}. To be sure, pass a dict by node."])
         return value
 
-    def _chosen_ids(self, key, items):
+    def _node_set_ids(self, key, items):
         """Integers that can all be ids are ids, as in a scenario. Other items are nodes."""
         if not all(item in range(self.settings["n"]) for item in items):
             return [self._id(key, node) for node in items]

@@ -14,7 +14,7 @@ _VERDICTS_MAX = 3
 _SCENARIO_LENGTH_MAX = 160
 
 
-def _frame(scenario):
+def _iframe(scenario):
     """An iframe that plays `scenario`. It embeds the page, which has no URL in a notebook."""
     return (
         f'<iframe name="?controls=basic#{escape(scenario)}" title="Bivouac" width="720" '
@@ -23,16 +23,16 @@ def _frame(scenario):
     )
 
 
-def _verdicts(verdict):
+def _format_verdicts(verdict):
     """Formats the verdicts in one line. If there are many, those that held are only counted."""
-    told = [f"{name} {word}" for name, word in verdict.items()]
-    if len(told) <= _VERDICTS_MAX:
-        return ", ".join(told)
-    others = [text for text in told if not text.endswith(" held")]
-    return ", ".join([*others, f"{len(told) - len(others)} of {len(told)} properties held"])
+    phrases = [f"{name} {word}" for name, word in verdict.items()]
+    if len(phrases) <= _VERDICTS_MAX:
+        return ", ".join(phrases)
+    others = [text for text in phrases if not text.endswith(" held")]
+    return ", ".join([*others, f"{len(phrases) - len(others)} of {len(phrases)} properties held"])
 
 
-def _has_reader():
+def _is_interactive():
     """Whether a person runs this cell, as opposed to a batch tool such as nbconvert."""
     kernel = getattr(get_ipython(), "kernel", None)
     if kernel is None:
@@ -46,7 +46,7 @@ def _summary(run):
     outcome = (
         f"The run has an error: {run.error}"
         if run.error
-        else f"Verdicts: {_verdicts(run.verdict)}."
+        else f"Verdicts: {_format_verdicts(run.verdict)}."
     )
     counts = f"Messages sent: {run.messages:,}. Simulated time: {run.duration_ms:,.12g} ms."
     return [shorten(run.scenario.replace("&", " "), _SCENARIO_LENGTH_MAX), outcome, counts]
@@ -63,9 +63,9 @@ def show(run):
     name = f"bivouac-{uuid4().hex}"
     paragraph = f'<p class="{name}">{"<br>".join(map(escape, lines))}</p>'
     display({"text/html": paragraph, "text/plain": "\n".join(lines)}, raw=True)
-    if not _has_reader():
+    if not _is_interactive():
         return
-    widget = HTML(f"<style>p.{name} {{ display: none }}</style>{_frame(run.scenario)}")
+    widget = HTML(f"<style>p.{name} {{ display: none }}</style>{_iframe(run.scenario)}")
     view = {"version_major": 2, "version_minor": 0, "model_id": widget.model_id}
     text = "Run the cell to play this run."
     display({"application/vnd.jupyter.widget-view+json": view, "text/plain": text}, raw=True)

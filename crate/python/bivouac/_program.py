@@ -3,7 +3,7 @@
 import re
 
 from ._settings import ScenarioText, pairs
-from ._source import source_of
+from ._source import build_source
 
 
 def program(*parts, **settings) -> str:
@@ -23,7 +23,7 @@ def program(*parts, **settings) -> str:
     """
     if not parts:
         raise TypeError("a program needs a text or at least one function")
-    source = source_of(parts)
-    stated = re.match(r"\ufeff?\s*#[ \t]*bivouac:.*\bn=(\d+)", source)
-    defaults = {"v": 2, "alg": "program", "n": stated[1] if stated else 4}
+    source = build_source(parts)
+    declared_n = re.match(r"\ufeff?\s*#[ \t]*bivouac:.*\bn=(\d+)", source)
+    defaults = {"v": 2, "alg": "program", "n": declared_n[1] if declared_n else 4}
     return ScenarioText("&".join(pairs({**defaults, **settings, "py": source})))

@@ -11,7 +11,7 @@ import pandas
 from ._command import PAGE, BivouacError, call
 from ._figure import Figure, animation, figure
 from ._settings import ScenarioText, options, words
-from ._tables import history, states, trace, value_of
+from ._tables import history, states, trace, parse_value
 
 
 class ProgramError(BivouacError):
@@ -160,19 +160,19 @@ def _report(answer):
     return {**report, "scenario": report["scenario"] and ScenarioText(report["scenario"])}
 
 
-def _violation(found):
-    return found and Violation(found["property"], found["reason"], found["ms"], found["nodes"])
+def _violation(violation):
+    return violation and Violation(violation["property"], violation["reason"], violation["ms"], violation["nodes"])
 
 
 def _run(arguments):
     answer = call("run", *arguments, "--format", "json")
     report = _report(answer if answer.code else answer.warn())
-    same = ("scenario", "verdict", "rounds", "duration_ms", "digest", "measures")
+    copied_keys = ("scenario", "verdict", "rounds", "duration_ms", "digest", "measures")
     return Run(
-        **{key: report[key] for key in same},
-        decisions=[value_of(name) for name in report["decisions"]],
+        **{key: report[key] for key in copied_keys},
+        decisions=[parse_value(name) for name in report["decisions"]],
         messages=report["messages"]["sent"],
-        violations=[_violation(found) for found in report["violations"]],
+        violations=[_violation(violation) for violation in report["violations"]],
         error="\n".join(answer.notes) if answer.code else None,
         report=report,
     )
@@ -208,7 +208,7 @@ def check(scenario=None, /, *, runs=None, threads=None, progress=True, **setting
             raise TypeError(
                 f"{name} was removed with the exhaustive search. To try more random runs, set runs."
             )
-    given = [*words(scenario, settings), "--format", "json", *options(runs=runs, threads=threads)]
-    report = _report(call("check", *given, progress=progress).warn())
-    known = {key: report[key] for key in ("result", "runs", "scenario", "schedule")}
-    return CheckResult(**known, violation=_violation(report["violation"]), report=report)
+    arguments = [*words(scenario, settings), "--format", "json", *options(runs=runs, threads=threads)]
+    report = _report(call("check", *arguments, progress=progress).warn())
+    fields = {key: report[key] for key in ("result", "runs", "scenario", "schedule")}
+    return CheckResult(**fields, violation=_violation(report["violation"]), report=report)

@@ -37,7 +37,7 @@ def _types(key):
     return {param["kind"]["type"] for param in describe()["params"] if param["key"] == key}
 
 
-def _float(key, value):
+def _format_float(key, value):
     """Formats a float without an exponent. Shares and weights are rounded, but never to 0."""
     if "count" in _types(key) and value == 1:
         raise ValueError(f"{key}: 1.0 may mean one node or all nodes; write 1 or '100%'")
@@ -48,16 +48,16 @@ def _float(key, value):
     return numpy.format_float_positional(value, precision=15, trim="-")
 
 
-def _item(key, value):
+def _format_item(key, value):
     match value:
         case bool():
             return "on" if value else "off"
         case float():
-            return _float(key, value)
+            return _format_float(key, value)
         case timedelta():
             return f"{value // timedelta(microseconds=1)}us"
         case list() | tuple():
-            return ("-" if "edges" in _types(key) else ",").join(_item(key, it) for it in value)
+            return ("-" if "edges" in _types(key) else ",").join(_format_item(key, it) for it in value)
         case str() if re.fullmatch(r"[\d.]+%", value) and key != "names":
             return value
         case str() | int():
@@ -82,17 +82,17 @@ def text(key, value):
     if "edges" in types and is_list(value) and not value:
         raise ValueError(f"{key}: this graph has no edges; write graph='random', p=0")
     if isinstance(value, dict) and key == "constants":
-        return ",".join(f"{name}:{_item(name, number)}" for name, number in value.items())
+        return ",".join(f"{name}:{_format_item(name, number)}" for name, number in value.items())
     if isinstance(value, dict) and "text" in types:
         return quote(repr(value), safe="")
     if not is_list(value):
-        return _item(key, value).replace("%2C", ",")
+        return _format_item(key, value).replace("%2C", ",")
     if types & {"literals", "count_or_literals"}:
         if not all(isinstance(item, str) and re.fullmatch("[a-h]", item) for item in value):
             return quote(repr(list(value)), safe="")
     elif types & {"int", "count", "choice", "share", "time"}:
         raise TypeError(f"{key}: got {value}; allowed is one value. A sweep takes several in vary")
-    return ",".join(_item(key, item) for item in value)
+    return ",".join(_format_item(key, item) for item in value)
 
 
 def pairs(settings):
@@ -122,7 +122,7 @@ def words(scenario, settings):
         raise TypeError(
             f"scenario: got {scenario!r}; allowed is a text, a name, a path or a result"
         )
-    given = [scenario] * bool(scenario) + pairs(settings)
-    if not given:
+    arguments = [scenario] * bool(scenario) + pairs(settings)
+    if not arguments:
         raise TypeError("a scenario or settings are needed, such as alg='om', n=4")
-    return given
+    return arguments

@@ -23,7 +23,7 @@ _LAZY_ANNOTATIONS = __future__.annotations.compiler_flag
 _USE_TEXT = "Pass the code as a text instead."
 
 
-def source_of(parts):
+def build_source(parts):
     """The program that consists of these texts and functions. See `program` for the errors."""
     sources = [_dedent(part if isinstance(part, str) else _definition(part)) for part in parts]
     _check_names(list(zip(parts, sources, strict=True)))
@@ -86,32 +86,32 @@ def _compiles_to(source, code):
         file = ast.parse(source)
         # A notebook compiles each statement by itself, which can give other bytecode.
         for module in [file, *(ast.Module([statement], []) for statement in file.body)]:
-            if code in _nested(compile(module, "", "exec", flags, dont_inherit=True)):
+            if code in _code_objects(compile(module, "", "exec", flags, dont_inherit=True)):
                 return True
     return False
 
 
-def _nested(code):
+def _code_objects(code):
     """A code object and all those inside it."""
     yield code
     for constant in code.co_consts:
         if isinstance(constant, CodeType):
-            yield from _nested(constant)
+            yield from _code_objects(constant)
 
 
 def _global_names(source):
     """The global names that a source reads, and those that it defines."""
     module = compile(source, "", "exec", _LAZY_ANNOTATIONS, dont_inherit=True)
     reads, defines = set(), set()
-    for code in _nested(module):
+    for code in _code_objects(module):
         names = {kind: set() for kind in ("LOAD_GLOBAL", "LOAD_NAME", "STORE_GLOBAL", "STORE_NAME")}
         for instruction in dis.get_instructions(code):
             if instruction.opname in names:
                 names[instruction.opname].add(instruction.argval)
         # The body of a class reads and defines its own names with the same instructions.
-        own = set() if code is module else names["STORE_NAME"] | {"__name__", "__annotations__"}
-        reads |= names["LOAD_GLOBAL"] | (names["LOAD_NAME"] - own)
-        defines |= names["STORE_GLOBAL"] | (names["STORE_NAME"] - own)
+        class_names = set() if code is module else names["STORE_NAME"] | {"__name__", "__annotations__"}
+        reads |= names["LOAD_GLOBAL"] | (names["LOAD_NAME"] - class_names)
+        defines |= names["STORE_GLOBAL"] | (names["STORE_NAME"] - class_names)
     return reads, defines
 
 
@@ -120,9 +120,9 @@ def _scope(function, source):
     scope = {**function.__builtins__, **function.__globals__}
     # A default value may have come from a variable of an enclosing function that has returned.
     arguments = ast.parse(source).body[0].args
-    written = [*arguments.defaults, *filter(None, arguments.kw_defaults)]
+    default_nodes = [*arguments.defaults, *filter(None, arguments.kw_defaults)]
     values = [*(function.__defaults__ or ()), *(function.__kwdefaults__ or {}).values()]
-    for default, value in zip(written, values, strict=False):
+    for default, value in zip(default_nodes, values, strict=False):
         if isinstance(default, ast.Name):
             scope[default.id] = value
     for name, cell in zip(function.__code__.co_freevars, function.__closure__ or (), strict=True):
@@ -147,12 +147,12 @@ def _check_names(parts):
         return
     in_functions = {name for _, defines in names for name in defines}
     for (function, source), (reads, _) in zip(functions, names, strict=True):
-        here = _scope(function, source)
-        there = {**function.__builtins__, **{part.__name__: part for part, _ in functions}}
+        in_process = _scope(function, source)
+        in_program = {**function.__builtins__, **{part.__name__: part for part, _ in functions}}
         # A text is an explicit definition for the program, so it takes precedence.
         for name in sorted(reads - in_texts):
-            if name in here:
-                is_same = name in there and there[name] is here[name]
+            if name in in_process:
+                is_same = name in in_program and in_program[name] is in_process[name]
             else:
                 is_same = name in in_functions
             if not is_same:

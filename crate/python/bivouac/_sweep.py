@@ -53,19 +53,19 @@ def sweep(
             {key: [network.by_id(key, it) for it in values] for key, values in axis.items()}
             for axis in axes
         ]
-    grid = [*options(seeds=seeds), "--each=run", "--format=json", *map(_vary, axes)]
+    grid = [*options(seeds=seeds), "--each=run", "--format=json", *map(_vary_option, axes)]
     grid += ["--measures=duration_ms"] * duration
-    given = words(scenario, settings)
+    arguments = words(scenario, settings)
     if executor is None:
-        answer = call("sweep", *given, *grid, *options(threads=threads), progress=progress)
+        answer = call("sweep", *arguments, *grid, *options(threads=threads), progress=progress)
         table = _read_runs(answer.warn().output)
     else:
-        table = _sweep_with(executor, [*given, *grid], 64 if tasks is None else tasks, progress)
+        table = _sweep_with(executor, [*arguments, *grid], 64 if tasks is None else tasks, progress)
     columns = {key: values for axis in axes for key, values in axis.items()}
     for key, values in columns.items():
         # Show shares and paths as the caller gave them, or as strings if their types differ.
-        plain = [it for it in values if not (is_list(it) or is_edge_map(key, it))]
-        labels = {text(key, value): value for value in plain}
+        scalars = [it for it in values if not (is_list(it) or is_edge_map(key, it))]
+        labels = {text(key, value): value for value in scalars}
         if key in table and not all(label.isdecimal() for label in labels):
             column = table[key].astype(object).map(lambda it, by=labels: by.get(it, it))
             table[key] = column.astype(str) if column.dtype == object else column
@@ -101,14 +101,14 @@ def _with_graphs(axis):
     return axis
 
 
-def _vary(axis):
+def _vary_option(axis):
     """Formats an axis as a `--vary` option. Brackets let a value contain commas and hyphens."""
     texts = [[f"[{text(key, it)}]" for it in row] for key, row in axis.items()]
     cells = ",".join("-".join(cell) for cell in zip(*texts, strict=True))
     return f"--vary={'-'.join(axis)}={cells}"
 
 
-def _shard(arguments, program, shard):
+def _compute_shard(arguments, program, shard):
     """Computes one shard on a worker. `program`, if given, replaces the first argument's file."""
     with tempfile.TemporaryDirectory() as folder:
         if program is not None:
@@ -127,7 +127,7 @@ def _sweep_with(executor, arguments, tasks, progress):
     is_file = arguments[0].endswith(".py") and os.path.isfile(arguments[0])
     program = Path(arguments[0]).read_bytes() if is_file else None
     shards = [f"{part + 1}/{int(tasks)}" for part in range(int(tasks))]
-    futures = [executor.submit(_shard, arguments, program, shard) for shard in shards]
+    futures = [executor.submit(_compute_shard, arguments, program, shard) for shard in shards]
     try:
         with progress_bar(progress, tasks) as bar:
             for future in as_completed(futures):
@@ -164,10 +164,10 @@ def _read_runs(lines):
     options = pyarrow.json.ParseOptions(explicit_schema=pyarrow.schema(types))
     table = pyarrow.json.read_json(io.BytesIO(lines), parse_options=options)
     frame = table.to_pandas(strings_to_categorical=True)
-    fixed = {
+    categorical = {
         name: frame[name].cat.set_categories(words) for name, words in categories.items() if words
     }
     # A missing value would turn the other integers of its column into floats.
     nullable = {"int64": "Int64", "bool": "boolean"}
-    gaps = [name for name in types if types[name] in nullable and table[name].null_count]
-    return frame.assign(**fixed).astype({name: nullable[types[name]] for name in gaps})
+    incomplete = [name for name in types if types[name] in nullable and table[name].null_count]
+    return frame.assign(**categorical).astype({name: nullable[types[name]] for name in incomplete})

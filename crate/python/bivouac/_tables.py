@@ -16,16 +16,16 @@ def trace(scenario):
     """The events of a run."""
     ids = dict.fromkeys(["node", "peer", "message", "cause"], "Int64")
     texts = ["message_kind", "value", "fields", "held", "path", "subject", "parent"]
-    events = _read(scenario, "csv", ids | dict.fromkeys(texts, "string"))
+    events = _read_csv(scenario, "csv", ids | dict.fromkeys(texts, "string"))
     for column in ("value", "held"):
-        events[column] = _column([value_of(name) for name in events[column]])
+        events[column] = _column([parse_value(name) for name in events[column]])
     fields = [json.loads(text) for text in events.fields.fillna("{}")]
     return _with_fields(events, fields, "message_")
 
 
 def states(scenario):
     """The node states of a run, rebuilt from the changed fields that the CLI writes."""
-    changes = _read(scenario, "states", {"node": "Int64", "name": "string", "value": "string"})
+    changes = _read_csv(scenario, "states", {"node": "Int64", "name": "string", "value": "string"})
     warn(f"the states end at {ms} ms" for ms in changes.ms[changes.kind == "truncated"])
     latest, rows = {}, {}
     for change in changes[changes.kind == "field"].fillna({"value": "null"}).itertuples():
@@ -40,14 +40,14 @@ def history(commands):
     numbers = dict.fromkeys(["client", "number", "answered_by"], "Int64")
     times = dict.fromkeys(["requested_ms", "answered_ms"], "float64")
     table = pandas.DataFrame(commands, columns=[*numbers, *times]).astype(numbers | times)
-    operations = [repr(_data(command["operation"])) for command in commands]
-    results = [repr(_data(command["result"])) for command in commands]
+    operations = [repr(_from_json(command["operation"])) for command in commands]
+    results = [repr(_from_json(command["result"])) for command in commands]
     table.insert(2, "operation", pandas.Series(operations, dtype="string"))
     table["result"] = pandas.Series(results, dtype="string").where(table.answered_ms.notna())
     return table
 
 
-def value_of(name):
+def parse_value(name):
     """Converts the name of a value, a letter or a Python literal, to the value itself."""
     if not isinstance(name, str):
         return None
@@ -57,7 +57,7 @@ def value_of(name):
         return name
 
 
-def _read(scenario, format, types):
+def _read_csv(scenario, format, types):
     csv = io.BytesIO(call("run", scenario, "--format", format).output)
     types = {"ms": "float64", "kind": "category", **types}
     return pandas.read_csv(csv, dtype=types, keep_default_na=False, na_values=[""])
@@ -68,7 +68,7 @@ def _with_fields(table, rows, prefix):
     for name in dict.fromkeys(name for row in rows for name in row):
         column = prefix + name if name in table else name
         if column not in table:
-            table[column] = _column([_data(row.get(name)) for row in rows])
+            table[column] = _column([_from_json(row.get(name)) for row in rows])
     return table
 
 
@@ -78,18 +78,18 @@ def _column(values):
     return column.astype("string") if column.dtype == object else column
 
 
-def _data(value):
+def _from_json(value):
     """The value of a field from its JSON, in which `{"tuple": [1, 2]}` is a tuple.
 
     A set becomes a list, because the text of a set would differ from one process to the next.
     """
     match value:
         case list(items) | {"set": items}:
-            return [_data(item) for item in items]
+            return [_from_json(item) for item in items]
         case {"tuple": items}:
-            return tuple(_data(items))
+            return tuple(_from_json(items))
         case {"dict": entries} | {"record": entries}:
-            return dict(_data(entries))
+            return dict(_from_json(entries))
         case {"repr": text}:
-            return value_of(text)
+            return parse_value(text)
     return value
