@@ -21,8 +21,8 @@ fn files(folder: &Path) -> Vec<PathBuf> {
     println!("cargo::rerun-if-changed={}", folder.display());
     let entries = fs::read_dir(folder).unwrap_or_else(|it| panic!("{}: {it}", folder.display()));
     let paths = entries.map(|entry| entry.expect("an entry of a folder").path());
-    let below = |path: PathBuf| if path.is_dir() { files(&path) } else { vec![path] };
-    let mut all: Vec<PathBuf> = paths.flat_map(below).collect();
+    let expand = |path: PathBuf| if path.is_dir() { files(&path) } else { vec![path] };
+    let mut all: Vec<PathBuf> = paths.flat_map(expand).collect();
     all.sort();
     all
 }
@@ -43,7 +43,7 @@ fn read(path: &Path) -> String {
 /// example.
 fn examples() -> String {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
-    let mut sentences = String::new();
+    let mut translations = String::new();
     let mut texts = BTreeMap::new();
     for path in
         ["../core/examples", "../programs/library"].map(Path::new).into_iter().flat_map(files)
@@ -51,7 +51,7 @@ fn examples() -> String {
         if path.extension().is_some_and(|end| end == "bivouac") {
             texts.insert(stem(&path), read(&path).trim().to_owned());
         } else if path.ends_with("en.ftl") {
-            sentences += &read(&path);
+            translations += &read(&path);
         } else if path.ends_with("algorithm.json") {
             let algorithm = stem(path.parent().expect("a folder"));
             let json: Value = serde_json::from_str(&read(&path)).expect("JSON");
@@ -65,7 +65,7 @@ fn examples() -> String {
         }
     }
     let titles =
-        sentences.lines().filter_map(|line| line.strip_prefix("example-")?.split_once(" = "));
+        translations.lines().filter_map(|line| line.strip_prefix("example-")?.split_once(" = "));
     let entries = titles.map(|(name, title)| (name, title, &texts[name]));
     format!("&{:?}", entries.collect::<Vec<_>>())
 }

@@ -164,7 +164,7 @@ fn random_edges_are_as_likely_as_asked_for() {
 
 fn groups_of(keys: &str) -> Option<Vec<Vec<NodeId>>> {
     let text = format!("alg=neighbours&{keys}");
-    Scenario::parse(&REGISTRY, &text).expect("a valid scenario").groups()
+    Scenario::parse(&REGISTRY, &text).expect("a valid scenario").components()
 }
 
 #[test]

@@ -141,7 +141,7 @@ fn an_estimate_is_near_what_is_sent() {
     for text in texts.chain(others.map(String::from)) {
         let cost = preview(&REGISTRY, &text, Source::File).parsed.expect("a valid scenario").cost;
         let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
-        let Ok(run) = Run::of(scenario, Record::Sums) else {
+        let Ok(run) = Run::of(scenario, Record::Totals) else {
             assert!(cost.exact, "{text} is refused for {}", cost.messages);
             continue;
         };

@@ -308,7 +308,7 @@ fn random_schedules_change_nothing_earlier_and_give_one_run_however_it_is_record
             assert_eq!(events(plain.trace().events(), until), events(run.trace().events(), until));
             assert!((0..time.len()).map(|event| time.at(event)).is_sorted());
             assert_crashed_nodes_do_nothing(run.trace());
-            let sums = Run::of(run.scenario().clone(), Record::Sums).expect("a run").finish();
+            let sums = Run::of(run.scenario().clone(), Record::Totals).expect("a run").finish();
             assert_eq!(run.trace().digest(), sums.trace().digest());
             let mut sliced = Run::begin(&REGISTRY, &run.scenario().text()).expect("a run");
             while !sliced.advance(1).done {}

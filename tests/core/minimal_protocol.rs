@@ -10,7 +10,7 @@ use bivouac::{
     Scenario, Source, StepKey, Value, Verdict, preview,
 };
 use bivouac_protocol::cost::Cost;
-use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, listed};
+use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, property_infos};
 use bivouac_protocol::properties::{Nodes, Replay, changes};
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
@@ -93,7 +93,7 @@ impl Protocol for Broadcast {
     }
 
     fn properties(&self, _: &Scenario) -> Vec<PropertyInfo> {
-        listed(properties())
+        property_infos(properties())
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
@@ -105,7 +105,7 @@ impl Protocol for Broadcast {
         Box::new(EngineRun {
             engine: Engine::new(scenario.setup(record), (0..scenario.n).map(member).collect()),
             judge,
-            report: |scenario, engine, _| ProtocolReport::of_trace(scenario, engine.trace()),
+            report: |scenario, engine, _| ProtocolReport::from_trace(scenario, engine.trace()),
             columns: |_, _| Vec::new(),
         })
     }

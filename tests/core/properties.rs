@@ -287,7 +287,7 @@ fn a_run_that_keeps_only_sums_comes_to_the_same() {
         "alg=neighbours&n=20&graph=random&t=3&values=3&stop=decided",
     ] {
         let scenario = Scenario::parse(&REGISTRY, text).expect("a valid text");
-        let mut sums = Run::of(scenario, Record::Sums).expect("a run");
+        let mut sums = Run::of(scenario, Record::Totals).expect("a run");
         while !sums.advance(1_000).done {}
         let (sums, whole) = (sums.report(), report(text));
         assert_eq!(sums.digest, whole.digest, "{text}");

@@ -211,7 +211,7 @@ fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
             let (scenario, report) = (Scenario::parse(&REGISTRY, &text).unwrap(), run.report());
             let listed = scenario.properties().into_iter().map(|it| it.name);
             assert!(listed.eq(report.verdict.0.iter().map(|it| it.0.clone())), "{text}");
-            let sums = Run::of(scenario, Record::SumsOnly).unwrap().finish();
+            let sums = Run::of(scenario, Record::TotalsWithoutDigest).unwrap().finish();
             let of_run =
                 |run: &Run| run.judgement().events.into_iter().filter(|it| it.subject.is_none());
             assert!(of_run(&sums).eq(of_run(&run)), "{text}");

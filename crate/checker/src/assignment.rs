@@ -136,7 +136,7 @@ impl AssignmentCase {
             let given = [case.get(key), file.get(key)].into_iter().find(Entry::is_given);
             given.map_or(Ok(default), |entry| entry.int(min, max))
         };
-        let [common, own] = both("model")?.map(|model| Pairs::of_model(&model));
+        let [common, own] = both("model")?.map(|model| Pairs::from_model(&model));
         let properties = both("properties")?;
         let model = own.clone().or(common.clone());
         let budget = number("budget", RUNS_IN_BUDGET, 1_000, BUDGET)?;
@@ -177,7 +177,7 @@ impl AssignmentCase {
         registry: &'static Registry,
     ) -> std::result::Result<String, InputError> {
         let limit = Pairs::from_iter([("steps_max", self.budget / RUNS_IN_BUDGET)]);
-        let pairs = Pairs::of("v=2&alg=program").or(Pairs::of_model(&self.model)).or(limit);
+        let pairs = Pairs::of("v=2&alg=program").or(Pairs::from_model(&self.model)).or(limit);
         // Always set the key `properties`, even if the assignment defines none, because its
         // presence disables the student's own properties and `# bivouac:` line.
         let properties = if self.properties.is_empty() { "pass" } else { &self.properties };
@@ -213,8 +213,8 @@ fn is_reserved(registry: &'static Registry, key: &str) -> bool {
 /// The keys that an assignment's `model` may set, to be listed in the error about an unknown key.
 fn model_keys(registry: &'static Registry) -> Vec<String> {
     let of_programs = registry.params.all().iter().filter(|param| param.belongs_to("program"));
-    let of_model = of_programs.filter(|param| matches!(param.role, Role::Size | Role::Model));
-    of_model.map(|param| param.key.into()).collect()
+    let model_params = of_programs.filter(|param| matches!(param.role, Role::Size | Role::Model));
+    model_params.map(|param| param.key.into()).collect()
 }
 
 /// Finds the line of the assignment file that caused an `error` in the Python properties. The code

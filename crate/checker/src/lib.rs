@@ -46,7 +46,7 @@ pub use story::StoryStep;
 use bivouac_interpreter::Data;
 use bivouac_programs::ProgramConfig;
 use bivouac_protocol::monitor::PropertyKind;
-use bivouac_protocol::scenario::{SourceFactory, scenario};
+use bivouac_protocol::scenario::{FaultSourceFactory, scenario};
 use bivouac_protocol::violation::{RunEnd, Violation};
 use bivouac_protocol::{ProtocolRun, Scenario};
 use bivouac_scenario::model::{Model, ProblemKind};
@@ -204,10 +204,10 @@ impl Checker {
             && run.has_failed()
             && run.engine().is_open()
         {
-            settings.put("until", ParamValue::Time(violation.tick + 1));
+            settings.set("until", ParamValue::Time(violation.tick + 1));
         }
         if !case.schedule.is_empty() {
-            settings.put("schedule", ParamValue::Schedule(self.entries(case).join(",")));
+            settings.set("schedule", ParamValue::Schedule(self.entries(case).join(",")));
         }
         Scenario::parse(self.base.registry, &settings.canonical())
     }
@@ -262,7 +262,7 @@ impl Checker {
     /// starts, such as a long partition. Returns that run if `run` is such a number.
     fn planned_case(&self, run: u32) -> Option<Case> {
         if run < GIVEN_RUNS && !self.given.is_empty() {
-            let byzantine = self.model.liars_of(&self.given);
+            let byzantine = self.model.required_liars(&self.given);
             let schedule = self.given.clone();
             return Some(Case { byzantine, schedule, ..swarm::without_faults(self, run) });
         }
@@ -279,12 +279,12 @@ impl Checker {
     /// seed, inputs and Byzantine nodes. The fault schedule is not included.
     fn settings(&self, case: &Case) -> Settings {
         let mut settings = self.base.settings.clone();
-        settings.put("seed", ParamValue::Int(case.seed));
+        settings.set("seed", ParamValue::Int(case.seed));
         if case.byzantine.is_empty() {
-            settings.forget("strategy");
+            settings.remove("strategy");
         } else {
-            settings.put("strategy", ParamValue::Word(case.strategy));
-            settings.put("faulty", ParamValue::Ids(case.byzantine.clone()));
+            settings.set("strategy", ParamValue::Word(case.strategy));
+            settings.set("faulty", ParamValue::Ids(case.byzantine.clone()));
         }
         if self.base.literals.is_some() {
             let table = bivouac_programs::value_table(&self.base);
@@ -292,10 +292,10 @@ impl Checker {
                 let items = values.into_iter().map(|value| table.data(value)).collect();
                 ParamValue::Text(Data::List(items).to_string())
             };
-            settings.put("values", list((0..self.base.values).map(Value).collect()));
-            settings.put("inputs", list(case.inputs.clone()));
+            settings.set("values", list((0..self.base.values).map(Value).collect()));
+            settings.set("inputs", list(case.inputs.clone()));
         } else if !case.inputs.is_empty() {
-            settings.put("inputs", ParamValue::Values(case.inputs.clone()));
+            settings.set("inputs", ParamValue::Values(case.inputs.clone()));
         }
         settings
     }
@@ -303,7 +303,7 @@ impl Checker {
     fn execute(
         &self,
         case: &Case,
-        source: Option<SourceFactory>,
+        source: Option<FaultSourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
         let Outcome { run, violation, .. } = self.observe(case, source, |_| true);
         (run, violation)
@@ -314,7 +314,7 @@ impl Checker {
     fn observe(
         &self,
         case: &Case,
-        source: Option<SourceFactory>,
+        source: Option<FaultSourceFactory>,
         mut goes_on: impl FnMut(&dyn ProtocolRun) -> bool,
     ) -> Outcome {
         let is_random = source.is_some();
@@ -344,7 +344,7 @@ impl Checker {
     fn start(
         &self,
         case: &Case,
-        source: Option<SourceFactory>,
+        source: Option<FaultSourceFactory>,
     ) -> (Box<dyn ProtocolRun>, Scenario) {
         // Clone the base scenario instead of rebuilding it, so that the Python program is parsed
         // only once.
@@ -362,7 +362,7 @@ impl Checker {
         };
         scenario.schedule.clone_from(&case.schedule);
         scenario.fault_source = source;
-        (scenario.protocol.start(&scenario, Record::SumsOnly), scenario)
+        (scenario.protocol.start(&scenario, Record::TotalsWithoutDigest), scenario)
     }
 }
 
@@ -386,5 +386,5 @@ fn may_be_slow(violation: &Violation, engine: &Engine) -> bool {
 fn had_time(violation: &Violation, engine: &Engine) -> bool {
     matches!(violation.end, None | Some(RunEnd::Cycle { .. }))
         || engine.is_open()
-        || 2 * engine.faults().stable() <= engine.now()
+        || 2 * engine.faults().stabilisation_tick() <= engine.now()
 }

@@ -76,9 +76,9 @@ impl Sightings {
         let Some(LastHandler { node, lines, gauges }) = last_handler(run) else { return };
         let engine = run.engine();
         let decisions = (0..).zip(&engine.trace().tally().decided);
-        let honest = decisions.filter(|&(id, _)| !engine.faults().lies(id));
+        let honest = decisions.filter(|&(id, _)| !engine.faults().was_ever_byzantine(id));
         let decided = honest.clone().filter(|(_, decision)| decision.is_some()).count();
-        if decided == honest.count() || engine.faults().lies(node) {
+        if decided == honest.count() || engine.faults().was_ever_byzantine(node) {
             return;
         }
         let moment = Moment { tick: engine.now(), node };
@@ -86,7 +86,7 @@ impl Sightings {
             self.first_decision.get_or_insert(moment);
         }
         let context = DrawState::new(decided as u64, self.has_early_timers.into());
-        let path = lines.iter().fold(context, |hash, &line| hash.by(&[line.into()]));
+        let path = lines.iter().fold(context, |hash, &line| hash.then_all(&[line.into()]));
         self.first.entry(path.bits()).or_insert(moment);
 
         let before = self.gauges.remove(&node).unwrap_or_default();
@@ -94,7 +94,7 @@ impl Sightings {
             if before.get(index) != Some(gauge)
                 && let Some(change) = self.change(&before, gauge)
             {
-                self.first.entry(context.by(&change).bits()).or_insert(moment);
+                self.first.entry(context.then_all(&change).bits()).or_insert(moment);
             }
         }
         self.gauges.insert(node, gauges);

@@ -536,10 +536,11 @@ impl Period {
 /// in its fields. Messages with equal hashes count as having the same content.
 fn content_hash(message: &Outgoing) -> u64 {
     let start = DrawState::new(message.view.value.0.into(), message.view.key.round().into());
-    let text =
-        |hash, text: &str| text.bytes().fold(hash, |hash: DrawState, byte| hash.by(&[byte.into()]));
+    let text = |hash, text: &str| {
+        text.bytes().fold(hash, |hash: DrawState, byte| hash.then_all(&[byte.into()]))
+    };
     let field = |hash: DrawState, (_, data): &(String, Data)| match data {
-        Data::Int(int) => hash.by(&[int.cast_unsigned()]),
+        Data::Int(int) => hash.then_all(&[int.cast_unsigned()]),
         Data::Text(name) | Data::Name(name) => text(hash, name),
         Data::Tuple(_) | Data::Instance(..) => text(hash, &data.to_string()),
         _ => hash,

@@ -172,7 +172,7 @@ impl Series {
             if now <= horizon {
                 sightings.note(run);
             }
-            let last_fault = stable.max(run.engine().faults().stable());
+            let last_fault = stable.max(run.engine().faults().stabilisation_tick());
             let is_waiting = has_goal && run.terminated().is_none();
             is_waiting || tail.is_none_or(|tail| now <= last_fault + tail)
         };

@@ -108,22 +108,22 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
     {
         return refuse(settings, "timing", Allowed::Synchronous);
     }
-    settings.forget("until");
+    settings.remove("until");
     // On the page, users set `requests=off` only to hide the client, so the checker ignores that
     // setting. It is respected only if it comes from a program's first line or from an assignment.
     let is_stated =
-        settings.has("properties") || Pairs::of_first_line(&program.text).has("requests");
+        settings.has("properties") || Pairs::from_first_line(&program.text).has("requests");
     if !is_stated {
-        settings.forget("requests");
+        settings.remove("requests");
     }
     if settings.word("problem") == Some("log") && !settings.has("requests") {
-        settings.put("requests", ParamValue::Word("on"));
+        settings.set("requests", ParamValue::Word("on"));
     }
     if program.signatures.is_none() {
-        settings.put("signatures", ParamValue::Word("off"));
+        settings.set("signatures", ParamValue::Word("off"));
     }
     let deadline = program.deadline.unwrap_or(USUAL_DELAYS * given.network.delay);
-    settings.put("deadline", ParamValue::Time(deadline));
+    settings.set("deadline", ParamValue::Time(deadline));
     Ok(())
 }
 
@@ -153,29 +153,29 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     let defaults = usual.chain([("order", ParamValue::Word("random"))]);
     let inputs = is_election.then(|| ("inputs", ParamValue::Text(SHUFFLED.into())));
     for (key, value) in defaults.chain(inputs) {
-        if settings.knows(key) && !settings.has(key) {
-            settings.put(key, value);
+        if settings.has_param(key) && !settings.has(key) {
+            settings.set(key, value);
         }
     }
-    let is_missing = |key: &&str| settings.knows(key) && !settings.has(key);
+    let is_missing = |key: &&str| settings.has_param(key) && !settings.has(key);
     if let Some(key) = ["faults", "timing", "problem"].into_iter().find(is_missing) {
         return refuse(&settings, key, Allowed::Model);
     }
     let tolerance = given.protocol.algorithm().tolerance;
     let t = ["t", "t_max"].into_iter().chain(tolerance).find_map(|key| settings.int(key));
-    settings.put("t_max", ParamValue::Int(t.unwrap_or(0)));
-    settings.put("t", ParamValue::Int(t.unwrap_or(0)));
+    settings.set("t_max", ParamValue::Int(t.unwrap_or(0)));
+    settings.set("t", ParamValue::Int(t.unwrap_or(0)));
     // Set the number of tolerated faults (such as `f` or `m`) explicitly now, because its default
     // depends on the number of faulty nodes, which varies between runs.
     if let Some(key) = tolerance
         && let Some(text) = Scenario::of(given.registry, settings.clone())?.values_by_key().get(key)
     {
-        settings.put(key, ParamValue::Int(text.parse().expect("a tolerance is a number")));
+        settings.set(key, ParamValue::Int(text.parse().expect("a tolerance is a number")));
     }
     for key in ["t", "c", "d", "at"] {
-        settings.forget(key);
+        settings.remove(key);
     }
-    settings.put("strategy", ParamValue::Word("honest"));
+    settings.set("strategy", ParamValue::Word("honest"));
     Scenario::of(given.registry, settings)
 }
 
@@ -240,7 +240,7 @@ impl Checker {
         }
         let text = format!("{}&schedule={}", self.base.text(), escape(schedule));
         self.given = Scenario::parse(self.base.registry, &text)?.schedule;
-        if !self.model.allows(&self.model.liars_of(&self.given), &self.given) {
+        if !self.model.allows(&self.model.required_liars(&self.given), &self.given) {
             return Err(vec![InputError::value("schedule", schedule, Allowed::WithinModel)]);
         }
         Ok(self)
@@ -250,7 +250,7 @@ impl Checker {
     fn set_deadline(&mut self, ticks: Tick) -> Result<(), Errors> {
         let mut settings = self.base.settings.clone();
         settings
-            .put("deadline", ParamValue::Time(ticks.next_multiple_of(1_000_000).min(DEADLINE_MAX)));
+            .set("deadline", ParamValue::Time(ticks.next_multiple_of(1_000_000).min(DEADLINE_MAX)));
         self.base = Scenario::of(self.base.registry, settings)?;
         Ok(())
     }
@@ -261,9 +261,9 @@ impl Checker {
     /// finish, which could hide the failure.
     fn time_without_deadline(&self, limit: Tick) -> Result<Tick, Errors> {
         let mut settings = self.base.settings.clone();
-        settings.forget("deadline");
+        settings.remove("deadline");
         let scenario = Scenario::of(self.base.registry, settings)?;
-        let mut run = scenario.protocol.start(&scenario, Record::SumsOnly);
+        let mut run = scenario.protocol.start(&scenario, Record::TotalsWithoutDigest);
         let mut ends = |_| run.engine().now() > limit || run.has_failed() || run.advance(1);
         if !(0..EVENTS_MAX).any(&mut ends) {
             return Ok(0);
@@ -332,11 +332,11 @@ pub fn of_run(run: &Scenario) -> String {
     let mut settings = run.settings.clone();
     if settings.ids("faulty").is_some() {
         let honest = (0..run.n).filter(|&node| run.is_honest(node));
-        settings.put("trusted", ParamValue::Ids(honest.collect()));
+        settings.set("trusted", ParamValue::Ids(honest.collect()));
     }
-    settings.put("t_max", ParamValue::Int(run.faulty.len() as u64));
+    settings.set("t_max", ParamValue::Int(run.faulty.len() as u64));
     for key in given_faults(&run.settings).chain(["t", "strategy", "title"]) {
-        settings.forget(key);
+        settings.remove(key);
     }
     settings.canonical()
 }

@@ -62,7 +62,7 @@ impl Shrinker {
             let Some(reduction) = self.open.pop() else { return true };
             if let Some(case) = self.reduced(reduction)
                 && checker.model().allows(&case.byzantine, &case.schedule)
-                && checker.violation(&case).is_some_and(|it| it.is_like(&self.violation))
+                && checker.violation(&case).is_some_and(|it| it.is_same_failure(&self.violation))
             {
                 (self.case, self.has_shrunk) = (case, true);
             }

@@ -7,7 +7,7 @@ use crate::random::{Random, Stream};
 use crate::{Case, Checker, Origin};
 use bivouac_programs::SHUFFLED;
 use bivouac_protocol::Speed;
-use bivouac_protocol::scenario::SourceFactory;
+use bivouac_protocol::scenario::FaultSourceFactory;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::engine::{FaultSource, Outgoing, Twin};
 use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry};
@@ -189,8 +189,8 @@ impl Swarm {
     }
 
     /// Wraps this source in a factory that gives each engine run its own copy.
-    pub(crate) fn into_factory(self) -> SourceFactory {
-        SourceFactory(Arc::new(move || Box::new(self.clone())))
+    pub(crate) fn into_factory(self) -> FaultSourceFactory {
+        FaultSourceFactory(Arc::new(move || Box::new(self.clone())))
     }
 
     /// The tick from which on only Byzantine nodes cause new faults.

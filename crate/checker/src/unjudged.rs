@@ -72,6 +72,6 @@ fn connects_correct_nodes(scenario: &Scenario, faults: &Faults) -> bool {
     for (node, others) in (0..).zip(&mut neighbours) {
         others.retain(|&other| faults.is_correct(node) && faults.is_correct(other));
     }
-    let groups = topology::groups(&neighbours, scenario.n);
+    let groups = topology::components(&neighbours, scenario.n);
     groups.iter().filter(|group| faults.is_correct(group[0])).count() <= 1
 }

@@ -3,7 +3,7 @@
 
 use bivouac_interpreter::Data;
 use bivouac_programs::MessageContent;
-use bivouac_protocol::scenario::SourceFactory;
+use bivouac_protocol::scenario::FaultSourceFactory;
 use bivouac_sim::engine::{FaultSource, Outgoing};
 use bivouac_sim::schedule::ScheduleEntry;
 use std::sync::{Arc, Mutex};
@@ -24,9 +24,9 @@ pub(crate) struct Vocabulary {
 impl Vocabulary {
     /// Creates a fault source that causes no faults, and only adds the messages of its run to this
     /// shared collection.
-    pub(crate) fn listener(&self) -> SourceFactory {
+    pub(crate) fn listener(&self) -> FaultSourceFactory {
         let shared = self.clone();
-        SourceFactory(Arc::new(move || Box::new(shared.clone())))
+        FaultSourceFactory(Arc::new(move || Box::new(shared.clone())))
     }
 
     pub(crate) fn messages(&self) -> Vec<MessageContent> {

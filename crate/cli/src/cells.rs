@@ -2,7 +2,7 @@
 //! the most important columns, with small bar charts.
 
 use crate::style::{BOLD, DIM, align, paint};
-use crate::texts::{filled, text};
+use crate::texts::{text, translate};
 use bivouac::rounding::{decimal, scaled};
 use bivouac::sweep::{Columns, Row, Share, Summary};
 use serde_json::json;
@@ -11,7 +11,7 @@ use std::fmt::Display;
 use std::io::{self, Write};
 
 /// The length of a full bar (100 % of the runs), in characters.
-const BAR: usize = 5;
+const BAR_WIDTH: usize = 5;
 /// The placeholder that is printed for a missing value.
 const MISSING: &str = "–";
 
@@ -81,10 +81,10 @@ fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
     if of == 0 {
         return MISSING.into();
     }
-    let full = scaled(count, of, BAR as u64) as usize;
-    let bar = "█".repeat(full) + &"░".repeat(BAR - full);
+    let full = scaled(count, of, BAR_WIDTH as u64) as usize;
+    let bar = "█".repeat(full) + &"░".repeat(BAR_WIDTH - full);
     let [share, low, high] = [share, low, high].map(|part| decimal(part * 100.0, 0, &[0.0, 100.0]));
-    let total = filled("sweep", "judged", &json!({ "count": of }));
+    let total = translate("sweep", "judged", &json!({ "count": of }));
     let total = if of < runs { format!(" {total}") } else { String::new() };
     format!("{bar} {share:>3} % ({low}–{high}){total}")
 }
@@ -92,13 +92,13 @@ fn share(Share { count, of, share, low, high }: Share, runs: u64) -> String {
 /// Formats a distribution as its mean, followed by the 90th percentile in parentheses.
 fn mean(summary: Option<&Summary>) -> String {
     match summary {
-        Some(Summary { mean: Some(mean), p90: Some(most), .. }) => {
+        Some(Summary { mean: Some(mean), p90: Some(p90), .. }) => {
             // A mean below 1 is often the share of the runs in which something happened.
             let places = if *mean < 1.0 { 3 } else { usize::from(*mean < 100.0) };
             // Never round to 0, 1 or 1000: for a measure that is 0 or 1, or in thousandths, that
             // would suggest "none" or "all".
             let mean = decimal(*mean, places, &[0.0, 1.0, 1_000.0]);
-            format!("{mean} ({most})")
+            format!("{mean} ({p90})")
         }
         _ => MISSING.into(),
     }

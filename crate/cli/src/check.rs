@@ -5,7 +5,7 @@ use crate::input::{self, InputArguments};
 use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::progress;
 use crate::style::{BAD, BOLD, paint};
-use crate::texts::{self, filled, visible};
+use crate::texts::{self, strip_control_characters, translate};
 use crate::threads::Threads;
 use bivouac::check::{self, CheckReport, Checker, Job, ModelReport, Series};
 use bivouac::{InputError, NodeFields, Notice, REGISTRY, Source, milliseconds, preview};
@@ -58,21 +58,21 @@ pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
     arguments.threads.start()?;
     interrupt::catch()?;
     let mut out = anstream::stdout();
-    let mut worst = 0;
+    let mut exit_code = 0;
     for (file, input) in arguments.input.each_program() {
         let label = file.map_or_else(String::new, |file| format!("{file}: "));
         let mut line = match check_one(&input, arguments) {
             Ok(report) => {
-                worst = worst.max(report.property.as_ref().map_or(0, |_| EXIT_VIOLATED));
+                exit_code = exit_code.max(report.property.as_ref().map_or(0, |_| EXIT_VIOLATED));
                 let mut line = json!(report);
-                line["text"] = visible(&text(&report, arguments.verbose)).into();
+                line["text"] = strip_control_characters(&text(&report, arguments.verbose)).into();
                 line
             }
             Err(errors) => {
-                worst = EXIT_INPUT;
+                exit_code = EXIT_INPUT;
                 for message in errors.iter().filter_map(|error| error["message"].as_str()) {
                     let message = message.strip_prefix(&label).unwrap_or(message);
-                    eprintln!("bivouac: {label}{}", visible(message));
+                    eprintln!("bivouac: {label}{}", strip_control_characters(message));
                 }
                 json!({ "result": "refused", "error": errors })
             }
@@ -92,7 +92,7 @@ pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
             return Ok(EXIT_INTERRUPTED);
         }
     }
-    Ok(worst)
+    Ok(exit_code)
 }
 
 /// Prints the text of a check's result from its JSON `line`, followed by hints on how to replay or
@@ -122,13 +122,14 @@ fn check_one(
 ) -> Result<CheckReport, Vec<Value>> {
     let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
     let mut notices = preview(&REGISTRY, &check::complete(&REGISTRY, &text), Source::File).notices;
-    let lost: Vec<_> = input::lost_notices(&text).filter(|it| !notices.contains(it)).collect();
-    notices.extend(lost);
+    let lost_notices: Vec<_> =
+        input::notices_lost_by_rewriting(&text).filter(|it| !notices.contains(it)).collect();
+    notices.extend(lost_notices);
     // Print only two kinds of warning: a disconnected network graph, which can explain a violation
     // without any fault, and a conversion from version 1.
-    let matters =
+    let is_relevant =
         |notice: &&Notice| matches!(notice, Notice::Groups { .. } | Notice::Converted { .. });
-    for notice in notices.iter().filter(matters) {
+    for notice in notices.iter().filter(is_relevant) {
         eprintln!("bivouac: {}", texts::notice(notice));
     }
     notices.retain(input::is_error);
@@ -156,68 +157,69 @@ fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, V
 /// all later batches are abandoned.
 fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
     let count = runs.len() as u64;
-    let mut all = Series::all(runs);
+    let mut batches = Series::all(runs);
     let bar = progress::bar(count, "{wide_bar} {percent} %, {eta} left");
-    let share = count as f32 / all.len() as f32;
-    let first = AtomicUsize::new(usize::MAX);
+    let share = count as f32 / batches.len() as f32;
+    let first_violating = AtomicUsize::new(usize::MAX);
     // `par_bridge` hands out the batches in order, so that earlier ones are searched first.
-    all.iter_mut().enumerate().par_bridge().for_each(|(index, series)| {
+    batches.iter_mut().enumerate().par_bridge().for_each(|(index, series)| {
         let mut is_over = false;
-        while !is_over && index <= first.load(Relaxed) && !is_interrupted() {
+        while !is_over && index <= first_violating.load(Relaxed) && !is_interrupted() {
             let before = (series.done * share) as u64;
             is_over = series.advance(checker, 1);
             bar.inc((series.done * share) as u64 - before);
             if series.finding.is_some() {
-                first.fetch_min(index, Relaxed);
+                first_violating.fetch_min(index, Relaxed);
             }
         }
     });
     bar.finish_and_clear();
-    all
+    batches
 }
 
 /// Formats a check's report: the result, the model, and the numbered steps of the counterexample.
 pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
-    let given = json!({
+    let placeholders = json!({
         "runs": report.runs,
         "unjudged": report.unjudged,
         "judged": report.runs - report.unjudged,
         "property": report.heading.as_deref().map(texts::property),
     });
     let result = json!(report.result);
-    let mut head = vec![filled("check", result.as_str().expect("a result is a word"), &given)];
+    let mut head =
+        vec![translate("check", result.as_str().expect("a result is a word"), &placeholders)];
     head.push(model(&report.model, verbose));
     let warnings = [("no_faulty", report.model.t == 0), ("unjudged", report.unjudged > 0)];
     let warnings =
         warnings.into_iter().filter(|&(_, applies)| applies && report.violation.is_none());
-    head.extend(warnings.map(|(code, _)| filled("check", code, &given)));
-    head.extend(report.early_end.map(|code| filled("check", code, &given)));
+    head.extend(warnings.map(|(code, _)| translate("check", code, &placeholders)));
+    head.extend(report.early_end.map(|code| translate("check", code, &placeholders)));
     let Some(violation) = &report.violation else { return head.join("\n") };
     let mut steps: Vec<_> = report.story.iter().collect();
     if verbose {
         steps.extend(&report.folded);
         steps.sort_by_key(|step| step.tick);
     } else if !report.folded.is_empty() {
-        head.push(filled("check", "folded", &Value::Null));
+        head.push(translate("check", "folded", &Value::Null));
     }
-    let story = steps.into_iter().map(|step| filled("story", step.code, &json!(step)));
+    let story = steps.into_iter().map(|step| translate("story", step.code, &json!(step)));
     let story = story.chain([texts::violation(violation)]);
     let story = story.zip(1..).map(|(sentence, number)| format!("{number:>3}. {sentence}"));
     let states = violation.states.iter().map(|NodeFields { node, fields }| {
-        let given = json!({ "node": node, "fields": fields.join(", ") });
-        format!("     {}", filled("violation", "state", &given))
+        let placeholders = json!({ "node": node, "fields": fields.join(", ") });
+        format!("     {}", translate("violation", "state", &placeholders))
     });
     head.into_iter().chain(story).chain(states).collect::<Vec<_>>().join("\n")
 }
 
 fn model(model: &ModelReport, verbose: bool) -> String {
-    let mut given = json!(model);
-    given["properties"] = model.properties.iter().map(|it| texts::property(it)).collect();
-    given["deadline"] = model.deadline.map(milliseconds).into();
-    given["grace"] = model.grace.map(milliseconds).into();
+    let mut placeholders = json!(model);
+    placeholders["properties"] = model.properties.iter().map(|it| texts::property(it)).collect();
+    placeholders["deadline"] = model.deadline.map(milliseconds).into();
+    placeholders["grace"] = model.grace.map(milliseconds).into();
     let line = |codes: &[(&str, bool)]| {
         let codes = codes.iter().filter(|(_, applies)| *applies);
-        codes.map(|(code, _)| filled("check", code, &given)).collect::<Vec<_>>()
+        codes.map(|(code, _)| translate("check", code, &placeholders)).collect::<Vec<_>>()
     };
     let trusted = !model.trusted.is_empty();
     let inputs = model.inputs.is_some();

@@ -41,20 +41,20 @@ struct DescribedColumn {
     algorithms: Vec<&'static str>,
 }
 
-const KEY: &str = "A column for each key that varies. It has the name of the key.";
-const ONE: &[&str] = &[""];
+const KEY_HELP: &str = "A column for each key that varies. It has the name of the key.";
+const NO_SUFFIX: &[&str] = &[""];
 
-const fn counted(name: &'static str, help: &'static str) -> ColumnGroup {
+const fn share_group(name: &'static str, help: &'static str) -> ColumnGroup {
     ColumnGroup { name, ends: &SHARE, unit: "runs", help }
 }
 
 const VERDICTS: [ColumnGroup; 3] = [
-    counted(
+    share_group(
         "PROPERTY_held",
         "For each property: the runs in which it holds, of those in which it is not vacuous.",
     ),
-    counted("PROPERTY_violated", "The same for the runs in which it is violated."),
-    counted("PROPERTY_open", "The same for the runs that end before its verdict is known."),
+    share_group("PROPERTY_violated", "The same for the runs in which it is violated."),
+    share_group("PROPERTY_open", "The same for the runs that end before its verdict is known."),
 ];
 
 /// Prints all algorithms, parameters, measures and table columns as JSON, with their English help
@@ -86,10 +86,10 @@ fn explain(described: &mut Value, help: &str, unit: &str) {
 const LETTERS: [&str; 8] = ["_a", "_b", "_c", "_d", "_e", "_f", "_g", "_h"];
 
 fn tables() -> Tables {
-    let single = |name, help| ColumnGroup { name, ends: ONE, unit: "runs", help };
+    let single = |name, help| ColumnGroup { name, ends: NO_SUFFIX, unit: "runs", help };
     let distribution = |name, unit, help| ColumnGroup { name, ends: &DISTRIBUTION, unit, help };
     let mut cell = vec![
-        ColumnGroup { name: "KEY", ends: ONE, unit: "", help: KEY },
+        ColumnGroup { name: "KEY", ends: NO_SUFFIX, unit: "", help: KEY_HELP },
         single("runs", "How many runs there were."),
         single(
             "refused",
@@ -102,12 +102,12 @@ fn tables() -> Tables {
     let rounds = "The rounds of the runs in which no eventually-property is violated or open.";
     cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The messages sent."));
-    cell.extend(bivouac::sweep::measures(&REGISTRY).map(|of| {
-        let help = texts::text("measures", of.name);
-        if of.is_value() {
-            ColumnGroup { name: of.name, ends: &LETTERS, unit: "runs", help }
+    cell.extend(bivouac::sweep::measures(&REGISTRY).map(|measure| {
+        let help = texts::text("measures", measure.name);
+        if measure.is_value() {
+            ColumnGroup { name: measure.name, ends: &LETTERS, unit: "runs", help }
         } else {
-            distribution(of.name, texts::unit(of.unit), help)
+            distribution(measure.name, texts::unit(measure.unit), help)
         }
     }));
     let key = "A column for each key that varies, with numbers or words. It has the name of the \

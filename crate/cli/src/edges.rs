@@ -17,7 +17,8 @@ pub(crate) fn read(path: &Path) -> Result<String> {
     Ok(list.settings)
 }
 
-/// Prints the settings, the notice and the id of each label for a `graph` such as `[["x", "y"], [[0, 1]]]`, as JSON.
+/// Prints the settings, the notice and the id of each label for a `graph` such as `[["x", "y"],
+/// [[0, 1]]]`, as JSON.
 pub(crate) fn convert(graph: &str) -> Result<u8> {
     let (labels, pairs): (Vec<_>, Vec<_>) = serde_json::from_str(graph).map_err(io::Error::from)?;
     let list = EdgeList::new(&labels, &pairs)
@@ -29,5 +30,5 @@ pub(crate) fn convert(graph: &str) -> Result<u8> {
 fn notice(list: &EdgeList) -> Vec<String> {
     let parts = [json!(list.counts), json!(list.quotes)];
     let fields: Value = parts.iter().filter_map(Value::as_object).flat_map(Clone::clone).collect();
-    list.notice.iter().map(|code| texts::filled("edge-list", code, &fields)).collect()
+    list.notice.iter().map(|code| texts::translate("edge-list", code, &fields)).collect()
 }

@@ -3,10 +3,10 @@
 mod formats;
 
 use crate::error::{EXIT_VIOLATED, Error, Result, is_closed_pipe};
-use crate::input::{for_shell, read_text};
+use crate::input::{read_text, shell_quote};
 use crate::interrupt::{self, EXIT_INTERRUPTED, is_interrupted};
 use crate::output::Output;
-use crate::texts::{self, filled, one_line, visible};
+use crate::texts::{self, one_line, strip_control_characters, translate};
 use crate::threads::Threads;
 use crate::{check, progress};
 use bivouac::REGISTRY;
@@ -149,21 +149,24 @@ fn read_assignment(name: &str) -> Result<Assignment> {
     let source = source.map_err(|error| {
         Error::Usage(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
     })?;
-    Assignment::read(&REGISTRY, &source).map_err(|wrong| {
-        let sentence = visible(&texts::error(&wrong.error));
-        Error::Usage(format!("{name}:{}: {sentence}", wrong.line))
+    Assignment::read(&REGISTRY, &source).map_err(|invalid| {
+        let sentence = strip_control_characters(&texts::error(&invalid.error));
+        Error::Usage(format!("{name}:{}: {sentence}", invalid.line))
     })
 }
 
 /// Reads a student's file. Anything but a regular file is rejected, because a symbolic link could
 /// point to another student's program or to a device that never ends.
 fn read_submission(path: &Path) -> io::Result<String> {
-    let found = fs::symlink_metadata(path)?;
-    if !found.is_file() {
+    let metadata = fs::symlink_metadata(path)?;
+    if !metadata.is_file() {
         return Err(io::Error::other("it is a link, a folder or a device, not a regular file"));
     }
-    if found.len() > FILE_MAX {
-        return Err(io::Error::other(format!("it has {} bytes, which is too long", found.len())));
+    if metadata.len() > FILE_MAX {
+        return Err(io::Error::other(format!(
+            "it has {} bytes, which is too long",
+            metadata.len()
+        )));
     }
     read_text(path)
 }
@@ -206,9 +209,9 @@ fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<Graded
 fn feedback(case: &AssignmentCase, grade: &Grade) -> String {
     let report = grade.report.as_ref();
     let property = report.and_then(|it| it.property.as_deref()).map(texts::property);
-    let given = json!({ "runs": grade.runs, "unjudged": grade.unjudged, "budget": case.budget, "property": property });
-    let head = filled("grade", json!(grade.result).as_str().expect("a word"), &given);
-    if let Some(text) = report.map(|report| visible(&check::text(report, false))) {
+    let placeholders = json!({ "runs": grade.runs, "unjudged": grade.unjudged, "budget": case.budget, "property": property });
+    let head = translate("grade", json!(grade.result).as_str().expect("a word"), &placeholders);
+    if let Some(text) = report.map(|report| strip_control_characters(&check::text(report, false))) {
         let (_, counterexample) = text.split_once('\n').expect("a result, and then the model");
         let is_error = grade.result == GradeResult::PropertyError;
         return if is_error { format!("{head}\n{counterexample}") } else { text };
@@ -259,7 +262,7 @@ impl GradedCase<'_> {
         format!(
             "{}\nTo replay it: bivouac run PROGRAM.py {}",
             self.feedback,
-            for_shell(&pairs.to_string())
+            shell_quote(&pairs.to_string())
         )
     }
 }

@@ -55,12 +55,12 @@ impl InputArguments {
     ///
     /// If a file cannot be read, or does not contain what it should.
     pub(crate) fn text(&self) -> Result<String> {
-        self.with_edges(text_of(self.words.iter().map(String::as_str))?)
+        self.with_edges(scenario_from_words(self.words.iter().map(String::as_str))?)
     }
 
     /// The moment that the arguments name, such as `first-lie`. [`Self::text`] leaves it out.
     pub(crate) fn moment(&self) -> Option<String> {
-        let at = |word: &String| Pairs::of(&in_address(word)).get("at").map(String::from);
+        let at = |word: &String| Pairs::of(&extract_scenario(word)).get("at").map(String::from);
         self.words.iter().rev().find_map(at).filter(|name| names_moment(name))
     }
 
@@ -105,7 +105,7 @@ impl InputArguments {
     /// The shell arguments with which the user can run `scenario` again.
     pub(crate) fn replay(&self, scenario: &str) -> String {
         if !self.words.iter().any(|word| is_program(word)) {
-            return for_shell(scenario);
+            return shell_quote(scenario);
         }
         // `scenario` omits settings that have their default value. Add back those that the user
         // gave, because they must still override the program's `# bivouac:` line.
@@ -113,14 +113,14 @@ impl InputArguments {
             .words
             .iter()
             .filter(|word| !is_program(word) && !is_scenario_file(word) && !word.contains('&'));
-        let given = settings.fold(Pairs::default(), |all, word| all.with(Pairs::of(word)));
-        self.display(&Pairs::of(scenario).or(given.without(|key, _| key == "t")).to_string())
+        let explicit = settings.fold(Pairs::default(), |all, word| all.with(Pairs::of(word)));
+        self.display(&Pairs::of(scenario).or(explicit.without(|key, _| key == "t")).to_string())
     }
 
     /// Combines one `line` of standard input with the settings from the command line into a
     /// scenario.
     pub(crate) fn text_of_line(&self, line: &str) -> Result<String> {
-        self.with_edges(combined(line, self.words[1..].iter().map(String::as_str))?)
+        self.with_edges(combine(line, self.words[1..].iter().map(String::as_str))?)
     }
 
     /// Formats `scenario` for display, without the source of its program. If the program came from
@@ -134,14 +134,14 @@ impl InputArguments {
             let short = |(key, value)| (key, if is_long(key, value) { "…" } else { value });
             return pairs.iter().map(short).collect::<Pairs>().to_string();
         };
-        let shown = pairs.without(|key, _| key == "py" || has_role(key, Role::Text));
-        let words = shown.iter().map(|(key, value)| for_shell(&format!("{key}={value}")));
-        [for_shell(file)].into_iter().chain(words).collect::<Vec<_>>().join(" ")
+        let displayed = pairs.without(|key, _| key == "py" || has_role(key, Role::Text));
+        let words = displayed.iter().map(|(key, value)| shell_quote(&format!("{key}={value}")));
+        [shell_quote(file)].into_iter().chain(words).collect::<Vec<_>>().join(" ")
     }
 }
 
 /// Quotes `word` so that a shell reads it as one argument.
-pub(crate) fn for_shell(word: &str) -> String {
+pub(crate) fn shell_quote(word: &str) -> String {
     if word.chars().all(|it| it.is_alphanumeric() || "-_.,=%/:".contains(it)) {
         word.into()
     } else if word.contains('\'') && !word.contains(['"', '$', '`', '\\', '!']) {
@@ -151,27 +151,27 @@ pub(crate) fn for_shell(word: &str) -> String {
     }
 }
 
-fn text_of<'a>(words: impl Iterator<Item = &'a str>) -> Result<String> {
+fn scenario_from_words<'a>(words: impl Iterator<Item = &'a str>) -> Result<String> {
     let (programs, others): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
     if let Some(file) = others.iter().skip(1).find(|word| is_scenario_file(word)) {
-        return Err(misplaced(file));
+        return Err(misplaced_file_error(file));
     }
     let mut others = others.into_iter().peekable();
     if let Some(file) = others.next_if(|word| is_scenario_file(word)) {
-        return combined(&read_scenario(file)?, others.chain(programs));
+        return combine(&read_scenario(file)?, others.chain(programs));
     }
     let is_scenario = |word: &&str| word.contains(['&', '#', '?']) || is_name(word);
     let scenario = others.next_if(is_scenario).unwrap_or_default();
     if !is_name(scenario) {
-        return combined(scenario, others.chain(programs));
+        return combine(scenario, others.chain(programs));
     }
     if let Some((.., text)) = list::EXAMPLES.iter().find(|(name, ..)| *name == scenario) {
-        return combined(text, others.chain(programs));
+        return combine(text, others.chain(programs));
     }
     if list::names().all(|name| name != scenario) {
         return Err(list::unknown(scenario, "no algorithm and no scenario", list::names()));
     }
-    let text = combined(&format!("alg={scenario}"), others.chain(programs))?;
+    let text = combine(&format!("alg={scenario}"), others.chain(programs))?;
     // For a library program, take the number of nodes from its `# bivouac:` line.
     let size = Pairs::of(&complete(&REGISTRY, &text)).without(|key, _| key != "n");
     Ok(Pairs::of(&text).or(size).or(Pairs::of(DEFAULT_N)).to_string())
@@ -187,14 +187,14 @@ fn is_scenario_file(word: &str) -> bool {
 fn read_scenario(file: &str) -> Result<String> {
     let limit = bivouac::TEXT_MAX + ADDRESS_MAX;
     let bytes = read_start(Path::new(file), limit)?;
-    let is_whole = bytes.len() < limit;
+    let is_complete = bytes.len() < limit;
     let text = decode(bytes).ok().map(|text| text.trim().to_owned());
-    text.filter(|it| is_whole && it.contains('=') && !it.contains('\n'))
-        .ok_or_else(|| misplaced(file))
+    text.filter(|it| is_complete && it.contains('=') && !it.contains('\n'))
+        .ok_or_else(|| misplaced_file_error(file))
 }
 
 /// The error for a file that is given as an argument, but cannot be used as the scenario.
-fn misplaced(file: &str) -> Error {
+fn misplaced_file_error(file: &str) -> Error {
     Error::Usage(match Path::new(file).extension().and_then(|it| it.to_str()) {
         Some("toml" | "md") => format!(
             "{file} is no scenario. For an assignment or a lesson, run `bivouac open`, and drop \
@@ -222,10 +222,12 @@ fn is_name(word: &str) -> bool {
 
 /// Combines a scenario or link with the further settings in `words`, and with a program if one of
 /// the words is a Python file.
-fn combined<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> Result<String> {
+fn combine<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> Result<String> {
     let (programs, settings): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
-    let text =
-        with_settings(&without_moment(&in_address(scenario)), &without_moment(&settings.join("&")));
+    let text = with_settings(
+        &without_moment(&extract_scenario(scenario)),
+        &without_moment(&settings.join("&")),
+    );
     let text = match programs[..] {
         [] => text,
         [file] => with_program(&text, file)?,
@@ -268,7 +270,7 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     }
     let plain = plain_text(&REGISTRY, text);
     if plain != text {
-        let notices = lost_notices(text).filter(|notice| !is_error(notice));
+        let notices = notices_lost_by_rewriting(text).filter(|notice| !is_error(notice));
         notices.for_each(|notice| eprintln!("bivouac: {}", texts::notice(&notice)));
     }
     let is_hash = |param: &Param| matches!(param.kind, ParamType::Checksum | ParamType::Digest);
@@ -278,7 +280,7 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
 
 /// The warnings about `text` that would no longer appear after it is decompressed and rewritten: a
 /// wrong checksum, or a conversion from version 1.
-pub(crate) fn lost_notices(text: &str) -> impl Iterator<Item = Notice> {
+pub(crate) fn notices_lost_by_rewriting(text: &str) -> impl Iterator<Item = Notice> {
     let notices = Scenario::read(&REGISTRY, text, Source::File).notices.into_iter();
     notices.filter(|notice| matches!(notice, Notice::Cut | Notice::Converted { .. }))
 }
@@ -297,7 +299,7 @@ pub(crate) fn is_error(notice: &Notice) -> bool {
 
 /// Prints the notices about a scenario. Returns whether none of them is an error.
 pub(crate) fn check(preview: &Preview, label: &str) -> bool {
-    for notice in preview.notices.iter().cloned().chain(without_faulty(preview)) {
+    for notice in preview.notices.iter().cloned().chain(unused_strategy_notice(preview)) {
         eprintln!("bivouac: {label}{}", texts::notice(&notice));
     }
     !preview.notices.iter().any(is_error)
@@ -305,15 +307,15 @@ pub(crate) fn check(preview: &Preview, label: &str) -> bool {
 
 /// The notice that `strategy` has no effect, for a scenario without faulty nodes. The page
 /// needs no such notice, because it shows which nodes are faulty and a click changes that.
-fn without_faulty(preview: &Preview) -> Option<Notice> {
+fn unused_strategy_notice(preview: &Preview) -> Option<Notice> {
     let parsed = preview.parsed.as_ref().filter(|_| preview.ok)?;
-    let is_given = |key: &&str| parsed.given.contains(key);
+    let is_explicit = |key: &&str| parsed.given.contains(key);
     let makes_faulty = |it: &&Param| {
         (it.role == Role::Faulty && it.key != "strategy") || it.kind == ParamType::Schedule
     };
     let needs: Vec<_> =
         REGISTRY.params.all().iter().filter(makes_faulty).map(|it| it.key).collect();
-    let is_unused = is_given(&"strategy") && !needs.iter().any(is_given);
+    let is_unused = is_explicit(&"strategy") && !needs.iter().any(is_explicit);
     let needs = needs.into_iter().map(String::from).collect();
     is_unused.then_some(Notice::Unused { key: "strategy", needs })
 }
@@ -338,13 +340,13 @@ fn names_moment(name: &str) -> bool {
 
 /// Extracts the scenario from an argument or input line. In a link, it is the part after `#` or,
 /// for tools that strip that part, the value of `?s=`. The page's own keys are left out.
-fn in_address(text: &str) -> Cow<'_, str> {
+fn extract_scenario(text: &str) -> Cow<'_, str> {
     let (address, fragment) = text.split_once('#').unwrap_or((text, ""));
     if !fragment.is_empty() && (!address.contains('=') || address.contains("://")) {
         return without_page_keys(fragment).into();
     }
     let query = address.split_once('?').filter(|(page, _)| page.contains("://"));
-    query.and_then(|(_, query)| of_query(query)).unwrap_or(text.into())
+    query.and_then(|(_, query)| scenario_from_query(query)).unwrap_or(text.into())
 }
 
 /// The keys of a link that configure the page and are not part of the scenario. The same list is
@@ -359,7 +361,7 @@ fn without_page_keys(text: &str) -> String {
 
 /// Extracts the scenario from the parameter `s` of a URL's query. The scenario may be
 /// percent-encoded as a whole; if not, the pairs after `s` belong to it too.
-fn of_query(query: &str) -> Option<Cow<'_, str>> {
+fn scenario_from_query(query: &str) -> Option<Cow<'_, str>> {
     let start = query.strip_prefix("s=").or_else(|| Some(query.split_once("&s=")?.1))?;
     let value = start.split_once('&').map_or(start, |(value, _)| value);
     let text = without_page_keys(start);
@@ -372,7 +374,7 @@ fn of_query(query: &str) -> Option<Cow<'_, str>> {
 const ADDRESS_MAX: usize = 4_096;
 
 /// The number of bytes before the first invalid one that an error about bad UTF-8 quotes.
-const BEFORE: usize = 20;
+const CONTEXT_BYTES: usize = 20;
 
 /// The text of a line, or what is wrong with it.
 pub(crate) type Line = Result<String, InputError>;
@@ -397,12 +399,12 @@ pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
         let capacity = (limit + ADDRESS_MAX).saturating_sub(length);
         buffer.extend_from_slice(&text[..text.len().min(capacity)]);
         length += text.len();
-        let ended = end.is_some() || chunk.is_empty();
+        let is_line_end = end.is_some() || chunk.is_empty();
         let used = text.len();
         input.consume(used + usize::from(end.is_some()));
-        if ended {
-            let long = buffer.len() < length;
-            let line = if long {
+        if is_line_end {
+            let is_too_long = buffer.len() < length;
+            let line = if is_too_long {
                 Err(InputError::too_long(SCENARIO, length, limit))
             } else {
                 decode(buffer)
@@ -418,7 +420,7 @@ fn decode(bytes: Vec<u8>) -> Line {
     text.map(|text| text.trim_start_matches('\u{feff}').to_owned()).map_err(|error| {
         let bytes = error.as_bytes();
         let at = error.utf8_error().valid_up_to();
-        let got = String::from_utf8_lossy(&bytes[at.saturating_sub(BEFORE)..]).into_owned();
+        let got = String::from_utf8_lossy(&bytes[at.saturating_sub(CONTEXT_BYTES)..]).into_owned();
         InputError::new(Reason::Unreadable, SCENARIO, &got, Allowed::Utf8)
     })
 }

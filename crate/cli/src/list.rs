@@ -45,7 +45,7 @@ pub(crate) fn names() -> impl Iterator<Item = &'static str> {
 /// as in "no algorithm".
 pub(crate) fn unknown(name: &str, what: &str, names: impl Iterator<Item = &'static str>) -> Error {
     let synonym = SYNONYMS.iter().find(|(other, _)| name.eq_ignore_ascii_case(other));
-    let similar = synonym.map(|&(_, ours)| ours).or_else(|| nearest(name, names));
+    let similar = synonym.map(|&(_, name)| name).or_else(|| nearest(name, names));
     let advice = similar.map(|name| format!("; the most similar is {name}")).unwrap_or_default();
     Error::Usage(format!("“{name}” is {what}{advice}. `bivouac list` has all names."))
 }

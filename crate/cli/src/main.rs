@@ -90,8 +90,8 @@ fn words() -> io::Result<Vec<OsString>> {
     let mut words: Vec<OsString> = std::env::args_os().collect();
     if words.len() == 2 && words.pop_if(|word| word == "--from-python").is_some() {
         progress::AS_LINES.store(true, Relaxed);
-        let given: Vec<String> = serde_json::from_reader(io::stdin().lock())?;
-        words.extend(given.into_iter().map(OsString::from));
+        let arguments: Vec<String> = serde_json::from_reader(io::stdin().lock())?;
+        words.extend(arguments.into_iter().map(OsString::from));
     }
     Ok(words)
 }

@@ -27,7 +27,7 @@ const SITE: Site = include!(concat!(env!("OUT_DIR"), "/site.rs"));
 const PORTS: std::ops::Range<u16> = 8462..8482;
 /// The URL path that redirects to the run. It is needed because the full URL may be too long for a
 /// browser's command line.
-const RUN: &str = "run";
+const RUN_PATH: &str = "run";
 /// The maximum length of a scenario that is included in the printed URL. A longer one is reached
 /// through a redirect.
 const PRINTED_MAX: usize = 300;
@@ -65,7 +65,7 @@ pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
     let path = match scenario.len() {
         0 => String::new(),
         1..=PRINTED_MAX => format!("#{scenario}"),
-        _ => RUN.into(),
+        _ => RUN_PATH.into(),
     };
     let address = format!("http://{}/{path}", listener.local_addr()?);
     let server = Server::from_listener(listener, None).map_err(io::Error::other)?;
@@ -80,7 +80,7 @@ pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
         });
         // Ignore errors when responding, because a browser may close a connection at any time.
         for request in server.incoming_requests() {
-            let response = answer(&request, scenario);
+            let response = respond(&request, scenario);
             let response = response.with_header(header("Cache-Control", "no-store"));
             scope.spawn(|| request.respond(response));
         }
@@ -104,8 +104,8 @@ fn scenario(text: &str) -> Option<String> {
         eprintln!("bivouac: {error}");
     }
     let canonical = preview.parsed.filter(|_| preview.ok).map(|parsed| parsed.scenario);
-    let as_given = || if text.starts_with("v=") { text.into() } else { format!("v=2&{text}") };
-    (is_accepted && errors.is_empty()).then(|| canonical.unwrap_or_else(as_given))
+    let unparsed = || if text.starts_with("v=") { text.into() } else { format!("v=2&{text}") };
+    (is_accepted && errors.is_empty()).then(|| canonical.unwrap_or_else(unparsed))
 }
 
 fn listen(port: Option<u16>) -> io::Result<TcpListener> {
@@ -117,19 +117,19 @@ fn listen(port: Option<u16>) -> io::Result<TcpListener> {
 }
 
 /// The response to a request: a file of the page, the redirect to the scenario, or 404.
-fn answer(request: &Request, scenario: &str) -> ResponseBox {
+fn respond(request: &Request, scenario: &str) -> ResponseBox {
     let mut path = request.url().split('?').next().unwrap_or_default().to_owned();
     if path.ends_with('/') {
         path += "index.html";
     }
     match path.strip_prefix('/').filter(|_| *request.method() == Method::Get) {
-        Some(RUN) if scenario.len() > HEADER_MAX => {
-            let fragment = in_header(scenario).replace('&', "&amp;").replace('"', "%22");
+        Some(RUN_PATH) if scenario.len() > HEADER_MAX => {
+            let fragment = escape_for_header(scenario).replace('&', "&amp;").replace('"', "%22");
             let page = format!(r#"<meta http-equiv="refresh" content="0;url=/#{fragment}">"#);
             Response::from_data(page).with_header(header("Content-Type", "text/html")).boxed()
         }
-        Some(RUN) => {
-            let location = format!("/#{}", in_header(scenario));
+        Some(RUN_PATH) => {
+            let location = format!("/#{}", escape_for_header(scenario));
             Response::empty(302).with_header(header("Location", &location)).boxed()
         }
         Some(path) if let Some(bytes) = SITE.read(path) => {
@@ -147,7 +147,7 @@ fn header(name: &str, value: &str) -> Header {
 }
 
 /// Percent-encodes the bytes of a scenario that an HTTP header cannot contain.
-fn in_header(scenario: &str) -> String {
+fn escape_for_header(scenario: &str) -> String {
     let escaped = |byte: u8| {
         if byte.is_ascii_graphic() { char::from(byte).into() } else { format!("%{byte:02X}") }
     };

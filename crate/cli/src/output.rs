@@ -65,9 +65,9 @@ impl Output {
         // Write to a device or pipe directly, and resolve symbolic links, so that the final rename
         // replaces neither.
         let (file, temp) = match fs::metadata(path) {
-            Ok(found) if !found.is_file() => (File::create(path).map_err(named)?, None),
-            found => {
-                let target = found.and_then(|_| fs::canonicalize(path)).unwrap_or(path.into());
+            Ok(metadata) if !metadata.is_file() => (File::create(path).map_err(named)?, None),
+            metadata => {
+                let target = metadata.and_then(|_| fs::canonicalize(path)).unwrap_or(path.into());
                 let (file, temp) = create_beside(&target).map_err(named)?;
                 (file, Some(TempFile { temp, path: target }))
             }
@@ -145,7 +145,7 @@ fn create_beside(path: &Path) -> io::Result<(File, PathBuf)> {
         name.push(format!(".incomplete-{}-{number}", process::id()));
         match File::create_new(&name) {
             Err(error) if error.kind() == ErrorKind::AlreadyExists => {}
-            made => return made.map(|file| (file, name.into())),
+            created => return created.map(|file| (file, name.into())),
         }
     }
     unreachable!("some number is free")

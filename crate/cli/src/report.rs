@@ -1,8 +1,8 @@
 //! Prints a run: its result as human-readable text, or its trace as CSV.
 
-use crate::input::for_shell;
+use crate::input::shell_quote;
 use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
-use crate::texts::{self, visible};
+use crate::texts::{self, strip_control_characters};
 use bivouac::Family;
 use bivouac::generals::{GeneralsExtension, GeneralsPreview, RuleOutcome, SignedExtension};
 use bivouac::gossip::{PaymentReport, ledger};
@@ -30,7 +30,12 @@ pub(crate) fn text(
     for Printed { node, tick, text } in
         Output::of(report).into_iter().flat_map(|output| &output.printed)
     {
-        writeln!(out, "node {node}, {} ms: {}", milliseconds(*tick), visible(text))?;
+        writeln!(
+            out,
+            "node {node}, {} ms: {}",
+            milliseconds(*tick),
+            strip_control_characters(text)
+        )?;
     }
     if report.error.is_none() {
         tables(report, run, out)?;
@@ -43,8 +48,8 @@ pub(crate) fn text(
     if let Some(GeneralsExtension { recursive, flat, .. }) = GeneralsExtension::of(report)
         && recursive.decisions != flat.decisions
     {
-        answer("by OM(m)", recursive, out)?;
-        answer("by a flat count", flat, out)?;
+        rule_verdicts("by OM(m)", recursive, out)?;
+        rule_verdicts("by a flat count", flat, out)?;
     }
     for violation in &report.violations {
         let head = format!("Violated: {}.", texts::property(&violation.property));
@@ -62,7 +67,11 @@ pub(crate) fn text(
     if let Some(Output { timeouts, .. }) = Output::of(report)
         && !timeouts.is_empty()
     {
-        writeln!(out, "{}", texts::filled("hint", "timeouts", &json!({ "timeouts": timeouts })))?;
+        writeln!(
+            out,
+            "{}",
+            texts::translate("hint", "timeouts", &json!({ "timeouts": timeouts }))
+        )?;
     }
     writeln!(out, "{}", paint(DIM, totals(report, run)))
 }
@@ -80,10 +89,10 @@ fn tables(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> 
         .measures
         .iter()
         .filter_map(|it| Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it)]));
-    let own = run.scenario().own_measures.clone().into_iter();
-    let own = own
+    let extra = run.scenario().extra_measures.clone().into_iter();
+    let extra = extra
         .filter_map(|name| Some(vec![name.to_string(), report.measures.get(&name)?.to_string()]));
-    style::table(&["measure", "value"], &declared.chain(own).collect::<Vec<_>>(), out)
+    style::table(&["measure", "value"], &declared.chain(extra).collect::<Vec<_>>(), out)
 }
 
 /// Prints the table of client commands, with their times and results.
@@ -110,12 +119,12 @@ fn totals(report: &RunReport, run: &Run) -> String {
     // them.
     let has_rounds =
         if run.scenario().has_program() { !run.rounds().is_empty() } else { report.rounds > 0 };
-    let rounds = counted(report.rounds.into(), "round, ", "rounds, ");
+    let rounds = pluralize(report.rounds.into(), "round, ", "rounds, ");
     let delivered = report.messages.delivered.map(|count| format!("{count} delivered, "));
     format!(
         "{}{} sent, {}{} ms, digest {}",
         if has_rounds { &rounds } else { "" },
-        counted(report.messages.sent.into(), "message", "messages"),
+        pluralize(report.messages.sent.into(), "message", "messages"),
         delivered.unwrap_or_default(),
         milliseconds(report.duration),
         report.digest,
@@ -123,8 +132,8 @@ fn totals(report: &RunReport, run: &Run) -> String {
 }
 
 /// Formats a count with the singular or plural noun, such as `1 round` or `3 rounds`.
-fn counted(count: u64, one: &str, many: &str) -> String {
-    format!("{count} {}", if count == 1 { one } else { many })
+fn pluralize(count: u64, singular: &str, plural: &str) -> String {
+    format!("{count} {}", if count == 1 { singular } else { plural })
 }
 
 /// Formats the value of a measure with its unit. A plain count gets no unit, because the measure's
@@ -157,9 +166,9 @@ fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> Strin
 
 /// Prints the table of the schedule entries that had an effect.
 fn faults(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
-    let done = report.schedule.iter().filter(|it| it.missed.is_none());
+    let applied = report.schedule.iter().filter(|it| it.missed.is_none());
     let time = |entry: &FaultReport| format!("{} ms", milliseconds(entry.tick.unwrap_or(0)));
-    let rows = done.map(|it| vec![time(it), visible(&it.text)]);
+    let rows = applied.map(|it| vec![time(it), strip_control_characters(&it.text)]);
     style::table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)
 }
 
@@ -169,7 +178,7 @@ fn generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
         let role = match (node.id, node.correct) {
             (0, true) => "commander".into(),
             (0, false) => paint(BAD, "commander, faulty"),
-            _ => fault(node),
+            _ => fault_label(node),
         };
         let heard = match signed.map(|it| &it.orders[node.id as usize]) {
             None => ["a", "r"].map(|value| node.heard[value].to_string()).to_vec(),
@@ -193,7 +202,14 @@ fn nodes(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         let heard = node.heard.iter().map(|(value, &count)| (&**value, count));
         let decision = node.decision.as_deref().unwrap_or_default();
         let holds = node.holds.as_deref().unwrap_or_default();
-        vec![node.id.to_string(), fault(node), counts(heard), holds.into(), decision.into(), state]
+        vec![
+            node.id.to_string(),
+            fault_label(node),
+            counts(heard),
+            holds.into(),
+            decision.into(),
+            state,
+        ]
     };
     let rows: Vec<_> = report
         .nodes
@@ -228,13 +244,14 @@ fn last_states(run: &Run) -> impl Iterator<Item = String> {
         let state = &mut states[changes.node[index] as usize];
         let name = changes.name.at(index);
         match (state.iter().position(|field| field.0 == name), changes.value.at(index)) {
-            (Some(place), "") => drop(state.remove(place)),
-            (Some(place), value) => state[place].1 = value,
+            (Some(position), "") => drop(state.remove(position)),
+            (Some(position), value) => state[position].1 = value,
             (None, value) => state.push((name, value)),
         }
     }
     let field = |(name, json): (&str, &str)| {
-        let mut value = serde_json::from_str(json).map_or("…".into(), |json| python(&json));
+        let mut value =
+            serde_json::from_str(json).map_or("…".into(), |json| python_literal(&json));
         if let Some((end, _)) = value.char_indices().nth(VALUE_MAX) {
             value.replace_range(end.., "…");
         }
@@ -245,26 +262,26 @@ fn last_states(run: &Run) -> impl Iterator<Item = String> {
 
 /// Formats the JSON of a trace field as a Python literal. For example, `{"tuple":[1,2]}` becomes
 /// `(1, 2)`.
-fn python(value: &Json) -> String {
+fn python_literal(value: &Json) -> String {
     let list = |items: &Json, item: fn(&Json) -> String| {
         items.as_array().into_iter().flatten().map(item).collect::<Vec<_>>().join(", ")
     };
-    let entry = |pair: &Json| format!("{}: {}", python(&pair[0]), python(&pair[1]));
+    let entry = |pair: &Json| format!("{}: {}", python_literal(&pair[0]), python_literal(&pair[1]));
     match value {
         Json::Null => "None".into(),
         Json::Bool(true) => "True".into(),
         Json::Bool(false) => "False".into(),
         Json::Number(number) => number.to_string(),
         Json::String(text) => format!("'{text}'"),
-        Json::Array(_) => format!("[{}]", list(value, python)),
+        Json::Array(_) => format!("[{}]", list(value, python_literal)),
         Json::Object(_) => {
             let form = |name| value.get(name);
             let tuple = |items: &Json| {
                 let comma = if items.as_array().is_some_and(|it| it.len() == 1) { "," } else { "" };
-                format!("({}{comma})", list(items, python))
+                format!("({}{comma})", list(items, python_literal))
             };
             let text = (form("tuple").map(tuple))
-                .or(form("set").map(|items| format!("{{{}}}", list(items, python))))
+                .or(form("set").map(|items| format!("{{{}}}", list(items, python_literal))))
                 .or(form("dict").or(form("record")).map(|it| format!("{{{}}}", list(it, entry))));
             text.unwrap_or_else(|| value["repr"].as_str().unwrap_or_default().into())
         }
@@ -288,7 +305,7 @@ fn payments(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let contested =
         PaymentReport::all(report).iter().find_map(|it| Some((&it.id, it.decide.get("ben-or")?)));
     let Some((id, scenario)) = contested else { return Ok(()) };
-    writeln!(out, "\nTo decide payment {id} by Ben-Or: bivouac run {}", for_shell(scenario))?;
+    writeln!(out, "\nTo decide payment {id} by Ben-Or: bivouac run {}", shell_quote(scenario))?;
     writeln!(out, "With --format json, `decide` has this for other payments and algorithms.")
 }
 
@@ -298,11 +315,11 @@ fn counts<'a>(counts: impl IntoIterator<Item = (&'a str, u32)>) -> String {
     counts.map(|(value, count)| format!("{value}: {count}")).collect::<Vec<_>>().join(", ")
 }
 
-fn fault(node: &NodeReport) -> String {
+fn fault_label(node: &NodeReport) -> String {
     if node.correct { String::new() } else { paint(BAD, "faulty") }
 }
 
-fn answer(rule: &str, answer: &RuleOutcome, out: &mut dyn Write) -> io::Result<()> {
+fn rule_verdicts(rule: &str, answer: &RuleOutcome, out: &mut dyn Write) -> io::Result<()> {
     let both = [("agreement", answer.agreement), ("validity", answer.validity)];
     writeln!(out, "{rule}: {}", verdicts(both))
 }
@@ -321,8 +338,8 @@ pub(crate) fn forecast(preview: &Preview, out: &mut dyn Write) -> io::Result<()>
         let recursive = order_name(forecast.recursive.decisions[id]);
         writeln!(out, "{id:>7}  {}, {}; {flat}; {recursive}", heard.a, heard.r)?;
     }
-    answer("OM(m)", &forecast.recursive, out)?;
-    answer("flat count", &forecast.flat, out)
+    rule_verdicts("OM(m)", &forecast.recursive, out)?;
+    rule_verdicts("flat count", &forecast.flat, out)
 }
 
 fn order_name(value: Option<&str>) -> &'static str {
@@ -347,9 +364,9 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let parents: BTreeMap<_, _> =
         ledger::blocks(trace).into_iter().map(|(_, block)| (block.id, block.parent)).collect();
     let value_name = |&value: &u8| {
-        (value != NO_VALUE).then(|| cell(&run.scenario().value_name(&names, Value(value))))
+        (value != NO_VALUE).then(|| csv_field(&run.scenario().value_name(&names, Value(value))))
     };
-    let subject_name = |&id: &u32| (id < ledger::GENESIS).then(|| ledger::name_of(id));
+    let subject_name = |&id: &u32| (id < ledger::GENESIS).then(|| ledger::display_name(id));
     let number = |number: u32| if number == NONE { String::new() } else { number.to_string() };
     for event in 0..events.time.len() {
         let message = events.message[event];
@@ -374,8 +391,8 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
             number(events.cause[event]),
             value_name(&events.value[event]).unwrap_or_default(),
             events.round[event],
-            cell(trace.descriptions().kind(message as usize)),
-            cell(trace.descriptions().fields.at(message as usize)),
+            csv_field(trace.descriptions().kind(message as usize)),
+            csv_field(trace.descriptions().fields.at(message as usize)),
             held.and_then(value_name).unwrap_or_default(),
             path.iter().map(u16::to_string).collect::<Vec<_>>().join("-"),
             subject.and_then(subject_name).unwrap_or_default(),
@@ -394,7 +411,7 @@ pub(crate) fn blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
         // The parent is older and has its hash, so one call suffices.
         if let Hashing::Done { blocks } = hashes.advance(&[block.id]) {
             let HashedBlock { line, hash, .. } = &blocks[0];
-            writeln!(out, "{},{},{line},{hash}", ledger::name_of(block.id), block.height)?;
+            writeln!(out, "{},{},{line},{hash}", ledger::display_name(block.id), block.height)?;
         } else {
             omitted += 1;
         }
@@ -414,10 +431,10 @@ pub(crate) fn changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<
         let ms = milliseconds(time);
         let node = changes.node[index];
         let kind = CHANGE_NAMES[usize::from(changes.kind[index])];
-        let name = cell(changes.name.at(index));
+        let name = csv_field(changes.name.at(index));
         let value = changes.value.at(index);
         let due = value.parse().ok().filter(|_| kind == "timer_set");
-        let value = due.map_or_else(|| cell(value), |due| milliseconds(due).to_string());
+        let value = due.map_or_else(|| csv_field(value), |due| milliseconds(due).to_string());
         writeln!(out, "{ms},{node},{kind},{name},{value}")?;
     }
     changes.truncated.map_or(Ok(()), |time| writeln!(out, "{},,truncated,,", milliseconds(time)))
@@ -425,9 +442,9 @@ pub(crate) fn changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<
 
 /// Escapes a program's text as a CSV field. Text that a spreadsheet would take for a formula gets a
 /// leading apostrophe, and control characters are escaped.
-fn cell(text: &str) -> String {
-    let formula = text.starts_with(['=', '+', '-', '@']) && text.parse::<f64>().is_err();
-    let mut cell = String::from(if formula { "'" } else { "" });
+fn csv_field(text: &str) -> String {
+    let is_formula = text.starts_with(['=', '+', '-', '@']) && text.parse::<f64>().is_err();
+    let mut cell = String::from(if is_formula { "'" } else { "" });
     for character in text.chars() {
         match character {
             '"' => cell.push_str("\"\""),

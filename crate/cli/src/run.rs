@@ -15,8 +15,8 @@ pub(crate) struct RunArguments {
     #[command(flatten)]
     input: InputArguments,
     /// The output format: a readable summary (text), the report as JSON (json), the events as CSV
-    /// (csv), the changes of node states and timers as CSV (states), or the blocks of a lottery with
-    /// their hashes as CSV (blocks).
+    /// (csv), the changes of node states and timers as CSV (states), or the blocks of a lottery
+    /// with their hashes as CSV (blocks).
     #[arg(long, value_enum, default_value_t = RunFormat::Text)]
     format: RunFormat,
     /// Use a new random seed in place of the scenario's own. It is printed to standard error, so
@@ -42,12 +42,12 @@ enum RunFormat {
 }
 
 /// File extensions that `--out` rejects with a hint, because the CLI does not draw pictures.
-const PICTURE_ENDINGS: [&str; 6] = ["svg", "png", "jpg", "jpeg", "gif", "pdf"];
+const PICTURE_EXTENSIONS: [&str; 6] = ["svg", "png", "jpg", "jpeg", "gif", "pdf"];
 
 /// Runs all scenarios that the arguments name. Returns the highest exit code.
 pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
     if let Some(ending) = arguments.out.as_ref().and_then(|path| path.extension()?.to_str())
-        && PICTURE_ENDINGS.contains(&&*ending.to_lowercase())
+        && PICTURE_EXTENSIONS.contains(&&*ending.to_lowercase())
     {
         return Err(Error::Usage(format!(
             "--out: got .{ending}; allowed are text, json and csv. For a picture, use \
@@ -55,7 +55,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
         )));
     }
     let mut out = Output::open(arguments.out.as_deref(), &arguments.input.files())?;
-    let mut worst = 0;
+    let mut exit_code = 0;
     if arguments.input.is_list() {
         let mut input = io::stdin().lock();
         let mut number = 0;
@@ -64,31 +64,36 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
             let code = match line.as_deref().map(str::trim) {
                 Ok("") => continue,
                 Ok(line) => {
-                    let text = seeded(arguments.input.text_of_line(line)?, arguments)?;
+                    let text = with_random_seed(arguments.input.text_of_line(line)?, arguments)?;
                     run_one(&text, Some(number), arguments, &mut out)?
                 }
-                Err(error) => unreadable(error, number, arguments.format, &mut out)?,
+                Err(error) => report_unreadable(error, number, arguments.format, &mut out)?,
             };
             // Flush after each scenario, so that a consumer gets every complete result even if the
             // CLI is stopped.
             out.flush()?;
-            worst = worst.max(code);
+            exit_code = exit_code.max(code);
         }
     } else {
-        worst = run_one(&seeded(arguments.input.text()?, arguments)?, None, arguments, &mut out)?;
-        if worst >= EXIT_INPUT {
+        exit_code = run_one(
+            &with_random_seed(arguments.input.text()?, arguments)?,
+            None,
+            arguments,
+            &mut out,
+        )?;
+        if exit_code >= EXIT_INPUT {
             // Nothing was written, so return without `finish`, which leaves an existing output file
             // untouched.
-            return Ok(worst);
+            return Ok(exit_code);
         }
     }
     out.finish()?;
-    Ok(worst)
+    Ok(exit_code)
 }
 
 /// Applies `--random-seed` to the scenario `text`, and prints the new seed so that the run can be
 /// repeated.
-fn seeded(text: String, arguments: &RunArguments) -> io::Result<String> {
+fn with_random_seed(text: String, arguments: &RunArguments) -> io::Result<String> {
     if !arguments.random_seed {
         return Ok(text);
     }
@@ -144,8 +149,8 @@ fn run_one(
         let notices = preview.notices.iter().filter(|notice| input::is_error(notice));
         writeln!(out, "{}", errors_json(errors.chain(notices.map(texts::notice_json))))?;
     }
-    let only_cost = preview.errors.iter().all(|error| error.code == "E_COST");
-    if !only_cost || !is_accepted {
+    let is_only_too_large = preview.errors.iter().all(|error| error.code == "E_COST");
+    if !is_only_too_large || !is_accepted {
         return Ok(EXIT_INPUT);
     }
     report::forecast(&preview, &mut anstream::stderr())?;
@@ -153,7 +158,7 @@ fn run_one(
 }
 
 /// Prints the error about a line that cannot be read.
-fn unreadable(
+fn report_unreadable(
     error: &InputError,
     number: usize,
     format: RunFormat,

@@ -59,11 +59,11 @@ pub(crate) enum Field<'a> {
     Number(fn(&RunResult) -> u64),
     Measure(&'static Measure),
     /// The measure with this name that a scenario defines.
-    OwnMeasure(&'a str),
+    ExtraMeasure(&'a str),
 }
 
 impl Field<'_> {
-    fn of(self, result: Option<&RunResult>) -> Option<Value> {
+    fn value(self, result: Option<&RunResult>) -> Option<Value> {
         let successful = result.filter(|result| result.error.is_none());
         match self {
             Self::Refused => Some(result.is_none().into()),
@@ -71,7 +71,7 @@ impl Field<'_> {
             Self::Limit => Some(result?.limit?.code().into()),
             Self::Verdict(name) => Some(result?.verdict.get(name)?.name().into()),
             Self::Number(read) => Some(read(successful?).into()),
-            Self::OwnMeasure(name) => Some((*successful?.measures.get(name)?).into()),
+            Self::ExtraMeasure(name) => Some((*successful?.measures.get(name)?).into()),
             Self::Measure(measure) => {
                 let number = *successful?.measures.get(measure.name)?;
                 Some(measure.letter(number).map_or_else(|| number.into(), Value::from))
@@ -136,7 +136,7 @@ pub(crate) fn result_columns() -> Vec<(RunColumn, Field<'static>)> {
 
 /// The column name for a key that varies. It gets the prefix `key_` if another column already has
 /// that name.
-fn name_of(key: &str) -> String {
+fn key_column_name(key: &str) -> String {
     let results = result_columns().into_iter().map(|(column, _)| column);
     let is_taken = identity_columns().into_iter().chain(results).any(|column| column.name == key);
     if is_taken { format!("key_{key}") } else { key.into() }
@@ -168,7 +168,7 @@ impl<'a> Schema<'a> {
             algorithms.is_empty() || algorithms.iter().any(|&name| used.contains(name))
         });
         let mut names = identity_columns().map(|column| column.name.to_owned()).to_vec();
-        names.splice(2..2, keys.iter().map(|(key, _)| name_of(key)));
+        names.splice(2..2, keys.iter().map(|(key, _)| key_column_name(key)));
         let mut fields = Vec::new();
         for (column, field) in results {
             if let Field::Verdict(_) = field {
@@ -179,8 +179,8 @@ impl<'a> Schema<'a> {
                 fields.push(field);
             }
         }
-        names.extend(grid.own_measures().map(String::from));
-        fields.extend(grid.own_measures().map(Field::OwnMeasure));
+        names.extend(grid.extra_measures().map(String::from));
+        fields.extend(grid.extra_measures().map(Field::ExtraMeasure));
         let numeric = keys.iter().map(|(_, values)| is_numeric(values)).collect();
         Self { grid, names, numeric, fields }
     }
@@ -198,13 +198,13 @@ impl<'a> Schema<'a> {
         let keys = cell.values.iter().zip(&self.numeric).map(|((_, text), &numeric)| {
             if numeric { json!(text.parse::<i64>().ok()) } else { json!(text) }
         });
-        let of_cell: Vec<Value> = keys.chain([json!(cell.text())]).collect();
+        let cell_values: Vec<Value> = keys.chain([json!(cell.text())]).collect();
         for (run, result) in block.seeds.clone().zip(results) {
-            let fields = self.fields.iter().map(|field| field.of(result.as_ref()));
+            let fields = self.fields.iter().map(|field| field.value(result.as_ref()));
             let row: Vec<Value> = fields.map(Option::unwrap_or_default).collect();
             let numbers = [json!(block.cell), json!(run)];
             let seed = json!(self.grid.seed(cell, run));
-            let values = numbers.iter().chain(&of_cell).chain([&seed]).chain(&row);
+            let values = numbers.iter().chain(&cell_values).chain([&seed]).chain(&row);
             if as_json {
                 serde_json::Serializer::new(&mut *out)
                     .collect_map(self.names.iter().zip(values))?;
@@ -231,7 +231,7 @@ mod tests {
 
     #[test]
     fn a_key_with_the_name_of_a_column_gets_another_name() {
-        let names = ["blocks", "seed", "rounds", "n"].map(name_of);
+        let names = ["blocks", "seed", "rounds", "n"].map(key_column_name);
         assert_eq!(names, ["key_blocks", "key_seed", "key_rounds", "n"]);
     }
 

@@ -61,17 +61,17 @@ struct Shard {
     /// The number of this part, starting at 1.
     part: u64,
     /// The total number of parts.
-    of: u64,
+    count: u64,
 }
 
 impl Shard {
-    const WHOLE: Self = Self { part: 1, of: 1 };
+    const ALL: Self = Self { part: 1, count: 1 };
 
     /// Parses a shard such as `2/8`.
     fn parse(text: &str) -> Result<Self, String> {
-        let numbers = text.split_once('/').map(|(part, of)| (part.parse(), of.parse()));
+        let numbers = text.split_once('/').map(|(part, count)| (part.parse(), count.parse()));
         match numbers {
-            Some((Ok(part), Ok(of))) if (1..=of).contains(&part) => Ok(Self { part, of }),
+            Some((Ok(part), Ok(count))) if (1..=count).contains(&part) => Ok(Self { part, count }),
             _ => Err("allowed: I/N with I from 1 to N, such as 2/8".into()),
         }
     }
@@ -80,7 +80,7 @@ impl Shard {
     /// be empty.
     fn blocks(self, grid: &Grid) -> Range<u64> {
         let all = u128::from(grid.block_count());
-        let end = |part: u64| (all * u128::from(part)).div_ceil(self.of.into()) as u64;
+        let end = |part: u64| (all * u128::from(part)).div_ceil(self.count.into()) as u64;
         end(self.part - 1)..end(self.part)
     }
 }
@@ -102,17 +102,17 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
     }
     if let Some(unknown) = arguments.measures.iter().find(|name| !Columns::has(&grid, name)) {
         let shares: Vec<_> = grid.properties().flat_map(Share::names).collect();
-        let given = json!({ "got": unknown, "shares": shares });
-        return Err(Error::Usage(texts::filled("sweep", "unknown_measure", &given)));
+        let placeholders = json!({ "got": unknown, "shares": shares });
+        return Err(Error::Usage(texts::translate("sweep", "unknown_measure", &placeholders)));
     }
-    let shard = arguments.shard.unwrap_or(Shard::WHOLE);
+    let shard = arguments.shard.unwrap_or(Shard::ALL);
     let inputs = arguments.input.files();
     let mut table =
         TableWriter::open(&grid, arguments.each, &arguments.destination, &inputs, shard.part == 1)?;
     compute(arguments, &grid, shard.blocks(&grid), &mut table)?;
     // A shard without valid runs is no error if another shard has some.
     let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
-    if !(table.has_runs() || (shard.of > 1 && grid.cells().iter().any(is_valid))) {
+    if !(table.has_runs() || (shard.count > 1 && grid.cells().iter().any(is_valid))) {
         for error in &preview(&REGISTRY, grid.cells()[0].text(), Source::File).errors {
             eprintln!("bivouac: {}", texts::error(error));
             if error.code == "E_VALUE" && (error.got.contains("..") || error.got.contains(',')) {
@@ -140,9 +140,9 @@ fn compute(
     while !numbers.is_empty() {
         let batch = numbers.by_ref().take(BLOCKS_PER_THREAD * rayon::current_num_threads());
         let blocks: Vec<SeedBlock> = batch.map(|number| grid.block(number)).collect();
-        let done = blocks.par_iter().with_max_len(1).map(|it| format(it, &results(grid, it)));
-        let done: Vec<_> = done.inspect(|_| bar.inc(1)).collect::<io::Result<_>>()?;
-        for (block, (sums, lines)) in blocks.iter().zip(done) {
+        let computed = blocks.par_iter().with_max_len(1).map(|it| format(it, &results(grid, it)));
+        let computed: Vec<_> = computed.inspect(|_| bar.inc(1)).collect::<io::Result<_>>()?;
+        for (block, (sums, lines)) in blocks.iter().zip(computed) {
             table.push(block, &sums, &lines)?;
         }
     }
@@ -171,6 +171,8 @@ fn check(text: &str, grid: &Grid) -> bool {
         | Notice::AttackObstacle { .. } => previews().all(|other| other.notices.contains(notice)),
         _ => true,
     });
-    first.notices.extend(input::lost_notices(text).filter(|_| plain_text(&REGISTRY, text) != text));
+    first.notices.extend(
+        input::notices_lost_by_rewriting(text).filter(|_| plain_text(&REGISTRY, text) != text),
+    );
     input::check(&first, "")
 }

@@ -72,7 +72,7 @@ impl<'a> TableWriter<'a> {
         inputs: &[&Path],
         has_header: bool,
     ) -> Result<Self> {
-        let for_people = each == Each::Cell && to.out.is_none() && io::stdout().is_terminal();
+        let is_interactive = each == Each::Cell && to.out.is_none() && io::stdout().is_terminal();
         let ending = to.out.as_ref().and_then(|path| path.extension()?.to_str());
         let format = match (to.format, ending) {
             (Some(format), _) => format,
@@ -82,7 +82,7 @@ impl<'a> TableWriter<'a> {
                     "--out: got .{ending}; allowed are csv and json"
                 )));
             }
-            _ if for_people => TableFormat::Table,
+            _ if is_interactive => TableFormat::Table,
             _ => TableFormat::Csv,
         };
         let mut out = Output::open(to.out.as_deref(), inputs)?;
@@ -164,11 +164,11 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
     let Some(index) = cells.iter().position(|cell| cell.refused > 0) else { return };
     let cell = &grid.cells()[index];
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
-    let why =
+    let reason =
         preview(&REGISTRY, &grid.text(cell, 0), Source::File).errors.first().map(texts::error);
-    let where_and_why: Vec<String> = values.chain(why).collect();
+    let details: Vec<String> = values.chain(reason).collect();
     let all = runs + refused;
-    eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", where_and_why.join(", "));
+    eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", details.join(", "));
 }
 
 /// If some runs had an error, prints how many, and the error of the first one.
@@ -177,11 +177,11 @@ fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
     let first =
         grid.cells().iter().zip(cells).find_map(|(cell, sums)| Some((cell, sums.first_error?)));
     let Some((cell, run)) = first else { return };
-    let again = Run::begin(&REGISTRY, &grid.text(cell, run)).ok().map(Run::finish);
-    let why = again.and_then(|run| run.judgement().error.as_ref().map(texts::violation));
-    let why = why.unwrap_or_default();
+    let rerun = Run::begin(&REGISTRY, &grid.text(cell, run)).ok().map(Run::finish);
+    let reason = rerun.and_then(|run| run.judgement().error.as_ref().map(texts::violation));
+    let reason = reason.unwrap_or_default();
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let seed = format!("seed={}", grid.seed(cell, run));
     let first = values.chain([seed]).collect::<Vec<_>>().join(", ");
-    eprintln!("bivouac: {errors} of {runs} runs had an error; first: {first}. {why}");
+    eprintln!("bivouac: {errors} of {runs} runs had an error; first: {first}. {reason}");
 }

@@ -24,34 +24,34 @@ static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
 /// The English message for an input error: what is wrong and what would be allowed, with any Python
 /// traceback.
 pub(crate) fn error(error: &InputError) -> String {
-    let text = sentence("errors", "reason", error);
+    let text = translate_tagged("errors", "reason", error);
     let allowed = json!(error.allowed);
     let Some(calls) = allowed["traceback"].as_array().filter(|calls| calls.len() > 1) else {
         return text;
     };
-    let calls: Vec<_> = calls.iter().map(|call| filled("traceback", "call", call)).collect();
-    format!("{text} {}", filled("traceback", "calls", &json!({ "calls": calls })))
+    let calls: Vec<_> = calls.iter().map(|call| translate("traceback", "call", call)).collect();
+    format!("{text} {}", translate("traceback", "calls", &json!({ "calls": calls })))
 }
 
 /// The English message that says why an edge list is rejected.
 pub(crate) fn edge_list_error(error: &EdgeListError) -> String {
-    sentence("edge-list", "code", error)
+    translate_tagged("edge-list", "code", error)
 }
 
 /// The title of the property with this name.
 pub(crate) fn property(name: &str) -> String {
     if attribute("property", name).is_some() {
-        return filled("property", name, &Value::Null);
+        return translate("property", name, &Value::Null);
     }
-    let own = name.strip_prefix("invariant_").or(name.strip_prefix("eventually_"));
-    own.unwrap_or(name).replace('_', " ")
+    let specific = name.strip_prefix("invariant_").or(name.strip_prefix("eventually_"));
+    specific.unwrap_or(name).replace('_', " ")
 }
 
 /// The English message that says how a property was violated, or which error a run had.
 pub(crate) fn violation(violation: &Violation) -> String {
     let Violation { nodes, values, .. } = violation;
     let ms = milliseconds(violation.tick);
-    let given = json!({
+    let placeholders = json!({
         "reason": violation.reason,
         "ms": ms,
         "name": property(&violation.property),
@@ -62,67 +62,68 @@ pub(crate) fn violation(violation: &Violation) -> String {
         "other": values.last(),
         "error": violation.error.as_ref().map(error).unwrap_or_default(),
     });
-    let mut text = sentence("violation", "reason", &given).trim_end().to_owned();
+    let mut text = translate_tagged("violation", "reason", &placeholders).trim_end().to_owned();
     if let Some(end) = violation.end {
-        let mut given = json!(end);
-        given["ms"] = ms.into();
-        text = format!("{text} {}", sentence("end", "code", &given));
+        let mut placeholders = json!(end);
+        placeholders["ms"] = ms.into();
+        text = format!("{text} {}", translate_tagged("end", "code", &placeholders));
     }
-    visible(&text)
+    strip_control_characters(&text)
 }
 
 /// The English message that says which limit ended a run.
 pub(crate) fn limit(limit: Limit) -> String {
-    sentence("limit", "code", &limit)
+    translate_tagged("limit", "code", &limit)
 }
 
 /// Replaces control characters in a program's text, other than line breaks and tabs, so that it
 /// cannot send escape sequences to the terminal.
-pub(crate) fn visible(text: &str) -> String {
+pub(crate) fn strip_control_characters(text: &str) -> String {
     text.replace(|it: char| it.is_control() && !matches!(it, '\n' | '\t'), "\u{fffd}")
 }
 
 /// As [`visible`], with spaces in place of line breaks and tabs.
 pub(crate) fn one_line(text: &str) -> String {
-    visible(text).replace(['\n', '\t'], " ")
+    strip_control_characters(text).replace(['\n', '\t'], " ")
 }
 
 /// A notice as JSON for scripts: its code, its parameters, and the English message.
-pub(crate) fn notice_json(one: &Notice) -> Value {
-    let mut json = json!(one);
-    json["message"] = notice(one).into();
+pub(crate) fn notice_json(item: &Notice) -> Value {
+    let mut json = json!(item);
+    json["message"] = notice(item).into();
     json
 }
 
 /// The English message for a notice.
 pub(crate) fn notice(notice: &Notice) -> String {
-    sentence("notices", "code", notice)
+    translate_tagged("notices", "code", notice)
 }
 
 /// The English message that says why a schedule entry had no effect.
 pub(crate) fn missed(entry: &FaultReport) -> String {
-    sentence("missed", "missed", entry)
+    translate_tagged("missed", "missed", entry)
 }
 
 /// An error as JSON for scripts: its stable code, its key, and the English messages.
-pub(crate) fn error_json(one: &InputError) -> Value {
-    let InputError { code, key, got, allowed, .. } = one;
-    let allowed = sentence("allowed", "type", allowed);
-    json!({ "code": code, "key": key, "got": got, "allowed": allowed, "message": error(one) })
+pub(crate) fn error_json(item: &InputError) -> Value {
+    let InputError { code, key, got, allowed, .. } = item;
+    let allowed = translate_tagged("allowed", "type", allowed);
+    json!({ "code": code, "key": key, "got": got, "allowed": allowed, "message": error(item) })
 }
 
 /// The English help text for a parameter. An algorithm can override the general text for a key.
 pub(crate) fn help(param: &Param) -> &'static str {
-    let own = param.algorithms.first().and_then(|algorithm| {
+    let specific = param.algorithms.first().and_then(|algorithm| {
         ENGLISH.get_message(&format!("{algorithm}-help"))?.get_attribute(param.key)
     });
-    own.map_or_else(|| text("help", param.key), |own| format(&own, &Value::Null).leak())
+    specific
+        .map_or_else(|| text("help", param.key), |specific| format(&specific, &Value::Null).leak())
 }
 
 /// The English UI text for `code` in the Fluent message `section`, for a text without placeholders.
 /// The string is leaked, so use this for headings and descriptions, not once per run.
 pub(crate) fn text(section: &str, code: &str) -> &'static str {
-    filled(section, code, &Value::Null).leak()
+    translate(section, code, &Value::Null).leak()
 }
 
 /// The English word for the unit `code`, or an empty string if there is no unit.
@@ -132,15 +133,15 @@ pub(crate) fn unit(code: &str) -> &'static str {
 
 /// Turns `message` into English text. Its field named `tag` selects the UI text within the Fluent
 /// message `section`, and its other fields fill in the placeholders.
-fn sentence(section: &str, tag: &str, message: &impl Serialize) -> String {
-    let given = serde_json::to_value(message).expect("a message is plain data");
-    let code = given[tag].as_str().expect("a message has a code");
-    filled(section, code, &given)
+fn translate_tagged(section: &str, tag: &str, message: &impl Serialize) -> String {
+    let placeholders = serde_json::to_value(message).expect("a message is plain data");
+    let code = placeholders[tag].as_str().expect("a message has a code");
+    translate(section, code, &placeholders)
 }
 
 /// Formats the English UI text for `code` in the Fluent message `section`, with the fields of
 /// `record` in its placeholders.
-pub(crate) fn filled(section: &str, code: &str, record: &Value) -> String {
+pub(crate) fn translate(section: &str, code: &str, record: &Value) -> String {
     format(&attribute(section, code).expect("every code has a translation"), record)
 }
 
@@ -173,7 +174,7 @@ fn field_text(value: &Value) -> Option<String> {
         }
         Value::Object(_) => {
             let code = value["type"].as_str()?;
-            attribute("allowed", code).map(|_| filled("allowed", code, value))
+            attribute("allowed", code).map(|_| translate("allowed", code, value))
         }
         // Format floats without a trailing `.0`, so that whole milliseconds look like integers.
         Value::Number(number) if number.is_f64() => number.as_f64().map(|it| it.to_string()),

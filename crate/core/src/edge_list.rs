@@ -98,7 +98,7 @@ impl Line {
 }
 
 fn quote(text: &str) -> String {
-    labels::shown(&text.trim().replace('\t', " "), QUOTED_MAX)
+    labels::sanitize(&text.trim().replace('\t', " "), QUOTED_MAX)
 }
 
 /// Why an edge list is rejected. `max` is the limit that was exceeded, and `python` is one line
@@ -130,17 +130,18 @@ impl EdgeList {
     ///
     /// # Errors
     ///
-    /// If the file is not clearly an edge list in UTF-8, or the graph has no edges or exceeds a limit.
+    /// If the file is not clearly an edge list in UTF-8, or the graph has no edges or exceeds a
+    /// limit.
     pub fn parse(bytes: &[u8]) -> Result<Self, EdgeListError> {
         let file = decode(bytes)?;
         let table = Table::split(&file)?;
-        let (marked, mut rows): (Vec<_>, Vec<_>) =
+        let (comment_rows, mut rows): (Vec<_>, Vec<_>) =
             table.rows().partition(|row| row.has_comment_marker());
         if rows.is_empty() {
             return Err(EdgeListError::NoEdges);
         }
-        let named = Layout::from_names(&rows);
-        let layout = if let Some(layout) = named {
+        let named_layout = Layout::from_names(&rows);
+        let layout = if let Some(layout) = named_layout {
             layout
         } else if formats::is_coordinate_list(&file) {
             Layout { header: Some(rows[0]), columns: [0, 1] }
@@ -151,7 +152,8 @@ impl EdgeList {
         };
         rows.drain(..usize::from(layout.header.is_some()));
         layout.check_widths(&rows)?;
-        let marked_edges = comments::find_edges(layout, &marked, &rows, table.delimiter.is_some())?;
+        let marked_edges =
+            comments::find_edges(layout, &comment_rows, &rows, table.delimiter.is_some())?;
         rows.extend(&marked_edges);
         rows.sort_unstable_by_key(|row| row.index);
 
@@ -160,10 +162,10 @@ impl EdgeList {
         let header = layout.header.map(|row| quote(row.text())).unwrap_or_default();
         list.quotes = EdgeQuotes { header, source, target };
         list.counts.columns = rows.iter().filter(|&&row| layout.has_further_fields(row)).count();
-        list.counts.comments = marked.len() - marked_edges.len();
+        list.counts.comments = comment_rows.len() - marked_edges.len();
         let remarks = [
             ("header", layout.header.is_some()),
-            ("first_columns", named.is_none() && layout.columns == [0, 1]),
+            ("first_columns", named_layout.is_none() && layout.columns == [0, 1]),
             ("first_edge", true),
             ("columns", list.counts.columns > 0),
             ("comments", list.counts.comments > 0),
@@ -209,10 +211,12 @@ impl EdgeList {
         }
         let n = labels.len() as u32;
         let (ids, labels) = assign_ids(labels);
-        let links = pairs.iter().filter(|[one, two]| one != two);
+        let links = pairs.iter().filter(|[one, other]| one != other);
         let loops = pairs.len() - links.clone().count();
         let mut distinct = BTreeSet::new();
-        distinct.extend(links.map(|&[one, two]| (ids[one].min(ids[two]), ids[one].max(ids[two]))));
+        distinct.extend(
+            links.map(|&[one, other]| (ids[one].min(ids[other]), ids[one].max(ids[other]))),
+        );
         let list = Vec::from_iter(distinct);
         let edges = list.len();
         let mut settings = format!("n={n}&edges={}&names=", ParamValue::Edges(list.clone()).text());
@@ -236,7 +240,7 @@ impl EdgeList {
             }
         }
         let neighbours = topology::neighbours(&topology::Graph::Listed(list), n, 0, 0);
-        let parts = topology::groups(&neighbours, n).len();
+        let parts = topology::components(&neighbours, n).len();
         let repeats = pairs.len() - loops - edges;
         let remarks = [
             ("shortened", shortened),
@@ -255,7 +259,8 @@ impl EdgeList {
 ///
 /// # Errors
 ///
-/// If the file is too large, has the keywords of another format, or is not UTF-8 outside its comments.
+/// If the file is too large, has the keywords of another format, or is not UTF-8 outside its
+/// comments.
 fn decode(bytes: &[u8]) -> Result<String, EdgeListError> {
     if bytes.len() > FILE_MAX {
         return Err(EdgeListError::TooManyBytes { max: FILE_MAX });
@@ -282,7 +287,7 @@ fn assign_ids(labels: &[String]) -> (Vec<NodeId>, Vec<&str>) {
     // The integer separates ids of 64 bits, which can round to the same float.
     let key = |label: &String| (number(label).unwrap_or(f64::INFINITY), label.parse::<i128>().ok());
     let mut order: Vec<_> = labels.iter().map(key).zip(0..).collect();
-    order.sort_unstable_by(|one, two| one.partial_cmp(two).expect("no key is NaN"));
+    order.sort_unstable_by(|one, other| one.partial_cmp(other).expect("no key is NaN"));
     let mut ids = vec![0; labels.len()];
     for (id, &(_, index)) in (0..).zip(&order) {
         ids[index] = id;
@@ -296,13 +301,13 @@ fn fit_names(labels: &[&str]) -> (Vec<String>, usize) {
     let kind = REGISTRY.params.find("names", "neighbours").map(|param| param.kind);
     let Some(ParamType::Labels { max }) = kind else { unreachable!("names are labels") };
     let mut taken = BTreeSet::new();
-    let mut claim = |name: &str| labels::checked(name, max).filter(|it| taken.insert(it.clone()));
+    let mut claim = |name: &str| labels::validate(name, max).filter(|it| taken.insert(it.clone()));
     // Labels that fit come first, so that a shortened one cannot take their name.
     let fitting: Vec<_> = labels.iter().map(|label| claim(label)).collect();
     let changed = fitting.iter().filter(|name| name.is_none()).count();
     let mut number = 1;
     let mut shorten = |label: &str| {
-        let mut name = labels::shown(label, max);
+        let mut name = labels::sanitize(label, max);
         let mut length = max;
         loop {
             if let Some(name) = claim(&name) {
@@ -311,7 +316,7 @@ fn fit_names(labels: &[&str]) -> (Vec<String>, usize) {
             number += 1;
             let suffix = format!(" {number}");
             length = length.saturating_sub(suffix.len());
-            name = labels::shown(label, length) + &suffix;
+            name = labels::sanitize(label, length) + &suffix;
         }
     };
     let names =

@@ -57,7 +57,7 @@ pub use bivouac_sweep as sweep;
 /// Parsing and validation of scenarios.
 pub mod scenario {
     pub use bivouac_protocol::cost;
-    pub use bivouac_protocol::scenario::{Reading, Scenario};
+    pub use bivouac_protocol::scenario::{ParseResult, Scenario};
     pub use bivouac_scenario::*;
     pub use bivouac_sim::schedule::{
         Action, MessageFault, MessageId, ScheduleEntry, Selector, Which,

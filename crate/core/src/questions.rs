@@ -46,11 +46,11 @@ use bivouac_scenario::params::Role;
 use bivouac_scenario::{Allowed, InputError, Notice, ParamType, Source};
 use bivouac_sim::NodeId;
 use bivouac_sim::trace::Outcome;
-use expected::{Answers, Expected, number};
+use expected::{Answers, Expected, parse_number};
 use serde::Serialize;
 
 /// The range of values that a `smallest` question tries.
-const VALUES: std::ops::RangeInclusive<u32> = 1..=40;
+const SMALLEST_RANGE: std::ops::RangeInclusive<u32> = 1..=40;
 
 /// The answer if there is no decision, or no smallest value.
 const NONE: &str = "none";
@@ -84,10 +84,10 @@ pub struct QuestionAnswer {
 
 impl QuestionAnswer {
     fn new(answer: impl Into<String>, scenario: &str) -> Self {
-        Self::showing(answer, Some(scenario.into()))
+        Self::with_example(answer, Some(scenario.into()))
     }
 
-    fn showing(answer: impl Into<String>, scenario: Option<String>) -> Self {
+    fn with_example(answer: impl Into<String>, scenario: Option<String>) -> Self {
         Self { answer: answer.into(), scenario, runs: Vec::new() }
     }
 }
@@ -190,7 +190,7 @@ fn evaluate(
     scenario: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let (subject, changes) = question.split_once(" with ").unwrap_or((question, ""));
-    let text = changed(registry, scenario, changes);
+    let text = apply_changes(registry, scenario, changes);
     refuse_unknown_keys(registry, &text, changes)?;
     if let Some(node) = subject.strip_prefix("same messages to ") {
         let runs =
@@ -199,8 +199,8 @@ fn evaluate(
         if let Some(failed) = runs.iter().find(|run| run.judgement().error.is_some()) {
             return Ok(QuestionAnswer::new(ERROR, &failed.scenario().text()));
         }
-        let same = messages_to(node, &runs[0]) == messages_to(node, &runs[1]);
-        return Ok(QuestionAnswer::new(yes_or_no(same), scenario));
+        let is_same = messages_to(node, &runs[0]) == messages_to(node, &runs[1]);
+        return Ok(QuestionAnswer::new(yes_or_no(is_same), scenario));
     }
     if let Some((key, condition)) =
         subject.strip_prefix("smallest ").and_then(|rest| rest.split_once(" where "))
@@ -228,7 +228,7 @@ fn evaluate(
         return Err(vec![InputError::value("question", subject, Allowed::OneOf { values })]);
     }
     let Some(node) = subject.strip_prefix("decision of ") else {
-        return facts::of_run(registry, subject, &text);
+        return facts::single_run(registry, subject, &text);
     };
     let run = Run::begin(registry, &text)?.finish();
     let decisions = run.report().decisions;
@@ -248,27 +248,27 @@ fn compare(
     before: &str,
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
-    let found = evaluate(registry, checks, subject, text)?;
+    let actual = evaluate(registry, checks, subject, text)?;
     let expected = Answers::of(subject, &Scenario::parse(registry, text)?).expected(expected)?;
-    let value = number(&found.answer);
+    let value = parse_number(&actual.answer);
     let (yes, wants_few) = match (expected, value) {
-        (Expected::Exactly(answer), _) => (found.answer == answer, answer == "0"),
+        (Expected::Exactly(answer), _) => (actual.answer == answer, answer == "0"),
         (_, None) => (false, false),
         (Expected::AtLeast(least), Some(value)) => (value >= least, false),
         (Expected::AtMost(most), Some(value)) => (value <= most, true),
         (Expected::Less, Some(value)) => {
             let before = evaluate(registry, checks, subject, before)?;
-            let less = number(&before.answer).is_some_and(|before| value < before);
-            let runs = [before.runs, found.runs].concat();
+            let less = parse_number(&before.answer).is_some_and(|before| value < before);
+            let runs = [before.runs, actual.runs].concat();
             return Ok(QuestionAnswer { answer: yes_or_no(less).into(), runs, ..before });
         }
     };
     // Offer an example run that supports the answer. For instance, if the question asks whether few
     // runs meet a condition and the answer is yes, show a run that does not meet it.
-    let example = found.runs.first().filter(|runs| runs.statistic == "percent");
+    let example = actual.runs.first().filter(|runs| runs.statistic == "percent");
     let scenario =
-        example.and_then(|runs| facts::example(runs, yes != wants_few)).or(found.scenario);
-    Ok(QuestionAnswer { answer: yes_or_no(yes).into(), scenario, ..found })
+        example.and_then(|runs| facts::example(runs, yes != wants_few)).or(actual.scenario);
+    Ok(QuestionAnswer { answer: yes_or_no(yes).into(), scenario, ..actual })
 }
 
 const fn yes_or_no(yes: bool) -> &'static str {
@@ -276,7 +276,7 @@ const fn yes_or_no(yes: bool) -> &'static str {
 }
 
 /// The error for a text that is not a question.
-fn no_question(got: &str) -> Vec<InputError> {
+fn invalid_question(got: &str) -> Vec<InputError> {
     vec![InputError::value("question", got, Allowed::one_of(SUBJECTS, got))]
 }
 
@@ -288,7 +288,7 @@ fn node_id(text: &str, run: &Run) -> Result<NodeId, Vec<InputError>> {
 
 /// Applies `changes`, the `key=value` pairs after `with`, to the text of a scenario. An empty value
 /// removes the key.
-fn changed(registry: &'static Registry, scenario: &str, changes: &str) -> String {
+fn apply_changes(registry: &'static Registry, scenario: &str, changes: &str) -> String {
     if changes.is_empty() {
         return scenario.into();
     }
@@ -342,20 +342,20 @@ fn sets_faulty(registry: &'static Registry, key: &str, value: &str) -> bool {
 }
 
 /// A message as its receiver sees it: round, sender, value and, in OM(m) and SM(m), the path.
-type Heard = (u16, NodeId, u8, Vec<u16>);
+type ReceivedMessage = (u16, NodeId, u8, Vec<u16>);
 
 /// What reaches a node in a run, in an order that does not depend on when it arrives.
-fn messages_to(node: NodeId, run: &Run) -> Vec<Heard> {
+fn messages_to(node: NodeId, run: &Run) -> Vec<ReceivedMessage> {
     let trace = run.trace();
     let messages = trace.messages();
     let arrived = (0..messages.to.len()).filter(|&message| {
         messages.to[message] == node && messages.outcome[message] == Outcome::Delivered as u8
     });
-    let relayed = !trace.hops().is_empty();
+    let has_paths = !trace.hops().is_empty();
     let path = |message: usize| {
-        if relayed { trace.path(message as u32).to_vec() } else { Vec::new() }
+        if has_paths { trace.path(message as u32).to_vec() } else { Vec::new() }
     };
-    let mut heard: Vec<Heard> = arrived
+    let mut heard: Vec<ReceivedMessage> = arrived
         .map(|id| (messages.round[id], messages.from[id], messages.value[id], path(id)))
         .collect();
     heard.sort_unstable();
@@ -372,30 +372,30 @@ fn smallest(
     condition: &str,
     scenario: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
-    let mut found = Err(no_question(condition));
+    let mut result = Err(invalid_question(condition));
     let mut failing = None;
-    for value in VALUES {
+    for value in SMALLEST_RANGE {
         let change = format!("{key}={value}");
-        let scenario = changed(registry, scenario, &change);
+        let scenario = apply_changes(registry, scenario, &change);
         refuse_unknown_keys(registry, &scenario, &change)?;
         match evaluate(registry, checks, condition, &scenario) {
             Ok(reply) if reply.answer == "yes" => {
                 let scenario = failing.or(reply.scenario);
-                return Ok(QuestionAnswer::showing(value.to_string(), scenario));
+                return Ok(QuestionAnswer::with_example(value.to_string(), scenario));
             }
             Ok(reply) if ["no", ERROR].contains(&&*reply.answer) => {
                 failing = reply.scenario;
-                found = Ok(QuestionAnswer::showing(NONE, None));
+                result = Ok(QuestionAnswer::with_example(NONE, None));
             }
             // The condition is not a yes-or-no question.
-            Ok(_) => return Err(no_question(condition)),
-            Err(errors) if found.is_err() && errors.iter().all(|it| it.key == "question") => {
-                found = Err(errors);
+            Ok(_) => return Err(invalid_question(condition)),
+            Err(errors) if result.is_err() && errors.iter().all(|it| it.key == "question") => {
+                result = Err(errors);
             }
             Err(_) => {}
         }
     }
-    found
+    result
 }
 
 /// Answers `breaks in 500 tries`: whether the random search finds a counterexample. If so, the
@@ -408,7 +408,7 @@ fn breaks(
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let runs = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
     let runs = runs.filter(|runs| (1..=check::RUNS).contains(runs));
-    let runs = runs.ok_or_else(|| no_question(tries))?;
+    let runs = runs.ok_or_else(|| invalid_question(tries))?;
     let report = checks.report(registry, text, runs)?;
     let answer = if has_error(&report) { ERROR } else { yes_or_no(report.property.is_some()) };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
@@ -448,7 +448,7 @@ mod tests {
             ("n=4&faulty=1&strategy=flip", "t=2", "n=4&strategy=flip&t=2"),
             ("v=1&alg=om&n=4&t=1&adv=flip", "faulty=0", "v=2&alg=om&n=4&strategy=flip&faulty=0"),
         ] {
-            assert_eq!(changed(&REGISTRY, scenario, changes), expected);
+            assert_eq!(apply_changes(&REGISTRY, scenario, changes), expected);
         }
     }
 

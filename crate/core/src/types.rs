@@ -36,8 +36,8 @@ type Roots = (
     Extensions,
 );
 
-/// The types of the extra fields that algorithms add to shared types such as `RunReport`. `EXTENDED`
-/// declares which shared type each one extends.
+/// The types of the extra fields that algorithms add to shared types such as `RunReport`.
+/// `EXTENDED` declares which shared type each one extends.
 type Extensions = (
     (generals::GeneralsPreview, lottery::LotteryPreview, programs::ProgramPreview),
     (gossip::PaymentsExtension, programs::ProgramExtension),
@@ -54,17 +54,17 @@ const EXTENDED: [&str; 4] = [
 
 /// The declarations of all types that the page gets.
 pub fn declarations() -> String {
-    let mut found = Declarations(BTreeSet::new());
-    Roots::visit_generics(&mut found);
-    let mut text = Vec::from_iter(found.0);
-    codes(&mut text);
+    let mut declarations = Declarations(BTreeSet::new());
+    Roots::visit_generics(&mut declarations);
+    let mut text = Vec::from_iter(declarations.0);
+    add_literal_types(&mut text);
     text.extend(EXTENDED.map(String::from));
     text.join("\n\n") + "\n"
 }
 
 /// Declares the names and special values that occur in a trace as TypeScript literal types. The
 /// page's type check then rejects a misspelt name, or a constant that differs from the core's.
-fn codes(text: &mut Vec<String>) {
+fn add_literal_types(text: &mut Vec<String>) {
     text.extend([
         format!("export type EventName = {:?}[number];", crate::REGISTRY.event_names),
         format!("export type OutcomeName = {OUTCOME_NAMES:?}[number];"),

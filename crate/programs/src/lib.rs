@@ -71,11 +71,11 @@ pub use run::{LastHandler, last_handler};
 pub use value_table::{SHUFFLED, ValueTable};
 
 use bivouac_protocol::cost::Cost;
-use bivouac_protocol::monitor::{PropertyInfo, listed};
+use bivouac_protocol::monitor::{PropertyInfo, property_infos};
 use bivouac_protocol::theorem::{Assumption, Condition, RunFaults, Theorem};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, Family, Members, OF_A_MESSAGE, Protocol, ProtocolHeader,
-    ProtocolPreview, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
+    ProtocolHeader, ProtocolPreview, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
@@ -107,7 +107,7 @@ pub static OWN_PROGRAM: InPython =
 pub static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "tell", kinds: OF_A_MESSAGE, ..STEP },
+    AlgorithmStep { name: "tell", kinds: MESSAGE_EVENT_KINDS, ..STEP },
     AlgorithmStep {
         name: "choose",
         kinds: &["hold", "toss"],
@@ -172,7 +172,7 @@ impl Protocol for InPython {
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
-        listed(properties_of(scenario))
+        property_infos(properties_of(scenario))
     }
 
     fn params(&self) -> Vec<Param> {
@@ -190,14 +190,14 @@ impl Protocol for InPython {
     /// algorithm to `program`. An unchanged copy of the program is dropped from the text.
     fn normalize(&self, reader: &mut ParamReader) {
         match self.algorithm.title.and_then(|_| reader.settings.string(PROGRAM_KEY)) {
-            Some(text) if text == self.text => reader.settings.forget(PROGRAM_KEY),
+            Some(text) if text == self.text => reader.settings.remove(PROGRAM_KEY),
             Some(_) => {
                 // If the scenario has a deadline, do not keep the library algorithm's default time
                 // limit.
                 let has_deadline = reader.settings.has("deadline") && !reader.settings.has("until");
                 reader.settings.change_algorithm(ALGORITHM.name);
                 if has_deadline {
-                    reader.settings.forget("until");
+                    reader.settings.remove("until");
                 }
             }
             None => {}
@@ -216,13 +216,13 @@ impl Protocol for InPython {
     fn adjust(&self, scenario: &mut Scenario) {
         let module = scenario.config::<ProgramConfig>().properties.iter();
         let measures = module.flat_map(|it| &it.measures);
-        scenario.own_measures = measures.map(|name| name.clone().into()).collect();
+        scenario.extra_measures = measures.map(|name| name.clone().into()).collect();
         scenario.network.fifo = scenario.config::<ProgramConfig>().is_fifo;
     }
 
     /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
     fn cost(&self, scenario: &Scenario) -> Cost {
-        Cost::about(Some(2 * scenario.links()))
+        Cost::estimated(Some(2 * scenario.links()))
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
@@ -290,8 +290,8 @@ fn rounds(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
     if scenario.config::<ProgramConfig>().stop != Stop::Agreed && !trace.has_rounds() {
         Vec::new()
     } else if scenario.family() == Family::Generals {
-        trace.rounds_of_relays()
+        trace.relay_round_spans()
     } else {
-        trace.rounds_of_nodes(scenario.derived("problem").is_none_or(|it| it != "generals"))
+        trace.node_round_spans(scenario.derived("problem").is_none_or(|it| it != "generals"))
     }
 }

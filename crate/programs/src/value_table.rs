@@ -5,7 +5,7 @@
 
 use bivouac_interpreter::{Arguments, Data, Problem};
 use bivouac_scenario::{
-    Allowed, Alphabet, ParamReader, ParamType, RETREAT, TABLE_MAX, ValueName, labels,
+    Allowed, Alphabet, DISTINCT_VALUES_MAX, ParamReader, ParamType, RETREAT, ValueName, labels,
 };
 use bivouac_sim::rng::{Purpose, Stream};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, VALUES_MAX, Value};
@@ -93,14 +93,14 @@ impl ValueTable {
     }
 
     fn add(&mut self, data: &Data) -> Result<Value, Problem> {
-        let found = || labels::shown(&data.to_string(), 40);
+        let found = || labels::sanitize(&data.to_string(), 40);
         let key = key(data)
             .ok_or_else(|| Problem::ValueType { found: found(), most: LENGTH_MAX as u32 })?;
         if let Some(&value) = self.by_key.get(&key) {
             return Ok(value);
         }
-        if self.values.len() == TABLE_MAX {
-            return Err(Problem::TooManyValues { most: TABLE_MAX as u32 });
+        if self.values.len() == DISTINCT_VALUES_MAX {
+            return Err(Problem::TooManyValues { most: DISTINCT_VALUES_MAX as u32 });
         }
         let value = Value(self.count());
         self.values.push(data.clone());
@@ -225,7 +225,7 @@ fn name(data: &Data) -> ValueName {
         return Alphabet::Orders.name(RETREAT).into();
     }
     let literal = data.to_string();
-    if labels::checked(&literal, literal.len()).as_ref() == Some(&literal) {
+    if labels::validate(&literal, literal.len()).as_ref() == Some(&literal) {
         return literal.into();
     }
     let escaped = |c: char| match u32::from(c) {
@@ -344,7 +344,8 @@ fn literals(reader: &ParamReader, key: &str, n: u32, seed: u64) -> Vec<Data> {
     if text != SHUFFLED {
         return parse_list(&text).expect("the table of parameters has checked it");
     }
-    let mut numbers: Vec<u32> = (0..n).map(|index| 1 + index % TABLE_MAX as u32).collect();
+    let mut numbers: Vec<u32> =
+        (0..n).map(|index| 1 + index % DISTINCT_VALUES_MAX as u32).collect();
     Stream::new(seed, Purpose::INPUT).shuffle(&mut numbers);
     numbers.into_iter().map(Data::from).collect()
 }

@@ -27,7 +27,8 @@ pub struct Algorithm {
     /// `f`.
     pub tolerance: Option<&'static str>,
     /// The values of the key `strategy`, each with what the engine does to the messages of
-    /// Byzantine nodes. With a value that is not listed, the nodes themselves carry out the strategy.
+    /// Byzantine nodes. With a value that is not listed, the nodes themselves carry out the
+    /// strategy.
     #[serde(skip)]
     pub strategies: &'static [(&'static str, Strategy)],
     /// A rough class of how much computing time one run takes.
@@ -111,5 +112,5 @@ pub const STEP: AlgorithmStep = AlgorithmStep {
 const ANY_ROUND: (Round, Round) = (0, Round::MAX);
 
 /// The names of the event kinds that concern the delivery of a message.
-pub const OF_A_MESSAGE: &[&str] =
+pub const MESSAGE_EVENT_KINDS: &[&str] =
     &["send", "depart", "arrive", "handle", "lose", "withhold", "cut", "silence", "late"];

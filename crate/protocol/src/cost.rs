@@ -52,8 +52,8 @@ pub fn count_text(count: Option<u128>) -> String {
 pub struct Cost {
     /// The number of messages, or `None` if it overflows 128 bits.
     pub messages: Option<u128>,
-    /// Whether `messages` is exact for a complete run without faults. If not, it is an estimate, and
-    /// a run usually sends between a tenth and ten times as many.
+    /// Whether `messages` is exact for a complete run without faults. If not, it is an estimate,
+    /// and a run usually sends between a tenth and ten times as many.
     pub exact: bool,
 }
 
@@ -72,22 +72,23 @@ impl Cost {
     }
 
     /// A cost whose number of messages is only an estimate.
-    pub fn about(messages: Option<u128>) -> Self {
+    pub fn estimated(messages: Option<u128>) -> Self {
         Self { messages, exact: false }
     }
 
-    /// Estimates the size of a run that sends `a_round` messages per round. It assumes
+    /// Estimates the size of a run that sends `messages_per_round` messages per round. It assumes
     /// `USUAL_ROUNDS` rounds, or the scenario's limit `rounds` if that is lower.
-    pub fn rounds(a_round: u128, rounds: u128) -> Self {
-        Self::about(Some(a_round * rounds.min(USUAL_ROUNDS)))
+    pub fn rounds(messages_per_round: u128, rounds: u128) -> Self {
+        Self::estimated(Some(messages_per_round * rounds.min(USUAL_ROUNDS)))
     }
 
     /// The size class of the run. An estimate up to `ESTIMATE_MAX` is not refused: if the run
     /// really sends that much, it stops undecided at the message limit.
     pub fn band(&self) -> Band {
-        let small = !self.exact && self.messages.is_some_and(|count| count <= ESTIMATE_MAX);
+        let is_allowed_estimate =
+            !self.exact && self.messages.is_some_and(|count| count <= ESTIMATE_MAX);
         match Band::of(self.messages) {
-            Band::Refuse if small => Band::Ask,
+            Band::Refuse if is_allowed_estimate => Band::Ask,
             band => band,
         }
     }
@@ -95,7 +96,7 @@ impl Cost {
     /// Suggests smaller settings for a run that is refused as too large. For each size parameter,
     /// such as `n`, returns `(key, largest value that would run, messages)`. Empty if the run is
     /// allowed.
-    pub fn cheaper(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
+    pub fn cheaper_settings(&self, scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
         let refused = self.band() == Band::Refuse;
         if refused { smaller_values(scenario) } else { Vec::new() }
     }
@@ -106,18 +107,18 @@ impl Cost {
 fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)> {
     let cost = |key, value| Some(Cost::of(&scenario.with_number(key, value)?));
     let smaller = |key: &'static str| {
-        // Binary search for the largest value of `key` that is allowed to run. `most` is always
-        // refused as too large, and a smaller value never needs more messages.
-        let given = scenario.settings.int(key).or_else(|| scenario.derived(key)?.parse().ok());
-        let mut fits = 0;
-        let mut most = given?;
-        while fits + 1 < most {
-            let middle = u64::midpoint(fits, most);
+        // Binary search for the largest value of `key` that is allowed to run. `smallest_refused`
+        // is always refused as too large, and a smaller value never needs more messages.
+        let current = scenario.settings.int(key).or_else(|| scenario.derived(key)?.parse().ok());
+        let mut largest_allowed = 0;
+        let mut smallest_refused = current?;
+        while largest_allowed + 1 < smallest_refused {
+            let middle = u64::midpoint(largest_allowed, smallest_refused);
             let refused = cost(key, middle).is_some_and(|cost| cost.band() == Band::Refuse);
-            if refused { most = middle } else { fits = middle }
+            if refused { smallest_refused = middle } else { largest_allowed = middle }
         }
-        let cost = cost(key, fits).filter(|cost| cost.band() != Band::Refuse)?;
-        Some((key, fits, cost.messages))
+        let cost = cost(key, largest_allowed).filter(|cost| cost.band() != Band::Refuse)?;
+        Some((key, largest_allowed, cost.messages))
     };
     let sizes = scenario.settings.params().filter(|param| param.role == Role::Size);
     sizes.filter_map(|param| smaller(param.key)).collect()

@@ -154,7 +154,8 @@ pub struct Column {
 /// The protocol-specific part of a [`Header`].
 #[derive(Debug, Default)]
 pub struct ProtocolHeader {
-    /// The time span of each round. Empty if the algorithm has no rounds, or if they overlap in time.
+    /// The time span of each round. Empty if the algorithm has no rounds, or if they overlap in
+    /// time.
     pub rounds: Vec<RoundSpan>,
     /// The protocol's own fields of the header.
     pub extension: Extension,
@@ -172,7 +173,7 @@ pub fn encode(run: &Run, out: &mut impl Sink) {
     columns.extend(run.columns());
     let (tables, size) = layout(&columns);
     let header = serde_json::to_vec(&header(run, tables));
-    join(&header.expect("a header is plain data"), &columns, size, out);
+    write_buffer(&header.expect("a header is plain data"), &columns, size, out);
 }
 
 /// The columns that every run has, whatever its protocol.
@@ -182,57 +183,57 @@ fn shared_columns(trace: &Trace) -> Vec<NamedColumn<'_>> {
     let ticks = |ticks| Cells::ticks(Borrowed(ticks), trace);
     let mut columns = vec![
         ("events", "time", ticks(&events.time)),
-        ("events", "kind", Cells::Bytes(Borrowed(&events.kind))),
+        ("events", "kind", Cells::U8(Borrowed(&events.kind))),
         ("events", "node", Cells::Nodes(Borrowed(&events.node))),
         ("events", "peer", Cells::Nodes(Borrowed(&events.peer))),
-        ("events", "message", Cells::Numbers(Borrowed(&events.message))),
-        ("events", "cause", Cells::Numbers(Borrowed(&events.cause))),
-        ("events", "value", Cells::Bytes(Borrowed(&events.value))),
-        ("events", "round", Cells::Shorts(Borrowed(&events.round))),
+        ("events", "message", Cells::U32(Borrowed(&events.message))),
+        ("events", "cause", Cells::U32(Borrowed(&events.cause))),
+        ("events", "value", Cells::U8(Borrowed(&events.value))),
+        ("events", "round", Cells::U16(Borrowed(&events.round))),
         ("messages", "from", Cells::Nodes(Borrowed(&messages.from))),
         ("messages", "to", Cells::Nodes(Borrowed(&messages.to))),
-        ("messages", "value", Cells::Bytes(Borrowed(&messages.value))),
-        ("messages", "held", Cells::Bytes(Borrowed(&messages.held))),
-        ("messages", "round", Cells::Shorts(Borrowed(&messages.round))),
-        ("messages", "phase", Cells::Bytes(Borrowed(&messages.phase))),
+        ("messages", "value", Cells::U8(Borrowed(&messages.value))),
+        ("messages", "held", Cells::U8(Borrowed(&messages.held))),
+        ("messages", "round", Cells::U16(Borrowed(&messages.round))),
+        ("messages", "phase", Cells::U8(Borrowed(&messages.phase))),
         ("messages", "queued", ticks(&messages.queued)),
         ("messages", "departed", ticks(&messages.departed)),
         ("messages", "arrived", ticks(&messages.arrived)),
-        ("messages", "outcome", Cells::Bytes(Borrowed(&messages.outcome))),
-        ("messages", "cause", Cells::Numbers(Borrowed(&messages.cause))),
-        ("messages", "path", Cells::Numbers(Borrowed(&messages.path))),
-        ("messages", "kind", Cells::Bytes(Borrowed(&trace.descriptions().kind))),
-        ("hops", "node", Cells::Shorts(Borrowed(trace.hops()))),
+        ("messages", "outcome", Cells::U8(Borrowed(&messages.outcome))),
+        ("messages", "cause", Cells::U32(Borrowed(&messages.cause))),
+        ("messages", "path", Cells::U32(Borrowed(&messages.path))),
+        ("messages", "kind", Cells::U8(Borrowed(&trace.descriptions().kind))),
+        ("hops", "node", Cells::U16(Borrowed(trace.hops()))),
     ];
-    columns.extend(texts("fields", "fields_utf8", &trace.descriptions().fields));
-    columns.extend(changes(trace.changes()));
+    columns.extend(text_columns("fields", "fields_utf8", &trace.descriptions().fields));
+    columns.extend(change_columns(trace.changes()));
     if trace.has_network_columns() {
         let details = &messages.details;
         columns.extend([
-            ("events", "about", Cells::Numbers(Borrowed(&events.subject_id))),
-            ("messages", "about", Cells::Numbers(Borrowed(&details.subject_id))),
-            ("messages", "bytes", Cells::Numbers(Borrowed(&details.bytes))),
+            ("events", "about", Cells::U32(Borrowed(&events.subject_id))),
+            ("messages", "about", Cells::U32(Borrowed(&details.subject_id))),
+            ("messages", "bytes", Cells::U32(Borrowed(&details.bytes))),
             ("messages", "handled", ticks(&details.handled)),
-            ("messages", "contents", Cells::Numbers(Borrowed(&details.contents))),
-            ("messages", "count", Cells::Shorts(Borrowed(&details.count))),
+            ("messages", "contents", Cells::U32(Borrowed(&details.contents))),
+            ("messages", "count", Cells::U16(Borrowed(&details.count))),
         ]);
     }
     let (signed, signers) = trace.signatures();
-    columns.push(("signatures", "message", Cells::Numbers(Borrowed(signed))));
+    columns.push(("signatures", "message", Cells::U32(Borrowed(signed))));
     columns.push(("signatures", "node", Cells::Nodes(Borrowed(signers))));
     columns
 }
 
 /// The columns of the table of state and timer changes. Their ticks are always f64, because a timer
 /// may fire after the last event, whose tick decides the width of the other tick columns.
-fn changes(changes: &Changes) -> Vec<NamedColumn<'_>> {
+fn change_columns(changes: &Changes) -> Vec<NamedColumn<'_>> {
     let mut columns = vec![
         ("changes", "time", Cells::WideTicks(Borrowed(&changes.time))),
         ("changes", "node", Cells::Nodes(Borrowed(&changes.node))),
-        ("changes", "kind", Cells::Bytes(Borrowed(&changes.kind))),
+        ("changes", "kind", Cells::U8(Borrowed(&changes.kind))),
     ];
-    columns.extend(texts("change_names", "change_names_utf8", &changes.name));
-    columns.extend(texts("change_values", "change_values_utf8", &changes.value));
+    columns.extend(text_columns("change_names", "change_names_utf8", &changes.name));
+    columns.extend(text_columns("change_values", "change_values_utf8", &changes.value));
     columns
 }
 
@@ -255,7 +256,7 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         complete: scenario.graph == Graph::Complete,
         has_messages: trace.has_messages(),
         family: scenario.family(),
-        faulty: faulty(scenario, trace),
+        faulty: faulty_nodes(scenario, trace),
         byzantine: scenario.faulty.clone(),
         schedule: trace.details().to_vec(),
         inputs: scenario.inputs.iter().map(|value| value.0).collect(),
@@ -283,20 +284,21 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
 
 /// The nodes that count as faulty: those at the start, and those that the schedule made
 /// faulty.
-fn faulty(scenario: &Scenario, trace: &Trace) -> Vec<NodeId> {
+fn faulty_nodes(scenario: &Scenario, trace: &Trace) -> Vec<NodeId> {
     if scenario.schedule.is_empty() {
         return scenario.faulty.clone();
     }
-    let mut more = Vec::new();
+    let mut made_faulty = Vec::new();
     for (&kind, &node) in trace.events().kind.iter().zip(&trace.events().node) {
         if [EventKind::CORRUPT, EventKind::RESTORE, EventKind::CRASH].iter().any(|&it| it.0 == kind)
         {
-            more.push(node);
+            made_faulty.push(node);
         } else if kind == EventKind::RESTART.0 {
-            more.remove(more.iter().rposition(|&id| id == node).expect("it has crashed"));
+            made_faulty
+                .remove(made_faulty.iter().rposition(|&id| id == node).expect("it has crashed"));
         }
     }
-    scenario.with_faulty(&more).faulty
+    scenario.with_faulty(&made_faulty).faulty
 }
 
 /// The edges of the scenario's graph, or an empty list if the graph is complete.
@@ -305,15 +307,15 @@ fn edges(scenario: &Scenario) -> Vec<(NodeId, NodeId)> {
         return Vec::new();
     }
     let neighbours = scenario.neighbours().into_iter().enumerate();
-    let upward = |(one, list): (usize, Vec<NodeId>)| {
+    let edges_to_higher_ids = |(one, list): (usize, Vec<NodeId>)| {
         let one = one as NodeId;
-        list.into_iter().filter(move |&two| two > one).map(move |two| (one, two))
+        list.into_iter().filter(move |&other| other > one).map(move |other| (one, other))
     };
-    neighbours.flat_map(upward).collect()
+    neighbours.flat_map(edges_to_higher_ids).collect()
 }
 
 /// The size in bytes of the pieces in which numeric columns are written to the sink.
-const PIECE: usize = 1 << 16;
+const CHUNK_BYTES: usize = 1 << 16;
 
 /// Receives a buffer piece by piece.
 pub trait Sink {
@@ -336,15 +338,15 @@ impl Sink for Vec<u8> {
 /// The contents of one column. The variant determines the element type in the buffer.
 pub enum Cells<'a> {
     /// Written as u8.
-    Bytes(Cow<'a, [u8]>),
+    U8(Cow<'a, [u8]>),
     /// Written as u16.
-    Shorts(Cow<'a, [u16]>),
+    U16(Cow<'a, [u16]>),
     /// Ids of nodes, written as u16. The ids of every scenario fit into 16 bits.
     Nodes(Cow<'a, [NodeId]>),
     /// Written as u32.
-    Numbers(Cow<'a, [u32]>),
+    U32(Cow<'a, [u32]>),
     /// Written as i32.
-    Signed(Cow<'a, [i32]>),
+    I32(Cow<'a, [i32]>),
     /// Ticks, written as u32.
     Ticks(Cow<'a, Ticks>),
     /// Ticks, written as f64.
@@ -360,9 +362,9 @@ impl<'a> Cells<'a> {
 
     /// Builds a column of ticks. Ticks after the last event are clamped to it, because the page
     /// cannot play beyond that.
-    pub fn of_ticks(all: impl IntoIterator<Item = Tick>, trace: &Trace) -> Self {
+    pub fn from_ticks(ticks: impl IntoIterator<Item = Tick>, trace: &Trace) -> Self {
         let mut column = Ticks::default();
-        for tick in all {
+        for tick in ticks {
             column.push(tick.min(trace.ticks()));
         }
         Self::ticks(Cow::Owned(column), trace)
@@ -370,76 +372,80 @@ impl<'a> Cells<'a> {
 
     fn length(&self) -> usize {
         match self {
-            Self::Bytes(values) => values.len(),
-            Self::Shorts(values) => values.len(),
-            Self::Nodes(values) | Self::Numbers(values) => values.len(),
-            Self::Signed(values) => values.len(),
+            Self::U8(values) => values.len(),
+            Self::U16(values) => values.len(),
+            Self::Nodes(values) | Self::U32(values) => values.len(),
+            Self::I32(values) => values.len(),
             Self::Ticks(values) | Self::WideTicks(values) => values.len(),
         }
     }
 
     /// The name of the element type, and its size in bytes.
-    fn width(&self) -> (&'static str, usize) {
+    fn element_type(&self) -> (&'static str, usize) {
         match self {
-            Self::Bytes(_) => ("u8", 1),
-            Self::Shorts(_) | Self::Nodes(_) => ("u16", 2),
-            Self::Numbers(_) | Self::Ticks(_) => ("u32", 4),
-            Self::Signed(_) => ("i32", 4),
+            Self::U8(_) => ("u8", 1),
+            Self::U16(_) | Self::Nodes(_) => ("u16", 2),
+            Self::U32(_) | Self::Ticks(_) => ("u32", 4),
+            Self::I32(_) => ("i32", 4),
             Self::WideTicks(_) => ("f64", 8),
         }
     }
 
     fn write(&self, out: &mut impl Sink) {
         match self {
-            Self::Bytes(values) => out.write(values),
-            Self::Shorts(values) => numbers(out, values.iter(), |&value| value.to_le_bytes()),
+            Self::U8(values) => out.write(values),
+            Self::U16(values) => write_numbers(out, values.iter(), |&value| value.to_le_bytes()),
             Self::Nodes(values) => {
-                numbers(out, values.iter(), |&value| (value as u16).to_le_bytes());
+                write_numbers(out, values.iter(), |&value| (value as u16).to_le_bytes());
             }
-            Self::Numbers(values) => numbers(out, values.iter(), |&value| value.to_le_bytes()),
-            Self::Signed(values) => numbers(out, values.iter(), |&value| value.to_le_bytes()),
+            Self::U32(values) => write_numbers(out, values.iter(), |&value| value.to_le_bytes()),
+            Self::I32(values) => write_numbers(out, values.iter(), |&value| value.to_le_bytes()),
             Self::Ticks(values) => {
-                numbers(out, values.iter(), |value| (value as u32).to_le_bytes());
+                write_numbers(out, values.iter(), |value| (value as u32).to_le_bytes());
             }
             Self::WideTicks(values) => {
-                numbers(out, values.iter(), |value| (value as f64).to_le_bytes());
+                write_numbers(out, values.iter(), |value| (value as f64).to_le_bytes());
             }
         }
     }
 }
 
 /// Writes numbers in pieces, so that no column is in memory twice.
-fn numbers<T, const N: usize>(
+fn write_numbers<T, const N: usize>(
     out: &mut impl Sink,
     values: impl Iterator<Item = T>,
     bytes: impl Fn(T) -> [u8; N],
 ) {
-    let mut piece = Vec::with_capacity(PIECE);
+    let mut chunk = Vec::with_capacity(CHUNK_BYTES);
     for value in values {
-        piece.extend(bytes(value));
-        if piece.len() + N > PIECE {
-            out.write(&piece);
-            piece.clear();
+        chunk.extend(bytes(value));
+        if chunk.len() + N > CHUNK_BYTES {
+            out.write(&chunk);
+            chunk.clear();
         }
     }
-    out.write(&piece);
+    out.write(&chunk);
 }
 
 /// A column of the buffer, as `(table name, column name, contents)`.
 pub type NamedColumn<'a> = (&'static str, &'static str, Cells<'a>);
 
 /// Builds the contents of a column by applying `cell` to each row.
-pub fn each<Row, T: Clone>(rows: &[Row], cell: impl Fn(&Row) -> T) -> Cow<'static, [T]> {
+pub fn column<Row, T: Clone>(rows: &[Row], cell: impl Fn(&Row) -> T) -> Cow<'static, [T]> {
     rows.iter().map(cell).collect()
 }
 
 /// Encodes a column of strings as two tables: `table` with each string's start and end offset, and
 /// `utf8` with the bytes of all strings.
-fn texts<'a>(table: &'static str, utf8: &'static str, of: &'a Texts) -> [NamedColumn<'a>; 3] {
+fn text_columns<'a>(
+    table: &'static str,
+    utf8: &'static str,
+    texts: &'a Texts,
+) -> [NamedColumn<'a>; 3] {
     [
-        (table, "start", Cells::Numbers(Borrowed(&of.start))),
-        (table, "end", Cells::Numbers(Borrowed(&of.end))),
-        (utf8, "byte", Cells::Bytes(Borrowed(of.joined.as_bytes()))),
+        (table, "start", Cells::U32(Borrowed(&texts.start))),
+        (table, "end", Cells::U32(Borrowed(&texts.end))),
+        (utf8, "byte", Cells::U8(Borrowed(texts.joined.as_bytes()))),
     ]
 }
 
@@ -449,7 +455,7 @@ fn layout(columns: &[NamedColumn]) -> (BTreeMap<&'static str, Table>, usize) {
     let mut offset = 0_usize;
     for (table, name, cells) in columns {
         offset = offset.next_multiple_of(ALIGNMENT);
-        let (width, bytes) = cells.width();
+        let (width, bytes) = cells.element_type();
         let table = tables.entry(*table).or_default();
         table.length = cells.length();
         table.columns.insert(name, Column { width, offset });
@@ -458,7 +464,7 @@ fn layout(columns: &[NamedColumn]) -> (BTreeMap<&'static str, Table>, usize) {
     (tables, offset)
 }
 
-fn join(header: &[u8], columns: &[NamedColumn], size: usize, out: &mut impl Sink) {
+fn write_buffer(header: &[u8], columns: &[NamedColumn], size: usize, out: &mut impl Sink) {
     let head = MAGIC.len() + size_of::<u32>() + header.len();
     let start = head.next_multiple_of(ALIGNMENT);
     out.reserve(start + size);
@@ -470,6 +476,6 @@ fn join(header: &[u8], columns: &[NamedColumn], size: usize, out: &mut impl Sink
         let padding = written.next_multiple_of(ALIGNMENT) - written;
         out.write(&[0; ALIGNMENT][..padding]);
         cells.write(out);
-        written += padding + cells.length() * cells.width().1;
+        written += padding + cells.length() * cells.element_type().1;
     }
 }

@@ -1,10 +1,11 @@
 //! What all algorithms share: the trait [`Protocol`], the [`Scenario`], properties and their
 //! monitor, runs and reports. This crate imports no algorithm. The caller lists its protocols in a
-//! [`Registry`], and each protocol adds its own [`Extension`](bivouac_scenario::Extension) to a report.
+//! [`Registry`], and each protocol adds its own [`Extension`](bivouac_scenario::Extension) to a
+//! report.
 //!
 //! A run goes through these steps: [`Scenario::parse`] validates a text, [`run::Run`] simulates it
-//! in slices, and the finished run yields a [`report::RunReport`] and an [encoded trace](encode) for
-//! the page. A limit can end a run early, but changes nothing that happens before it; see
+//! in slices, and the finished run yields a [`report::RunReport`] and an [encoded trace](encode)
+//! for the page. A limit can end a run early, but changes nothing that happens before it; see
 //! [`limit`].
 //!
 //! A [monitor](monitor::Monitor) evaluates the properties on each state of a run. In this example,
@@ -51,7 +52,7 @@ pub mod scenario;
 pub mod theorem;
 pub mod violation;
 
-pub use algorithm::{Algorithm, AlgorithmStep, Family, OF_A_MESSAGE, STEP, Speed};
+pub use algorithm::{Algorithm, AlgorithmStep, Family, MESSAGE_EVENT_KINDS, STEP, Speed};
 pub use encode::ProtocolHeader;
 pub use preview::ProtocolPreview;
 pub use registry::Registry;

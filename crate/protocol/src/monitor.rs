@@ -122,7 +122,7 @@ impl<S> Property<S> {
 }
 
 /// Returns the name, kind and definition of each property, without the function that evaluates it.
-pub fn listed<S>(properties: Vec<Property<S>>) -> Vec<PropertyInfo> {
+pub fn property_infos<S>(properties: Vec<Property<S>>) -> Vec<PropertyInfo> {
     properties.into_iter().map(|property| property.info).collect()
 }
 
@@ -196,15 +196,15 @@ pub struct Judgement {
 impl Judgement {
     /// The violations of the run's properties, the earliest first.
     pub fn violations(&self) -> impl Iterator<Item = &Violation> {
-        let of_run = self.events.iter().filter(|event| event.subject.is_none());
-        of_run.filter_map(|event| event.violation.as_deref())
+        let whole_run_events = self.events.iter().filter(|event| event.subject.is_none());
+        whole_run_events.filter_map(|event| event.violation.as_deref())
     }
 
     /// The failure that the checker reports: the first safety violation, or else an error, or else
     /// the first liveness violation.
     pub fn failure(&self) -> Option<&Violation> {
-        let of_safety = self.violations().find(|it| !it.is_liveness());
-        of_safety.or(self.error.as_ref()).or_else(|| self.violations().next())
+        let safety_violation = self.violations().find(|it| !it.is_liveness());
+        safety_violation.or(self.error.as_ref()).or_else(|| self.violations().next())
     }
 
     /// Merges in `other`, the judgement on further properties of the same run.
@@ -238,23 +238,23 @@ impl Judgement {
         let terminated = parts.iter().all(|(_, part)| part.terminated);
         let mut all = Self { verdicts: Verdicts(open.collect()), terminated, ..Self::default() };
         for index in 0..all.verdicts.0.len() {
-            all.note_worst(index, &parts);
+            all.record_worst_verdicts(index, &parts);
         }
         all.with_subjects(parts)
     }
 
     /// Records how the verdict on the property at `index` changes over time for the whole run. At
     /// each moment it is the worst verdict among the individual items in `parts`, such as payments.
-    fn note_worst(&mut self, index: usize, parts: &[(SubjectId, Self)]) {
+    fn record_worst_verdicts(&mut self, index: usize, parts: &[(SubjectId, Self)]) {
         const WORST_FIRST: [Verdict; 3] = [Verdict::Violated, Verdict::Open, Verdict::Held];
         if parts.is_empty() {
-            return self.note(0, index, Verdict::Vacuous, None);
+            return self.set_verdict(0, index, Verdict::Vacuous, None);
         }
         let name = &self.verdicts.0[index].0;
         let mut events = Vec::new();
         for (part, (_, judgement)) in parts.iter().enumerate() {
-            let own = judgement.events.iter().filter(|event| event.property == *name);
-            events.extend(own.map(|event| (part, event)));
+            let property_events = judgement.events.iter().filter(|event| event.property == *name);
+            events.extend(property_events.map(|event| (part, event)));
         }
         sort_by_number(&mut events, |(_, event)| event.tick);
 
@@ -269,7 +269,7 @@ impl Judgement {
             current[part] = event.verdict;
             let worst = WORST_FIRST.into_iter().find(|&verdict| counts[verdict as usize] > 0);
             let worst = worst.unwrap_or(Verdict::Vacuous);
-            self.note(event.tick, index, worst, event.violation.clone());
+            self.set_verdict(event.tick, index, worst, event.violation.clone());
         }
     }
 
@@ -278,7 +278,7 @@ impl Judgement {
     pub fn leave_open(&mut self, name: &str, tick: Tick) {
         let has_held = |(known, verdict): &(Name, _)| known == name && *verdict == Verdict::Held;
         if let Some(index) = self.verdicts.0.iter().position(has_held) {
-            self.note(tick, index, Verdict::Open, None);
+            self.set_verdict(tick, index, Verdict::Open, None);
         }
     }
 
@@ -288,7 +288,7 @@ impl Judgement {
         let tick = self.events.last().map_or(error.tick, |last| last.tick.max(error.tick));
         for index in 0..self.verdicts.0.len() {
             if self.verdicts.0[index].1 != Verdict::Violated {
-                self.note(tick, index, Verdict::Open, None);
+                self.set_verdict(tick, index, Verdict::Open, None);
             }
         }
         self.error = Some(error);
@@ -297,7 +297,7 @@ impl Judgement {
 
     /// Sets the verdict of the property at `index`. An earlier change at the same `tick` is
     /// replaced.
-    fn note(
+    fn set_verdict(
         &mut self,
         tick: Tick,
         index: usize,
@@ -309,13 +309,17 @@ impl Judgement {
         if before == verdict {
             return;
         }
-        let is_own = |event: &VerdictEvent| event.property == *property && event.subject.is_none();
-        if let Some(last) = self.events.iter().rposition(is_own)
+        let is_same_property =
+            |event: &VerdictEvent| event.property == *property && event.subject.is_none();
+        if let Some(last) = self.events.iter().rposition(is_same_property)
             && self.events[last].tick == tick
         {
             self.events.remove(last);
-            before =
-                self.events.iter().rfind(|it| is_own(it)).map_or(Verdict::Open, |it| it.verdict);
+            before = self
+                .events
+                .iter()
+                .rfind(|it| is_same_property(it))
+                .map_or(Verdict::Open, |it| it.verdict);
         }
         if before != verdict {
             let property = property.clone();
@@ -359,7 +363,7 @@ impl<S> Monitor<S> {
                 }
                 Finding::Fails(_) | Finding::Open => (Verdict::Open, None),
             };
-            self.judgement.note(tick, index, verdict, violation);
+            self.judgement.set_verdict(tick, index, verdict, violation);
         }
         let is_met = |verdict| matches!(verdict, Verdict::Held | Verdict::Vacuous);
         let terminated = self.verdicts(PropertyKind::Eventually).all(is_met);

@@ -2,7 +2,7 @@
 //! row says that a node belongs to a group from a given tick on. A client that is exempt from
 //! partitions belongs to no group.
 
-use crate::encode::{Cells, NamedColumn, each};
+use crate::encode::{Cells, NamedColumn, column};
 use crate::run::Run;
 use bivouac_sim::trace::{EventKind, NONE};
 use bivouac_sim::{NodeId, Tick};
@@ -21,9 +21,9 @@ struct Row {
 pub(crate) fn columns(run: &Run) -> [NamedColumn<'static>; 3] {
     let rows = rows(run);
     [
-        ("groups", "tick", Cells::of_ticks(rows.iter().map(|row| row.tick), run.trace())),
-        ("groups", "node", Cells::Nodes(each(&rows, |row| row.node))),
-        ("groups", "group", Cells::Numbers(each(&rows, |row| row.group))),
+        ("groups", "tick", Cells::from_ticks(rows.iter().map(|row| row.tick), run.trace())),
+        ("groups", "node", Cells::Nodes(column(&rows, |row| row.node))),
+        ("groups", "group", Cells::U32(column(&rows, |row| row.group))),
     ]
 }
 

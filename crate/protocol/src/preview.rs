@@ -4,7 +4,7 @@
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::monitor::PropertyInfo;
 use crate::run::refusal;
-use crate::scenario::Reading;
+use crate::scenario::ParseResult;
 use crate::theorem::{Condition, conditions};
 use crate::{Family, Registry, Scenario};
 use bivouac_scenario::{Extension, InputError, Notice, ParamValue, Source};
@@ -123,8 +123,8 @@ pub struct Nearest {
 }
 
 /// Returns a notice if the graph splits the honest nodes into several connected components.
-fn separate(scenario: &Scenario) -> Option<Notice> {
-    let mut groups = scenario.groups()?;
+fn disconnected_notice(scenario: &Scenario) -> Option<Notice> {
+    let mut groups = scenario.components()?;
     groups.retain(|group| group.iter().any(|&node| scenario.is_honest(node)));
     let key = if scenario.settings.has("edges") { "edges" } else { "graph" };
     (groups.len() > 1).then_some(Notice::Groups { key, groups: groups.len() as u32 })
@@ -132,16 +132,16 @@ fn separate(scenario: &Scenario) -> Option<Notice> {
 
 /// Parses and validates a scenario's text, and describes the scenario without running it.
 pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Preview {
-    let Reading { scenario, mut errors, mut notices } = Scenario::read(registry, text, source);
+    let ParseResult { scenario, mut errors, mut notices } = Scenario::read(registry, text, source);
     let parsed = scenario.map(|scenario| {
-        let own = scenario.protocol.preview(&scenario);
+        let protocol_preview = scenario.protocol.preview(&scenario);
         // Skip the warnings about the run if the text had an error, because the scenario that
         // remains without the invalid keys is not what the user meant.
         if errors.is_empty() {
-            notices.extend(shared_notices(&scenario).chain(own.notices));
+            notices.extend(shared_notices(&scenario).chain(protocol_preview.notices));
         }
         errors.extend(refusal(&scenario, Record::Everything));
-        parsed(&scenario, own.extension)
+        parsed(&scenario, protocol_preview.extension)
     });
     let notices_are_harmless = notices.iter().all(Notice::is_harmless);
     Preview { ok: errors.is_empty(), errors, notices, notices_are_harmless, parsed }
@@ -174,28 +174,32 @@ fn parsed(scenario: &Scenario, extension: Extension) -> ParsedScenario {
 
 fn cost(scenario: &Scenario) -> CostPreview {
     let cost = Cost::of(scenario);
-    let near = |(key, value, messages)| Nearest { key, value, messages: count_text(messages) };
+    let suggestion =
+        |(key, value, messages)| Nearest { key, value, messages: count_text(messages) };
     CostPreview {
         messages: count_text(cost.messages),
         exact: cost.exact,
         band: cost.band(),
         limit: MESSAGES_MAX.to_string(),
-        nearest: cost.cheaper(scenario).into_iter().map(near).collect(),
+        nearest: cost.cheaper_settings(scenario).into_iter().map(suggestion).collect(),
     }
 }
 
 /// The warnings that all algorithms share: a disconnected graph, and settings that have no effect.
 fn shared_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
-    separate(scenario).into_iter().chain(unused(scenario)).chain(overridden(scenario))
+    disconnected_notice(scenario)
+        .into_iter()
+        .chain(unused_notices(scenario))
+        .chain(overridden_notices(scenario))
 }
 
 /// A notice for each given setting that has no effect, because another setting that it needs is
 /// missing.
-fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+fn unused_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let settings = &scenario.settings;
     let params = settings.params().filter(|param| settings.has(param.key));
     params.filter_map(|param| {
-        let chosen = |key: &str, choices: &[&str]| {
+        let is_chosen = |key: &str, choices: &[&str]| {
             settings.word(key).is_none_or(|word| choices.contains(&word))
         };
         if param.key == "faulty" && settings.word("faulty").is_some() && !settings.has("t") {
@@ -209,7 +213,7 @@ fn unused(scenario: &Scenario) -> impl Iterator<Item = Notice> {
         if param.key == "gamma" && scenario.schedule.iter().any(restores) {
             return None;
         }
-        let (key, choices) = param.needs.iter().find(|(key, choices)| !chosen(key, choices))?;
+        let (key, choices) = param.needs.iter().find(|(key, choices)| !is_chosen(key, choices))?;
         let needs = choices.iter().map(|choice| format!("{key}={choice}")).collect();
         Some(Notice::Unused { key: param.key, needs })
     })
@@ -223,7 +227,7 @@ fn excludes_miners(scenario: &Scenario) -> bool {
 }
 
 /// The settings that were given, but have no effect because another setting overrides them.
-fn overridden(scenario: &Scenario) -> impl Iterator<Item = Notice> {
+fn overridden_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let settings = &scenario.settings;
     let is_random = scenario.graph.is_random();
     let has_jitter = settings.has("latency") || scenario.network.regions.is_none();

@@ -38,7 +38,7 @@ pub struct Nodes<T> {
 }
 
 /// A function that returns the display name of a value, for use in a violation.
-pub type Names<'a> = &'a dyn Fn(Value) -> String;
+pub type ValueNamer<'a> = &'a dyn Fn(Value) -> String;
 
 impl<T: Copy + PartialEq> Nodes<T> {
     /// The snapshot before the run starts, in which no node has a value yet.
@@ -55,47 +55,48 @@ impl<T: Copy + PartialEq> Nodes<T> {
     /// Sets the value of each node, by id. Further values, such as that of a client, are ignored.
     #[must_use]
     pub fn with(mut self, values: impl IntoIterator<Item = Option<T>>) -> Self {
-        self.values.iter_mut().zip(values).for_each(|(own, value)| *own = value);
+        self.values.iter_mut().zip(values).for_each(|(slot, value)| *slot = value);
         self
     }
 
-    fn those(
+    fn with_status(
         &self,
-        counts: impl Fn(FaultStatus) -> bool,
+        is_included: impl Fn(FaultStatus) -> bool,
     ) -> impl Iterator<Item = (NodeId, Option<T>)> {
         let all = (0..).zip(self.roles.iter().zip(&self.values)).skip(self.has_commander.into());
-        all.filter(move |(_, (role, _))| counts(**role)).map(|(node, (_, value))| (node, *value))
+        all.filter(move |(_, (role, _))| is_included(**role))
+            .map(|(node, (_, value))| (node, *value))
     }
 
     /// The nodes that are not Byzantine.
     pub fn honest(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
-        self.those(|role| role != FaultStatus::Byzantine)
+        self.with_status(|role| role != FaultStatus::Byzantine)
     }
 
     /// The id and value of each node that is required to terminate: the correct and the restarted
     /// ones.
     pub fn correct(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
-        self.those(|role| matches!(role, FaultStatus::Correct | FaultStatus::Restarted))
+        self.with_status(|role| matches!(role, FaultStatus::Correct | FaultStatus::Restarted))
     }
 
     /// The different values of the correct nodes, each with the first node that has it.
     pub fn distinct(&self) -> Vec<(NodeId, Option<T>)> {
-        let mut found: Vec<(NodeId, Option<T>)> = Vec::new();
+        let mut distinct: Vec<(NodeId, Option<T>)> = Vec::new();
         for (node, value) in self.correct() {
-            if found.iter().all(|(_, other)| *other != value) {
-                found.push((node, value));
+            if distinct.iter().all(|(_, other)| *other != value) {
+                distinct.push((node, value));
             }
         }
-        found
+        distinct
     }
 
     /// Checks that every correct node has a value. If the values are decisions, this is the
     /// termination property. A violation lists the nodes without a value, and has the reason
-    /// `otherwise`.
-    pub fn all_have_one(&self, otherwise: ViolationReason) -> Finding {
+    /// `reason`.
+    pub fn all_have_value(&self, reason: ViolationReason) -> Finding {
         let waiting = self.correct().filter(|(_, value)| value.is_none()).map(|(node, _)| node);
         match waiting.collect::<Vec<_>>() {
-            waiting if !waiting.is_empty() => Violation::new(otherwise, waiting, Vec::new()).into(),
+            waiting if !waiting.is_empty() => Violation::new(reason, waiting, Vec::new()).into(),
             _ if self.correct().next().is_none() => Finding::Vacuous,
             _ => Finding::Held,
         }
@@ -104,7 +105,7 @@ impl<T: Copy + PartialEq> Nodes<T> {
     /// The result for a safety property that has not been violated so far. It is open while a
     /// correct node may still get a value. After that it is held, or vacuous if no honest node has
     /// a value.
-    fn so_far(&self, is_over: bool) -> Finding {
+    fn unviolated_finding(&self, is_over: bool) -> Finding {
         if !is_over && self.correct().any(|(_, value)| value.is_none()) {
             Finding::Open
         } else if self.honest().any(|(_, value)| value.is_some()) {
@@ -116,10 +117,10 @@ impl<T: Copy + PartialEq> Nodes<T> {
 }
 
 /// Returns a violation that names the first two of `nodes` with different values, if there are any.
-fn differing(
+fn first_difference(
     nodes: impl Iterator<Item = (NodeId, Option<Value>)>,
     reason: ViolationReason,
-    name: Names,
+    name: ValueNamer,
 ) -> Option<Finding> {
     let mut values = nodes.filter_map(|(node, value)| Some((node, value?)));
     let (first, one) = values.next()?;
@@ -130,44 +131,44 @@ fn differing(
 impl Nodes<Value> {
     /// Checks uniform agreement (Lamport's IC1): no two non-Byzantine nodes decide differently,
     /// even if one of them crashes later.
-    pub fn agreement(&self, is_over: bool, name: Names) -> Finding {
-        differing(self.honest(), ViolationReason::Disagreement, name)
-            .unwrap_or_else(|| self.so_far(is_over))
+    pub fn agreement(&self, is_over: bool, name: ValueNamer) -> Finding {
+        first_difference(self.honest(), ViolationReason::Disagreement, name)
+            .unwrap_or_else(|| self.unviolated_finding(is_over))
     }
 
     /// Checks non-uniform agreement: no two nodes that never crash decide differently. This can
     /// only be violated at the end of the run, when it is known which nodes never crash.
-    pub fn nonuniform_agreement(&self, is_over: bool, name: Names) -> Finding {
-        match differing(
-            self.those(|role| role == FaultStatus::Correct),
+    pub fn nonuniform_agreement(&self, is_over: bool, name: ValueNamer) -> Finding {
+        match first_difference(
+            self.with_status(|role| role == FaultStatus::Correct),
             ViolationReason::Disagreement,
             name,
         ) {
             Some(_) if !is_over => Finding::Open,
-            found => found.unwrap_or_else(|| self.so_far(is_over)),
+            violation => violation.unwrap_or_else(|| self.unviolated_finding(is_over)),
         }
     }
 
     /// Checks that all correct nodes that hold a value hold the same one.
-    pub fn convergence(&self, is_over: bool, name: Names) -> Finding {
-        differing(self.correct(), ViolationReason::Different, name)
-            .unwrap_or_else(|| self.so_far(is_over))
+    pub fn convergence(&self, is_over: bool, name: ValueNamer) -> Finding {
+        first_difference(self.correct(), ViolationReason::Different, name)
+            .unwrap_or_else(|| self.unviolated_finding(is_over))
     }
 
-    /// Checks the validity property. `objection` is called with each non-Byzantine node and its
-    /// decision, and returns a violation if that decision is not allowed.
+    /// Checks the validity property. `check_decision` is called with each non-Byzantine node and
+    /// its decision, and returns a violation if that decision is not allowed.
     pub fn validity(
         &self,
         is_over: bool,
-        objection: impl Fn(NodeId, Value) -> Option<Violation>,
+        check_decision: impl Fn(NodeId, Value) -> Option<Violation>,
     ) -> Finding {
-        let found = self.honest().find_map(|(node, value)| objection(node, value?));
-        found.map_or_else(|| self.so_far(is_over), Finding::from)
+        let violation = self.honest().find_map(|(node, value)| check_decision(node, value?));
+        violation.map_or_else(|| self.unviolated_finding(is_over), Finding::from)
     }
 
     /// Checks Lamport's IC2: if the commander (node 0) is correct, every decision equals its
     /// `order`.
-    pub fn obeys(&self, order: Value, is_over: bool, name: Names) -> Finding {
+    pub fn obeys(&self, order: Value, is_over: bool, name: ValueNamer) -> Finding {
         if self.roles[0] != FaultStatus::Correct {
             return Finding::Vacuous;
         }
@@ -175,11 +176,11 @@ impl Nodes<Value> {
     }
 
     /// Checks that if all `inputs` are the same value, no other value is decided.
-    pub fn keeps_unanimous(
+    pub fn unanimous_validity(
         &self,
         mut inputs: impl Iterator<Item = Value>,
         is_over: bool,
-        name: Names,
+        name: ValueNamer,
     ) -> Finding {
         match inputs.next() {
             Some(first) if inputs.all(|other| other == first) => {
@@ -194,7 +195,7 @@ impl Nodes<Value> {
         wanted: Value,
         reason: ViolationReason,
         is_over: bool,
-        name: Names,
+        name: ValueNamer,
     ) -> Finding {
         self.validity(is_over, |node, value| {
             let values = || vec![name(value), name(wanted)];
@@ -205,7 +206,11 @@ impl Nodes<Value> {
 
 /// Evaluates `properties` on the final `state` of a run only. This is for results that are computed
 /// without simulating messages, where no earlier states exist.
-pub fn judge_last<S>(properties: Vec<Property<S>>, state: &S, end: Option<RunEnd>) -> Judgement {
+pub fn judge_final_state<S>(
+    properties: Vec<Property<S>>,
+    state: &S,
+    end: Option<RunEnd>,
+) -> Judgement {
     let mut monitor = Monitor::new(properties);
     monitor.observe(0, state, end);
     monitor.judgement
@@ -274,8 +279,8 @@ impl<'a> Replay<'a> {
                 }
             }
             let Some((event, node, value)) = change else { break };
-            let Some(own) = nodes.values.get_mut(node as usize) else { continue };
-            let before = std::mem::replace(own, value);
+            let Some(slot) = nodes.values.get_mut(node as usize) else { continue };
+            let before = std::mem::replace(slot, value);
             let matters = match nodes.roles[node as usize] {
                 _ if nodes.has_commander && node == 0 => false,
                 FaultStatus::Correct | FaultStatus::Restarted => counts.replace(before, value),

@@ -59,7 +59,7 @@ impl Registry {
 
     /// Returns the protocol called `name`. Panics if there is none, so pass only a value of `alg`
     /// that the scenario parser has accepted.
-    pub(crate) fn named(&self, name: &str) -> &'static dyn Protocol {
+    pub(crate) fn protocol(&self, name: &str) -> &'static dyn Protocol {
         *self.protocols.iter().find(|protocol| protocol.name() == name).expect("a known name")
     }
 }
@@ -84,20 +84,21 @@ fn names(protocols: &[&'static dyn Protocol]) -> Vec<&'static str> {
 }
 
 fn params(protocols: &[&'static dyn Protocol]) -> Vec<Param> {
-    let all = declared(protocols, Protocol::params);
+    let all = merge_declarations(protocols, Protocol::params);
     all.into_iter().map(|(param, algorithms)| Param { algorithms, ..param }).collect()
 }
 
 fn measures(protocols: &[&'static dyn Protocol]) -> Vec<Measure> {
-    let mut all = declared(protocols, |protocol| protocol.algorithm().measures.concat());
-    all.extend(declared(protocols, |_| vec![MISSED_ENTRIES]));
+    let mut all = merge_declarations(protocols, |protocol| protocol.algorithm().measures.concat());
+    all.extend(merge_declarations(protocols, |_| vec![MISSED_ENTRIES]));
     all.into_iter().map(|(measure, algorithms)| Measure { algorithms, ..measure }).collect()
 }
 
 fn event_names(protocols: &[&'static dyn Protocol]) -> Vec<&'static str> {
-    let own = declared(protocols, |protocol| protocol.algorithm().event_kinds.to_vec());
+    let protocol_kinds =
+        merge_declarations(protocols, |protocol| protocol.algorithm().event_kinds.to_vec());
     let mut names = Vec::new();
-    for &(kind, name) in own.iter().map(|(kind, _)| kind).chain(EventKind::EVENT_KINDS) {
+    for &(kind, name) in protocol_kinds.iter().map(|(kind, _)| kind).chain(EventKind::EVENT_KINDS) {
         let number = usize::from(kind.0);
         names.resize(names.len().max(number + 1), "");
         assert!(names[number].is_empty(), "{name} has the number of {}", names[number]);
@@ -108,7 +109,7 @@ fn event_names(protocols: &[&'static dyn Protocol]) -> Vec<&'static str> {
 
 /// Collects the items, such as parameters, that `items_of` returns for each protocol. Each distinct
 /// item is listed once, with the names of all protocols that declare it.
-fn declared<T: PartialEq>(
+fn merge_declarations<T: PartialEq>(
     protocols: &[&'static dyn Protocol],
     items_of: impl Fn(&'static dyn Protocol) -> Vec<T>,
 ) -> Vec<(T, &'static [&'static str])> {

@@ -143,12 +143,12 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> RunReport {
     if judgement.error.take_if(|error| error.reason == ViolationReason::Error).is_some() {
         measures.clear();
     }
-    let nodes = nodes(scenario, trace, &decisions, &held, &run.value_names(scenario));
+    let nodes = node_reports(scenario, trace, &decisions, &held, &run.value_names(scenario));
     RunReport {
         scenario: scenario.text(),
         engine: crate::MAJOR_VERSION,
         digest: trace.digest(),
-        messages: counts(trace),
+        messages: message_counts(trace),
         rounds,
         duration: trace.ticks(),
         limit: limit.or(judgement.limit),
@@ -208,13 +208,13 @@ pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<ValueLabel> {
     values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
 }
 
-fn counts(trace: &Trace) -> MessageCounts {
+fn message_counts(trace: &Trace) -> MessageCounts {
     let Tally { sent, delivered, dropped, .. } = *trace.tally();
-    let known = |count| trace.has_messages().then_some(count);
-    MessageCounts { sent, delivered: known(delivered), dropped: known(dropped) }
+    let if_recorded = |count| trace.has_messages().then_some(count);
+    MessageCounts { sent, delivered: if_recorded(delivered), dropped: if_recorded(dropped) }
 }
 
-fn nodes(
+fn node_reports(
     scenario: &Scenario,
     trace: &Trace,
     decisions: &[Option<Value>],
@@ -256,15 +256,15 @@ pub struct FaultReport {
 /// Reports the effect of each entry of the scenario's schedule, in order. Requests that the client
 /// of a replicated log added during the run are left out.
 fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
-    let report = |(one, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
-        text: entry_text(one, scenario.alphabet()),
+    let report = |(entry, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
+        text: entry_text(entry, scenario.alphabet()),
         event: outcome.ok().map(|(event, _)| event),
         tick: outcome.ok().map(|(_, tick)| tick),
         missed: outcome.err(),
     };
     let mut outcomes = faults.outcomes();
-    let given = scenario.schedule.iter();
-    given.filter_map(|entry| outcomes.find(|(one, _)| *one == entry)).map(report).collect()
+    let entries = scenario.schedule.iter();
+    entries.filter_map(|entry| outcomes.find(|(other, _)| *other == entry)).map(report).collect()
 }
 
 /// The protocol-specific part of the report on a run. [`report`] completes it into a [`RunReport`].
@@ -289,7 +289,7 @@ pub struct ProtocolReport {
 
 impl ProtocolReport {
     /// Creates a report with only the decisions and the number of rounds.
-    pub fn of_decisions(decisions: Vec<Option<Value>>, rounds: Round) -> Self {
+    pub fn from_decisions(decisions: Vec<Option<Value>>, rounds: Round) -> Self {
         Self {
             decisions,
             held: Vec::new(),
@@ -302,11 +302,11 @@ impl ProtocolReport {
     }
 
     /// Creates a report from the decisions in `trace`, for protocols whose nodes call `decide`.
-    pub fn of_trace(scenario: &Scenario, trace: &Trace) -> Self {
+    pub fn from_trace(scenario: &Scenario, trace: &Trace) -> Self {
         let tally = trace.tally();
         let decisions = tally.decided.iter().map(|decided| decided.map(|(value, _)| value));
         let rounds = rounds_until_decided(scenario, &tally.decided).unwrap_or(tally.rounds);
-        Self::of_decisions(decisions.collect(), rounds)
+        Self::from_decisions(decisions.collect(), rounds)
     }
 }
 

@@ -7,27 +7,28 @@ use bivouac_scenario::{CONSTANTS_KEY, Pairs, escape, unescape};
 /// without a checksum. A text with errors is returned unchanged.
 pub fn plain_text(registry: &'static Registry, text: &str) -> String {
     let pairs = Pairs::of(text);
-    let is_sealed = pairs.get("v") == Some("1") || pairs.has("c") || pairs.has("z");
-    let read = is_sealed.then(|| Scenario::parse(registry, text).ok()).flatten();
-    read.map_or_else(|| text.into(), |scenario| scenario.text())
+    let needs_rewriting = pairs.get("v") == Some("1") || pairs.has("c") || pairs.has("z");
+    let parsed = needs_rewriting.then(|| Scenario::parse(registry, text).ok()).flatten();
+    parsed.map_or_else(|| text.into(), |scenario| scenario.text())
 }
 
 /// Moves pairs such as `TIMEOUT=200` into the key `constants`, where they replace entries of the
 /// same name. A `text` whose algorithm runs no program stays as it is.
 pub fn with_constants(registry: &'static Registry, text: String) -> String {
     let pairs = Pairs::of(&text);
-    let set: Pairs = pairs.iter().filter(|(key, _)| is_constant(registry, key)).collect();
+    let overrides: Pairs = pairs.iter().filter(|(key, _)| is_constant(registry, key)).collect();
     let algorithm = pairs.get("alg").unwrap_or_default();
-    if set == Pairs::default() || registry.params.find(CONSTANTS_KEY, algorithm).is_none() {
+    if overrides == Pairs::default() || registry.params.find(CONSTANTS_KEY, algorithm).is_none() {
         return text;
     }
-    let given = pairs.get(CONSTANTS_KEY).and_then(unescape).unwrap_or_default();
-    let is_replaced = |entry: &str| entry.split_once(':').is_some_and(|(name, _)| set.has(name));
-    let kept = given.split(',').filter(|entry| !entry.is_empty() && !is_replaced(entry));
-    let added = set.iter().map(|(name, value)| format!("{name}:{value}"));
-    let entries: Vec<String> = kept.map(escape).chain(added).collect();
+    let existing = pairs.get(CONSTANTS_KEY).and_then(unescape).unwrap_or_default();
+    let is_replaced =
+        |entry: &str| entry.split_once(':').is_some_and(|(name, _)| overrides.has(name));
+    let unchanged = existing.split(',').filter(|entry| !entry.is_empty() && !is_replaced(entry));
+    let added = overrides.iter().map(|(name, value)| format!("{name}:{value}"));
+    let entries: Vec<String> = unchanged.map(escape).chain(added).collect();
     let constants = Pairs::from_iter([(CONSTANTS_KEY, entries.join(","))]);
-    pairs.without(|key, _| set.has(key)).with(constants).to_string()
+    pairs.without(|key, _| overrides.has(key)).with(constants).to_string()
 }
 
 /// Whether `key` has the form of a program's constant, such as `TIMEOUT`. Always false if the

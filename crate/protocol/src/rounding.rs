@@ -1,22 +1,23 @@
 //! Rounds percentages and other shares for display, so that "nearly all" never appears as "all",
 //! and "a few" never as "none".
 
-/// Computes `part / whole` as a rounded integer from 0 to `scale`, such as 100 for per cent. The
-/// result is 0 only if `part` is 0, and `scale` only if `part` equals `whole`.
-pub fn scaled(part: u64, whole: u64, scale: u64) -> u64 {
+/// Computes `part / total` as a rounded integer from 0 to `scale`, such as 100 for per cent. The
+/// result is 0 only if `part` is 0, and `scale` only if `part` equals `total`.
+pub fn scaled(part: u64, total: u64, scale: u64) -> u64 {
     match part {
         0 => 0,
-        _ if part == whole => scale,
-        _ => ((2 * scale * part + whole) / (2 * whole)).clamp(1, scale - 1),
+        _ if part == total => scale,
+        _ => ((2 * scale * part + total) / (2 * total)).clamp(1, scale - 1),
     }
 }
 
 /// Formats `number` with `places` decimal places. More places are used if rounding would otherwise
-/// turn it into one of the extreme values in `ends`, such as 0 or 100.
-pub fn decimal(number: f64, places: usize, ends: &[f64]) -> String {
+/// turn it into one of the extreme values in `extremes`, such as 0 or 100.
+pub fn decimal(number: f64, places: usize, extremes: &[f64]) -> String {
     let text = format!("{number:.places$}");
-    let misleads = !ends.contains(&number) && text.parse().is_ok_and(|read| ends.contains(&read));
-    if misleads { decimal(number, places + 1, ends) } else { text }
+    let misleads =
+        !extremes.contains(&number) && text.parse().is_ok_and(|read| extremes.contains(&read));
+    if misleads { decimal(number, places + 1, extremes) } else { text }
 }
 
 #[cfg(test)]

@@ -20,7 +20,7 @@ use std::fmt;
 #[derive(Debug)]
 pub struct Run {
     scenario: Scenario,
-    running: Box<dyn TracedRun>,
+    inner: Box<dyn TracedRun>,
     done: bool,
 }
 
@@ -59,20 +59,20 @@ impl Run {
             return Err(refusal);
         }
         Ok(match scenario.protocol.start_evaluation(&scenario) {
-            Some(running) => Self { scenario, running, done: false },
+            Some(inner) => Self { scenario, inner, done: false },
             None => Self::by_engine(scenario, record),
         })
     }
 
     /// Starts a run in the engine, message by message, without checking whether it is too large.
     pub fn by_engine(scenario: Scenario, record: Record) -> Self {
-        let running = scenario.protocol.start(&scenario, record);
-        Self { scenario, running, done: false }
+        let inner = scenario.protocol.start(&scenario, record);
+        Self { scenario, inner, done: false }
     }
 
     /// Handles at most `budget` events.
     pub fn advance(&mut self, budget: u32) -> Progress {
-        self.done = self.done || self.running.advance(budget);
+        self.done = self.done || self.inner.advance(budget);
         let cost = Cost::of(&self.scenario);
         let sent = self.trace().tally().sent;
         let expected = cost.messages.map(|messages| messages.min(MESSAGES_MAX) as u32);
@@ -94,29 +94,29 @@ impl Run {
 
     /// The faults and their effects so far.
     pub fn faults(&self) -> &Faults {
-        self.running.faults()
+        self.inner.faults()
     }
 
     /// The trace so far.
     pub fn trace(&self) -> &Trace {
-        self.running.trace()
+        self.inner.trace()
     }
 
     /// The name of each value, indexed by its number. A Python program can add values during the
     /// run.
     pub fn value_names(&self) -> Vec<ValueName> {
-        self.running.value_names(&self.scenario)
+        self.inner.value_names(&self.scenario)
     }
 
     /// The verdicts on the properties of the finished run, with their history.
     pub fn judgement(&self) -> Judgement {
-        self.running.judge(&self.scenario)
+        self.inner.judge(&self.scenario)
     }
 
     /// The time span of each round of a recorded run. Empty for gossip, lotteries, and programs
     /// that do not use rounds.
     pub fn rounds(&self) -> Vec<RoundSpan> {
-        if self.trace().keeps_all() {
+        if self.trace().keeps_all_events() {
             self.scenario.protocol.header(&self.scenario, self.trace()).rounds
         } else {
             Vec::new()
@@ -125,12 +125,12 @@ impl Run {
 
     /// The columns that the protocol adds to the encoded trace.
     pub(crate) fn columns(&self) -> Vec<NamedColumn<'static>> {
-        self.running.columns(&self.scenario)
+        self.inner.columns(&self.scenario)
     }
 
     /// The report on the run.
     pub fn report(&self) -> RunReport {
-        report(&self.scenario, &*self.running)
+        report(&self.scenario, &*self.inner)
     }
 }
 
@@ -138,12 +138,12 @@ impl Run {
 /// smaller settings.
 pub fn refusal(scenario: &Scenario, record: Record) -> Option<InputError> {
     let cost = Cost::of(scenario);
-    let no_trace = record != Record::Everything
+    let fits_without_trace = record != Record::Everything
         && cost.messages.is_some_and(|all| all <= scenario.message_limit);
-    if cost.band() != Band::Refuse || no_trace {
+    if cost.band() != Band::Refuse || fits_without_trace {
         return None;
     }
-    let nearest = cost.cheaper(scenario).into_iter();
+    let nearest = cost.cheaper_settings(scenario).into_iter();
     let nearest: Vec<String> = nearest.map(|(key, value, _)| format!("{key}={value}")).collect();
     let max = MESSAGES_MAX as u32;
     let allowed = match nearest[..] {

@@ -51,7 +51,7 @@ impl RunResult {
     /// Computes the result of `scenario` in the fastest way. Returns `None` if the run would send
     /// too many messages.
     pub fn of(scenario: Scenario) -> Option<Self> {
-        if refusal(&scenario, Record::Sums).is_some() {
+        if refusal(&scenario, Record::Totals).is_some() {
             return None;
         }
         scenario.protocol.evaluate(&scenario).or_else(|| Self::by_engine(scenario))
@@ -60,23 +60,27 @@ impl RunResult {
     /// Computes the result with the engine, even if there is a faster way. Returns `None` if the
     /// run would send too many messages.
     pub fn by_engine(scenario: Scenario) -> Option<Self> {
-        if refusal(&scenario, Record::SumsOnly).is_some() {
+        if refusal(&scenario, Record::TotalsWithoutDigest).is_some() {
             return None;
         }
-        Some(Self::of_report(Run::by_engine(scenario, Record::SumsOnly).finish().report()))
+        Some(Self::from_report(
+            Run::by_engine(scenario, Record::TotalsWithoutDigest).finish().report(),
+        ))
     }
 
     /// Computes the result including the run's simulated duration, which the fast evaluation in
     /// [`Self::of`] may leave out. Returns `None` if the run would send too many messages.
     pub fn with_duration(scenario: Scenario) -> Option<Self> {
-        Some(Self::of_report(Run::of(scenario, Record::SumsOnly).ok()?.finish().report()))
+        Some(Self::from_report(
+            Run::of(scenario, Record::TotalsWithoutDigest).ok()?.finish().report(),
+        ))
     }
 
-    fn of_report(report: RunReport) -> Self {
-        let of_property = report.property_error.as_ref().and_then(|violation| {
+    fn from_report(report: RunReport) -> Self {
+        let property_error = report.property_error.as_ref().and_then(|violation| {
             Some(RunError { node: 0, tick: violation.tick, error: violation.error.clone()? })
         });
-        let error = report.error.or(of_property).map(Box::new);
+        let error = report.error.or(property_error).map(Box::new);
         Self {
             verdict: report.verdict,
             terminated: report.terminated,

@@ -12,7 +12,7 @@ use bivouac_scenario::python::Python;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
     Alphabet, InputError, Notice, ParamReader, ParamValue, Settings, Source, TEXT_MAX, ValueName,
-    escaped_once, random_ids, repaired,
+    random_ids, repaired, without_double_escapes,
 };
 use bivouac_sim::byzantine_strategies::{Adversary, Strategy};
 use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
@@ -62,7 +62,7 @@ pub struct Scenario {
     pub message_limit: u128,
     /// The names of extra numbers that this scenario's reports contain, in addition to the measures
     /// that its algorithm always declares.
-    pub own_measures: Vec<Name>,
+    pub extra_measures: Vec<Name>,
     /// The seed of a random graph.
     pub graph_seed: u64,
     /// The seed of all other randomness.
@@ -71,7 +71,7 @@ pub struct Scenario {
     pub schedule: Vec<ScheduleEntry>,
     /// Creates the callback that adds faults while the run is in progress. Only the checker sets
     /// this field, and a scenario's text cannot express it.
-    pub fault_source: Option<SourceFactory>,
+    pub fault_source: Option<FaultSourceFactory>,
     /// The tick at which the page opens the run.
     pub at: Option<Tick>,
     /// The title of the run.
@@ -86,26 +86,26 @@ pub struct Scenario {
 
 /// Creates a fresh [`FaultSource`] for each run of a scenario.
 #[derive(Clone)]
-pub struct SourceFactory(pub Arc<dyn Fn() -> Box<dyn FaultSource> + Send + Sync>);
+pub struct FaultSourceFactory(pub Arc<dyn Fn() -> Box<dyn FaultSource> + Send + Sync>);
 
-impl fmt::Debug for SourceFactory {
+impl fmt::Debug for FaultSourceFactory {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         f.write_str("SourceFactory")
     }
 }
 
-impl PartialEq for SourceFactory {
+impl PartialEq for FaultSourceFactory {
     fn eq(&self, other: &Self) -> bool {
         Arc::ptr_eq(&self.0, &other.0)
     }
 }
 
-impl Eq for SourceFactory {}
+impl Eq for FaultSourceFactory {}
 
 /// The result of parsing a scenario's text. Keys with errors fall back to their defaults, so there
 /// can be both a scenario and errors.
 #[derive(Clone, Debug)]
-pub struct Reading {
+pub struct ParseResult {
     /// The scenario that remains after invalid keys are dropped, or `None` if not even the
     /// algorithm is known.
     pub scenario: Option<Scenario>,
@@ -115,7 +115,7 @@ pub struct Reading {
     pub notices: Vec<Notice>,
 }
 
-impl Reading {
+impl ParseResult {
     /// How many errors there are. A wrong checksum counts as one.
     fn error_count(&self) -> usize {
         self.errors.len() + usize::from(self.has_wrong_checksum())
@@ -138,40 +138,40 @@ impl Scenario {
     /// Parses a scenario's text leniently, returning the valid part together with any errors. A
     /// link that a chat program or mail filter has damaged is repaired, with a notice. This never
     /// panics, and allocates at most a small multiple of the text's length.
-    pub fn read(registry: &'static Registry, text: &str, source: Source) -> Reading {
+    pub fn read(registry: &'static Registry, text: &str, source: Source) -> ParseResult {
         let text = text.trim_ascii();
-        let reading = Self::read_as_it_is(registry, text, source);
-        let is_undamaged = reading.error_count() == 0
-            || reading.has_only_invisible_character(registry.params.python);
+        let result = Self::read_without_repair(registry, text, source);
+        let is_undamaged = result.error_count() == 0
+            || result.has_only_invisible_character(registry.params.python);
         if is_undamaged || text.len() > TEXT_MAX {
-            return reading;
+            return result;
         }
-        let read = |text: &str| Self::read_as_it_is(registry, text, source);
+        let read = |text: &str| Self::read_without_repair(registry, text, source);
         let repaired = repaired(text);
-        let mut again = repaired.as_deref().map_or_else(|| reading.clone(), read);
-        if again.has_wrong_checksum() {
-            let texts = escaped_once(repaired.as_deref().unwrap_or(text));
+        let mut repaired_result = repaired.as_deref().map_or_else(|| result.clone(), read);
+        if repaired_result.has_wrong_checksum() {
+            let texts = without_double_escapes(repaired.as_deref().unwrap_or(text));
             let confirmed = texts.iter().map(|text| read(text)).find(|it| !it.has_wrong_checksum());
-            again = confirmed.unwrap_or(again);
+            repaired_result = confirmed.unwrap_or(repaired_result);
         }
-        if again.error_count() >= reading.error_count() {
-            return reading;
+        if repaired_result.error_count() >= result.error_count() {
+            return result;
         }
-        again.notices.insert(0, Notice::Repaired);
-        again
+        repaired_result.notices.insert(0, Notice::Repaired);
+        repaired_result
     }
 
-    fn read_as_it_is(registry: &'static Registry, text: &str, source: Source) -> Reading {
+    fn read_without_repair(registry: &'static Registry, text: &str, source: Source) -> ParseResult {
         let mut errors = Vec::new();
         let mut notices = Vec::new();
         let settings = Settings::parse(&registry.params, text, source, &mut errors, &mut notices);
         let scenario = settings.map(|mut settings| {
             let errors = &mut errors;
-            let protocol = registry.named(settings.algorithm());
+            let protocol = registry.protocol(settings.algorithm());
             protocol.normalize(&mut ParamReader { settings: &mut settings, errors });
             scenario(registry, settings, errors)
         });
-        Reading { scenario, errors, notices }
+        ParseResult { scenario, errors, notices }
     }
 
     /// Parses a scenario's text strictly. Use [`Self::read`] to get the valid part of a text with
@@ -181,10 +181,10 @@ impl Scenario {
     ///
     /// Every error in the text.
     pub fn parse(registry: &'static Registry, text: &str) -> Result<Self, Vec<InputError>> {
-        let reading = Self::read(registry, text, Source::File);
-        match reading.scenario {
-            Some(scenario) if reading.errors.is_empty() => Ok(scenario),
-            _ => Err(reading.errors),
+        let result = Self::read(registry, text, Source::File);
+        match result.scenario {
+            Some(scenario) if result.errors.is_empty() => Ok(scenario),
+            _ => Err(result.errors),
         }
     }
 
@@ -202,8 +202,8 @@ impl Scenario {
     /// The scenario of the same text with another seed; `None` if that is not valid.
     pub fn with_seed(&self, seed: u64) -> Option<Self> {
         let mut settings = self.settings.clone();
-        settings.put("seed", ParamValue::Int(seed));
-        if depends_little_on_seed(self, &settings) {
+        settings.set("seed", ParamValue::Int(seed));
+        if is_valid_for_every_seed(self, &settings) {
             return Some(reseeded(self, settings, seed));
         }
         Self::of(self.registry, settings).ok()
@@ -213,7 +213,7 @@ impl Scenario {
     pub fn with_number(&self, key: &'static str, number: u64) -> Option<Self> {
         let param = self.registry.params.find(key, self.settings.algorithm())?;
         let mut settings = self.settings.clone();
-        settings.put(key, param.kind.read(key, &number.to_string(), None).ok()?);
+        settings.set(key, param.kind.read(key, &number.to_string(), None).ok()?);
         Self::of(self.registry, settings).ok()
     }
 
@@ -227,8 +227,8 @@ impl Scenario {
     /// others.
     pub fn values_by_key(&self) -> BTreeMap<&'static str, String> {
         let value = |key: &'static str| {
-            let given = self.settings.get(key).map(|setting| setting.text());
-            Some((key, given.or_else(|| self.derived(key))?))
+            let explicit = self.settings.get(key).map(|setting| setting.text());
+            Some((key, explicit.or_else(|| self.derived(key))?))
         };
         self.settings.params().filter_map(|param| value(param.key)).collect()
     }
@@ -324,15 +324,16 @@ impl Scenario {
         self.faulty.binary_search(&node).is_err()
     }
 
-    /// Whether some node is faulty at the start, with this seed or, as with `t=random`, another one.
+    /// Whether some node is faulty at the start, with this seed or, as with `t=random`, another
+    /// one.
     pub fn may_have_faulty(&self) -> bool {
         !self.faulty.is_empty() || self.settings.word("t").is_some()
     }
 
     /// A [`Notice::Ineffective`] with this `reason` for each of the `keys` that the text sets.
     pub fn ineffective(&self, keys: &[&'static str], reason: &'static str) -> Vec<Notice> {
-        let given = keys.iter().filter(|key| self.settings.has(key));
-        given.map(|&key| Notice::Ineffective { key, reason }).collect()
+        let explicit = keys.iter().filter(|key| self.settings.has(key));
+        explicit.map(|&key| Notice::Ineffective { key, reason }).collect()
     }
 
     /// The nodes that are not faulty.
@@ -340,11 +341,11 @@ impl Scenario {
         (0..self.n).filter(|&node| self.is_honest(node))
     }
 
-    /// A copy in which the nodes `more` are faulty, too. Ids of clients are ignored.
+    /// A copy in which `nodes` are faulty, too. Ids of clients are ignored.
     #[must_use]
-    pub fn with_faulty(&self, more: &[NodeId]) -> Self {
+    pub fn with_faulty(&self, nodes: &[NodeId]) -> Self {
         let mut scenario = self.clone();
-        scenario.faulty.extend(more.iter().filter(|&&node| node < self.n));
+        scenario.faulty.extend(nodes.iter().filter(|&&node| node < self.n));
         scenario.faulty.sort_unstable();
         scenario.faulty.dedup();
         scenario
@@ -370,7 +371,7 @@ pub fn scenario(
     mut settings: Settings,
     errors: &mut Vec<InputError>,
 ) -> Scenario {
-    let protocol = registry.named(settings.algorithm());
+    let protocol = registry.protocol(settings.algorithm());
     let mut reader = ParamReader { settings: &mut settings, errors };
     let n = reader.node_count();
     let seed = reader.int("seed");
@@ -391,7 +392,7 @@ pub fn scenario(
     let schedule =
         reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, fallible, values });
     let until = reader.settings.time("until");
-    let strategy = reader.settings.chosen("strategy", strategies).unwrap_or(Strategy::Honest);
+    let strategy = reader.settings.choice_value("strategy", strategies).unwrap_or(Strategy::Honest);
     let graph = reader.graph(n);
     reader.check_model(n);
     let names = reader.names(nodes);
@@ -409,7 +410,7 @@ pub fn scenario(
         until,
         client_links: clients.links,
         message_limit: MESSAGES_MAX,
-        own_measures: Vec::new(),
+        extra_measures: Vec::new(),
         graph,
         graph_seed: settings.int("graph_seed").unwrap_or(seed),
         seed,
@@ -427,25 +428,25 @@ pub fn scenario(
 
 /// Whether changing the seed affects only which nodes are faulty and the protocol's own random
 /// choices. If true, the scenario is valid with every seed, so `reseeded` can skip validation.
-fn depends_little_on_seed(first: &Scenario, settings: &Settings) -> bool {
-    let counted = !matches!(settings.get("t"), Some(ParamValue::Word(_)));
-    counted && first.inputs.is_empty() && first.network.regions.is_none()
+fn is_valid_for_every_seed(original: &Scenario, settings: &Settings) -> bool {
+    let has_fixed_count = !matches!(settings.get("t"), Some(ParamValue::Word(_)));
+    has_fixed_count && original.inputs.is_empty() && original.network.regions.is_none()
 }
 
-/// Returns a copy of the scenario `first` with another `seed`. It avoids validating all settings
+/// Returns a copy of the scenario `original` with another `seed`. It avoids validating all settings
 /// again, which would be slow, because a sweep changes the seed for every run.
-fn reseeded(first: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
-    let mut again = first.clone();
+fn reseeded(original: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
+    let mut copy = original.clone();
     if settings.word("faulty").is_some() {
-        again.faulty = random_ids(first.n, first.faulty.len(), seed);
+        copy.faulty = random_ids(original.n, original.faulty.len(), seed);
     }
-    let members = Members { n: first.n, faulty: &again.faulty, seed };
+    let members = Members { n: original.n, faulty: &copy.faulty, seed };
     let mut reader = ParamReader { settings: &mut settings, errors: &mut Vec::new() };
-    again.config = first.protocol.configure(&mut reader, &members);
-    again.seed = seed;
-    again.graph_seed = settings.int("graph_seed").unwrap_or(seed);
-    again.settings = settings;
-    again
+    copy.config = original.protocol.configure(&mut reader, &members);
+    copy.seed = seed;
+    copy.graph_seed = settings.int("graph_seed").unwrap_or(seed);
+    copy.settings = settings;
+    copy
 }
 
 /// Builds the parts of the engine from a scenario.
@@ -501,9 +502,9 @@ impl Scenario {
 
     /// The connected components of the graph. Returns `None` if the graph is complete, or too large
     /// to analyse quickly.
-    pub fn groups(&self) -> Option<Vec<Vec<NodeId>>> {
-        let is_small = topology::draws(&self.graph, self.n) <= DRAWS_MAX;
+    pub fn components(&self) -> Option<Vec<Vec<NodeId>>> {
+        let is_small = topology::build_cost(&self.graph, self.n) <= DRAWS_MAX;
         (self.graph != Graph::Complete && is_small)
-            .then(|| topology::groups(&self.neighbours(), self.n))
+            .then(|| topology::components(&self.neighbours(), self.n))
     }
 }

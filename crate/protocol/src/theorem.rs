@@ -1,6 +1,7 @@
 //! Whether an algorithm's theorem applies. Its conditions, such as `n >= 3m + 1`, can be checked
-//! before a run. Its assumptions, such as "no message is lost", are checked after a run that violated
-//! a property. They explain why there was no guarantee, but need not be the cause of the violation.
+//! before a run. Its assumptions, such as "no message is lost", are checked after a run that
+//! violated a property. They explain why there was no guarantee, but need not be the cause of the
+//! violation.
 
 use crate::Scenario;
 use bivouac_scenario::Extension;
@@ -93,7 +94,7 @@ pub struct RunFaults {
 
 impl RunFaults {
     fn new(scenario: &Scenario, trace: &Trace) -> Self {
-        let is_split = scenario.groups().is_some_and(|groups| groups.len() > 1);
+        let is_split = scenario.components().is_some_and(|groups| groups.len() > 1);
         let mut faults = Self {
             byzantine: (0..scenario.nodes()).map(|node| !scenario.is_honest(node)).collect(),
             crashed: vec![false; scenario.nodes() as usize],
@@ -134,13 +135,17 @@ impl RunFaults {
         nodes.map(|(&is_byzantine, &is_crashed)| u32::from(is_byzantine || is_crashed)).sum()
     }
 
-    /// Lists the broken assumptions. `own` pairs each of the algorithm's assumptions with whether
-    /// it holds. Those that do not hold come first, followed by the broken network assumptions.
-    pub fn broken<T>(&self, own: &[(T, bool)]) -> Vec<Extension>
+    /// Lists the broken assumptions. `assumptions` pairs each of the algorithm's assumptions with
+    /// whether it holds. Those that do not hold come first, followed by the broken network
+    /// assumptions.
+    pub fn broken<T>(&self, assumptions: &[(T, bool)]) -> Vec<Extension>
     where
         T: Copy + Serialize + Send + Sync + 'static,
     {
-        let own = own.iter().filter(|(_, holds)| !holds).map(|&(broken, _)| Extension::new(broken));
-        own.chain(self.network.iter().copied().map(Extension::new)).collect()
+        let assumptions = assumptions
+            .iter()
+            .filter(|(_, holds)| !holds)
+            .map(|&(broken, _)| Extension::new(broken));
+        assumptions.chain(self.network.iter().copied().map(Extension::new)).collect()
     }
 }

@@ -172,7 +172,7 @@ impl Violation {
 
     /// Whether `self` and `other` are the same kind of failure: they concern the same property, and
     /// either both or neither are exceptions raised by that property's Python code.
-    pub fn is_like(&self, other: &Self) -> bool {
+    pub fn is_same_failure(&self, other: &Self) -> bool {
         let is_error = |it: &Self| it.reason == ViolationReason::PropertyError;
         self.property == other.property && is_error(self) == is_error(other)
     }

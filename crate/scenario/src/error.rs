@@ -74,8 +74,8 @@ pub(crate) const GOT_MAX: usize = 60;
 impl InputError {
     /// Creates an error about `key`. Both `key` and `got` are shortened and sanitised for display.
     pub fn new(reason: Reason, key: &str, got: &str, allowed: Allowed) -> Self {
-        let shown = |text| labels::shown(text, GOT_MAX);
-        Self { reason, code: reason.code(), key: shown(key), got: shown(got), allowed }
+        let sanitize = |text| labels::sanitize(text, GOT_MAX);
+        Self { reason, code: reason.code(), key: sanitize(key), got: sanitize(got), allowed }
     }
 
     /// Creates an error about a bad value, and infers whether it is missing, unknown or not
@@ -101,7 +101,7 @@ impl InputError {
 
     /// Whether this error makes the whole text unusable, because the text is from a newer version
     /// or is too long. After other errors, the valid keys can still be used.
-    pub(crate) fn refuses_all(&self) -> bool {
+    pub(crate) fn is_fatal(&self) -> bool {
         matches!(self.reason, Reason::Newer | Reason::TooLong)
     }
 }
@@ -174,8 +174,8 @@ pub enum Notice {
 }
 
 impl Notice {
-    /// Whether the notice is only advice. Otherwise, the run may differ from the one that the text's
-    /// author saw, and the page warns whoever opens the link.
+    /// Whether the notice is only advice. Otherwise, the run may differ from the one that the
+    /// text's author saw, and the page warns whoever opens the link.
     pub fn is_harmless(&self) -> bool {
         !matches!(self, Self::Cut | Self::Converted { .. })
     }

@@ -11,15 +11,15 @@ const JOINERS: [char; 2] = ['\u{200c}', '\u{200d}'];
 
 /// Returns `text` normalised to NFC. Returns `None` if the result is longer than `max` characters,
 /// or contains invisible characters or too many combining marks.
-pub fn checked(text: &str, max: usize) -> Option<String> {
+pub fn validate(text: &str, max: usize) -> Option<String> {
     // NFC shortens a text by at most a factor of three, so a longer text can be rejected at once.
     if text.chars().count() > max * 3 {
         return None;
     }
     let text = composed(text);
-    let short = text.chars().count() <= max;
+    let fits = text.chars().count() <= max;
     let is_visible = visible_characters(&text).all(|c| c.is_some());
-    (short && is_visible && !has_piles(&text)).then_some(text)
+    (fits && is_visible && !has_too_many_marks(&text)).then_some(text)
 }
 
 /// The characters of `text`, with `None` for each invisible one. A joiner counts as visible where
@@ -29,15 +29,15 @@ fn visible_characters(text: &str) -> impl Iterator<Item = Option<char>> {
         let joins = |before: char| {
             let is_letter = |it: char| it.is_ascii_alphabetic() || !it.is_ascii();
             let is_inside = is_letter(before) && text[at + c.len_utf8()..].starts_with(is_letter);
-            !invisible(before) && (!before.is_ascii() || is_inside)
+            !is_invisible(before) && (!before.is_ascii() || is_inside)
         };
-        (!invisible(c) || (JOINERS.contains(&c) && text[..at].ends_with(joins))).then_some(c)
+        (!is_invisible(c) || (JOINERS.contains(&c) && text[..at].ends_with(joins))).then_some(c)
     })
 }
 
 /// Whether `c` is a control character, a direction override or isolate, a zero-width character, a
 /// filler, a tag or a Unicode noncharacter.
-fn invisible(c: char) -> bool {
+fn is_invisible(c: char) -> bool {
     c.is_control()
         || matches!(c, '\u{ad}' | '\u{34f}' | '\u{61c}' | '\u{115f}' | '\u{1160}'
             | '\u{17b4}' | '\u{17b5}' | '\u{180b}'..='\u{180f}' | '\u{200b}'..='\u{200f}'
@@ -50,14 +50,14 @@ fn invisible(c: char) -> bool {
 
 /// Sanitises user input for quoting in an error message: keeps at most `max` characters, replaces
 /// invisible ones with U+FFFD, and drops excess combining marks.
-pub fn shown(input: &str, max: usize) -> String {
+pub fn sanitize(input: &str, max: usize) -> String {
     let mut marks = 0;
-    let mut seen = visible_characters(input).map(|c| c.unwrap_or('\u{fffd}')).filter(|&c| {
+    let mut characters = visible_characters(input).map(|c| c.unwrap_or('\u{fffd}')).filter(|&c| {
         marks = count_marks(marks, c);
         marks <= MARKS_MAX
     });
-    let mut short: String = seen.by_ref().take(max).collect();
-    if seen.next().is_some() {
+    let mut short: String = characters.by_ref().take(max).collect();
+    if characters.next().is_some() {
         short.pop();
         short.push('…');
     }
@@ -73,7 +73,7 @@ fn count_marks(marks: usize, c: char) -> usize {
     }
 }
 
-fn has_piles(text: &str) -> bool {
+fn has_too_many_marks(text: &str) -> bool {
     let mut marks = 0;
     text.chars().any(|c| {
         marks = count_marks(marks, c);
@@ -83,41 +83,41 @@ fn has_piles(text: &str) -> bool {
 
 #[cfg(test)]
 mod tests {
-    use super::{checked, shown};
+    use super::{sanitize, validate};
 
     #[test]
     fn a_text_is_composed() {
-        assert_eq!(checked("E\u{301}mile", 5).as_deref(), Some("\u{c9}mile"));
-        assert_eq!(checked("\u{1112}\u{1161}\u{11ab}", 1).as_deref(), Some("\u{d55c}"));
+        assert_eq!(validate("E\u{301}mile", 5).as_deref(), Some("\u{c9}mile"));
+        assert_eq!(validate("\u{1112}\u{1161}\u{11ab}", 1).as_deref(), Some("\u{d55c}"));
     }
 
     #[test]
     fn invisible_characters_and_piles_of_marks_are_refused() {
         let stacked = format!("a{}", "\u{336}".repeat(4));
         for text in ["a\u{0}", "\u{202e}abc", "a\u{200b}b", "\u{feff}a", "\u{e0041}", &stacked] {
-            assert_eq!(checked(text, 80), None, "{text:?}");
+            assert_eq!(validate(text, 80), None, "{text:?}");
         }
-        assert!(checked(&format!("a{}", "\u{336}".repeat(3)), 80).is_some());
-        assert_eq!(checked("abcd", 3), None);
+        assert!(validate(&format!("a{}", "\u{336}".repeat(3)), 80).is_some());
+        assert_eq!(validate("abcd", 3), None);
     }
 
     #[test]
     fn joiners_are_allowed_where_they_shape_the_text() {
         for text in ["علی\u{200c}رضا", "👩\u{200d}💻", "ന്\u{200d}", "Auf\u{200c}lage"]
         {
-            assert_eq!(checked(text, 24).as_deref(), Some(text));
-            assert_eq!(shown(text, 24), text);
+            assert_eq!(validate(text, 24).as_deref(), Some(text));
+            assert_eq!(sanitize(text, 24), text);
         }
         let stacked = format!("a{}", "\u{336}\u{200d}".repeat(4));
         for text in ["\u{200d}", "a\u{200c}", "1\u{200c}2", "é\u{200d}\u{200d}é", &stacked] {
-            assert_eq!(checked(text, 24), None, "{text:?}");
+            assert_eq!(validate(text, 24), None, "{text:?}");
         }
     }
 
     #[test]
     fn an_error_message_repeats_no_invisible_characters_and_no_piles_of_marks() {
-        assert_eq!(shown("a\u{202e}b\u{1b}[31m", 40), "a\u{fffd}b\u{fffd}[31m");
-        assert_eq!(shown(&"a\u{301}".repeat(9), 6), "a\u{301}a\u{301}a…");
-        assert_eq!(shown(&format!("e{}", "\u{301}".repeat(9)), 40), "e\u{301}\u{301}\u{301}");
+        assert_eq!(sanitize("a\u{202e}b\u{1b}[31m", 40), "a\u{fffd}b\u{fffd}[31m");
+        assert_eq!(sanitize(&"a\u{301}".repeat(9), 6), "a\u{301}a\u{301}a…");
+        assert_eq!(sanitize(&format!("e{}", "\u{301}".repeat(9)), 40), "e\u{301}\u{301}\u{301}");
     }
 }

@@ -54,5 +54,5 @@ pub use param_reader::{ParamReader, random_ids};
 pub use param_types::{ParamType, ParamValue};
 pub use schedule::text as entry_text;
 pub use settings::Settings;
-pub use text::{Source, TEXT_MAX, checksum, escape, escaped_once, repaired, unescape};
-pub use values::{ATTACK, Alphabet, RETREAT, TABLE_MAX, ValueName};
+pub use text::{Source, TEXT_MAX, checksum, escape, repaired, unescape, without_double_escapes};
+pub use values::{ATTACK, Alphabet, DISTINCT_VALUES_MAX, RETREAT, ValueName};

@@ -94,7 +94,7 @@ impl Model {
 
     /// The nodes, in ascending order, that would have to be Byzantine for this model to allow
     /// `schedule`.
-    pub fn liars_of(&self, schedule: &[ScheduleEntry]) -> Vec<NodeId> {
+    pub fn required_liars(&self, schedule: &[ScheduleEntry]) -> Vec<NodeId> {
         let liar = |entry: &ScheduleEntry| match entry {
             _ if self.allows(&[], std::slice::from_ref(entry)) => None,
             ScheduleEntry::On(id, _) => Some(id.from),
@@ -108,8 +108,8 @@ impl Model {
     /// Whether this model allows the checker to choose these `byzantine` nodes and this `schedule`.
     /// A schedule is finite, so the network counts as stable after its last entry.
     pub fn allows(&self, byzantine: &[NodeId], schedule: &[ScheduleEntry]) -> bool {
-        let lies = |node: NodeId| byzantine.contains(&node);
-        let may_crash = |node| self.faults != FaultKind::Byzantine || lies(node);
+        let is_byzantine = |node: NodeId| byzantine.contains(&node);
+        let may_crash = |node| self.faults != FaultKind::Byzantine || is_byzantine(node);
         let heals = |entry: &ScheduleEntry| match entry {
             ScheduleEntry::At(_, Action::Heal) => Some(true),
             ScheduleEntry::At(_, Action::Cut(..) | Action::Isolate(_)) => Some(false),
@@ -119,7 +119,7 @@ impl Model {
         let is_allowed = |entry: &ScheduleEntry| match entry {
             ScheduleEntry::At(_, Action::Crash(node)) => may_crash(*node),
             ScheduleEntry::At(_, Action::Restart(_)) => self.faults == FaultKind::Restart,
-            ScheduleEntry::At(_, Action::Inject(key, ..)) => lies(key.sender()),
+            ScheduleEntry::At(_, Action::Inject(key, ..)) => is_byzantine(key.sender()),
             ScheduleEntry::At(_, Action::Timeout(..)) => self.asynchronous,
             ScheduleEntry::At(_, Action::Cut(..) | Action::Isolate(_)) => self.lossy && is_healed,
             ScheduleEntry::At(_, Action::Heal | Action::Request(..)) => true,
@@ -128,9 +128,11 @@ impl Model {
             }
             ScheduleEntry::On(id, fault) => match fault {
                 MessageFault::Crash(_) => may_crash(id.from),
-                MessageFault::Alter(..) => lies(id.from),
-                MessageFault::Delay(_) => self.asynchronous || lies(id.from),
-                MessageFault::Drop | MessageFault::Duplicate(_) => self.lossy || lies(id.from),
+                MessageFault::Alter(..) => is_byzantine(id.from),
+                MessageFault::Delay(_) => self.asynchronous || is_byzantine(id.from),
+                MessageFault::Drop | MessageFault::Duplicate(_) => {
+                    self.lossy || is_byzantine(id.from)
+                }
             },
         };
         let crashed = schedule.iter().filter_map(ScheduleEntry::makes_faulty);

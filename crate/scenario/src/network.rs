@@ -13,7 +13,7 @@ use bivouac_sim::{MILLION, Tick};
 pub const P2PSIMPY: &str = "p2psimpy";
 
 /// How many neighbours a node of a regular graph has by default, if there are enough nodes.
-const USUAL_DEGREE: u32 = 4;
+const DEFAULT_DEGREE: u32 = 4;
 
 /// The maximum number of regions in a latency table.
 const REGIONS_MAX: usize = 16;
@@ -109,7 +109,7 @@ impl ParamReader<'_> {
             self.latencies().or_else(|| (self.word("network") == P2PSIMPY).then(p2psimpy))
         else {
             if self.errors.iter().any(|error| error.key == "latency") {
-                self.settings.forget("regions");
+                self.settings.remove("regions");
             }
             self.only_with("regions", &["latency".into(), format!("network={P2PSIMPY}")]);
             return None;
@@ -124,8 +124,13 @@ impl ParamReader<'_> {
             let last = (count - 1).to_string();
             self.refuse("regions", Allowed::OneEach { count: n, first, last });
         }
-        let drawn = |node: u32| below(count.into(), draw(seed, Purpose::REGION, &[node.into()]));
-        Some(Regions { names, table, of: (0..n + clients).map(|node| drawn(node) as u8).collect() })
+        let random_region =
+            |node: u32| below(count.into(), draw(seed, Purpose::REGION, &[node.into()]));
+        Some(Regions {
+            names,
+            table,
+            of: (0..n + clients).map(|node| random_region(node) as u8).collect(),
+        })
     }
 
     /// Reads the key `latency` as region names and a latency matrix. Returns `None` if the key is
@@ -145,7 +150,7 @@ impl ParamReader<'_> {
     /// with the default.
     pub fn graph(&mut self, n: u32) -> Graph {
         if let Some(ParamValue::Edges(edges)) = self.settings.get("edges") {
-            if edges.iter().any(|&(_, two)| two >= n) {
+            if edges.iter().any(|&(_, higher)| higher >= n) {
                 self.refuse("edges", Allowed::IdsUpTo { max: n - 1 });
             } else {
                 if self.settings.has("graph") {
@@ -164,16 +169,16 @@ impl ParamReader<'_> {
     }
 
     fn regular(&mut self, n: u32) -> Graph {
-        let usual = USUAL_DEGREE.min(n - 1);
-        let degree = self.settings.int("degree").map_or(usual, |degree| degree as u32);
+        let default_degree = DEFAULT_DEGREE.min(n - 1);
+        let degree = self.settings.int("degree").map_or(default_degree, |degree| degree as u32);
         if degree < n && (degree * n).is_multiple_of(2) {
             return Graph::Regular { degree };
         }
-        let below = Allowed::IntUpTo { min: 0, max: n - 1, formula: "n - 1" };
+        let up_to_max = Allowed::IntUpTo { min: 0, max: n - 1, formula: "n - 1" };
         self.refuse(
             "degree",
-            if n.is_multiple_of(2) { below } else { Allowed::EvenUpTo { max: n - 1 } },
+            if n.is_multiple_of(2) { up_to_max } else { Allowed::EvenUpTo { max: n - 1 } },
         );
-        Graph::Regular { degree: usual }
+        Graph::Regular { degree: default_degree }
     }
 }

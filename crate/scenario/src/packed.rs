@@ -20,20 +20,20 @@ const BASE64URL: GeneralPurpose =
 
 /// Whether `key` must stay outside the compressed part (`z=…`) of a link, as the version and the
 /// checksum do.
-fn is_beside(table: &ParamTable, key: &str) -> bool {
+fn stays_uncompressed(table: &ParamTable, key: &str) -> bool {
     table.role(key) == Some(Role::Text)
 }
 
 /// Removes the key `z` from `pairs` and returns its decompressed text. Returns `None` if there is
 /// no such key, or if decompression fails, which adds an error to `errors`.
-pub(super) fn take(
+pub(super) fn extract(
     table: &ParamTable,
     pairs: &mut Vec<Pair>,
     errors: &mut Vec<InputError>,
 ) -> Option<String> {
     let index = pairs.iter().position(|(key, _)| *key == KEY)?;
     let (_, packed) = pairs.remove(index);
-    let unpacked = match pairs.iter().find(|(key, _)| !is_beside(table, key)) {
+    let unpacked = match pairs.iter().find(|(key, _)| !stays_uncompressed(table, key)) {
         Some((key, _)) => Err(damaged(key, Allowed::UnpackedKeys)),
         None => unpack(packed).map_err(|allowed| damaged(packed, allowed)),
     };
@@ -49,11 +49,11 @@ pub(super) fn pairs<'a>(
 ) -> Vec<Pair<'a>> {
     let mut pairs = text::split(unpacked, errors);
     pairs.retain(|(key, _)| {
-        let fits = *key != KEY && !is_beside(table, key);
-        if !fits {
+        let is_allowed = *key != KEY && !stays_uncompressed(table, key);
+        if !is_allowed {
             errors.push(damaged(key, Allowed::UnpackedKeys));
         }
-        fits
+        is_allowed
     });
     pairs
 }
@@ -64,9 +64,9 @@ fn damaged(got: &str, allowed: Allowed) -> InputError {
 
 /// Whether the compressed part of a link could not be decompressed, and the link has no other
 /// settings. Further errors, such as a missing algorithm, would then only mislead the user.
-pub(super) fn hides_all(table: &ParamTable, pairs: &[Pair], errors: &[InputError]) -> bool {
-    let broken = errors.iter().any(|error| error.reason == Reason::Damaged);
-    broken && pairs.iter().all(|(key, _)| is_beside(table, key))
+pub(super) fn is_unusable(table: &ParamTable, pairs: &[Pair], errors: &[InputError]) -> bool {
+    let is_damaged = errors.iter().any(|error| error.reason == Reason::Damaged);
+    is_damaged && pairs.iter().all(|(key, _)| stays_uncompressed(table, key))
 }
 
 /// Decodes and decompresses the value of `z`. The error describes what would have been valid.

@@ -53,7 +53,7 @@ impl Pairs {
     /// Parses settings that are separated by spaces, such as `n=3 f=1`, as in a program's first
     /// line. In this notation `t` stands for `t_max`, the most faulty nodes that the checker may
     /// choose.
-    pub fn of_model(model: &str) -> Self {
+    pub fn from_model(model: &str) -> Self {
         let pair = |word: &str| {
             let Some((key, value)) = word.split_once('=') else { return escape(word) };
             let key = if key == "t" { "t_max" } else { key };
@@ -64,8 +64,8 @@ impl Pairs {
     }
 
     /// Parses the settings in a Python program's first line, such as `# bivouac: n=3 f=1`.
-    pub fn of_first_line(program: &str) -> Self {
-        Self::of_model(first_line(program))
+    pub fn from_first_line(program: &str) -> Self {
+        Self::from_model(first_line(program))
     }
 
     /// Iterates over the keys and their still percent-encoded values.
@@ -113,7 +113,7 @@ impl Pairs {
     /// ignored if these pairs have the key `properties`, through which someone else sets the task.
     #[must_use]
     pub fn or_first_line(self, program: &str) -> Self {
-        if self.has(PROPERTIES_KEY) { self } else { self.or(Self::of_first_line(program)) }
+        if self.has(PROPERTIES_KEY) { self } else { self.or(Self::from_first_line(program)) }
     }
 }
 

@@ -39,7 +39,7 @@ impl ParamReader<'_> {
     /// Reports `error` and removes `key`, so that it falls back to its default.
     pub fn refuse_with(&mut self, key: &'static str, error: InputError) {
         self.errors.push(error);
-        self.settings.forget(key);
+        self.settings.remove(key);
     }
 
     /// Reports the value of `key` as invalid and removes it. `allowed` says what would be valid.
@@ -51,7 +51,7 @@ impl ParamReader<'_> {
     /// Like [`Self::refuse`], but the error quotes only `got`, the offending part of the value.
     pub fn refuse_value(&mut self, key: &'static str, got: &str, allowed: Allowed) {
         self.errors.push(InputError::value(key, got, allowed));
-        self.settings.forget(key);
+        self.settings.remove(key);
     }
 
     /// Rejects `key` if its value exceeds `max`. `min` and `formula` (how `max` is derived, such as
@@ -81,7 +81,7 @@ impl ParamReader<'_> {
             // there is one. Set equal weights explicitly, so that the scenario's text matches the
             // weights returned here.
             if self.settings.get(key).is_some() {
-                self.settings.put(key, ParamValue::Weights(vec![MILLION; count as usize]));
+                self.settings.set(key, ParamValue::Weights(vec![MILLION; count as usize]));
             }
             return equal;
         }
@@ -95,7 +95,7 @@ impl ParamReader<'_> {
 
 /// Chooses the ids of the faulty nodes from the setting `t`, which is a count, a share or `random`.
 /// The ids are drawn from `seed` if `at_random` is set, and are otherwise the highest ones.
-pub(crate) fn chosen_ids(
+pub(crate) fn choose_faulty_ids(
     n: u32,
     t: Option<&ParamValue>,
     at_random: bool,
@@ -130,7 +130,7 @@ impl ParamReader<'_> {
         if self.errors.iter().all(|error| error.key != "n") {
             self.refuse("n", self.settings.allowed("n"));
         }
-        self.settings.put("n", ParamValue::Int(4));
+        self.settings.set("n", ParamValue::Int(4));
         4
     }
 
@@ -148,7 +148,7 @@ impl ParamReader<'_> {
             }
             return ids;
         }
-        chosen_ids(n, self.settings.get("t").as_ref(), self.settings.has("faulty"), seed)
+        choose_faulty_ids(n, self.settings.get("t").as_ref(), self.settings.has("faulty"), seed)
     }
 
     /// Reads the display names of the nodes. More than `nodes` names are an error.
@@ -162,12 +162,13 @@ impl ParamReader<'_> {
     /// Reads each node's input value from `inputs`, or draws it at random with the weights in
     /// `shares`. Returns an empty list if the protocol has no inputs.
     pub fn inputs(&mut self, n: u32, values: u8, seed: u64) -> Vec<Value> {
-        if !self.settings.knows("inputs") {
+        if !self.settings.has_param("inputs") {
             return Vec::new();
         }
         let shares = self.weights("shares", values.into());
-        let drawn = |node: NodeId| pick(&shares, draw(seed, Purpose::INPUT, &[u64::from(node)]));
-        self.listed_inputs(n, values).unwrap_or_else(|| (0..n).map(drawn).collect())
+        let random_input =
+            |node: NodeId| pick_value(&shares, draw(seed, Purpose::INPUT, &[u64::from(node)]));
+        self.listed_inputs(n, values).unwrap_or_else(|| (0..n).map(random_input).collect())
     }
 
     /// Reads the nodes' starting values from a setting such as `inputs=a,b,a`. The list must have
@@ -189,12 +190,12 @@ impl ParamReader<'_> {
 }
 
 /// Uses the random `bits` to pick a value, with probabilities proportional to `shares`.
-fn pick(shares: &[u64], bits: u64) -> Value {
+fn pick_value(shares: &[u64], bits: u64) -> Value {
     let mut left = below(shares.iter().sum(), bits);
     let index = shares.iter().position(|&share| {
-        let chosen = left < share;
+        let is_picked = left < share;
         left = left.saturating_sub(share);
-        chosen
+        is_picked
     });
     Value(index.unwrap_or(0) as u8)
 }

@@ -182,13 +182,13 @@ impl ParamType {
                 let source = python.source(key, &pieces[0])?;
                 (source.chars().count() <= max).then_some(ParamValue::Text(source))
             }
-            _ => self.typed(&pieces, python),
+            _ => self.parse_pieces(&pieces, python),
         };
         value.ok_or_else(|| {
             let got = pieces.join(",");
             InputError::value(
                 key,
-                self.wrong_entry(&got, python).unwrap_or(&got),
+                self.first_invalid_entry(&got, python).unwrap_or(&got),
                 self.allowed(&got),
             )
         })
@@ -196,7 +196,7 @@ impl ParamType {
 
     /// If `list` is too long to quote in an error message, finds the first invalid entry to quote
     /// instead.
-    fn wrong_entry<'a>(&self, list: &'a str, python: Python) -> Option<&'a str> {
+    fn first_invalid_entry<'a>(&self, list: &'a str, python: Python) -> Option<&'a str> {
         let has_entries = match self {
             Self::Ids
             | Self::IdsOrRandom
@@ -212,62 +212,63 @@ impl ParamType {
         if !has_entries || list.len() <= GOT_MAX {
             return None;
         }
-        list.split(',').find(|&entry| self.typed(&[entry.into()], python).is_none())
+        list.split(',').find(|&entry| self.parse_pieces(&[entry.into()], python).is_none())
     }
 
-    fn typed(&self, pieces: &[String], python: Python) -> Option<ParamValue> {
-        let whole = pieces.first()?.as_str();
-        let share = |max: u64| millionths(whole).filter(|&share| share <= max);
+    fn parse_pieces(&self, pieces: &[String], python: Python) -> Option<ParamValue> {
+        let input = pieces.first()?.as_str();
+        let share = |max: u64| millionths(input).filter(|&share| share <= max);
         match *self {
-            Self::Int { min, max } => number(whole, min, max).map(ParamValue::Int),
+            Self::Int { min, max } => parse_int(input, min, max).map(ParamValue::Int),
             Self::Time { min, max } => {
-                time(whole).filter(|ticks| (min..=max).contains(ticks)).map(ParamValue::Time)
+                time(input).filter(|ticks| (min..=max).contains(ticks)).map(ParamValue::Time)
             }
             Self::Share { max, step } => {
                 share(max.into()).filter(|it| it.is_multiple_of(step.into())).map(ParamValue::Share)
             }
-            Self::Count { .. } | Self::IdsOrRandom if whole == RANDOM => {
+            Self::Count { .. } | Self::IdsOrRandom if input == RANDOM => {
                 Some(ParamValue::Word(RANDOM))
             }
-            Self::Count { .. } if whole.contains(['.', '%']) => share(MILLION)
+            Self::Count { .. } if input.contains(['.', '%']) => share(MILLION)
                 .map(|it| if it == 0 { ParamValue::Int(0) } else { ParamValue::Share(it) }),
-            Self::Count { max } => number(whole, 0, max.into()).map(ParamValue::Int),
+            Self::Count { max } => parse_int(input, 0, max.into()).map(ParamValue::Int),
             Self::Choice { values } => {
-                values.iter().find(|&&name| name == whole).map(|&name| ParamValue::Word(name))
+                values.iter().find(|&&name| name == input).map(|&name| ParamValue::Word(name))
             }
-            Self::Ids | Self::IdsOrRandom => ids(whole).map(ParamValue::Ids),
-            Self::Schedule => Some(ParamValue::Schedule(whole.into())),
-            Self::Edges => list(whole, edge).map(ParamValue::Edges),
+            Self::Ids | Self::IdsOrRandom => ids(input).map(ParamValue::Ids),
+            Self::Schedule => Some(ParamValue::Schedule(input.into())),
+            Self::Edges => list(input, edge).map(ParamValue::Edges),
             Self::Times => {
                 let latency = |text: &str| time(text).filter(|it| (1..=LATENCY_MAX).contains(it));
-                list(whole, latency).map(ParamValue::Times)
+                list(input, latency).map(ParamValue::Times)
             }
             Self::Weights => {
                 let weight = |text: &str| millionths(text).filter(|&it| it <= MILLION * MILLION);
-                list(whole, weight).map(ParamValue::Weights)
+                list(input, weight).map(ParamValue::Weights)
             }
-            Self::Values => list(whole, value).map(ParamValue::Values),
+            Self::Values => list(input, value).map(ParamValue::Values),
             // Ignore spaces when testing for a number, because they are dropped when the scenario
             // is written out. Otherwise `1 2` could be accepted as a list now, and be read back as
             // the count 12.
-            Self::CountOrLiterals if whole.replace(' ', "").parse::<i64>().is_ok() => {
-                number(whole.trim(), 2, VALUES_MAX.into()).map(ParamValue::Int)
+            Self::CountOrLiterals if input.replace(' ', "").parse::<i64>().is_ok() => {
+                parse_int(input.trim(), 2, VALUES_MAX.into()).map(ParamValue::Int)
             }
-            Self::Literals | Self::CountOrLiterals => labels::checked(whole, LITERALS_MAX)
+            Self::Literals | Self::CountOrLiterals => labels::validate(input, LITERALS_MAX)
                 .filter(|text| python.is_some_and(|python| python.is_list(text)))
                 .map(|text| if text.starts_with('[') { text } else { text.replace(' ', "") })
                 .map(ParamValue::Text),
             Self::Numbers { max } => {
-                let small = |text: &str| number(text, 0, max.into()).map(|number| number as u32);
-                list(whole, small).map(ParamValue::Numbers)
+                let bounded =
+                    |text: &str| parse_int(text, 0, max.into()).map(|number| number as u32);
+                list(input, bounded).map(ParamValue::Numbers)
             }
-            Self::Text { max } => labels::checked(whole, max).map(ParamValue::Text),
+            Self::Text { max } => labels::validate(input, max).map(ParamValue::Text),
             // A Python program is handled by `read` if a Python parser is available. Reaching this
             // arm means that there is none, so the program is rejected.
             Self::Program { .. } => None,
             Self::Labels { max } => labels(pieces, max).map(ParamValue::Texts),
-            Self::Checksum => hexadecimal(whole, 4..=4),
-            Self::Digest => hexadecimal(whole, 8..=16),
+            Self::Checksum => hexadecimal(input, 4..=4),
+            Self::Digest => hexadecimal(input, 8..=16),
         }
     }
 
@@ -310,7 +311,7 @@ impl ParamValue {
             Self::Share(share) => millionths_text(*share),
             Self::Word(word) => (*word).into(),
             Self::Ids(numbers) | Self::Numbers(numbers) => joined(numbers, ToString::to_string),
-            Self::Edges(edges) => joined(edges, |(one, two)| format!("{one}-{two}")),
+            Self::Edges(edges) => joined(edges, |(one, other)| format!("{one}-{other}")),
             Self::Times(times) => joined(times, |&ticks| time_text(ticks)),
             Self::Weights(weights) => joined(weights, |&weight| millionths_text(weight)),
             Self::Values(values) => joined(values, |&value| Alphabet::Letters.name(value).into()),
@@ -325,15 +326,15 @@ fn joined<T>(items: &[T], text: impl Fn(&T) -> String) -> String {
 }
 
 fn hexadecimal(text: &str, length: RangeInclusive<usize>) -> Option<ParamValue> {
-    let digits = text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
-    (digits && length.contains(&text.len())).then(|| ParamValue::Text(text.into()))
+    let is_all_digits = text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
+    (is_all_digits && length.contains(&text.len())).then(|| ParamValue::Text(text.into()))
 }
 
 /// Parses a decimal integer in `min..=max`. Signs and leading zeros are rejected.
-pub(crate) fn number(text: &str, min: u64, max: u64) -> Option<u64> {
-    let digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
-    let plain = digits && (text == "0" || !text.starts_with('0'));
-    let number = plain.then(|| text.parse::<u64>().ok()).flatten()?;
+pub(crate) fn parse_int(text: &str, min: u64, max: u64) -> Option<u64> {
+    let is_all_digits = !text.is_empty() && text.bytes().all(|byte| byte.is_ascii_digit());
+    let is_canonical = is_all_digits && (text == "0" || !text.starts_with('0'));
+    let number = is_canonical.then(|| text.parse::<u64>().ok()).flatten()?;
     (min..=max).contains(&number).then_some(number)
 }
 
@@ -349,14 +350,14 @@ fn list<T>(text: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
 }
 
 pub(crate) fn id(text: &str) -> Option<NodeId> {
-    number(text, 0, u64::from(NodeId::MAX)).map(|id| id as NodeId)
+    parse_int(text, 0, u64::from(NodeId::MAX)).map(|id| id as NodeId)
 }
 
 fn edge(text: &str) -> Option<(NodeId, NodeId)> {
-    let (one, two) = text.split_once('-')?;
+    let (one, other) = text.split_once('-')?;
     let one = id(one)?;
-    let two = id(two)?;
-    (one != two).then_some((one.min(two), one.max(two)))
+    let other = id(other)?;
+    (one != other).then_some((one.min(other), one.max(other)))
 }
 
 fn value(text: &str) -> Option<Value> {
@@ -366,8 +367,8 @@ fn value(text: &str) -> Option<Value> {
 /// Validates each label and drops empty ones from the end. Returns `None` if any label is invalid.
 fn labels(pieces: &[String], max: usize) -> Option<Vec<String>> {
     let mut labels =
-        pieces.iter().map(|piece| labels::checked(piece, max)).collect::<Option<Vec<_>>>()?;
-    let named = labels.iter().rposition(|label| !label.is_empty()).map_or(0, |last| last + 1);
-    labels.truncate(named);
+        pieces.iter().map(|piece| labels::validate(piece, max)).collect::<Option<Vec<_>>>()?;
+    let named_count = labels.iter().rposition(|label| !label.is_empty()).map_or(0, |last| last + 1);
+    labels.truncate(named_count);
     Some(labels)
 }

@@ -115,7 +115,7 @@ pub const SHARE: ParamType = ParamType::Share { max: MILLION as u32, step: 1 };
 /// The parameter type for a positive duration.
 pub const DURATION: ParamType = ParamType::Time { min: 1, max: TICKS_MAX };
 /// The parameter type for a general count that is at least 1.
-pub const SOME: ParamType = ParamType::Int { min: 1, max: 10_000 };
+pub const POSITIVE_COUNT: ParamType = ParamType::Int { min: 1, max: 10_000 };
 /// The choices of a parameter that is either on or off.
 pub const SWITCH: &[&str] = &["on", "off"];
 
@@ -125,7 +125,7 @@ pub const fn choice(values: &'static [&'static str]) -> ParamType {
 }
 
 /// Extracts the names from a table of `(name, meaning)` pairs, for use with [`choice`].
-/// [`Settings::chosen`](crate::Settings::chosen) maps the chosen name back to its meaning.
+/// [`Settings::choice_value`](crate::Settings::choice_value) maps the chosen name back to its meaning.
 pub const fn names<T, const N: usize>(choices: &[(&'static str, T); N]) -> [&'static str; N] {
     let mut names = [""; N];
     let mut index = 0;
@@ -266,8 +266,9 @@ impl ParamTable {
     /// depend on other settings are not considered.
     pub(crate) fn entry(&self, key: &str, algorithm: &str) -> Option<&(Param, Option<ParamValue>)> {
         let start = self.sorted.partition_point(|(param, _)| sort_key(param.key) < sort_key(key));
-        let mut same = self.sorted[start..].iter().take_while(|(param, _)| param.key == key);
-        same.find(|(param, _)| param.belongs_to(algorithm))
+        let mut declarations =
+            self.sorted[start..].iter().take_while(|(param, _)| param.key == key);
+        declarations.find(|(param, _)| param.belongs_to(algorithm))
     }
 
     /// The category of the parameter `key`, or `None` if no algorithm has it. If several algorithms
@@ -279,8 +280,9 @@ impl ParamTable {
     /// The names of the algorithms that have the parameter `key`, for an error message. Only those
     /// in `suggested` are listed, and the result is `None` if there are none.
     pub(crate) fn algorithms_for(&self, key: &str) -> Option<Vec<&'static str>> {
-        let same = self.params.iter().filter(|param| param.key == key);
-        let mut algorithms: Vec<&str> = same.flat_map(|param| param.algorithms).copied().collect();
+        let declarations = self.params.iter().filter(|param| param.key == key);
+        let mut algorithms: Vec<&str> =
+            declarations.flat_map(|param| param.algorithms).copied().collect();
         algorithms.retain(|name| self.suggested.contains(name));
         (!algorithms.is_empty()).then_some(algorithms)
     }

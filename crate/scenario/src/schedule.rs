@@ -2,7 +2,7 @@
 //! keywords label its numbers, as in `drop-0-to-1-msg-3`. `docs/scenarios.md` lists all forms.
 
 use crate::allowed::Allowed;
-use crate::param_types::{ParamValue, id, number};
+use crate::param_types::{ParamValue, id, parse_int};
 use crate::params::TICKS_MAX;
 use crate::python::{Arguments, Python};
 use crate::units::{time, time_text};
@@ -66,38 +66,40 @@ impl ParamReader<'_> {
     /// Parses the fault schedule and returns its entries in sorted order. If an entry is invalid,
     /// this reports the first such entry and returns an empty schedule.
     pub fn schedule(&mut self, limits: &Limits) -> Vec<ScheduleEntry> {
-        let Some(whole) = self.settings.string(KEY) else { return Vec::new() };
+        let Some(source) = self.settings.string(KEY) else { return Vec::new() };
         let alphabet = limits.alphabet;
-        let mut all = Vec::new();
-        for entry in entries(&whole, ',').map(str::trim) {
-            let one =
-                read(entry, alphabet, self.settings.table.python).ok_or_else(|| form_of(entry));
-            let allowed = match one.and_then(|one| limits.error(&one).map_or(Ok(one), Err)) {
-                Ok(_) if all.len() == ENTRIES_MAX => Allowed::Entries { max: ENTRIES_MAX },
-                Ok(one) => {
-                    all.push(one);
-                    continue;
-                }
-                Err(allowed) => allowed,
-            };
+        let mut schedule = Vec::new();
+        for entry in entries(&source, ',').map(str::trim) {
+            let parsed =
+                read(entry, alphabet, self.settings.table.python).ok_or_else(|| syntax_hint(entry));
+            let allowed =
+                match parsed.and_then(|parsed| limits.error(&parsed).map_or(Ok(parsed), Err)) {
+                    Ok(_) if schedule.len() == ENTRIES_MAX => Allowed::Entries { max: ENTRIES_MAX },
+                    Ok(parsed) => {
+                        schedule.push(parsed);
+                        continue;
+                    }
+                    Err(allowed) => allowed,
+                };
             self.refuse_value(KEY, entry, allowed);
             return Vec::new();
         }
-        // A miner can act only once the nodes have started, and by then its pool must be complete.
+        // At tick 0, entries that direct a miner come last. They start the nodes, and all entries
+        // that add attackers to the pool must have been applied by then.
         let starts_miner = |it: &_| matches!(it, &ScheduleEntry::At(0, Action::Miner(..)));
-        all.sort_by_key(|entry| (entry.order(), starts_miner(entry)));
-        let texts: Vec<String> = all.iter().map(|one| text(one, alphabet)).collect();
-        self.settings.put(KEY, ParamValue::Schedule(texts.join(",")));
-        all
+        schedule.sort_by_key(|entry| (entry.order(), starts_miner(entry)));
+        let texts: Vec<String> = schedule.iter().map(|parsed| text(parsed, alphabet)).collect();
+        self.settings.set(KEY, ParamValue::Schedule(texts.join(",")));
+        schedule
     }
 }
 
 /// Splits a schedule at the separators that are outside parentheses.
-pub(crate) fn entries(whole: &str, separator: char) -> impl Iterator<Item = &str> {
+pub(crate) fn entries(source: &str, separator: char) -> impl Iterator<Item = &str> {
     let mut depth = 0;
     let mut quote = None;
     let mut escaped = false;
-    whole.split(move |c| {
+    source.split(move |c| {
         match (quote, c) {
             _ if escaped => escaped = false,
             (Some(_), '\\') => escaped = true,
@@ -113,7 +115,7 @@ pub(crate) fn entries(whole: &str, separator: char) -> impl Iterator<Item = &str
 
 /// The hint for an entry that cannot be parsed: examples for its verb, or else the list of all
 /// verbs.
-fn form_of(entry: &str) -> Allowed {
+fn syntax_hint(entry: &str) -> Allowed {
     let known = |word| FORMS.iter().find(|(verb, _)| *verb == word);
     let found = entry.split(['-', '(']).find_map(known);
     let verbs = || Allowed::OneOf { values: FORMS.map(|(verb, _)| format!("{verb}-…")).to_vec() };
@@ -142,7 +144,7 @@ impl Words<'_> {
     }
 
     fn count(&mut self, word: &str, max: u32) -> Option<u32> {
-        self.after(word, |text| number(text, 1, max.into())).map(|count| count as u32)
+        self.after(word, |text| parse_int(text, 1, max.into())).map(|count| count as u32)
     }
 
     /// Returns `first` followed by all ids that come next, which are consumed.
@@ -151,7 +153,7 @@ impl Words<'_> {
     }
 
     /// Like [`Self::ids`], but returns the ids in ascending order and without duplicates.
-    fn set(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
+    fn sorted_ids(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
         let mut ids = self.ids(first);
         ids.sort_unstable();
         ids.dedup();
@@ -190,14 +192,14 @@ fn read(entry: &str, alphabet: Alphabet, python: Python) -> Option<ScheduleEntry
         Some((head, rest)) => (head, python?.arguments(rest.strip_suffix(')')?)?),
         None => (entry, Arguments::default()),
     };
-    labels::checked(&arguments.text, PAYLOAD_MAX)?;
-    let all: Vec<&str> = head.split('-').collect();
-    let verb = all[0];
-    let words = &mut Words(&all[1..]);
+    labels::validate(&arguments.text, PAYLOAD_MAX)?;
+    let tokens: Vec<&str> = head.split('-').collect();
+    let verb = tokens[0];
+    let words = &mut Words(&tokens[1..]);
     let node = words.take(id);
     let entry = if let Some(to) = words.after("to", id) {
         let selector = Selector { from: node?, to, which: words.which(node?)? };
-        on_link(verb, selector, words, &arguments, alphabet)?
+        parse_link_entry(verb, selector, words, &arguments, alphabet)?
     } else {
         let action = action(verb, node, words, &arguments)?;
         ScheduleEntry::At(words.time("at")?, action)
@@ -216,10 +218,10 @@ fn action(
         ("restart", Some(node), 0, 0) => Action::Restart(node),
         ("corrupt", Some(node), 0, 0) => Action::Corrupt(node),
         ("restore", Some(node), 0, 0) => Action::Restore(node),
-        ("isolate", Some(_), 0, 0) => Action::Isolate(words.set(node)),
+        ("isolate", Some(_), 0, 0) => Action::Isolate(words.sorted_ids(node)),
         ("cut", Some(one), 0, 0) => {
-            let two = words.after("from", id)?;
-            Action::Cut(one.min(two), one.max(two))
+            let other = words.after("from", id)?;
+            Action::Cut(one.min(other), one.max(other))
         }
         ("win", Some(node), 0, 0) => Action::Miner(node, MinerAction::Win),
         ("publish", Some(node), 0, 0) => Action::Miner(node, MinerAction::Publish),
@@ -230,7 +232,7 @@ fn action(
     })
 }
 
-fn on_link(
+fn parse_link_entry(
     verb: &str,
     selector: Selector,
     words: &mut Words,
@@ -242,7 +244,7 @@ fn on_link(
     let mut by = || words.time("by").filter(|&ticks| ticks > 0);
     let fault = match (verb, says.is_some() || !fields.is_empty()) {
         ("inject", _) => {
-            let key = key_of(selector, alphabet)?;
+            let key = injected_key(selector, alphabet)?;
             let value = says.unwrap_or(NO_PROPOSAL);
             let action = Action::Inject(key, selector.to, value, fields);
             return Some(ScheduleEntry::At(words.time("at")?, action));
@@ -253,7 +255,7 @@ fn on_link(
         ("duplicate", false) => MessageFault::Duplicate(by()?),
         ("crash", false) => {
             let first = words.after("reaching", id);
-            MessageFault::Crash(words.set(first))
+            MessageFault::Crash(words.sorted_ids(first))
         }
         _ => return None,
     };
@@ -262,7 +264,7 @@ fn on_link(
 
 /// Builds the `MessageKey` of a message that the schedule injects, from the sender and the round or
 /// relay path that the entry gives. Round and phase default to 1.
-fn key_of(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> Option<MessageKey> {
+fn injected_key(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> Option<MessageKey> {
     let which = if which == Which::ALL { Which::Round(1, None) } else { which };
     match (which, alphabet) {
         (Which::Path(path), _) => Some(MessageKey::Path(path)),
@@ -284,11 +286,11 @@ impl Limits<'_> {
         match entry {
             ScheduleEntry::At(_, action) => self.action_error(action),
             &ScheduleEntry::On(Selector { from, to, which }, ref fault) => {
-                let of_path = || match which {
+                let path_error = || match which {
                     Which::Path(path) => (self.message_error)(&MessageKey::Path(path), to),
                     _ => None,
                 };
-                self.pair_error(from, to).or_else(of_path).or_else(|| match fault {
+                self.pair_error(from, to).or_else(path_error).or_else(|| match fault {
                     MessageFault::Crash(receivers) => id_error(from, self.fallible)
                         .or_else(|| id_error(*receivers.last()?, self.nodes)),
                     MessageFault::Alter(value, _) => self.value_error((*value)?),
@@ -307,10 +309,11 @@ impl Limits<'_> {
             | Action::Request(node, _) => id_error(node, self.fallible),
             Action::Corrupt(node) | Action::Restore(node) => id_error(node, self.n),
             Action::Isolate(ref side) => {
-                let wrong = side.len() as u32 == self.fallible || *side.last()? >= self.fallible;
-                wrong.then_some(Allowed::NotAllIds { max: self.fallible - 1 })
+                let is_invalid =
+                    side.len() as u32 == self.fallible || *side.last()? >= self.fallible;
+                is_invalid.then_some(Allowed::NotAllIds { max: self.fallible - 1 })
             }
-            Action::Cut(one, two) => self.pair_error(one, two),
+            Action::Cut(one, other) => self.pair_error(one, other),
             Action::Heal => None,
             Action::Inject(key, to, value, _) => self
                 .pair_error(key.sender(), to)
@@ -319,15 +322,15 @@ impl Limits<'_> {
         }
     }
 
-    fn pair_error(&self, one: NodeId, two: NodeId) -> Option<Allowed> {
+    fn pair_error(&self, one: NodeId, other: NodeId) -> Option<Allowed> {
         let max = self.nodes - 1;
-        (one == two || one.max(two) > max).then_some(Allowed::TwoIds { max })
+        (one == other || one.max(other) > max).then_some(Allowed::TwoIds { max })
     }
 
     fn value_error(&self, value: Value) -> Option<Allowed> {
-        let known = value.0 < self.values || (value == NO_PROPOSAL && self.proposals);
+        let is_known = value.0 < self.values || (value == NO_PROPOSAL && self.proposals);
         let last = self.alphabet.name(Value(self.values - 1));
-        (!known).then_some(Allowed::ValuesUpTo { last })
+        (!is_known).then_some(Allowed::ValuesUpTo { last })
     }
 }
 
@@ -337,7 +340,8 @@ fn id_error(node: NodeId, nodes: u32) -> Option<Allowed> {
 
 /// Formats a schedule entry as scenario text, such as `crash-2-at-5ms`, without percent-encoding.
 pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
-    let says = |value: Option<Value>| named("says", value.map(|value| alphabet.name(value)));
+    let says =
+        |value: Option<Value>| keyword_and_value("says", value.map(|value| alphabet.name(value)));
     let (words, payload) = match entry {
         ScheduleEntry::At(tick, action) => {
             let (words, payload) = match action {
@@ -346,14 +350,15 @@ pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
                 Action::Corrupt(node) => (format!("corrupt-{node}"), ""),
                 Action::Restore(node) => (format!("restore-{node}"), ""),
                 Action::Isolate(side) => (format!("isolate{}", list(side)), ""),
-                Action::Cut(one, two) => (format!("cut-{one}-from-{two}"), ""),
+                Action::Cut(one, other) => (format!("cut-{one}-from-{other}"), ""),
                 Action::Miner(node, MinerAction::Win) => (format!("win-{node}"), ""),
                 Action::Miner(node, MinerAction::Publish) => (format!("publish-{node}"), ""),
                 Action::Heal => ("heal".into(), ""),
                 Action::Timeout(node, name) => (format!("timeout-{node}"), &**name),
                 Action::Request(node, command) => (format!("request-{node}"), &**command),
                 Action::Inject(key, to, value, fields) => {
-                    let link = link(Selector { from: key.sender(), to: *to, which: which_of(key) });
+                    let link =
+                        link(Selector { from: key.sender(), to: *to, which: selector_for(key) });
                     let value = Some(*value).filter(|&value| value != NO_PROPOSAL);
                     (format!("inject{link}{}", says(value)), &**fields)
                 }
@@ -361,7 +366,7 @@ pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
             (format!("{words}-at-{}", time_text(*tick)), payload)
         }
         ScheduleEntry::On(selector, fault) => {
-            let by = |ticks: &Tick| named("by", Some(time_text(*ticks)));
+            let by = |ticks: &Tick| keyword_and_value("by", Some(time_text(*ticks)));
             let (verb, rest, payload) = match fault {
                 MessageFault::Crash(ids) if ids.is_empty() => ("crash", String::new(), ""),
                 MessageFault::Crash(ids) => ("crash", format!("-reaching{}", list(ids)), ""),
@@ -376,8 +381,9 @@ pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
     if payload.is_empty() { words } else { format!("{words}({payload})") }
 }
 
-/// The shortest selector that identifies the message with `key`. This is the inverse of [`key_of`].
-fn which_of(key: &MessageKey) -> Which {
+/// The shortest selector that identifies the message with `key`. This is the inverse of
+/// [`injected_key`].
+fn selector_for(key: &MessageKey) -> Which {
     match (*key, key.round(), key.phase()) {
         (MessageKey::Path(path), 3.., _) => Which::Path(path),
         (_, 1, 1) => Which::ALL,
@@ -386,10 +392,13 @@ fn which_of(key: &MessageKey) -> Which {
 }
 
 fn link(Selector { from, to, which }: Selector) -> String {
-    let time = |word, tick, usual| named(word, (tick != usual).then(|| time_text(tick)));
+    let time =
+        |word, tick, default| keyword_and_value(word, (tick != default).then(|| time_text(tick)));
     let which = match which {
         Which::Number(number) => format!("-msg-{number}"),
-        Which::Round(round, phase) => format!("-round-{round}{}", named("phase", phase)),
+        Which::Round(round, phase) => {
+            format!("-round-{round}{}", keyword_and_value("phase", phase))
+        }
         Which::Path(path) => format!("-via{}", list(path.hops())),
         Which::Period(from, until) => time("from", from, 0) + &time("until", until, Tick::MAX),
     };
@@ -397,7 +406,7 @@ fn link(Selector { from, to, which }: Selector) -> String {
 }
 
 /// Formats `-word-value`, or returns an empty string if there is no value.
-fn named(word: &str, value: Option<impl Display>) -> String {
+fn keyword_and_value(word: &str, value: Option<impl Display>) -> String {
     value.map(|value| format!("-{word}-{value}")).unwrap_or_default()
 }
 

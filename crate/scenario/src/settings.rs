@@ -5,7 +5,7 @@ use crate::allowed::Allowed;
 use crate::error::{InputError, Notice, Reason};
 use crate::param_types::{ParamType, ParamValue};
 use crate::params::{Param, ParamTable, Role};
-use crate::text::{self, Pair, Source, checksum, escaped_again};
+use crate::text::{self, Pair, Source, checksum, normalize_escapes};
 use crate::{packed, version_1};
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
@@ -16,7 +16,7 @@ use std::collections::BTreeMap;
 pub struct Settings {
     pub(crate) table: &'static ParamTable,
     algorithm: &'static str,
-    given: BTreeMap<&'static str, ParamValue>,
+    explicit: BTreeMap<&'static str, ParamValue>,
     unknown: Vec<(String, String)>,
     /// The keys that are written to the scenario's text even if they have their default value,
     /// which would normally be omitted.
@@ -38,20 +38,20 @@ impl Settings {
         notices: &mut Vec<Notice>,
     ) -> Option<Self> {
         let mut pairs = text::split(text, errors);
-        if errors.iter().any(InputError::refuses_all) {
+        if errors.iter().any(InputError::is_fatal) {
             return None;
         }
-        let is_old = version_1::recognise(&mut pairs);
-        let unpacked = packed::take(table, &mut pairs, errors);
+        let is_version_1 = version_1::detect(&mut pairs);
+        let unpacked = packed::extract(table, &mut pairs, errors);
         if let Some(inner) = &unpacked {
             pairs.extend(packed::pairs(table, inner, errors));
-        } else if packed::hides_all(table, &pairs, errors) {
+        } else if packed::is_unusable(table, &pairs, errors) {
             return None;
         }
-        if !checksum_fits(table, &pairs, if is_old { text::hash } else { checksum }) {
+        if !checksum_matches(table, &pairs, if is_version_1 { text::hash } else { checksum }) {
             notices.push(Notice::Cut);
         }
-        let converted = is_old.then(|| version_1::convert(&pairs, notices));
+        let converted = is_version_1.then(|| version_1::convert(&pairs, notices));
         if let Some(converted) = &converted {
             pairs = text::split(converted, errors);
         }
@@ -59,7 +59,7 @@ impl Settings {
             errors.push(InputError::value("v", "", Allowed::First));
         }
         let settings = Self::read(table, &pairs, errors, notices);
-        settings.filter(|_| !errors.iter().any(InputError::refuses_all))
+        settings.filter(|_| !errors.iter().any(InputError::is_fatal))
     }
 
     /// Parses the pairs with the parameters of the algorithm that they name. Returns `None` if
@@ -75,12 +75,12 @@ impl Settings {
         let mut settings = Self {
             table,
             algorithm,
-            given: BTreeMap::new(),
+            explicit: BTreeMap::new(),
             unknown: Vec::new(),
             pinned: Vec::new(),
         };
         for (index, &(key, raw)) in pairs.iter().enumerate() {
-            match settings.take(index, key, raw) {
+            match settings.add_pair(index, key, raw) {
                 Ok(None) => {}
                 Ok(Some(notice)) => notices.push(notice),
                 Err(error) => errors.push(error),
@@ -101,21 +101,26 @@ impl Settings {
             let differs =
                 self.table.find(key, algorithm).is_some_and(|new| new.default != *default);
             if let Some(value) = self.get(key).filter(|_| differs) {
-                self.put(key, value);
+                self.set(key, value);
             }
         }
         self.algorithm = algorithm;
-        self.put("alg", ParamValue::Word(algorithm));
+        self.set("alg", ParamValue::Word(algorithm));
     }
 
     /// Whether `key` is a parameter of this scenario's algorithm.
-    pub fn knows(&self, key: &str) -> bool {
+    pub fn has_param(&self, key: &str) -> bool {
         self.table.find(key, self.algorithm).is_some()
     }
 
-    fn take(&mut self, index: usize, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
+    fn add_pair(
+        &mut self,
+        index: usize,
+        key: &str,
+        raw: &str,
+    ) -> Result<Option<Notice>, InputError> {
         let Some(param) = self.table.find(key, self.algorithm) else {
-            return self.take_unknown(key, raw);
+            return self.add_unknown(key, raw);
         };
         if self.has(key) {
             return Err(InputError::escaped(key, raw, Allowed::Once));
@@ -123,7 +128,7 @@ impl Settings {
         if key == "v" && index != 0 {
             return Err(InputError::escaped(key, raw, Allowed::First));
         }
-        let setting =
+        let value =
             param.kind.read(key, raw, self.table.python).map_err(|error| match param.kind {
                 _ if key == "v" && is_number(raw) => {
                     InputError::new(Reason::Newer, key, raw, param.kind.allowed(""))
@@ -133,18 +138,18 @@ impl Settings {
                 }
                 _ => error,
             })?;
-        if !setting.is_empty() {
-            self.given.insert(param.key, setting);
+        if !value.is_empty() {
+            self.explicit.insert(param.key, value);
         }
         Ok(None)
     }
 
     /// Handles a key that the scenario's algorithm does not have. It is an error if the key belongs
     /// to another algorithm or to version 1 of the format; any other key is kept without effect.
-    fn take_unknown(&mut self, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
-        let renamed = version_1::successor(key);
-        let refusal = match self.table.algorithms_for(key) {
-            Some(_) if matches!(renamed, Some(Allowed::Renamed { to }) if self.knows(to)) => {
+    fn add_unknown(&mut self, key: &str, raw: &str) -> Result<Option<Notice>, InputError> {
+        let renamed = version_1::rename_hint(key);
+        let error_hint = match self.table.algorithms_for(key) {
+            Some(_) if matches!(renamed, Some(Allowed::Renamed { to }) if self.has_param(to)) => {
                 renamed
             }
             Some(_) if self.table.role(key) == Some(Role::Graph) => Some(Allowed::AllLinks),
@@ -156,12 +161,12 @@ impl Settings {
             }
             None => renamed,
         };
-        if let Some(allowed) = refusal {
+        if let Some(allowed) = error_hint {
             return Err(InputError::escaped(key, raw, allowed));
         }
         // The value may be a percentage such as `5%`, where the final `%` does not start an escape.
-        let value = escaped_again(raw)
-            .or_else(|| escaped_again(&format!("{}%25", raw.strip_suffix('%')?)))
+        let value = normalize_escapes(raw)
+            .or_else(|| normalize_escapes(&format!("{}%25", raw.strip_suffix('%')?)))
             .ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
         self.unknown.push((key.into(), value));
         let notice = || match self.nearest_key(key) {
@@ -189,8 +194,8 @@ impl Settings {
     }
 
     /// Sets the value of `key`, replacing any previous value.
-    pub fn put(&mut self, key: &'static str, setting: ParamValue) {
-        self.given.insert(key, setting);
+    pub fn set(&mut self, key: &'static str, value: ParamValue) {
+        self.explicit.insert(key, value);
     }
 
     /// Makes [`Self::canonical`] write `key` if it was given, even if its value equals the default.
@@ -201,13 +206,13 @@ impl Settings {
     }
 
     /// Removes the value of `key`, so that it falls back to its default.
-    pub fn forget(&mut self, key: &'static str) {
-        self.given.remove(key);
+    pub fn remove(&mut self, key: &'static str) {
+        self.explicit.remove(key);
     }
 
     /// Whether `key` was set explicitly, as opposed to having its default.
     pub fn has(&self, key: &str) -> bool {
-        self.given.contains_key(key)
+        self.explicit.contains_key(key)
     }
 
     /// The known keys that the scenario sets explicitly, in the order of the parameter table.
@@ -217,16 +222,18 @@ impl Settings {
 
     /// The value that was given for the key, or its default.
     pub fn get(&self, key: &str) -> Option<ParamValue> {
-        self.given.get(key).cloned().or_else(|| self.default(key))
+        self.explicit.get(key).cloned().or_else(|| self.default(key))
     }
 
     fn default(&self, key: &str) -> Option<ParamValue> {
-        let (param, usual) = self.table.entry(key, self.algorithm)?;
+        let (param, fixed_default) = self.table.entry(key, self.algorithm)?;
         if param.overridden_by.is_some_and(|other| self.has(other)) {
             return None;
         }
         let other = param.defaults_with.iter().find(|(key, word, _)| self.word(key) == Some(word));
-        other.map(|(.., text)| param.value(text, self.table.python)).or_else(|| usual.clone())
+        other
+            .map(|(.., text)| param.value(text, self.table.python))
+            .or_else(|| fixed_default.clone())
     }
 
     /// The value or default of `key`, if that is an integer.
@@ -271,7 +278,7 @@ impl Settings {
 
     /// Looks up the name chosen for `key` in the table `choices`, and returns its meaning. Returns
     /// `None` if the name is not listed.
-    pub fn chosen<T: Copy>(&self, key: &str, choices: &[(&str, T)]) -> Option<T> {
+    pub fn choice_value<T: Copy>(&self, key: &str, choices: &[(&str, T)]) -> Option<T> {
         let word = self.word(key)?;
         choices.iter().find(|(name, _)| *name == word).map(|&(_, choice)| choice)
     }
@@ -305,7 +312,7 @@ impl Settings {
     /// are omitted.
     pub fn canonical(&self) -> String {
         let known = self.params().filter(|param| param.role != Role::Text).filter_map(|param| {
-            let value = self.given.get(param.key)?;
+            let value = self.explicit.get(param.key)?;
             let is_default = self.default(param.key).as_ref() == Some(value);
             let is_written = !is_default || self.pinned.contains(&param.key);
             is_written.then(|| format!("{}={}", param.key, value.text()))
@@ -322,10 +329,10 @@ impl Settings {
 }
 
 /// Whether the checksum in the key `c` matches the other pairs. A text without a checksum passes.
-fn checksum_fits(table: &ParamTable, pairs: &[Pair], checksum: fn(&str) -> String) -> bool {
-    let Some((_, given)) = pairs.iter().find(|(key, _)| *key == "c") else { return true };
+fn checksum_matches(table: &ParamTable, pairs: &[Pair], checksum: fn(&str) -> String) -> bool {
+    let Some((_, explicit)) = pairs.iter().find(|(key, _)| *key == "c") else { return true };
     let covered = pairs.iter().filter(|(key, _)| table.role(key) != Some(Role::Text));
-    *given
+    *explicit
         == checksum(&covered.map(|(key, raw)| format!("{key}={raw}")).collect::<Vec<_>>().join("&"))
 }
 

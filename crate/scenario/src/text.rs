@@ -122,14 +122,14 @@ pub(crate) fn with_safe_end(mut value: String) -> String {
 
 /// Decodes and re-encodes the value of an unknown key, so that equal values always have the same
 /// percent-encoding. Returns `None` if `raw` is badly encoded.
-pub(crate) fn escaped_again(raw: &str) -> Option<String> {
+pub(crate) fn normalize_escapes(raw: &str) -> Option<String> {
     let items = raw.split(',').map(|item| Some(escape_item(&unescape(item)?)));
     Some(with_safe_end(items.collect::<Option<Vec<_>>>()?.join(",")))
 }
 
 /// Punctuation that often gets attached to the end of a pasted link, and is stripped when the link
 /// is repaired. The last entries are the percent-encoded forms that browsers produce.
-const TAILS: [&str; 25] = [
+const TRAILING_PUNCTUATION: [&str; 25] = [
     ")",
     ".",
     ">",
@@ -157,7 +157,7 @@ const TAILS: [&str; 25] = [
     "%E2%80%99",
 ];
 /// Damage that other programs do inside a link, as `(damaged text, original text)`.
-const CHANGED: [(&str, &str); 13] = [
+const LINK_DAMAGE: [(&str, &str); 13] = [
     ("&amp;", "&"),
     ("\\", ""),
     // Remove only the backslashes that Markdown puts before punctuation. Others may be part of a
@@ -179,32 +179,34 @@ const CHANGED: [(&str, &str); 13] = [
 /// changed.
 pub fn repaired(text: &str) -> Option<String> {
     let mut plain: String = text.lines().map(str::trim).collect();
-    for (changed, was) in CHANGED {
-        plain = plain.replace(changed, was);
+    for (damaged, original) in LINK_DAMAGE {
+        plain = plain.replace(damaged, original);
     }
     // The whole text may have been percent-encoded, including its `&` and `=` separators.
-    for (escaped, was) in [("%26", "&"), ("%3D", "=")] {
-        if !plain.contains(was) {
-            plain = plain.replace(escaped, was).replace(&escaped.to_lowercase(), was);
+    for (escaped, original) in [("%26", "&"), ("%3D", "=")] {
+        if !plain.contains(original) {
+            plain = plain.replace(escaped, original).replace(&escaped.to_lowercase(), original);
         }
     }
-    let mut whole = plain.as_str();
+    let mut trimmed = plain.as_str();
     // Strip only unbalanced `)`, because a schedule entry may legitimately end with one.
-    let mut extra = whole.matches(')').count().saturating_sub(whole.matches('(').count());
-    while let Some(shorter) = TAILS.iter().find_map(|tail| whole.strip_suffix(tail)) {
-        if whole.ends_with(')') {
-            let Some(fewer) = extra.checked_sub(1) else { break };
-            extra = fewer;
+    let mut unmatched = trimmed.matches(')').count().saturating_sub(trimmed.matches('(').count());
+    while let Some(shorter) =
+        TRAILING_PUNCTUATION.iter().find_map(|tail| trimmed.strip_suffix(tail))
+    {
+        if trimmed.ends_with(')') {
+            let Some(fewer) = unmatched.checked_sub(1) else { break };
+            unmatched = fewer;
         }
-        whole = shorter;
+        trimmed = shorter;
     }
-    (whole.len() < text.len()).then(|| whole.into())
+    (trimmed.len() < text.len()).then(|| trimmed.into())
 }
 
 /// Two guesses at the original of a text that a mail filter has percent-encoded a second time: the
 /// filter changed either all escapes or only those of spaces. A Python program may itself contain
 /// `%20`, so a guess is used only if the checksum confirms it.
-pub fn escaped_once(text: &str) -> [String; 2] {
+pub fn without_double_escapes(text: &str) -> [String; 2] {
     [text.replace("%25", "%"), text.replace("%2520", "%20")]
 }
 

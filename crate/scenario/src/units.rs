@@ -4,13 +4,15 @@ use bivouac_sim::{MILLION, MILLISECOND, Tick};
 
 const SECOND: Tick = 1_000 * MILLISECOND;
 /// The time units with their length in ticks. `us` and `ms` come before `s`, which is their suffix.
-const TIMES: [(&str, Tick); 4] =
+const TIME_UNITS: [(&str, Tick); 4] =
     [("us", 1), ("ms", MILLISECOND), ("s", SECOND), ("min", 60 * SECOND)];
 
 /// Parses a duration such as `1.5s` into ticks. Returns `None` if the unit is missing, or if the
 /// duration is not a whole number of microseconds.
 pub fn time(text: &str) -> Option<Tick> {
-    TIMES.into_iter().find_map(|(unit, ticks)| scaled(text.strip_suffix(unit)?.trim_end(), ticks))
+    TIME_UNITS
+        .into_iter()
+        .find_map(|(unit, ticks)| parse_scaled(text.strip_suffix(unit)?.trim_end(), ticks))
 }
 
 /// Formats ticks as a duration: in seconds if it is at least one second and a whole number of
@@ -27,8 +29,8 @@ pub fn time_text(ticks: Tick) -> String {
 /// whole number of millionths.
 pub fn millionths(text: &str) -> Option<u64> {
     match text.strip_suffix('%') {
-        Some(percent) => scaled(percent.trim_end(), MILLION / 100),
-        None => scaled(text, MILLION),
+        Some(percent) => parse_scaled(percent.trim_end(), MILLION / 100),
+        None => parse_scaled(text, MILLION),
     }
 }
 
@@ -39,9 +41,9 @@ pub fn millionths_text(millionths: u64) -> String {
 
 /// Parses the decimal number `text` and multiplies it by `factor`. Returns `None` unless the
 /// product is an exact integer.
-fn scaled(text: &str, factor: u64) -> Option<u64> {
-    let (whole, fraction) = text.split_once('.').unwrap_or((text, ""));
-    let digits = [whole, fraction].concat();
+fn parse_scaled(text: &str, factor: u64) -> Option<u64> {
+    let (integer_part, fraction) = text.split_once('.').unwrap_or((text, ""));
+    let digits = [integer_part, fraction].concat();
     let digits: u64 = digits.parse().ok().filter(|_| !digits.starts_with('+'))?;
     let product = u128::from(digits) * u128::from(factor);
     let divisor = 10_u128.checked_pow(fraction.len() as u32)?;

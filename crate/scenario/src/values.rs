@@ -6,7 +6,7 @@ use std::sync::LazyLock;
 
 /// The maximum number of distinct values in a run. Higher indices are reserved for the engine's
 /// markers.
-pub const TABLE_MAX: usize = 250;
+pub const DISTINCT_VALUES_MAX: usize = 250;
 
 /// The name of a value in reports: a letter, or a Python literal such as `7` or `'yes'`.
 pub type ValueName = Cow<'static, str>;
@@ -34,8 +34,9 @@ const LETTERS: [&str; VALUES_MAX as usize] = ["a", "b", "c", "d", "e", "f", "g",
 
 /// The names `v9`, `v10` and so on, for values beyond the letters. Only Python programs have that
 /// many.
-static NUMBERED: LazyLock<Vec<String>> =
-    LazyLock::new(|| (LETTERS.len() + 1..=TABLE_MAX).map(|number| format!("v{number}")).collect());
+static NUMBERED: LazyLock<Vec<String>> = LazyLock::new(|| {
+    (LETTERS.len() + 1..=DISTINCT_VALUES_MAX).map(|number| format!("v{number}")).collect()
+});
 
 impl Alphabet {
     /// The single-letter names, indexed by value.

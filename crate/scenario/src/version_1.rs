@@ -5,7 +5,7 @@
 //! Anything that cannot be converted is left unchanged, and the version 2 parser then reports it.
 
 use crate::pairs::first_line;
-use crate::param_reader::chosen_ids;
+use crate::param_reader::choose_faulty_ids;
 use crate::schedule::entries;
 use crate::text::{Pair, escape, unescape};
 use crate::units::{millionths_text, time_text};
@@ -16,7 +16,7 @@ use bivouac_sim::sorting::sort_by_number;
 
 /// Each version 1 key with the version 2 key that replaces it.
 #[rustfmt::skip]
-const RENAMED: &[(&str, &str)] = &[
+const RENAMED_KEYS: &[(&str, &str)] = &[
     ("bad", "faulty"), ("t_pm", "t"), ("pick", "faulty"), ("adv", "strategy"), ("do", "schedule"),
     ("say", "schedule"), ("part", "schedule"), ("down_list", "schedule"), ("topo", "graph"),
     ("p_pm", "p"), ("p_ppm", "p"), ("topo_seed", "graph_seed"), ("jitter_pm", "jitter"),
@@ -31,7 +31,7 @@ const RENAMED: &[(&str, &str)] = &[
 
 /// The version 1 keys that have no equivalent in version 2.
 #[rustfmt::skip]
-const GONE: &[&str] = &[
+const REMOVED_KEYS: &[&str] = &[
     "then", "then_adv", "then_m", "then_f", "then_rounds", "order_seed", "links", "rewire_pm",
     "attach", "bandwidth", "bandwidth_sd", "ping_every", "silence", "known", "down_after",
     "down_after_sd", "up", "up_sd", "down", "down_sd", "part_from", "part_to", "pull_after",
@@ -41,7 +41,7 @@ const GONE: &[&str] = &[
 
 /// Renamed values, as `(version 1 key, old value, new value)`.
 #[rustfmt::skip]
-const WORDS: &[(&str, &str, &str)] = &[
+const RENAMED_VALUES: &[(&str, &str, &str)] = &[
     ("alg", "benor", "ben-or"), ("adv", "scripted", "honest"), ("adv", "cell", "course"),
     ("order", "a", "attack"), ("order", "r", "retreat"), ("topo", "er", "random"),
     ("stop", "oracle", "agreed"), ("stop", "local", "decided"), ("mode", "a", "crash"),
@@ -55,24 +55,25 @@ const WORDS: &[(&str, &str, &str)] = &[
 
 /// The library algorithms whose Python programs have changed since version 1, so their runs may
 /// differ.
-const REWRITTEN: &[&str] = &["ben-or", "consistency", "missing-line", "raft", "signed-messages"];
+const REWRITTEN_PROGRAMS: &[&str] =
+    &["ben-or", "consistency", "missing-line", "raft", "signed-messages"];
 
 /// The hint for a version 1 key that appears in a version 2 text: its new name, or that it was
 /// removed. Returns `None` if `key` is not a version 1 key.
-pub(crate) fn successor(key: &str) -> Option<Allowed> {
+pub(crate) fn rename_hint(key: &str) -> Option<Allowed> {
     let renamed =
-        RENAMED.iter().find(|(old, _)| *old == key).map(|&(_, to)| Allowed::Renamed { to });
-    renamed.or(GONE.contains(&key).then_some(Allowed::Nothing))
+        RENAMED_KEYS.iter().find(|(old, _)| *old == key).map(|&(_, to)| Allowed::Renamed { to });
+    renamed.or(REMOVED_KEYS.contains(&key).then_some(Allowed::Nothing))
 }
 
 /// Returns whether the pairs are in version 1. Early links also had a rules version `e`, which is
 /// removed here together with their checksum.
-pub(crate) fn recognise(pairs: &mut Vec<Pair>) -> bool {
-    let is_old = pairs.first() == Some(&("v", "1"));
-    if is_old && pairs.iter().any(|(key, _)| *key == "e") {
+pub(crate) fn detect(pairs: &mut Vec<Pair>) -> bool {
+    let is_version_1 = pairs.first() == Some(&("v", "1"));
+    if is_version_1 && pairs.iter().any(|(key, _)| *key == "e") {
         pairs.retain(|(key, _)| !["e", "c"].contains(key));
     }
-    is_old
+    is_version_1
 }
 
 /// Converts version 1 pairs to a version 2 text. If the run may differ from the original, this adds
@@ -80,31 +81,35 @@ pub(crate) fn recognise(pairs: &mut Vec<Pair>) -> bool {
 pub(crate) fn convert(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
     let pairs = pairs[1..].iter().filter(|(key, raw)| *key != "c" && !raw.is_empty());
     let pairs = pairs.map(|&(key, raw)| (key, raw.into())).collect();
-    let mut old = Old { pairs, differences: Vec::new() };
-    let algorithm = old.algorithm();
-    old.graph(&algorithm);
+    let mut conversion = Conversion { pairs, differences: Vec::new() };
+    let algorithm = conversion.algorithm();
+    conversion.graph(&algorithm);
     if ["gossip", "lottery"].contains(&&*algorithm) {
-        old.payments(algorithm == "lottery");
+        conversion.payments(algorithm == "lottery");
     }
     // With `tie=random`, version 1 kept a vote running after its state had stopped changing, so the
     // converted run may differ. List the setting in the warning about differences.
-    if old.get("tie") == Some("random") && algorithm != "om" {
-        old.differences.push("tie=random".into());
+    if conversion.get("tie") == Some("random") && algorithm != "om" {
+        conversion.differences.push("tie=random".into());
     }
-    old.schedule(&algorithm);
-    for key in GONE.iter().chain(&["clients"]) {
-        old.drop_unless(key, "", &[""]);
+    conversion.schedule(&algorithm);
+    for key in REMOVED_KEYS.iter().chain(&["clients"]) {
+        conversion.drop_unless(key, "", &[""]);
     }
-    if !old.differences.is_empty() {
-        notices.push(Notice::Converted { differences: old.differences });
+    if !conversion.differences.is_empty() {
+        notices.push(Notice::Converted { differences: conversion.differences });
     }
-    let new = old.pairs.iter().map(|(key, raw)| pair(key, raw)).filter(|it| !it.ends_with('='));
+    let new = conversion
+        .pairs
+        .iter()
+        .map(|(key, raw)| convert_pair(key, raw))
+        .filter(|it| !it.ends_with('='));
     new.fold("v=2".into(), |text, pair| format!("{text}&{pair}"))
 }
 
 /// Converts one version 1 pair to `key=value` in version 2, for all changes that do not depend on
 /// other keys.
-fn pair(key: &str, raw: &str) -> String {
+fn convert_pair(key: &str, raw: &str) -> String {
     let share =
         |factor: u64| raw.parse::<u32>().ok().map(|it| millionths_text(u64::from(it) * factor));
     let value = match key {
@@ -118,10 +123,10 @@ fn pair(key: &str, raw: &str) -> String {
         "inputs" | "domain" if unescape(raw).is_some_and(|list| list.starts_with('[')) => None,
         "bad" | "trusted" | "edges" | "inputs" | "domain" | "share_pm" | "power" | "places"
         | "names" => Some(raw.replace(',', "%2C").replace('.', ",")),
-        "py" => unescape(raw).map(|text| escape(&program(&text))),
-        _ => WORDS.iter().find(|it| (it.0, it.1) == (key, raw)).map(|it| it.2.into()),
+        "py" => unescape(raw).map(|text| escape(&convert_program(&text))),
+        _ => RENAMED_VALUES.iter().find(|it| (it.0, it.1) == (key, raw)).map(|it| it.2.into()),
     };
-    let key = RENAMED.iter().find(|(old, _)| *old == key).map_or(key, |(_, new)| new);
+    let key = RENAMED_KEYS.iter().find(|(old, _)| *old == key).map_or(key, |(_, new)| new);
     format!("{key}={}", value.as_deref().unwrap_or(raw))
 }
 
@@ -130,20 +135,22 @@ fn time(ticks: &str) -> String {
 }
 
 /// Converts the settings in the `# bivouac:` line of a Python program to version 2.
-fn program(text: &str) -> String {
+fn convert_program(text: &str) -> String {
     let old =
         first_line(text).split_whitespace().filter_map(|word| Some((word, word.split_once('=')?)));
-    old.fold(text.into(), |text, (word, (key, raw))| text.replacen(word, &pair(key, raw), 1))
+    old.fold(text.into(), |text, (word, (key, raw))| {
+        text.replacen(word, &convert_pair(key, raw), 1)
+    })
 }
 
 /// The state of a conversion: the version 1 pairs being rewritten, and the settings found so far
 /// that version 2 cannot reproduce exactly (`differences`).
-struct Old<'a> {
+struct Conversion<'a> {
     pairs: Vec<(&'a str, String)>,
     differences: Vec<String>,
 }
 
-impl<'a> Old<'a> {
+impl<'a> Conversion<'a> {
     fn get(&self, key: &str) -> Option<&str> {
         self.pairs.iter().find(|pair| pair.0 == key).map(|pair| &*pair.1)
     }
@@ -168,7 +175,7 @@ impl<'a> Old<'a> {
     }
 
     /// Sets `key` to its version 1 `default` if it is missing, and returns the key's value.
-    fn keep(&mut self, key: &'a str, default: &str) -> String {
+    fn set_default(&mut self, key: &'a str, default: &str) -> String {
         let value = self.take(key, default);
         self.set(key, &value);
         value
@@ -184,14 +191,14 @@ impl<'a> Old<'a> {
             return;
         }
         if is_given {
-            self.differ(format!("{key}={}", crate::labels::shown(&value, 20)));
+            self.add_difference(format!("{key}={}", crate::labels::sanitize(&value, 20)));
         } else {
-            self.differ(format!("alg={}", self.get("alg").unwrap_or_default()));
+            self.add_difference(format!("alg={}", self.get("alg").unwrap_or_default()));
         }
     }
 
     /// Records a setting that version 2 cannot reproduce, unless it is already listed.
-    fn differ(&mut self, difference: String) {
+    fn add_difference(&mut self, difference: String) {
         if !self.differences.contains(&difference) {
             self.differences.push(difference);
         }
@@ -216,7 +223,7 @@ impl<'a> Old<'a> {
             self.set("rounds", &receipts.saturating_add(1).to_string());
         } else if name == "om" && self.get("adv") == Some("random") {
             self.set("adv", "equivocate");
-        } else if REWRITTEN.contains(&&*name) {
+        } else if REWRITTEN_PROGRAMS.contains(&&*name) {
             self.replace("alg", &name);
         }
         // In version 1, a message could make several hops in one round, so programs with rounds may
@@ -247,7 +254,7 @@ impl<'a> Old<'a> {
     fn graph(&mut self, algorithm: &str) {
         let n = u64::from(self.n());
         let was_random = ["neighbours", "gossip", "lottery"].contains(&algorithm);
-        let kind = self.keep("topo", if was_random { "er" } else { "" });
+        let kind = self.set_default("topo", if was_random { "er" } else { "" });
         let edges = self.take("edges", "");
         let star = (1..n).map(|leaf| format!("0-{leaf}")).collect::<Vec<_>>().join(".");
         let links = match &*kind {
@@ -277,19 +284,19 @@ impl<'a> Old<'a> {
     /// became constants in version 2.
     fn payments(&mut self, is_lottery: bool) {
         let is_course = self.get("loc") == Some("course");
-        let of_network = |ideal, course| [if is_course { course } else { ideal }];
-        let service = self.keep("gossip", if is_lottery { "push" } else { "pull" });
-        self.keep("until", if is_lottery { "60s" } else { "5.2s" });
-        self.drop_unless("hello", if is_lottery { "off" } else { "on" }, &of_network("off", "on"));
+        let for_network = |ideal, course| [if is_course { course } else { ideal }];
+        let service = self.set_default("gossip", if is_lottery { "push" } else { "pull" });
+        self.set_default("until", if is_lottery { "60s" } else { "5.2s" });
+        self.drop_unless("hello", if is_lottery { "off" } else { "on" }, &for_network("off", "on"));
         self.drop_unless("bandwidth", "50", &["free"]);
         if service.contains("pull") || service.contains("uniform") || service == "ranged" {
-            self.keep("pull_every", "500ms");
+            self.set_default("pull_every", "500ms");
         }
         let is_read = ["pull", "push_pull"].contains(&&*service);
         self.drop_unless(
             "known",
             "sent",
-            &of_network("sent", if is_read { "live" } else { "sent" }),
+            &for_network("sent", if is_read { "live" } else { "sent" }),
         );
         let client = self.client(is_course, is_lottery);
         let is_signed = self.take("sign", "on") == "on";
@@ -301,7 +308,7 @@ impl<'a> Old<'a> {
         } else {
             "off"
         };
-        self.drop_unless("validate", "on", &of_network("skip", validation));
+        self.drop_unless("validate", "on", &for_network("skip", validation));
         if self.get("downtime") == Some("random") && !is_course {
             self.replace("downtime", "random");
         }
@@ -334,21 +341,21 @@ impl<'a> Old<'a> {
             self.set("client", "none");
         } else {
             self.drop_unless("clients", "1", &["1"]);
-            self.keep("produce_count", "65535");
+            self.set_default("produce_count", "65535");
         }
-        let mut kind = self.keep("client", "conflicting");
+        let mut kind = self.set_default("client", "conflicting");
         if is_lottery && self.get("adv") == Some("private") && kind != "plain" {
             self.replace("client", "plain");
             kind = "plain".into();
         }
         if kind != "none" {
             let seed = self.number("topo_seed").or(self.number("seed")).unwrap_or(1);
-            let are_two = self.n() == 1 || client_draws(self.n(), 2, seed).len() == 2;
+            let has_distinct_links = self.n() == 1 || client_draws(self.n(), 2, seed).len() == 2;
             let links = if is_course {
                 "6"
             } else if kind == "plain" {
                 "1"
-            } else if are_two {
+            } else if has_distinct_links {
                 "2"
             } else {
                 ""
@@ -368,8 +375,8 @@ impl<'a> Old<'a> {
     fn lottery(&mut self, service: &str, has_client: bool) {
         // No converted lottery gives the same run as before: in version 1, miners stopped at the
         // height `blocks`, and fetched missing blocks in another way. So always warn.
-        self.differ("alg=lottery".into());
-        self.keep("mine_mean", "1500000");
+        self.add_difference("alg=lottery".into());
+        self.set_default("mine_mean", "1500000");
         if self.get("mine") == Some("normal") {
             let fifth = self.number("mine_mean").map(|mean| (mean / 5).to_string());
             self.drop_unless("mine_sd", "300000", &[&fifth.unwrap_or_default()]);
@@ -378,17 +385,17 @@ impl<'a> Old<'a> {
             self.replace("adv", "honest");
         }
         // In version 2, payments and blocks share one fanout and one time to live.
-        for (key, default, of_blocks, block_default) in
+        for (key, default, block_key, block_default) in
             [("fanout", "3", "block_fanout", "6"), ("ttl", "4", "block_ttl", "3")]
         {
-            let value = self.take(of_blocks, block_default);
-            let own = self.take(key, default);
+            let value = self.take(block_key, block_default);
+            let payment_value = self.take(key, default);
             if !["flood", "direct"].contains(&service) {
-                self.set(key, &own);
+                self.set(key, &payment_value);
                 self.drop_unless(
                     key,
                     "",
-                    &[if has_client || service != "push" { &value } else { &own }],
+                    &[if has_client || service != "push" { &value } else { &payment_value }],
                 );
                 self.set(key, &value);
             }
@@ -396,8 +403,9 @@ impl<'a> Old<'a> {
         // In version 2 the merchant ships once a payment is confirmed, so `ship` and `confirm`
         // merge. Only the double-spend attack depends on `ship`.
         let is_private = self.get("adv") == Some("private");
-        let (kept, other) = if is_private { ("ship", "confirm") } else { ("confirm", "ship") };
-        let depth = self.take(kept, if is_private { "2" } else { "6" });
+        let (merged_key, other) =
+            if is_private { ("ship", "confirm") } else { ("confirm", "ship") };
+        let depth = self.take(merged_key, if is_private { "2" } else { "6" });
         self.drop_unless(other, if is_private { "6" } else { &depth }, &[&depth]);
         self.set("confirm", &depth);
     }
@@ -447,13 +455,14 @@ impl<'a> Old<'a> {
             // Entries without a tick come first.
             tick.map_or(0, |tick| tick.saturating_add(1))
         });
-        let mut new: Vec<String> = old.iter().map(|it| entry(it, algorithm, &mut faulty)).collect();
+        let mut new: Vec<String> =
+            old.iter().map(|it| convert_entry(it, algorithm, &mut faulty)).collect();
         // In version 1, a scripted lie had no effect while its sender was honest.
         if !lies.is_empty() && old.iter().any(|entry| entry.contains("-turn-")) {
             self.differences.push("say".into());
         }
         for lie in lies.split_terminator('.') {
-            new.push(match message(&lie.split('-').collect::<Vec<_>>(), algorithm) {
+            new.push(match convert_message(&lie.split('-').collect::<Vec<_>>(), algorithm) {
                 Some((link, "x")) => format!("drop-{link}"),
                 Some((link, value)) => format!("alter-{link}-says-{value}"),
                 None => lie.into(),
@@ -478,11 +487,11 @@ impl<'a> Old<'a> {
         if let Some(ids) = self.get("bad") {
             return ids.split('.').filter_map(|id| id.parse().ok()).collect();
         }
-        let t = ["t", "t_pm"].into_iter().find_map(|key| Some(pair(key, self.get(key)?)));
+        let t = ["t", "t_pm"].into_iter().find_map(|key| Some(convert_pair(key, self.get(key)?)));
         let t = t.and_then(|pair| {
             ParamType::Count { max: u32::MAX }.read("t", &pair["t=".len()..], None).ok()
         });
-        chosen_ids(
+        choose_faulty_ids(
             self.n(),
             t.as_ref(),
             self.get("pick") == Some("random"),
@@ -493,7 +502,7 @@ impl<'a> Old<'a> {
 
 /// Converts one entry of `do`, the fault schedule of version 1. `faulty` lists the nodes that are
 /// Byzantine so far, and is updated if the entry switches a node between honest and Byzantine.
-fn entry(old: &str, algorithm: &str, faulty: &mut Vec<NodeId>) -> String {
+fn convert_entry(old: &str, algorithm: &str, faulty: &mut Vec<NodeId>) -> String {
     let (head, payload) = old.split_at(old.find('(').unwrap_or(old.len()));
     let words: Vec<&str> = head.split('-').collect();
     let timed =
@@ -520,10 +529,12 @@ fn entry(old: &str, algorithm: &str, faulty: &mut Vec<NodeId>) -> String {
             faulty.extend((!was_faulty).then_some(id));
             timed(format!("{}-{node}", if was_faulty { "restore" } else { "corrupt" }))
         }
-        [_, "inject", ref rest @ ..] if let Some((link, value)) = message(rest, algorithm) => {
+        [_, "inject", ref rest @ ..]
+            if let Some((link, value)) = convert_message(rest, algorithm) =>
+        {
             timed(format!("inject-{link}-says-{value}"))
         }
-        [_, "cut", one, two] => timed(format!("cut-{one}-from-{two}")),
+        [_, "cut", one, other] => timed(format!("cut-{one}-from-{other}")),
         [_, "partition", ref side @ ..] => timed(format!("isolate-{}", side.join("-"))),
         [_, "fire", node] => timed(format!("timeout-{node}")),
         _ => timed(words[1..].join("-")),
@@ -533,7 +544,7 @@ fn entry(old: &str, algorithm: &str, faulty: &mut Vec<NodeId>) -> String {
 
 /// Converts a version 1 message reference, given by path or by round and phase, into a version 2
 /// selector and the message's value.
-fn message<'a>(words: &[&'a str], algorithm: &str) -> Option<(String, &'a str)> {
+fn convert_message<'a>(words: &[&'a str], algorithm: &str) -> Option<(String, &'a str)> {
     let [name @ .., from, to, value] = words else { return None };
     let which = match (algorithm, name) {
         ("om", [] | [_]) => format!("round-{}", name.len() + 1),

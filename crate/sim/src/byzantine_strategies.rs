@@ -88,20 +88,20 @@ impl Adversary {
     }
 
     /// The value that the sender of `key` really sends to `to` when the algorithm wants to send
-    /// `held`. Returns `None` if the sender withholds the message or has crashed.
-    pub fn value_sent(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
+    /// `true_value`. Returns `None` if the sender withholds the message or has crashed.
+    pub fn value_sent(&self, key: &MessageKey, to: NodeId, true_value: Value) -> Option<Value> {
         if self.is_honest(key.sender()) {
-            Some(held)
+            Some(true_value)
         } else if self.crashes() && self.has_crashed(key, to) {
             None
         } else {
-            self.strategy_value(key, to, held)
+            self.strategy_value(key, to, true_value)
         }
     }
 
     /// Whether the strategy chooses its lie from the receiver and the true value alone. If true,
     /// the lie is the same in every round and for every relay path.
-    pub fn ignores_path(&self) -> bool {
+    pub fn ignores_message_key(&self) -> bool {
         use Strategy::{Alternate, AlternateEven, Constant, Flip, Honest, Silent, Split};
         matches!(
             self.strategy,
@@ -109,30 +109,30 @@ impl Adversary {
         )
     }
 
-    /// The value that a Byzantine sender sends to `to` in place of the true value `held`, or `None`
-    /// if the strategy withholds the message.
-    pub fn strategy_value(&self, key: &MessageKey, to: NodeId, held: Value) -> Option<Value> {
+    /// The value that a Byzantine sender sends to `to` in place of the true value `true_value`, or
+    /// `None` if the strategy withholds the message.
+    pub fn strategy_value(&self, key: &MessageKey, to: NodeId, true_value: Value) -> Option<Value> {
         // A message without a value cannot be falsified, only withheld.
-        if held == NOTHING {
-            return (self.strategy != Strategy::Silent).then_some(held);
+        if true_value == NOTHING {
+            return (self.strategy != Strategy::Silent).then_some(true_value);
         }
-        let [one, two] = key.counters();
+        let [key_high, key_low] = key.counters();
         let from = u64::from(key.sender());
-        let to_all = u64::from(to);
+        let receiver = u64::from(to);
         Some(match self.strategy {
-            Strategy::Tamper => return Self::tampered(key, held),
-            Strategy::Alternate if to.is_multiple_of(2) => held,
-            Strategy::AlternateEven if !to.is_multiple_of(2) => held,
-            Strategy::Honest | Strategy::Crash => held,
+            Strategy::Tamper => return Self::tampered(key, true_value),
+            Strategy::Alternate if to.is_multiple_of(2) => true_value,
+            Strategy::AlternateEven if !to.is_multiple_of(2) => true_value,
+            Strategy::Honest | Strategy::Crash => true_value,
             Strategy::Constant(value) => value,
             Strategy::Flip | Strategy::Alternate | Strategy::AlternateEven => {
-                self.next_value(held, &[one, two, to_all])
+                self.next_value(true_value, &[key_high, key_low, receiver])
             }
             Strategy::Split(even, _) if to.is_multiple_of(2) => even,
             Strategy::Split(_, odd) => odd,
             Strategy::Course if key.phase() == 1 => self.random_value(&[from]),
-            Strategy::Random | Strategy::Course => self.random_value(&[one, two]),
-            Strategy::Equivocate => self.random_value(&[one, two, to_all]),
+            Strategy::Random | Strategy::Course => self.random_value(&[key_high, key_low]),
+            Strategy::Equivocate => self.random_value(&[key_high, key_low, receiver]),
             Strategy::Same => self.random_value(&[from]),
             Strategy::Stubborn => self.inputs[key.sender() as usize],
             Strategy::Silent => return None,
@@ -150,21 +150,21 @@ impl Adversary {
     /// the first receiver that no longer gets the broadcast.
     pub fn has_crashed(&self, key: &MessageKey, to: NodeId) -> bool {
         let bits = draw(self.seed, Purpose::LIE, &[u64::from(key.sender())]);
-        let last = 1 + below(CRASH_ROUND_MAX, bits);
+        let round = 1 + below(CRASH_ROUND_MAX, bits);
         let phase = 1 + (bits & 1);
         let first_missed = below(self.faulty.len() as u64, bits.rotate_left(32));
-        let crash = (last, phase, first_missed);
+        let crash = (round, phase, first_missed);
         (u64::from(key.round()), u64::from(key.phase()), u64::from(to)) >= crash
     }
 
     /// Implements `Strategy::Tamper`: the first half of the copies keep their value, and the second
     /// half become `TAMPERED`. If the number of copies is odd, the last one is withheld.
-    fn tampered(key: &MessageKey, held: Value) -> Option<Value> {
-        let MessageKey::Sequence(sequence) = key else { return Some(held) };
+    fn tampered(key: &MessageKey, true_value: Value) -> Option<Value> {
+        let MessageKey::Sequence(sequence) = key else { return Some(true_value) };
         let copy = sequence.copy.0;
         let half = sequence.copy.1 / 2;
         if copy < half {
-            Some(held)
+            Some(true_value)
         } else if copy < 2 * half {
             Some(TAMPERED)
         } else {
@@ -173,7 +173,7 @@ impl Adversary {
     }
 
     fn random_value(&self, counters: &[u64]) -> Value {
-        self.value_of_draw(self.lie_draw().by(counters))
+        self.draw_to_value(self.lie_draw().then_all(counters))
     }
 
     /// The partly computed hash from which random lies are drawn. The caller finishes the draw by
@@ -183,17 +183,17 @@ impl Adversary {
     }
 
     /// Maps a random draw to one of the run's values, uniformly.
-    pub(crate) fn value_of_draw(&self, lie_draw: DrawState) -> Value {
+    pub(crate) fn draw_to_value(&self, lie_draw: DrawState) -> Value {
         Value(below(u64::from(self.values), lie_draw.bits()) as u8)
     }
 
-    /// The value after `held` in the list of values, wrapping around. `NO_PROPOSAL` has no
+    /// The value after `true_value` in the list of values, wrapping around. `NO_PROPOSAL` has no
     /// successor, so it is replaced with a random value.
-    fn next_value(&self, held: Value, counters: &[u64]) -> Value {
-        if held == NO_PROPOSAL {
+    fn next_value(&self, true_value: Value, counters: &[u64]) -> Value {
+        if true_value == NO_PROPOSAL {
             self.random_value(counters)
         } else {
-            Value((held.0 + 1) % self.values)
+            Value((true_value.0 + 1) % self.values)
         }
     }
 }

@@ -26,7 +26,7 @@ use hooks::Hooks;
 pub use hooks::{FaultSource, Outgoing, Supervisor, Twin};
 use nodes::TypedNodes;
 pub use nodes::{AnyNodes, Input};
-pub use observer::{HiddenState, Look, Observation, Observer};
+pub use observer::{HiddenState, Observation, Observer, RoundObservation};
 use queued::{DeliveryStep, Queued};
 
 use crate::byzantine_strategies::Adversary;
@@ -88,32 +88,32 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     /// If true, no further round ends once the run is stopped early, for example at its time limit.
     /// If false, all remaining rounds end at that moment, so that nodes stop waiting and can
     /// decide.
-    no_rounds_after_cut: bool,
+    skips_rounds_after_stop: bool,
     queue: Queue<Queued>,
     /// A buffer for the effects that a handler requests, reused between events to avoid
     /// allocations.
     effects: Vec<Effect>,
     /// True while nodes may still send messages. Becomes false when the message limit is reached or
     /// the run is stopped early.
-    open: bool,
+    is_open: bool,
     /// Set to the message limit once that limit has prevented a message from being sent.
     reached_limit: Option<u32>,
     /// If true, the run ends as soon as the message limit blocks a message. If false, the messages
     /// that are already in transit still arrive.
-    ends_when_full: bool,
+    ends_at_message_limit: bool,
     /// The number of the last round that has ended. `last_round_end` is the tick at which it ended.
-    ended: Round,
+    rounds_ended: Round,
     last_round_end: Option<Tick>,
     /// The number of correct nodes that have decided. If `awaited` is set, the run ends when all
     /// the nodes that it lists have decided.
-    decided: u32,
+    decided_count: u32,
     awaited: Option<Vec<NodeId>>,
     /// For each crashed node, the work that is postponed until it restarts: timers and ends of
     /// rounds that it missed, and what was left of the handler in which it crashed.
     deferred: BTreeMap<NodeId, Vec<Deferred>>,
     /// The number of messages that each node has sent, indexed by node id.
     sent_by: Vec<u32>,
-    size: u32,
+    node_count: u32,
     nodes: T,
 }
 
@@ -134,19 +134,19 @@ impl Engine {
             observer: setup.observer,
             hooks: Hooks::new(setup.source, setup.supervisor),
             now: 0,
-            no_rounds_after_cut: false,
+            skips_rounds_after_stop: false,
             queue: Queue::new(),
             effects: Vec::new(),
-            open: true,
+            is_open: true,
             reached_limit: None,
-            ends_when_full: false,
-            ended: 0,
+            ends_at_message_limit: false,
+            rounds_ended: 0,
             last_round_end: None,
-            decided: 0,
+            decided_count: 0,
             awaited: None,
             deferred: BTreeMap::new(),
             sent_by: vec![0; nodes.len()],
-            size: nodes.len() as u32,
+            node_count: nodes.len() as u32,
             nodes: TypedNodes::new(nodes),
         });
         engine.start();
@@ -162,8 +162,8 @@ impl Engine {
     /// Makes the run end as soon as the message limit blocks a message. Protocols with timeouts
     /// need this, because their nodes would mistake the blocked message for a silent sender.
     pub fn end_at_message_limit(&mut self) {
-        self.ends_when_full = true;
-        self.end_if_full();
+        self.ends_at_message_limit = true;
+        self.stop_if_at_message_limit();
     }
 
     /// Returns the message limit if it has blocked a message, and `None` otherwise.
@@ -172,16 +172,16 @@ impl Engine {
     }
 
     #[inline]
-    fn end_if_full(&mut self) {
-        if self.ends_when_full && self.reached_limit.is_some() {
-            self.cut();
+    fn stop_if_at_message_limit(&mut self) {
+        if self.ends_at_message_limit && self.reached_limit.is_some() {
+            self.stop_run();
         }
     }
 
     fn start(&mut self) {
         self.add_twins();
         self.apply_before_start();
-        if let Some(first) = self.observer.as_ref().map(|observer| observer.first) {
+        if let Some(first) = self.observer.as_ref().map(|observer| observer.first_round_end) {
             self.queue.push(first, Queued::Observe);
         }
         if let Some(ticks) = self.network.round_ticks {
@@ -189,7 +189,7 @@ impl Engine {
                 self.queue.push(Tick::from(round) * ticks, Queued::EndRound);
             }
         }
-        for node in 0..self.size {
+        for node in 0..self.node_count {
             self.run_node(node, NONE, Input::Start);
         }
     }
@@ -205,12 +205,12 @@ impl Engine {
             if self.action_is_due() {
                 self.apply_next_action();
                 self.after_step(None);
-                self.end_what_is_over();
+                self.end_run_or_rounds_if_due();
                 continue;
             }
             if self.reaches_until() {
                 self.now = self.until.unwrap_or(self.now);
-                self.cut();
+                self.stop_run();
             }
             match self.queue.pop() {
                 Some((tick, event)) => self.handle(tick, event),
@@ -252,8 +252,8 @@ impl Engine {
     }
 
     /// The current value of each node (see [`Node::held`]), indexed by node id.
-    pub fn held(&self) -> Vec<Option<Value>> {
-        self.nodes.held()
+    pub fn held_values(&self) -> Vec<Option<Value>> {
+        self.nodes.held_values()
     }
 
     /// What the observer, which watches the nodes' values after each round, has found out about
@@ -263,49 +263,52 @@ impl Engine {
     }
 
     /// Whether a node is neither offline nor crashed.
-    fn online(&self, node: NodeId) -> bool {
-        self.faults.omissions.online(node) && !self.faults.crashed(node)
+    fn is_online(&self, node: NodeId) -> bool {
+        self.faults.omissions.is_online(node) && !self.faults.is_crashed(node)
     }
 
     fn handle(&mut self, tick: Tick, event: Queued) {
         self.now = tick;
         match event {
-            Queued::Message(delivery) => self.step(delivery),
-            Queued::Own(id, slot, cause) => self.run_node(id, cause, Input::Receive(slot)),
+            Queued::Message(delivery) => self.advance_delivery(delivery),
+            Queued::SelfMessage(id, slot, cause) => self.run_node(id, cause, Input::Receive(slot)),
             Queued::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
             Queued::Observe => self.observe(),
             Queued::EndRound => _ = self.end_round(),
         }
-        self.end_what_is_over();
+        self.end_run_or_rounds_if_due();
     }
 
     /// Runs after each event. Stops the run if it must end at the message limit, or if all nodes
     /// whose decision it waits for have decided. Then, while no event is queued, ends the next
     /// round.
     #[inline]
-    fn end_what_is_over(&mut self) {
-        self.end_if_full();
-        if self.open && self.awaited.as_ref().is_some_and(|it| it.len() == self.decided as usize) {
-            self.cut();
+    fn end_run_or_rounds_if_due(&mut self) {
+        self.stop_if_at_message_limit();
+        if self.is_open
+            && self.awaited.as_ref().is_some_and(|it| it.len() == self.decided_count as usize)
+        {
+            self.stop_run();
         }
         while !self.rounds_are_over() && self.queue.is_empty() && self.end_round() {}
     }
 
     fn rounds_are_over(&self) -> bool {
-        self.ended >= self.rounds
+        self.rounds_ended >= self.rounds
     }
 
     /// Tells every node that no message of the current round can arrive any more. Returns `false`
-    /// if no round is left, or if the round has to wait for a scheduled entry (see `rounds_wait`).
+    /// if no round is left, or if the round has to wait for a scheduled entry (see
+    /// `must_postpone_round_end`).
     fn end_round(&mut self) -> bool {
-        if self.rounds_are_over() || self.rounds_wait() {
+        if self.rounds_are_over() || self.must_postpone_round_end() {
             return false;
         }
         self.last_round_end = Some(self.now);
-        self.ended += 1;
-        let round = self.ended;
+        self.rounds_ended += 1;
+        let round = self.rounds_ended;
         self.trace.announce_round_end(self.now);
-        for node in 0..self.size {
+        for node in 0..self.node_count {
             self.run_node(node, NONE, Input::RoundEnded(round));
         }
         true
@@ -315,40 +318,45 @@ impl Engine {
     /// sending is already blocked, this ends the run instead, because the observer would wrongly
     /// conclude that the values have stopped changing by themselves.
     fn observe(&mut self) {
-        if !self.open {
-            return self.cut();
+        if !self.is_open {
+            return self.stop_run();
         }
         if self.faults.is_pending(self.now) {
             self.forget_history();
         }
         let hidden = self.hidden_state();
         let Some(observer) = &mut self.observer else { return };
-        let held = self.nodes.held().into_iter().map(|held| held.unwrap_or(observer::ABSENT));
-        let Look { unanimous, again } =
-            observer.look(&held.collect::<Vec<_>>(), hidden, self.decided);
+        let held =
+            self.nodes.held_values().into_iter().map(|held| held.unwrap_or(observer::ABSENT));
+        let RoundObservation { unanimous, next_in } =
+            observer.observe_round(&held.collect::<Vec<_>>(), hidden, self.decided_count);
         if let Some((value, round)) = unanimous {
             self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value, round, NONE);
         }
-        match again {
+        match next_in {
             Some(ticks) => self.queue.push(self.now + ticks, Queued::Observe),
-            None => self.cut(),
+            None => self.stop_run(),
         }
     }
 
-    /// What the next rounds depend on besides the values of the correct nodes. Until an entry of the
-    /// schedule has had an effect, all of it follows from these values, so it is left empty.
+    /// What the next rounds depend on besides the values of the correct nodes. Until an entry of
+    /// the schedule has had an effect, all of it follows from these values, so it is left empty.
     fn hidden_state(&self) -> HiddenState {
         let mut state = HiddenState::default();
-        if self.faults.applied() == 0 || !self.observer.as_ref().is_some_and(|it| it.repeats) {
+        if self.faults.applied_count() == 0
+            || !self.observer.as_ref().is_some_and(|it| it.detects_cycles)
+        {
             return state;
         }
-        for (node, held) in (0..).zip(self.nodes.held()).filter(|it| !self.is_byzantine(it.0)) {
+        for (node, held) in
+            (0..).zip(self.nodes.held_values()).filter(|it| !self.is_byzantine(it.0))
+        {
             state.values.push(held);
             state.values.extend(self.nodes.heard(node));
         }
         let messages = self.trace.messages();
-        for delivery in self.queue.all().filter_map(|(_, event)| event.delivery()) {
-            let row = delivery.number(&self.trace) as usize;
+        for delivery in self.queue.iter().filter_map(|(_, event)| event.delivery()) {
+            let row = delivery.row(&self.trace) as usize;
             let value = (!delivery.lost).then(|| self.nodes.view(delivery.slot).value);
             state.in_transit.push((messages.from[row], messages.to[row], value));
         }
@@ -368,39 +376,39 @@ impl Engine {
     /// Notes that `node` chose its value at random, so the observer must not conclude from a
     /// repeated state that the run is stuck. Byzantine nodes are ignored, because their values are
     /// not observed.
-    fn note_chance(&mut self, node: NodeId) {
+    fn note_random_choice(&mut self, node: NodeId) {
         if !self.is_byzantine(node) {
             self.forget_history();
         }
     }
 
     fn reaches_until(&mut self) -> bool {
-        let Some(until) = self.until.filter(|_| self.open) else { return false };
+        let Some(until) = self.until.filter(|_| self.is_open) else { return false };
         self.queue.next_tick().is_some_and(|next| next >= until)
     }
 
     /// Stops the run: records every message in transit as cut off, and blocks further sends.
-    fn cut(&mut self) {
-        self.open = false;
-        if self.no_rounds_after_cut {
+    fn stop_run(&mut self) {
+        self.is_open = false;
+        if self.skips_rounds_after_stop {
             self.limit_rounds(0);
         }
-        let mut left = self.queue.drain();
+        let mut pending = self.queue.drain();
         // Record the undelivered messages in the order in which they were sent, not in the order in
         // which they would have arrived.
-        sort_by_number(&mut left, |(_, event)| {
+        sort_by_number(&mut pending, |(_, event)| {
             event.delivery().map_or(0, |delivery| delivery.sequence.into())
         });
-        for (_, event) in left {
+        for (_, event) in pending {
             let Queued::Message(delivery) = event else { continue };
             let trace = &mut self.trace;
             let now = self.now;
-            let number = delivery.number(trace);
+            let row = delivery.row(trace);
             match delivery.step {
                 DeliveryStep::Handle | DeliveryStep::Reject => {
-                    trace.handle(now, number, Outcome::Cut, NONE)
+                    trace.handle(now, row, Outcome::Cut, NONE)
                 }
-                _ => trace.end(now, number, Outcome::Cut, NONE),
+                _ => trace.end(now, row, Outcome::Cut, NONE),
             };
             self.nodes.discard(delivery.slot);
         }

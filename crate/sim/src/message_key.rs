@@ -14,11 +14,11 @@ pub enum MessageKey {
     Path(Path),
     /// The round and phase of a message, and its sender.
     Step(StepKey),
-    /// A serial number per sender, for protocols without rounds.
+    /// A sequence number per sender, for protocols without rounds.
     Sequence(SequenceKey),
 }
 
-/// Identifies a message by its sender and a serial number.
+/// Identifies a message by its sender and a sequence number.
 #[derive(Clone, Copy, PartialEq, Eq, PartialOrd, Ord, Hash, Debug)]
 pub struct SequenceKey {
     /// The sender.
@@ -139,7 +139,7 @@ impl Path {
     }
 
     /// Whether `node` is on the path.
-    pub fn passes(&self, node: NodeId) -> bool {
+    pub fn contains(&self, node: NodeId) -> bool {
         self.hops().iter().any(|&hop| NodeId::from(hop) == node)
     }
 

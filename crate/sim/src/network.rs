@@ -36,8 +36,8 @@ pub struct Route {
 /// choices about that message, such as its jitter or loss.
 #[inline]
 pub(crate) fn counters(key: &MessageKey, to: NodeId) -> [u64; 3] {
-    let [one, two] = key.counters();
-    [one, two, u64::from(to)]
+    let [key_high, key_low] = key.counters();
+    [key_high, key_low, u64::from(to)]
 }
 
 /// The state of the network during a run: delays, messengers, inboxes and FIFO order.
@@ -46,7 +46,7 @@ pub struct Network {
     seed: u64,
     /// The partly computed hash from which random variations in travel time (jitter) are drawn.
     /// Each draw finishes it with the numbers that identify a message.
-    travel: DrawState,
+    jitter_draw: DrawState,
     jitter_pm: u64,
     /// The delay between two nodes in ticks, before jitter, indexed by the difference of their ids.
     base_delays: Vec<Tick>,
@@ -64,12 +64,12 @@ impl Network {
     /// The network of `nodes` nodes at the start of a run.
     pub fn new(config: &NetworkConfig, nodes: u32, seed: u64) -> Self {
         let base_delays = match config.messengers {
-            Some(_) => chords(nodes, config.delay),
+            Some(_) => circle_delays(nodes, config.delay),
             None => vec![config.delay; nodes as usize],
         };
         Self {
             seed,
-            travel: start_draw(seed, Purpose::JITTER),
+            jitter_draw: start_draw(seed, Purpose::JITTER),
             jitter_pm: config.jitter_pm,
             base_delays,
             regions: config.regions.clone(),
@@ -93,7 +93,7 @@ impl Network {
     /// Enforces FIFO order: returns the extra ticks by which a message due at `arrives` must be
     /// delayed to come after the earlier messages on its link. Later messages will wait for this
     /// one.
-    pub(crate) fn wait_in_line(&mut self, from: NodeId, to: NodeId, arrives: Tick) -> Tick {
+    pub(crate) fn fifo_delay(&mut self, from: NodeId, to: NodeId, arrives: Tick) -> Tick {
         let Some(last_arrivals) = &mut self.last_arrivals else { return 0 };
         let last = last_arrivals.entry((from, to)).or_default();
         // In lockstep, gaps would add up and push the last messages of a link out of their round.
@@ -109,10 +109,10 @@ impl Network {
         self.inboxes.as_mut().map_or(now, |it| it.enqueue(now, to, meta, counters(key, to)))
     }
 
-    /// Whether the receiver rejects a message as invalid or tampered with. `says` is the value that
-    /// the message carries. Always false in a network without message validation.
-    pub fn rejects(&self, meta: &MessageMeta, says: Value) -> bool {
-        self.inboxes.as_ref().is_some_and(|inboxes| inboxes.rejects(meta, says))
+    /// Whether the receiver rejects a message as invalid or tampered with. `value` is the value
+    /// that the message carries. Always false in a network without message validation.
+    pub fn rejects(&self, meta: &MessageMeta, value: Value) -> bool {
+        self.inboxes.as_ref().is_some_and(|inboxes| inboxes.rejects(meta, value))
     }
 
     /// Computes the departure and arrival of a message that is sent at `now`. If the sender has
@@ -124,7 +124,7 @@ impl Network {
     }
 
     fn travel_time(&self, from: NodeId, to: NodeId, counters: &[u64]) -> Tick {
-        let usual = match self.regions.as_ref().map(|regions| regions.between(from, to)) {
+        let base_delay = match self.regions.as_ref().map(|regions| regions.between(from, to)) {
             None => self.base_delays[from.abs_diff(to) as usize],
             Some(Latency::Fixed(ticks)) => ticks,
             Some(random) => {
@@ -132,20 +132,20 @@ impl Network {
             }
         };
         if self.jitter_pm == 0 {
-            return usual;
+            return base_delay;
         }
-        let bits = self.travel.by(counters).bits();
-        usual * (1_000 - self.jitter_pm + below(2 * self.jitter_pm + 1, bits)) / 1_000
+        let bits = self.jitter_draw.then_all(counters).bits();
+        base_delay * (1_000 - self.jitter_pm + below(2 * self.jitter_pm + 1, bits)) / 1_000
     }
 }
 
-/// The delays between `n` nodes on a circle whose diameter takes `across` ticks, indexed by the
+/// The delays between `n` nodes on a circle whose diameter takes `diameter` ticks, indexed by the
 /// difference of their ids. Uses the sine of `libm`, which gives the same result on every machine.
-fn chords(n: u32, across: Tick) -> Vec<Tick> {
+fn circle_delays(n: u32, diameter: Tick) -> Vec<Tick> {
     (0..n)
-        .map(|apart| {
-            let angle = std::f64::consts::PI * f64::from(apart) / f64::from(n);
-            libm::round(libm::sin(angle) * across as f64) as Tick
+        .map(|id_difference| {
+            let angle = std::f64::consts::PI * f64::from(id_difference) / f64::from(n);
+            libm::round(libm::sin(angle) * diameter as f64) as Tick
         })
         .collect()
 }

@@ -162,8 +162,9 @@ pub trait Node {
     /// Called when a client gives the node a command.
     fn request(&mut self, _command: &str, _cx: &mut Context<Self::Message>) {}
 
-    /// The node that mines for this one: itself, or the leader of its pool. `None` if it is no miner.
-    fn mines_through(&self) -> Option<NodeId> {
+    /// The node that mines for this one: itself, or the leader of its pool. `None` if it is no
+    /// miner.
+    fn pool_miner(&self) -> Option<NodeId> {
         None
     }
 
@@ -389,7 +390,7 @@ impl<M> Context<M> {
 
     /// Tells the engine that this node chose its value at random, so a repeated state of the nodes
     /// must not be taken as proof that the run is stuck in a cycle.
-    pub fn note_chance(&mut self) {
+    pub fn note_random_choice(&mut self) {
         self.effects.push(Effect::Chance);
     }
 

@@ -25,7 +25,7 @@ pub struct Omissions {
     /// from which that node's online and offline periods are drawn.
     changes: BTreeMap<(Tick, NodeId), Draws>,
     offline: BTreeSet<NodeId>,
-    changed: u32,
+    change_count: u32,
 }
 
 impl Omissions {
@@ -44,7 +44,7 @@ impl Omissions {
         };
         let honest = || (0..n).filter(|node| faulty.binary_search(node).is_err());
         let changes = churn.iter().flat_map(|&it| honest().map(move |id| first(it, id))).collect();
-        Self { seed, n, loss, miss, churn, changes, offline: BTreeSet::new(), changed: 0 }
+        Self { seed, n, loss, miss, churn, changes, offline: BTreeSet::new(), change_count: 0 }
     }
 
     /// Whether the message with `key` to the receiver `to` is lost, by random loss or as a missed
@@ -79,7 +79,7 @@ impl Omissions {
 
     /// Whether a node is online.
     #[inline]
-    pub(crate) fn online(&self, node: NodeId) -> bool {
+    pub(crate) fn is_online(&self, node: NodeId) -> bool {
         !self.offline.contains(&node)
     }
 
@@ -91,26 +91,26 @@ impl Omissions {
 
     /// Whether the run has ended because nodes went offline or came back too often.
     pub fn is_exhausted(&self) -> bool {
-        self.changed > CHANGES_MAX
+        self.change_count > CHANGES_MAX
     }
 
     /// Takes the next node offline or back online, and returns the tick and the node. Each state
     /// lasts for the absolute value of a normally distributed time. `None` if there have been too
     /// many changes.
-    pub(crate) fn change(&mut self) -> Option<(Tick, NodeId)> {
-        self.changed += 1;
+    pub(crate) fn apply_next_change(&mut self) -> Option<(Tick, NodeId)> {
+        self.change_count += 1;
         if self.is_exhausted() {
             return None;
         }
         let churn = self.churn?;
         let ((tick, node), mut draws) = self.changes.pop_first()?;
-        let lasts = if self.offline.remove(&node) {
+        let duration = if self.offline.remove(&node) {
             churn.up
         } else {
             self.offline.insert(node);
             churn.down
         };
-        self.changes.insert((tick + normal_ticks(lasts, &mut draws).max(1), node), draws);
+        self.changes.insert((tick + normal_ticks(duration, &mut draws).max(1), node), draws);
         Some((tick, node))
     }
 }

@@ -7,11 +7,11 @@
 use crate::Tick;
 use std::collections::VecDeque;
 
-/// The timing wheels split a tick into `DIGITS` digits of `BITS` bits each.
-const BITS: u32 = 6;
+/// The timing wheels split a tick into `DIGITS` digits of `DIGIT_BITS` bits each.
+const DIGIT_BITS: u32 = 6;
 const DIGITS: usize = 11;
 /// The maximum capacity, in events, that a list keeps allocated after it has been emptied.
-const KEPT: usize = 1024;
+const RETAINED_CAPACITY_MAX: usize = 1024;
 
 /// A priority queue of future events, ordered by tick and then by insertion order.
 #[derive(Debug)]
@@ -23,16 +23,17 @@ pub(crate) struct Queue<E> {
     /// The events after the tick `now`, in buckets. An event's bucket is given by the highest
     /// six-bit digit in which its tick differs from `now` (its timing wheel), and by that digit's
     /// value.
-    later: Vec<Vec<(Tick, E)>>,
-    /// For each timing wheel, a bit mask that says which of its 64 lists in `later` contain events.
-    filled: [u64; DIGITS],
+    buckets: Vec<Vec<(Tick, E)>>,
+    /// For each timing wheel, a bit mask that says which of its 64 lists in `buckets` contain
+    /// events.
+    occupied: [u64; DIGITS],
 }
 
 impl<E> Queue<E> {
     /// A queue without events.
     pub(crate) fn new() -> Self {
-        let later = (0..DIGITS << BITS).map(|_| Vec::new()).collect();
-        Self { now: 0, due: VecDeque::new(), later, filled: [0; DIGITS] }
+        let buckets = (0..DIGITS << DIGIT_BITS).map(|_| Vec::new()).collect();
+        Self { now: 0, due: VecDeque::new(), buckets, occupied: [0; DIGITS] }
     }
 
     /// Adds an event at `tick`. Events with the same tick come out in insertion order. `tick` must
@@ -42,18 +43,18 @@ impl<E> Queue<E> {
         let Some(bit) = (tick ^ self.now).checked_ilog2() else {
             return self.due.push_back(event);
         };
-        let index = bit / BITS;
-        let digit = tick >> (index * BITS) & ((1 << BITS) - 1);
-        self.later[(index << BITS) as usize | digit as usize].push((tick, event));
-        self.filled[index as usize] |= 1 << digit;
+        let index = bit / DIGIT_BITS;
+        let digit = tick >> (index * DIGIT_BITS) & ((1 << DIGIT_BITS) - 1);
+        self.buckets[(index << DIGIT_BITS) as usize | digit as usize].push((tick, event));
+        self.occupied[index as usize] |= 1 << digit;
     }
 
     /// Advances the queue to the next event and returns its tick. After this call, no event may be
-    /// added for an earlier tick; use [`Self::earliest`] to peek without that restriction.
+    /// added for an earlier tick; use [`Self::peek_tick`] to peek without that restriction.
     #[inline]
     pub(crate) fn next_tick(&mut self) -> Option<Tick> {
         if self.due.is_empty() {
-            self.turn()?;
+            self.advance_wheels()?;
         }
         Some(self.now)
     }
@@ -61,38 +62,38 @@ impl<E> Queue<E> {
     /// Advances `now` to the next tick that has events, and moves those events to `due`. Later
     /// events from the same list are redistributed to lists that cover shorter time spans, in their
     /// order.
-    fn turn(&mut self) -> Option<()> {
-        let Some(index) = self.filled.iter().position(|&lists| lists != 0) else {
+    fn advance_wheels(&mut self) -> Option<()> {
+        let Some(index) = self.occupied.iter().position(|&lists| lists != 0) else {
             self.now = 0;
             return None;
         };
-        let list = index << BITS | self.filled[index].trailing_zeros() as usize;
-        self.filled[index] &= self.filled[index] - 1;
-        if self.later[list].len() == 1 {
-            let (tick, event) = self.later[list].pop()?;
+        let list = index << DIGIT_BITS | self.occupied[index].trailing_zeros() as usize;
+        self.occupied[index] &= self.occupied[index] - 1;
+        if self.buckets[list].len() == 1 {
+            let (tick, event) = self.buckets[list].pop()?;
             self.now = tick;
             self.due.push_back(event);
             return Some(());
         }
-        let mut events = std::mem::take(&mut self.later[list]);
+        let mut events = std::mem::take(&mut self.buckets[list]);
         self.now = events.iter().map(|&(tick, _)| tick).min()?;
         for (tick, event) in events.drain(..) {
             self.push(tick, event);
         }
-        events.shrink_to(KEPT);
-        self.later[list] = events;
+        events.shrink_to(RETAINED_CAPACITY_MAX);
+        self.buckets[list] = events;
         Some(())
     }
 
     /// Returns the tick of the next event without advancing the queue, so earlier events may still
     /// be added.
-    pub(crate) fn earliest(&self) -> Option<Tick> {
+    pub(crate) fn peek_tick(&self) -> Option<Tick> {
         if !self.due.is_empty() {
             return Some(self.now);
         }
-        let wheel = self.filled.iter().position(|&lists| lists != 0)?;
-        let list = wheel << BITS | self.filled[wheel].trailing_zeros() as usize;
-        self.later[list].iter().map(|&(tick, _)| tick).min()
+        let wheel = self.occupied.iter().position(|&lists| lists != 0)?;
+        let list = wheel << DIGIT_BITS | self.occupied[wheel].trailing_zeros() as usize;
+        self.buckets[list].iter().map(|&(tick, _)| tick).min()
     }
 
     /// Takes the next event.
@@ -103,27 +104,27 @@ impl<E> Queue<E> {
 
     /// Whether no event is left.
     pub(crate) fn is_empty(&self) -> bool {
-        self.due.is_empty() && self.filled == [0; DIGITS]
+        self.due.is_empty() && self.occupied == [0; DIGITS]
     }
 
     /// All events that have not been taken, in any order.
-    pub(crate) fn all(&self) -> impl Iterator<Item = (Tick, &E)> {
-        let later = self.later.iter().flatten().map(|(tick, event)| (*tick, event));
-        self.due.iter().map(|event| (self.now, event)).chain(later)
+    pub(crate) fn iter(&self) -> impl Iterator<Item = (Tick, &E)> {
+        let buckets = self.buckets.iter().flatten().map(|(tick, event)| (*tick, event));
+        self.due.iter().map(|event| (self.now, event)).chain(buckets)
     }
 
     /// Removes the events for which `unwanted` is true.
     pub(crate) fn remove(&mut self, mut unwanted: impl FnMut(Tick, &E) -> bool) {
         self.due.retain(|event| !unwanted(self.now, event));
-        for (wheel, filled) in self.filled.iter_mut().enumerate() {
-            let mut left = *filled;
+        for (wheel, occupied) in self.occupied.iter_mut().enumerate() {
+            let mut left = *occupied;
             while left != 0 {
                 let digit = left.trailing_zeros();
                 left &= left - 1;
-                let list = &mut self.later[wheel << BITS | digit as usize];
+                let list = &mut self.buckets[wheel << DIGIT_BITS | digit as usize];
                 list.retain(|(tick, event)| !unwanted(*tick, event));
                 if list.is_empty() {
-                    *filled &= !(1 << digit);
+                    *occupied &= !(1 << digit);
                 }
             }
         }

@@ -54,7 +54,7 @@ impl Purpose {
 /// Returns 64 uniformly random bits that depend only on `seed`, `purpose` and `counters`. Use
 /// [`below`] to turn them into a number in a range.
 pub fn draw(seed: u64, purpose: Purpose, counters: &[u64]) -> u64 {
-    start_draw(seed, purpose).by(counters).bits()
+    start_draw(seed, purpose).then_all(counters).bits()
 }
 
 /// Begins a random draw by hashing `seed` and `purpose`. The caller then mixes in the counters that
@@ -189,7 +189,7 @@ impl DrawState {
     /// Mixes several counters into the draw, in order.
     #[inline]
     #[must_use]
-    pub fn by(self, counters: &[u64]) -> Self {
+    pub fn then_all(self, counters: &[u64]) -> Self {
         counters.iter().fold(self, |draw_state, &counter| draw_state.then(Counter::new(counter)))
     }
 

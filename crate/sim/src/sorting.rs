@@ -1,5 +1,6 @@
-//! Sorting with little code. Each call of `sort_by_key`, and each `collect` into a `BTreeMap`, compiles
-//! its own copy of the standard sort, which the page must download. These functions do not.
+//! Sorting with little code. Each call of `sort_by_key`, and each `collect` into a `BTreeMap`,
+//! compiles its own copy of the standard sort, which the page must download. These functions do
+//! not.
 
 use std::collections::BTreeMap;
 
@@ -10,7 +11,7 @@ pub fn sort_by_number<T>(items: &mut [T], number: impl FnMut(&T) -> u64) {
 }
 
 /// Collects `entries` into a map. Of entries with equal keys, the last one counts.
-pub fn map_of<K: Ord, V>(entries: impl Iterator<Item = (K, V)>) -> BTreeMap<K, V> {
+pub fn collect_map<K: Ord, V>(entries: impl Iterator<Item = (K, V)>) -> BTreeMap<K, V> {
     let mut map = BTreeMap::new();
     map.extend(entries);
     map

@@ -54,9 +54,9 @@ pub enum Record {
     Events,
     /// Keeps only the digest, the totals such as message counts ([`Tally`]), and the events that do
     /// not concern a message, such as decisions. That is enough to evaluate properties.
-    Sums,
-    /// Like `Sums`, but without the digest. This is the fastest mode, used for sweeps.
-    SumsOnly,
+    Totals,
+    /// Like `Totals`, but without the digest. This is the fastest mode, used for sweeps.
+    TotalsWithoutDigest,
 }
 
 /// The record of a run: its events, messages, state changes and totals.
@@ -64,11 +64,11 @@ pub enum Record {
 pub struct Trace {
     record: Record,
     /// The number of events so far. `ticks` is the time of the last one.
-    length: u32,
+    event_count: u32,
     ticks: Tick,
     faults: Vec<FaultDetail>,
     /// The number of messages so far, including withheld ones.
-    numbered: u32,
+    message_count: u32,
     tally: Tally,
     /// Whether individual messages are recorded. If `false`, only their total number is known.
     has_messages: bool,
@@ -101,10 +101,10 @@ impl Trace {
     pub fn new(record: Record, nodes: u32) -> Self {
         Self {
             record,
-            length: 0,
+            event_count: 0,
             ticks: 0,
             faults: Vec::new(),
-            numbered: 0,
+            message_count: 0,
             tally: Tally::new(nodes),
             has_messages: true,
             network_columns: false,
@@ -145,7 +145,7 @@ impl Trace {
     /// needs both the old and the new allocation.
     #[must_use]
     pub fn with_capacity(mut self, messages: usize) -> Self {
-        if self.keeps_all() {
+        if self.keeps_all_events() {
             self.events.reserve(EVENTS_PER_MESSAGE * messages + self.tally.decided.len());
             self.messages.reserve(messages);
         }
@@ -223,17 +223,17 @@ impl Trace {
     }
 
     /// How many messages there are, including those that were withheld.
-    pub fn numbered(&self) -> u32 {
-        self.numbered
+    pub fn message_count(&self) -> u32 {
+        self.message_count
     }
 
     /// Whether every event and message is kept.
-    pub fn keeps_all(&self) -> bool {
+    pub fn keeps_all_events(&self) -> bool {
         matches!(self.record, Record::Everything | Record::Events)
     }
 
     /// Whether the trace also records the kinds and fields of messages, and the states of nodes.
-    pub(crate) fn observes(&self) -> bool {
+    pub(crate) fn keeps_fields(&self) -> bool {
         self.record == Record::Everything
     }
 
@@ -270,7 +270,7 @@ pub struct Tally {
     pub heard: Vec<[u32; VALUES_MAX as usize]>,
     /// For each node and value, how many messages with that value reached the node. This map covers
     /// only the rare values from `VALUES_MAX` on, which do not fit into the arrays of `heard`.
-    heard_further: BTreeMap<(NodeId, Value), u32>,
+    heard_rare: BTreeMap<(NodeId, Value), u32>,
     /// The value that each node last reported with `Context::hold`.
     pub held: Vec<Option<Value>>,
     /// What each node decided, and in which round.
@@ -291,7 +291,7 @@ impl Tally {
             dropped: 0,
             rounds: 0,
             heard: vec![[0; VALUES_MAX as usize]; nodes],
-            heard_further: BTreeMap::new(),
+            heard_rare: BTreeMap::new(),
             held: vec![None; nodes],
             decided: vec![None; nodes],
             tosses: vec![0; nodes],
@@ -307,19 +307,19 @@ impl Tally {
         if value.0 < VALUES_MAX {
             self.heard[node as usize][usize::from(value.0)] += 1;
         } else if value < TAMPERED {
-            self.count_further(node, value);
+            self.count_rare_value(node, value);
         }
     }
 
     #[cold]
-    fn count_further(&mut self, node: NodeId, value: Value) {
-        *self.heard_further.entry((node, value)).or_default() += 1;
+    fn count_rare_value(&mut self, node: NodeId, value: Value) {
+        *self.heard_rare.entry((node, value)).or_default() += 1;
     }
 
     /// The number of messages with each value that `node` received. Values below `VALUES_MAX` are
     /// always listed, and higher ones only if they occurred.
     pub fn heard_by(&self, node: NodeId) -> impl Iterator<Item = (Value, u32)> {
-        let further = self.heard_further.range((node, Value(0))..(node, TAMPERED));
+        let further = self.heard_rare.range((node, Value(0))..(node, TAMPERED));
         let first = (0..VALUES_MAX).map(Value).zip(self.heard[node as usize]);
         first.chain(further.map(|(&(_, value), &count)| (value, count)))
     }

@@ -18,14 +18,14 @@ pub struct Columns<'a> {
     lengths: Vec<&'a str>,
     measures: BTreeSet<&'a str>,
     /// The measures that the scenarios define themselves, even if no row has a value for them.
-    own_measures: Vec<&'a str>,
+    extra_measures: Vec<&'a str>,
     /// For measures that identify one of the run's values, such as a vote's winner: each pair of
     /// measure name and letter that occurs in some run. Each pair gets a column.
     letters: BTreeSet<(&'a str, &'a str)>,
 }
 
 /// The names of the two numbers that say how long a run took.
-const LENGTHS: [&str; 2] = ["rounds", "messages"];
+const RUN_LENGTH_COLUMNS: [&str; 2] = ["rounds", "messages"];
 
 /// The suffixes of the five columns for a share: the number of matching runs, the number of judged
 /// runs, the share, and the bounds of its 95 % Wilson interval.
@@ -38,9 +38,9 @@ impl<'a> Columns<'a> {
     /// Whether `name` is a column of the sweep `grid` that [`only`](Self::only) can select: a share
     /// of runs such as `agreement_held`, or `rounds`, `messages` or a measure.
     pub fn has(grid: &Grid, name: &str) -> bool {
-        LENGTHS.contains(&name)
+        RUN_LENGTH_COLUMNS.contains(&name)
             || measures(grid.registry).any(|measure| measure.name == name)
-            || grid.own_measures().any(|measure| measure == name)
+            || grid.extra_measures().any(|measure| measure == name)
             || grid.properties().flat_map(Share::names).any(|share| share == name)
     }
 
@@ -56,8 +56,8 @@ impl<'a> Columns<'a> {
             letters: letters.collect(),
             keys: keys.unwrap_or_default(),
             shares: grid.properties().flat_map(Share::names).collect(),
-            lengths: LENGTHS.to_vec(),
-            own_measures: grid.own_measures().collect(),
+            lengths: RUN_LENGTH_COLUMNS.to_vec(),
+            extra_measures: grid.extra_measures().collect(),
             measures: rows.iter().flat_map(|row| row.measures.keys().map(String::as_str)).collect(),
         }
     }
@@ -66,17 +66,20 @@ impl<'a> Columns<'a> {
     /// `rounds`. The columns of the varied settings stay.
     #[must_use]
     pub fn only(self, names: &'a [String]) -> Self {
-        let chosen = |name: &&str| names.iter().any(|other| other == name);
+        let is_chosen = |name: &&str| names.iter().any(|other| other == name);
         let quantities = measures(self.registry).filter(|measure| !measure.is_value());
         let declared = quantities.map(|measure| -> &'a str { measure.name });
         Self {
             registry: self.registry,
             keys: self.keys,
             shares: self.shares.into_iter().filter(|share| names.contains(share)).collect(),
-            lengths: LENGTHS.into_iter().filter(chosen).collect(),
-            measures: declared.chain(self.own_measures.iter().copied()).filter(chosen).collect(),
-            own_measures: self.own_measures,
-            letters: self.letters.into_iter().filter(|(name, _)| chosen(name)).collect(),
+            lengths: RUN_LENGTH_COLUMNS.into_iter().filter(is_chosen).collect(),
+            measures: declared
+                .chain(self.extra_measures.iter().copied())
+                .filter(is_chosen)
+                .collect(),
+            extra_measures: self.extra_measures,
+            letters: self.letters.into_iter().filter(|(name, _)| is_chosen(name)).collect(),
         }
     }
 
@@ -94,10 +97,10 @@ impl<'a> Columns<'a> {
         let first = self.keys.iter().chain(&["runs", "refused", "errors", "at_limit"]);
         let mut names: Vec<String> = first.map(ToString::to_string).collect();
         for name in &self.shares {
-            names.extend(SHARE.map(|end| format!("{name}{end}")));
+            names.extend(SHARE.map(|suffix| format!("{name}{suffix}")));
         }
         for name in self.lengths.iter().chain(&self.measures) {
-            names.extend(DISTRIBUTION.map(|end| format!("{name}{end}")));
+            names.extend(DISTRIBUTION.map(|suffix| format!("{name}{suffix}")));
         }
         names.extend(self.letters.iter().map(|(name, letter)| format!("{name}_{letter}")));
         names
@@ -110,7 +113,7 @@ impl<'a> Columns<'a> {
         for name in &self.shares {
             let Share { count, of, share, low, high } = row.share(name);
             fields.extend([count.to_string(), of.to_string()]);
-            fields.extend([share, low, high].map(|number| real((of > 0).then_some(number))));
+            fields.extend([share, low, high].map(|number| format_real((of > 0).then_some(number))));
         }
         for name in self.lengths.iter().chain(&self.measures) {
             fields.extend(row.summary(name).map(summary).unwrap_or_default());
@@ -125,10 +128,10 @@ impl<'a> Columns<'a> {
 
 fn summary(&Summary { n, mean, p50, p90, p99, max, .. }: &Summary) -> [String; 6] {
     let int = |number: Option<u64>| number.map(|it| it.to_string()).unwrap_or_default();
-    [n.to_string(), real(mean), int(p50), int(p90), int(p99), int(max)]
+    [n.to_string(), format_real(mean), int(p50), int(p90), int(p99), int(max)]
 }
 
-fn real(number: Option<f64>) -> String {
+fn format_real(number: Option<f64>) -> String {
     number.map(|it| rounding::decimal(it, 6, &[0.0, 1.0])).unwrap_or_default()
 }
 
@@ -142,9 +145,9 @@ pub fn csv(columns: &Columns, rows: &[Row]) -> String {
 /// A text as one field of CSV. If a spreadsheet would take it for a formula, it gets an apostrophe
 /// in front. Numbers stay as they are.
 pub fn quoted(text: &str) -> String {
-    let number = text.parse::<f64>().is_ok_and(f64::is_finite);
-    let formula = !number && text.starts_with(['=', '+', '-', '@', '\t', '\r']);
-    let text = if formula { format!("'{text}") } else { text.into() };
+    let is_number = text.parse::<f64>().is_ok_and(f64::is_finite);
+    let is_formula = !is_number && text.starts_with(['=', '+', '-', '@', '\t', '\r']);
+    let text = if is_formula { format!("'{text}") } else { text.into() };
     if text.contains([',', '"', '\n', '\r']) {
         return format!("\"{}\"", text.replace('"', "\"\""));
     }

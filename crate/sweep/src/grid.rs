@@ -49,16 +49,16 @@ pub struct Cell {
     text: String,
     /// What is known from parsing this combination's scenario, such as its properties. It is
     /// computed lazily, because a sweep may have a million combinations.
-    known: OnceLock<Known>,
+    info: OnceLock<CellInfo>,
 }
 
 /// What all runs with one combination of settings have in common, whatever their seeds.
 #[derive(Clone, Debug, PartialEq, Eq)]
-struct Known {
+struct CellInfo {
     /// The scenario's seed, from which those of the runs derive.
     seed: u64,
     properties: Vec<Name>,
-    own_measures: Vec<Name>,
+    extra_measures: Vec<Name>,
 }
 
 /// A unit of work in a sweep: a range of the runs for one combination of settings.
@@ -72,11 +72,11 @@ pub struct SeedBlock {
 }
 
 /// The number of runs in one unit of work (`SeedBlock`) of a sweep.
-const BLOCK: u64 = 64;
+const RUNS_PER_BLOCK: u64 = 64;
 /// The maximum number of combinations of settings in a sweep, and of seeds for each combination.
 const CELLS_MAX: usize = 1_000_000;
 const SEEDS_MAX: u64 = 1_000_000_000;
-const TOO_MANY: Allowed = Allowed::Entries { max: CELLS_MAX };
+const CELL_LIMIT: Allowed = Allowed::Entries { max: CELLS_MAX };
 
 impl Grid {
     /// Defines a sweep from a scenario, the settings to vary (`axes`), and the number of seeds for
@@ -111,7 +111,7 @@ impl Grid {
         let lengths = self.axes.iter().map(|axis| axis.values.len() as u128);
         let count = lengths.fold(1, u128::saturating_mul);
         if count > CELLS_MAX as u128 {
-            return Err(InputError::value("vary", &count.to_string(), TOO_MANY));
+            return Err(InputError::value("vary", &count.to_string(), CELL_LIMIT));
         }
         let mut cells = vec![Vec::new()];
         for axis in &self.axes {
@@ -161,20 +161,20 @@ impl Grid {
     /// The distinct names of the properties in all scenarios of the sweep, in the order of their
     /// first occurrence.
     pub fn properties(&self) -> impl Iterator<Item = &str> {
-        self.names(|known| &known.properties)
+        self.names(|info| &info.properties)
     }
 
     /// The distinct names of the measures that the sweep's scenarios define themselves, in addition
     /// to those of their algorithms.
-    pub fn own_measures(&self) -> impl Iterator<Item = &str> {
-        self.names(|known| &known.own_measures)
+    pub fn extra_measures(&self) -> impl Iterator<Item = &str> {
+        self.names(|info| &info.extra_measures)
     }
 
     /// Collects the names that `list` returns for each combination of settings, without
     /// repetitions.
-    fn names(&self, list: fn(&Known) -> &Vec<Name>) -> impl Iterator<Item = &str> {
+    fn names(&self, list: fn(&CellInfo) -> &Vec<Name>) -> impl Iterator<Item = &str> {
         let mut seen = BTreeSet::new();
-        let all = self.cells.iter().flat_map(move |cell| list(self.known(cell)));
+        let all = self.cells.iter().flat_map(move |cell| list(self.info(cell)));
         all.map(|name| &**name).filter(move |name| seen.insert(*name))
     }
 
@@ -186,15 +186,15 @@ impl Grid {
 
     /// The number of units of work (`SeedBlock`) into which the sweep is divided.
     pub fn block_count(&self) -> u64 {
-        self.cells.len() as u64 * self.seeds.div_ceil(BLOCK)
+        self.cells.len() as u64 * self.seeds.div_ceil(RUNS_PER_BLOCK)
     }
 
     /// The block with the index `number`, which must be less than [`Self::block_count`].
     pub fn block(&self, number: u64) -> SeedBlock {
-        let each = self.seeds.div_ceil(BLOCK);
-        let start = number % each * BLOCK;
-        let seeds = start..(start + BLOCK).min(self.seeds);
-        SeedBlock { cell: (number / each) as usize, seeds }
+        let blocks_per_cell = self.seeds.div_ceil(RUNS_PER_BLOCK);
+        let start = number % blocks_per_cell * RUNS_PER_BLOCK;
+        let seeds = start..(start + RUNS_PER_BLOCK).min(self.seeds);
+        SeedBlock { cell: (number / blocks_per_cell) as usize, seeds }
     }
 
     /// The scenarios of the runs numbered `seeds` for the combination of settings at index `cell`,
@@ -205,10 +205,11 @@ impl Grid {
         seeds: Range<u64>,
     ) -> impl Iterator<Item = Option<Scenario>> {
         let cell = &self.cells[cell];
-        let model = self.read(cell);
+        let template = self.read(cell);
         seeds.map(move |index| {
-            let again = model.as_ref().and_then(|model| model.with_seed(self.seed(cell, index)));
-            again.or_else(|| Scenario::parse(self.registry, &self.text(cell, index)).ok())
+            let reseeded =
+                template.as_ref().and_then(|template| template.with_seed(self.seed(cell, index)));
+            reseeded.or_else(|| Scenario::parse(self.registry, &self.text(cell, index)).ok())
         })
     }
 
@@ -220,37 +221,37 @@ impl Grid {
 
     /// The seed of run number `index` for the combination of settings `cell`.
     pub fn seed(&self, cell: &Cell, index: u64) -> u64 {
-        draw(self.known(cell).seed, Purpose::SWEEP, &[index])
+        draw(self.info(cell).seed, Purpose::SWEEP, &[index])
     }
 
-    fn known<'a>(&self, cell: &'a Cell) -> &'a Known {
-        if cell.known.get().is_none() {
+    fn info<'a>(&self, cell: &'a Cell) -> &'a CellInfo {
+        if cell.info.get().is_none() {
             self.read(cell);
         }
-        cell.known.get().expect("the cell was read")
+        cell.info.get().expect("the cell was read")
     }
 
     /// Parses the scenario for the combination of settings `cell` with the base seed, and caches
     /// its properties. Returns `None` if it is invalid, but still caches them, because it may be
     /// valid with other seeds.
     fn read(&self, cell: &Cell) -> Option<Scenario> {
-        let reading = Scenario::read(self.registry, &self.text_with(&cell.values), Source::File);
-        let is_valid = reading.errors.is_empty();
-        cell.known.get_or_init(|| {
-            let scenario = reading.scenario.as_ref();
+        let parsed = Scenario::read(self.registry, &self.text_with(&cell.values), Source::File);
+        let is_valid = parsed.errors.is_empty();
+        cell.info.get_or_init(|| {
+            let scenario = parsed.scenario.as_ref();
             let properties = scenario.map(Scenario::properties).unwrap_or_default();
-            Known {
+            CellInfo {
                 seed: scenario.filter(|_| is_valid).map_or(1, |scenario| scenario.seed),
                 properties: properties.into_iter().map(|it| it.name).collect(),
-                own_measures: scenario.map(|it| it.own_measures.clone()).unwrap_or_default(),
+                extra_measures: scenario.map(|it| it.extra_measures.clone()).unwrap_or_default(),
             }
         });
-        reading.scenario.filter(|_| is_valid)
+        parsed.scenario.filter(|_| is_valid)
     }
 
     fn cell(&self, values: Vec<(String, String)>) -> Cell {
         let pairs = Pairs::of(&self.text_with(&values)).without(|key, _| key == "seed");
-        Cell { values, text: pairs.to_string(), known: OnceLock::new() }
+        Cell { values, text: pairs.to_string(), info: OnceLock::new() }
     }
 
     /// The text of the base scenario, with the keys in `values` set to the given values.
@@ -269,32 +270,33 @@ impl Cell {
 
 /// Parses an axis such as `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
 fn read_axis(registry: &Registry, text: &str) -> Result<Axis, InputError> {
-    let wrong = || InputError::value("vary", text, Allowed::Axis);
-    let (keys, values) = text.split_once('=').ok_or_else(wrong)?;
+    let invalid = || InputError::value("vary", text, Allowed::Axis);
+    let (keys, values) = text.split_once('=').ok_or_else(invalid)?;
     let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
     // Validate the keys before the values, so that a long range is not expanded for a key that
     // cannot exist.
-    let letters = |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
-    if !keys.iter().all(|key| is_constant(registry, key) || (!key.is_empty() && letters(key)))
+    let is_lower_case =
+        |key: &String| key.bytes().all(|b| matches!(b, b'a'..=b'z' | b'0'..=b'9' | b'_'));
+    if !keys.iter().all(|key| is_constant(registry, key) || (!key.is_empty() && is_lower_case(key)))
         || values.contains('&')
     {
-        return Err(wrong());
+        return Err(invalid());
     }
     let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
         Some((low, high)) => {
             range(low, high).map_err(|allowed| InputError::value("vary", text, allowed))?
         }
-        None => split_outside_brackets(values, ',').ok_or_else(wrong)?,
+        None => split_outside_brackets(values, ',').ok_or_else(invalid)?,
     };
     let value = |text: &String| {
         let list = text.trim().strip_prefix('[').and_then(|it| it.strip_suffix(']'));
         (!text.trim().is_empty()).then(|| list.unwrap_or(text.trim()).to_owned())
     };
-    let values_of = |cell: String| {
+    let split_values = |cell: String| {
         let texts = if keys.len() == 1 { vec![cell] } else { split_outside_brackets(&cell, '-')? };
         (texts.len() == keys.len()).then(|| texts.iter().map(value).collect())?
     };
-    let values = cells.into_iter().map(values_of).collect::<Option<_>>().ok_or_else(wrong)?;
+    let values = cells.into_iter().map(split_values).collect::<Option<_>>().ok_or_else(invalid)?;
     Ok(Axis { keys, values })
 }
 
@@ -326,7 +328,7 @@ fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
     let high = read(high)?;
     match high.checked_sub(low) {
         None => Err(Allowed::Axis),
-        Some(steps) if steps >= CELLS_MAX as u64 => Err(TOO_MANY),
+        Some(steps) if steps >= CELLS_MAX as u64 => Err(CELL_LIMIT),
         Some(_) => Ok((low..=high).map(|value| value.to_string()).collect()),
     }
 }
@@ -393,9 +395,13 @@ mod tests {
         ] {
             let grid = Grid::new(&REGISTRY, text, &[], 40).expect("a grid");
             let read = |index| Scenario::parse(&REGISTRY, &grid.text(&grid.cells()[0], index)).ok();
-            let each: Vec<_> = (0..40).map(read).collect();
-            assert_eq!(each.iter().any(Option::is_some), !text.ends_with("t=4"), "{text}");
-            assert_eq!(grid.scenarios(0, 0..40).collect::<Vec<_>>(), each, "{text}");
+            let blocks_per_cell: Vec<_> = (0..40).map(read).collect();
+            assert_eq!(
+                blocks_per_cell.iter().any(Option::is_some),
+                !text.ends_with("t=4"),
+                "{text}"
+            );
+            assert_eq!(grid.scenarios(0, 0..40).collect::<Vec<_>>(), blocks_per_cell, "{text}");
         }
     }
 
@@ -420,7 +426,7 @@ mod tests {
         ] {
             let axes: Vec<String> = axes.iter().map(ToString::to_string).collect();
             let grid = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
-            assert!(grid.cells().iter().all(|cell| cell.known.get().is_none()), "read in advance");
+            assert!(grid.cells().iter().all(|cell| cell.info.get().is_none()), "read in advance");
             for (index, cell) in grid.cells().iter().enumerate() {
                 let (whole, plain) = pair_by_pair(&plain_text(&REGISTRY, text), &cell.values);
                 let seed = Scenario::parse(&REGISTRY, &whole).map_or(1, |scenario| scenario.seed);
@@ -429,8 +435,8 @@ mod tests {
                 let read: Vec<_> =
                     texts.iter().map(|text| Scenario::parse(&REGISTRY, text).ok()).collect();
                 // The result must not depend on which method of a fresh grid is called first.
-                let again = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
-                assert_eq!(again.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
+                let reseeded = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
+                assert_eq!(reseeded.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
                 assert_eq!((0..3).map(|i| grid.text(cell, i)).collect::<Vec<_>>(), texts);
                 assert_eq!(grid.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
                 cells += 1;

@@ -73,7 +73,7 @@ impl RunSet {
             .flat_map(|it| conditions(it, &it.made_faulty()))
             .find(|condition| !condition.holds);
         Self {
-            scenario: cell_of(registry, text).cells()[0].text().into(),
+            scenario: single_cell_grid(registry, text).cells()[0].text().into(),
             fact: fact.into(),
             statistic: if marked.is_some() { "percent" } else { "mean" },
             share: share.map(|marked| Share::with_interval(count(marked), judged)),
@@ -99,7 +99,7 @@ pub fn sample(
 ) -> Vec<(String, String)> {
     sample_by(registry, text, runs, |result| {
         if name == "all" {
-            return Some(value_of(worst(result), result));
+            return Some(verdict_text(worst_verdict(result), result));
         }
         if name == "rounds" && !result.terminated && result.error.is_none() {
             return Some(Verdict::Open.name().into());
@@ -123,7 +123,7 @@ pub fn sample_by(
     runs: Range<u64>,
     value: impl Fn(&RunResult) -> Option<String>,
 ) -> Vec<(String, String)> {
-    let grid = cell_of(registry, text);
+    let grid = single_cell_grid(registry, text);
     let run = |(index, scenario): (u64, Option<Scenario>)| {
         Some((grid.seed(&grid.cells()[0], index).to_string(), value(&RunResult::of(scenario?)?)?))
     };
@@ -132,7 +132,7 @@ pub fn sample_by(
 
 /// Wraps a scenario in a sweep that varies nothing, so that its runs get the same seeds as they
 /// would in a real sweep. Any run number may be used with it.
-fn cell_of(registry: &'static Registry, text: &str) -> Grid {
+fn single_cell_grid(registry: &'static Registry, text: &str) -> Grid {
     Grid::new(registry, text, &[], 1).expect("a grid of one cell")
 }
 
@@ -140,7 +140,7 @@ fn cell_of(registry: &'static Registry, text: &str) -> Grid {
 /// run has no such result.
 pub fn fact(registry: &'static Registry, result: &RunResult, name: &str) -> Option<String> {
     if let Some(verdict) = result.verdict.get(name) {
-        return Some(value_of(verdict, result));
+        return Some(verdict_text(verdict, result));
     }
     let text = match name {
         "rounds" => Some(result.rounds.to_string()),
@@ -163,13 +163,13 @@ pub fn fact(registry: &'static Registry, result: &RunResult, name: &str) -> Opti
 
 /// The name of `verdict`, or `error` if the run had an error. A violation is reported even after an
 /// error.
-fn value_of(verdict: Verdict, result: &RunResult) -> String {
+fn verdict_text(verdict: Verdict, result: &RunResult) -> String {
     let is_known = result.error.is_none() || verdict == Verdict::Violated;
     if is_known { verdict.name() } else { ERROR }.into()
 }
 
 /// The worst verdict among all properties of a run: violated, then open, then held, then vacuous.
-fn worst(result: &RunResult) -> Verdict {
+fn worst_verdict(result: &RunResult) -> Verdict {
     let occurs = |wanted: &Verdict| result.verdict.0.iter().any(|(_, verdict)| verdict == wanted);
     let order = [Verdict::Violated, Verdict::Open, Verdict::Held];
     order.into_iter().find(occurs).unwrap_or(Verdict::Vacuous)

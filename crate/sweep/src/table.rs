@@ -82,7 +82,7 @@ const Z: f64 = 1.959_963_984_540_054;
 
 /// The verdicts for which a sweep's table reports the share of runs. Runs in which the property is
 /// vacuous are left out of these shares.
-const SHARED: [Verdict; 3] = [Verdict::Held, Verdict::Violated, Verdict::Open];
+const REPORTED_VERDICTS: [Verdict; 3] = [Verdict::Held, Verdict::Violated, Verdict::Open];
 
 impl Row {
     /// The share with this name, such as `agreement_held`. Unlike `verdicts`, this also gives
@@ -108,14 +108,14 @@ impl Row {
 impl Share {
     /// The names of a property's shares: `NAME_held`, `NAME_violated` and `NAME_open`.
     pub fn names(property: &str) -> [String; 3] {
-        SHARED.map(|verdict| format!("{property}_{}", verdict.name()))
+        REPORTED_VERDICTS.map(|verdict| format!("{property}_{}", verdict.name()))
     }
 
     /// Computes the share of runs for each property and verdict from the totals in `sums`, keyed by
     /// names such as `agreement_held`. Shares of zero are omitted.
-    fn all(sums: &Sums) -> BTreeMap<String, Self> {
+    fn by_verdict(sums: &Sums) -> BTreeMap<String, Self> {
         let shares = sums.verdicts.iter().flat_map(|(property, counts)| {
-            let counts = SHARED.map(|verdict| counts[verdict as usize]);
+            let counts = REPORTED_VERDICTS.map(|verdict| counts[verdict as usize]);
             let shares = counts.map(|count| Self::with_interval(count, counts.iter().sum()));
             Self::names(property).into_iter().zip(shares)
         });
@@ -126,12 +126,12 @@ impl Share {
     pub fn with_interval(count: u64, of: u64) -> Self {
         let n = of as f64;
         let share = count as f64 / of as f64;
-        let middle = share + Z * Z / (2.0 * n);
+        let centre = share + Z * Z / (2.0 * n);
         let variance = share * (1.0 - share) / n;
-        let reach = Z * (variance + Z * Z / (4.0 * n * n)).sqrt();
-        let whole = 1.0 + Z * Z / n;
-        let low = if count == 0 { 0.0 } else { (middle - reach) / whole };
-        let high = if count == of { 1.0 } else { (middle + reach) / whole };
+        let margin = Z * (variance + Z * Z / (4.0 * n * n)).sqrt();
+        let denominator = 1.0 + Z * Z / n;
+        let low = if count == 0 { 0.0 } else { (centre - margin) / denominator };
+        let high = if count == of { 1.0 } else { (centre + margin) / denominator };
         Self { count, of, share, low, high }
     }
 }
@@ -193,7 +193,7 @@ pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
             refused: sum.refused,
             errors: sum.errors,
             limits: sum.limits.clone(),
-            verdicts: Share::all(sum),
+            verdicts: Share::by_verdict(sum),
             rounds: Summary::of(&sum.rounds),
             messages: Summary::of(&sum.messages),
             measures: (sum.measures.iter())

@@ -21,7 +21,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 use wasm_bindgen::{JsCast, JsValue};
 
 /// How many events [`call`] simulates at a time.
-const AMOUNT: u32 = 100_000;
+const EVENTS_PER_SLICE: u32 = 100_000;
 
 /// Answers a request synchronously, blocking until a run or a search is over. This is for scripts
 /// that have no worker.
@@ -43,7 +43,7 @@ fn answer(session: &mut Session, request: Request) -> Result<JsValue, Failure> {
         return Ok(answer);
     }
     loop {
-        if let SliceResult::Done(answer) = session.advance(AMOUNT)? {
+        if let SliceResult::Done(answer) = session.advance(EVENTS_PER_SLICE)? {
             return Ok(answer);
         }
     }

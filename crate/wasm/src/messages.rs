@@ -125,7 +125,8 @@ impl Failure {
 impl From<Vec<InputError>> for Failure {
     fn from(errors: Vec<InputError>) -> Self {
         let code = errors.first().map_or("E_VALUE", |error| error.code);
-        let parts = errors.iter().map(|one| format!("{} {}={}", one.code, one.key, one.got));
+        let parts =
+            errors.iter().map(|error| format!("{} {}={}", error.code, error.key, error.got));
         Self { code, message: parts.collect::<Vec<_>>().join(", "), errors }
     }
 }

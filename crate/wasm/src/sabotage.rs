@@ -4,7 +4,7 @@
 use std::hint::black_box;
 
 /// How many bytes are allocated at a time.
-const PIECE: usize = 16 << 20;
+const CHUNK_BYTES: usize = 16 << 20;
 
 /// Triggers the failure that the key `x_sabotage` in `text` asks for, if any.
 pub(crate) fn fail_as_asked(text: &str) {
@@ -25,9 +25,9 @@ fn overflow_stack(depth: u64) -> u64 {
 
 /// Allocates memory until none is left.
 fn fill_memory() {
-    let mut kept: Vec<Vec<u8>> = Vec::new();
+    let mut chunks: Vec<Vec<u8>> = Vec::new();
     loop {
-        kept.push(black_box(vec![1; PIECE]));
+        chunks.push(black_box(vec![1; CHUNK_BYTES]));
     }
 }
 

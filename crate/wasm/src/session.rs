@@ -85,7 +85,7 @@ impl Session {
                 let seed = getrandom::u64().map_err(|error| Failure::misuse(&error.to_string()))?;
                 to_js(&seed.to_string())
             }
-            _ if IS_SMALL => return Err(needs_whole_core()),
+            _ if IS_SMALL => return Err(needs_full_core()),
             Request::EdgeList { text } => to_js(&EdgeList::parse(text.as_bytes())),
             Request::CheckPlan { from } => {
                 to_js(&Series::all(from..from.saturating_add(check::RUNS)))
@@ -152,7 +152,7 @@ impl Session {
         program: &str,
     ) -> Result<Option<JsValue>, Failure> {
         self.stop();
-        let cases = Assignment::read(&REGISTRY, source).map_err(|wrong| wrong.error)?.cases;
+        let cases = Assignment::read(&REGISTRY, source).map_err(|failure| failure.error)?.cases;
         let case = cases.get(index).ok_or_else(|| Failure::misuse("there is no such case"))?;
         self.work = Some(Work::Grade(Box::new(Grader::new(&REGISTRY, case, program))));
         Ok(None)
@@ -163,18 +163,18 @@ impl Session {
         self.work = None;
     }
 
-    /// Handles at most `amount` events of a run, or does about as much work of a search.
-    pub(crate) fn advance(&mut self, amount: u32) -> Result<SliceResult, Failure> {
-        let slices = amount.div_ceil(EVENTS_PER_RUN);
+    /// Handles at most `events` events of a run, or does about as much work of a search.
+    pub(crate) fn advance(&mut self, events: u32) -> Result<SliceResult, Failure> {
+        let slices = events.div_ceil(EVENTS_PER_RUN);
         let (progress, answer) = match &mut self.work {
             Some(Work::Run) => {
                 let run = self.run()?;
                 #[cfg(feature = "sabotage")]
                 crate::sabotage::fail_as_asked(&run.scenario().text());
-                let progress = run.advance(amount);
+                let progress = run.advance(events);
                 (to_js(&progress), progress.done.then(|| Ok(run_answer(run))))
             }
-            Some(_) if IS_SMALL => return Err(needs_whole_core()),
+            Some(_) if IS_SMALL => return Err(needs_full_core()),
             Some(Work::Series { checker, series }) => {
                 let answer = series.advance(checker, slices).then(|| Ok(to_js(series)));
                 (to_js(series), answer)
@@ -219,7 +219,7 @@ fn registry() -> &'static Registry {
     if IS_SMALL { &REGISTRY_WITHOUT_PROGRAMS } else { &REGISTRY }
 }
 
-fn needs_whole_core() -> Failure {
+fn needs_full_core() -> Failure {
     Failure::misuse("the small core only parses and runs scenarios")
 }
 

@@ -17,8 +17,8 @@ const SLICE_MS: f64 = 8.0;
 const PROGRESS_MS: f64 = 40.0;
 /// How many events the worker simulates before it first checks for messages. Later amounts are
 /// derived from the measured speed.
-const FIRST_AMOUNT: f64 = 500.0;
-const AMOUNT_MIN: f64 = 64.0;
+const FIRST_SLICE_EVENTS: f64 = 500.0;
+const SLICE_EVENTS_MIN: f64 = 64.0;
 
 thread_local! {
     /// The state of this worker. It is `None` until [`serve`] is called.
@@ -39,9 +39,9 @@ struct Worker {
 struct Slicing {
     id: u32,
     /// How many events to simulate before the worker next checks for messages.
-    amount: f64,
+    events: f64,
     /// The time of the last progress report, in milliseconds on the worker's clock.
-    reported: f64,
+    reported_at: f64,
 }
 
 /// Starts answering messages from the page. The caller passes in this module's own exports
@@ -117,8 +117,9 @@ impl Worker {
         match SESSION.with_borrow_mut(|session| session.begin(request)) {
             Ok(Some(value)) => self.post(&Response::Answer { id, value }),
             Ok(None) => {
-                self.work = Some(Slicing { id, amount: FIRST_AMOUNT, reported: self.clock.now() });
-                self.call_for_slice();
+                self.work =
+                    Some(Slicing { id, events: FIRST_SLICE_EVENTS, reported_at: self.clock.now() });
+                self.schedule_slice();
             }
             Err(error) => self.post(&Response::Failure { id, error }),
         }
@@ -136,26 +137,26 @@ impl Worker {
     fn slice(&mut self) {
         let Some(mut work) = self.work.take() else { return };
         let start = self.clock.now();
-        let step = SESSION.with_borrow_mut(|session| session.advance(work.amount as u32));
+        let step = SESSION.with_borrow_mut(|session| session.advance(work.events as u32));
         let id = work.id;
         match step {
             Ok(SliceResult::Done(value)) => self.post(&Response::Answer { id, value }),
             Err(error) => self.post(&Response::Failure { id, error }),
             Ok(SliceResult::Progress(value)) => {
                 let now = self.clock.now();
-                let faster = SLICE_MS / (now - start).max(0.1);
-                work.amount = (work.amount * faster.clamp(0.25, 4.0)).max(AMOUNT_MIN);
-                if now - work.reported >= PROGRESS_MS {
-                    work.reported = now;
+                let speedup = SLICE_MS / (now - start).max(0.1);
+                work.events = (work.events * speedup.clamp(0.25, 4.0)).max(SLICE_EVENTS_MIN);
+                if now - work.reported_at >= PROGRESS_MS {
+                    work.reported_at = now;
                     self.post(&Response::Progress { id, value });
                 }
                 self.work = Some(work);
-                self.call_for_slice();
+                self.schedule_slice();
             }
         }
     }
 
-    fn call_for_slice(&self) {
+    fn schedule_slice(&self) {
         self.next_slice.post_message(&JsValue::NULL).expect("nothing can be cloned");
     }
 

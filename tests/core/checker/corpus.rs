@@ -52,7 +52,8 @@ fn check(text: &str, runs: u32) -> CheckReport {
     let mut shrinker = Shrinker::new(&checker, case).unwrap();
     while !shrinker.advance(&checker, 7) {}
     let (case, found) = (shrinker.case(), found.unwrap());
-    let violates = |case: &Case| replayed(&checker, case).is_some_and(|it| it.is_like(&found));
+    let violates =
+        |case: &Case| replayed(&checker, case).is_some_and(|it| it.is_same_failure(&found));
     assert!(violates(case) && checker.model().allows(&case.byzantine, &case.schedule), "{text}");
     for index in 0..case.schedule.len() {
         let mut less = case.clone();
@@ -693,10 +694,10 @@ fn details_are_printed_only_on_request() {
     assert!(lines(&["--verbose"]).contains("\nProperties: agreement, validity, termination.\n"));
 }
 
-/// Checks the `count` programs in a folder of `tests/data`. Each wrong one differs from a right one in
-/// what its second line describes. The long test gives each right program 2,000 runs, and each wrong
-/// one those of a default check, which must miss exactly those in `missed`.
-/// The short test has only the `quick` ones.
+/// Checks the `count` programs in a folder of `tests/data`. Each wrong one differs from a right one
+/// in what its second line describes. The long test gives each right program 2,000 runs, and each
+/// wrong one those of a default check, which must miss exactly those in `missed`. The short test
+/// has only the `quick` ones.
 fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: &[&str]) {
     let files: Vec<_> = fs::read_dir(repository::path(&format!("tests/data/{folder}")))
         .unwrap()

@@ -23,7 +23,7 @@ fn blocks(run: &Run) -> String {
     let text = |(_, block): &(_, &ledger::Block)| {
         format!(
             "{}@{}{}",
-            ledger::name_of(block.id),
+            ledger::display_name(block.id),
             block.height,
             "+".repeat(block.payments.len())
         )
@@ -36,7 +36,7 @@ fn published(run: &Run) -> String {
     let messages = run.trace().messages();
     let sent = (0..messages.to.len()).filter(|&id| (messages.from[id], messages.to[id]) == (2, 0));
     let texts = sent.map(|id| {
-        let name = ledger::name_of(messages.details.subject_id[id]);
+        let name = ledger::display_name(messages.details.subject_id[id]);
         format!("{name}@{}", messages.queued.at(id) / 1_000_000)
     });
     texts.filter(|text| text.starts_with("2_")).collect::<Vec<_>>().join(" ")

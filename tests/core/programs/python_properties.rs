@@ -259,7 +259,7 @@ def invariant_ticks(nodes): return nodes[0].ticks >= 0
 def invariant_x(nodes): return sum(i for i in range({WORK})) > nodes[0].{field}"
         );
         let scenario = Scenario::parse(&REGISTRY, &scenario(&text, "n=1&problem=custom")).unwrap();
-        let mut run = scenario.protocol.start(&scenario, bivouac::trace::Record::Sums);
+        let mut run = scenario.protocol.start(&scenario, bivouac::trace::Record::Totals);
         while !run.advance(u32::MAX) {}
         run.property_steps()
     };

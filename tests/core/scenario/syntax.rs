@@ -144,7 +144,7 @@ fn the_default_graph_is_connected() {
     for algorithm in bivouac::describe().algorithms {
         for (n, seed) in [2, 3, 5, 12].into_iter().zip(1..) {
             let text = format!("alg={}&n={n}&seed={seed}", algorithm.name);
-            let groups = Scenario::parse(&REGISTRY, &text).expect("a valid scenario").groups();
+            let groups = Scenario::parse(&REGISTRY, &text).expect("a valid scenario").components();
             assert!(groups.is_none_or(|groups| groups.len() == 1), "{text}");
         }
     }

@@ -36,7 +36,7 @@ fn now(link: &str) -> (String, bool) {
     let reading = Scenario::read(&REGISTRY, link, Source::Link);
     assert_eq!(reading.errors, [], "{link}");
     let is_noticed = reading.notices.iter().any(|it| matches!(it, Notice::Converted { .. }));
-    let Ok(run) = Run::of(reading.scenario.expect("a scenario"), Record::Sums) else {
+    let Ok(run) = Run::of(reading.scenario.expect("a scenario"), Record::Totals) else {
         return ("refused".into(), is_noticed);
     };
     let report = run.finish().report();

@@ -103,7 +103,7 @@ pub(crate) fn run(bytes: &[u8]) {
         return;
     }
     let report = whole.report();
-    let mut sliced = Run::of(scenario, Record::Sums).expect("what ran with its trace");
+    let mut sliced = Run::of(scenario, Record::Totals).expect("what ran with its trace");
     while !sliced.advance(7).done {}
     assert_eq!(sliced.report().digest, report.digest, "{text:?}");
     let mut buffer = Vec::new();

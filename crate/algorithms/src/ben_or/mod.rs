@@ -18,13 +18,13 @@ pub use params::{BenOrConfig, Coin, Variant};
 
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::limit::Limit;
-use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, listed};
+use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, property_infos};
 use bivouac_protocol::properties::{Nodes, Replay, changes};
 use bivouac_protocol::report::measure;
 use bivouac_protocol::theorem::{Assumption, Condition, RunFaults, Theorem};
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
     ProtocolHeader, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
 };
 use bivouac_scenario::params::Param;
@@ -38,8 +38,8 @@ use bivouac_sim::trace::{EventKind, Record, Trace};
 pub struct BenOr;
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "report", kinds: OF_A_MESSAGE, phase: 1, ..STEP },
-    AlgorithmStep { name: "propose", kinds: OF_A_MESSAGE, phase: 2, ..STEP },
+    AlgorithmStep { name: "report", kinds: MESSAGE_EVENT_KINDS, phase: 1, ..STEP },
+    AlgorithmStep { name: "propose", kinds: MESSAGE_EVENT_KINDS, phase: 2, ..STEP },
     AlgorithmStep { name: "adopt", kinds: &["hold"], rounds: (1, u16::MAX), weight: 4, ..STEP },
     AlgorithmStep { name: "toss", kinds: &["toss"], weight: 6, ..STEP },
     AlgorithmStep { name: "decide", kinds: &["decide"], weight: 9, ..STEP },
@@ -70,7 +70,7 @@ impl Protocol for BenOr {
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
-        listed(properties(scenario))
+        property_infos(properties(scenario))
     }
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
@@ -95,7 +95,7 @@ impl Protocol for BenOr {
     }
 
     fn header(&self, _: &Scenario, trace: &Trace) -> ProtocolHeader {
-        ProtocolHeader { rounds: trace.rounds_of_nodes(true), ..Default::default() }
+        ProtocolHeader { rounds: trace.node_round_spans(true), ..Default::default() }
     }
 
     fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
@@ -122,13 +122,13 @@ fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
         }),
         Property::always("validity", validity, move |nodes: &Decisions, is_over| {
             if variant == Variant::Crash {
-                return nodes.keeps_unanimous(inputs.iter().copied(), is_over, &name);
+                return nodes.unanimous_validity(inputs.iter().copied(), is_over, &name);
             }
             let inputs = nodes.honest().map(|(node, _)| inputs[node as usize]);
-            nodes.keeps_unanimous(inputs, is_over, &name)
+            nodes.unanimous_validity(inputs, is_over, &name)
         }),
         Property::eventually("termination", "termination", |nodes: &Decisions, _| {
-            nodes.all_have_one(ViolationReason::Undecided)
+            nodes.all_have_value(ViolationReason::Undecided)
         }),
     ]
 }
@@ -150,7 +150,7 @@ fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
 }
 
 fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
-    let mut report = ProtocolReport::of_trace(scenario, engine.trace());
+    let mut report = ProtocolReport::from_trace(scenario, engine.trace());
     report.held.clone_from(&engine.trace().tally().held);
     let tosses = &engine.trace().tally().tosses;
     let tosses = scenario.correct_nodes().map(|node| u64::from(tosses[node as usize])).sum();

@@ -47,7 +47,7 @@ pub(crate) struct Votes {
     /// Votes for RETREAT.
     pub retreat: u32,
     /// The majority value, or `None` if there are no votes.
-    pub answer: Option<Value>,
+    pub majority: Option<Value>,
 }
 
 /// The values that one lieutenant has received in OM(m), indexed by the relay path along which each
@@ -58,7 +58,7 @@ pub(crate) struct EigTree {
     me: NodeId,
     levels: Vec<Vec<Received>>,
     /// The number of paths for which neither a value nor silence has been recorded.
-    pub(super) missing: u32,
+    pub(super) missing_count: u32,
 }
 
 impl EigTree {
@@ -67,19 +67,19 @@ impl EigTree {
     pub(crate) fn new(n: u32, m: u32, me: NodeId) -> Self {
         let depth = if me == super::COMMANDER { 0 } else { m + 1 };
         let sizes = (0..depth).scan(1, |size, level| {
-            let this = *size;
+            let level_size = *size;
             *size *= (n - 2 - level) as usize;
-            Some(this)
+            Some(level_size)
         });
         let levels: Vec<_> = sizes.map(|size| vec![Received::Nothing; size]).collect();
-        let missing = levels.iter().map(|level| level.len() as u32).sum();
-        Self { n, me, levels, missing }
+        let missing_count = levels.iter().map(|level| level.len() as u32).sum();
+        Self { n, me, levels, missing_count }
     }
 
     /// Whether every relay path has either delivered a value or been noticed as silent, so that the
     /// lieutenant can decide.
-    pub(crate) fn complete(&self) -> bool {
-        self.missing == 0
+    pub(crate) fn is_complete(&self) -> bool {
+        self.missing_count == 0
     }
 
     /// Stores what was received along the relay path `path`, unless something is already stored for
@@ -87,16 +87,16 @@ impl EigTree {
     pub(crate) fn record(&mut self, path: &[u16], report: Received) -> bool {
         let index = self.index(path);
         let slot = &mut self.levels[path.len() - 1][index];
-        let new = *slot == Received::Nothing;
-        if new {
+        let is_new = *slot == Received::Nothing;
+        if is_new {
             *slot = report;
-            self.missing -= 1;
+            self.missing_count -= 1;
         }
-        new
+        is_new
     }
 
     /// The relay paths of `round` for which neither a value nor silence has been recorded yet.
-    pub(crate) fn missing(&self, round: Round) -> Vec<Path> {
+    pub(crate) fn missing_paths(&self, round: Round) -> Vec<Path> {
         let Some(level) = self.levels.get(usize::from(round) - 1) else { return Vec::new() };
         let indices = level.iter().enumerate().filter(|(_, heard)| **heard == Received::Nothing);
         indices.map(|(index, _)| self.path(round, index)).collect()
@@ -117,14 +117,14 @@ impl EigTree {
     /// `depth`. The votes are the value received along that path and the majority of each child
     /// path. A tie gives RETREAT, and messages that may still arrive are not counted.
     pub(crate) fn resolve_path(&self, depth: usize, index: usize) -> Votes {
-        let relays = if depth + 1 < self.levels.len() { self.relays(depth) } else { 0 };
-        let continuations = index * relays..(index + 1) * relays;
-        let majorities = continuations.map(|next| self.resolve_path(depth + 1, next).answer);
-        Votes::of(majorities.chain([self.levels[depth][index].vote()]), RECURSIVE_TIE)
+        let child_count = if depth + 1 < self.levels.len() { self.child_count(depth) } else { 0 };
+        let children = index * child_count..(index + 1) * child_count;
+        let majorities = children.map(|next| self.resolve_path(depth + 1, next).majority);
+        Votes::count(majorities.chain([self.levels[depth][index].vote()]), RECURSIVE_TIE)
     }
 
     /// The result of the recursive majority at every relay path of the tree, level by level.
-    pub(crate) fn resolved_levels(&self) -> Vec<Vec<Votes>> {
+    pub(crate) fn resolve_all_levels(&self) -> Vec<Vec<Votes>> {
         let resolve_level = |(depth, level): (usize, &Vec<Received>)| {
             (0..level.len()).map(|index| self.resolve_path(depth, index)).collect()
         };
@@ -135,7 +135,7 @@ impl EigTree {
     /// with the commander and one particular lieutenant.
     pub(crate) fn branch_size(&self) -> u32 {
         let relayed: usize = self.levels[1..].iter().map(Vec::len).sum();
-        (relayed / self.relays(0)) as u32
+        (relayed / self.child_count(0)) as u32
     }
 
     /// What has been received along each relay path, level by level. Level 0 holds the commander's
@@ -145,22 +145,22 @@ impl EigTree {
     }
 
     /// The number of children that each path in level `depth` has.
-    pub(crate) fn relays(&self, depth: usize) -> usize {
+    pub(crate) fn child_count(&self, depth: usize) -> usize {
         self.n as usize - 2 - depth
     }
 
     /// Counts for `rule=flat`: a single majority over all received values, whatever their relay
     /// path, with `tie` as the tie-break.
-    pub(crate) fn count(&self, tie: Tie) -> Votes {
+    pub(crate) fn flat_majority(&self, tie: Tie) -> Votes {
         let reports = self.levels.iter().flatten().map(|heard| match heard {
             Received::Value(value) => Some(*value),
             Received::Nothing | Received::Silence => None,
         });
-        Votes::of(reports, tie.decision(self.direct().counts_as()))
+        Votes::count(reports, tie.decision(self.commander_order().counts_as()))
     }
 
     /// The order that this lieutenant received directly from the commander.
-    fn direct(&self) -> Received {
+    fn commander_order(&self) -> Received {
         self.levels.first().map_or(Received::Nothing, |level| level[0])
     }
 
@@ -170,8 +170,8 @@ impl EigTree {
         let relays = &path[1..];
         relays.iter().enumerate().fold(0, |index, (depth, &hop)| {
             let smaller_used = relays[..depth].iter().filter(|&&used| used < hop).count();
-            let behind_me = usize::from(u32::from(hop) > self.me);
-            let rank = usize::from(hop) - 1 - behind_me - smaller_used;
+            let is_above_me = usize::from(u32::from(hop) > self.me);
+            let rank = usize::from(hop) - 1 - is_above_me - smaller_used;
             index * (self.n as usize - 2 - depth) + rank
         })
     }
@@ -186,22 +186,22 @@ impl EigTree {
         }
         let start = Path::from_origin(super::COMMANDER);
         ranks.into_iter().rev().fold(start, |path, rank| {
-            let mut free = (1..self.n).filter(|&node| node != self.me && !path.passes(node));
+            let mut free = (1..self.n).filter(|&node| node != self.me && !path.contains(node));
             path.then(free.nth(rank).expect("a rank below the number of free nodes"))
         })
     }
 }
 
 impl Votes {
-    /// Counts `votes`, skipping each `None`. If there is a tie, the majority is `tied`.
-    fn of(votes: impl Iterator<Item = Option<Value>>, tied: Value) -> Self {
+    /// Counts `votes`, skipping each `None`. If there is a tie, the majority is `tie_break`.
+    fn count(votes: impl Iterator<Item = Option<Value>>, tie_break: Value) -> Self {
         let mut attack = 0_u32;
         let mut retreat = 0_u32;
         for vote in votes.flatten() {
             if vote == ATTACK { attack += 1 } else { retreat += 1 }
         }
-        let answer = majority(attack.into(), retreat.into(), tied);
-        Self { attack, retreat, answer: (attack + retreat > 0).then_some(answer) }
+        let winner = majority(attack.into(), retreat.into(), tie_break);
+        Self { attack, retreat, majority: (attack + retreat > 0).then_some(winner) }
     }
 }
 
@@ -214,11 +214,11 @@ mod tests {
         for me in 1..6 {
             let tree = EigTree::new(6, 3, me);
             for round in 1..=4 {
-                let paths = tree.missing(round);
+                let paths = tree.missing_paths(round);
                 let indices: Vec<usize> =
                     paths.iter().map(|path| tree.index(path.hops())).collect();
                 assert_eq!(indices, (0..paths.len()).collect::<Vec<_>>(), "me {me} round {round}");
-                assert!(paths.iter().all(|path| !path.passes(me)));
+                assert!(paths.iter().all(|path| !path.contains(me)));
             }
         }
     }
@@ -229,12 +229,12 @@ mod tests {
         let mut tree = EigTree::new(4, 1, 1);
         let order = Path::from_origin(0);
         tree.record(order.hops(), Received::Value(ATTACK));
-        assert_eq!(tree.resolve().answer, Some(ATTACK));
+        assert_eq!(tree.resolve().majority, Some(ATTACK));
         tree.record(order.then(2).hops(), Received::Value(ATTACK));
         tree.record(order.then(3).hops(), Received::Value(RETREAT));
-        assert!(tree.complete());
-        let votes = Votes { attack: 2, retreat: 1, answer: Some(ATTACK) };
-        assert_eq!((tree.resolve(), tree.count(Tie::Retreat)), (votes, votes));
+        assert!(tree.is_complete());
+        let votes = Votes { attack: 2, retreat: 1, majority: Some(ATTACK) };
+        assert_eq!((tree.resolve(), tree.flat_majority(Tie::Retreat)), (votes, votes));
     }
 
     #[test]
@@ -243,7 +243,10 @@ mod tests {
         let order = Path::from_origin(0);
         tree.record(order.hops(), Received::Value(ATTACK));
         tree.record(order.then(1).hops(), Received::Silence);
-        assert_eq!(tree.resolve().answer, Some(RETREAT));
-        assert_eq!(tree.count(Tie::Retreat), Votes { attack: 1, retreat: 0, answer: Some(ATTACK) });
+        assert_eq!(tree.resolve().majority, Some(RETREAT));
+        assert_eq!(
+            tree.flat_majority(Tie::Retreat),
+            Votes { attack: 1, retreat: 0, majority: Some(ATTACK) }
+        );
     }
 }

@@ -4,7 +4,7 @@
 use super::COMMANDER;
 use super::fast_evaluation::{self, Evaluator};
 use super::params::{OmConfig, Rule};
-use super::properties::{answer, judge_decisions};
+use super::properties::{judge_decisions, rule_outcome};
 use super::report::RuleOutcome;
 use super::ties::{RECURSIVE_TIE, majority};
 use bivouac_protocol::Scenario;
@@ -154,27 +154,27 @@ fn forecast(scenario: &Scenario) -> Option<Forecast> {
         _ => return None,
     };
     let generals: Option<Vec<GeneralForecast>> =
-        (0..scenario.n).map(|node| forecast_of(scenario, lie, node)).collect();
+        (0..scenario.n).map(|node| forecast_general(scenario, lie, node)).collect();
     let generals = generals?;
     let heard = generals.iter().map(|general| HeardCounts {
         a: general.attack.to_string(),
         r: general.retreat.to_string(),
         decision: general.flat.map(|value| scenario.alphabet().name(value)),
     });
-    let answer = |rule: fn(&GeneralForecast) -> Option<Value>| {
-        answer(scenario, &generals.iter().map(rule).collect::<Vec<_>>())
+    let outcome_under = |rule: fn(&GeneralForecast) -> Option<Value>| {
+        rule_outcome(scenario, &generals.iter().map(rule).collect::<Vec<_>>())
     };
     Some(Forecast {
         heard: heard.collect(),
-        flat: answer(|general| general.flat),
-        recursive: answer(|general| general.recursive),
+        flat: outcome_under(|general| general.flat),
+        recursive: outcome_under(|general| general.recursive),
     })
 }
 
 /// The number of relay paths to one receiver with at most `m` relays each, if `relay_count`
 /// generals can relay. Each ordering of the same relays is a separate path. Returns `None` on
 /// overflow.
-fn arrangements(relay_count: u128, m: u32) -> Option<u128> {
+fn relay_path_count(relay_count: u128, m: u32) -> Option<u128> {
     let mut term = 1_u128;
     let mut sum = 1_u128;
     for j in 0..u128::from(m).min(relay_count) {
@@ -186,7 +186,11 @@ fn arrangements(relay_count: u128, m: u32) -> Option<u128> {
 
 /// Predicts what one general receives and decides if all traitors always send `lie`. A message
 /// carries the true order if all generals on its relay path are loyal, and otherwise the lie.
-fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<GeneralForecast> {
+fn forecast_general(
+    scenario: &Scenario,
+    lie: Option<Value>,
+    node: NodeId,
+) -> Option<GeneralForecast> {
     if node == COMMANDER {
         return Some(GeneralForecast { attack: 0, retreat: 0, flat: None, recursive: None });
     }
@@ -195,9 +199,11 @@ fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<
     let relays = u128::from(scenario.n - 2);
     let contradicts = om.m > 0 && lie.is_some_and(|lie| lie != order);
     let liars = scenario.faulty.iter().filter(|&&id| contradicts && id != node).count() as u128;
-    let by_value = |pro, contra| if order == ATTACK { (pro, contra) } else { (contra, pro) };
-    let truthful = arrangements(relays - liars, om.m)?;
-    let (attack, retreat) = by_value(truthful, arrangements(relays, om.m)? - truthful);
+    let by_value = |for_order, against_order| {
+        if order == ATTACK { (for_order, against_order) } else { (against_order, for_order) }
+    };
+    let truthful = relay_path_count(relays - liars, om.m)?;
+    let (attack, retreat) = by_value(truthful, relay_path_count(relays, om.m)? - truthful);
     let flat = majority(attack, retreat, om.tie.decision(order));
     // Along a path of loyal relays, the majority at the deepest level has the fewest votes for the
     // true order. All majorities above it have the same result, so computing the deepest one is
@@ -213,7 +219,7 @@ fn forecast_of(scenario: &Scenario, lie: Option<Value>, node: NodeId) -> Option<
 fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
     let paths = Evaluator::new(scenario)?.cost() as u64;
     let RuleOutcome { decisions, agreement, validity } =
-        answer(scenario, &fast_evaluation::decisions(scenario, PATHS_MAX)?);
+        rule_outcome(scenario, &fast_evaluation::decisions(scenario, PATHS_MAX)?);
     Some(LoyalDecisions { decisions, agreement, validity, paths })
 }
 

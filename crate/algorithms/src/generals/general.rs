@@ -99,13 +99,13 @@ impl Node for General {
         Some(if self.me == COMMANDER {
             Fields::of("order", Alphabet::Orders.name(self.order))
         } else {
-            Fields::of("missing_reports", self.tree.missing)
+            Fields::of("missing_reports", self.tree.missing_count)
         })
     }
 
     fn start(&mut self, cx: &mut Context<OralMessage>) {
         if self.me == COMMANDER {
-            self.send_to_the_rest(Path::from_origin(COMMANDER), self.order, cx);
+            self.send_to_those_off_path(Path::from_origin(COMMANDER), self.order, cx);
         }
     }
 
@@ -114,7 +114,7 @@ impl Node for General {
     }
 
     fn round_ended(&mut self, round: Round, cx: &mut Context<OralMessage>) {
-        for path in self.tree.missing(round) {
+        for path in self.tree.missing_paths(round) {
             cx.report_silence(path);
             self.record(path, Received::Silence, cx);
         }
@@ -138,19 +138,19 @@ impl General {
         if u32::from(path.round()) <= self.m {
             self.relay(path, report, cx);
         }
-        if self.tree.complete() {
+        if self.tree.is_complete() {
             cx.decide(self.decision(), 0);
         }
     }
 
     /// Step 2 of OM(m): passes on what was received along `path`.
     fn relay(&self, path: Path, report: Received, cx: &mut Context<OralMessage>) {
-        self.send_to_the_rest(path.then(self.me), report.counts_as(), cx);
+        self.send_to_those_off_path(path.then(self.me), report.counts_as(), cx);
     }
 
     /// Sends `value` with the relay path `path` to every general that is not on that path.
-    fn send_to_the_rest(&self, path: Path, value: Value, cx: &mut Context<OralMessage>) {
-        for to in (0..self.n).filter(|&to| !path.passes(to)) {
+    fn send_to_those_off_path(&self, path: Path, value: Value, cx: &mut Context<OralMessage>) {
+        for to in (0..self.n).filter(|&to| !path.contains(to)) {
             cx.send(to, OralMessage { path, value });
         }
     }
@@ -158,8 +158,8 @@ impl General {
     fn decision(&self) -> Value {
         let votes = match self.rule {
             Rule::Recursive => self.tree.resolve(),
-            Rule::Flat => self.tree.count(self.tie),
+            Rule::Flat => self.tree.flat_majority(self.tie),
         };
-        votes.answer.unwrap_or(RETREAT)
+        votes.majority.unwrap_or(RETREAT)
     }
 }

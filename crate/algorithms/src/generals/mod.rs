@@ -36,11 +36,11 @@ pub use theorem::GeneralsAssumption;
 pub use ties::Tie;
 
 use bivouac_protocol::cost::Cost;
-use bivouac_protocol::monitor::{PropertyInfo, listed};
+use bivouac_protocol::monitor::{PropertyInfo, property_infos};
 use bivouac_protocol::report::measure;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
     ProtocolHeader, ProtocolPreview, ProtocolRun, STEP, Scenario, Speed, Theorem,
 };
 use bivouac_scenario::params::Param;
@@ -58,8 +58,8 @@ pub const COMMANDER: NodeId = 0;
 pub struct OralMessages;
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "order", kinds: OF_A_MESSAGE, rounds: (0, 1), ..STEP },
-    AlgorithmStep { name: "relay", kinds: OF_A_MESSAGE, rounds: (2, Round::MAX), ..STEP },
+    AlgorithmStep { name: "order", kinds: MESSAGE_EVENT_KINDS, rounds: (0, 1), ..STEP },
+    AlgorithmStep { name: "relay", kinds: MESSAGE_EVENT_KINDS, rounds: (2, Round::MAX), ..STEP },
     AlgorithmStep {
         name: "count",
         kinds: &["decide"],
@@ -100,7 +100,7 @@ impl Protocol for OralMessages {
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
-        listed(properties::properties(scenario))
+        property_infos(properties::properties(scenario))
     }
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
@@ -152,12 +152,13 @@ impl Protocol for OralMessages {
 
     /// Without lockstep the rounds overlap in time, so they have no spans.
     fn header(&self, scenario: &Scenario, trace: &Trace) -> ProtocolHeader {
-        let rounds = scenario.network.round_ticks().map(|_| trace.rounds_in_lockstep());
+        let rounds = scenario.network.round_ticks().map(|_| trace.lockstep_round_spans());
         ProtocolHeader { rounds: rounds.unwrap_or_default(), ..Default::default() }
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {
-        fast_evaluation::evaluate(scenario).map(|evaluation| report::result(scenario, &evaluation))
+        fast_evaluation::evaluate(scenario)
+            .map(|evaluation| report::run_result(scenario, &evaluation))
     }
 }
 
@@ -206,7 +207,7 @@ mod tests {
     fn the_nearest_values_are_the_greatest_that_run() {
         let nearest = |text| {
             let scenario = Scenario::parse(&crate::REGISTRY, text).expect("a valid text");
-            let found = Cost::of(&scenario).cheaper(&scenario).into_iter();
+            let found = Cost::of(&scenario).cheaper_settings(&scenario).into_iter();
             found.map(|(key, value, _)| (key, value)).collect::<Vec<_>>()
         };
         assert_eq!(nearest("alg=om&n=30&m=10"), [("m", 3)]);

@@ -15,7 +15,8 @@ use bivouac_sim::message_key::HOPS_MAX;
 use bivouac_sim::rng::Purpose;
 use bivouac_sim::rng::draw;
 
-/// The strategies that traitors can follow, by their names in links. What each one sends is defined in
+/// The strategies that traitors can follow, by their names in links. What each one sends is defined
+/// in
 /// `crate/sim/src/byzantine_strategies.rs`.
 pub(super) const STRATEGIES: [(&str, Strategy); 10] = [
     ("honest", Strategy::Honest),
@@ -111,10 +112,10 @@ pub(super) fn signed() -> Vec<Param> {
     params(SIGNED_GENERALS_MAX, SIGNED_DEPTH_MAX, &[messengers])
 }
 
-/// The parameters that both algorithms have, around the algorithm's `own`.
-fn params(generals_max: u64, depth_max: u64, own: &[Param]) -> Vec<Param> {
+/// The parameters that both algorithms have, around the algorithm's `specific`.
+fn params(generals_max: u64, depth_max: u64, specific: &[Param]) -> Vec<Param> {
     let depths = ParamType::Int { min: 0, max: depth_max };
-    let army = [
+    let common = [
         Param { kind: ParamType::Int { min: 1, max: generals_max }, unit: "generals", ..N },
         param("m", Size, depths, Derived("min(t, n - 2)")).unit("rounds").prominent(),
         strategy(const { &names(&STRATEGIES) }, "retreat"),
@@ -122,7 +123,7 @@ fn params(generals_max: u64, depth_max: u64, own: &[Param]) -> Vec<Param> {
     ];
     // Here `until` is classed as a fault rather than an algorithm setting: the generals stop
     // waiting at that time, so later messages are in effect lost.
-    [&army, own, &[Param { role: Fault, ..UNTIL }], COMPLETE_GRAPH].concat()
+    [&common, specific, &[Param { role: Fault, ..UNTIL }], COMPLETE_GRAPH].concat()
 }
 
 /// Validates the settings and builds an [`OmConfig`].
@@ -142,7 +143,7 @@ pub(super) fn configure_signed(reader: &mut ParamReader, members: &Members) -> C
     let max = SIGNED_DEPTH_MAX as u32;
     if m > max {
         reader.refuse_value("m", &m.to_string(), Allowed::SignedDepth { max });
-        reader.settings.put("m", ParamValue::Int(SIGNED_DEPTH_MAX));
+        reader.settings.set("m", ParamValue::Int(SIGNED_DEPTH_MAX));
     }
     Config::new(SmConfig { m: m.min(max), order: read_order(reader, members) })
 }
@@ -178,8 +179,11 @@ pub(super) fn notices(scenario: &Scenario, m: u32) -> Vec<Notice> {
 /// Validates the relay path `hops` of a message to `to`. Returns `None` for a valid path, and
 /// otherwise a description of the allowed paths.
 pub(super) fn path_error(hops: &[u16], to: NodeId, n: u32, m: u32) -> Option<Allowed> {
-    let repeats = (1..hops.len()).any(|index| hops[..index].contains(&hops[index]));
-    let known = hops.iter().all(|&hop| NodeId::from(hop) < n && NodeId::from(hop) != to);
-    let wrong = hops.first() != Some(&0) || repeats || !known || hops.len() as u32 > m + 1;
-    wrong.then_some(Allowed::PathsUpTo { max: n - 1, hops: m + 1 })
+    let has_repeated_hop = (1..hops.len()).any(|index| hops[..index].contains(&hops[index]));
+    let are_hops_valid = hops.iter().all(|&hop| NodeId::from(hop) < n && NodeId::from(hop) != to);
+    let is_invalid = hops.first() != Some(&0)
+        || has_repeated_hop
+        || !are_hops_valid
+        || hops.len() as u32 > m + 1;
+    is_invalid.then_some(Allowed::PathsUpTo { max: n - 1, hops: m + 1 })
 }

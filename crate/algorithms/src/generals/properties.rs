@@ -3,7 +3,7 @@
 use super::report::RuleOutcome;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Judgement, Property};
-use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
+use bivouac_protocol::properties::{Nodes, Replay, changes, judge_final_state};
 use bivouac_protocol::report::names;
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_scenario::Alphabet;
@@ -33,7 +33,7 @@ pub(super) fn properties(scenario: &Scenario) -> Vec<Property<GeneralsDecisions>
         Property::eventually(
             "termination",
             "generals-termination",
-            |generals: &GeneralsDecisions, _| generals.all_have_one(ViolationReason::Undecided),
+            |generals: &GeneralsDecisions, _| generals.all_have_value(ViolationReason::Undecided),
         ),
     ]
 }
@@ -54,11 +54,11 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
 /// messages.
 pub(super) fn judge_decisions(scenario: &Scenario, decisions: &[Option<Value>]) -> Judgement {
     let generals = generals(scenario).with(decisions.iter().copied());
-    judge_last(properties(scenario), &generals, Some(RunEnd::Rest))
+    judge_final_state(properties(scenario), &generals, Some(RunEnd::Rest))
 }
 
 /// Converts `decisions` to value names, and adds their verdicts on agreement and validity.
-pub(super) fn answer(scenario: &Scenario, decisions: &[Option<Value>]) -> RuleOutcome {
+pub(super) fn rule_outcome(scenario: &Scenario, decisions: &[Option<Value>]) -> RuleOutcome {
     let verdicts = judge_decisions(scenario, decisions).verdicts;
     let agreement = verdicts["agreement"];
     let validity = verdicts["validity"];

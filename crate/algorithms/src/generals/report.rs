@@ -4,8 +4,8 @@
 use super::COMMANDER;
 use super::fast_evaluation::OmEvaluation;
 use super::params::OmConfig;
-use super::properties::{answer, judge_decisions};
-use super::report_tree::{VotesByRule, answers};
+use super::properties::{judge_decisions, rule_outcome};
+use super::report_tree::{VotesByRule, votes_by_rule};
 use bivouac_protocol::monitor::{Judgement, Verdict};
 use bivouac_protocol::report::{Measures, RunReport, ValueLabel};
 use bivouac_protocol::run_result::RunResult;
@@ -55,16 +55,17 @@ impl GeneralsExtension {
 
 /// The report on a finished run.
 pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
-    let report = shared(scenario, engine.trace());
-    let extension = Extension::new(generals(scenario, engine.trace(), &report.decisions));
+    let report = common_report(scenario, engine.trace());
+    let extension = Extension::new(extension(scenario, engine.trace(), &report.decisions));
     ProtocolReport { extension, ..report }
 }
 
 /// The part of the report that OM(m) and SM(m) share.
-pub(super) fn shared(scenario: &Scenario, trace: &Trace) -> ProtocolReport {
-    let mut report = ProtocolReport::of_trace(scenario, trace);
+pub(super) fn common_report(scenario: &Scenario, trace: &Trace) -> ProtocolReport {
+    let mut report = ProtocolReport::from_trace(scenario, trace);
     let heard = &trace.tally().heard;
-    let total = |value: Value| heard.iter().map(|of| u64::from(of[usize::from(value.0)])).sum();
+    let total =
+        |value: Value| heard.iter().map(|counts| u64::from(counts[usize::from(value.0)])).sum();
     report.measures = measures(total(ATTACK), total(RETREAT));
     report
 }
@@ -73,28 +74,30 @@ fn measures(heard_attack: u64, heard_retreat: u64) -> Measures {
     Measures::from([("heard_attack".into(), heard_attack), ("heard_retreat".into(), heard_retreat)])
 }
 
-fn generals(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> GeneralsExtension {
+fn extension(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> GeneralsExtension {
     let om: &OmConfig = scenario.config();
-    let answers = answers(scenario, trace, trace.ticks());
+    let votes_by_rule = votes_by_rule(scenario, trace, trace.ticks());
     let name = |value| scenario.alphabet().name(value);
     // A lieutenant that has received no message at all decides the default order, retreat.
-    let answer = |rule: fn(&VotesByRule) -> Option<Value>| {
-        let mut values: Vec<_> =
-            answers.iter().map(|answers| rule(answers).or(Some(RETREAT))).collect();
+    let outcome_under = |rule: fn(&VotesByRule) -> Option<Value>| {
+        let mut values: Vec<_> = votes_by_rule
+            .iter()
+            .map(|votes_by_rule| rule(votes_by_rule).or(Some(RETREAT)))
+            .collect();
         values[COMMANDER as usize] = None;
-        answer(scenario, &values)
+        rule_outcome(scenario, &values)
     };
     GeneralsExtension {
         m: om.m,
         order: name(om.order),
-        plan: plan(scenario, decisions).map(name),
-        flat: answer(|answers| answers.flat.answer),
-        recursive: answer(|answers| answers.recursive.answer),
+        plan: common_decision(scenario, decisions).map(name),
+        flat: outcome_under(|votes_by_rule| votes_by_rule.flat.majority),
+        recursive: outcome_under(|votes_by_rule| votes_by_rule.recursive.majority),
     }
 }
 
 /// The common decision of the loyal lieutenants that have decided, or `None` if they disagree.
-pub(super) fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
+pub(super) fn common_decision(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<Value> {
     let mut values = scenario.correct_nodes().filter_map(|node| decisions[node as usize]);
     let first = values.next()?;
     values.all(|value| value == first).then_some(first)
@@ -102,9 +105,11 @@ pub(super) fn plan(scenario: &Scenario, decisions: &[Option<Value>]) -> Option<V
 
 /// Converts an `evaluation` of OM(m), computed without simulating messages, into the summary of a
 /// run that sweeps use.
-pub(super) fn result(scenario: &Scenario, evaluation: &OmEvaluation) -> RunResult {
-    let judgement = judge_decisions(scenario, evaluation.by(scenario.config::<OmConfig>().rule));
-    let heard = |value: Value| evaluation.heard.iter().map(|of| of[usize::from(value.0)]).sum();
+pub(super) fn run_result(scenario: &Scenario, evaluation: &OmEvaluation) -> RunResult {
+    let judgement =
+        judge_decisions(scenario, evaluation.decisions(scenario.config::<OmConfig>().rule));
+    let heard =
+        |value: Value| evaluation.heard.iter().map(|counts| counts[usize::from(value.0)]).sum();
     let measures = measures(heard(ATTACK), heard(RETREAT));
     RunResult::new(judgement, evaluation.rounds, evaluation.sent, measures)
 }

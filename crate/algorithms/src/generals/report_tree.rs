@@ -62,17 +62,17 @@ pub(super) struct VotesByRule {
 
 /// The vote counts of every general under both decision rules, based on the messages that have
 /// arrived by `tick`.
-pub(super) fn answers(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<VotesByRule> {
+pub(super) fn votes_by_rule(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<VotesByRule> {
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<EigTree> =
         (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
     for_each_report(trace, tick, |_, node, path, report| {
         trees[node as usize].record(path, report);
     });
-    let answers = trees
+    let votes_by_rule = trees
         .iter()
-        .map(|tree| VotesByRule { flat: tree.count(om.tie), recursive: tree.resolve() });
-    answers.collect()
+        .map(|tree| VotesByRule { flat: tree.flat_majority(om.tie), recursive: tree.resolve() });
+    votes_by_rule.collect()
 }
 
 /// Rebuilds the tree of the values that the general `node` has received by `tick`.
@@ -118,22 +118,22 @@ pub fn report_tree(
 ) -> Option<ReportTree> {
     super::config(scenario).filter(|_| node < scenario.n)?;
     let tree = tree_at(scenario, trace, tick, node);
-    let votes = tree.resolved_levels();
-    let messages = messages(&tree, trace, tick, node);
-    let complete = complete(&tree);
+    let votes = tree.resolve_all_levels();
+    let messages = message_indices(&tree, trace, tick, node);
+    let complete = completeness(&tree);
     let levels = (0..votes.len()).map(|depth| {
         let heard = &tree.levels()[depth];
-        let last = depth + 1 == votes.len();
+        let is_last = depth + 1 == votes.len();
         let indices = 0..heard.len();
         Level {
-            relays: if last { 0 } else { tree.relays(depth) as u32 },
+            relays: if is_last { 0 } else { tree.child_count(depth) as u32 },
             from: indices.map(|index| tree.path(depth as Round + 1, index).sender()).collect(),
             heard: heard.iter().map(|&heard| symbol(heard)).collect(),
             message: messages[depth].clone(),
             attack: votes[depth].iter().map(|votes| votes.attack).collect(),
             retreat: votes[depth].iter().map(|votes| votes.retreat).collect(),
-            answer: votes[depth].iter().map(|votes| letter(votes.answer)).collect(),
-            complete: flags(complete[depth].iter().copied()),
+            answer: votes[depth].iter().map(|votes| letter(votes.majority)).collect(),
+            complete: flag_string(complete[depth].iter().copied()),
         }
     });
     Some(ReportTree { tick, node, levels: levels.collect() })
@@ -151,38 +151,43 @@ fn symbol(heard: Received) -> char {
     }
 }
 
-fn flags(flags: impl Iterator<Item = bool>) -> String {
+fn flag_string(flags: impl Iterator<Item = bool>) -> String {
     flags.map(|flag| if flag { '1' } else { '0' }).collect()
 }
 
 /// For each level and relay path of `tree`, the index of the message that reached `node` along that
 /// path by `tick`, if any.
-fn messages(tree: &EigTree, trace: &Trace, tick: Tick, node: NodeId) -> Vec<Vec<Option<u32>>> {
-    let mut found: Vec<_> = tree.levels().iter().map(|level| vec![None; level.len()]).collect();
+fn message_indices(
+    tree: &EigTree,
+    trace: &Trace,
+    tick: Tick,
+    node: NodeId,
+) -> Vec<Vec<Option<u32>>> {
+    let mut indices: Vec<_> = tree.levels().iter().map(|level| vec![None; level.len()]).collect();
     let events = trace.events();
     let until = events.time.partition_point(|time| time <= tick);
     for event in 0..until {
         let arrives = events.kind[event] == EventKind::ARRIVE.0 && events.node[event] == node;
         if arrives {
             let path = trace.path(events.message[event]);
-            found[path.len() - 1][tree.index(path)].get_or_insert(events.message[event]);
+            indices[path.len() - 1][tree.index(path)].get_or_insert(events.message[event]);
         }
     }
-    found
+    indices
 }
 
 /// For each level and relay path of `tree`, whether no message is still awaited for the path or any
 /// of its descendants.
-fn complete(tree: &EigTree) -> Vec<Vec<bool>> {
+fn completeness(tree: &EigTree) -> Vec<Vec<bool>> {
     let mut levels: Vec<Vec<bool>> = Vec::new();
     for (depth, level) in tree.levels().iter().enumerate().rev() {
-        let below = levels.last();
-        let complete = level.iter().enumerate().map(|(index, &own)| {
-            let rest = below.is_none_or(|below| {
-                let relays = tree.relays(depth);
-                below[index * relays..(index + 1) * relays].iter().all(|&complete| complete)
+        let child_level = levels.last();
+        let complete = level.iter().enumerate().map(|(index, &received)| {
+            let are_children_complete = child_level.is_none_or(|child_level| {
+                let relays = tree.child_count(depth);
+                child_level[index * relays..(index + 1) * relays].iter().all(|&complete| complete)
             });
-            own != Received::Nothing && rest
+            received != Received::Nothing && are_children_complete
         });
         let complete = complete.collect();
         levels.push(complete);

@@ -9,11 +9,11 @@ use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 
 pub(super) const ORAL: Theorem =
-    Theorem { conditions: oral_conditions, broken_assumptions: broken_in_oral };
+    Theorem { conditions: oral_conditions, broken_assumptions: broken_oral_assumptions };
 
 pub(super) const SIGNED: Theorem = Theorem {
-    conditions: |scenario| vec![enough_depth(scenario, scenario.config::<SmConfig>().m)],
-    broken_assumptions: broken_in_signed,
+    conditions: |scenario| vec![depth_condition(scenario, scenario.config::<SmConfig>().m)],
+    broken_assumptions: broken_signed_assumptions,
 };
 
 /// The assumptions of OM(m) and SM(m), other than a reliable network. A variant is reported if a
@@ -45,18 +45,22 @@ fn oral_conditions(scenario: &Scenario) -> Vec<Condition> {
     match rule {
         Rule::Recursive => vec![
             Condition::at_least("n>=3m+1", scenario.n.into(), 3 * u64::from(m) + 1),
-            enough_depth(scenario, m),
+            depth_condition(scenario, m),
         ],
         Rule::Flat => vec![Condition::at_least("rule=recursive", 0, 1)],
     }
 }
 
-fn enough_depth(scenario: &Scenario, m: u32) -> Condition {
+fn depth_condition(scenario: &Scenario, m: u32) -> Condition {
     Condition::at_least("m>=traitors", m.into(), scenario.faulty.len() as u64)
 }
 
 /// The assumptions that a finished run has broken. Crashed generals count as traitors.
-fn broken_in_oral(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
+fn broken_oral_assumptions(
+    scenario: &Scenario,
+    trace: &Trace,
+    faults: &RunFaults,
+) -> Vec<Extension> {
     let &OmConfig { m, rule, .. } = scenario.config();
     let traitors = faults.count();
     let has_crash = has_crash(faults);
@@ -68,41 +72,49 @@ fn broken_in_oral(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec
     };
     faults.broken(&[
         (enough_generals, scenario.n >= needed),
-        few_traitors(m, faults),
+        check_few_traitors(m, faults),
         (GeneralsAssumption::RecursiveRule, rule == Rule::Recursive),
-        timely(scenario, m, trace),
-        in_round(trace, faults),
+        check_timely(scenario, m, trace),
+        check_in_round(trace, faults),
     ])
 }
 
-fn broken_in_signed(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
+fn broken_signed_assumptions(
+    scenario: &Scenario,
+    trace: &Trace,
+    faults: &RunFaults,
+) -> Vec<Extension> {
     let &SmConfig { m, .. } = scenario.config();
-    faults.broken(&[few_traitors(m, faults), timely(scenario, m, trace), in_round(trace, faults)])
+    faults.broken(&[
+        check_few_traitors(m, faults),
+        check_timely(scenario, m, trace),
+        check_in_round(trace, faults),
+    ])
 }
 
 /// An assumption, and whether it holds.
-type Checked = (GeneralsAssumption, bool);
+type CheckedAssumption = (GeneralsAssumption, bool);
 
 fn has_crash(faults: &RunFaults) -> bool {
     faults.count() as usize > faults.byzantine.iter().filter(|&&it| it).count()
 }
 
-fn few_traitors(m: u32, faults: &RunFaults) -> Checked {
+fn check_few_traitors(m: u32, faults: &RunFaults) -> CheckedAssumption {
     let traitors = faults.count();
     (GeneralsAssumption::FewTraitors { m, traitors, has_crash: has_crash(faults) }, traitors <= m)
 }
 
 /// In lockstep, the time limit can fall between two rounds. It then cuts off no message, but
 /// prevents all later ones.
-fn timely(scenario: &Scenario, m: u32, trace: &Trace) -> Checked {
+fn check_timely(scenario: &Scenario, m: u32, trace: &Trace) -> CheckedAssumption {
     let last_departure = scenario.network.round_ticks().map(|ticks| ticks * u64::from(m));
     let all_depart = last_departure.zip(scenario.until).is_none_or(|(last, until)| last < until);
     (GeneralsAssumption::Timely, all_depart && trace.events_of(&[EventKind::CUT]).next().is_none())
 }
 
-fn in_round(trace: &Trace, faults: &RunFaults) -> Checked {
+fn check_in_round(trace: &Trace, faults: &RunFaults) -> CheckedAssumption {
     let mut late = trace.events_of(&[EventKind::LATE]);
-    let is_of_traitor =
+    let is_from_traitor =
         |(_, event): (_, usize)| faults.byzantine[trace.events().peer[event] as usize];
-    (GeneralsAssumption::InRound, late.all(is_of_traitor))
+    (GeneralsAssumption::InRound, late.all(is_from_traitor))
 }

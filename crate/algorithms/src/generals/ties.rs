@@ -29,11 +29,11 @@ impl Tie {
     }
 }
 
-/// The order with more votes, or `tied` if both have the same number.
-pub(super) fn majority(attack: u128, retreat: u128, tied: Value) -> Value {
+/// The order with more votes, or `tie_break` if both have the same number.
+pub(super) fn majority(attack: u128, retreat: u128, tie_break: Value) -> Value {
     match attack.cmp(&retreat) {
         Ordering::Greater => ATTACK,
         Ordering::Less => RETREAT,
-        Ordering::Equal => tied,
+        Ordering::Equal => tie_break,
     }
 }

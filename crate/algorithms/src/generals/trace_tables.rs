@@ -10,7 +10,7 @@ use super::eig_tree::{EigTree, Received};
 use super::params::{OmConfig, Rule};
 use super::report_tree::for_each_report;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_protocol::encode::{Cells, NamedColumn, column};
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
@@ -33,11 +33,11 @@ pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
     let votes = votes(scenario, trace);
     let ticks = votes.iter().map(|vote| events.time.at(vote.event as usize));
     vec![
-        ("votes", "tick", Cells::of_ticks(ticks, trace)),
-        ("votes", "node", Cells::Nodes(each(&votes, |vote| events.node[vote.event as usize]))),
-        ("votes", "from", Cells::Shorts(each(&votes, |vote| vote.from))),
-        ("votes", "value", Cells::Bytes(each(&votes, |vote| vote.value.0))),
-        ("votes", "missing", Cells::Bytes(each(&votes, |vote| vote.is_missing.into()))),
+        ("votes", "tick", Cells::from_ticks(ticks, trace)),
+        ("votes", "node", Cells::Nodes(column(&votes, |vote| events.node[vote.event as usize]))),
+        ("votes", "from", Cells::U16(column(&votes, |vote| vote.from))),
+        ("votes", "value", Cells::U8(column(&votes, |vote| vote.value.0))),
+        ("votes", "missing", Cells::U8(column(&votes, |vote| vote.is_missing.into()))),
     ]
 }
 
@@ -63,7 +63,7 @@ fn votes(scenario: &Scenario, trace: &Trace) -> Vec<Vote> {
                 if *count == tree.branch_size() {
                     let value = tree
                         .resolve_path(1, tree.index(&path[..2]))
-                        .answer
+                        .majority
                         .expect("a complete branch has votes");
                     votes.push(Vote { event, from, value, is_missing: false });
                 }

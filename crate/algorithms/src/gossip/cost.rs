@@ -7,7 +7,7 @@ use bivouac_protocol::cost::Cost;
 use bivouac_sim::Tick;
 
 /// For the cost estimate, this many timer events count as one message.
-const TIMERS_A_MESSAGE: u128 = 4;
+const TIMERS_PER_MESSAGE: u128 = 4;
 /// The number of gossip intervals within which a payment usually reaches all nodes.
 const USUAL_INTERVALS: Tick = 20;
 
@@ -21,11 +21,11 @@ pub(super) fn messages(scenario: &Scenario) -> u128 {
 
 /// Wraps an estimated number of `messages` in a [`Cost`]. `u128::MAX` means too many to count.
 pub(crate) fn estimate(messages: u128) -> Cost {
-    Cost::about((messages < u128::MAX).then_some(messages))
+    Cost::estimated((messages < u128::MAX).then_some(messages))
 }
 
 /// The average amount of a payment, in coins.
-const COINS_A_PAYMENT: u32 = 5;
+const COINS_PER_PAYMENT: u32 = 5;
 
 /// Estimates the number of payments within `duration` ticks. A cheating client stops when its money
 /// is spent.
@@ -33,7 +33,7 @@ fn payments(gossip: &GossipConfig, duration: Tick) -> u128 {
     let client = &gossip.client;
     let times = duration.saturating_sub(client.from).div_ceil(PAY_EVERY);
     let covered = match client.kind {
-        Client::Conflicting => BALANCE / COINS_A_PAYMENT + 1,
+        Client::Conflicting => BALANCE / COINS_PER_PAYMENT + 1,
         Client::None | Client::Honest => u32::MAX,
     };
     u128::from(times.min(client.count.min(covered).into()))
@@ -41,7 +41,7 @@ fn payments(gossip: &GossipConfig, duration: Tick) -> u128 {
 
 /// The total number of copies of a message that a node sends to `first` receivers, if each receiver
 /// forwards it to `fanout` others, up to `hops` times.
-pub(crate) fn passed_on(first: f64, fanout: f64, hops: u32) -> f64 {
+pub(crate) fn forwarded_copies(first: f64, fanout: f64, hops: u32) -> f64 {
     (0..=hops).map(|hop| first * libm::pow(fanout, hop.into())).sum()
 }
 
@@ -57,7 +57,7 @@ fn payment_copies(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) ->
         + match gossip.service {
             Service::Push | Service::PushPull if gossip.ttl > 0 => {
                 let others = (degree - 1.0).max(0.0);
-                first * passed_on(fanout.min(degree), fanout.min(others), gossip.ttl - 1)
+                first * forwarded_copies(fanout.min(degree), fanout.min(others), gossip.ttl - 1)
             }
             Service::Flood => (n * (degree - 1.0)).max(0.0),
             Service::UniformPush | Service::UniformPushPull => n * rounds as f64,
@@ -72,7 +72,7 @@ fn link_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> 
     let links = scenario.links();
     // The estimate stands for the work of a run, so it includes the ping timers, which fire even if
     // a node has no links.
-    let checks = u128::from(duration / PING_EVERY) * (links / 2 + n / TIMERS_A_MESSAGE);
+    let checks = u128::from(duration / PING_EVERY) * (links / 2 + n / TIMERS_PER_MESSAGE);
     if gossip.is_p2psimpy { links + checks } else { 0 }
 }
 
@@ -85,8 +85,8 @@ pub(crate) fn payment_messages(scenario: &Scenario, gossip: &GossipConfig, durat
         Service::UniformPull | Service::UniformPushPull => 1.0,
         _ => 0.0,
     };
-    let a_pull = 2.0 * asked.min(scenario.degree()) * f64::from(scenario.n);
-    let pulled = (a_pull * times(gossip.interval) as f64) as u128;
+    let messages_per_pull = 2.0 * asked.min(scenario.degree()) * f64::from(scenario.n);
+    let pulled = (messages_per_pull * times(gossip.interval) as f64) as u128;
     let copies = payments(gossip, duration) as f64 * payment_copies(scenario, gossip, duration);
     (link_messages(scenario, gossip, duration) + pulled).saturating_add(copies as u128)
 }

@@ -7,47 +7,47 @@ use bivouac_sim::{NodeId, SubjectId, Tick, Value};
 /// The RNG stream for the amounts and hashes of payments.
 pub(crate) const PAYMENT_DRAWS: Purpose = Purpose(22);
 
-/// The id of a payment, which combines the client's id and a serial number. Conflicting versions of
-/// a payment share one id.
+/// The id of a payment, which combines the client's id and a sequence number. Conflicting versions
+/// of a payment share one id.
 pub type PaymentId = SubjectId;
 
-/// The id of a block, which combines the miner's id and a serial number.
+/// The id of a block, which combines the miner's id and a sequence number.
 pub type BlockId = SubjectId;
 
 /// The block that every chain starts with.
 pub const GENESIS: BlockId = SubjectId::MAX - 1;
 
-/// The number of low bits in a payment or block id that hold the serial number.
-const NTH_BITS: u32 = 16;
+/// The number of low bits in a payment or block id that hold the sequence number.
+const SEQUENCE_BITS: u32 = 16;
 
-/// The largest serial number, and so the most payments per client or blocks per miner.
-pub(crate) const NTH_MAX: u32 = (1 << NTH_BITS) - 1;
+/// The largest sequence number, and so the most payments per client or blocks per miner.
+pub(crate) const SEQUENCE_MAX: u32 = (1 << SEQUENCE_BITS) - 1;
 
 /// The version of a payment that pays the merchant. An honest client sends only this one, and a
 /// cheating client sends it to half of its neighbours.
 pub(crate) const A: Value = Value(0);
-/// The conflicting version of a payment, which pays somebody else. A cheating client sends it to the
-/// neighbours that do not get version `A`, and deducts this version from its own balance.
+/// The conflicting version of a payment, which pays somebody else. A cheating client sends it to
+/// the neighbours that do not get version `A`, and deducts this version from its own balance.
 pub(crate) const B: Value = Value(1);
 
-/// Builds the id of a payment or block from its creator and its serial number.
-pub(crate) fn number(creator: NodeId, sequence: u32) -> SubjectId {
-    (creator << NTH_BITS) | sequence.min(NTH_MAX)
+/// Builds the id of a payment or block from its creator and its sequence number.
+pub(crate) fn make_id(creator: NodeId, sequence: u32) -> SubjectId {
+    (creator << SEQUENCE_BITS) | sequence.min(SEQUENCE_MAX)
 }
 
 /// The client or miner that created the payment or block with this id.
 pub(crate) fn creator(subject_id: SubjectId) -> NodeId {
-    subject_id >> NTH_BITS
+    subject_id >> SEQUENCE_BITS
 }
 
-/// The serial number of a payment or block among those of its creator.
-pub(crate) fn sequence_of(subject_id: SubjectId) -> u32 {
-    subject_id & NTH_MAX
+/// The sequence number of a payment or block among those of its creator.
+pub(crate) fn sequence_number(subject_id: SubjectId) -> u32 {
+    subject_id & SEQUENCE_MAX
 }
 
 /// The name of a payment or a block: its creator and its number, such as `12_1`.
-pub fn name_of(subject_id: SubjectId) -> String {
-    format!("{}_{}", creator(subject_id), sequence_of(subject_id))
+pub fn display_name(subject_id: SubjectId) -> String {
+    format!("{}_{}", creator(subject_id), sequence_number(subject_id))
 }
 
 /// One version of a payment.

@@ -12,13 +12,13 @@ pub(crate) struct Links {
     last_message: Vec<(NodeId, Tick)>,
     /// True if the links are fixed for the whole run. If false, they are created by hello messages
     /// and kept alive by pings.
-    given: bool,
+    is_fixed: bool,
 }
 
 impl Links {
     /// Creates fixed links to all `neighbours`, which last for the whole run and need no hello.
-    pub(crate) fn given(neighbours: &[NodeId]) -> Self {
-        Self { order: neighbours.to_vec(), last_message: Vec::new(), given: true }
+    pub(crate) fn fixed(neighbours: &[NodeId]) -> Self {
+        Self { order: neighbours.to_vec(), last_message: Vec::new(), is_fixed: true }
     }
 
     /// The linked nodes, in the order in which the links were made.
@@ -28,22 +28,22 @@ impl Links {
 
     /// Whether there is currently a link to `neighbour`, which must be a neighbour in the graph.
     pub(crate) fn has(&self, neighbour: NodeId) -> bool {
-        self.given || self.index(neighbour).is_ok()
+        self.is_fixed || self.index(neighbour).is_ok()
     }
 
     /// Whether the links must be maintained with hellos and pings, instead of being fixed.
-    pub(crate) fn are_kept(&self) -> bool {
-        !self.given
+    pub(crate) fn need_maintenance(&self) -> bool {
+        !self.is_fixed
     }
 
     /// Adds a link to `neighbour` unless there is one already. Returns whether it was added.
     pub(crate) fn add(&mut self, neighbour: NodeId, now: Tick) -> bool {
         let Err(index) = self.index(neighbour) else { return false };
-        if !self.given {
+        if !self.is_fixed {
             self.order.push(neighbour);
             self.last_message.insert(index, (neighbour, now));
         }
-        !self.given
+        !self.is_fixed
     }
 
     /// Removes the link to `neighbour`. Returns whether there was one.

@@ -8,7 +8,7 @@ use bivouac_sim::trace::Trace;
 use bivouac_sim::{MILLISECOND, TAMPERED, Tick};
 
 /// The names and units of the measures.
-pub(crate) const OF_PAYMENTS: &[Measure] = &[
+pub(crate) const PAYMENT_MEASURES: &[Measure] = &[
     measure("received", "messages"),
     measure("bytes", "bytes"),
     measure("payments", "payments"),
@@ -36,14 +36,14 @@ const TIME_TO_SPREAD: Tick = 2_000_000;
 /// The measures of a finished run.
 pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], trace: &Trace) -> Measures {
     let mut measures = Measures::new();
-    traffic(&mut measures, scenario, trace);
+    add_traffic(&mut measures, scenario, trace);
     let payments = ledger::payments(trace);
     if !payments.is_empty() {
         let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
         let honest: Vec<&GossipNode> = honest.map(|(node, _)| node).collect();
-        shares(&mut measures, &honest, &payments);
-        spreading(&mut measures, until(scenario), &honest, &payments);
-        money(&mut measures, &payments);
+        add_version_shares(&mut measures, &honest, &payments);
+        add_spreading(&mut measures, until(scenario), &honest, &payments);
+        add_money(&mut measures, &payments);
     }
     measures
 }
@@ -52,13 +52,13 @@ fn whole_milliseconds(ticks: Tick) -> u64 {
     (ticks + MILLISECOND / 2) / MILLISECOND
 }
 
-fn per_mille(part: usize, whole: usize) -> u64 {
-    rounding::scaled(part as u64, whole as u64, 1_000)
+fn per_mille(part: usize, total: usize) -> u64 {
+    rounding::scaled(part as u64, total as u64, 1_000)
 }
 
 /// Adds the measures `received` and `bytes`: the messages that honest nodes handled, and their
 /// size.
-fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
+fn add_traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
     let handled = || scenario.correct_nodes().map(|id| trace.tally().handled[id as usize]);
     measures.insert("received".into(), handled().map(|(messages, _)| u64::from(messages)).sum());
     measures.insert("bytes".into(), handled().map(|(_, bytes)| bytes).sum());
@@ -67,31 +67,35 @@ fn traffic(measures: &mut Measures, scenario: &Scenario, trace: &Trace) {
 /// Adds three shares of the honest nodes, averaged over all payments: those that hold the version
 /// that the client deducted from its balance (`true_pm`), another version (`false_pm`), or none
 /// (`none_pm`).
-fn shares(measures: &mut Measures, nodes: &[&GossipNode], payments: &[PaymentVersions]) {
+fn add_version_shares(
+    measures: &mut Measures,
+    nodes: &[&GossipNode],
+    payments: &[PaymentVersions],
+) {
     let cells = nodes.len() * payments.len();
-    let mut same = 0;
-    let mut any = 0;
+    let mut matching_count = 0;
+    let mut holder_count = 0;
     for payment in payments {
         for stored in nodes.iter().filter_map(|node| node.store().get(payment.a.id)) {
-            same += usize::from(stored.payment.version == payment.recorded().version);
-            any += 1;
+            matching_count += usize::from(stored.payment.version == payment.recorded().version);
+            holder_count += 1;
         }
     }
-    measures.insert("true_pm".into(), per_mille(same, cells));
-    measures.insert("false_pm".into(), per_mille(any - same, cells));
-    measures.insert("none_pm".into(), per_mille(cells - any, cells));
+    measures.insert("true_pm".into(), per_mille(matching_count, cells));
+    measures.insert("false_pm".into(), per_mille(holder_count - matching_count, cells));
+    measures.insert("none_pm".into(), per_mille(cells - holder_count, cells));
 }
 
 /// Adds the measures of how many nodes each payment reached, and how fast.
-fn spreading(
+fn add_spreading(
     measures: &mut Measures,
     until: Tick,
     nodes: &[&GossipNode],
     payments: &[PaymentVersions],
 ) {
     let holders = |id: PaymentId| nodes.iter().filter_map(move |node| node.store().get(id));
-    let old = |payment: &&PaymentVersions| payment.tick + TIME_TO_SPREAD <= until;
-    let old: Vec<&PaymentVersions> = payments.iter().filter(old).collect();
+    let mature = |payment: &&PaymentVersions| payment.tick + TIME_TO_SPREAD <= until;
+    let mature: Vec<&PaymentVersions> = payments.iter().filter(mature).collect();
     let reached_all =
         payments.iter().filter(|payment| holders(payment.a.id).count() == nodes.len());
     let delays = reached_all
@@ -99,29 +103,29 @@ fn spreading(
     if let Some(last) = delays.max() {
         measures.insert("last_heard_ms".into(), whole_milliseconds(last));
     }
-    let mut same = 0;
-    let mut any = 0;
+    let mut matching_count = 0;
+    let mut holder_count = 0;
     let mut full = 0;
     let mut unanimous = 0;
-    for payment in &old {
+    for payment in &mature {
         let recorded = payment.recorded().version;
         let versions: Vec<_> = holders(payment.a.id).map(|stored| stored.payment.version).collect();
-        same += versions.iter().filter(|&&version| version == recorded).count();
-        any += versions.len();
+        matching_count += versions.iter().filter(|&&version| version == recorded).count();
+        holder_count += versions.len();
         full += usize::from(versions.len() == nodes.len());
-        unanimous += usize::from(versions.windows(2).all(|two| two[0] == two[1]));
+        unanimous += usize::from(versions.windows(2).all(|pair| pair[0] == pair[1]));
     }
-    measures.insert("coverage_pm".into(), per_mille(any, nodes.len() * old.len()));
-    measures.insert("full_pm".into(), per_mille(full, old.len()));
-    measures.insert("unanimous_pm".into(), per_mille(unanimous, old.len()));
-    measures.insert("holders_true_pm".into(), per_mille(same, any));
+    measures.insert("coverage_pm".into(), per_mille(holder_count, nodes.len() * mature.len()));
+    measures.insert("full_pm".into(), per_mille(full, mature.len()));
+    measures.insert("unanimous_pm".into(), per_mille(unanimous, mature.len()));
+    measures.insert("holders_true_pm".into(), per_mille(matching_count, holder_count));
     let stored = nodes
         .iter()
         .flat_map(|node| payments.iter().filter_map(move |payment| node.store().get(payment.a.id)));
     let versions: Vec<_> = stored.map(|stored| stored.payment.version).collect();
     let tampered = versions.iter().filter(|&&version| version == TAMPERED).count();
     measures.insert("tampered_pm".into(), per_mille(tampered, versions.len()));
-    times(
+    add_delays(
         measures,
         payments
             .iter()
@@ -131,11 +135,14 @@ fn spreading(
 
 /// Adds the mean and 95th percentile of the time that payments took to reach nodes, and the mean
 /// number of copies that a node received.
-fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a StoredPayment)>) {
+fn add_delays<'a>(
+    measures: &mut Measures,
+    stored: impl Iterator<Item = (Tick, &'a StoredPayment)>,
+) {
     let mut delays = Vec::new();
     let mut seen = 0;
-    for (made, stored) in stored {
-        delays.push(stored.tick - made);
+    for (paid_at, stored) in stored {
+        delays.push(stored.tick - paid_at);
         seen += u64::from(stored.seen);
     }
     delays.sort_unstable();
@@ -153,7 +160,7 @@ fn times<'a>(measures: &mut Measures, stored: impl Iterator<Item = (Tick, &'a St
 
 /// Adds the measures `payments`, the number of payments, and `overdraft`, how far the client's
 /// balance fell below zero.
-fn money(measures: &mut Measures, payments: &[PaymentVersions]) {
+fn add_money(measures: &mut Measures, payments: &[PaymentVersions]) {
     let lowest = payments.iter().map(|payment| payment.recorded().balance).min().unwrap_or(0);
     measures.insert("payments".into(), payments.len() as u64);
     measures.insert("overdraft".into(), u64::from((-lowest).max(0).unsigned_abs()));

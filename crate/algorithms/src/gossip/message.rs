@@ -1,6 +1,8 @@
 //! The messages of gossip and lotteries, and their sizes.
 
-use super::ledger::{Block, BlockId, GENESIS, Payment, PaymentId, creator, name_of, sequence_of};
+use super::ledger::{
+    Block, BlockId, GENESIS, Payment, PaymentId, creator, display_name, sequence_number,
+};
 use super::store::SharedIds;
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::{MessageKey, SequenceKey};
@@ -70,17 +72,17 @@ impl KnownIds {
 }
 
 /// The sizes of a message, a payment and a block without their data, in bytes.
-const BASE: u32 = 20;
-const PAYMENT: u32 = 250;
-const BLOCK: u32 = 350;
+const MESSAGE_BYTES: u32 = 20;
+const PAYMENT_BYTES: u32 = 250;
+const BLOCK_BYTES: u32 = 350;
 /// The size of a block's id.
-const BLOCK_ID: u32 = 8;
+const BLOCK_ID_BYTES: u32 = 8;
 /// The size of a payment's data as text, without the digits of its balance: a hash of twenty
 /// letters, the names of the fields, and one digit of the amount.
-const DATA: u32 = 68;
+const DATA_BYTES: u32 = 68;
 /// The size in bytes of the data of an honest client's payment, written as text: twenty letters,
 /// each in quotes.
-const PLAIN_DATA: u32 = 60;
+const PLAIN_DATA_BYTES: u32 = 60;
 
 impl GossipMessage {
     /// Creates a message. `bytes` is the size of `content`, which the caller computes once for all
@@ -167,26 +169,28 @@ impl Message for GossipMessage {
     }
 
     fn fields(&self) -> Fields {
-        let names = |all: &[Payment]| all.iter().map(|one| name_of(one.id)).collect::<Vec<_>>();
-        let ids = |all: &[PaymentId]| all.iter().copied().map(name_of).collect::<Vec<_>>();
+        let names = |items: &[Payment]| {
+            items.iter().map(|payment| display_name(payment.id)).collect::<Vec<_>>()
+        };
+        let ids = |items: &[PaymentId]| items.iter().copied().map(display_name).collect::<Vec<_>>();
         match &self.content {
             Content::Hello | Content::Ping | Content::Pong | Content::Bye => Fields::default(),
-            Content::Payment(payment, ttl) => Fields::of("payment", name_of(payment.id))
+            Content::Payment(payment, ttl) => Fields::of("payment", display_name(payment.id))
                 .with("amount", payment.amount)
                 .with("balance", payment.balance)
                 .with("ttl", ttl),
             Content::KnownIds(known) => Fields::of("payments", ids(&known.ids())),
-            Content::News(all) | Content::Request(all) => Fields::of("payments", ids(all)),
+            Content::News(items) | Content::Request(items) => Fields::of("payments", ids(items)),
             Content::Response(payments) => Fields::of("payments", names(payments)),
-            Content::Block(block, ttl) => Fields::of("block", name_of(block.id))
-                .with("parent", (block.parent != GENESIS).then(|| name_of(block.parent)))
+            Content::Block(block, ttl) => Fields::of("block", display_name(block.id))
+                .with("parent", (block.parent != GENESIS).then(|| display_name(block.parent)))
                 .with("height", block.height)
                 .with("payments", names(&block.payments))
                 .with("ttl", ttl),
             Content::BlockRequest(id, locator) => {
-                Fields::of("block", name_of(*id)).with("locator", ids(locator))
+                Fields::of("block", display_name(*id)).with("locator", ids(locator))
             }
-            Content::Blocks(blocks) => Fields::of("block", name_of(blocks[0].id))
+            Content::Blocks(blocks) => Fields::of("block", display_name(blocks[0].id))
                 .with("height", blocks[0].height)
                 .with("ancestors", blocks.len() - 1),
         }
@@ -199,7 +203,7 @@ impl Message for GossipMessage {
                 ids.iter().map(|&id| (id, NOTHING)).collect()
             }
             Content::Response(payments) => {
-                payments.iter().map(|one| (one.id, one.version)).collect()
+                payments.iter().map(|payment| (payment.id, payment.version)).collect()
             }
             _ => Vec::new(),
         }
@@ -211,16 +215,18 @@ impl Content {
     pub(crate) fn bytes(&self) -> u32 {
         let ids = |ids: &[PaymentId]| ids.iter().map(|&id| id_bytes(id)).sum::<u32>();
         match self {
-            Self::Hello | Self::Ping | Self::Pong | Self::Bye => BASE + 4,
+            Self::Hello | Self::Ping | Self::Pong | Self::Bye => MESSAGE_BYTES + 4,
             Self::Payment(payment, _) => payment_bytes(payment),
-            Self::KnownIds(known) => BASE + ids(&known.ids()),
-            Self::News(list) | Self::Request(list) => BASE + ids(list),
+            Self::KnownIds(known) => MESSAGE_BYTES + ids(&known.ids()),
+            Self::News(list) | Self::Request(list) => MESSAGE_BYTES + ids(list),
             Self::Response(payments) => {
-                let each = |one: &Payment| id_bytes(one.id) + payment_bytes(one);
-                BASE + payments.iter().map(each).sum::<u32>()
+                let entry_bytes = |payment: &Payment| id_bytes(payment.id) + payment_bytes(payment);
+                MESSAGE_BYTES + payments.iter().map(entry_bytes).sum::<u32>()
             }
             Self::Block(block, _) => block_bytes(block),
-            Self::BlockRequest(_, locator) => BASE + BLOCK_ID * (1 + locator.len() as u32),
+            Self::BlockRequest(_, locator) => {
+                MESSAGE_BYTES + BLOCK_ID_BYTES * (1 + locator.len() as u32)
+            }
             Self::Blocks(blocks) => blocks.iter().map(|block| block_bytes(block)).sum(),
         }
     }
@@ -232,17 +238,17 @@ fn digits(number: u32) -> u32 {
 
 /// The size in bytes of a payment's id when written as text such as `"12_1"`, including the quotes.
 fn id_bytes(id: PaymentId) -> u32 {
-    digits(creator(id)) + digits(sequence_of(id)) + 3
+    digits(creator(id)) + digits(sequence_number(id)) + 3
 }
 
 fn block_bytes(block: &Block) -> u32 {
-    BLOCK + block.payments.iter().map(payment_bytes).sum::<u32>()
+    BLOCK_BYTES + block.payments.iter().map(payment_bytes).sum::<u32>()
 }
 
 fn payment_bytes(payment: &Payment) -> u32 {
     if payment.is_plain() {
-        return PAYMENT + PLAIN_DATA;
+        return PAYMENT_BYTES + PLAIN_DATA_BYTES;
     }
     let sign = u32::from(payment.balance < 0);
-    PAYMENT + DATA + sign + digits(payment.balance.unsigned_abs())
+    PAYMENT_BYTES + DATA_BYTES + sign + digits(payment.balance.unsigned_abs())
 }

@@ -25,7 +25,9 @@ pub(crate) mod trace_tables;
 mod wallet;
 
 pub(crate) use message::{Content, GossipMessage};
-pub(crate) use node::{BlockProducer, CHOSEN_WIN, GossipNode, PUBLICATION, SHIPMENT, WIN, nodes};
+pub(crate) use node::{
+    BlockProducer, GossipNode, PUBLICATION, SCHEDULED_WIN, SHIPMENT, WIN, nodes,
+};
 pub(crate) use params::{
     BALANCE, Client, GossipConfig, PAY_EVERY, PAYMENTS, Service, adjust, configure, until,
 };
@@ -61,7 +63,7 @@ pub(crate) const ALGORITHM: Algorithm = Algorithm {
     steps: STEPS,
     title: None,
     event_kinds: ledger::EVENT_KINDS,
-    measures: &[measures::OF_PAYMENTS],
+    measures: &[measures::PAYMENT_MEASURES],
 };
 
 const STEPS: &[AlgorithmStep] = &[

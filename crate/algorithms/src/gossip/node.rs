@@ -4,7 +4,7 @@ use super::ledger::{self, Payment, PaymentId, creator};
 use super::links::Links;
 use super::message::{Content, GossipMessage, KnownIds};
 use super::params::{
-    CLIENT_FANOUT, Client, GossipConfig, PAY_EVERY, PING_EVERY, PULL_AFTER, SILENCE, Service,
+    CLIENT_FANOUT, Client, GossipConfig, LINK_TIMEOUT, PAY_EVERY, PING_EVERY, PULL_AFTER, Service,
 };
 use super::store::Store;
 use super::wallet::Wallet;
@@ -31,7 +31,7 @@ const ROUND: Timer = 5;
 /// Wakes a double spender when the merchant ships. No node sets this timer.
 pub(crate) const SHIPMENT: Timer = 6;
 /// Wake a miner for the schedule entries `win` and `publish`. No node sets these timers either.
-pub(crate) const CHOSEN_WIN: Timer = 7;
+pub(crate) const SCHEDULED_WIN: Timer = 7;
 pub(crate) const PUBLICATION: Timer = 8;
 
 /// The mining part of a node, which makes and stores blocks. The gossip node only transports them.
@@ -42,10 +42,11 @@ pub(crate) trait BlockProducer: Any {
     fn set_byzantine(&mut self, now: Tick, byzantine: bool);
     /// The height of the node's chain.
     fn height(&self) -> u32;
-    /// Called for the timers [`WIN`], [`SHIPMENT`], [`CHOSEN_WIN`] and [`PUBLICATION`] of `node`.
+    /// Called for the timers [`WIN`], [`SHIPMENT`], [`SCHEDULED_WIN`] and [`PUBLICATION`] of
+    /// `node`.
     fn wake(&mut self, timer: Timer, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
-    /// See [`Node::mines_through`].
-    fn mines_through(&self) -> NodeId;
+    /// See [`Node::pool_miner`].
+    fn pool_miner(&self) -> NodeId;
     /// Whether the miner has a chain that it has not published.
     fn has_secret_chain(&self) -> bool;
     /// Called when `node` receives a block or a request for blocks.
@@ -71,7 +72,7 @@ pub(crate) struct GossipNode {
     store: Store,
     wallet: Option<Wallet>,
     miner: Option<Box<dyn BlockProducer>>,
-    /// The number of messages sent so far, which serves as the serial number of the next one.
+    /// The number of messages sent so far, which serves as the sequence number of the next one.
     sent: u32,
     /// The number of payments that this node must store before it counts as finished. `None` unless
     /// the run ends once all payments are delivered.
@@ -90,9 +91,9 @@ pub(crate) fn nodes(
     let gossip = Rc::new(gossip.clone());
     let node = |(me, neighbours): (usize, Vec<NodeId>)| {
         let me = me as NodeId;
-        let links = if gossip.is_p2psimpy { Links::default() } else { Links::given(&neighbours) };
-        let pays = me >= scenario.n;
-        let miner = if pays { None } else { miner(me) };
+        let links = if gossip.is_p2psimpy { Links::default() } else { Links::fixed(&neighbours) };
+        let is_client = me >= scenario.n;
+        let miner = if is_client { None } else { miner(me) };
         GossipNode {
             me,
             clients_from: scenario.n,
@@ -100,7 +101,7 @@ pub(crate) fn nodes(
             neighbours,
             links,
             store: Store::default(),
-            wallet: pays.then(|| Wallet::new(me, &gossip.client)),
+            wallet: is_client.then(|| Wallet::new(me, &gossip.client)),
             miner,
             sent: 0,
             expected,
@@ -131,14 +132,14 @@ impl Node for GossipNode {
             PULL => "pull",
             PAY => "pay",
             ROUND => "round",
-            SHIPMENT | CHOSEN_WIN | PUBLICATION => return None,
+            SHIPMENT | SCHEDULED_WIN | PUBLICATION => return None,
             _ => "mine",
         };
         Some(name.into())
     }
 
     fn start(&mut self, cx: &mut Context<GossipMessage>) {
-        self.greet(cx);
+        self.start_links_and_timers(cx);
         if let Some(miner) = &mut self.miner {
             miner.start(cx);
         }
@@ -165,14 +166,14 @@ impl Node for GossipNode {
             Content::Pong => self.restore_link(from, cx),
             &Content::Payment(payment, ttl) => self.receive_payment(from, payment, hop, ttl, cx),
             Content::KnownIds(known) if self.gossip.service.has_rounds() => {
-                self.answer(from, &known.ids(), cx);
+                self.answer_pull(from, &known.ids(), cx);
             }
-            Content::KnownIds(known) => self.compare(from, &known.ids(), cx),
+            Content::KnownIds(known) => self.reconcile(from, &known.ids(), cx),
             Content::News(ids) => self.request_missing(from, ids, cx),
             Content::Request(ids) => self.respond(from, ids, cx),
             Content::Response(payments) => {
                 for &payment in payments.iter() {
-                    self.keep(from, payment, cx);
+                    self.store_payment(from, payment, cx);
                 }
             }
             Content::Block(..) | Content::BlockRequest(..) | Content::Blocks(_) => {
@@ -186,7 +187,7 @@ impl Node for GossipNode {
             PING => self.check_links(cx),
             PULL => self.pull(cx),
             PAY => self.pay(true, cx),
-            ROUND => self.gossip_with_one(cx),
+            ROUND => self.run_uniform_round(cx),
             _ => self.with_miner(|miner, node| miner.wake(timer, node, cx)),
         }
     }
@@ -197,14 +198,14 @@ impl Node for GossipNode {
         }
     }
 
-    fn mines_through(&self) -> Option<NodeId> {
-        self.miner.as_ref().map(|miner| miner.mines_through())
+    fn pool_miner(&self) -> Option<NodeId> {
+        self.miner.as_ref().map(|miner| miner.pool_miner())
     }
 
     fn timer_for(&self, action: MinerAction) -> Result<Timer, Missed> {
         let miner = self.miner.as_ref().ok_or(Missed::NoMiner)?;
         match action {
-            MinerAction::Win => Ok(CHOSEN_WIN),
+            MinerAction::Win => Ok(SCHEDULED_WIN),
             MinerAction::Publish if miner.has_secret_chain() => Ok(PUBLICATION),
             MinerAction::Publish => Err(Missed::NoSecret),
         }
@@ -226,7 +227,7 @@ impl Node for GossipNode {
     }
 
     fn reconnect(&mut self, cx: &mut Context<GossipMessage>) {
-        if self.links.are_kept() {
+        if self.links.need_maintenance() {
             self.recover(cx);
         }
     }
@@ -235,14 +236,14 @@ impl Node for GossipNode {
 impl GossipNode {
     /// Starts the node: sends a hello to its neighbours if links must be maintained, and sets its
     /// timers.
-    fn greet(&mut self, cx: &mut Context<GossipMessage>) {
-        if self.links.are_kept() {
+    fn start_links_and_timers(&mut self, cx: &mut Context<GossipMessage>) {
+        if self.links.need_maintenance() {
             let neighbours = self.neighbours.clone();
             self.send(&neighbours, 1, &Content::Hello, cx);
             cx.wake_in(PING_EVERY, PING);
         }
         if let Some(wallet) = &self.wallet {
-            if wallet.goes_on() {
+            if wallet.has_periodic_payments_left() {
                 cx.wake_in(wallet.config().from, PAY);
             }
         } else if self.gossip.service.has_rounds() {
@@ -259,11 +260,11 @@ impl GossipNode {
     }
 
     /// Pings the neighbours that have been silent for a while, and drops the links to those that
-    /// have been silent for longer than `SILENCE`.
+    /// have been silent for longer than `LINK_TIMEOUT`.
     fn check_links(&mut self, cx: &mut Context<GossipMessage>) {
-        let given_up = self.links.silent_for(SILENCE, cx.now);
-        self.send(&given_up, 1, &Content::Bye, cx);
-        for neighbour in given_up {
+        let timed_out = self.links.silent_for(LINK_TIMEOUT, cx.now);
+        self.send(&timed_out, 1, &Content::Bye, cx);
+        for neighbour in timed_out {
             self.unlink(neighbour, cx);
         }
         let mut silent = self.links.silent_for(PING_EVERY, cx.now);
@@ -300,7 +301,7 @@ impl GossipNode {
         let Some(wallet) = &mut self.wallet else { return };
         let kind = wallet.config().kind;
         let payment = wallet.pay(cx.now, |purpose, counters| cx.draw(purpose, counters));
-        if periodic && wallet.goes_on() {
+        if periodic && wallet.has_periodic_payments_left() {
             cx.wake_in(PAY_EVERY, PAY);
         }
         let Some(payment) = payment else { return cx.report(NodeEvent::new(ledger::SKIP)) };
@@ -316,7 +317,7 @@ impl GossipNode {
                 self.send(rest, 1, &Content::Payment(b, ttl), cx);
             }
             _ => {
-                let receivers = self.some_links(CLIENT_FANOUT, None, cx);
+                let receivers = self.random_links(CLIENT_FANOUT, None, cx);
                 self.send(&receivers, 1, &Content::Payment(payment.a, ttl), cx);
             }
         }
@@ -324,16 +325,21 @@ impl GossipNode {
     }
 
     /// Stores `payment` unless a version of it is already stored. Returns whether it was new.
-    fn keep(&mut self, from: NodeId, payment: Payment, cx: &mut Context<GossipMessage>) -> bool {
-        let new = self.store.add(payment, cx.now);
-        if new {
+    fn store_payment(
+        &mut self,
+        from: NodeId,
+        payment: Payment,
+        cx: &mut Context<GossipMessage>,
+    ) -> bool {
+        let is_new = self.store.add(payment, cx.now);
+        if is_new {
             let report = NodeEvent::new(ledger::STORE).about(payment.id).value(payment.version);
             cx.report(report.peer(from));
             if self.expected == Some(self.store.ids().len()) {
                 cx.decide(NOTHING, 0);
             }
         }
-        new
+        is_new
     }
 
     /// Handles a pushed payment: stores it, and forwards it if the gossip variant and `ttl` allow.
@@ -345,14 +351,14 @@ impl GossipNode {
         ttl: u32,
         cx: &mut Context<GossipMessage>,
     ) {
-        let new = self.keep(from, payment, cx);
+        let is_new = self.store_payment(from, payment, cx);
         let onward = Content::Payment(payment, ttl.saturating_sub(1));
         match self.gossip.service {
             Service::Push | Service::PushPull if ttl > 0 => {
-                let receivers = self.some_links(self.gossip.fanout, Some(from), cx);
+                let receivers = self.random_links(self.gossip.fanout, Some(from), cx);
                 self.send(&receivers, hop.saturating_add(1), &onward, cx);
             }
-            Service::Flood if new => {
+            Service::Flood if is_new => {
                 let receivers = self.all_links(Some(from));
                 self.send(&receivers, hop.saturating_add(1), &onward, cx);
             }
@@ -366,53 +372,53 @@ impl GossipNode {
         let known = if self.gossip.is_p2psimpy && self.gossip.service != Service::Ranged {
             KnownIds::Live(self.store.shared_ids())
         } else {
-            KnownIds::AsSent(self.known())
+            KnownIds::AsSent(self.known_ids())
         };
-        let asked = self.some_links(self.gossip.fanout, None, cx);
+        let asked = self.random_links(self.gossip.fanout, None, cx);
         self.send(&asked, 1, &Content::KnownIds(known), cx);
         cx.wake_in(self.gossip.interval, PULL);
     }
 
-    fn known(&self) -> Rc<[PaymentId]> {
+    fn known_ids(&self) -> Rc<[PaymentId]> {
         match self.gossip.service {
-            Service::Ranged => self.store.last_of_each().into(),
+            Service::Ranged => self.store.last_id_per_client().into(),
             _ => self.store.ids().into(),
         }
     }
 
-    /// Compares this node's payments with `theirs`, the ids that node `from` has. This node then
+    /// Compares this node's payments with `peer_ids`, the ids that node `from` has. This node then
     /// tells `from` about the payments that `from` lacks, and requests the ones that it lacks
     /// itself.
-    fn compare(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
+    fn reconcile(&mut self, from: NodeId, peer_ids: &[PaymentId], cx: &mut Context<GossipMessage>) {
         let ranged = self.gossip.service == Service::Ranged;
         let lacks = |id: &PaymentId| {
             if ranged {
-                !theirs.iter().any(|other| creator(*other) == creator(*id) && other >= id)
+                !peer_ids.iter().any(|other| creator(*other) == creator(*id) && other >= id)
             } else {
-                !theirs.contains(id)
+                !peer_ids.contains(id)
             }
         };
-        let news: Vec<PaymentId> = self.known().iter().copied().filter(lacks).collect();
+        let news: Vec<PaymentId> = self.known_ids().iter().copied().filter(lacks).collect();
         if !news.is_empty() {
             self.send(&[from], 1, &Content::News(news.into()), cx);
         }
-        self.request_missing(from, theirs, cx);
+        self.request_missing(from, peer_ids, cx);
     }
 
-    /// Asks node `from` for the payments in its list `theirs` that this node lacks.
+    /// Asks node `from` for the payments in its list `peer_ids` that this node lacks.
     fn request_missing(
         &mut self,
         from: NodeId,
-        theirs: &[PaymentId],
+        peer_ids: &[PaymentId],
         cx: &mut Context<GossipMessage>,
     ) {
         let lacking: Vec<PaymentId> = if self.gossip.service == Service::Ranged {
-            for &id in theirs {
+            for &id in peer_ids {
                 self.store.note_id(id);
             }
             self.store.missing()
         } else {
-            theirs.iter().copied().filter(|&id| self.store.get(id).is_none()).collect()
+            peer_ids.iter().copied().filter(|&id| self.store.get(id).is_none()).collect()
         };
         if !lacking.is_empty() {
             self.send(&[from], 1, &Content::Request(lacking.into()), cx);
@@ -427,14 +433,15 @@ impl GossipNode {
 
     /// All linked nodes except `from`.
     pub(crate) fn all_links(&self, from: Option<NodeId>) -> Vec<NodeId> {
-        let fits = |neighbour: &NodeId| *neighbour < self.clients_from && Some(*neighbour) != from;
+        let is_receiver =
+            |neighbour: &NodeId| *neighbour < self.clients_from && Some(*neighbour) != from;
         let mut links = Vec::with_capacity(self.links.neighbours().len());
-        links.extend(self.links.neighbours().iter().copied().filter(fits));
+        links.extend(self.links.neighbours().iter().copied().filter(is_receiver));
         links
     }
 
     /// Draws up to `count` random linked nodes, never choosing `from` or a client.
-    pub(crate) fn some_links(
+    pub(crate) fn random_links(
         &self,
         count: u32,
         from: Option<NodeId>,
@@ -503,29 +510,34 @@ impl GossipNode {
 impl GossipNode {
     /// Performs one round of uniform gossip with a random neighbour: sends it this node's payments,
     /// asks it for missing ones, or both.
-    fn gossip_with_one(&mut self, cx: &mut Context<GossipMessage>) {
-        let one = self.some_links(1, None, cx);
+    fn run_uniform_round(&mut self, cx: &mut Context<GossipMessage>) {
+        let partner = self.random_links(1, None, cx);
         if self.gossip.service != Service::UniformPull {
             let payments: Vec<Payment> = self.store.payments().collect();
             for payment in payments {
-                self.send(&one, 1, &Content::Payment(payment, 0), cx);
+                self.send(&partner, 1, &Content::Payment(payment, 0), cx);
             }
         }
         if self.gossip.service != Service::UniformPush {
-            self.send(&one, 1, &Content::KnownIds(KnownIds::AsSent(self.known())), cx);
+            self.send(&partner, 1, &Content::KnownIds(KnownIds::AsSent(self.known_ids())), cx);
         }
         cx.wake_in(self.gossip.interval, ROUND);
     }
 
-    /// Answers a pull from node `from` with the payments that are missing from its list `theirs`.
+    /// Answers a pull from node `from` with the payments that are missing from its list `peer_ids`.
     /// Only payments that this node had before the current round are sent.
-    fn answer(&mut self, from: NodeId, theirs: &[PaymentId], cx: &mut Context<GossipMessage>) {
+    fn answer_pull(
+        &mut self,
+        from: NodeId,
+        peer_ids: &[PaymentId],
+        cx: &mut Context<GossipMessage>,
+    ) {
         let round = self.gossip.round_at(cx.now);
-        let early = |id: &PaymentId| {
+        let is_from_earlier_round = |id: &PaymentId| {
             self.store.get(*id).is_some_and(|stored| self.gossip.round_at(stored.tick) < round)
         };
-        let lacking = self.store.ids().iter().copied().filter(|id| !theirs.contains(id));
-        let lacking: Vec<PaymentId> = lacking.filter(early).collect();
+        let lacking = self.store.ids().iter().copied().filter(|id| !peer_ids.contains(id));
+        let lacking: Vec<PaymentId> = lacking.filter(is_from_earlier_round).collect();
         if !lacking.is_empty() {
             self.respond(from, &lacking, cx);
         }

@@ -4,19 +4,21 @@ use bivouac_protocol::{Clients, Scenario};
 use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Model, Size};
 use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
-use bivouac_scenario::params::{DURATION, Param, SOME, SWITCH, TICKS_MAX, choice, names, param};
+use bivouac_scenario::params::{
+    DURATION, POSITIVE_COUNT, Param, SWITCH, TICKS_MAX, choice, names, param,
+};
 use bivouac_scenario::{P2PSIMPY, ParamReader, ParamType, choice};
 use bivouac_sim::Tick;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::network::{Normal, Validation};
 
-/// A node first pulls (asks its neighbours for payments) after one gossip `interval` plus this random
-/// delay, in ticks.
+/// A node first pulls (asks its neighbours for payments) after one gossip `interval` plus this
+/// random delay, in ticks.
 pub(crate) const PULL_AFTER: Normal = Normal { mean: 200_000, sd: 100_000 };
 /// In the p2psimpy network, a node checks its links every `PING_EVERY` ticks, and drops a link
-/// after `SILENCE` ticks without a message.
+/// after `LINK_TIMEOUT` ticks without a message.
 pub(crate) const PING_EVERY: Tick = 500_000;
-pub(crate) const SILENCE: Tick = 3_000_000;
+pub(crate) const LINK_TIMEOUT: Tick = 3_000_000;
 /// The time between two payments of the client in ticks, and its starting balance in coins.
 pub(crate) const PAY_EVERY: Tick = 200_000;
 pub(crate) const BALANCE: u32 = 100;
@@ -224,7 +226,7 @@ pub(crate) const PARAMS: &[Param] = &[
     strategy(&names(&STRATEGIES), "tamper"),
     param("gossip", Algorithm, choice(Service::NAMES), Value("uniform_push"))
         .defaults_with(&[("network", P2PSIMPY, "pull")]).prominent(),
-    param("fanout", Size, SOME, Value("3")).unit("nodes")
+    param("fanout", Size, POSITIVE_COUNT, Value("3")).unit("nodes")
         .needs(&[("gossip", &["push", "pull", "ranged", "push_pull"])]),
     param("ttl", Size, ParamType::Int { min: 0, max: 100 }, Value("4")).unit("hops")
         .needs(&[("gossip", &["push", "push_pull"])]),

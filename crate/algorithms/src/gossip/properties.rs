@@ -4,13 +4,13 @@
 use super::ledger::{self, PaymentId};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
-use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, listed};
+use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, property_infos};
 use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
-use bivouac_sim::sorting::map_of;
+use bivouac_sim::sorting::collect_map;
 use bivouac_sim::trace::{EventKind, Trace};
 use std::collections::BTreeMap;
 
@@ -23,10 +23,10 @@ pub(crate) fn name(version: Value) -> String {
 
 /// The properties of one payment: it reaches every correct node (delivery), and they all store the
 /// same version (convergence).
-fn of_gossip() -> Vec<Property<Versions>> {
+fn payment_properties() -> Vec<Property<Versions>> {
     vec![
         Property::eventually("delivery", "delivery", |nodes: &Versions, _| {
-            nodes.all_have_one(ViolationReason::Missing)
+            nodes.all_have_value(ViolationReason::Missing)
         }),
         Property::eventually("convergence", "payments-convergence", |nodes: &Versions, is_over| {
             nodes.convergence(is_over, &name)
@@ -35,7 +35,7 @@ fn of_gossip() -> Vec<Property<Versions>> {
 }
 
 pub(super) fn list() -> Vec<PropertyInfo> {
-    listed(of_gossip())
+    property_infos(payment_properties())
 }
 
 /// Evaluates the properties of a finished gossip run. A payment that has not reached every correct
@@ -44,8 +44,9 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
     let is_judged = matches!(Limit::of(scenario, engine), None | Some(Limit::Until { .. }));
     let replay = Replay::new(scenario, trace, is_judged.then_some(RunEnd::Stop));
-    let each = each_payment(scenario, &replay, changes(trace, &[ledger::STORE]), of_gossip);
-    Judgement::of_all(list(), each)
+    let per_payment =
+        each_payment(scenario, &replay, changes(trace, &[ledger::STORE]), payment_properties);
+    Judgement::of_all(list(), per_payment)
 }
 
 /// For each payment, lists when each node's version of it changed. Only events of the given `kinds`
@@ -54,16 +55,16 @@ pub(crate) fn changes(
     trace: &Trace,
     kinds: &[EventKind],
 ) -> BTreeMap<PaymentId, Vec<ValueChange<Value>>> {
-    let made = ledger::payments(trace).into_iter().map(|payment| (payment.a.id, Vec::new()));
+    let payments = ledger::payments(trace).into_iter().map(|payment| (payment.a.id, Vec::new()));
     let events = trace.events();
-    let mut found = map_of(made);
+    let mut by_payment = collect_map(payments);
     for (kind, event) in trace.events_of(kinds) {
-        if let Some(changes) = found.get_mut(&events.subject_id[event]) {
+        if let Some(changes) = by_payment.get_mut(&events.subject_id[event]) {
             let version = (kind != ledger::REVERSE).then_some(Value(events.value[event]));
             changes.push((event, events.node[event], version));
         }
     }
-    found
+    by_payment
 }
 
 /// Evaluates `properties` separately for each payment, by replaying the `changes` of its version at

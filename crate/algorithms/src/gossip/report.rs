@@ -1,7 +1,7 @@
 //! The report on a run with payments, payment by payment. A lottery makes its report with
 //! [`report_with`], too.
 
-use super::ledger::{self, PaymentId, PaymentVersions, creator, sequence_of};
+use super::ledger::{self, PaymentId, PaymentVersions, creator, sequence_number};
 use super::measures::measures;
 use super::{GossipConfig, GossipNode, follow_up};
 use bivouac_protocol::monitor::{Judgement, Verdicts};
@@ -100,10 +100,12 @@ pub(super) fn report(
         // stored it, not from the start of the run.
         let stored = nodes.iter().filter_map(|node| node.store().get(payment.a.id));
         let rounds = stored.map(|stored| gossip.round_at(stored.tick));
-        let taken = rounds.clone().max().zip(rounds.min()).filter(|_| gossip.service.has_rounds());
+        let round_range =
+            rounds.clone().max().zip(rounds.min()).filter(|_| gossip.service.has_rounds());
         let rounds =
-            taken.map_or(0, |(last, first)| (last - first).min(Round::MAX.into()) as Round);
-        let inputs = follow_up::inputs(scenario, &decided).filter(|_| engine.trace().keeps_all());
+            round_range.map_or(0, |(last, first)| (last - first).min(Round::MAX.into()) as Round);
+        let inputs =
+            follow_up::inputs(scenario, &decided).filter(|_| engine.trace().keeps_all_events());
         let decide = inputs.map(|it| follow_up::scenarios(scenario, &it)).unwrap_or_default();
         Outcome { decided, rounds, decide, settled: None }
     })
@@ -129,7 +131,7 @@ pub(crate) fn report_with(
         *measures.entry("contested".into()).or_default() += u64::from(is_contested);
         *measures.entry("settled".into()).or_default() += u64::from(is_settled);
         payments.push(PaymentReport {
-            id: format!("{}_{}", name(scenario, creator(id)), sequence_of(id)),
+            id: format!("{}_{}", name(scenario, creator(id)), sequence_number(id)),
             subject: id,
             inputs: names(scenario, &held),
             decisions: names(scenario, &decided),
@@ -142,7 +144,7 @@ pub(crate) fn report_with(
     let rounds = payments.iter().map(|payment| payment.rounds).max().unwrap_or(0);
     let decisions = vec![None; scenario.nodes() as usize];
     let extension = Extension::new(PaymentsExtension { payments });
-    ProtocolReport { measures, extension, ..ProtocolReport::of_decisions(decisions, rounds) }
+    ProtocolReport { measures, extension, ..ProtocolReport::from_decisions(decisions, rounds) }
 }
 
 /// For each node, the version of payment `id` that the node received first, if any.
@@ -158,6 +160,6 @@ pub(crate) fn common_version(scenario: &Scenario, decided: &[Option<Value>]) -> 
 
 /// The name of a node.
 fn name(scenario: &Scenario, node: NodeId) -> String {
-    let given = scenario.names.get(node as usize).filter(|name| !name.is_empty());
-    given.cloned().unwrap_or_else(|| node.to_string())
+    let custom = scenario.names.get(node as usize).filter(|name| !name.is_empty());
+    custom.cloned().unwrap_or_else(|| node.to_string())
 }

@@ -1,6 +1,6 @@
 //! The payments that a node keeps: the first version of each, in the order of arrival.
 
-use super::ledger::{Payment, PaymentId, creator, number, sequence_of};
+use super::ledger::{Payment, PaymentId, creator, make_id, sequence_number};
 use bivouac_sim::{NodeId, Tick};
 use std::cell::RefCell;
 use std::collections::BTreeMap;
@@ -75,7 +75,7 @@ impl Store {
     }
 
     /// The id of the last stored payment of each client.
-    pub(crate) fn last_of_each(&self) -> Vec<PaymentId> {
+    pub(crate) fn last_id_per_client(&self) -> Vec<PaymentId> {
         let mut last: Vec<PaymentId> = self.payments.keys().rev().copied().collect();
         last.dedup_by_key(|id| creator(*id));
         last.reverse();
@@ -85,14 +85,14 @@ impl Store {
     /// Records that the payment `id` exists, so that `missing` can ask for it and for earlier ones.
     pub(crate) fn note_id(&mut self, id: PaymentId) {
         let highest = self.highest.entry(creator(id)).or_insert(0);
-        *highest = (*highest).max(sequence_of(id));
+        *highest = (*highest).max(sequence_number(id));
     }
 
     /// The ids of payments that are not stored but must exist, because a payment with the same or a
     /// higher number is known.
     pub(crate) fn missing(&self) -> Vec<PaymentId> {
         let all = self.highest.iter().flat_map(|(&client, &highest)| {
-            (1..=highest).map(move |sequence| number(client, sequence))
+            (1..=highest).map(move |sequence| make_id(client, sequence))
         });
         all.filter(|id| !self.payments.contains_key(id)).collect()
     }

@@ -5,9 +5,9 @@
 //! `block_payments`. A payment has one or two rows in `versions`, and the client pays the last of
 //! them. `hashes` holds the letters of the two hashes that the page displays for each payment.
 
-use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_of};
+use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_number};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_protocol::encode::{Cells, NamedColumn, column};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::rng::{below, draw};
 use bivouac_sim::trace::Trace;
@@ -20,8 +20,8 @@ pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
     let trace = engine.trace();
     let contents = trace.contents();
     let mut columns = vec![
-        ("contents", "payment", Cells::Numbers(each(contents, |(id, _)| *id))),
-        ("contents", "value", Cells::Bytes(each(contents, |(_, version)| version.0))),
+        ("contents", "payment", Cells::U32(column(contents, |(id, _)| *id))),
+        ("contents", "value", Cells::U8(column(contents, |(_, version)| version.0))),
     ];
     columns.extend(payments(trace, scenario.seed));
     columns.extend(blocks(trace));
@@ -37,16 +37,16 @@ fn payments(trace: &Trace, seed: u64) -> Vec<NamedColumn<'static>> {
         [hash(seed, &payment.a), payment.b.map_or([0; HASH_LENGTH], |b| hash(seed, &b))]
     };
     vec![
-        ("payments", "tick", Cells::of_ticks(all.iter().map(|payment| payment.tick), trace)),
-        ("payments", "id", Cells::Numbers(each(all, |payment| payment.a.id))),
-        ("payments", "client", Cells::Nodes(each(all, |payment| creator(payment.a.id)))),
-        ("payments", "counter", Cells::Numbers(each(all, |payment| sequence_of(payment.a.id)))),
-        ("payments", "versions", Cells::Bytes(each(all, versions))),
-        ("payments", "amount_a", Cells::Numbers(each(all, |payment| payment.a.amount))),
-        ("payments", "balance_a", Cells::Signed(each(all, |payment| payment.a.balance))),
-        ("payments", "amount_b", Cells::Numbers(each(all, amount_b))),
-        ("payments", "balance_b", Cells::Signed(each(all, balance_b))),
-        ("hashes", "letter", Cells::Bytes(all.iter().flat_map(hashes).flatten().collect())),
+        ("payments", "tick", Cells::from_ticks(all.iter().map(|payment| payment.tick), trace)),
+        ("payments", "id", Cells::U32(column(all, |payment| payment.a.id))),
+        ("payments", "client", Cells::Nodes(column(all, |payment| creator(payment.a.id)))),
+        ("payments", "counter", Cells::U32(column(all, |payment| sequence_number(payment.a.id)))),
+        ("payments", "versions", Cells::U8(column(all, versions))),
+        ("payments", "amount_a", Cells::U32(column(all, |payment| payment.a.amount))),
+        ("payments", "balance_a", Cells::I32(column(all, |payment| payment.a.balance))),
+        ("payments", "amount_b", Cells::U32(column(all, amount_b))),
+        ("payments", "balance_b", Cells::I32(column(all, balance_b))),
+        ("hashes", "letter", Cells::U8(all.iter().flat_map(hashes).flatten().collect())),
     ]
 }
 
@@ -59,15 +59,15 @@ fn blocks(trace: &Trace) -> Vec<NamedColumn<'static>> {
         payments.extend(&block.payments);
     }
     vec![
-        ("blocks", "tick", Cells::of_ticks(mined_at, trace)),
-        ("blocks", "id", Cells::Numbers(each(&all, |block| block.id))),
-        ("blocks", "parent", Cells::Numbers(each(&all, |block| block.parent))),
-        ("blocks", "height", Cells::Numbers(each(&all, |block| block.height))),
-        ("blocks", "miner", Cells::Nodes(each(&all, |block| creator(block.id)))),
-        ("blocks", "payments", Cells::Numbers(starts.into())),
-        ("blocks", "count", Cells::Shorts(each(&all, |block| block.payments.len() as u16))),
-        ("block_payments", "payment", Cells::Numbers(each(&payments, |payment| payment.id))),
-        ("block_payments", "value", Cells::Bytes(each(&payments, |payment| payment.version.0))),
+        ("blocks", "tick", Cells::from_ticks(mined_at, trace)),
+        ("blocks", "id", Cells::U32(column(&all, |block| block.id))),
+        ("blocks", "parent", Cells::U32(column(&all, |block| block.parent))),
+        ("blocks", "height", Cells::U32(column(&all, |block| block.height))),
+        ("blocks", "miner", Cells::Nodes(column(&all, |block| creator(block.id)))),
+        ("blocks", "payments", Cells::U32(starts.into())),
+        ("blocks", "count", Cells::U16(column(&all, |block| block.payments.len() as u16))),
+        ("block_payments", "payment", Cells::U32(column(&payments, |payment| payment.id))),
+        ("block_payments", "value", Cells::U8(column(&payments, |payment| payment.version.0))),
     ]
 }
 

@@ -1,7 +1,7 @@
 //! The account of a client and the payments that it makes. A cheating client makes two conflicting
 //! versions of each payment.
 
-use super::ledger::{A, B, NTH_MAX, PAYMENT_DRAWS, Payment, PaymentVersions, number};
+use super::ledger::{A, B, PAYMENT_DRAWS, Payment, PaymentVersions, SEQUENCE_MAX, make_id};
 use super::params::{BALANCE, Client, ClientConfig};
 use bivouac_sim::rng::{Purpose, below};
 use bivouac_sim::{NodeId, Tick, Value};
@@ -32,15 +32,15 @@ impl Wallet {
     }
 
     /// Whether the client has more periodic payments to make.
-    pub(crate) fn goes_on(&self) -> bool {
+    pub(crate) fn has_periodic_payments_left(&self) -> bool {
         let done = if self.config.counts_skips { self.tries } else { self.paid };
-        done < self.config.count.min(NTH_MAX)
+        done < self.config.count.min(SEQUENCE_MAX)
     }
 
     /// Whether the client has enough unused payment ids left for one extra payment and for its next
     /// periodic one.
     pub(crate) fn has_ids_left(&self) -> bool {
-        self.paid + 1 < NTH_MAX
+        self.paid + 1 < SEQUENCE_MAX
     }
 
     /// Makes the next payment, or returns `None` if the balance does not cover it. An honest
@@ -52,7 +52,7 @@ impl Wallet {
         draw: impl Fn(Purpose, &[u64]) -> u64,
     ) -> Option<PaymentVersions> {
         self.tries += 1;
-        let id = number(self.me, self.paid + 1);
+        let id = make_id(self.me, self.paid + 1);
         if self.config.kind == Client::Honest {
             self.paid += 1;
             let a = Payment { id, version: A, amount: 0, balance: self.balance };

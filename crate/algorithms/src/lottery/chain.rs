@@ -14,25 +14,25 @@ pub(crate) struct Chain {
     ids: Vec<BlockId>,
     blocks: Vec<Rc<Block>>,
     /// Orphan blocks, keyed by the id of the missing parent that they wait for.
-    waiting: BTreeMap<BlockId, Vec<Rc<Block>>>,
+    orphans: BTreeMap<BlockId, Vec<Rc<Block>>>,
     /// The ids of all blocks that have arrived, including orphans and invalid blocks.
-    heard: BTreeSet<BlockId>,
+    seen_ids: BTreeSet<BlockId>,
     /// The ids of the blocks in the main chain, from height 1 to the head.
-    main: Vec<BlockId>,
+    main_chain: Vec<BlockId>,
     /// The payments in the main chain, each with its version and the height of its block.
     included_payments: BTreeMap<PaymentId, (Value, u32)>,
 }
 
 /// The result of adding a block to a [`Chain`].
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
-pub(crate) enum Added {
+pub(crate) enum AddOutcome {
     /// Nothing changed, because the block was already known or is invalid.
     Nothing,
     /// The block is an orphan, and waits for its missing parent.
-    Waits,
+    Orphaned,
     /// The block was added to the tree. If the head changed, this holds the depth of the
     /// reorganisation, which is 0 if the main chain only grew.
-    Grown(Option<u32>),
+    Attached(Option<u32>),
 }
 
 impl Chain {
@@ -41,21 +41,21 @@ impl Chain {
         Self {
             ids: Vec::new(),
             blocks: Vec::new(),
-            waiting: BTreeMap::new(),
-            heard: BTreeSet::new(),
-            main: Vec::new(),
+            orphans: BTreeMap::new(),
+            seen_ids: BTreeSet::new(),
+            main_chain: Vec::new(),
             included_payments: BTreeMap::new(),
         }
     }
 
     /// The id of the last block of the main chain.
     pub(crate) fn head(&self) -> BlockId {
-        self.main.last().copied().unwrap_or(GENESIS)
+        self.main_chain.last().copied().unwrap_or(GENESIS)
     }
 
     /// The height of the main chain, which is its number of blocks after the genesis block.
     pub(crate) fn height(&self) -> u32 {
-        self.main.len() as u32
+        self.main_chain.len() as u32
     }
 
     /// The block with this id, if it is in the tree.
@@ -65,12 +65,12 @@ impl Chain {
 
     /// Whether the block has arrived before.
     pub(crate) fn has_seen(&self, id: BlockId) -> bool {
-        self.heard.contains(&id)
+        self.seen_ids.contains(&id)
     }
 
     /// Whether `block` is part of the main chain.
     pub(crate) fn is_on_main_chain(&self, block: &Block) -> bool {
-        self.main.get(block.height as usize - 1) == Some(&block.id)
+        self.main_chain.get(block.height as usize - 1) == Some(&block.id)
     }
 
     /// Whether the parent of `block` is not in the tree.
@@ -82,8 +82,8 @@ impl Chain {
     /// main chain. Another node can tell from them roughly where the two chains fork.
     pub(crate) fn locator(&self) -> Rc<[BlockId]> {
         let depths = std::iter::successors(Some(1), |depth| Some(2 * depth));
-        let indices = depths.map_while(|depth| self.main.len().checked_sub(depth));
-        indices.map(|index| self.main[index]).collect()
+        let indices = depths.map_while(|depth| self.main_chain.len().checked_sub(depth));
+        indices.map(|index| self.main_chain[index]).collect()
     }
 
     /// The height of the block `id`, or 0 for the genesis block and for unknown blocks.
@@ -92,7 +92,7 @@ impl Chain {
     }
 
     /// Whether a version of a payment is in the chain that ends in `last`.
-    pub(crate) fn has_up_to(&self, last: BlockId, payment: &Payment) -> bool {
+    pub(crate) fn branch_has_payment(&self, last: BlockId, payment: &Payment) -> bool {
         if last == self.head() {
             return self.included_payments.contains_key(&payment.id);
         }
@@ -104,11 +104,11 @@ impl Chain {
         self.included_payments.iter().map(|(&id, &(version, height))| (id, version, height))
     }
 
-    /// The version of payment `id` in the main chain, if it has at least `deep` confirmations. The
+    /// The version of payment `id` in the main chain, if it has at least `depth` confirmations. The
     /// block that contains the payment counts as the first.
-    pub(crate) fn version(&self, id: PaymentId, deep: u32) -> Option<Value> {
+    pub(crate) fn version(&self, id: PaymentId, depth: u32) -> Option<Value> {
         let &(version, height) = self.included_payments.get(&id)?;
-        (self.height() + 1 >= height + deep).then_some(version)
+        (self.height() + 1 >= height + depth).then_some(version)
     }
 
     /// The block `id` and its ancestors, newest first, without the genesis block.
@@ -118,39 +118,39 @@ impl Chain {
 
     /// Adds `block` and any orphans that waited for it, and switches to a longer branch if one
     /// results.
-    pub(crate) fn add(&mut self, block: &Rc<Block>) -> Added {
-        self.heard.insert(block.id);
+    pub(crate) fn add(&mut self, block: &Rc<Block>) -> AddOutcome {
+        self.seen_ids.insert(block.id);
         if self.block(block.id).is_some() {
-            return Added::Nothing;
+            return AddOutcome::Nothing;
         }
         if self.lacks_parent(block) {
-            let waiting = self.waiting.entry(block.parent).or_default();
-            if !waiting.contains(block) {
-                waiting.push(Rc::clone(block));
+            let orphans = self.orphans.entry(block.parent).or_default();
+            if !orphans.contains(block) {
+                orphans.push(Rc::clone(block));
             }
-            return Added::Waits;
+            return AddOutcome::Orphaned;
         }
-        let old = self.head();
-        let mut grown = false;
+        let old_head = self.head();
+        let mut has_grown = false;
         let mut ready = vec![Rc::clone(block)];
         while let Some(next) = ready.pop() {
             if self.attach(&next) {
-                grown = true;
-                ready.extend(self.waiting.remove(&next.id).unwrap_or_default());
+                has_grown = true;
+                ready.extend(self.orphans.remove(&next.id).unwrap_or_default());
             }
         }
-        if !grown {
-            return Added::Nothing;
+        if !has_grown {
+            return AddOutcome::Nothing;
         }
-        Added::Grown((self.head() != old).then(|| self.reorg_depth(old)))
+        AddOutcome::Attached((self.head() != old_head).then(|| self.reorg_depth(old_head)))
     }
 
     /// Makes the branch that ends in `id` the main chain. It must be as long as the current main
     /// chain.
-    pub(crate) fn change_to(&mut self, id: BlockId) -> Added {
-        let old = self.head();
+    pub(crate) fn switch_to(&mut self, id: BlockId) -> AddOutcome {
+        let old_head = self.head();
         self.set_head(id);
-        Added::Grown(Some(self.reorg_depth(old)))
+        AddOutcome::Attached(Some(self.reorg_depth(old_head)))
     }
 
     /// Adds a block whose parent is in the tree, and updates the main chain. Returns `false` if the
@@ -159,16 +159,16 @@ impl Chain {
         if !self.is_valid(block) {
             return false;
         }
-        self.keep(block);
+        self.insert_block(block);
         if block.parent == self.head() {
-            self.enter(block);
+            self.extend_main_chain(block);
         } else if block.height > self.height() {
             self.set_head(block.id);
         }
         true
     }
 
-    fn keep(&mut self, block: &Rc<Block>) {
+    fn insert_block(&mut self, block: &Rc<Block>) {
         if let Err(index) = self.ids.binary_search(&block.id) {
             self.ids.insert(index, block.id);
             self.blocks.insert(index, Rc::clone(block));
@@ -177,16 +177,17 @@ impl Chain {
 
     /// Whether `block` contains no payment twice, and none that its ancestors already contain.
     fn is_valid(&self, block: &Block) -> bool {
-        let same = |one: &Payment, two: &Payment| one.id == two.id;
+        let same = |one: &Payment, other: &Payment| one.id == other.id;
         let payments = &block.payments;
-        let twice = (1..payments.len())
+        let has_duplicate = (1..payments.len())
             .any(|index| payments[..index].iter().any(|other| same(other, &payments[index])));
-        !twice && !payments.iter().any(|payment| self.has_up_to(block.parent, payment))
+        !has_duplicate
+            && !payments.iter().any(|payment| self.branch_has_payment(block.parent, payment))
     }
 
     /// Appends `block` to the main chain and indexes its payments.
-    fn enter(&mut self, block: &Block) {
-        self.main.push(block.id);
+    fn extend_main_chain(&mut self, block: &Block) {
+        self.main_chain.push(block.id);
         for payment in &block.payments {
             self.included_payments.insert(payment.id, (payment.version, block.height));
         }
@@ -194,19 +195,19 @@ impl Chain {
 
     /// Rebuilds the main chain so that it ends in `head`.
     fn set_head(&mut self, head: BlockId) {
-        self.main.clear();
+        self.main_chain.clear();
         self.included_payments.clear();
         let mut chain: Vec<Rc<Block>> = self.ancestors(head).cloned().collect();
         chain.reverse();
         for block in &chain {
-            self.enter(block);
+            self.extend_main_chain(block);
         }
     }
 
-    /// The depth of a reorganisation: how many blocks of the branch that ends in `old` are not in
-    /// the main chain.
-    pub(crate) fn reorg_depth(&self, old: BlockId) -> u32 {
-        self.ancestors(old).take_while(|block| !self.is_on_main_chain(block)).count() as u32
+    /// The depth of a reorganisation: how many blocks of the branch that ends in `old_head` are not
+    /// in the main chain.
+    pub(crate) fn reorg_depth(&self, old_head: BlockId) -> u32 {
+        self.ancestors(old_head).take_while(|block| !self.is_on_main_chain(block)).count() as u32
     }
 }
 
@@ -224,10 +225,10 @@ mod tests {
     #[test]
     fn of_equally_long_chains_the_first_seen_counts_and_a_longer_one_takes_over() {
         let mut chain = Chain::new();
-        assert_eq!(chain.add(&block(1, GENESIS, 1, &[0])), Added::Grown(Some(0)));
-        assert_eq!(chain.add(&block(2, GENESIS, 1, &[1])), Added::Grown(None));
+        assert_eq!(chain.add(&block(1, GENESIS, 1, &[0])), AddOutcome::Attached(Some(0)));
+        assert_eq!(chain.add(&block(2, GENESIS, 1, &[1])), AddOutcome::Attached(None));
         assert_eq!((chain.head(), chain.version(7, 1)), (1, Some(Value(0))));
-        assert_eq!(chain.add(&block(3, 2, 2, &[])), Added::Grown(Some(1)));
+        assert_eq!(chain.add(&block(3, 2, 2, &[])), AddOutcome::Attached(Some(1)));
         assert_eq!((chain.head(), chain.version(7, 2)), (3, Some(Value(1))));
         assert_eq!(chain.version(7, 3), None, "two deep is not three deep");
     }
@@ -235,8 +236,8 @@ mod tests {
     #[test]
     fn a_block_waits_for_its_parent() {
         let mut chain = Chain::new();
-        assert_eq!(chain.add(&block(2, 1, 2, &[])), Added::Waits);
-        assert_eq!(chain.add(&block(1, GENESIS, 1, &[])), Added::Grown(Some(0)));
+        assert_eq!(chain.add(&block(2, 1, 2, &[])), AddOutcome::Orphaned);
+        assert_eq!(chain.add(&block(1, GENESIS, 1, &[])), AddOutcome::Attached(Some(0)));
         assert_eq!(chain.height(), 2);
     }
 
@@ -244,9 +245,9 @@ mod tests {
     fn a_payment_fits_in_a_chain_only_once_in_whichever_version() {
         let mut chain = Chain::new();
         chain.add(&block(1, GENESIS, 1, &[0]));
-        assert_eq!(chain.add(&block(2, 1, 2, &[1])), Added::Nothing);
-        assert_eq!(chain.add(&block(3, 1, 2, &[0])), Added::Nothing);
-        assert_eq!(chain.add(&block(4, GENESIS, 1, &[0, 1])), Added::Nothing);
+        assert_eq!(chain.add(&block(2, 1, 2, &[1])), AddOutcome::Nothing);
+        assert_eq!(chain.add(&block(3, 1, 2, &[0])), AddOutcome::Nothing);
+        assert_eq!(chain.add(&block(4, GENESIS, 1, &[0, 1])), AddOutcome::Nothing);
         assert_eq!(chain.height(), 1);
     }
 }

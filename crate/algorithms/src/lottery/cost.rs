@@ -1,7 +1,7 @@
 //! An estimate of the messages of a lottery: those of gossip, and the copies of blocks.
 
 use super::params::{LotteryConfig, Mining, Policy};
-use crate::gossip::cost::{passed_on, payment_messages};
+use crate::gossip::cost::{forwarded_copies, payment_messages};
 use crate::gossip::{self, GossipConfig, Service};
 use bivouac_protocol::Scenario;
 use bivouac_sim::schedule::{self, Action, ScheduleEntry};
@@ -10,7 +10,7 @@ use bivouac_sim::{NodeId, Tick};
 /// About how many messages a run sends; saturates at `u128::MAX`.
 pub(super) fn messages(scenario: &Scenario) -> u128 {
     let lottery: &LotteryConfig = scenario.config();
-    let duration = usual_duration(scenario, lottery).min(gossip::until(scenario));
+    let duration = estimated_duration(scenario, lottery).min(gossip::until(scenario));
     let winners = match lottery.mining {
         Mining::Normal => scenario.n,
         Mining::Slots => lottery.winners,
@@ -24,31 +24,32 @@ pub(super) fn messages(scenario: &Scenario) -> u128 {
 /// Estimates the duration of a lottery in ticks. If a partition never heals, the side with less
 /// mining power sets the pace. The run also lasts at least `confirmations` blocks beyond the last
 /// fault.
-fn usual_duration(scenario: &Scenario, lottery: &LotteryConfig) -> Tick {
+fn estimated_duration(scenario: &Scenario, lottery: &LotteryConfig) -> Tick {
     let publishes =
         |&node: &NodeId| scenario.is_honest(node) || lottery.strategy == Policy::Publish;
     let power = |node: NodeId| lottery.power.get(node as usize).copied().unwrap_or(0);
-    let public: u64 = (0..scenario.n).filter(publishes).map(power).sum();
-    let mut slowest = public;
+    let public_power: u64 = (0..scenario.n).filter(publishes).map(power).sum();
+    let mut slowest_power = public_power;
     for entry in &scenario.schedule {
         match entry {
-            ScheduleEntry::At(_, Action::Heal) => slowest = public,
+            ScheduleEntry::At(_, Action::Heal) => slowest_power = public_power,
             ScheduleEntry::At(_, Action::Isolate(side)) => {
-                let inside: u64 = side.iter().copied().filter(publishes).map(power).sum();
-                let sides = [inside, public - inside].into_iter().filter(|&power| power > 0);
-                slowest = sides.fold(slowest, u64::min);
+                let side_power: u64 = side.iter().copied().filter(publishes).map(power).sum();
+                let sides =
+                    [side_power, public_power - side_power].into_iter().filter(|&power| power > 0);
+                slowest_power = sides.fold(slowest_power, u64::min);
             }
             _ => {}
         }
     }
     let total: u64 = lottery.power.iter().sum();
-    let block_time = lottery.block_time as f64 * total as f64 / slowest.max(1) as f64;
+    let block_time = lottery.block_time as f64 * total as f64 / slowest_power.max(1) as f64;
     let time = |blocks: u32| (f64::from(blocks) * block_time) as Tick;
     let after_faults = match schedule::last_tick(&scenario.schedule) {
         0 => 0,
         tick => tick.saturating_add(time(lottery.confirmations)),
     };
-    if slowest == 0 { after_faults } else { time(lottery.blocks).max(after_faults) }
+    if slowest_power == 0 { after_faults } else { time(lottery.blocks).max(after_faults) }
 }
 
 /// How many copies of a block are sent.
@@ -59,6 +60,6 @@ fn block_copies(scenario: &Scenario, gossip: &GossipConfig) -> u128 {
     (match gossip.service {
         Service::Direct => degree,
         Service::Flood => degree + f64::from(scenario.n) * others,
-        _ => passed_on(fanout.min(degree), fanout.min(others), gossip.ttl),
+        _ => forwarded_copies(fanout.min(degree), fanout.min(others), gossip.ttl),
     }) as u128
 }

@@ -23,51 +23,54 @@ const ANY_HOPS: u32 = u32::MAX;
 /// Watches a lottery from outside the nodes, and ends the run when the miners' chains are long
 /// enough. Miners never stop by themselves.
 #[derive(Debug)]
-pub(crate) struct Ending {
+pub(crate) struct EndCondition {
     blocks: u32,
     confirmations: u32,
-    /// How many faults had taken effect when `awaited` was computed, so that a further fault can be
-    /// noticed. `None` while the schedule still has faults to come.
-    faults: Option<u32>,
+    /// How many faults had taken effect when `target_heights` was computed, so that a further fault
+    /// can be noticed. `None` while the schedule still has faults to come.
+    applied_faults: Option<u32>,
     /// The nodes that the run waits for, each with the height that it has to reach.
-    awaited: BTreeMap<NodeId, u32>,
+    target_heights: BTreeMap<NodeId, u32>,
 }
 
-impl Ending {
+impl EndCondition {
     pub(crate) fn new(lottery: &LotteryConfig) -> Self {
         Self {
             blocks: lottery.blocks,
             confirmations: lottery.confirmations,
-            faults: None,
-            awaited: BTreeMap::new(),
+            applied_faults: None,
+            target_heights: BTreeMap::new(),
         }
     }
 
     /// The chain height that each correct miner must reach before the run ends, assuming that no
     /// further fault occurs.
-    fn heights(&self, miners: Miners) -> BTreeMap<NodeId, u32> {
+    fn required_heights(&self, miners: Miners) -> BTreeMap<NodeId, u32> {
         let faults = miners.engine.faults();
-        let has_faults = faults.quiet_from() > 0 || faults.applied() > 0;
-        let gets_blocks = miners.gets_blocks();
+        let has_faults = faults.quiet_from() > 0 || faults.applied_count() > 0;
+        let receives_blocks = miners.receives_blocks();
         let mut heights = BTreeMap::new();
-        for group in miners.groups() {
-            let longest = miners.longest(&group).map_or(0, |miner| miner.chain.height());
+        for component in miners.components() {
+            let longest =
+                miners.longest_chain_miner(&component).map_or(0, |miner| miner.chain.height());
             let after_faults = if has_faults { longest + self.confirmations } else { 0 };
-            let awaited = miners.correct(&group).filter(|&node| gets_blocks[node as usize]);
-            heights.extend(awaited.map(|node| (node, self.blocks.max(after_faults))));
+            let target_heights =
+                miners.correct_nodes(&component).filter(|&node| receives_blocks[node as usize]);
+            heights.extend(target_heights.map(|node| (node, self.blocks.max(after_faults))));
         }
         heights
     }
 
-    /// Ends the run if it is over, after a handler of `node` or, with `None`, an entry of the schedule.
+    /// Ends the run if it is over, after a handler of `node` or, with `None`, an entry of the
+    /// schedule.
     pub(super) fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
         let miners = Miners { engine };
         let faults = engine.faults();
         if engine.now() < faults.quiet_from() {
-            self.faults = None;
-        } else if self.faults != Some(faults.applied()) {
-            self.faults = Some(faults.applied());
-            self.awaited = self.heights(miners);
+            self.applied_faults = None;
+        } else if self.applied_faults != Some(faults.applied_count()) {
+            self.applied_faults = Some(faults.applied_count());
+            self.target_heights = self.required_heights(miners);
         }
         if let Some(node) = node
             && let Some(miner) = miners.get(node)
@@ -75,11 +78,12 @@ impl Ending {
             if miner.is_exhausted() {
                 return engine.halt();
             }
-            if self.awaited.get(&node).is_some_and(|&height| miner.chain.height() >= height) {
-                self.awaited.remove(&node);
+            if self.target_heights.get(&node).is_some_and(|&height| miner.chain.height() >= height)
+            {
+                self.target_heights.remove(&node);
             }
         }
-        if self.faults.is_some() && self.awaited.is_empty() {
+        if self.applied_faults.is_some() && self.target_heights.is_empty() {
             engine.halt();
         }
     }
@@ -106,25 +110,25 @@ impl<'a> Miners<'a> {
         self.nodes().iter().filter_map(GossipNode::miner)
     }
 
-    fn correct(self, group: &[NodeId]) -> impl Iterator<Item = NodeId> {
-        group.iter().copied().filter(move |&node| self.engine.faults().is_correct(node))
+    fn correct_nodes(self, component: &[NodeId]) -> impl Iterator<Item = NodeId> {
+        component.iter().copied().filter(move |&node| self.engine.faults().is_correct(node))
     }
 
-    /// The correct miner of `group` that has the longest chain.
-    fn longest(self, group: &[NodeId]) -> Option<&'a Miner> {
-        let miners = self.correct(group).filter_map(|node| self.get(node));
+    /// The correct miner of `component` that has the longest chain.
+    fn longest_chain_miner(self, component: &[NodeId]) -> Option<&'a Miner> {
+        let miners = self.correct_nodes(component).filter_map(|node| self.get(node));
         miners.max_by_key(|miner| miner.chain.height())
     }
 
     /// Whether `node` is a miner that is neither crashed nor silent.
-    fn takes_part(self, node: NodeId) -> bool {
-        !self.engine.faults().crashed(node)
+    fn is_active(self, node: NodeId) -> bool {
+        !self.engine.faults().is_crashed(node)
             && self.get(node).is_some_and(|miner| miner.policy != Policy::Silent)
     }
 
     /// The ids of the miners that are neither crashed nor silent, in ascending order.
-    fn taking_part(self) -> impl Iterator<Item = NodeId> {
-        (0..self.nodes().len() as NodeId).filter(move |&node| self.takes_part(node))
+    fn active_nodes(self) -> impl Iterator<Item = NodeId> {
+        (0..self.nodes().len() as NodeId).filter(move |&node| self.is_active(node))
     }
 
     /// The power with which `node` mines blocks that it publishes at once.
@@ -134,68 +138,69 @@ impl<'a> Miners<'a> {
 
     /// Breadth-first search from `sources`, over links that work in both directions. Returns the
     /// nodes that are at most `hops` away, and marks them in `seen`.
-    fn search(self, sources: Vec<NodeId>, hops: u32, seen: &mut [bool]) -> Vec<NodeId> {
+    fn reachable_from(self, sources: Vec<NodeId>, hops: u32, seen: &mut [bool]) -> Vec<NodeId> {
         let faults = self.engine.faults();
-        let works = |one, two| !faults.loses_all(one, two) && !faults.loses_all(two, one);
+        let link_works =
+            |one, other| !faults.loses_all(one, other) && !faults.loses_all(other, one);
         for &node in &sources {
             seen[node as usize] = true;
         }
-        let mut found = sources;
+        let mut reached = sources;
         let mut searched = 0;
         for _ in 0..hops {
-            let frontier = searched..found.len();
+            let frontier = searched..reached.len();
             if frontier.is_empty() {
                 break;
             }
             searched = frontier.end;
             for index in frontier {
-                let node = found[index];
+                let node = reached[index];
                 for &next in self.nodes()[node as usize].neighbours() {
-                    if !seen[next as usize] && self.takes_part(next) && works(node, next) {
+                    if !seen[next as usize] && self.is_active(next) && link_works(node, next) {
                         seen[next as usize] = true;
-                        found.push(next);
+                        reached.push(next);
                     }
                 }
             }
         }
-        found
+        reached
     }
 
     /// The connected components of the miners that are neither crashed nor silent.
-    fn groups(self) -> Vec<Vec<NodeId>> {
+    fn components(self) -> Vec<Vec<NodeId>> {
         let mut seen = vec![false; self.nodes().len()];
-        let mut groups = Vec::new();
-        for node in self.taking_part() {
+        let mut components = Vec::new();
+        for node in self.active_nodes() {
             if !seen[node as usize] {
-                groups.push(self.search(vec![node], ANY_HOPS, &mut seen));
+                components.push(self.reachable_from(vec![node], ANY_HOPS, &mut seen));
             }
         }
-        groups
+        components
     }
 
     /// For each node, whether it mines public blocks or is within forwarding distance of a node
     /// that does.
-    fn gets_blocks(self) -> Vec<bool> {
+    fn receives_blocks(self) -> Vec<bool> {
         let gossip = self.nodes()[0].gossip();
         let hops = match gossip.service {
             Service::Direct => 1,
             Service::Flood => ANY_HOPS,
             _ => gossip.ttl + 1,
         };
-        let sources = self.taking_part().filter(|&node| self.public_power(node) > 0).collect();
+        let sources = self.active_nodes().filter(|&node| self.public_power(node) > 0).collect();
         let mut seen = vec![false; self.nodes().len()];
-        self.search(sources, hops, &mut seen);
+        self.reachable_from(sources, hops, &mut seen);
         seen
     }
 
     /// Whether the correct nodes would converge on one chain if the run continued. That requires
     /// that they are all connected, and that each can receive blocks.
     pub(super) fn can_agree(self) -> bool {
-        let gets_blocks = self.gets_blocks();
-        let mut groups = self.groups();
-        groups.retain(|group| self.correct(group).next().is_some());
-        match &groups[..] {
-            [group] => self.correct(group).all(|node| gets_blocks[node as usize]),
+        let receives_blocks = self.receives_blocks();
+        let mut components = self.components();
+        components.retain(|component| self.correct_nodes(component).next().is_some());
+        match &components[..] {
+            [component] => self.correct_nodes(component).all(|node| receives_blocks[node as usize]),
             _ => false,
         }
     }
@@ -204,33 +209,35 @@ impl<'a> Miners<'a> {
     /// accepted by all, races against the correct nodes that it is connected to.
     pub(super) fn races(self) -> Vec<Race<'a>> {
         let mut races = Vec::new();
-        if self
-            .all()
-            .all(|miner| miner.attack.private_height() == 0 && miner.attack.published().is_none())
-        {
+        if self.all().all(|miner| {
+            miner.attack.private_height() == 0 && miner.attack.published_block().is_none()
+        }) {
             return races;
         }
-        for group in self.groups() {
-            let Some(public) = self.longest(&group).map(|miner| &miner.chain) else { continue };
+        for component in self.components() {
+            let Some(public) = self.longest_chain_miner(&component).map(|miner| &miner.chain)
+            else {
+                continue;
+            };
             let is_contested = |block| {
-                let mut correct = self.correct(&group).filter_map(|node| self.get(node));
+                let mut correct = self.correct_nodes(&component).filter_map(|node| self.get(node));
                 correct.any(|miner| !miner.chain.is_on_main_chain(block))
             };
-            let public_power = self.effective_power(&group);
-            let attackers = group.iter().filter_map(|&node| self.get(node)).filter(|miner| {
+            let public_power = self.effective_power(&component);
+            let attackers = component.iter().filter_map(|&node| self.get(node)).filter(|miner| {
                 miner.attack.private_height() > 0
-                    || miner.attack.published().is_some_and(is_contested)
+                    || miner.attack.published_block().is_some_and(is_contested)
             });
             races.extend(attackers.map(|attacker| Race { attacker, public, public_power }));
         }
         races
     }
 
-    /// The mining power with which `group` extends the public chain. A second block at the same
+    /// The mining power with which `component` extends the public chain. A second block at the same
     /// height adds nothing, so the power is reduced by the share of such blocks so far.
-    fn effective_power(self, group: &[NodeId]) -> f64 {
+    fn effective_power(self, component: &[NodeId]) -> f64 {
         let mut power = vec![0; self.nodes().len()];
-        for &node in group {
+        for &node in component {
             power[node as usize] = self.public_power(node);
         }
         let blocks = ledger::blocks(self.engine.trace()).into_iter().map(|(_, block)| block);
@@ -256,7 +263,7 @@ impl Race<'_> {
     /// Whether the attacker still has a realistic chance to replace the payment with its
     /// conflicting version. The chance of overtaking the public chain is computed as a gambler's
     /// ruin (Nakamoto 2008, section 11).
-    pub(super) fn may_spend_twice(&self) -> bool {
+    pub(super) fn may_double_spend(&self) -> bool {
         if self.attacker.policy != Policy::Private {
             return self.attacker.attack.double_spend.is_some();
         }
@@ -279,7 +286,7 @@ impl Race<'_> {
         let confirmed = self.public.ancestors(self.public.head()).nth(confirmations as usize - 1);
         let lacks_confirmed =
             confirmed.is_some_and(|block| !self.attacker.chain.is_on_main_chain(block));
-        self.may_spend_twice() || (self.is_led_by_selfish_miner() && lacks_confirmed)
+        self.may_double_spend() || (self.is_led_by_selfish_miner() && lacks_confirmed)
     }
 }
 

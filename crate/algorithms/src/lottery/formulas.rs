@@ -12,7 +12,7 @@ use serde::Serialize;
 const IDEAL_DELAYS_PER_BLOCK: u64 = 100;
 /// The double-spend formula assumes an endless race, but a run stops at its last block. The formula
 /// is offered only if the probability that the attacker would have won later is at most this value.
-const CUT_OFF_MAX: f64 = 0.005;
+const LATE_WIN_PROBABILITY_MAX: f64 = 0.005;
 /// The minimum number of blocks for the selfish mining formula. The attacker's last blocks are
 /// still secret when a run ends, which distorts shorter runs.
 const SELFISH_BLOCKS_MIN: u32 = 100;
@@ -47,7 +47,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     }
     let n = scenario.n as usize;
     let neighbours = scenario.neighbours();
-    let complete = neighbours[..n]
+    let is_complete_graph = neighbours[..n]
         .iter()
         .all(|all| all.iter().filter(|&&id| id < scenario.n).count() == n - 1);
     let q = attacker_share(scenario, lottery);
@@ -58,7 +58,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let is_ideal =
         scenario.is_reliable() && !gossip.is_p2psimpy && gossip.service == Service::Flood;
     let is_fair = (lottery.mining, lottery.leader) == (Mining::Exponential, Leader::Any);
-    if !(is_ideal && is_fair && complete && is_fast && has_time) {
+    if !(is_ideal && is_fair && is_complete_graph && is_fast && has_time) {
         return None;
     }
     let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
@@ -66,9 +66,9 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
         ("shipped_lost", Policy::Private)
             if pays_once
                 && scenario.is_honest(lottery.merchant)
-                && cut_off(q, lottery) <= CUT_OFF_MAX =>
+                && late_win_probability(q, lottery) <= LATE_WIN_PROBABILITY_MAX =>
         {
-            ("rosenfeld", double_spend(q, lottery.confirmations))
+            ("rosenfeld", double_spend_probability(q, lottery.confirmations))
         }
         ("faulty_blocks", Policy::Selfish)
             if lottery.blocks >= SELFISH_BLOCKS_MIN && q <= SELFISH_POWER_MAX =>
@@ -87,7 +87,7 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
 pub(super) fn safe_confirmations(scenario: &Scenario) -> Option<u32> {
     let lottery = scenario.config();
     let q = attacker_share(scenario, lottery);
-    (1..=CONFIRMATIONS_MAX).find(|&n| double_spend(q, n) < RISK_MAX)
+    (1..=CONFIRMATIONS_MAX).find(|&n| double_spend_probability(q, n) < RISK_MAX)
 }
 
 /// The share of the computing power that the faulty miners have together, from 0 to 1.
@@ -98,7 +98,7 @@ fn attacker_share(scenario: &Scenario, lottery: &LotteryConfig) -> f64 {
 
 /// A Chernoff bound on the probability that an attacker with the share `q` of the mining power
 /// would win its race only after the run's last block.
-fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
+fn late_win_probability(q: f64, lottery: &LotteryConfig) -> f64 {
     if lottery.confirmations > lottery.blocks {
         return 1.0;
     }
@@ -109,7 +109,7 @@ fn cut_off(q: f64, lottery: &LotteryConfig) -> f64 {
 /// The chance that an attacker with share `q` and one block mined in advance reverses a
 /// payment with `n` confirmations (Rosenfeld, "Analysis of hashrate-based double spending", 2014,
 /// equation 1). With half of the power or more, the attacker always catches up.
-fn double_spend(q: f64, n: u32) -> f64 {
+fn double_spend_probability(q: f64, n: u32) -> f64 {
     let p = 1.0 - q;
     if q >= p {
         return 1.0;

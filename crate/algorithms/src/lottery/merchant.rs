@@ -19,7 +19,7 @@ pub(crate) struct Merchant {
     ships: bool,
     /// The payments in the node's main chain, each with its version and the tick since which it has
     /// been there without interruption.
-    kept: BTreeMap<PaymentId, (Value, Tick)>,
+    included: BTreeMap<PaymentId, (Value, Tick)>,
     /// The final payments, with their versions.
     confirmed: BTreeMap<PaymentId, Value>,
     /// The latest state of each payment for which the merchant has shipped.
@@ -34,7 +34,7 @@ impl Merchant {
         Self {
             confirmations: lottery.confirmations,
             ships: lottery.merchant == me,
-            kept: BTreeMap::new(),
+            included: BTreeMap::new(),
             confirmed: BTreeMap::new(),
             shipped: BTreeMap::new(),
             sales: Vec::new(),
@@ -42,25 +42,25 @@ impl Merchant {
     }
 
     /// The number of payments for which the merchant has shipped.
-    pub(crate) fn shipped(&self) -> usize {
+    pub(crate) fn shipped_count(&self) -> usize {
         self.shipped.len()
     }
 
     /// The number of payments for which the merchant has shipped, but that are no longer in its
     /// chain.
-    pub(crate) fn unpaid(&self) -> usize {
+    pub(crate) fn unpaid_count(&self) -> usize {
         self.shipped.values().filter(|sale| !sale.is_paid).count()
     }
 
     /// The tick since which the node's chain has contained the current version of payment `id`.
-    pub(crate) fn kept_since(&self, id: PaymentId) -> Option<Tick> {
-        self.kept.get(&id).map(|&(_, tick)| tick)
+    pub(crate) fn included_since(&self, id: PaymentId) -> Option<Tick> {
+        self.included.get(&id).map(|&(_, tick)| tick)
     }
 
     /// Updates which payments are confirmed, after the head of `chain` has moved on from
     /// `old_head`. Adds an event to the trace for each payment that is confirmed, reversed or
     /// shipped as a result, and returns the payments for which the merchant ships now.
-    pub(super) fn check(
+    pub(super) fn update(
         &mut self,
         chain: &Chain,
         old_head: BlockId,
@@ -79,17 +79,17 @@ impl Merchant {
         }
         let mut shipped = Vec::new();
         for (id, version, height) in chain.included_payments() {
-            self.kept.entry(id).or_insert((version, cx.now));
-            let deep = chain.height() + 1 - height;
-            if deep >= self.confirmations && self.confirmed.insert(id, version).is_none() {
-                cx.report(NodeEvent::new(ledger::CONFIRM).about(id).value(version).round(deep));
+            self.included.entry(id).or_insert((version, cx.now));
+            let depth = chain.height() + 1 - height;
+            if depth >= self.confirmations && self.confirmed.insert(id, version).is_none() {
+                cx.report(NodeEvent::new(ledger::CONFIRM).about(id).value(version).round(depth));
             }
-            let ships = self.ships && version == A && deep >= self.confirmations;
+            let ships = self.ships && version == A && depth >= self.confirmations;
             if ships && !self.shipped.contains_key(&id) {
                 let sale = Sale { tick: cx.now, payment: id, is_paid: true, head: chain.head() };
                 self.shipped.insert(id, sale);
                 self.sales.push(sale);
-                cx.report(NodeEvent::new(ledger::SHIP).about(id).value(version).round(deep));
+                cx.report(NodeEvent::new(ledger::SHIP).about(id).value(version).round(depth));
                 shipped.push(id);
             }
         }
@@ -98,13 +98,13 @@ impl Merchant {
 
     /// Forgets the payments that a reorganisation has removed from the chain.
     fn remove_replaced(&mut self, chain: &Chain, cx: &mut Context<GossipMessage>) {
-        let stands = |id: &PaymentId, version: &Value| chain.version(*id, 1) == Some(*version);
-        self.kept.retain(|id, (version, _)| stands(id, version));
-        let gone: Vec<(PaymentId, Value)> = (self.confirmed.iter())
-            .filter(|(id, version)| !stands(id, version))
+        let is_included = |id: &PaymentId, version: &Value| chain.version(*id, 1) == Some(*version);
+        self.included.retain(|id, (version, _)| is_included(id, version));
+        let reversed: Vec<(PaymentId, Value)> = (self.confirmed.iter())
+            .filter(|(id, version)| !is_included(id, version))
             .map(|(&id, &version)| (id, version))
             .collect();
-        for (id, version) in gone {
+        for (id, version) in reversed {
             self.confirmed.remove(&id);
             cx.report(NodeEvent::new(ledger::REVERSE).about(id).value(version));
         }

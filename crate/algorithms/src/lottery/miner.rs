@@ -7,15 +7,15 @@
 use super::attacks::Attack;
 use super::attacks::double_spend::Purchases;
 use super::attacks::pool::Pool;
-use super::chain::{Added, Chain};
+use super::chain::{AddOutcome, Chain};
 use super::merchant::Merchant;
 use super::params::{LotteryConfig, Mining, PAYMENTS_PER_BLOCK_MAX, Policy};
 use super::records::Tip;
 use super::winners::Ticket;
-use crate::gossip::ledger::{self, Block, BlockId, GENESIS, Payment, number};
+use crate::gossip::ledger::{self, Block, BlockId, GENESIS, Payment, make_id};
 use crate::gossip::{
-    BlockProducer, CHOSEN_WIN, Content, GossipMessage, GossipNode, PUBLICATION, SHIPMENT, Service,
-    Store,
+    BlockProducer, Content, GossipMessage, GossipNode, PUBLICATION, SCHEDULED_WIN, SHIPMENT,
+    Service, Store,
 };
 use bivouac_protocol::Scenario;
 use bivouac_sim::node::{Context, NodeEvent, Timer};
@@ -37,7 +37,7 @@ pub(super) struct Miner {
     /// When the miner wins next.
     pub(super) ticket: Ticket,
     /// The number of blocks that this miner has made, which numbers the next one.
-    pub(super) made: u32,
+    pub(super) blocks_mined: u32,
     /// What the miner does with the blocks that it wins. An honest miner publishes them.
     pub(super) policy: Policy,
     pub(super) attack: Attack,
@@ -50,20 +50,20 @@ pub(super) struct Miner {
 impl BlockProducer for Miner {
     fn start(&mut self, cx: &mut Context<GossipMessage>) {
         self.begin_attack(cx);
-        self.wait(cx);
+        self.schedule_next_win(cx);
     }
 
     fn wake(&mut self, timer: Timer, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
         match timer {
             SHIPMENT => self.release_secret_blocks(node, cx),
             PUBLICATION => self.publish_now(node, cx),
-            CHOSEN_WIN => self.win_by_choice(node, cx),
+            SCHEDULED_WIN => self.win_by_schedule(node, cx),
             _ => self.check_ticket(node, cx),
         }
         self.record_tip(cx.now);
     }
 
-    fn mines_through(&self) -> NodeId {
+    fn pool_miner(&self) -> NodeId {
         self.lottery.pool.borrow().miner_for(self.me)
     }
 
@@ -111,8 +111,8 @@ impl Miner {
             lottery: Rc::clone(lottery),
             chain: Chain::new(),
             merchant: Merchant::new(&lottery.config, me),
-            ticket: Ticket { parent: GENESIS, drawn: 0, due: None },
-            made: 0,
+            ticket: Ticket { parent: GENESIS, draw_count: 0, due: None },
+            blocks_mined: 0,
             policy: Policy::Publish,
             attack: Attack::default(),
             tips: Vec::new(),
@@ -131,14 +131,15 @@ impl Miner {
         } else if self.wins(cx) {
             self.win(node, cx);
         }
-        self.wait(cx);
+        self.schedule_next_win(cx);
     }
 
-    /// Wins a block on the newest head, because the schedule says so. The miner keeps the time of its
-    /// ticket, so that no random win moves.
-    fn win_by_choice(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+    /// Wins a block on the newest head, because the schedule says so. The miner keeps the time of
+    /// its ticket, so that no random win moves.
+    fn win_by_schedule(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
         if self.policy == Policy::Relay {
-            // The miner has taken over its pool in this very tick.
+            // The member that mined for the pool became honest in this tick, so this miner must
+            // stop relaying and take over.
             self.choose_policy(cx.now, true);
         }
         self.ticket.parent = self.chain.head();
@@ -150,7 +151,7 @@ impl Miner {
     fn win(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
         if !self.mine_in_secret(node.store(), cx) {
             let block = self.mine(node.store(), cx);
-            pass_on(node, None, 1, block, node.gossip().ttl, cx);
+            forward_block(node, None, 1, block, node.gossip().ttl, cx);
         }
         self.release_secret_blocks(node, cx);
     }
@@ -169,16 +170,17 @@ impl Miner {
     }
 
     /// Mines a block with the stored payments that the chain does not contain yet, and adds it to
-    /// the miner's chain. A double spender keeps to its own versions after it has published.
+    /// the miner's chain. A double spender that has published its chain keeps mining the
+    /// conflicting versions of the payments.
     pub(super) fn mine(&mut self, store: &Store, cx: &mut Context<GossipMessage>) -> Rc<Block> {
         let parent = self.tip();
-        let is_open = |payment: &Payment| !self.chain.has_up_to(parent, payment);
+        let is_missing = |payment: &Payment| !self.chain.branch_has_payment(parent, payment);
         let payments = match self.attack.double_spend {
             Some(_) => self.conflicting_payments(),
-            None => store.payments().filter(is_open).take(PAYMENTS_PER_BLOCK_MAX).collect(),
+            None => store.payments().filter(is_missing).take(PAYMENTS_PER_BLOCK_MAX).collect(),
         };
         let block = self.make_block(parent, self.chain.height_of(parent) + 1, payments, cx);
-        self.add(&block, cx);
+        self.add_block(&block, cx);
         block
     }
 
@@ -190,8 +192,8 @@ impl Miner {
         payments: Vec<Payment>,
         cx: &mut Context<GossipMessage>,
     ) -> Rc<Block> {
-        self.made += 1;
-        let id = number(self.me, self.made);
+        self.blocks_mined += 1;
+        let id = make_id(self.me, self.blocks_mined);
         let block = Rc::new(Block { id, parent, height, payments });
         cx.report(NodeEvent::new(ledger::MINE).about(id).value(NOTHING).round(height));
         cx.attach(block.clone());
@@ -203,17 +205,19 @@ impl Miner {
 
     /// Adds `block` to the miner's tree. If the head changes, records that in the trace and updates
     /// the confirmed payments.
-    pub(super) fn add(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
+    pub(super) fn add_block(&mut self, block: &Rc<Block>, cx: &mut Context<GossipMessage>) {
         let old_head = self.chain.head();
         let added = match self.chain.add(block) {
-            Added::Grown(None) if self.wins_tie(block, cx) => self.chain.change_to(block.id),
+            AddOutcome::Attached(None) if self.switches_on_tie(block, cx) => {
+                self.chain.switch_to(block.id)
+            }
             added => added,
         };
-        if let Added::Grown(Some(depth)) = added {
+        if let AddOutcome::Attached(Some(depth)) = added {
             let kind = if depth > 0 { ledger::REORGANISE } else { ledger::HEAD };
-            let number = if depth > 0 { depth } else { self.chain.height() };
-            cx.report(NodeEvent::new(kind).about(self.chain.head()).round(number));
-            let shipped = self.merchant.check(&self.chain, old_head, cx);
+            let depth_or_height = if depth > 0 { depth } else { self.chain.height() };
+            cx.report(NodeEvent::new(kind).about(self.chain.head()).round(depth_or_height));
+            let shipped = self.merchant.update(&self.chain, old_head, cx);
             for payment in shipped {
                 self.lottery.purchases.borrow_mut().shipments.insert(payment, self.chain.height());
             }
@@ -232,23 +236,23 @@ impl Miner {
         cx: &mut Context<GossipMessage>,
     ) {
         let is_new = !self.chain.has_seen(block.id);
-        let is_passed_on = match node.gossip().service {
+        let is_forwarded = match node.gossip().service {
             Service::Direct => false,
             Service::Flood => is_new,
             _ => ttl > 0,
         };
-        if !is_passed_on && self.chain.block(block.id).is_some() {
+        if !is_forwarded && self.chain.block(block.id).is_some() {
             return;
         }
         self.attack.note_public(block);
         if is_new {
-            self.add(block, cx);
+            self.add_block(block, cx);
         }
         if self.chain.lacks_parent(block) {
             node.send(&[from], 1, &Content::BlockRequest(block.parent, self.chain.locator()), cx);
         }
-        if is_passed_on {
-            pass_on(node, Some(from), next_hop, Rc::clone(block), ttl.saturating_sub(1), cx);
+        if is_forwarded {
+            forward_block(node, Some(from), next_hop, Rc::clone(block), ttl.saturating_sub(1), cx);
         }
         self.release_secret_blocks(node, cx);
         self.record_tip(cx.now);
@@ -265,13 +269,13 @@ impl Miner {
     ) {
         let old_head = self.chain.head();
         for block in blocks {
-            self.add(block, cx);
+            self.add_block(block, cx);
         }
         if let Some(head) = self.chain.block(self.chain.head())
             && head.id != old_head
             && node.gossip().service != Service::Direct
         {
-            pass_on(node, Some(from), 1, Rc::clone(head), 0, cx);
+            forward_block(node, Some(from), 1, Rc::clone(head), 0, cx);
         }
         self.release_secret_blocks(node, cx);
         self.record_tip(cx.now);
@@ -295,7 +299,7 @@ impl Miner {
 
 /// Sends a block to the neighbours except `from`, or to a few of them. They may send it on for
 /// `ttl` more hops.
-fn pass_on(
+fn forward_block(
     node: &mut GossipNode,
     from: Option<NodeId>,
     hop: Round,
@@ -305,7 +309,7 @@ fn pass_on(
 ) {
     let receivers = match node.gossip().service {
         Service::Direct | Service::Flood => node.all_links(from),
-        _ => node.some_links(node.gossip().fanout, from, cx),
+        _ => node.random_links(node.gossip().fanout, from, cx),
     };
     node.send(&receivers, hop, &Content::Block(block, ttl), cx);
 }
@@ -317,7 +321,7 @@ pub(super) struct SharedLottery {
     pub(super) pool: RefCell<Pool>,
     pub(super) purchases: RefCell<Purchases>,
     /// The total mining power of all miners.
-    pub(super) total: u64,
+    pub(super) total_power: u64,
     /// If true, miners record their history, from which [`super::trace_tables`] builds the tables
     /// for the page.
     pub(super) is_recorded: bool,
@@ -330,7 +334,7 @@ impl SharedLottery {
             config: config.clone(),
             pool: Pool::new(scenario, config).into(),
             purchases: RefCell::default(),
-            total: config.power.iter().sum(),
+            total_power: config.power.iter().sum(),
             is_recorded: record == Record::Everything,
         })
     }

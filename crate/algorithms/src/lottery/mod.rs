@@ -44,7 +44,7 @@ use bivouac_sim::NodeId;
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::{Engine, Setup, Supervisor};
 use bivouac_sim::trace::{Record, Trace};
-use ending::Ending;
+use ending::EndCondition;
 use miner::{Miner, SharedLottery};
 use params::{LotteryConfig, Policy};
 use serde::Serialize;
@@ -59,7 +59,7 @@ static ALGORITHM: Algorithm = Algorithm {
     // out all other strategies; see `params::STRATEGIES`.
     strategies: &[("silent", Strategy::Silent)],
     steps: STEPS,
-    measures: &[gossip::measures::OF_PAYMENTS, report::OF_CHAINS],
+    measures: &[gossip::measures::PAYMENT_MEASURES, report::CHAIN_MEASURES],
     ..gossip::ALGORITHM
 };
 
@@ -101,7 +101,7 @@ impl Protocol for Lottery {
         let lottery = SharedLottery::new(scenario, config, record);
         let miner = |me| Some(Box::new(Miner::new(scenario, &lottery, me)) as _);
         let supervisor =
-            LotterySupervisor { lottery: Rc::clone(&lottery), ending: Ending::new(config) };
+            LotterySupervisor { lottery: Rc::clone(&lottery), ending: EndCondition::new(config) };
         let setup = Setup { supervisor: Some(Box::new(supervisor)), ..scenario.setup(record) };
         let mut engine = Engine::new(setup, gossip::nodes(scenario, &config.gossip, &miner));
         engine.end_at_message_limit();
@@ -146,12 +146,12 @@ impl Protocol for Lottery {
     }
 }
 
-/// Does what happens outside the network: it informs a double spender of its purchases, and ends the
-/// run.
+/// Acts on the lottery from outside the network: it informs a double spender of its purchases, and
+/// ends the run.
 #[derive(Debug)]
 struct LotterySupervisor {
     lottery: Rc<SharedLottery>,
-    ending: Ending,
+    ending: EndCondition,
 }
 
 impl Supervisor for LotterySupervisor {
@@ -159,7 +159,7 @@ impl Supervisor for LotterySupervisor {
         if let Some(node) = node
             && self.lottery.config.strategy == Policy::Private
         {
-            double_spend::inform_customer(&self.lottery, engine, node);
+            double_spend::inform_double_spender(&self.lottery, engine, node);
         }
         self.ending.observe(engine, node);
     }

@@ -25,8 +25,9 @@ fn unused_keys(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     KEYS_ABOUT_FAULTY.into_iter().filter(is_unused).map(notice)
 }
 
-/// The rounds of uniform push spread only payments. A schedule could request a payment, or fire the
-/// timer of a round.
+/// A notice that `interval` has no effect in a run without payments, because the rounds of uniform
+/// push spread only payments. A run with a schedule gets no notice, since an entry could request a
+/// payment or fire the timer of a round.
 fn unused_interval(scenario: &Scenario) -> Vec<Notice> {
     let LotteryConfig { gossip, .. } = scenario.config();
     let is_idle = gossip.service == Service::UniformPush && gossip.client.count == 0;
@@ -62,11 +63,11 @@ fn attack_obstacle(scenario: &Scenario) -> Option<&'static str> {
     if attackers == [lottery.merchant] {
         return Some("merchant");
     }
-    let mut corruptions = ticks_of(scenario, |action| matches!(action, Action::Corrupt(_)));
+    let mut corruptions = action_ticks(scenario, |action| matches!(action, Action::Corrupt(_)));
     // One block time after the last payment, that payment is probably already in a block. An
     // attacker that starts only then would fork too late to replace it.
-    let mined = last_payment(scenario, gossip) + lottery.block_time;
-    (scenario.faulty.is_empty() && corruptions.all(|tick| tick >= mined)).then_some("late_fork")
+    let mined_by = last_payment(scenario, gossip) + lottery.block_time;
+    (scenario.faulty.is_empty() && corruptions.all(|tick| tick >= mined_by)).then_some("late_fork")
 }
 
 /// Whether a schedule entry makes an attacker honest again, directs a miner or forges a message. If
@@ -83,11 +84,11 @@ fn may_bypass_obstacles(entry: &ScheduleEntry) -> bool {
 fn last_payment(scenario: &Scenario, gossip: &GossipConfig) -> Tick {
     let client = &gossip.client;
     let periodic = client.from + Tick::from(client.count.saturating_sub(1)) * PAY_EVERY;
-    ticks_of(scenario, |action| matches!(action, Action::Request(..))).fold(periodic, Tick::max)
+    action_ticks(scenario, |action| matches!(action, Action::Request(..))).fold(periodic, Tick::max)
 }
 
 /// The ticks of the schedule's actions that `is_wanted` accepts.
-fn ticks_of(scenario: &Scenario, is_wanted: fn(&Action) -> bool) -> impl Iterator<Item = Tick> {
+fn action_ticks(scenario: &Scenario, is_wanted: fn(&Action) -> bool) -> impl Iterator<Item = Tick> {
     scenario.schedule.iter().filter_map(move |entry| match entry {
         ScheduleEntry::At(tick, action) if is_wanted(action) => Some(*tick),
         _ => None,

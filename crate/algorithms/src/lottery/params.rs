@@ -5,7 +5,7 @@ use bivouac_protocol::Members;
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Size};
 use bivouac_scenario::params::groups::{UNTIL, strategy};
-use bivouac_scenario::params::{DURATION, Param, SHARE, SOME, choice, names, param};
+use bivouac_scenario::params::{DURATION, POSITIVE_COUNT, Param, SHARE, choice, names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 use bivouac_sim::{MILLION, NodeId, Tick};
@@ -16,7 +16,7 @@ pub(super) const PAYMENTS_PER_BLOCK_MAX: usize = 100;
 pub(super) const BLOCKS_MAX: u64 = 60_000;
 /// If `until` is not set, the time limit is this many times the expected mining time, counted from
 /// the last fault.
-const SLOWNESS_MAX: Tick = 100;
+const TIME_LIMIT_FACTOR: Tick = 100;
 
 /// The strategies of Byzantine miners, by their names in links.
 const STRATEGIES: [(&str, Policy); 5] = [
@@ -83,7 +83,7 @@ pub(super) struct LotteryConfig {
 impl LotteryConfig {
     /// The default of `until` for a run with this schedule.
     pub(super) fn time_limit(&self, schedule: &[ScheduleEntry]) -> Tick {
-        (SLOWNESS_MAX * Tick::from(self.blocks))
+        (TIME_LIMIT_FACTOR * Tick::from(self.blocks))
             .saturating_mul(self.block_time)
             .saturating_add(schedule::last_tick(schedule))
     }
@@ -127,7 +127,7 @@ choice! {
 }
 
 /// The values of `gossip` with which a block is forwarded to only some of the neighbours.
-const PUSHES: &[(&str, &[&str])] = &[(
+const FANOUT_SERVICES: &[(&str, &[&str])] = &[(
     "gossip",
     &["push", "pull", "ranged", "push_pull", "uniform_push", "uniform_pull", "uniform_push_pull"],
 )];
@@ -142,7 +142,7 @@ pub(super) const PARAMS: &[Param] = &[
         .unit("blocks"),
     param("block_time", Algorithm, DURATION, Value("1s")).prominent(),
     param("draw", Algorithm, choice(Mining::NAMES), Value("exponential")).prominent(),
-    param("winners", Algorithm, SOME, Value("1")).unit("nodes").needs(&[("draw", &["slots"])]),
+    param("winners", Algorithm, POSITIVE_COUNT, Value("1")).unit("nodes").needs(&[("draw", &["slots"])]),
     param("leader", Algorithm, choice(Leader::NAMES), Value("any")),
     param("confirmations", Algorithm, ParamType::Int { min: 1, max: 1_000 }, Value("6"))
         .unit("blocks").prominent(),
@@ -151,8 +151,8 @@ pub(super) const PARAMS: &[Param] = &[
     param("client", Algorithm, choice(Client::NAMES), Value("none"))
         .defaults_with(&[("strategy", "private", "honest")]).prominent(),
     param("gossip", Algorithm, choice(Service::NAMES), Value("flood")),
-    param("fanout", Size, SOME, Value("6")).unit("nodes").needs(PUSHES),
-    param("ttl", Size, ParamType::Int { min: 0, max: 100 }, Value("3")).unit("hops").needs(PUSHES),
+    param("fanout", Size, POSITIVE_COUNT, Value("6")).unit("nodes").needs(FANOUT_SERVICES),
+    param("ttl", Size, ParamType::Int { min: 0, max: 100 }, Value("3")).unit("hops").needs(FANOUT_SERVICES),
     Param { default: Derived("the last fault + 100 * blocks * block_time"), ..UNTIL },
 ];
 
@@ -161,7 +161,7 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
     let Members { n, faulty, .. } = *members;
     reader.at_most("winners", 1, n, "n");
     let strategy =
-        reader.settings.chosen("strategy", &STRATEGIES).expect("the table has a default");
+        reader.settings.choice_value("strategy", &STRATEGIES).expect("the table has a default");
     let is_private = strategy == Policy::Private;
     // In a double spend the attacker creates the second version of the payment, so the client must
     // be honest.
@@ -196,7 +196,7 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         strategy,
         mining,
         block_time: reader.settings.time("block_time").expect("the table has a default"),
-        power: power(reader, members).into_iter().zip(0..).map(weight).collect(),
+        power: read_power(reader, members).into_iter().zip(0..).map(weight).collect(),
         faulty: faulty.to_vec(),
         winners: reader.int("winners") as u32,
         leader,
@@ -209,16 +209,18 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
 
 /// Reads the key `power` as one weight per node. The key is either a full list, or a single number:
 /// the share of the power that the faulty miners have together.
-fn power(reader: &mut ParamReader, &Members { n, faulty, .. }: &Members) -> Vec<u64> {
+fn read_power(reader: &mut ParamReader, &Members { n, faulty, .. }: &Members) -> Vec<u64> {
     let Some(ParamValue::Weights(weights)) = reader.settings.get("power") else {
         return vec![1; n as usize];
     };
     let t = faulty.len() as u64;
     match weights[..] {
         [share @ ..=MILLION] if t > 0 && t < n.into() => {
-            let theirs = share * (u64::from(n) - t);
-            let others = (MILLION - share) * t;
-            (0..n).map(|node| if faulty.contains(&node) { theirs } else { others }).collect()
+            let faulty_weight = share * (u64::from(n) - t);
+            let honest_weight = (MILLION - share) * t;
+            (0..n)
+                .map(|node| if faulty.contains(&node) { faulty_weight } else { honest_weight })
+                .collect()
         }
         [..=MILLION] if t == 0 && n > 1 => {
             reader.only_with("power", &["t".into(), "faulty".into()]);

@@ -1,8 +1,8 @@
 //! Real hashes and nonces for the blocks of a finished run (Nakamoto 2008, sections 3 and 4).
 //!
-//! A run draws its winners at random and hashes nothing. The nonces are found afterwards, on demand,
-//! so they are no part of the trace. Each block is one line of text, whose SHA-256 anybody can check
-//! with `sha256sum`.
+//! A run draws its winners at random and hashes nothing. The nonces are found afterwards, on
+//! demand, so they are no part of the trace. Each block is one line of text, whose SHA-256 anybody
+//! can check with `sha256sum`.
 
 use crate::gossip::ledger::{self, A, Block, BlockId, GENESIS, Payment};
 use bivouac_sim::trace::Trace;
@@ -89,7 +89,7 @@ fn meets_target(hash: &[u8]) -> bool {
 fn payment_text(payment: &Payment) -> String {
     let payee = if payment.version == A { "merchant" } else { "other" };
     let amount = if payment.is_plain() { String::new() } else { format!(" ({})", payment.amount) };
-    format!("no. {}{amount} to {payee}", ledger::sequence_of(payment.id))
+    format!("no. {}{amount} to {payee}", ledger::sequence_number(payment.id))
 }
 
 /// The answer to a request for the hashes of some blocks.

@@ -8,12 +8,14 @@ use crate::gossip::ledger::{self, A, Block};
 use crate::gossip::properties::{Versions, changes, each_payment, name};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
-use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, Verdict, listed};
+use bivouac_protocol::monitor::{
+    Finding, Judgement, Property, PropertyInfo, Verdict, property_infos,
+};
 use bivouac_protocol::properties::{Nodes, Replay, ValueChange};
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
-use bivouac_sim::sorting::map_of;
+use bivouac_sim::sorting::collect_map;
 use bivouac_sim::trace::{EventKind, Trace};
 use std::collections::BTreeSet;
 
@@ -24,7 +26,7 @@ const NO_DOUBLE_SPEND: &str = "no_double_spend";
 /// The state of one node's main chain, as the lottery's properties see it.
 #[derive(Clone, Copy, PartialEq)]
 struct Head {
-    /// The index of the chain's last block in the list of all blocks of the run (`Tree`).
+    /// The index of the chain's last block in the list of all blocks of the run (`BlockTree`).
     block: usize,
     /// Whether the node replaced a confirmed block when it switched to this chain.
     reverses: bool,
@@ -39,9 +41,9 @@ struct Head {
 /// All blocks of a run in the order in which they were mined, each as its height and the index of
 /// its parent.
 #[derive(Default)]
-struct Tree(Vec<(u32, Option<usize>)>);
+struct BlockTree(Vec<(u32, Option<usize>)>);
 
-impl Tree {
+impl BlockTree {
     /// The indices of `block` and its ancestors, newest first.
     fn ancestors(&self, block: Option<usize>) -> impl Iterator<Item = usize> {
         std::iter::successors(block, |&child| self.0[child].1)
@@ -60,7 +62,7 @@ struct CommonPrefix(Vec<(usize, NodeId)>);
 impl CommonPrefix {
     /// Records that `node` confirms the chain that ends in `last`. If that conflicts with a block
     /// that a miner confirmed earlier, returns that miner.
-    fn confirm(&mut self, tree: &Tree, last: Option<usize>, node: NodeId) -> Option<NodeId> {
+    fn confirm(&mut self, tree: &BlockTree, last: Option<usize>, node: NodeId) -> Option<NodeId> {
         let mut new = Vec::new();
         for block in tree.ancestors(last) {
             match self.0.get(tree.height(Some(block)) as usize - 1) {
@@ -87,38 +89,38 @@ fn no_double_spend(node: NodeId, head: Head) -> Option<Violation> {
     head.double_spend.then(|| Violation::new(ViolationReason::Merchant, vec![node], Vec::new()))
 }
 
-/// The lottery's properties, where a block is confirmed once it is `confirm` blocks deep. If
+/// The lottery's properties, where a block is confirmed once it is `confirmations` blocks deep. If
 /// `can_agree` is true, the nodes would converge in a longer run, so differing chains leave the
 /// verdict on `same_chain` open instead of violating it.
-fn properties(tree: Tree, confirm: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
-    let none_has = |fault: fn(NodeId, Head) -> Option<Violation>| {
+fn properties(tree: BlockTree, confirmations: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
+    let holds_for_all = |check: fn(NodeId, Head) -> Option<Violation>| {
         move |nodes: &Nodes<Head>, _| {
             if nodes.honest().next().is_none() {
                 return Finding::Vacuous;
             }
-            let violation = |(node, head): (_, Option<Head>)| fault(node, head?);
+            let violation = |(node, head): (_, Option<Head>)| check(node, head?);
             nodes.correct().find_map(violation).map_or(Finding::Held, Finding::from)
         }
     };
     vec![
         Property::eventually(SAME_CHAIN, "same-chain", move |nodes, is_over| {
-            match same_chain(nodes, &tree, confirm, is_over) {
+            match same_chain(nodes, &tree, confirmations, is_over) {
                 Finding::Fails(_) if can_agree => Finding::Open,
                 outcome => outcome,
             }
         }),
-        Property::always(FINALITY, "finality", none_has(finality)),
-        Property::always(NO_DOUBLE_SPEND, "no-double-spend", none_has(no_double_spend)),
+        Property::always(FINALITY, "finality", holds_for_all(finality)),
+        Property::always(NO_DOUBLE_SPEND, "no-double-spend", holds_for_all(no_double_spend)),
     ]
 }
 
 /// Checks that every correct node has the confirmed blocks of the longest chain. The newest block
 /// never counts, because it may still be in transit when the run ends.
-fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> Finding {
+fn same_chain(nodes: &Nodes<Head>, tree: &BlockTree, confirmations: u32, is_over: bool) -> Finding {
     let heads = nodes.distinct();
     let heads = || heads.iter().map(|&(node, head)| (node, head.map(|it| it.block)));
     let (first, longest) = heads().max_by_key(|&(_, head)| tree.height(head)).unwrap_or_default();
-    let height = (tree.height(longest) + 1).saturating_sub(confirm.max(2));
+    let height = (tree.height(longest) + 1).saturating_sub(confirmations.max(2));
     if height == 0 {
         return if is_over { Finding::Vacuous } else { Finding::Open };
     }
@@ -134,9 +136,9 @@ fn same_chain(nodes: &Nodes<Head>, tree: &Tree, confirm: u32, is_over: bool) -> 
 
 /// The per-payment property that all correct nodes confirm the same version. It is not a property
 /// of the whole run, because the run may end before its latest payments are confirmed.
-fn of_confirmations() -> Vec<Property<Versions>> {
+fn confirmation_properties() -> Vec<Property<Versions>> {
     vec![Property::eventually("confirmation", "confirmation", |nodes: &Versions, is_over| {
-        match nodes.all_have_one(ViolationReason::Missing) {
+        match nodes.all_have_value(ViolationReason::Missing) {
             Finding::Held => nodes.convergence(is_over, &name),
             other => other,
         }
@@ -144,7 +146,7 @@ fn of_confirmations() -> Vec<Property<Versions>> {
 }
 
 pub(super) fn list() -> Vec<PropertyInfo> {
-    listed(properties(Tree::default(), 0, false))
+    property_infos(properties(BlockTree::default(), 0, false))
 }
 
 /// The limit that stopped the lottery before its chains reached their final height, such as the
@@ -167,7 +169,7 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     if may_reverse {
         judgement.leave_open(FINALITY, trace.ticks());
     }
-    if races.iter().any(Race::may_spend_twice) {
+    if races.iter().any(Race::may_double_spend) {
         judgement.leave_open(NO_DOUBLE_SPEND, trace.ticks());
     }
     let is_too_long = miners.all().any(|miner| miner.chain.height() >= BLOCKS_MAX as u32);
@@ -176,12 +178,13 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
         early_limit.or(may_reverse.then_some(Limit::Race)).or(is_cut_off.then_some(Limit::Blocks));
     // Evaluate each payment separately only if the full trace is kept, since only the page needs
     // these verdicts. In a sweep they would take a sixth of the time.
-    let confirmed = trace.keeps_all().then(|| changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
+    let confirmed =
+        trace.keeps_all_events().then(|| changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
     judgement.with_subjects(each_payment(
         scenario,
         replay,
         confirmed.unwrap_or_default(),
-        of_confirmations,
+        confirmation_properties,
     ))
 }
 
@@ -194,9 +197,9 @@ fn judge_chains(
     can_agree: bool,
 ) -> Judgement {
     let blocks: Vec<&Block> = ledger::blocks(trace).into_iter().map(|(_, block)| block).collect();
-    let indices = map_of(blocks.iter().map(|it| it.id).zip(0..));
+    let indices = collect_map(blocks.iter().map(|it| it.id).zip(0..));
     let tree =
-        Tree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
+        BlockTree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
     let events = trace.events();
     let mut heads: Vec<ValueChange<Head>> = Vec::new();
     // The payments for which the merchant has shipped, and the height of the merchant's chain.
@@ -221,11 +224,13 @@ fn judge_chains(
         let replaced = if kind == ledger::REORGANISE { events.round[event].into() } else { 0 };
         let mut double_spend = false;
         if node == lottery.merchant {
-            let kept =
+            let fork_height =
                 std::mem::replace(&mut height, blocks[block].height).saturating_sub(replaced);
-            let new =
-                tree.ancestors(Some(block)).map(|it| blocks[it]).take_while(|it| it.height > kept);
-            let mut payments = new.flat_map(|block| &block.payments);
+            let new_blocks = tree
+                .ancestors(Some(block))
+                .map(|it| blocks[it])
+                .take_while(|it| it.height > fork_height);
+            let mut payments = new_blocks.flat_map(|block| &block.payments);
             double_spend = payments.any(|it| it.version != A && shipped.contains(&it.id));
         }
         let reverses = replaced >= lottery.confirmations;

@@ -11,12 +11,12 @@ use bivouac_protocol::monitor::Judgement;
 use bivouac_protocol::report::{Measure, Measures, measure};
 use bivouac_protocol::{ProtocolReport, Scenario};
 use bivouac_sim::engine::Engine;
-use bivouac_sim::sorting::map_of;
+use bivouac_sim::sorting::collect_map;
 use bivouac_sim::{Round, Tick};
 use std::collections::BTreeSet;
 
 /// The measures of a lottery, beside those of payments.
-pub(super) const OF_CHAINS: &[Measure] = &[
+pub(super) const CHAIN_MEASURES: &[Measure] = &[
     measure("blocks", "blocks"),
     measure("height", "blocks"),
     measure("forks", "heights"),
@@ -34,18 +34,19 @@ pub(super) fn report(
     engine: &Engine,
     judgement: &Judgement,
 ) -> ProtocolReport {
-    let mined: Vec<Tick> = ledger::blocks(engine.trace()).iter().map(|&(tick, _)| tick).collect();
+    let block_ticks: Vec<Tick> =
+        ledger::blocks(engine.trace()).iter().map(|&(tick, _)| tick).collect();
     let mut report = report_with(scenario, engine, judgement, &|nodes, payment| {
-        outcome(scenario, nodes, payment, &mined)
+        outcome(scenario, nodes, payment, &block_ticks)
     });
     let nodes = engine.nodes::<GossipNode>();
     let measures = &mut report.measures;
-    chains(measures, scenario, nodes, engine);
+    add_chain_measures(measures, scenario, nodes, engine);
     if let Some(miner) =
         nodes[scenario.config::<LotteryConfig>().merchant as usize].miner::<Miner>()
     {
-        measures.insert("shipped".into(), miner.merchant.shipped() as u64);
-        measures.insert("shipped_lost".into(), miner.merchant.unpaid() as u64);
+        measures.insert("shipped".into(), miner.merchant.shipped_count() as u64);
+        measures.insert("shipped_lost".into(), miner.merchant.unpaid_count() as u64);
     }
     let payments =
         report.extension.get::<PaymentsExtension>().into_iter().flat_map(|it| &it.payments);
@@ -56,12 +57,12 @@ pub(super) fn report(
 }
 
 /// The outcome of one payment, where each node ends with the version that its chain has confirmed.
-/// `mined` holds the tick of every block in ascending order.
+/// `block_ticks` holds the tick of every block in ascending order.
 fn outcome(
     scenario: &Scenario,
     nodes: &[GossipNode],
     payment: &PaymentVersions,
-    mined: &[Tick],
+    block_ticks: &[Tick],
 ) -> Outcome {
     let id = payment.a.id;
     let miners: Vec<&Miner> = nodes.iter().filter_map(GossipNode::miner).collect();
@@ -72,8 +73,8 @@ fn outcome(
     let rounds = Round::try_from(heights.max().unwrap_or(0)).unwrap_or(Round::MAX);
     let settled = common_version(scenario, &decided).and_then(|version| {
         let correct = scenario.correct_nodes().map(|node| miners[node as usize]);
-        let tick = correct.filter_map(|miner| miner.merchant.kept_since(id)).max()?;
-        let mined_until = |end: Tick| mined.partition_point(|&tick| tick <= end) as u32;
+        let tick = correct.filter_map(|miner| miner.merchant.included_since(id)).max()?;
+        let mined_until = |end: Tick| block_ticks.partition_point(|&tick| tick <= end) as u32;
         let blocks = mined_until(tick) - mined_until(payment.tick);
         Some(Settlement { tick, blocks, version: scenario.alphabet().name(version) })
     });
@@ -82,30 +83,35 @@ fn outcome(
 
 /// Adds the measures about blocks and forks. The longest chain that any honest node has is taken as
 /// the main chain.
-fn chains(measures: &mut Measures, scenario: &Scenario, nodes: &[GossipNode], engine: &Engine) {
+fn add_chain_measures(
+    measures: &mut Measures,
+    scenario: &Scenario,
+    nodes: &[GossipNode],
+    engine: &Engine,
+) {
     let honest = scenario.correct_nodes().filter_map(|id| nodes[id as usize].miner::<Miner>());
     let chains: Vec<_> = honest.map(|miner| &miner.chain).collect();
-    let Some(best) = chains.iter().max_by_key(|chain| chain.height()) else { return };
+    let Some(longest) = chains.iter().max_by_key(|chain| chain.height()) else { return };
     let all = ledger::blocks(engine.trace()).into_iter();
-    let blocks = map_of(all.map(|(_, block)| (block.id, block)));
+    let blocks = collect_map(all.map(|(_, block)| (block.id, block)));
     // Ignore the last height, because a competing block could still win there.
-    let settled = best.height().saturating_sub(1);
-    let mut at = vec![0_usize; settled as usize + 1];
-    for block in blocks.values().filter(|block| block.height <= settled) {
-        at[block.height as usize] += 1;
+    let settled_height = longest.height().saturating_sub(1);
+    let mut blocks_per_height = vec![0_usize; settled_height as usize + 1];
+    for block in blocks.values().filter(|block| block.height <= settled_height) {
+        blocks_per_height[block.height as usize] += 1;
     }
-    let forked = at.iter().filter(|&&count| count > 1).count();
-    let made: usize = at.iter().sum();
+    let fork_count = blocks_per_height.iter().filter(|&&count| count > 1).count();
+    let settled_block_count: usize = blocks_per_height.iter().sum();
     measures.insert("blocks".into(), blocks.len() as u64);
-    measures.insert("height".into(), u64::from(best.height()));
-    measures.insert("forks".into(), forked as u64);
-    measures.insert("stale".into(), (made - settled as usize) as u64);
+    measures.insert("height".into(), u64::from(longest.height()));
+    measures.insert("forks".into(), fork_count as u64);
+    measures.insert("stale".into(), (settled_block_count - settled_height as usize) as u64);
     let heads: BTreeSet<BlockId> = chains.iter().map(|chain| chain.head()).collect();
     measures.insert("heads".into(), heads.len() as u64);
     // If a selfish miner's secret chain is ahead at the end, count it as the main chain. Otherwise
     // stopping the run would cost that miner blocks that it was about to publish successfully.
-    let winner = leading_secret_chain(engine).unwrap_or(best);
-    let main = winner.ancestors(winner.head()).filter(|block| block.height <= best.height());
+    let winner = leading_secret_chain(engine).unwrap_or(longest);
+    let main = winner.ancestors(winner.head()).filter(|block| block.height <= longest.height());
     let faulty = main.filter(|block| !scenario.is_honest(creator(block.id)));
     measures.insert("faulty_blocks".into(), faulty.count() as u64);
 }

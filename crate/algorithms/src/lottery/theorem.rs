@@ -5,7 +5,7 @@ use crate::gossip::ledger::{self, BlockId};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::theorem::{Condition, RunFaults, Theorem};
 use bivouac_scenario::Extension;
-use bivouac_sim::sorting::map_of;
+use bivouac_sim::sorting::collect_map;
 use bivouac_sim::trace::{EventKind, Trace};
 use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
@@ -68,7 +68,7 @@ fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) ->
 /// receives a block also learns of its ancestors, because it can then request them.
 fn longest_spread(trace: &Trace, miners: &BTreeSet<NodeId>) -> Tick {
     let parents =
-        map_of(ledger::blocks(trace).into_iter().map(|(_, block)| (block.id, block.parent)));
+        collect_map(ledger::blocks(trace).into_iter().map(|(_, block)| (block.id, block.parent)));
     let events = trace.events();
     let mut learned = BTreeMap::<BlockId, BTreeMap<NodeId, Tick>>::new();
     for (_, event) in trace.events_of(&[ledger::MINE, EventKind::ARRIVE]) {

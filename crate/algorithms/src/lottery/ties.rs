@@ -14,7 +14,7 @@ use bivouac_sim::rng::below;
 impl Miner {
     /// Whether the miner switches to `block`, an attacker's block at the same height as its own
     /// head. An honest miner does so with probability `gamma`.
-    pub(super) fn wins_tie(&self, block: &Block, cx: &Context<GossipMessage>) -> bool {
+    pub(super) fn switches_on_tie(&self, block: &Block, cx: &Context<GossipMessage>) -> bool {
         let config = &self.lottery.config;
         let chance = || cx.draw(LOTTERY_DRAWS, &[u64::from(self.me), u64::from(block.id), 1]);
         block.height == self.chain.height()

@@ -2,7 +2,7 @@
 
 use super::miner::Miner;
 use super::params::{LotteryConfig, Mining};
-use crate::gossip::ledger::{BlockId, NTH_MAX};
+use crate::gossip::ledger::{BlockId, SEQUENCE_MAX};
 use crate::gossip::{GossipMessage, WIN};
 use bivouac_sim::network::Normal;
 use bivouac_sim::network::latency::normal_ticks;
@@ -16,14 +16,14 @@ pub(super) const LOTTERY_DRAWS: Purpose = Purpose(23);
 
 /// How long a node with this share of the power waits until it wins (Nakamoto 2008). It is equally
 /// likely to win at every moment, so the time is exponentially distributed.
-pub(super) fn exponential(mean: Tick, power: u64, total: u64, draws: &mut Draws) -> Tick {
-    let waits = -libm::log(1.0 - draws.fraction()) * mean as f64 * total as f64 / power as f64;
-    (libm::round(waits) as Tick).max(1)
+pub(super) fn exponential_wait(mean: Tick, power: u64, total: u64, draws: &mut Draws) -> Tick {
+    let wait_ticks = -libm::log(1.0 - draws.fraction()) * mean as f64 * total as f64 / power as f64;
+    (libm::round(wait_ticks) as Tick).max(1)
 }
 
 /// How long a node waits with `draw=normal`, whatever the others do. A pool that mines for several
 /// `miners` wins as often as they would together.
-pub(super) fn normal(lottery: &LotteryConfig, miners: u64, draws: &mut Draws) -> Tick {
+pub(super) fn normal_wait(lottery: &LotteryConfig, miners: u64, draws: &mut Draws) -> Tick {
     let mean = lottery.block_time / miners;
     normal_ticks(Normal { mean, sd: mean / 5 }, draws).max(1)
 }
@@ -32,21 +32,21 @@ pub(super) fn normal(lottery: &LotteryConfig, miners: u64, draws: &mut Draws) ->
 /// proportional to its power among those not yet drawn. Every node computes the same winners from
 /// the seed.
 pub(super) fn winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<NodeId> {
-    let mut left = power.to_vec();
+    let mut remaining_power = power.to_vec();
     let mut winners = Vec::new();
     for index in 0..u64::from(count) {
-        let total: u64 = left.iter().sum();
+        let total: u64 = remaining_power.iter().sum();
         if total == 0 {
             break;
         }
         let mut lot = below(total, draw(seed, LOTTERY_DRAWS, &[slot, index]));
-        let winner = left.iter().position(|&share| {
+        let winner = remaining_power.iter().position(|&share| {
             let hit = lot < share;
             lot = lot.saturating_sub(share);
             hit
         });
         let winner = winner.expect("a lot below the total hits a share");
-        left[winner] = 0;
+        remaining_power[winner] = 0;
         winners.push(winner as NodeId);
     }
     winners
@@ -63,7 +63,7 @@ pub(super) struct Ticket {
     /// on that block.
     pub(super) parent: BlockId,
     /// How many times the miner has drawn.
-    pub(super) drawn: u64,
+    pub(super) draw_count: u64,
     /// The tick at which the miner wins or, with `draw=slots`, at which the next slot begins.
     /// `None` if no win is pending, for example because the miner must draw again when its power
     /// changes.
@@ -78,9 +78,10 @@ impl Miner {
 
     /// Draws when the miner wins next, and sets its timer for that tick. If the attackers' pool
     /// changes earlier, the timer is set for that change instead, so that the miner draws again.
-    pub(super) fn wait(&mut self, cx: &mut Context<GossipMessage>) {
+    pub(super) fn schedule_next_win(&mut self, cx: &mut Context<GossipMessage>) {
         let redraw = self.lottery.pool.borrow().next_redraw(cx.now, self.me);
-        self.ticket.due = self.draw(cx).filter(|&due| redraw.is_none_or(|redraw| due <= redraw));
+        self.ticket.due =
+            self.draw_next_win(cx).filter(|&due| redraw.is_none_or(|redraw| due <= redraw));
         if let Some(tick) = self.ticket.due.or(redraw) {
             cx.wake_in(tick - cx.now, WIN);
         }
@@ -89,31 +90,34 @@ impl Miner {
 
     /// Draws the tick of the miner's next win or, with slots, returns the start of the next slot.
     /// Returns `None` if the miner has no power.
-    fn draw(&mut self, cx: &Context<GossipMessage>) -> Option<Tick> {
+    fn draw_next_win(&mut self, cx: &Context<GossipMessage>) -> Option<Tick> {
         let power = self.power();
         if power == 0 {
             return None;
         }
-        let mut draws = cx.draws(LOTTERY_DRAWS, &[u64::from(self.me), self.ticket.drawn]);
-        self.ticket.drawn += 1;
+        let mut draws = cx.draws(LOTTERY_DRAWS, &[u64::from(self.me), self.ticket.draw_count]);
+        self.ticket.draw_count += 1;
         self.ticket.parent = self.chain.head();
-        let waits = match self.lottery.config.mining {
-            Mining::Normal => normal(&self.lottery.config, power, &mut draws),
+        let wait_ticks = match self.lottery.config.mining {
+            Mining::Normal => normal_wait(&self.lottery.config, power, &mut draws),
             Mining::Slots => {
                 self.lottery.config.block_time - cx.now % self.lottery.config.block_time
             }
-            Mining::Exponential => {
-                exponential(self.lottery.config.block_time, power, self.lottery.total, &mut draws)
-            }
+            Mining::Exponential => exponential_wait(
+                self.lottery.config.block_time,
+                power,
+                self.lottery.total_power,
+                &mut draws,
+            ),
         };
-        Some(cx.now + waits)
+        Some(cx.now + wait_ticks)
     }
 
     /// Whether the run must end, because this miner has drawn too often or has run out of block
     /// ids.
     pub(super) fn is_exhausted(&self) -> bool {
-        self.ticket.drawn * self.lottery.config.power.len() as u64 > DRAWS_MAX
-            || self.made >= NTH_MAX
+        self.ticket.draw_count * self.lottery.config.power.len() as u64 > DRAWS_MAX
+            || self.blocks_mined >= SEQUENCE_MAX
     }
 
     /// Whether the miner wins now that its timer has fired. A timer that fires late expired while
@@ -151,7 +155,7 @@ mod tests {
     #[test]
     fn waiting_times_have_the_mean_of_their_share() {
         let sum: Tick = (0..50_000)
-            .map(|k| exponential(1_000, 1, 4, &mut Draws::new(1, LOTTERY_DRAWS, &[k])))
+            .map(|k| exponential_wait(1_000, 1, 4, &mut Draws::new(1, LOTTERY_DRAWS, &[k])))
             .sum();
         assert!((sum / 50_000).abs_diff(4_000) < 100, "{}", sum / 50_000);
     }

@@ -8,7 +8,7 @@
 //! has yet to decide.
 
 use super::params::{Stop, Update, VotingConfig};
-use super::records::{Count, Turn};
+use super::records::{CountResult, Turn};
 use super::sampling::Sampler;
 use super::vote_counts::VoteCounts;
 use super::voter::{TIE_BREAK_DRAWS, observer, turn_order};
@@ -28,7 +28,7 @@ use std::ops::Range;
 const CHANGES_MAX: u32 = 1_000_000;
 /// A sampled vote also records the neighbours that were drawn for each change. This is their
 /// maximum number, which lowers the limit on changes for large samples.
-const DRAWN_MAX: u32 = 3 * CHANGES_MAX;
+const SAMPLED_NEIGHBOURS_MAX: u32 = 3 * CHANGES_MAX;
 /// The maximum number of messages, which bounds the computing time. The run ends after the round
 /// that reaches it. Even the largest grid network with the most `rounds` stays below this limit.
 const MESSAGES_MAX: u32 = 500_000_000;
@@ -40,7 +40,7 @@ pub(super) struct VoteEvaluation {
     observer: Observer,
     /// If nodes vote one after another, the ticks between two consecutive nodes. If they all vote
     /// at once, the length of a round.
-    slot: Tick,
+    slot_ticks: Tick,
     until: Tick,
     links: Adjacency,
     /// The nodes in the order in which they vote.
@@ -50,19 +50,19 @@ pub(super) struct VoteEvaluation {
     samplers: Vec<Sampler>,
     drawn: Vec<usize>,
     /// Whether [`Self::copy_values`] computes the rounds.
-    only_copies: bool,
+    copies_values_directly: bool,
     /// The nodes that must count their votes again because the result may have changed, as indices
     /// into `order`.
-    due: BitSet,
+    worklist: BitSet,
     /// The current round. `now` is the tick of the latest event.
     round: Round,
     now: Tick,
     /// How many messages all honest nodes together send in a round.
     honest_links: u64,
-    changes: u32,
+    change_count: u32,
     correct_decided: u32,
     /// The current value of each node.
-    held: Vec<Value>,
+    values: Vec<Value>,
     /// Each node's decision and its round. Nodes decide only with `stop=decided`.
     pub(super) decided: Vec<Option<(Value, Round)>>,
     /// The number of messages sent, not counting withheld ones.
@@ -97,7 +97,7 @@ struct VoterState {
 struct Adjacency {
     /// For each node, the index of its first link. A final extra entry marks the end of the last
     /// node's links.
-    first: Vec<u32>,
+    link_offsets: Vec<u32>,
     /// For each link, the node at its other end.
     neighbour: Vec<NodeId>,
     /// For each link, the index of the link in the opposite direction.
@@ -108,29 +108,29 @@ struct Adjacency {
 
 impl Adjacency {
     fn new(neighbours: &Neighbours) -> Self {
-        let mut first = vec![0];
+        let mut link_offsets = vec![0];
         for list in neighbours {
-            first.push(first[first.len() - 1] + list.len() as u32);
+            link_offsets.push(link_offsets[link_offsets.len() - 1] + list.len() as u32);
         }
         // Adjacency lists are sorted, so visiting nodes in id order meets the opposite links in
         // order too.
-        let mut next = first.clone();
+        let mut next = link_offsets.clone();
         let neighbour = neighbours.concat();
         let mut opposite = Vec::with_capacity(neighbour.len());
         for &node in &neighbour {
             opposite.push(next[node as usize]);
             next[node as usize] += 1;
         }
-        Self { first, heard: vec![NOTHING; neighbour.len()], neighbour, opposite }
+        Self { link_offsets, heard: vec![NOTHING; neighbour.len()], neighbour, opposite }
     }
 
-    fn of(&self, node: NodeId) -> Range<usize> {
-        self.first[node as usize] as usize..self.first[node as usize + 1] as usize
+    fn range(&self, node: NodeId) -> Range<usize> {
+        self.link_offsets[node as usize] as usize..self.link_offsets[node as usize + 1] as usize
     }
 
     /// How many neighbours of `node` have last voted for `value`.
     fn count(&self, node: NodeId, value: Value) -> u32 {
-        self.heard[self.of(node)].iter().map(|&vote| u32::from(vote == value)).sum()
+        self.heard[self.range(node)].iter().map(|&vote| u32::from(vote == value)).sum()
     }
 }
 
@@ -188,7 +188,7 @@ impl VoteEvaluation {
         let tie_draw = DrawState::new(scenario.seed, TIE_BREAK_DRAWS.0);
         let voter = |node: NodeId| VoterState {
             turn: 0,
-            degree: links.of(node).len() as u32,
+            degree: links.range(node).len() as u32,
             agreeing: 0,
             changed_in: 0,
             is_crashed: false,
@@ -198,36 +198,36 @@ impl VoteEvaluation {
         for (turn, &node) in (0..).zip(&order) {
             voters[node as usize].turn = turn;
         }
-        let sampler = |node| Sampler::new(scenario.seed, node, links.of(node).len());
+        let sampler = |node| Sampler::new(scenario.seed, node, links.range(node).len());
         let mut vote = Self {
             samplers: voting.sample.map_or(Vec::new(), |_| (0..scenario.n).map(sampler).collect()),
             drawn: Vec::new(),
-            only_copies: trace.is_none() && is_plain_voter_model(scenario),
+            copies_values_directly: trace.is_none() && is_plain_voter_model(scenario),
             voting: voting.clone(),
             adversary: scenario.adversary(),
             observer: observer(scenario),
-            slot: scenario.slot_ticks(),
+            slot_ticks: scenario.slot_ticks(),
             until: scenario.until.unwrap_or(Tick::MAX),
             links,
             order,
             voters,
-            due: BitSet::full(scenario.n),
+            worklist: BitSet::full(scenario.n),
             round: 0,
             now: 0,
             honest_links: 0,
-            changes: 0,
+            change_count: 0,
             correct_decided: 0,
-            held: scenario.inputs.clone(),
+            values: scenario.inputs.clone(),
             decided: vec![None; scenario.n as usize],
             sent: 0,
             limit: None,
             trace,
             turns: Vec::new(),
         };
-        vote.honest_links = vote.links_of_honest(&vote.order);
+        vote.honest_links = vote.honest_link_count(&vote.order);
         vote.sent = vote.honest_links;
         for (node, &input) in (0..).zip(&scenario.inputs) {
-            vote.note(EventKind::HOLD, node, input);
+            vote.record_event(EventKind::HOLD, node, input);
             vote.send(node);
         }
         vote
@@ -239,33 +239,33 @@ impl VoteEvaluation {
         &self.observer.observation
     }
 
-    /// The current value of each node, in the same form as `Engine::held` returns it.
-    pub(super) fn held_by_nodes(&self) -> Vec<Option<Value>> {
-        self.held.iter().copied().map(Some).collect()
+    /// The current value of each node, in the same form as `Engine::held_values` returns it.
+    pub(super) fn held_values(&self) -> Vec<Option<Value>> {
+        self.values.iter().copied().map(Some).collect()
     }
 
     /// Computes the next round. Returns `true` when the vote is over.
     pub(super) fn next_round(&mut self) -> bool {
         let is_over = self.take_turns();
         if let Some(trace) = &mut self.trace {
-            trace.count_messages(self.now, self.sent as u32, self.round);
+            trace.set_message_totals(self.now, self.sent as u32, self.round);
         }
         is_over
     }
 
     fn take_turns(&mut self) -> bool {
-        let begin = Tick::from(self.round) * self.observer.every;
+        let round_start = Tick::from(self.round) * self.observer.round_ticks;
         self.round += 1;
         // In a synchronous vote, nodes send only after all have voted, so collect the senders here.
         let mut senders = Vec::new();
-        if self.only_copies {
+        if self.copies_values_directly {
             self.copy_values();
         } else {
-            self.count_votes(begin, &mut senders);
+            self.count_votes(round_start, &mut senders);
         }
-        self.now = begin + self.observer.first;
+        self.now = round_start + self.observer.first_round_end;
         if self.now >= self.until {
-            self.end_at_until(begin);
+            self.end_at_time_limit(round_start);
             return true;
         }
         let is_over = self.observe();
@@ -278,7 +278,7 @@ impl VoteEvaluation {
         if is_over {
             return true;
         }
-        if let Some(max) = self.changes_max().filter(|&max| self.changes >= max) {
+        if let Some(max) = self.changes_max().filter(|&max| self.change_count >= max) {
             self.limit = Some(Limit::Changes { max });
         } else if self.sent >= MESSAGES_MAX.into() {
             self.limit = Some(Limit::Messages { max: MESSAGES_MAX });
@@ -286,21 +286,21 @@ impl VoteEvaluation {
         self.limit.is_some()
     }
 
-    /// Gives a turn to each node on the worklist, in the round that begins at the tick `begin`. Nodes
-    /// that must send after the round are added to `senders`.
-    fn count_votes(&mut self, begin: Tick, senders: &mut Vec<NodeId>) {
+    /// Gives a turn to each node on the worklist, in the round that begins at the tick
+    /// `round_start`. Nodes that must send after the round are added to `senders`.
+    fn count_votes(&mut self, round_start: Tick, senders: &mut Vec<NodeId>) {
         let mut from = 0;
-        while let Some(turn) = self.due.take_next(from) {
+        while let Some(turn) = self.worklist.take_next(from) {
             from = turn + 1;
-            self.now = self.tick_of(turn, begin);
+            self.now = self.turn_tick(turn, round_start);
             if self.now >= self.until {
                 break;
             }
             let node = self.order[turn as usize];
-            let has_news = self.vote(node) || !self.adversary.is_honest(node);
+            let must_send = self.vote(node) || !self.adversary.is_honest(node);
             match self.voting.update {
-                Update::InPlace if has_news => self.send(node),
-                Update::Sync if has_news => senders.push(node),
+                Update::InPlace if must_send => self.send(node),
+                Update::Sync if must_send => senders.push(node),
                 _ => {}
             }
         }
@@ -309,56 +309,58 @@ impl VoteEvaluation {
     /// Computes a round of the voter model directly on the nodes' values. So many nodes change in
     /// each round that delivering their votes would take most of the time.
     fn copy_values(&mut self) {
-        let before = (self.voting.update == Update::Sync).then(|| self.held.clone());
-        let held = &mut self.held[..];
+        let before = (self.voting.update == Update::Sync).then(|| self.values.clone());
+        let values = &mut self.values[..];
         let round = self.round;
         for &node in &self.order {
             let node = node as usize;
             let Some(index) = self.samplers[node].draw_one(round) else { continue };
-            let asked = self.links.neighbour[self.links.first[node] as usize + index];
-            held[node] = before.as_deref().unwrap_or(held)[asked as usize];
+            let asked = self.links.neighbour[self.links.link_offsets[node] as usize + index];
+            values[node] = before.as_deref().unwrap_or(values)[asked as usize];
         }
     }
 
     /// The limit on changes of values. A sampled vote has one only if it records them.
     fn changes_max(&self) -> Option<u32> {
         let Some(size) = self.voting.sample else { return Some(CHANGES_MAX) };
-        self.trace.as_ref().map(|_| CHANGES_MAX.min(DRAWN_MAX / u32::from(size)))
+        self.trace.as_ref().map(|_| CHANGES_MAX.min(SAMPLED_NEIGHBOURS_MAX / u32::from(size)))
     }
 
     /// The tick at which the node at position `turn` of the voting order counts its votes, in the
-    /// round that begins at the tick `begin`.
-    fn tick_of(&self, turn: u32, begin: Tick) -> Tick {
+    /// round that begins at the tick `round_start`.
+    fn turn_tick(&self, turn: u32, round_start: Tick) -> Tick {
         match self.voting.update {
-            Update::InPlace => begin + self.slot * Tick::from(turn + 1),
-            Update::Sync => begin + self.slot - 1,
+            Update::InPlace => round_start + self.slot_ticks * Tick::from(turn + 1),
+            Update::Sync => round_start + self.slot_ticks - 1,
         }
     }
 
-    /// Ends the vote at the time limit, which falls into the round that starts at the tick `begin`.
-    fn end_at_until(&mut self, begin: Tick) {
+    /// Ends the vote at the time limit, which falls into the round that starts at the tick
+    /// `round_start`.
+    fn end_at_time_limit(&mut self, round_start: Tick) {
         if self.voting.update == Update::InPlace {
-            let turns = (0..self.order.len() as u32).map(|turn| self.tick_of(turn, begin));
-            let taken = turns.take_while(|&tick| tick < self.until).count();
-            self.sent += self.links_of_honest(&self.order[..taken]);
+            let turns = (0..self.order.len() as u32).map(|turn| self.turn_tick(turn, round_start));
+            let turns_taken = turns.take_while(|&tick| tick < self.until).count();
+            self.sent += self.honest_link_count(&self.order[..turns_taken]);
         }
         self.now = self.until;
         self.limit = Some(Limit::Until { tick: self.until });
     }
 
-    fn links_of_honest(&self, nodes: &[NodeId]) -> u64 {
+    fn honest_link_count(&self, nodes: &[NodeId]) -> u64 {
         let honest = nodes.iter().filter(|&&node| self.adversary.is_honest(node));
-        honest.map(|&node| self.links.of(node).len() as u64).sum()
+        honest.map(|&node| self.links.range(node).len() as u64).sum()
     }
 
     /// Checks the nodes' current values for agreement or a cycle at the end of a round. Returns
     /// `true` if the vote is over.
     fn observe(&mut self) -> bool {
-        let look = self.observer.look(&self.held, HiddenState::default(), self.correct_decided);
-        if let Some((value, _)) = look.unanimous {
-            self.note(EventKind::UNANIMOUS, NONE, value);
+        let observed =
+            self.observer.observe_round(&self.values, HiddenState::default(), self.correct_decided);
+        if let Some((value, _)) = observed.unanimous {
+            self.record_event(EventKind::UNANIMOUS, NONE, value);
         }
-        look.again.is_none()
+        observed.next_in.is_none()
     }
 
     /// Lets `node` count its votes, adopt the winning value and possibly decide. Returns whether
@@ -368,8 +370,8 @@ impl VoteEvaluation {
         if self.voters[index].is_crashed || self.decided[index].is_some() {
             return false;
         }
-        let own = self.held[index];
-        let counts = self.votes_of(node);
+        let current_value = self.values[index];
+        let counts = self.tally_votes(node);
         let voter = &mut self.voters[index];
         let is_sampled = self.voting.sample.is_some();
         let mut is_random = false;
@@ -377,8 +379,8 @@ impl VoteEvaluation {
             is_random = true;
             voter.tie_draw.then(Counter::new(self.round.into())).bits()
         });
-        let value = winner.unwrap_or(own);
-        let has_changed = value != own;
+        let value = winner.unwrap_or(current_value);
+        let has_changed = value != current_value;
         if has_changed {
             voter.changed_in = self.round;
             voter.agreeing =
@@ -388,39 +390,39 @@ impl VoteEvaluation {
         let decides = may_decide && self.round - voter.changed_in >= self.voting.stable;
         let may_draw_other = is_sampled && voter.agreeing < voter.degree;
         if is_random || may_draw_other || may_decide || (has_changed && self.voting.own_vote) {
-            self.due.insert(voter.turn);
+            self.worklist.insert(voter.turn);
         }
         let is_honest = self.adversary.is_honest(node);
         if is_random && is_honest {
             self.observer.forget_history();
         }
         if has_changed {
-            self.held[index] = value;
-            self.changes += 1;
-            self.note(EventKind::HOLD, node, value);
+            self.values[index] = value;
+            self.change_count += 1;
+            self.record_event(EventKind::HOLD, node, value);
             if self.trace.is_some() {
                 self.turns.push(Turn {
                     tick: self.now,
                     node,
                     round: self.round,
-                    before: own,
+                    before: current_value,
                     after: value,
-                    count: Count::new(&counts, &self.voting, winner),
+                    count: CountResult::new(&counts, &self.voting, winner),
                 });
             }
         }
         if decides {
             self.decided[index] = Some((value, self.round));
             self.correct_decided += u32::from(is_honest);
-            self.note(EventKind::DECIDE, node, value);
+            self.record_event(EventKind::DECIDE, node, value);
         }
         has_changed
     }
 
     /// The votes that `node` counts in this round.
     #[inline]
-    fn votes_of(&mut self, node: NodeId) -> VoteCounts {
-        let heard = &self.links.heard[self.links.of(node)];
+    fn tally_votes(&mut self, node: NodeId) -> VoteCounts {
+        let heard = &self.links.heard[self.links.range(node)];
         let is_vote = |vote: &Value| *vote != NOTHING;
         let mut counts = if let Some(size) = self.voting.sample {
             self.samplers[node as usize].draw(size, self.round, &mut self.drawn);
@@ -429,26 +431,26 @@ impl VoteEvaluation {
             VoteCounts::of(heard.iter().copied().filter(is_vote))
         };
         if self.voting.own_vote {
-            counts.add(self.held[node as usize]);
+            counts.add(self.values[node as usize]);
         }
         counts
     }
 
     /// Sends a node's value to its neighbours. The caller counts the messages of honest nodes.
     fn send(&mut self, from: NodeId) {
-        let held = self.held[from as usize];
+        let value = self.values[from as usize];
         if self.adversary.is_honest(from) {
-            self.links.of(from).for_each(|link| self.deliver(link, held));
+            self.links.range(from).for_each(|link| self.deliver(link, value));
         } else {
-            self.send_lies(from, held);
+            self.send_lies(from, value);
         }
     }
 
-    fn send_lies(&mut self, from: NodeId, held: Value) {
+    fn send_lies(&mut self, from: NodeId, value: Value) {
         let key = MessageKey::Step(StepKey { round: self.round + 1, phase: 1, from });
         let sent_before = self.sent;
-        for link in self.links.of(from) {
-            let vote = self.adversary.value_sent(&key, self.links.neighbour[link], held);
+        for link in self.links.range(from) {
+            let vote = self.adversary.value_sent(&key, self.links.neighbour[link], value);
             self.sent += u64::from(vote.is_some());
             // If nodes vote one after another, a withheld vote leaves the sender's previous vote in
             // force. If they vote at once, it counts as missing.
@@ -458,13 +460,13 @@ impl VoteEvaluation {
             let voter = &mut self.voters[from as usize];
             if vote.is_none() && self.adversary.crashes() && !voter.is_crashed {
                 voter.is_crashed = true;
-                self.note(EventKind::CRASH, from, NOTHING);
+                self.record_event(EventKind::CRASH, from, NOTHING);
             }
         }
         // Schedule this faulty node again, because it may send different lies in the next round. A
         // faulty node that sent nothing will stay silent, so it can be skipped.
         if self.sent > sent_before {
-            self.due.insert(self.voters[from as usize].turn);
+            self.worklist.insert(self.voters[from as usize].turn);
         }
     }
 
@@ -475,16 +477,17 @@ impl VoteEvaluation {
         let before =
             std::mem::replace(&mut self.links.heard[self.links.opposite[link] as usize], vote);
         let receiver = self.links.neighbour[link] as usize;
-        let own = self.held[receiver];
+        let current_value = self.values[receiver];
         let voter = &mut self.voters[receiver];
-        voter.agreeing = voter.agreeing + u32::from(vote == own) - u32::from(before == own);
+        voter.agreeing =
+            voter.agreeing + u32::from(vote == current_value) - u32::from(before == current_value);
         // Under every rule, a node that agrees with more than half of its neighbours keeps its
         // value, unless it asks only some of them.
         let may_change = self.voting.sample.is_some() || 2 * voter.agreeing <= voter.degree;
-        self.due.insert_if(may_change && vote != before, voter.turn);
+        self.worklist.insert_if(may_change && vote != before, voter.turn);
     }
 
-    fn note(&mut self, kind: EventKind, node: NodeId, value: Value) {
+    fn record_event(&mut self, kind: EventKind, node: NodeId, value: Value) {
         if let Some(trace) = &mut self.trace {
             trace.note(self.now, kind, node, value, self.round, NONE);
         }

@@ -45,7 +45,7 @@ impl TracedRun for LargeRun {
 
     fn report(&self, scenario: &Scenario, _: &Judgement) -> ProtocolReport {
         let held = self.trace().tally().held.clone();
-        ProtocolReport { held, ..report::of_evaluation(scenario, &self.vote) }
+        ProtocolReport { held, ..report::from_evaluation(scenario, &self.vote) }
     }
 
     fn columns(&self, scenario: &Scenario) -> Vec<NamedColumn<'static>> {

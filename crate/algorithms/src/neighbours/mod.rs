@@ -34,7 +34,7 @@ use bivouac_protocol::cost::{Cost, MESSAGES_MAX};
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, OF_A_MESSAGE, Protocol,
+    Algorithm, AlgorithmStep, Config, EngineRun, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
     ProtocolHeader, ProtocolPreview, ProtocolRun, STEP, Scenario, Speed, TracedRun,
 };
 use bivouac_scenario::params::Param;
@@ -72,7 +72,7 @@ pub static NEIGHBOURS: MajorityVote = MajorityVote {
         event_kinds: &[],
         measures: &[MEASURES],
     },
-    params: &[params::ROUNDS_OF_NEIGHBOURS, INPUTS, params::PARAMS, GRAPH_DETAILS],
+    params: &[params::NEIGHBOURS_SIZE_AND_LIMITS, INPUTS, params::PARAMS, GRAPH_DETAILS],
     among_all: false,
 };
 
@@ -85,7 +85,7 @@ pub static MAJORITY: MajorityVote = MajorityVote {
 
 /// The steps of a majority vote.
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "tell", kinds: OF_A_MESSAGE, ..STEP },
+    AlgorithmStep { name: "tell", kinds: MESSAGE_EVENT_KINDS, ..STEP },
     AlgorithmStep {
         name: "choose",
         kinds: &["hold", "toss"],
@@ -169,7 +169,7 @@ impl Protocol for MajorityVote {
                 return None;
             }
             if is_over {
-                return Some(report::result(scenario, &vote));
+                return Some(report::run_result(scenario, &vote));
             }
         }
     }

@@ -96,7 +96,7 @@ choice! {
 /// The parameters `n`, `rounds` and `until` for a vote among neighbours. The default of `rounds` is
 /// computed by [`default_rounds`].
 #[rustfmt::skip]
-pub(super) const ROUNDS_OF_NEIGHBOURS: &[Param] = &[
+pub(super) const NEIGHBOURS_SIZE_AND_LIMITS: &[Param] = &[
     N,
     param("rounds", Algorithm, ROUNDS, Derived("100 to 10000")).unit("rounds"),
     UNTIL,

@@ -5,8 +5,8 @@ use super::fast_evaluation::VoteEvaluation;
 use super::params::{Stop, VotingConfig};
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, listed};
-use bivouac_protocol::properties::{Nodes, Replay, changes, judge_last};
+use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, property_infos};
+use bivouac_protocol::properties::{Nodes, Replay, changes, judge_final_state};
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
@@ -34,8 +34,8 @@ fn value_properties(scenario: &Scenario) -> Vec<Property<Values>> {
 }
 
 /// Checks validity: the value on which the correct nodes end must have been among the most common
-/// of their inputs. In a sampled vote, a rare value wins now and then by design, so it only must have
-/// been one of their inputs.
+/// of their inputs. In a sampled vote, a rare value wins now and then by design, so it only must
+/// have been one of their inputs.
 fn validity(nodes: &Values, inputs: &[Value], is_sampled: bool, is_over: bool) -> Finding {
     let [(_, Some(value))] = nodes.distinct()[..] else {
         return if is_over { Finding::Vacuous } else { Finding::Open };
@@ -56,12 +56,12 @@ fn validity(nodes: &Values, inputs: &[Value], is_sampled: bool, is_over: bool) -
 
 fn decision_properties(scenario: &Scenario) -> Option<Vec<Property<Values>>> {
     let agreement = |nodes: &Values, is_over| nodes.agreement(is_over, &name);
-    let is_local = scenario.config::<VotingConfig>().stop == Stop::Decided;
-    is_local.then(|| vec![Property::always("agreement", "agreement", agreement)])
+    let nodes_decide = scenario.config::<VotingConfig>().stop == Stop::Decided;
+    nodes_decide.then(|| vec![Property::always("agreement", "agreement", agreement)])
 }
 
 pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
-    listed(
+    property_infos(
         value_properties(scenario)
             .into_iter()
             .chain(decision_properties(scenario).unwrap_or_default())
@@ -71,14 +71,15 @@ pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
 
 /// How the vote ended: in a cycle, by reaching its goal, or after its last round. Returns `None` if
 /// another limit, such as the time limit, stopped it first.
-fn end(scenario: &Scenario, seen: &Observation) -> Option<RunEnd> {
+fn run_end(scenario: &Scenario, observation: &Observation) -> Option<RunEnd> {
     let voting: &VotingConfig = scenario.config();
-    match seen.stuck {
+    match observation.cycle {
         Some((period, _)) => Some(RunEnd::Cycle { period }),
-        None if seen.reached.is_some() => Some(RunEnd::Stop),
-        None if seen.rounds < voting.rounds => None,
-        // A vote can freeze for good although it draws random numbers, so chance is not claimed.
-        None => Some(RunEnd::Rounds { rounds: seen.rounds, chance: false }),
+        None if observation.goal_round.is_some() => Some(RunEnd::Stop),
+        None if observation.rounds < voting.rounds => None,
+        // `chance` stays false even if the vote draws random numbers. Such a vote can still be
+        // stuck forever, so the report must not suggest that it was only unlucky.
+        None => Some(RunEnd::Rounds { rounds: observation.rounds, chance: false }),
     }
 }
 
@@ -87,22 +88,28 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     judge_trace(scenario, engine.trace(), engine.observation().expect("each vote has an observer"))
 }
 
-/// Evaluates the properties on the trace of a vote. `seen` says whether the nodes converged or got
-/// stuck in a cycle.
-pub(super) fn judge_trace(scenario: &Scenario, trace: &Trace, seen: &Observation) -> Judgement {
-    let replay = Replay::new(scenario, trace, end(scenario, seen));
-    let by = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
-    let decided = decision_properties(scenario).map(|list| by(list, EventKind::DECIDE));
-    decided.into_iter().fold(by(value_properties(scenario), EventKind::HOLD), Judgement::and)
+/// Evaluates the properties on the trace of a vote. `observation` says whether the nodes converged
+/// or got stuck in a cycle.
+pub(super) fn judge_trace(
+    scenario: &Scenario,
+    trace: &Trace,
+    observation: &Observation,
+) -> Judgement {
+    let replay = Replay::new(scenario, trace, run_end(scenario, observation));
+    let judge_on = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
+    let decided = decision_properties(scenario).map(|list| judge_on(list, EventKind::DECIDE));
+    decided.into_iter().fold(judge_on(value_properties(scenario), EventKind::HOLD), Judgement::and)
 }
 
 /// Evaluates the properties on the final state of a `vote` that was computed without a trace.
 pub(super) fn judge_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> Judgement {
-    let end = end(scenario, vote.observation());
-    let held = Nodes::of(scenario).with(vote.held_by_nodes());
+    let end = run_end(scenario, vote.observation());
+    let held = Nodes::of(scenario).with(vote.held_values());
     let decided = decision_properties(scenario).map(|list| {
         let decisions = vote.decided.iter().map(|decided| decided.map(|(value, _)| value));
-        judge_last(list, &Nodes::of(scenario).with(decisions), end)
+        judge_final_state(list, &Nodes::of(scenario).with(decisions), end)
     });
-    decided.into_iter().fold(judge_last(value_properties(scenario), &held, end), Judgement::and)
+    decided
+        .into_iter()
+        .fold(judge_final_state(value_properties(scenario), &held, end), Judgement::and)
 }

@@ -15,39 +15,41 @@ pub(super) struct Turn {
     /// The node's value before the turn. `after` is its value after the turn.
     pub(super) before: Value,
     pub(super) after: Value,
-    pub(super) count: Count,
+    pub(super) count: CountResult,
 }
 
 /// The result of one node counting its neighbours' votes once.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) struct Count {
-    pub(super) outcome: Outcome,
+pub(super) struct CountResult {
+    pub(super) outcome: CountOutcome,
     /// The number of votes for the most common value. `total` is the number of all votes.
-    pub(super) most: u16,
+    pub(super) leader_votes: u16,
     pub(super) total: u16,
 }
 
 /// How a count ended. The numbers are part of the trace table's format.
 #[derive(Clone, Copy, PartialEq, Eq, Hash, Debug)]
-pub(super) enum Outcome {
+pub(super) enum CountOutcome {
     NoVotes = 0,
     Winner = 1,
     Tie = 2,
     TooFew = 3,
 }
 
-impl Count {
+impl CountResult {
     /// Summarises a count of `votes`. `winner` is the result of [`VoteCounts::winner`].
     pub(super) fn new(votes: &VoteCounts, voting: &VotingConfig, winner: Option<Value>) -> Self {
-        let mut leaders = votes.leading();
-        let most = leaders.next().map_or(0, |leader| votes.count(leader));
+        let mut leaders = votes.iter_leaders();
+        let leader_votes = leaders.next().map_or(0, |leader| votes.count(leader));
         let outcome = match winner {
-            _ if most == 0 => Outcome::NoVotes,
-            _ if voting.rule == VoteRule::Plurality && leaders.next().is_some() => Outcome::Tie,
-            Some(_) => Outcome::Winner,
-            None => Outcome::TooFew,
+            _ if leader_votes == 0 => CountOutcome::NoVotes,
+            _ if voting.rule == VoteRule::Plurality && leaders.next().is_some() => {
+                CountOutcome::Tie
+            }
+            Some(_) => CountOutcome::Winner,
+            None => CountOutcome::TooFew,
         };
-        Self { outcome, most: most as u16, total: votes.total() as u16 }
+        Self { outcome, leader_votes: leader_votes as u16, total: votes.total() as u16 }
     }
 }
 
@@ -57,7 +59,8 @@ impl Count {
 pub(super) struct TurnLog {
     pub(super) turns: Vec<Turn>,
     /// For each count and each neighbour, the message that was counted, as an index into all
-    /// messages that this node has received. [`NONE`] marks a vote that is missing or was not drawn.
+    /// messages that this node has received. [`NONE`] marks a vote that is missing or was not
+    /// drawn.
     pub(super) ballots: Vec<u32>,
     /// For each neighbour, the index of its latest message among all that the voter has received.
     pub(super) latest: Vec<u32>,

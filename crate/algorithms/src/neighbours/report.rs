@@ -25,26 +25,26 @@ pub(crate) const MEASURES: &[Measure] = &[
 pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let observation = engine.observation().expect("an observer watches each vote");
     let tally = engine.trace().tally();
-    let report = of_end(scenario, observation, &engine.held(), &tally.decided);
+    let report = from_final_state(scenario, observation, &engine.held_values(), &tally.decided);
     ProtocolReport { held: tally.held.clone(), ..report }
 }
 
 /// Builds the report on a `vote` that was computed round by round, without simulating messages.
-pub(super) fn of_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> ProtocolReport {
-    let report = of_end(scenario, vote.observation(), &vote.held_by_nodes(), &vote.decided);
+pub(super) fn from_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> ProtocolReport {
+    let report = from_final_state(scenario, vote.observation(), &vote.held_values(), &vote.decided);
     ProtocolReport { limit: vote.limit.or(report.limit), ..report }
 }
 
 /// Builds the summary that sweeps need from a `vote` that was computed without a trace.
-pub(super) fn result(scenario: &Scenario, vote: &VoteEvaluation) -> RunResult {
-    let ProtocolReport { rounds, limit, measures, .. } = of_evaluation(scenario, vote);
+pub(super) fn run_result(scenario: &Scenario, vote: &VoteEvaluation) -> RunResult {
+    let ProtocolReport { rounds, limit, measures, .. } = from_evaluation(scenario, vote);
     let judgement = judge_evaluation(scenario, vote);
     RunResult { limit, ..RunResult::new(judgement, rounds, vote.sent, measures) }
 }
 
 /// Builds the report from the final state of a vote: each node's value in `held`, and its decision
 /// in `decided`.
-fn of_end(
+fn from_final_state(
     scenario: &Scenario,
     observation: &Observation,
     held: &[Option<Value>],
@@ -55,13 +55,13 @@ fn of_end(
     let decisions = if scenario.config::<VotingConfig>().stop == Stop::Decided {
         decided.iter().map(|decided| decided.map(|(value, _)| value)).collect()
     } else {
-        held.iter().map(|held| held.filter(|_| observation.reached.is_some())).collect()
+        held.iter().map(|held| held.filter(|_| observation.goal_round.is_some())).collect()
     };
-    let rounds = observation.reached.unwrap_or(observation.rounds);
+    let rounds = observation.goal_round.unwrap_or(observation.rounds);
     ProtocolReport {
         limit: observation.is_out_of_rounds.then_some(Limit::Rounds { rounds: observation.rounds }),
         measures: measures(scenario, observation, held, decided),
-        ..ProtocolReport::of_decisions(decisions, rounds)
+        ..ProtocolReport::from_decisions(decisions, rounds)
     }
 }
 
@@ -73,9 +73,9 @@ fn measures(
 ) -> Measures {
     let mut measures = Measures::new();
     if observation.unanimous.is_some() {
-        measures.insert("lost_rounds".into(), u64::from(observation.lost));
+        measures.insert("lost_rounds".into(), u64::from(observation.lost_rounds));
     }
-    if let Some((period, since)) = observation.stuck {
+    if let Some((period, since)) = observation.cycle {
         measures.insert("stuck_period".into(), u64::from(period));
         measures.insert("stuck_since".into(), u64::from(since));
     }
@@ -83,7 +83,7 @@ fn measures(
     let leaders = counts.leaders();
     // In a sampled vote the lead changes by chance, so the leader of an unfinished run has not won.
     let is_open =
-        scenario.config::<VotingConfig>().sample.is_some() && observation.reached.is_none();
+        scenario.config::<VotingConfig>().sample.is_some() && observation.goal_round.is_none();
     if !is_open && let [winner] = leaders[..] {
         measures.insert("winner".into(), winner.0.into());
     }

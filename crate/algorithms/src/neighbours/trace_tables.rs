@@ -7,7 +7,7 @@ use super::records::Turn;
 use super::sampling::Sampler;
 use super::voter::Voter;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::encode::{Cells, NamedColumn, each};
+use bivouac_protocol::encode::{Cells, NamedColumn, column};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, NONE, Trace};
 
@@ -33,8 +33,8 @@ pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
         }
     }
     let mut columns = turn_columns(scenario, &turns, trace);
-    columns.push(("turns", "ballots", Cells::Numbers(starts.into())));
-    columns.push(("ballots", "message", Cells::Numbers(messages.into())));
+    columns.push(("turns", "ballots", Cells::U32(starts.into())));
+    columns.push(("ballots", "message", Cells::U32(messages.into())));
     columns
 }
 
@@ -46,14 +46,14 @@ pub(super) fn turn_columns(
     trace: &Trace,
 ) -> Vec<NamedColumn<'static>> {
     let mut columns = vec![
-        ("turns", "tick", Cells::of_ticks(turns.iter().map(|turn| turn.tick), trace)),
-        ("turns", "node", Cells::Nodes(each(turns, |turn| turn.node))),
-        ("turns", "round", Cells::Shorts(each(turns, |turn| turn.round))),
-        ("turns", "before", Cells::Bytes(each(turns, |turn| turn.before.0))),
-        ("turns", "after", Cells::Bytes(each(turns, |turn| turn.after.0))),
-        ("turns", "outcome", Cells::Bytes(each(turns, |turn| turn.count.outcome as u8))),
-        ("turns", "most", Cells::Shorts(each(turns, |turn| turn.count.most))),
-        ("turns", "total", Cells::Shorts(each(turns, |turn| turn.count.total))),
+        ("turns", "tick", Cells::from_ticks(turns.iter().map(|turn| turn.tick), trace)),
+        ("turns", "node", Cells::Nodes(column(turns, |turn| turn.node))),
+        ("turns", "round", Cells::U16(column(turns, |turn| turn.round))),
+        ("turns", "before", Cells::U8(column(turns, |turn| turn.before.0))),
+        ("turns", "after", Cells::U8(column(turns, |turn| turn.after.0))),
+        ("turns", "outcome", Cells::U8(column(turns, |turn| turn.count.outcome as u8))),
+        ("turns", "most", Cells::U16(column(turns, |turn| turn.count.leader_votes))),
+        ("turns", "total", Cells::U16(column(turns, |turn| turn.count.total))),
     ];
     if let Some(size) = scenario.config::<VotingConfig>().sample {
         columns.extend(asked_columns(scenario, turns, size));
@@ -79,8 +79,8 @@ fn asked_columns(scenario: &Scenario, turns: &[&Turn], size: u8) -> [NamedColumn
         }
     }
     [
-        ("turns", "asked", Cells::Numbers(starts.into())),
+        ("turns", "asked", Cells::U32(starts.into())),
         ("asked", "node", Cells::Nodes(nodes.into())),
-        ("asked", "times", Cells::Bytes(times.into())),
+        ("asked", "times", Cells::U8(times.into())),
     ]
 }

@@ -7,10 +7,10 @@ use bivouac_sim::{VALUES_MAX, Value};
 #[derive(Clone, PartialEq, Eq, Hash, Debug, Default)]
 pub struct VoteCounts {
     counts: [u32; VALUES_MAX as usize],
-    /// The distinct values in the order of their first vote. Only the first `distinct` entries are
-    /// used.
+    /// The distinct values in the order of their first vote. Only the first `distinct_count`
+    /// entries are used.
     order: [u8; VALUES_MAX as usize],
-    distinct: u8,
+    distinct_count: u8,
 }
 
 impl VoteCounts {
@@ -25,8 +25,8 @@ impl VoteCounts {
     pub fn add(&mut self, value: Value) {
         let count = &mut self.counts[usize::from(value.0)];
         if *count == 0 {
-            self.order[usize::from(self.distinct)] = value.0;
-            self.distinct += 1;
+            self.order[usize::from(self.distinct_count)] = value.0;
+            self.distinct_count += 1;
         }
         *count += 1;
     }
@@ -43,26 +43,27 @@ impl VoteCounts {
 
     /// The values with the most votes, in the order in which they first came up.
     pub fn leaders(&self) -> Vec<Value> {
-        self.leading().collect()
+        self.iter_leaders().collect()
     }
 
-    pub(super) fn leading(&self) -> impl Iterator<Item = Value> + Clone {
-        let most = self.counts.iter().copied().max().unwrap_or(0);
-        let came = self.order[..usize::from(self.distinct)].iter().map(|&value| Value(value));
-        came.filter(move |&value| self.count(value) == most)
+    pub(super) fn iter_leaders(&self) -> impl Iterator<Item = Value> + Clone {
+        let leader_votes = self.counts.iter().copied().max().unwrap_or(0);
+        let in_order =
+            self.order[..usize::from(self.distinct_count)].iter().map(|&value| Value(value));
+        in_order.filter(move |&value| self.count(value) == leader_votes)
     }
 
     /// The winning value under the rules in `voting`, or `None` if the node keeps its value because
     /// none wins. `draw` supplies random bits, and is only called to break a tie at random.
     #[inline]
     pub fn winner(&self, voting: &VotingConfig, draw: impl FnOnce() -> u64) -> Option<Value> {
-        let leaders = self.leading();
+        let leaders = self.iter_leaders();
         let first = leaders.clone().next()?;
-        let tied = leaders.clone().count();
+        let leader_count = leaders.clone().count();
         match voting.rule {
             VoteRule::Strict => (2 * self.count(first) > self.total()).then_some(first),
             VoteRule::TwoThirds => (3 * self.count(first) >= 2 * self.total()).then_some(first),
-            VoteRule::Plurality if tied == 1 => Some(first),
+            VoteRule::Plurality if leader_count == 1 => Some(first),
             VoteRule::Plurality => voting.tie.winner(leaders, draw),
         }
     }
@@ -97,10 +98,10 @@ mod tests {
 
     #[test]
     fn the_rule_for_ties_decides_a_tie() {
-        let tied = |keys: &str, chance| winner(&[2, 0, 0, 2, 1], keys, chance);
-        assert_eq!(tied("tie=first", 0), Some(2));
-        assert_eq!(tied("tie=lowest", 0), Some(0));
-        assert_eq!(tied("tie=own", 0), None, "it keeps its value");
-        assert_eq!(tied("tie=random", u64::MAX), Some(0));
+        let leader_count = |keys: &str, chance| winner(&[2, 0, 0, 2, 1], keys, chance);
+        assert_eq!(leader_count("tie=first", 0), Some(2));
+        assert_eq!(leader_count("tie=lowest", 0), Some(0));
+        assert_eq!(leader_count("tie=own", 0), None, "it keeps its value");
+        assert_eq!(leader_count("tie=random", u64::MAX), Some(0));
     }
 }

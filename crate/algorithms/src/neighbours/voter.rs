@@ -1,7 +1,7 @@
 //! The nodes of a majority vote, the order in which they vote, and the observer that ends the run.
 
 use super::params::{Stop, Update, VotingConfig};
-use super::records::{Count, Turn, TurnLog};
+use super::records::{CountResult, Turn, TurnLog};
 use super::sampling::Sampler;
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
@@ -76,8 +76,8 @@ pub struct Voter {
     /// The last vote of each neighbour.
     heard: Vec<Option<Value>>,
     /// The number of rounds for which the node's value has not changed.
-    stable: Round,
-    decided: bool,
+    stable_rounds: Round,
+    has_decided: bool,
     /// Whether the node counts votes at its next wake-up. If `false`, it sends its own vote then.
     counts_next: bool,
     /// The tick at which the node last counted votes.
@@ -94,7 +94,7 @@ struct VoterConfig {
     voting: VotingConfig,
     seed: u64,
     /// The ticks that it takes for all votes to arrive.
-    slot: Tick,
+    slot_ticks: Tick,
     /// If nodes vote one after another, this node's position in the order. `turns` is the number of
     /// nodes.
     turn: Tick,
@@ -120,7 +120,7 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
         config: VoterConfig {
             voting: voting.clone(),
             seed: scenario.seed,
-            slot: scenario.slot_ticks(),
+            slot_ticks: scenario.slot_ticks(),
             turn: turns[me],
             turns: Tick::from(scenario.n),
             race_margin,
@@ -131,8 +131,8 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
         neighbours,
         value: scenario.inputs[me],
         round: 0,
-        stable: 0,
-        decided: false,
+        stable_rounds: 0,
+        has_decided: false,
         counts_next: true,
         counted_at: 0,
     };
@@ -142,7 +142,7 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
 /// By how many ticks the travel times on one link can differ, or `None` if that cannot matter. It
 /// matters only after a restart or an early timeout, which puts a node out of step with the others.
 fn race_margin(scenario: &Scenario) -> Option<Tick> {
-    let shifts = |entry: &ScheduleEntry| {
+    let desynchronises = |entry: &ScheduleEntry| {
         matches!(entry, ScheduleEntry::At(_, Action::Restart(_) | Action::Timeout(..)))
     };
     let network = &scenario.network;
@@ -152,7 +152,7 @@ fn race_margin(scenario: &Scenario) -> Option<Tick> {
     } else {
         network.delay
     };
-    scenario.schedule.iter().any(shifts).then_some(margin)
+    scenario.schedule.iter().any(desynchronises).then_some(margin)
 }
 
 /// The nodes in the order in which they vote: first the honest in a random order, then the faulty.
@@ -164,7 +164,7 @@ pub(super) fn turn_order(scenario: &Scenario) -> Vec<NodeId> {
 }
 
 /// Whether faulty nodes send the same in every round.
-fn constant_lies(scenario: &Scenario) -> bool {
+fn has_constant_lies(scenario: &Scenario) -> bool {
     let unchanging = [Strategy::Same, Strategy::Stubborn, Strategy::Silent, Strategy::SPLIT];
     unchanging.contains(&scenario.strategy) && !scenario.schedule.iter().any(ScheduleEntry::is_lie)
 }
@@ -172,7 +172,7 @@ fn constant_lies(scenario: &Scenario) -> bool {
 /// Whether the nodes' values in one round determine those in the next, apart from random
 /// tie-breaks. If true, a repeated state proves that the vote is stuck in a cycle.
 fn can_detect_cycles(scenario: &Scenario) -> bool {
-    let constant = constant_lies(scenario) || scenario.faulty.is_empty();
+    let constant = has_constant_lies(scenario) || scenario.faulty.is_empty();
     let is_steady = scenario.network.loss == 0 && scenario.network.churn.is_none();
     constant && is_steady && scenario.config::<VotingConfig>().sample.is_none()
 }
@@ -181,21 +181,21 @@ fn can_detect_cycles(scenario: &Scenario) -> bool {
 /// agree, have decided, or are stuck in a cycle.
 pub(super) fn observer(scenario: &Scenario) -> Observer {
     let voting: &VotingConfig = scenario.config();
-    let slot = scenario.slot_ticks();
-    let (first, every) = match voting.update {
-        Update::Sync => (slot, slot),
+    let slot_ticks = scenario.slot_ticks();
+    let (first_round_end, round_ticks) = match voting.update {
+        Update::Sync => (slot_ticks, slot_ticks),
         Update::InPlace => {
-            let round = slot * Tick::from(scenario.n);
-            (slot + round, round)
+            let round = slot_ticks * Tick::from(scenario.n);
+            (slot_ticks + round, round)
         }
     };
     Observer {
-        first,
+        first_round_end,
         until_decided: voting.stop == Stop::Decided,
-        after: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
-        repeats: can_detect_cycles(scenario),
-        constant_lies: constant_lies(scenario),
-        ..scenario.observer(every, voting.rounds)
+        extra_rounds: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
+        detects_cycles: can_detect_cycles(scenario),
+        constant_lies: has_constant_lies(scenario),
+        ..scenario.observer(round_ticks, voting.rounds)
     }
 }
 
@@ -203,9 +203,11 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
 /// fall behind after a restart. A round ends one tick before the next begins, and the last round
 /// ends with the run.
 pub(super) fn round_spans(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
-    let Observer { first, every, .. } = observer(scenario);
-    let looks = (0..).map(|past| first + past * every).take_while(|&look| look < trace.ticks());
-    trace.spans(&looks.map(|look| look - 1).chain([trace.ticks()]).collect::<Vec<_>>())
+    let Observer { first_round_end, round_ticks, .. } = observer(scenario);
+    let round_ends = (0..)
+        .map(|round| first_round_end + round * round_ticks)
+        .take_while(|&end| end < trace.ticks());
+    trace.spans(&round_ends.map(|end| end - 1).chain([trace.ticks()]).collect::<Vec<_>>())
 }
 
 impl Node for Voter {
@@ -221,7 +223,7 @@ impl Node for Voter {
 
     fn state(&self) -> Option<Fields> {
         let state = Fields::of("value", Alphabet::Letters.name(self.value));
-        Some(state.with("round", self.round).with("stable_rounds", self.stable))
+        Some(state.with("round", self.round).with("stable_rounds", self.stable_rounds))
     }
 
     fn timer_name(&self, _timer: Timer) -> Option<String> {
@@ -233,8 +235,8 @@ impl Node for Voter {
         self.send_vote(cx);
         let config = &self.config;
         let until_first_vote = match config.voting.update {
-            Update::Sync => config.slot - 1,
-            Update::InPlace => config.slot * (1 + config.turn),
+            Update::Sync => config.slot_ticks - 1,
+            Update::InPlace => config.slot_ticks * (1 + config.turn),
         };
         cx.wake_in(until_first_vote, ROUND_TIMER);
     }
@@ -247,19 +249,19 @@ impl Node for Voter {
         if let Some(index) = neighbour {
             let old = self.heard[index].replace(vote.value);
             if self.races_with_count(cx.now, old != Some(vote.value)) {
-                cx.note_chance();
+                cx.note_random_choice();
             }
         }
     }
 
     fn wake(&mut self, _timer: Timer, cx: &mut Context<Vote>) {
-        let slot = self.config.slot;
+        let slot_ticks = self.config.slot_ticks;
         let turns = self.config.turns;
         match self.config.voting.update {
             Update::InPlace => {
                 self.vote(cx);
                 self.send_vote(cx);
-                cx.wake_in(slot * turns, ROUND_TIMER);
+                cx.wake_in(slot_ticks * turns, ROUND_TIMER);
             }
             Update::Sync if self.counts_next => {
                 self.vote(cx);
@@ -269,7 +271,7 @@ impl Node for Voter {
             }
             Update::Sync => {
                 self.send_vote(cx);
-                cx.wake_in(slot - 1, ROUND_TIMER);
+                cx.wake_in(slot_ticks - 1, ROUND_TIMER);
                 self.counts_next = true;
             }
         }
@@ -287,12 +289,12 @@ impl Node for Voter {
 impl Voter {
     /// Whether a vote arrives so close to a count that jitter decides in which round it is counted.
     /// Nodes that vote one after another remember votes, so there it matters only if the vote
-    /// `is_news`.
-    fn races_with_count(&self, now: Tick, is_news: bool) -> bool {
+    /// `is_changed`.
+    fn races_with_count(&self, now: Tick, is_changed: bool) -> bool {
         let Some(margin) = self.config.race_margin else { return false };
         let round = match self.config.voting.update {
-            Update::Sync => self.config.slot,
-            Update::InPlace if is_news => self.config.slot * self.config.turns,
+            Update::Sync => self.config.slot_ticks,
+            Update::InPlace if is_changed => self.config.slot_ticks * self.config.turns,
             Update::InPlace => return false,
         };
         let since_count = now - self.counted_at;
@@ -312,7 +314,7 @@ impl Voter {
     fn vote(&mut self, cx: &mut Context<Vote>) {
         self.round += 1;
         self.counted_at = cx.now;
-        if self.decided {
+        if self.has_decided {
             return;
         }
         let voting = &self.config.voting;
@@ -325,7 +327,7 @@ impl Voter {
             votes.add(self.value);
         }
         let winner = votes.winner(voting, || {
-            cx.note_chance();
+            cx.note_random_choice();
             cx.draw(TIE_BREAK_DRAWS, &[u64::from(self.me), u64::from(self.round)])
         });
         let value = winner.unwrap_or(self.value);
@@ -336,20 +338,20 @@ impl Voter {
                 round: self.round,
                 before: self.value,
                 after: value,
-                count: Count::new(&votes, voting, winner),
+                count: CountResult::new(&votes, voting, winner),
             };
             let is_asked = |index| drawn.as_ref().is_none_or(|drawn| drawn.contains(&index));
             log.add_turn(turn, |index| self.heard[index].is_some() && is_asked(index));
         }
         if value == self.value {
-            self.stable += 1;
+            self.stable_rounds += 1;
         } else {
             self.value = value;
-            self.stable = 0;
+            self.stable_rounds = 0;
             cx.hold(value, self.round);
         }
-        if voting.stop == Stop::Decided && self.stable >= voting.stable {
-            self.decided = true;
+        if voting.stop == Stop::Decided && self.stable_rounds >= voting.stable {
+            self.has_decided = true;
             cx.decide(value, self.round);
         }
     }

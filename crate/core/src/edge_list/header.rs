@@ -143,7 +143,8 @@ pub(super) fn is_header(first: Row, body: &[Row]) -> Result<bool, EdgeListError>
     if names_nodes || names_weights || names_numbers(0) || names_numbers(1) {
         return Ok(true);
     }
-    // `hero,comic` above names would be the only edge that touches no other.
+    // A first row such as `hero,comic` may be a header: read as an edge, it would be the only one
+    // that shares no node with another.
     if body.len() >= PATTERN_ROWS_MIN && !has_isolated_edge(body) { unclear() } else { Ok(false) }
 }
 

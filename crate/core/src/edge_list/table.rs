@@ -183,10 +183,10 @@ fn detect_delimiter(file: &str) -> Option<char> {
     }
     let count_lines = |delimiter| lines.clone().filter(|line| separates(delimiter, line)).count();
     let counts = DELIMITERS.map(|it| (it, if file.contains(it) { count_lines(it) } else { 0 }));
-    let most = counts.iter().map(|&(_, count)| count).max().filter(|&count| count > 0)?;
+    let max_count = counts.iter().map(|&(_, count)| count).max().filter(|&count| count > 0)?;
     // Half of the lines are enough, so that a broken line gets an error of its own.
     let is_split = |line: &&str| line.contains(DELIMITERS) || line.contains([' ', '\t']);
-    if 2 * most < lines.clone().filter(is_split).count() {
+    if 2 * max_count < lines.clone().filter(is_split).count() {
         return None;
     }
     // The wrong separator glues fields together, and so makes more labels than the right one.
@@ -194,7 +194,8 @@ fn detect_delimiter(file: &str) -> Option<char> {
         let pair = |line| split_outside_groups(line, move |it| it == delimiter).take(2);
         lines.clone().flat_map(pair).collect::<BTreeSet<_>>().len()
     };
-    let best = counts.iter().filter(|&&(_, count)| count == most).map(|&(delimiter, _)| delimiter);
+    let best =
+        counts.iter().filter(|&&(_, count)| count == max_count).map(|&(delimiter, _)| delimiter);
     best.min_by(|one, other| count_labels(one).cmp(&count_labels(other)))
 }
 

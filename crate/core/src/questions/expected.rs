@@ -47,7 +47,7 @@ impl Answers {
     /// Parses `text`, the part of a question after `is`, as an exact answer or a comparison.
     pub(super) fn expected(&self, text: &str) -> Result<Expected, Vec<InputError>> {
         let is_ordered = !matches!(self, Self::Words(_));
-        let bound = |text: &str| self.number(text);
+        let bound = |text: &str| self.number_in_range(text);
         let expected = match text.splitn(3, ' ').collect::<Vec<_>>()[..] {
             ["less"] if is_ordered => Some(Expected::Less),
             ["at", "least", least] => bound(least).map(Expected::AtLeast),
@@ -55,7 +55,8 @@ impl Answers {
             _ => self.exactly(text).ok().map(Expected::Exactly),
         };
         let comparisons: &[&str] = &["at least 2.5", "at most 2.5", "less"];
-        expected.ok_or_else(|| self.refusal(text, if is_ordered { comparisons } else { &[] }))
+        expected
+            .ok_or_else(|| self.invalid_answer(text, if is_ordered { comparisons } else { &[] }))
     }
 
     /// Validates `text` as one of the possible answers.
@@ -65,15 +66,15 @@ impl Answers {
             Self::Any => Some(text.into()),
             Self::Words(words) => words.iter().find(|word| *word == text).cloned(),
             Self::Numbers(_) => {
-                self.number(text).map(|it| it.to_string()).filter(|it| !it.contains('.'))
+                self.number_in_range(text).map(|it| it.to_string()).filter(|it| !it.contains('.'))
             }
         };
-        answer.ok_or_else(|| self.refusal(text, &[]))
+        answer.ok_or_else(|| self.invalid_answer(text, &[]))
     }
 
     /// Parses `text` as a number within the range of possible answers.
-    fn number(&self, text: &str) -> Option<f64> {
-        number(text).filter(|&number| match self {
+    fn number_in_range(&self, text: &str) -> Option<f64> {
+        parse_number(text).filter(|&number| match self {
             Self::Words(_) => false,
             Self::Numbers(max) => {
                 number.is_sign_positive() && max.is_none_or(|max| number <= f64::from(max))
@@ -82,7 +83,7 @@ impl Answers {
         })
     }
 
-    fn refusal(&self, got: &str, more: &[&str]) -> Vec<InputError> {
+    fn invalid_answer(&self, got: &str, more: &[&str]) -> Vec<InputError> {
         let mut values = match self {
             Self::Words(words) => words.clone(),
             _ => ["0", "1", "2", "…"].map(String::from).into(),
@@ -96,6 +97,6 @@ impl Answers {
 }
 
 /// An answer as a number, if it is one.
-pub(super) fn number(answer: &str) -> Option<f64> {
+pub(super) fn parse_number(answer: &str) -> Option<f64> {
     answer.parse().ok().filter(|number: &f64| number.is_finite())
 }

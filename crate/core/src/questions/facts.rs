@@ -2,7 +2,7 @@
 //! statistics over many.
 
 use super::expected::Answers;
-use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, no_question};
+use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, invalid_question};
 use crate::sweep::{Share, fact, sample_by};
 use bivouac_protocol::Registry;
 use bivouac_protocol::run::refusal;
@@ -16,24 +16,24 @@ const RUNS_MAX: u64 = 2000;
 
 /// Runs the scenario `text` once, and answers with the result called `name`: a property's verdict,
 /// `rounds`, `messages` or a measure.
-pub(super) fn of_run(
+pub(super) fn single_run(
     registry: &'static Registry,
     name: &str,
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let scenario = Scenario::parse(registry, text)?;
-    if let Some(error) = refusal(&scenario, Record::Sums) {
+    if let Some(error) = refusal(&scenario, Record::Totals) {
         return Err(vec![error]);
     }
     let result = RunResult::of(scenario).expect("the run is not refused");
     Ok(QuestionAnswer::new(
-        fact(registry, &result, name).ok_or_else(|| unknown(&result, name))?,
+        fact(registry, &result, name).ok_or_else(|| unknown_fact(&result, name))?,
         text,
     ))
 }
 
 /// The error that lists all that can be asked about this run.
-fn unknown(result: &RunResult, got: &str) -> Vec<InputError> {
+fn unknown_fact(result: &RunResult, got: &str) -> Vec<InputError> {
     let properties = result.verdict.0.iter().map(|(name, _)| &**name);
     let names = properties
         .chain(SUBJECTS.iter().copied())
@@ -53,16 +53,16 @@ pub(super) fn percent(
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let (runs, condition) =
-        question.split_once(" runs where ").ok_or_else(|| no_question(question))?;
-    let (name, expected) = condition.split_once('=').ok_or_else(|| no_question(question))?;
+        question.split_once(" runs where ").ok_or_else(|| invalid_question(question))?;
+    let (name, expected) = condition.split_once('=').ok_or_else(|| invalid_question(question))?;
     let runs = sample(registry, name, runs, text)?;
     let expected = Answers::of(name, &Scenario::parse(registry, text)?).exactly(expected)?;
     let count = runs.iter().filter(|(_, value)| *value == expected).count() as u64;
-    let shown = runs.iter().position(|(_, value)| *value == expected);
+    let example_index = runs.iter().position(|(_, value)| *value == expected);
     let percent = rounding::scaled(count, runs.len() as u64, 100);
     let share = Some(Share::with_interval(count, runs.len() as u64));
     let runs = RunSet { share, ..RunSet::new(registry, text, name, Some(expected), runs) };
-    Ok(answer_of(runs, percent, shown.unwrap_or(0)))
+    Ok(build_answer(runs, percent, example_index.unwrap_or(0)))
 }
 
 /// Answers `greatest rounds in 500 runs`, given the part after `greatest`. The answer's scenario is
@@ -73,10 +73,10 @@ pub(super) fn greatest(
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let (runs, numbers) = numbers(registry, "greatest", question, text)?;
-    let most = numbers.iter().copied().max().unwrap_or(0);
-    let shown = numbers.iter().position(|&number| number == most);
-    let runs = RunSet { marked: Some(most.to_string()), formula: None, ..runs };
-    Ok(answer_of(runs, most, shown.unwrap_or(0)))
+    let maximum = numbers.iter().copied().max().unwrap_or(0);
+    let example_index = numbers.iter().position(|&number| number == maximum);
+    let runs = RunSet { marked: Some(maximum.to_string()), formula: None, ..runs };
+    Ok(build_answer(runs, maximum, example_index.unwrap_or(0)))
 }
 
 /// Answers `mean rounds in 500 runs` with the rounded mean. The answer's scenario is the run
@@ -90,8 +90,8 @@ pub(super) fn mean(
     let sum = numbers.iter().sum::<u64>();
     let count = numbers.len() as u64;
     let mean = (2 * sum + count) / (2 * count);
-    let shown = (0..numbers.len()).min_by_key(|&index| numbers[index].abs_diff(mean));
-    Ok(answer_of(runs, mean, shown.unwrap_or(0)))
+    let example_index = (0..numbers.len()).min_by_key(|&index| numbers[index].abs_diff(mean));
+    Ok(build_answer(runs, mean, example_index.unwrap_or(0)))
 }
 
 /// Parses a text such as `rounds in 500 runs`, executes the runs, and returns the number from each.
@@ -103,14 +103,14 @@ fn numbers(
     text: &str,
 ) -> Result<(RunSet, Vec<u64>), Vec<InputError>> {
     let runs = question.strip_suffix(" runs").and_then(|rest| rest.split_once(" in "));
-    let (name, runs) = runs.ok_or_else(|| no_question(question))?;
+    let (name, runs) = runs.ok_or_else(|| invalid_question(question))?;
     let runs = RunSet {
         statistic,
         ..RunSet::new(registry, text, name, None, sample(registry, name, runs, text)?)
     };
     let number = |value: &String| if value == ERROR { Some(0) } else { value.parse().ok() };
     let numbers: Option<_> = runs.values.iter().map(number).collect();
-    Ok((runs, numbers.ok_or_else(|| no_question(name))?))
+    Ok((runs, numbers.ok_or_else(|| invalid_question(name))?))
 }
 
 /// Runs the scenario `text` with `runs` different seeds, and returns each seed with the run's
@@ -123,11 +123,11 @@ fn sample(
     text: &str,
 ) -> Result<Vec<(String, String)>, Vec<InputError>> {
     let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
-    let indices = 0..runs.ok_or_else(|| no_question(name))?;
+    let indices = 0..runs.ok_or_else(|| invalid_question(name))?;
     // Do one plain run first, so that an error in the scenario or an unknown `name` is reported.
-    of_run(registry, name, text)?;
+    single_run(registry, name, text)?;
     let runs = sample_by(registry, text, indices, |result| fact(registry, result, name));
-    if runs.is_empty() { Err(no_question(name)) } else { Ok(runs) }
+    if runs.is_empty() { Err(invalid_question(name)) } else { Ok(runs) }
 }
 
 fn run_text(runs: &RunSet, index: usize) -> String {
@@ -141,12 +141,12 @@ pub(super) fn example(runs: &RunSet, marked: bool) -> Option<String> {
     runs.values.iter().position(is_wanted).map(|index| run_text(runs, index))
 }
 
-/// Builds the answer, with the run at index `shown` as its example. If any run had an error,
-/// the answer is `error` with that run instead.
-fn answer_of(runs: RunSet, answer: u64, shown: usize) -> QuestionAnswer {
+/// Builds the answer, with the run at index `example_index` as its example. If any run had an
+/// error, the answer is `error` with that run instead.
+fn build_answer(runs: RunSet, answer: u64, example_index: usize) -> QuestionAnswer {
     if let Some(failed) = runs.values.iter().position(|value| value == ERROR) {
         return QuestionAnswer::new(ERROR, &run_text(&runs, failed));
     }
-    let scenario = Some(run_text(&runs, shown));
+    let scenario = Some(run_text(&runs, example_index));
     QuestionAnswer { answer: answer.to_string(), scenario, runs: vec![runs] }
 }

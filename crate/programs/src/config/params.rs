@@ -126,7 +126,7 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         // without clients, so that what remains is valid.
         reader
             .settings
-            .put("problem", ParamValue::Word(ProblemKind::NAMES[ProblemKind::Consensus as usize]));
+            .set("problem", ParamValue::Word(ProblemKind::NAMES[ProblemKind::Consensus as usize]));
         return configure(reader, members, &text);
     }
     let is_fifo = is_fifo(reader, &text);
@@ -160,7 +160,7 @@ fn in_first_line(reader: &ParamReader, program: &str, key: &str) -> Option<Strin
     if reader.settings.has(PROPERTIES_KEY) {
         return None;
     }
-    Pairs::of_first_line(program).get(key).map(String::from)
+    Pairs::from_first_line(program).get(key).map(String::from)
 }
 
 /// The value of `key` in the scenario or, if it has none, in the `# bivouac:` line at the top of

@@ -178,10 +178,10 @@ impl Judge {
             has_sent && shared.borrow().python.as_ref().is_some_and(PythonProperties::reads_sent);
         let faults = engine.faults();
         let before = (decisions.roles[id], decisions.values[id], crashed[id]);
-        crashed[id] = faults.crashed(node);
+        crashed[id] = faults.is_crashed(node);
         decisions.values[id] = engine.trace().tally().decided[id].map(|(value, _)| value);
         decisions.roles[id] = match self.first_roles[id] {
-            _ if faults.has_turned(node) => FaultStatus::Byzantine,
+            _ if faults.was_corrupted_or_restored(node) => FaultStatus::Byzantine,
             FaultStatus::Correct if !faults.is_correct(node) => FaultStatus::Crashed,
             FaultStatus::Correct if crashed[id] || before.0 != FaultStatus::Correct => {
                 FaultStatus::Restarted
@@ -196,7 +196,7 @@ impl Judge {
 
     fn show(&mut self, engine: &Engine, end: Option<RunEnd>) {
         self.state.is_disturbed =
-            engine.faults().any_so_far() || engine.trace().tally().dropped > 0;
+            engine.faults().has_any_fault() || engine.trace().tally().dropped > 0;
         self.monitor.observe(engine.now(), &self.state, end);
         if self.note_property_error(engine) {
             // A Python property has just raised an error, which leaves all Python properties open.
@@ -233,7 +233,7 @@ impl Judge {
         let is_free =
             self.config.problem == ProblemKind::ReliableBroadcast && self.state.has_faulty_sender();
         let begin = self.first_decision.filter(|_| is_free).unwrap_or(0);
-        STABILISATION_FACTOR * engine.faults().stable().max(begin) + ticks
+        STABILISATION_FACTOR * engine.faults().stabilisation_tick().max(begin) + ticks
     }
 
     fn set_end(&mut self, engine: &mut Engine) {
@@ -248,7 +248,7 @@ impl Judge {
         let done = self.terminated.filter(|_| !self.config.has_eventually());
         // If some client command is unanswered, keep running until the last fault is over, because
         // a delayed request or reply may still arrive.
-        let late = if has_open_commands { engine.faults().stable() } else { 0 };
+        let late = if has_open_commands { engine.faults().stabilisation_tick() } else { 0 };
         let end = match (self.config.deadline, done) {
             (Some(deadline), Some(tick)) => {
                 engine.limit_rounds(GRACE_ROUNDS);
@@ -270,8 +270,8 @@ impl Judge {
         engine.end_before(end.min(self.until.unwrap_or(end)));
     }
 
-    /// The limit of rounds or the default limit of time, if it has ended the run. [`Limit::of`] reports
-    /// the other limits.
+    /// The limit of rounds or the default limit of time, if it has ended the run. [`Limit::of`]
+    /// reports the other limits.
     pub(crate) fn limit(&self, engine: &Engine) -> Option<Limit> {
         // After an error, the engine keeps counting rounds although no node acts, so report no
         // limit.
@@ -295,8 +295,8 @@ impl Judge {
         self.update(engine, None);
         // With `stop=agreed`, once all nodes hold the same value, that value counts as their
         // decision.
-        if engine.observation().is_some_and(|seen| seen.reached.is_some()) {
-            let values = self.state.decisions.values.iter_mut().zip(engine.held());
+        if engine.observation().is_some_and(|seen| seen.goal_round.is_some()) {
+            let values = self.state.decisions.values.iter_mut().zip(engine.held_values());
             values.for_each(|(decision, held)| *decision = decision.or(held));
         }
         self.show(engine, self.end(engine));
@@ -312,7 +312,7 @@ impl Judge {
         let last_round = RunEnd::Rounds { rounds: self.config.rounds, chance };
         if let Some(seen) = engine.observation() {
             let is_last = seen.rounds >= self.config.rounds;
-            return seen.reached.map(|_| RunEnd::Stop).or(is_last.then_some(last_round));
+            return seen.goal_round.map(|_| RunEnd::Stop).or(is_last.then_some(last_round));
         }
         let due = self.config.deadline.map(|deadline| self.after(deadline, engine));
         let due = due.filter(|&due| self.until.is_none_or(|until| due <= until));

@@ -160,14 +160,14 @@ pub(crate) fn properties_of(scenario: &Scenario) -> Vec<Property<RunState>> {
         ProblemKind::Custom => Vec::from_iter(config.has_apply().then(linearizability)),
         ProblemKind::Store => vec![linearizability(), all_answered(config)],
         ProblemKind::Log => of_log(scenario).collect(),
-        problem => of_decisions(problem, scenario.values).into(),
+        problem => decision_properties(problem, scenario.values).into(),
     };
     let names = config.properties.iter().flat_map(|module| &module.names);
     all.extend(names.enumerate().map(|(index, name)| in_python(index, name)));
     all
 }
 
-fn of_decisions(problem: ProblemKind, values: u8) -> [Property<RunState>; 3] {
+fn decision_properties(problem: ProblemKind, values: u8) -> [Property<RunState>; 3] {
     let agreement = if problem == ProblemKind::NonuniformConsensus {
         Property::always("agreement", "nonuniform-agreement", |state: &RunState, is_over| {
             state.decisions.nonuniform_agreement(is_over, &|it| state.name(it))
@@ -181,7 +181,7 @@ fn of_decisions(problem: ProblemKind, values: u8) -> [Property<RunState>; 3] {
         Property::eventually("termination", "all-or-none", all_or_none)
     } else {
         Property::eventually("termination", "termination", |state: &RunState, _| {
-            state.decisions.all_have_one(ViolationReason::Undecided)
+            state.decisions.all_have_value(ViolationReason::Undecided)
         })
     };
     [agreement, validity(problem, values), termination]
@@ -214,7 +214,7 @@ fn validity(problem: ProblemKind, values: u8) -> Property<RunState> {
             if state.proposed.iter().any(|it| inputs().all(|input| state.data(input) != *it)) {
                 return Finding::Vacuous;
             }
-            state.decisions.keeps_unanimous(inputs(), is_over, &|it| state.name(it))
+            state.decisions.unanimous_validity(inputs(), is_over, &|it| state.name(it))
         }),
     }
 }
@@ -249,7 +249,7 @@ fn all_or_none(state: &RunState, is_over: bool) -> Finding {
     if state.has_faulty_sender() && state.decisions.correct().all(|(_, value)| value.is_none()) {
         return if is_over { Finding::Vacuous } else { Finding::Open };
     }
-    state.decisions.all_have_one(ViolationReason::Undecided)
+    state.decisions.all_have_value(ViolationReason::Undecided)
 }
 
 /// The properties of a replicated log. Its termination property only requires the commands of the

@@ -14,7 +14,8 @@ use std::collections::{BTreeMap, BTreeSet};
 /// wanted tick.
 const EVENTS_A_SLICE: u32 = 64;
 
-/// Begins the run of `scenario`, and records the calls that are `watched`. `None` if no program runs.
+/// Begins the run of `scenario`, and records the calls that are `watched`. `None` if no program
+/// runs.
 fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dyn ProtocolRun>> {
     let mut scenario = scenario.clone();
     let program = scenario.config.get::<ProgramConfig>()?.clone();
@@ -32,7 +33,7 @@ fn shared(run: &dyn ProtocolRun) -> Ref<'_, Shared> {
 /// node. Earlier calls of the same node at the same tick are merged into it. Returns `None` if
 /// there was no call, or if the algorithm is not a Python program.
 pub fn last_call(scenario: &Scenario, tick: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
-    let mut run = begin(scenario, Watched::Last(tick, node), Record::Sums)?;
+    let mut run = begin(scenario, Watched::Last(tick, node), Record::Totals)?;
     while run.engine().now() <= tick && !run.advance(EVENTS_A_SLICE) {}
     shared(&*run).recorder.call.clone()
 }

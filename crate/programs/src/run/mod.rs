@@ -121,15 +121,15 @@ impl TracedRun for ProgramRun {
         if self.judge.borrow().is_unfinished() {
             output.timeouts = scenario.config::<ProgramConfig>().timeouts();
         }
-        let agreed = engine.observation().and_then(|seen| seen.reached);
+        let agreed = engine.observation().and_then(|seen| seen.goal_round);
         let report = match agreed.filter(|_| output.error.is_none()) {
             // For a node that has not decided, the value that it holds counts as its decision.
             Some(round) => {
-                let held = engine.held().into_iter().zip(&engine.trace().tally().decided);
+                let held = engine.held_values().into_iter().zip(&engine.trace().tally().decided);
                 let decisions = held.map(|(held, decided)| decided.map(|it| it.0).or(held));
-                ProtocolReport::of_decisions(decisions.collect(), round)
+                ProtocolReport::from_decisions(decisions.collect(), round)
             }
-            None => ProtocolReport::of_trace(scenario, engine.trace()),
+            None => ProtocolReport::from_trace(scenario, engine.trace()),
         };
         ProtocolReport {
             limit: Limit::of(scenario, engine).or(self.judge.borrow().limit(engine)),

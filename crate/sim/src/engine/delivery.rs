@@ -11,89 +11,89 @@ use std::cmp::Ordering;
 
 impl Engine {
     /// Performs the next step in the delivery of a message: departure, arrival, loss or handling.
-    pub(super) fn step(&mut self, delivery: Delivery) {
-        let number = delivery.number(&self.trace);
+    pub(super) fn advance_delivery(&mut self, delivery: Delivery) {
+        let row = delivery.row(&self.trace);
         match delivery.step {
-            DeliveryStep::Depart => self.depart(number, delivery),
-            DeliveryStep::Arrive => self.arrive(number, delivery),
-            DeliveryStep::Lose => self.end_delivery(number, delivery, Outcome::Lost),
+            DeliveryStep::Depart => self.depart(row, delivery),
+            DeliveryStep::Arrive => self.arrive(row, delivery),
+            DeliveryStep::Lose => self.end_delivery(row, delivery, Outcome::Lost),
             DeliveryStep::Handle | DeliveryStep::Reject => {
-                self.handle_message(number, delivery, true);
+                self.handle_message(row, delivery, true);
             }
         }
     }
 
     /// Lets a queued message leave its sender. If the sender has crashed meanwhile, the message is
     /// lost.
-    fn depart(&mut self, number: u32, delivery: Delivery) {
-        let from = self.trace.messages().from[number as usize];
-        if self.faults.loses_waiting(from) {
-            return self.end_delivery(number, delivery, Outcome::Lost);
+    fn depart(&mut self, row: u32, delivery: Delivery) {
+        let from = self.trace.messages().from[row as usize];
+        if self.faults.loses_undeparted_messages(from) {
+            return self.end_delivery(row, delivery, Outcome::Lost);
         }
-        let cause = self.trace.depart(self.now, number, delivery.cause);
-        self.schedule_arrival(number, Delivery { cause, ..delivery });
+        let cause = self.trace.depart(self.now, row, delivery.cause);
+        self.schedule_arrival(row, Delivery { cause, ..delivery });
     }
 
-    /// The tick at which message `number` arrives or is lost.
-    fn arrives(&self, number: u32) -> Tick {
-        self.trace.messages().arrived.at(number as usize)
+    /// The tick at which message `row` arrives or is lost.
+    fn arrival_tick(&self, row: u32) -> Tick {
+        self.trace.messages().arrived.at(row as usize)
     }
 
     /// Puts the arrival or the loss of a message into the queue.
-    fn schedule_arrival(&mut self, number: u32, delivery: Delivery) {
+    fn schedule_arrival(&mut self, row: u32, delivery: Delivery) {
         let step = if delivery.lost { DeliveryStep::Lose } else { DeliveryStep::Arrive };
-        self.queue.push(self.arrives(number), Queued::Message(Delivery { step, ..delivery }));
+        self.queue.push(self.arrival_tick(row), Queued::Message(Delivery { step, ..delivery }));
     }
 
     /// Processes the arrival of a message. The receiver handles it at once, or later if the message
     /// has to wait in the receiver's inbox.
-    fn arrive(&mut self, number: u32, delivery: Delivery) {
+    fn arrive(&mut self, row: u32, delivery: Delivery) {
         let now = self.now;
-        self.settle_delay(number);
-        if self.link_is_cut(number) {
-            return self.end_delivery(number, delivery, Outcome::Lost);
+        self.settle_delay(row);
+        if self.link_is_cut(row) {
+            return self.end_delivery(row, delivery, Outcome::Lost);
         }
-        let to = self.receiver(number);
-        if self.faults.crashed(to) {
-            return self.end_delivery(number, delivery, Outcome::Missed);
+        let to = self.receiver(row);
+        if self.faults.is_crashed(to) {
+            return self.end_delivery(row, delivery, Outcome::Missed);
         }
         let view = self.nodes.view(delivery.slot);
         if !view.meta.skips_links && !self.nodes.listens(to, view.key.sender()) {
-            return self.end_delivery(number, delivery, Outcome::Refused);
+            return self.end_delivery(row, delivery, Outcome::Refused);
         }
         let network = &mut self.network;
         let rejected = view.meta.forged || network.rejects(&view.meta, view.value);
         let step = if rejected { DeliveryStep::Reject } else { DeliveryStep::Handle };
-        let done = network.enqueue(now, &view.key, to, &view.meta);
-        if done > now {
-            let cause = self.trace.arrive(now, number, delivery.cause);
+        let handled_at = network.enqueue(now, &view.key, to, &view.meta);
+        if handled_at > now {
+            let cause = self.trace.arrive(now, row, delivery.cause);
             let delivery = Delivery { cause, step, ..delivery };
-            return self.queue.push(done, Queued::Message(delivery));
+            return self.queue.push(handled_at, Queued::Message(delivery));
         }
-        self.handle_message(number, Delivery { step, ..delivery }, false);
+        self.handle_message(row, Delivery { step, ..delivery }, false);
     }
 
-    fn end_delivery(&mut self, number: u32, delivery: Delivery, outcome: Outcome) {
-        self.forget_delay(number);
-        self.trace.end(self.now, number, outcome, delivery.cause);
+    fn end_delivery(&mut self, row: u32, delivery: Delivery, outcome: Outcome) {
+        self.forget_delay(row);
+        self.trace.end(self.now, row, outcome, delivery.cause);
         self.nodes.discard(delivery.slot);
     }
 
-    fn link_is_cut(&self, number: u32) -> bool {
+    fn link_is_cut(&self, row: u32) -> bool {
         let messages = self.trace.messages();
-        let index = number as usize;
+        let index = row as usize;
         self.faults.is_cut(messages.from[index], messages.to[index])
     }
 
     /// Passes a message to its receiver, unless the receiver is offline or it is late or invalid.
     /// `waited` says whether the message spent time in the inbox.
-    fn handle_message(&mut self, number: u32, delivery: Delivery, waited: bool) {
+    fn handle_message(&mut self, row: u32, delivery: Delivery, waited: bool) {
         let now = self.now;
         let cause = delivery.cause;
-        let to = self.receiver(number);
-        let outcome = if !self.online(to) {
+        let to = self.receiver(row);
+        let outcome = if !self.is_online(to) {
             Outcome::Missed
-        } else if let Some(outcome) = self.outside_its_round(number) {
+        } else if let Some(outcome) = self.out_of_round_outcome(row) {
             outcome
         } else if delivery.step == DeliveryStep::Reject {
             Outcome::Rejected
@@ -101,9 +101,9 @@ impl Engine {
             Outcome::Delivered
         };
         let event = if waited {
-            self.trace.handle(now, number, outcome, cause)
+            self.trace.handle(now, row, outcome, cause)
         } else {
-            self.trace.end(now, number, outcome, cause)
+            self.trace.end(now, row, outcome, cause)
         };
         if outcome == Outcome::Delivered {
             self.run_node(to, event, Input::Receive(delivery.slot));
@@ -112,11 +112,11 @@ impl Engine {
         }
     }
 
-    /// In lockstep, the outcome of message `number` if it does not belong to the current round. Only
+    /// In lockstep, the outcome of message `row` if it does not belong to the current round. Only
     /// an injected message can be early.
-    fn outside_its_round(&self, number: u32) -> Option<Outcome> {
+    fn out_of_round_outcome(&self, row: u32) -> Option<Outcome> {
         self.network.round_ticks?;
-        match self.trace.messages().round[number as usize].cmp(&(self.ended + 1)) {
+        match self.trace.messages().round[row as usize].cmp(&(self.rounds_ended + 1)) {
             Ordering::Less => Some(Outcome::Late),
             Ordering::Equal => None,
             Ordering::Greater => Some(Outcome::Rejected),
@@ -126,7 +126,7 @@ impl Engine {
     /// Runs the handler of node `id` for `input`, and carries out the effects that it requests.
     /// `cause` is the index of the event that triggered the handler.
     pub(super) fn run_node(&mut self, id: NodeId, mut cause: u32, input: Input) {
-        if self.faults.crashed(id) {
+        if self.faults.is_crashed(id) {
             return self.defer(id, input);
         }
         let has_hooks = self.hooks.is_some();
@@ -167,7 +167,7 @@ impl Engine {
         let trace = &mut self.trace;
         match effect {
             Effect::Send(to, slot) => self.send(id, to, slot, cause),
-            Effect::Wake(ticks, timer) if self.open => self.set_timer(id, timer, now + ticks),
+            Effect::Wake(ticks, timer) if self.is_open => self.set_timer(id, timer, now + ticks),
             Effect::Wake(..) => {}
             Effect::Cancel(timer) => self.cancel_timers(id, |_, other| other == timer),
             Effect::Silence(path) => return trace.silence(now, id, &path),
@@ -177,9 +177,9 @@ impl Engine {
             Effect::Toss(value, round) => {
                 trace.note(now, EventKind::TOSS, id, value, round, cause);
             }
-            Effect::Chance => self.note_chance(id),
+            Effect::Chance => self.note_random_choice(id),
             Effect::Decide(value, round) => {
-                self.decided += u32::from(self.faults.is_correct(id));
+                self.decided_count += u32::from(self.faults.is_correct(id));
                 trace.note(now, EventKind::DECIDE, id, value, round, cause);
             }
             Effect::Report(event) => trace.report(now, id, &event, cause),
@@ -199,11 +199,11 @@ impl Engine {
     /// Whether a node may send. It may not if the limit of messages is reached, if it is offline or
     /// crashed, or if the run has ended.
     pub(super) fn may_send(&mut self, from: NodeId) -> bool {
-        if self.open && self.trace.tally().sent >= self.limit {
+        if self.is_open && self.trace.tally().sent >= self.limit {
             self.reached_limit = Some(self.limit);
-            self.open = false;
+            self.is_open = false;
         }
-        self.open && self.online(from)
+        self.is_open && self.is_online(from)
     }
 
     /// Applies the adversary's lies, the network's losses and the scheduled faults to a message,
@@ -212,37 +212,37 @@ impl Engine {
     fn dispatch(&mut self, from: NodeId, to: NodeId, slot: u32, cause: u32) -> bool {
         let view = self.nodes.view(slot);
         if to == from {
-            let comes = !self.faults.omissions.misses(&view.key, to);
-            if comes {
-                self.queue.push(self.now, Queued::Own(from, slot, cause));
+            let is_received = !self.faults.omissions.misses(&view.key, to);
+            if is_received {
+                self.queue.push(self.now, Queued::SelfMessage(from, slot, cause));
             }
-            return comes;
+            return is_received;
         }
-        let mut entries = self.faults.count(from, to, &view.key, self.now);
+        let mut entries = self.faults.count_message(from, to, &view.key, self.now);
         let (value, lie) = self.value_sent(from, to, &view, &mut entries);
-        let way = value.map(|value| (value, self.route(from, to, &view)));
-        let mut delivery = self.record_send(from, to, slot, &view, way, cause);
+        let value_and_route = value.map(|value| (value, self.route(from, to, &view)));
+        let mut delivery = self.record_send(from, to, slot, &view, value_and_route, cause);
         if let Some(index) = lie {
             self.faults.note_outcome(index, Ok((delivery.cause, self.now)));
         }
-        let Some((value, mut route)) = way else { return false };
+        let Some((value, mut route)) = value_and_route else { return false };
         self.sent_by[from as usize] += 1;
         if value != view.value {
             self.nodes.alter(slot, value);
             if view.meta.fields_depend_on_value {
-                self.describe_again(delivery);
+                self.record_altered_fields(delivery);
             }
         }
         for index in entries {
             self.change_message(index, &mut delivery, &mut route);
         }
-        self.launch(delivery, route);
+        self.queue_delivery(delivery, route);
         true
     }
 
     /// Records the fields of a message that a fault has changed.
-    pub(super) fn describe_again(&mut self, Delivery { sequence, slot, .. }: Delivery) {
-        if self.trace.observes() {
+    pub(super) fn record_altered_fields(&mut self, Delivery { sequence, slot, .. }: Delivery) {
+        if self.trace.keeps_fields() {
             self.trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
         }
     }
@@ -256,7 +256,8 @@ impl Engine {
         Route { lost, ..route }
     }
 
-    /// Adds a message to the trace. `way` holds the value that is really sent and the route, or is
+    /// Adds a message to the trace. `value_and_route` holds the value that is really sent and the
+    /// route, or is
     /// `None` if the message is withheld.
     #[inline]
     pub(super) fn record_send(
@@ -265,47 +266,48 @@ impl Engine {
         to: NodeId,
         slot: u32,
         view: &MessageView,
-        way: Option<(Value, Route)>,
+        value_and_route: Option<(Value, Route)>,
         cause: u32,
     ) -> Delivery {
         let now = self.now;
-        let value = way.map(|(value, _)| value);
+        let value = value_and_route.map(|(value, _)| value);
         let trace = &mut self.trace;
-        let contents = &if trace.keeps_all() { self.nodes.contents(slot) } else { Vec::new() };
-        let signers = &if trace.keeps_all() { self.nodes.signers(slot) } else { Vec::new() };
-        let sequence = trace.numbered();
-        if trace.observes() {
+        let contents =
+            &if trace.keeps_all_events() { self.nodes.contents(slot) } else { Vec::new() };
+        let signers = &if trace.keeps_all_events() { self.nodes.signers(slot) } else { Vec::new() };
+        let sequence = trace.message_count();
+        if trace.keeps_fields() {
             trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
         }
         let sent = Sent { now, from, to, view, value, cause, contents, signers, slot };
-        let cause = match way {
+        let cause = match value_and_route {
             Some((_, route)) => trace.send(&sent, route),
             None => trace.withhold(&sent),
         };
-        let lost = way.is_none_or(|(_, route)| route.lost);
+        let lost = value_and_route.is_none_or(|(_, route)| route.lost);
         Delivery { slot, sequence, cause, step: DeliveryStep::Depart, lost }
     }
 
     /// Queues the first delivery step of a message: its departure, or its arrival if the network
     /// has inboxes.
     #[inline]
-    pub(super) fn launch(&mut self, delivery: Delivery, route: Route) {
+    pub(super) fn queue_delivery(&mut self, delivery: Delivery, route: Route) {
         if self.network.is_fifo() && !delivery.lost {
-            self.keep_order(delivery.number(&self.trace));
+            self.enforce_fifo(delivery.row(&self.trace));
         }
         if self.network.has_inboxes() {
-            self.schedule_arrival(delivery.number(&self.trace), delivery);
+            self.schedule_arrival(delivery.row(&self.trace), delivery);
         } else {
             self.queue.push(route.departs, Queued::Message(delivery));
         }
     }
 
-    /// Delays the message `number` until the earlier ones on its link have arrived.
+    /// Delays the message `row` until the earlier ones on its link have arrived.
     #[cold]
-    fn keep_order(&mut self, number: u32) {
-        let from = self.trace.messages().from[number as usize];
-        let ticks = self.network.wait_in_line(from, self.receiver(number), self.arrives(number));
-        self.trace.delay(number, ticks);
+    fn enforce_fifo(&mut self, row: u32) {
+        let from = self.trace.messages().from[row as usize];
+        let ticks = self.network.fifo_delay(from, self.receiver(row), self.arrival_tick(row));
+        self.trace.delay(row, ticks);
     }
 
     /// Returns the value that `from` really sends (`None` if it stays silent), and the index of the
@@ -338,7 +340,7 @@ impl Engine {
         self.faults.is_byzantine_now(node).unwrap_or_else(|| !self.adversary.is_honest(node))
     }
 
-    fn receiver(&self, number: u32) -> NodeId {
-        self.trace.messages().to[number as usize]
+    fn receiver(&self, row: u32) -> NodeId {
+        self.trace.messages().to[row as usize]
     }
 }

@@ -28,13 +28,14 @@ pub struct Faults {
     pub omissions: Omissions,
     /// All entries of the schedule, sorted by [`ScheduleEntry::order`]. `outcomes` has the same
     /// order.
-    all: Vec<ScheduleEntry>,
+    entries: Vec<ScheduleEntry>,
     outcomes: Vec<EntryOutcome>,
-    /// The index in `all` of the next timed entry (`ScheduleEntry::At`) that has not been applied.
+    /// The index in `entries` of the next timed entry (`ScheduleEntry::At`) that has not been
+    /// applied.
     next: usize,
     /// What has been sent so far on each link, keyed by sender and receiver. Only links
     /// that a schedule entry names, or for which `next_message` was called, are counted.
-    counts: BTreeMap<(NodeId, NodeId), Traffic>,
+    traffic: BTreeMap<(NodeId, NodeId), Traffic>,
     /// The numbers of the messages that a fault has delayed and that have not arrived yet.
     delayed: Vec<u32>,
     /// The nodes that are Byzantine at the start. `toggled` holds the nodes that the schedule has
@@ -52,12 +53,12 @@ pub struct Faults {
     /// sides.
     first_exempt: Option<NodeId>,
     /// The tick at which the last fault so far stops disturbing the network, known as the global
-    /// stabilisation time; see [`Self::stable`].
-    stable: Tick,
+    /// stabilisation time; see [`Self::stabilisation_tick`].
+    stabilisation_tick: Tick,
     /// The latest tick that any entry of the schedule mentions.
     last_tick: Tick,
-    /// The number of times that an entry has had an effect; see [`Self::applied`].
-    applied: u32,
+    /// The number of times that an entry has had an effect; see [`Self::applied_count`].
+    applied_count: u32,
 }
 
 /// The number of messages on a link, with the round and the tick of the latest one.
@@ -99,24 +100,24 @@ fn require(condition: bool, otherwise: Missed) -> Result<(), Missed> {
 }
 
 impl Faults {
-    /// Creates the fault state at the start of a run. `all` must be sorted by
+    /// Creates the fault state at the start of a run. `entries` must be sorted by
     /// [`ScheduleEntry::order`], and `initially_byzantine` must be in ascending order.
     pub fn new(
-        all: Vec<ScheduleEntry>,
+        entries: Vec<ScheduleEntry>,
         initially_byzantine: Vec<NodeId>,
         omissions: Omissions,
     ) -> Self {
-        let mut new = Self { omissions, all, initially_byzantine, ..Self::default() };
-        new.last_tick = schedule::last_tick(&new.all);
-        for entry in &new.all {
+        let mut faults = Self { omissions, entries, initially_byzantine, ..Self::default() };
+        faults.last_tick = schedule::last_tick(&faults.entries);
+        for entry in &faults.entries {
             if let ScheduleEntry::On(message, _) = entry {
-                new.counts.insert((message.from, message.to), Traffic::default());
-                new.outcomes.push(Err(Missed::NoMessage));
+                faults.traffic.insert((message.from, message.to), Traffic::default());
+                faults.outcomes.push(Err(Missed::NoMessage));
             } else {
-                new.outcomes.push(Err(Missed::Unreached));
+                faults.outcomes.push(Err(Missed::Unreached));
             }
         }
-        new
+        faults
     }
 
     /// Lets the nodes with ids from `first` on reach both sides of every partition.
@@ -136,9 +137,9 @@ impl Faults {
         let order = |entry: &ScheduleEntry| (entry.order(), entry.is_request());
         self.last_tick = self.last_tick.max(schedule::last_tick(&entries));
         for entry in entries {
-            let later = &self.all[self.next..];
+            let later = &self.entries[self.next..];
             let index = self.next + later.partition_point(|other| order(other) <= order(&entry));
-            self.all.insert(index, entry);
+            self.entries.insert(index, entry);
             self.outcomes.insert(index, Err(Missed::Unreached));
         }
     }
@@ -146,32 +147,33 @@ impl Faults {
     /// The id of the next message from `from` to `to`. The first call for a link starts counting
     /// its messages, so it must come before the first message on that link.
     pub(super) fn next_message(&mut self, from: NodeId, to: NodeId) -> MessageId {
-        MessageId { from, to, count: self.counts.entry((from, to)).or_default().sent + 1 }
+        MessageId { from, to, count: self.traffic.entry((from, to)).or_default().sent + 1 }
     }
 
     /// Whether the schedule has a client request that has not been applied yet.
     pub fn awaits_request(&self) -> bool {
-        let mut timed = self.all[self.next..].iter().take_while(|entry| entry.order().0.is_none());
+        let mut timed =
+            self.entries[self.next..].iter().take_while(|entry| entry.order().0.is_none());
         timed.any(ScheduleEntry::is_request)
     }
 
     /// The global stabilisation time (GST) so far: the tick at which the last crash, restart, loss
     /// or delay is over. The behaviour of Byzantine nodes does not move it.
-    pub fn stable(&self) -> Tick {
-        self.stable
+    pub fn stabilisation_tick(&self) -> Tick {
+        self.stabilisation_tick
     }
 
     /// The tick after which the fault schedule has nothing left to do, as far as is known now. An
     /// entry such as "drop the third message" has no tick, so it counts only once that message has
     /// been sent.
     pub fn quiet_from(&self) -> Tick {
-        self.last_tick.max(self.stable)
+        self.last_tick.max(self.stabilisation_tick)
     }
 
     /// How many times schedule entries have had an effect so far. An entry that affects a link
     /// forever, such as `drop-0-to-1`, counts once rather than once per message.
-    pub fn applied(&self) -> u32 {
-        self.applied
+    pub fn applied_count(&self) -> u32 {
+        self.applied_count
     }
 
     /// Whether every message from `from` to `to` will be lost, unless a later entry changes that.
@@ -184,22 +186,23 @@ impl Faults {
         };
         self.is_cut(from, to)
             || self.omissions.loses_all()
-            || (self.counts.contains_key(&(from, to)) && self.all.iter().any(drops_all))
+            || (self.traffic.contains_key(&(from, to)) && self.entries.iter().any(drops_all))
     }
 
     /// Whether the schedule has ever corrupted or restored `node`.
-    pub fn has_turned(&self, node: NodeId) -> bool {
+    pub fn was_corrupted_or_restored(&self, node: NodeId) -> bool {
         self.toggled.contains_key(&node)
     }
 
     /// Whether `node` is Byzantine now or was Byzantine earlier in the run.
-    pub fn lies(&self, node: NodeId) -> bool {
-        self.has_turned(node) || self.initially_byzantine.binary_search(&node).is_ok()
+    pub fn was_ever_byzantine(&self, node: NodeId) -> bool {
+        self.was_corrupted_or_restored(node)
+            || self.initially_byzantine.binary_search(&node).is_ok()
     }
 
     /// Whether the run has had a fault so far: a node was Byzantine at the start, or an entry of
     /// the schedule has had an effect.
-    pub fn any_so_far(&self) -> bool {
+    pub fn has_any_fault(&self) -> bool {
         !self.initially_byzantine.is_empty() || self.outcomes.iter().any(Result::is_ok)
     }
 
@@ -208,7 +211,7 @@ impl Faults {
     fn disturbs_until(&self, entry: &ScheduleEntry, now: Tick) -> Tick {
         match entry {
             ScheduleEntry::At(_, Action::Inject(..) | Action::Request(..)) => 0,
-            ScheduleEntry::On(id, _) if self.lies(id.from) => 0,
+            ScheduleEntry::On(id, _) if self.was_ever_byzantine(id.from) => 0,
             ScheduleEntry::On(_, MessageFault::Delay(ticks) | MessageFault::Duplicate(ticks)) => {
                 now + ticks
             }
@@ -224,41 +227,47 @@ impl Faults {
     /// The tick and action of the next timed entry of the schedule, if one is left.
     #[inline]
     fn next_action(&self) -> Option<(Tick, &Action)> {
-        let ScheduleEntry::At(tick, action) = self.all.get(self.next)? else { return None };
+        let ScheduleEntry::At(tick, action) = self.entries.get(self.next)? else { return None };
         Some((*tick, action))
     }
 
     /// The indices of the schedule entries that would apply to the next message from `from` to
     /// `to`.
     #[inline]
-    fn on_next(&self, from: NodeId, to: NodeId, key: &MessageKey, now: Tick) -> Vec<usize> {
-        let Some(Traffic { sent, .. }) = self.counts.get(&(from, to)) else { return Vec::new() };
+    fn entries_for_next_message(
+        &self,
+        from: NodeId,
+        to: NodeId,
+        key: &MessageKey,
+        now: Tick,
+    ) -> Vec<usize> {
+        let Some(Traffic { sent, .. }) = self.traffic.get(&(from, to)) else { return Vec::new() };
         let link = |entry: &ScheduleEntry| entry.order().0.map(|it| (it.from, it.to));
-        let start = self.all.partition_point(|entry| link(entry) < Some((from, to)));
-        let end = self.all.partition_point(|entry| link(entry) <= Some((from, to)));
+        let start = self.entries.partition_point(|entry| link(entry) < Some((from, to)));
+        let end = self.entries.partition_point(|entry| link(entry) <= Some((from, to)));
         let selects = |it: Selector| it.which.includes(sent + 1, key, now);
-        (start..end).filter(|&index| self.all[index].order().0.is_some_and(selects)).collect()
+        (start..end).filter(|&index| self.entries[index].order().0.is_some_and(selects)).collect()
     }
 
     /// Counts one more message on the link from `from` to `to`, and returns the indices of the
     /// schedule entries that select this message.
     #[inline]
-    pub(super) fn count(
+    pub(super) fn count_message(
         &mut self,
         from: NodeId,
         to: NodeId,
         key: &MessageKey,
         now: Tick,
     ) -> Vec<usize> {
-        let entries = self.on_next(from, to, key, now);
-        if let Some(traffic) = self.counts.get_mut(&(from, to)) {
+        let entries = self.entries_for_next_message(from, to, key, now);
+        if let Some(traffic) = self.traffic.get_mut(&(from, to)) {
             *traffic = Traffic { sent: traffic.sent + 1, round: key.round(), tick: now };
         }
         entries
     }
 
     pub(super) fn entry(&self, index: usize) -> &ScheduleEntry {
-        &self.all[index]
+        &self.entries[index]
     }
 
     /// Stores the outcome of the entry at `index`, unless the entry has already had an effect.
@@ -273,14 +282,14 @@ impl Faults {
 
     /// Whether a node has crashed and not restarted.
     #[inline]
-    pub fn crashed(&self, node: NodeId) -> bool {
+    pub fn is_crashed(&self, node: NodeId) -> bool {
         self.crashed.contains_key(&node)
     }
 
     /// Whether `sender` has crashed in a way that loses the messages that it has sent but that have
     /// not departed yet. A crash in the middle of a broadcast does not lose them.
     #[inline]
-    pub(super) fn loses_waiting(&self, sender: NodeId) -> bool {
+    pub(super) fn loses_undeparted_messages(&self, sender: NodeId) -> bool {
         self.crashed.get(&sender).is_some_and(|crash| !crash.while_sending)
     }
 
@@ -288,16 +297,17 @@ impl Faults {
     pub fn awaits_recovery(&self) -> bool {
         let heals = |entry: &ScheduleEntry| matches!(entry, ScheduleEntry::At(_, Action::Heal));
         self.crashed.values().any(|crash| !crash.permanent)
-            || (self.is_partitioned() && self.all[self.next..].iter().any(heals))
+            || (self.is_partitioned() && self.entries[self.next..].iter().any(heals))
     }
 
-    /// Whether the schedule may still treat a round differently from the latest one: an entry is yet
-    /// to begin or to end, or a delayed message is yet to arrive. This assumes that each running node
-    /// uses the same links in every round, as in a vote.
+    /// Whether the schedule may still treat a round differently from the latest one: an entry is
+    /// yet to begin or to end, or a delayed message is yet to arrive. This assumes that each
+    /// running node uses the same links in every round, as in a vote.
     pub(super) fn is_pending(&self, now: Tick) -> bool {
         let is_pending = |entry: &ScheduleEntry| {
             let &ScheduleEntry::On(Selector { from, to, which }, _) = entry else { return true };
-            let last = self.counts.get(&(from, to)).filter(|it| it.sent > 0 && !self.crashed(from));
+            let last =
+                self.traffic.get(&(from, to)).filter(|it| it.sent > 0 && !self.is_crashed(from));
             last.is_some_and(|last| match which {
                 Which::Number(number) => last.sent < number,
                 Which::Round(round, _) => last.round < round,
@@ -306,7 +316,7 @@ impl Faults {
                 Which::Path(_) => false,
             })
         };
-        !self.delayed.is_empty() || self.all[self.next..].iter().any(is_pending)
+        !self.delayed.is_empty() || self.entries[self.next..].iter().any(is_pending)
     }
 
     fn is_partitioned(&self) -> bool {
@@ -315,12 +325,12 @@ impl Faults {
 
     /// Whether a partition or a cut link currently separates the two nodes.
     #[inline]
-    pub(super) fn is_cut(&self, one: NodeId, two: NodeId) -> bool {
+    pub(super) fn is_cut(&self, one: NodeId, other: NodeId) -> bool {
         let separates = |side: &Vec<NodeId>| {
-            side.binary_search(&one).is_ok() != side.binary_search(&two).is_ok()
-                && !self.is_exempt(one.max(two))
+            side.binary_search(&one).is_ok() != side.binary_search(&other).is_ok()
+                && !self.is_exempt(one.max(other))
         };
-        self.cut_links.contains(&(one.min(two), one.max(two)))
+        self.cut_links.contains(&(one.min(other), one.max(other)))
             || self.partitions.iter().any(separates)
     }
 
@@ -339,13 +349,14 @@ impl Faults {
     /// Each entry of the schedule, with the event that it caused or the reason why it had no
     /// effect.
     pub fn outcomes(&self) -> impl Iterator<Item = (&ScheduleEntry, EntryOutcome)> {
-        self.all.iter().zip(self.outcomes.iter().copied())
+        self.entries.iter().zip(self.outcomes.iter().copied())
     }
 
     /// Whether a node has never been Byzantine and has not crashed permanently. The run waits only
     /// for the decisions of such nodes.
     pub fn is_correct(&self, node: NodeId) -> bool {
-        !self.lies(node) && !self.crashed.get(&node).is_some_and(|crash| crash.permanent)
+        !self.was_ever_byzantine(node)
+            && !self.crashed.get(&node).is_some_and(|crash| crash.permanent)
     }
 }
 
@@ -354,8 +365,9 @@ impl Engine {
     /// Applies the schedule entries at tick 0 that take effect before the nodes start, such as an
     /// initial crash or partition.
     pub(super) fn apply_before_start(&mut self) {
-        let early = |(tick, action): (Tick, &Action)| tick == 0 && !action.needs_running_node();
-        while self.faults.next_action().is_some_and(early) {
+        let is_before_start =
+            |(tick, action): (Tick, &Action)| tick == 0 && !action.needs_running_node();
+        while self.faults.next_action().is_some_and(is_before_start) {
             self.apply_next_action();
         }
     }
@@ -364,19 +376,19 @@ impl Engine {
     #[inline]
     pub(super) fn action_is_due(&self) -> bool {
         let Some((tick, _)) = self.faults.next_action() else { return false };
-        let first = match self.queue.earliest() {
+        let precedes_queue = match self.queue.peek_tick() {
             Some(next) => tick < next,
-            None => tick <= self.now || self.rounds_wait() || self.rounds_are_over(),
+            None => tick <= self.now || self.must_postpone_round_end() || self.rounds_are_over(),
         };
-        first && self.open && self.until.is_none_or(|until| tick < until)
+        precedes_queue && self.is_open && self.until.is_none_or(|until| tick < until)
     }
 
     #[cold]
     pub(super) fn apply_next_action(&mut self) {
-        let schedule = &mut self.faults;
-        let index = schedule.next;
-        let ScheduleEntry::At(tick, action) = schedule.all[index].clone() else { return };
-        schedule.next += 1;
+        let faults = &mut self.faults;
+        let index = faults.next;
+        let ScheduleEntry::At(tick, action) = faults.entries[index].clone() else { return };
+        faults.next += 1;
         let before = self.now;
         self.now = tick.max(before);
         let event = match action {
@@ -385,10 +397,10 @@ impl Engine {
             Action::Corrupt(node) => self.set_byzantine(node, true),
             Action::Restore(node) => self.set_byzantine(node, false),
             Action::Isolate(side) => self.partition(side),
-            Action::Cut(one, two) => self.cut_link(one, two),
+            Action::Cut(one, other) => self.cut_link(one, other),
             Action::Heal => self.heal(),
             Action::Inject(key, to, value, fields) => self.inject(key, to, value, &fields),
-            Action::Timeout(node, name) => self.fire(node, &name),
+            Action::Timeout(node, name) => self.fire_timer_early(node, &name),
             Action::Request(node, command) => self.request(node, &command),
             Action::Miner(node, action) => self.direct_miner(node, action),
         };
@@ -404,9 +416,11 @@ impl Engine {
     fn record_outcome(&mut self, index: usize, event: Result<u32, Missed>) {
         let faults = &mut self.faults;
         let is_first = faults.note_outcome(index, event.map(|event| (event, self.now)));
-        if event.is_ok() && (is_first || !faults.all[index].is_endless()) {
-            faults.stable = faults.stable.max(faults.disturbs_until(&faults.all[index], self.now));
-            faults.applied += 1;
+        if event.is_ok() && (is_first || !faults.entries[index].is_endless()) {
+            faults.stabilisation_tick = faults
+                .stabilisation_tick
+                .max(faults.disturbs_until(&faults.entries[index], self.now));
+            faults.applied_count += 1;
             self.forget_history();
         }
     }
@@ -418,28 +432,29 @@ impl Engine {
     /// Crashes `node`. If the crash interrupts a handler, `unfinished` holds the effects that the
     /// handler requested but that have not been carried out.
     fn crash(&mut self, node: NodeId, unfinished: Option<Vec<Effect>>) -> Result<u32, Missed> {
-        let schedule = &mut self.faults;
-        require(!schedule.crashed(node), Missed::Already)?;
-        let counted = schedule.is_correct(node);
+        let faults = &mut self.faults;
+        require(!faults.is_crashed(node), Missed::Already)?;
+        let was_correct = faults.is_correct(node);
         let restarts = |entry: &ScheduleEntry| match entry {
             ScheduleEntry::At(_, action) => *action == Action::Restart(node),
             ScheduleEntry::On(..) => false,
         };
-        let restart = schedule.all[schedule.next..].iter().find(|entry| restarts(entry));
+        let restart = faults.entries[faults.next..].iter().find(|entry| restarts(entry));
         let permanent = restart.is_none();
-        schedule.stable = schedule.stable.max(restart.map_or(0, |entry| entry.order().1));
-        schedule.crashed.insert(node, Crash { permanent, while_sending: unfinished.is_some() });
+        faults.stabilisation_tick =
+            faults.stabilisation_tick.max(restart.map_or(0, |entry| entry.order().1));
+        faults.crashed.insert(node, Crash { permanent, while_sending: unfinished.is_some() });
         let event = self.node_event(EventKind::CRASH, node);
-        self.stop(node, unfinished.unwrap_or_default());
+        self.notify_crash(node, unfinished.unwrap_or_default());
         if permanent {
-            self.mark_faulty(node, counted);
+            self.mark_faulty(node, was_correct);
         }
         Ok(event)
     }
 
     /// Tells node `id` that it has crashed. A node that loses its state also loses its timers. For
     /// any other node, the `unfinished` effects are postponed until it restarts.
-    fn stop(&mut self, id: NodeId, unfinished: Vec<Effect>) {
+    fn notify_crash(&mut self, id: NodeId, unfinished: Vec<Effect>) {
         if self.nodes.crash(id, self.now, &unfinished) {
             self.cancel_timers(id, |nodes, timer| nodes.has_timer(id, timer, ""));
         } else {
@@ -462,7 +477,7 @@ impl Engine {
     fn restart(&mut self, node: NodeId) -> Result<u32, Missed> {
         self.faults.crashed.remove(&node).ok_or(Missed::Running)?;
         let event = self.node_event(EventKind::RESTART, node);
-        if !self.online(node) {
+        if !self.is_online(node) {
             self.trace.add_event(self.now, EventKind::OFFLINE, node);
         }
         for deferred in self.deferred.remove(&node).unwrap_or_default() {
@@ -476,27 +491,27 @@ impl Engine {
     }
 
     fn set_byzantine(&mut self, node: NodeId, byzantine: bool) -> Result<u32, Missed> {
-        require(!self.faults.crashed(node), Missed::Crashed)?;
+        require(!self.faults.is_crashed(node), Missed::Crashed)?;
         require(self.is_byzantine(node) != byzantine, Missed::Already)?;
-        let counted = self.faults.is_correct(node);
+        let was_correct = self.faults.is_correct(node);
         self.faults.toggled.insert(node, byzantine);
         let event =
             self.node_event(if byzantine { EventKind::CORRUPT } else { EventKind::RESTORE }, node);
         self.nodes.set_byzantine(node, self.now, byzantine);
-        self.mark_faulty(node, counted);
+        self.mark_faulty(node, was_correct);
         Ok(event)
     }
 
     /// Treats `node` as faulty from now on: the run no longer waits for its decision, and the
-    /// observer ignores it. `counted` says whether the node was correct until now.
-    fn mark_faulty(&mut self, node: NodeId, counted: bool) {
+    /// observer ignores it. `was_correct` says whether the node was correct until now.
+    fn mark_faulty(&mut self, node: NodeId, was_correct: bool) {
         if let Some(observer) = &mut self.observer {
             observer.correct.retain(|&id| id != node);
-            observer.repeats &=
+            observer.detects_cycles &=
                 observer.constant_lies || self.faults.is_byzantine_now(node) != Some(true);
         }
-        if counted {
-            self.decided -= u32::from(self.trace.tally().decided[node as usize].is_some());
+        if was_correct {
+            self.decided_count -= u32::from(self.trace.tally().decided[node as usize].is_some());
             self.awaited.iter_mut().for_each(|awaited| awaited.retain(|&id| id != node));
         }
     }
@@ -504,15 +519,15 @@ impl Engine {
     fn partition(&mut self, side: Vec<NodeId>) -> Result<u32, Missed> {
         require(!self.faults.partitions.contains(&side), Missed::Already)?;
         let event = self.node_event(EventKind::PARTITION, side[0]);
-        self.trace.detail(event, &side, "");
+        self.trace.add_fault_detail(event, &side, "");
         self.faults.partitions.push(side);
         Ok(event)
     }
 
-    fn cut_link(&mut self, one: NodeId, two: NodeId) -> Result<u32, Missed> {
-        require(!self.faults.is_cut(one, two), Missed::Already)?;
-        self.faults.cut_links.push((one, two));
-        Ok(self.trace.fault_on_node(self.now, EventKind::CUT_LINK, one, two))
+    fn cut_link(&mut self, one: NodeId, other: NodeId) -> Result<u32, Missed> {
+        require(!self.faults.is_cut(one, other), Missed::Already)?;
+        self.faults.cut_links.push((one, other));
+        Ok(self.trace.fault_on_node(self.now, EventKind::CUT_LINK, one, other))
     }
 
     fn heal(&mut self) -> Result<u32, Missed> {
@@ -532,31 +547,31 @@ impl Engine {
         fields: &str,
     ) -> Result<u32, Missed> {
         let from = key.sender();
-        require(self.online(from), Missed::Crashed)?;
+        require(self.is_online(from), Missed::Crashed)?;
         require(self.may_send(from), Missed::Unreached)?;
         let slot = self.nodes.forge(from, key, value, fields).ok_or(Missed::NotInjectable)?;
         let view = self.nodes.view(slot);
         let route = self.route(from, to, &view);
         let delivery = self.record_send(from, to, slot, &view, Some((view.value, route)), NONE);
-        self.launch(delivery, route);
+        self.queue_delivery(delivery, route);
         Ok(self.message_event(EventKind::INJECT, delivery, fields))
     }
 
-    fn fire(&mut self, node: NodeId, name: &str) -> Result<u32, Missed> {
-        require(!self.faults.crashed(node), Missed::Crashed)?;
+    fn fire_timer_early(&mut self, node: NodeId, name: &str) -> Result<u32, Missed> {
+        require(!self.faults.is_crashed(node), Missed::Crashed)?;
         let timer_of = |tick: Tick, queued: &Queued| match *queued {
             Queued::Wake(id, timer) if id == node && self.nodes.has_timer(id, timer, name) => {
                 Some((tick, timer))
             }
             _ => None,
         };
-        let mut next = self.queue.all().filter_map(|(tick, queued)| timer_of(tick, queued)).min();
+        let mut next = self.queue.iter().filter_map(|(tick, queued)| timer_of(tick, queued)).min();
         let (_, timer) = next.ok_or(Missed::NoTimer)?;
         self.queue.remove(|tick, queued| {
             next.take_if(|next| Some(*next) == timer_of(tick, queued)).is_some()
         });
         let event = self.node_event(EventKind::FIRE_EARLY, node);
-        self.trace.detail(event, &[], name);
+        self.trace.add_fault_detail(event, &[], name);
         self.run_node(node, event, Input::Wake(timer));
         Ok(event)
     }
@@ -564,10 +579,10 @@ impl Engine {
     /// The event's peer is the miner that acts, which differs from `node` in a pool.
     fn direct_miner(&mut self, node: NodeId, action: MinerAction) -> Result<u32, Missed> {
         let (miner, timer) = self.nodes.miner_for(node, action)?;
-        require(!self.faults.crashed(node), Missed::Crashed)?;
-        require(!self.faults.crashed(miner), Missed::PoolCrashed)?;
+        require(!self.faults.is_crashed(node), Missed::Crashed)?;
+        require(!self.faults.is_crashed(miner), Missed::PoolCrashed)?;
         // An offline miner can still find a block, but cannot send any.
-        require(action == MinerAction::Win || self.online(miner), Missed::Crashed)?;
+        require(action == MinerAction::Win || self.is_online(miner), Missed::Crashed)?;
         let kind = match action {
             MinerAction::Win => EventKind::WIN,
             MinerAction::Publish => EventKind::PUBLISH,
@@ -578,10 +593,10 @@ impl Engine {
     }
 
     fn request(&mut self, node: NodeId, command: &str) -> Result<u32, Missed> {
-        require(self.online(node), Missed::Crashed)?;
+        require(self.is_online(node), Missed::Crashed)?;
         require(self.nodes.takes_requests(node), Missed::NoRequests)?;
         let event = self.node_event(EventKind::REQUEST, node);
-        self.trace.detail(event, &[], command);
+        self.trace.add_fault_detail(event, &[], command);
         self.run_node(node, event, Input::Request(command.into()));
         Ok(event)
     }
@@ -595,20 +610,22 @@ impl Engine {
     pub(super) fn churn_is_due(&self) -> bool {
         let Some(tick) = self.faults.omissions.next_change() else { return false };
         let action = self.faults.next_action().filter(|_| self.action_is_due());
-        let next = action.map(|(tick, _)| tick).or_else(|| self.queue.earliest());
-        self.open && next.is_some_and(|it| tick <= it) && self.until.is_none_or(|it| tick < it)
+        let next = action.map(|(tick, _)| tick).or_else(|| self.queue.peek_tick());
+        self.is_open && next.is_some_and(|it| tick <= it) && self.until.is_none_or(|it| tick < it)
     }
 
     /// Applies the next churn change, taking a node offline or back online. The change is not
     /// recorded in the trace if the node has crashed.
     #[cold]
     pub(super) fn apply_churn(&mut self) {
-        let Some((tick, node)) = self.faults.omissions.change() else { return self.halt() };
+        let Some((tick, node)) = self.faults.omissions.apply_next_change() else {
+            return self.halt();
+        };
         self.now = self.now.max(tick);
-        if self.online(node) {
+        if self.is_online(node) {
             self.trace.add_event(self.now, EventKind::ONLINE, node);
             self.run_node(node, NONE, Input::Reconnect);
-        } else if !self.faults.crashed(node) {
+        } else if !self.faults.is_crashed(node) {
             self.trace.add_event(self.now, EventKind::OFFLINE, node);
         }
     }
@@ -621,30 +638,32 @@ impl Engine {
     /// reason. Only a send to another node can trigger such a crash.
     #[inline]
     pub(super) fn crash_at(&self, from: NodeId, effect: &Effect) -> Option<CrashSource> {
-        let schedule = &self.faults;
+        let faults = &self.faults;
         let adversary = &self.adversary;
-        let possible = !schedule.counts.is_empty() || adversary.crashes();
+        let possible = !faults.traffic.is_empty() || adversary.crashes();
         if !possible {
             return None;
         }
         let &Effect::Send(to, slot) = effect else { return None };
-        if to == from || !(self.open && self.online(from)) {
+        if to == from || !(self.is_open && self.is_online(from)) {
             return None;
         }
         let key = self.nodes.view(slot).key;
         // The message at which a node crashes is not counted as sent, so after a restart the same
         // schedule entry could match the next message. Let each entry crash the node only once.
         let crashes = |&index: &usize| {
-            matches!(schedule.all[index], ScheduleEntry::On(_, MessageFault::Crash(_)))
-                && schedule.outcomes[index].is_err()
+            matches!(faults.entries[index], ScheduleEntry::On(_, MessageFault::Crash(_)))
+                && faults.outcomes[index].is_err()
         };
-        if let Some(index) = schedule.on_next(from, to, &key, self.now).into_iter().find(crashes) {
+        if let Some(index) =
+            faults.entries_for_next_message(from, to, &key, self.now).into_iter().find(crashes)
+        {
             return Some(CrashSource::Entry(index));
         }
         let crashes = adversary.crashes()
             && self.is_byzantine(from)
             && adversary.has_crashed(&key, to)
-            && !schedule.crashed_by_adversary.contains(&from);
+            && !faults.crashed_by_adversary.contains(&from);
         crashes.then_some(CrashSource::Adversary)
     }
 
@@ -660,7 +679,7 @@ impl Engine {
     ) {
         let mut reached = Vec::new();
         if let CrashSource::Entry(index) = source
-            && let ScheduleEntry::On(_, MessageFault::Crash(ids)) = &self.faults.all[index]
+            && let ScheduleEntry::On(_, MessageFault::Crash(ids)) = &self.faults.entries[index]
         {
             reached.clone_from(ids);
         }
@@ -692,7 +711,7 @@ impl Engine {
         delivery: &mut Delivery,
         route: &mut Route,
     ) {
-        let ScheduleEntry::On(id, fault) = self.faults.all[index].clone() else {
+        let ScheduleEntry::On(id, fault) = self.faults.entries[index].clone() else {
             return;
         };
         let event = match fault {
@@ -707,12 +726,12 @@ impl Engine {
                 let route = Route { arrives: route.arrives + ticks, ..*route };
                 let sent = Some((view.value, route));
                 let copy = self.record_send(id.from, id.to, slot, &view, sent, delivery.cause);
-                self.faults.delayed.push(copy.number(&self.trace));
-                self.launch(copy, route);
+                self.faults.delayed.push(copy.row(&self.trace));
+                self.queue_delivery(copy, route);
                 Ok(self.message_event(EventKind::DUPLICATE, copy, ""))
             }
             MessageFault::Delay(ticks) => {
-                let number = delivery.number(&self.trace);
+                let number = delivery.row(&self.trace);
                 route.arrives += ticks;
                 self.trace.delay(number, ticks);
                 self.faults.delayed.push(number);
@@ -745,18 +764,18 @@ impl Engine {
         }
         let after = self.nodes.view(delivery.slot).value;
         if after != before {
-            self.trace.say(delivery.number(&self.trace), after);
+            self.trace.set_message_value(delivery.row(&self.trace), after);
         }
         if changed || view.meta.fields_depend_on_value {
-            self.describe_again(delivery);
+            self.record_altered_fields(delivery);
         }
         Ok(self.message_event(EventKind::ALTER, delivery, fields))
     }
 
     fn message_event(&mut self, kind: EventKind, delivery: Delivery, fields: &str) -> u32 {
         let trace = &mut self.trace;
-        let event = trace.fault_on_message(kind, delivery.number(trace), delivery.cause);
-        trace.detail(event, &[], fields);
+        let event = trace.fault_on_message(kind, delivery.row(trace), delivery.cause);
+        trace.add_fault_detail(event, &[], fields);
         event
     }
 

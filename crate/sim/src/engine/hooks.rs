@@ -115,7 +115,7 @@ impl Engine {
     /// Whether nodes may still send messages. This is `false` once the run has hit a limit or been
     /// cut off.
     pub fn is_open(&self) -> bool {
-        self.open
+        self.is_open
     }
 
     /// Whether the run has synchronous rounds, whose ends the engine announces to the nodes.
@@ -125,29 +125,29 @@ impl Engine {
 
     /// How many rounds have ended.
     pub fn rounds_ended(&self) -> Round {
-        self.ended
+        self.rounds_ended
     }
 
     /// Ends the run now.
     pub fn halt(&mut self) {
         self.limit_rounds(0);
-        self.cut();
+        self.stop_run();
     }
 
     /// Sets the time limit to `tick`, replacing any previous one. When the run stops at this limit,
     /// the nodes are not told that the remaining rounds have ended.
     pub fn end_before(&mut self, tick: Tick) {
         self.until = Some(tick);
-        self.no_rounds_after_cut = true;
+        self.skips_rounds_after_stop = true;
     }
 
     /// Lets at most `further` more rounds end.
     pub fn limit_rounds(&mut self, further: Round) {
-        self.rounds = self.rounds.min(self.ended.saturating_add(further));
+        self.rounds = self.rounds.min(self.rounds_ended.saturating_add(further));
     }
 
-    /// Fires `timer` of `node` in the current tick, after the events that are already due. A crashed
-    /// node gets it when it restarts.
+    /// Fires `timer` of `node` in the current tick, after the events that are already due. A
+    /// crashed node gets it when it restarts.
     pub fn wake(&mut self, node: NodeId, timer: Timer) {
         self.apply_effect(node, Effect::Wake(0, timer), NONE);
     }
@@ -230,7 +230,7 @@ impl Engine {
         let Some(hooks) = &mut self.hooks else { return };
         match (effect, &mut hooks.source) {
             (&Effect::Wake(ticks, _), _) => hooks.longest_timer = hooks.longest_timer.max(ticks),
-            (&Effect::Send(to, slot), Some(source)) if to != id && self.open => {
+            (&Effect::Send(to, slot), Some(source)) if to != id && self.is_open => {
                 let now = self.now;
                 let faults = &mut self.faults;
                 let id = faults.next_message(id, to);
@@ -259,7 +259,7 @@ impl Engine {
     /// Whether the next round must not end yet, because a restart, a heal or a client request is
     /// still scheduled. Rounds without messages take no time, so all remaining rounds would
     /// otherwise end before that entry is applied. Always false in a run without a `Supervisor`.
-    pub(super) fn rounds_wait(&self) -> bool {
+    pub(super) fn must_postpone_round_end(&self) -> bool {
         self.hooks.as_ref().is_some_and(|hooks| hooks.supervisor.is_some())
             && self.last_round_end == Some(self.now)
             && (self.faults.awaits_recovery() || self.faults.awaits_request())

@@ -50,7 +50,7 @@ pub trait AnyNodes: Any {
     /// Whether node `id` accepts messages from node `from`.
     fn listens(&self, id: NodeId, from: NodeId) -> bool;
     /// The current value of each node, indexed by node id.
-    fn held(&self) -> Vec<Option<Value>>;
+    fn held_values(&self) -> Vec<Option<Value>>;
     /// The values of others that node `id` remembers; see [`Node::heard`].
     fn heard(&self, id: NodeId) -> &[Option<Value>];
     /// The fields of a node's state for the trace; see `Node::state`.
@@ -164,7 +164,7 @@ impl<N: Node + 'static> AnyNodes for TypedNodes<N> {
         self.nodes[id as usize].listens(from)
     }
 
-    fn held(&self) -> Vec<Option<Value>> {
+    fn held_values(&self) -> Vec<Option<Value>> {
         self.nodes.iter().map(Node::held).collect()
     }
 
@@ -233,7 +233,7 @@ impl<N: Node + 'static> AnyNodes for TypedNodes<N> {
     }
 
     fn miner_for(&self, id: NodeId, action: MinerAction) -> Result<(NodeId, Timer), Missed> {
-        let miner = self.nodes[id as usize].mines_through().ok_or(Missed::NoMiner)?;
+        let miner = self.nodes[id as usize].pool_miner().ok_or(Missed::NoMiner)?;
         Ok((miner, self.nodes[miner as usize].timer_for(action)?))
     }
 

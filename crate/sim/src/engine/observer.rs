@@ -12,24 +12,24 @@ pub struct Observer {
     /// The ids of the nodes that are observed. A node is removed when it becomes faulty.
     pub correct: Vec<NodeId>,
     /// The input values of the nodes in `correct`, as plain numbers.
-    pub start: Vec<u8>,
+    pub inputs: Vec<u8>,
     /// The tick at which the first round ends, and the observer looks for the first time.
-    pub first: Tick,
+    pub first_round_end: Tick,
     /// The length of a round in ticks.
-    pub every: Tick,
+    pub round_ticks: Tick,
     /// The maximum number of rounds.
     pub rounds: Round,
     /// If true, the run ends when all correct nodes have decided. If false, it ends when they all
     /// hold the same value.
     pub until_decided: bool,
     /// How many more rounds the run has after the nodes have converged or decided.
-    pub after: Round,
+    pub extra_rounds: Round,
     /// If true, the observer treats a repeated state of the nodes as a cycle that will never end.
     /// That is valid if rounds are deterministic, except those in which a node reports
     /// `Effect::Chance`.
-    pub repeats: bool,
+    pub detects_cycles: bool,
     /// True if Byzantine nodes send the same values in every round. A repeated state then still
-    /// proves a cycle, so `repeats` stays on when more nodes become Byzantine.
+    /// proves a cycle, so `detects_cycles` stays on when more nodes become Byzantine.
     pub constant_lies: bool,
     /// The results so far.
     pub observation: Observation,
@@ -44,19 +44,19 @@ pub struct Observation {
     pub unanimous: Option<(Round, Value)>,
     /// The round in which the run reached its goal: all correct nodes held the same value or, if
     /// `Observer::until_decided` is set, all had decided.
-    pub reached: Option<Round>,
+    pub goal_round: Option<Round>,
     /// The number of rounds after the first agreement (`unanimous`) in which some correct node no
     /// longer held the agreed value.
-    pub lost: Round,
-    /// Set if the nodes' values repeat without agreement, as `(period, first round of the cycle)`.
-    /// With period 1 they no longer change, and with period 2 they alternate. Round 0 is the
-    /// initial state.
-    pub stuck: Option<(Round, Round)>,
+    pub lost_rounds: Round,
+    /// Set if the nodes' values repeat without agreement, as `(period, first round of the
+    /// cycle)`. With period 1 they no longer change, and with period 2 they alternate. Round 0 is
+    /// the initial state.
+    pub cycle: Option<(Round, Round)>,
     /// Whether the limit of rounds has ended the run.
     pub is_out_of_rounds: bool,
     /// The values of the correct nodes and the hidden state after each of the last two rounds,
     /// oldest first.
-    past: Vec<(Vec<u8>, HiddenState)>,
+    history: Vec<(Vec<u8>, HiddenState)>,
 }
 
 /// The part of a run's state that the values of the correct nodes do not show. A run is in a cycle
@@ -72,11 +72,11 @@ pub struct HiddenState {
 }
 
 /// What the observer concluded at the end of one round.
-pub struct Look {
+pub struct RoundObservation {
     /// Set to the value and the round if this is the first round in which all correct nodes agree.
     pub unanimous: Option<(Value, Round)>,
-    /// The number of ticks until the observer looks again, or `None` if the run ends now.
-    pub again: Option<Tick>,
+    /// The number of ticks until the next observation, or `None` if the run ends now.
+    pub next_in: Option<Tick>,
 }
 
 impl Observer {
@@ -84,14 +84,14 @@ impl Observer {
     /// one value or `rounds` rounds have passed. `inputs` is indexed by node id.
     pub fn new(correct: Vec<NodeId>, inputs: &[Value], round_ticks: Tick, rounds: Round) -> Self {
         Self {
-            start: correct.iter().map(|&node| inputs[node as usize].0).collect(),
+            inputs: correct.iter().map(|&node| inputs[node as usize].0).collect(),
             correct,
-            first: round_ticks,
-            every: round_ticks,
+            first_round_end: round_ticks,
+            round_ticks,
             rounds,
             until_decided: false,
-            after: 0,
-            repeats: false,
+            extra_rounds: 0,
+            detects_cycles: false,
             constant_lies: false,
             observation: Observation::default(),
         }
@@ -101,12 +101,18 @@ impl Observer {
     /// Call this after a fault or a random choice, when a repeated state may have a different
     /// successor.
     pub fn forget_history(&mut self) {
-        self.observation.past.clear();
+        self.observation.history.clear();
     }
 
     /// Examines the nodes at the end of a round, and decides whether the run continues. `held` has
-    /// the value of each node by id, and `decided` counts the correct nodes that have decided.
-    pub fn look(&mut self, held: &[Value], hidden: HiddenState, decided: u32) -> Look {
+    /// the value of each node by id, and `decided_count` counts the correct nodes that have
+    /// decided.
+    pub fn observe_round(
+        &mut self,
+        held: &[Value],
+        hidden: HiddenState,
+        decided_count: u32,
+    ) -> RoundObservation {
         // If all nodes are correct, copy the values without indexing. This speeds up sweeps of
         // large votes.
         let state: Vec<u8> = if self.correct.len() == held.len() {
@@ -114,52 +120,58 @@ impl Observer {
         } else {
             self.correct.iter().map(|&node| held[node as usize].0).collect()
         };
-        let seen = &mut self.observation;
-        seen.rounds += 1;
-        let round = seen.rounds;
-        let one =
-            state.first().filter(|&&one| one != ABSENT.0 && state.iter().all(|&held| held == one));
-        let one = one.map(|&one| Value(one));
-        let first = one.filter(|_| seen.unanimous.is_none()).map(|value| (value, round));
-        match (seen.unanimous, one) {
-            (None, Some(value)) => seen.unanimous = Some((round, value)),
-            (Some((_, value)), now) if now != Some(value) => seen.lost += 1,
+        let observation = &mut self.observation;
+        observation.rounds += 1;
+        let round = observation.rounds;
+        let common = state
+            .first()
+            .filter(|&&common| common != ABSENT.0 && state.iter().all(|&held| held == common));
+        let common = common.map(|&common| Value(common));
+        let first_agreement =
+            common.filter(|_| observation.unanimous.is_none()).map(|value| (value, round));
+        match (observation.unanimous, common) {
+            (None, Some(value)) => observation.unanimous = Some((round, value)),
+            (Some((_, value)), now) if now != Some(value) => observation.lost_rounds += 1,
             _ => {}
         }
-        let goal = if self.until_decided {
-            decided as usize == self.correct.len()
+        let has_reached_goal = if self.until_decided {
+            decided_count as usize == self.correct.len()
         } else {
-            seen.unanimous.is_some()
+            observation.unanimous.is_some()
         };
-        if goal && seen.reached.is_none() {
-            seen.reached = Some(round);
+        if has_reached_goal && observation.goal_round.is_none() {
+            observation.goal_round = Some(round);
         }
-        if self.repeats && !self.until_decided && seen.unanimous.is_none() {
-            seen.notice_repetition(&state, &hidden, &self.start);
+        if self.detects_cycles && !self.until_decided && observation.unanimous.is_none() {
+            observation.detect_cycle(&state, &hidden, &self.inputs);
         }
-        seen.past.push((state, hidden));
-        if seen.past.len() > 2 {
-            seen.past.remove(0);
+        observation.history.push((state, hidden));
+        if observation.history.len() > 2 {
+            observation.history.remove(0);
         }
-        let has_agreed = seen.reached.is_some_and(|reached| round >= reached + self.after);
-        let is_settled = has_agreed || seen.stuck.is_some();
-        seen.is_out_of_rounds = !is_settled && round >= self.rounds;
-        let is_over = is_settled || seen.is_out_of_rounds;
-        Look { unanimous: first, again: (!is_over).then_some(self.every) }
+        let has_agreed =
+            observation.goal_round.is_some_and(|reached| round >= reached + self.extra_rounds);
+        let is_settled = has_agreed || observation.cycle.is_some();
+        observation.is_out_of_rounds = !is_settled && round >= self.rounds;
+        let is_over = is_settled || observation.is_out_of_rounds;
+        RoundObservation {
+            unanimous: first_agreement,
+            next_in: (!is_over).then_some(self.round_ticks),
+        }
     }
 }
 
 impl Observation {
-    /// Sets `stuck` if `state` and `hidden` are the same as one or two rounds ago. `start` has the
+    /// Sets `cycle` if `state` and `hidden` are the same as one or two rounds ago. `inputs` has the
     /// inputs.
-    fn notice_repetition(&mut self, state: &[u8], hidden: &HiddenState, start: &[u8]) {
-        let Some((previous, _)) = self.past.last() else { return };
+    fn detect_cycle(&mut self, state: &[u8], hidden: &HiddenState, inputs: &[u8]) {
+        let Some((previous, _)) = self.history.last() else { return };
         let is_same = |(values, rest): &(Vec<u8>, HiddenState)| values == state && rest == hidden;
-        let Some(back) = self.past.iter().rev().position(is_same) else { return };
+        let Some(back) = self.history.iter().rev().position(is_same) else { return };
         let since = self.rounds - 1 - back as Round;
         let period = if previous == state { 1 } else { 2 };
         // If the previous round led back to the input values, the cycle includes the initial state,
         // so report round 0 as its beginning.
-        self.stuck = Some((period, if since == 1 && previous == start { 0 } else { since }));
+        self.cycle = Some((period, if since == 1 && previous == inputs { 0 } else { since }));
     }
 }

@@ -11,7 +11,7 @@ pub(super) enum Queued {
     /// The next delivery step of a message in transit.
     Message(Delivery),
     /// A node's message to itself, as `(node id, slot of the message, index of the causing event)`.
-    Own(NodeId, u32, u32),
+    SelfMessage(NodeId, u32, u32),
     Wake(NodeId, Timer),
     Observe,
     /// The end of a round in lockstep.
@@ -46,9 +46,9 @@ pub(super) struct Delivery {
 }
 
 impl Delivery {
-    /// The row of this message in the trace's message table; see [`Trace::number`].
-    pub(super) fn number(&self, trace: &Trace) -> u32 {
-        trace.number(self.sequence, self.slot)
+    /// The row of this message in the trace's message table; see [`Trace::message_row`].
+    pub(super) fn row(&self, trace: &Trace) -> u32 {
+        trace.message_row(self.sequence, self.slot)
     }
 }
 

@@ -28,14 +28,14 @@ pub(crate) struct Inboxes {
     /// The distribution of the time that a data check takes beyond the minimum, in milliseconds.
     data_check: LogNormal<f64>,
     /// For each node, the tick at which it will have handled all messages now in its inbox.
-    busy: Vec<Tick>,
+    busy_until: Vec<Tick>,
 }
 
 impl Inboxes {
     pub(super) fn new(seed: u64, nodes: u32, validation: Validation) -> Self {
         let data_check = LogNormal::new(libm::log(DATA_CHECK_MEDIAN_MS), DATA_CHECK_SIGMA);
         let data_check = data_check.expect("a finite deviation");
-        Self { seed, validation, data_check, busy: vec![0; nodes as usize] }
+        Self { seed, validation, data_check, busy_until: vec![0; nodes as usize] }
     }
 
     /// Puts a message into the inbox of `to`, and returns the tick at which `to` will have
@@ -47,10 +47,10 @@ impl Inboxes {
         meta: &MessageMeta,
         counters: [u64; 3],
     ) -> Tick {
-        let checking = self.validation_time(meta.validated, counters);
-        let busy = &mut self.busy[to as usize];
-        *busy = (*busy).max(now) + checking;
-        *busy
+        let validation_ticks = self.validation_time(meta.validated, counters);
+        let busy_until = &mut self.busy_until[to as usize];
+        *busy_until = (*busy_until).max(now) + validation_ticks;
+        *busy_until
     }
 
     fn validation_time(&self, validated: Validated, counters: [u64; 3]) -> Tick {
@@ -73,9 +73,9 @@ impl Inboxes {
 
     /// Whether a receiver rejects a message: its data is invalid, or its signature shows that it
     /// was changed.
-    pub(crate) fn rejects(&self, meta: &MessageMeta, says: Value) -> bool {
+    pub(crate) fn rejects(&self, meta: &MessageMeta, value: Value) -> bool {
         let checked = meta.validated != Validated::Nothing;
-        self.validation.rejects && checked && (meta.invalid || says == TAMPERED)
+        self.validation.rejects && checked && (meta.invalid || value == TAMPERED)
     }
 }
 

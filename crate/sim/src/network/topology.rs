@@ -10,7 +10,7 @@ use crate::{MILLION, NodeId};
 pub type Neighbours = Vec<Vec<NodeId>>;
 
 /// The maximum number of attempts to generate a random regular graph.
-const TRIES: u32 = 1_000;
+const ATTEMPTS_MAX: u32 = 1_000;
 
 /// An undirected edge, given by the ids of its two nodes.
 type Edge = (NodeId, NodeId);
@@ -22,33 +22,33 @@ struct GraphBuilder {
 
 impl GraphBuilder {
     /// A graph without edges.
-    fn none(n: u32) -> Self {
+    fn empty(n: u32) -> Self {
         Self { neighbours: vec![Vec::new(); n as usize] }
     }
 
     /// A graph with these edges.
-    fn of(n: u32, pairs: &mut dyn Iterator<Item = Edge>) -> Self {
-        let mut graph = Self::none(n);
+    fn from_edges(n: u32, pairs: &mut dyn Iterator<Item = Edge>) -> Self {
+        let mut graph = Self::empty(n);
         pairs.for_each(|pair| {
             graph.connect(pair);
         });
         graph
     }
 
-    fn index(&self, one: NodeId, two: NodeId) -> Result<usize, usize> {
-        self.neighbours[one as usize].binary_search(&two)
+    fn index(&self, one: NodeId, other: NodeId) -> Result<usize, usize> {
+        self.neighbours[one as usize].binary_search(&other)
     }
 
-    fn has(&self, (one, two): Edge) -> bool {
-        self.index(one, two).is_ok()
+    fn has_edge(&self, (one, other): Edge) -> bool {
+        self.index(one, other).is_ok()
     }
 
     /// Adds an edge unless it exists already. Returns whether it was added.
-    fn connect(&mut self, (one, two): Edge) -> bool {
-        let Err(in_one) = self.index(one, two) else { return false };
-        let Err(in_two) = self.index(two, one) else { return false };
-        self.neighbours[one as usize].insert(in_one, two);
-        self.neighbours[two as usize].insert(in_two, one);
+    fn connect(&mut self, (one, other): Edge) -> bool {
+        let Err(in_one) = self.index(one, other) else { return false };
+        let Err(in_other) = self.index(other, one) else { return false };
+        self.neighbours[one as usize].insert(in_one, other);
+        self.neighbours[other as usize].insert(in_other, one);
         true
     }
 }
@@ -88,25 +88,26 @@ pub fn client_draws(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
 
 /// Every pair of `n` nodes.
 fn pairs(n: u32) -> impl Iterator<Item = Edge> {
-    (0..n).flat_map(move |one| (one + 1..n).map(move |two| (one, two)))
+    (0..n).flat_map(move |one| (one + 1..n).map(move |other| (one, other)))
 }
 
 /// Builds a graph of the given kind with `n` nodes. Only random graphs use `seed`.
 fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
     match kind {
-        Graph::Complete => GraphBuilder::of(n, &mut pairs(n)),
+        Graph::Complete => GraphBuilder::from_edges(n, &mut pairs(n)),
         Graph::Ring => {
             let pairs = (0..n).map(|node| (node, (node + 1) % n));
-            GraphBuilder::of(n, &mut pairs.filter(|(one, two)| one != two))
+            GraphBuilder::from_edges(n, &mut pairs.filter(|(one, other)| one != other))
         }
         Graph::Grid => grid(n),
         Graph::Random { p } => {
-            let edge = |one, two| draw(seed, Purpose::TOPOLOGY, &[u64::from(one), u64::from(two)]);
-            let chosen = |&(one, two): &Edge| below(MILLION, edge(one, two)) < *p;
-            GraphBuilder::of(n, &mut pairs(n).filter(chosen))
+            let edge =
+                |one, other| draw(seed, Purpose::TOPOLOGY, &[u64::from(one), u64::from(other)]);
+            let chosen = |&(one, other): &Edge| below(MILLION, edge(one, other)) < *p;
+            GraphBuilder::from_edges(n, &mut pairs(n).filter(chosen))
         }
         Graph::Regular { degree } => regular(n, *degree, &mut Stream::new(seed, Purpose::TOPOLOGY)),
-        Graph::Listed(edges) => GraphBuilder::of(n, &mut edges.iter().copied()),
+        Graph::Listed(edges) => GraphBuilder::from_edges(n, &mut edges.iter().copied()),
     }
 }
 
@@ -116,7 +117,7 @@ fn grid(n: u32) -> GraphBuilder {
     let right = (0..n).filter(|node| (node + 1) % width != 0 && node + 1 < n);
     let below = (0..n).filter(|node| node + width < n);
     let right = right.map(|node| (node, node + 1));
-    GraphBuilder::of(n, &mut right.chain(below.map(|node| (node, node + width))))
+    GraphBuilder::from_edges(n, &mut right.chain(below.map(|node| (node, node + width))))
 }
 
 /// Builds a random graph in which every node has `degree` neighbours. Edge ends are paired at
@@ -124,31 +125,34 @@ fn grid(n: u32) -> GraphBuilder {
 /// dense graph is built as the complement of a sparse one.
 fn regular(n: u32, degree: u32, stream: &mut Stream) -> GraphBuilder {
     if degree > (n - 1) / 2 {
-        let gaps = regular(n, n - 1 - degree, stream);
-        return GraphBuilder::of(n, &mut pairs(n).filter(|&pair| !gaps.has(pair)));
+        let complement = regular(n, n - 1 - degree, stream);
+        return GraphBuilder::from_edges(
+            n,
+            &mut pairs(n).filter(|&pair| !complement.has_edge(pair)),
+        );
     }
-    (0..TRIES)
+    (0..ATTEMPTS_MAX)
         .find_map(|_| pair_stubs(n, degree, stream))
         .expect("a graph in which every node has at most half of all neighbours is soon found")
 }
 
 fn pair_stubs(n: u32, degree: u32, stream: &mut Stream) -> Option<GraphBuilder> {
     let mut stubs: Vec<NodeId> = (0..n).flat_map(|node| (0..degree).map(move |_| node)).collect();
-    let mut graph = GraphBuilder::none(n);
+    let mut graph = GraphBuilder::empty(n);
     while !stubs.is_empty() {
-        let mut left = Vec::new();
+        let mut unpaired = Vec::new();
         stream.shuffle(&mut stubs);
         for pair in stubs.chunks_exact(2) {
             if pair[0] == pair[1] || !graph.connect((pair[0], pair[1])) {
-                left.extend_from_slice(pair);
+                unpaired.extend_from_slice(pair);
             }
         }
-        let suitable = |pair: Edge| pair.0 != pair.1 && !graph.has(pair);
-        let free_pair = |(i, j): Edge| suitable((left[i as usize], left[j as usize]));
-        if !left.is_empty() && !pairs(left.len() as u32).any(free_pair) {
+        let suitable = |pair: Edge| pair.0 != pair.1 && !graph.has_edge(pair);
+        let free_pair = |(i, j): Edge| suitable((unpaired[i as usize], unpaired[j as usize]));
+        if !unpaired.is_empty() && !pairs(unpaired.len() as u32).any(free_pair) {
             return None;
         }
-        stubs = left;
+        stubs = unpaired;
     }
     Some(graph)
 }
@@ -198,29 +202,29 @@ impl Graph {
 }
 
 /// The connected components of the first `n` nodes, each in ascending order.
-pub fn groups(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
+pub fn components(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
     let mut seen = vec![false; neighbours.len()];
     // Mark the clients as seen: they do not relay messages, so they cannot connect two components.
     seen[n as usize..].fill(true);
-    let mut groups = Vec::new();
+    let mut components = Vec::new();
     for first in 0..n {
-        let mut group = Vec::new();
+        let mut component = Vec::new();
         let mut next = vec![first];
         while let Some(node) = next.pop() {
             if !std::mem::replace(&mut seen[node as usize], true) {
-                group.push(node);
+                component.push(node);
                 next.extend(&neighbours[node as usize]);
             }
         }
-        group.sort_unstable();
-        groups.push(group);
+        component.sort_unstable();
+        components.push(component);
     }
-    groups.retain(|group| !group.is_empty());
-    groups
+    components.retain(|component| !component.is_empty());
+    components
 }
 
 /// Estimates the work of building `graph` with `n` nodes, as the number of random draws or edges.
-pub fn draws(graph: &Graph, n: u32) -> u64 {
+pub fn build_cost(graph: &Graph, n: u32) -> u64 {
     let n = u64::from(n);
     match *graph {
         Graph::Complete | Graph::Random { .. } => n * (n - 1) / 2,

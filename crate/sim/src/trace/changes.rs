@@ -61,7 +61,7 @@ impl Trace {
     /// Whether changes of node states and timers are still being recorded.
     #[inline]
     pub(crate) fn keeps_changes(&self) -> bool {
-        self.observes() && self.changes.truncated.is_none()
+        self.keeps_fields() && self.changes.truncated.is_none()
     }
 
     /// Records the fields in which the state of a node differs from its last one.

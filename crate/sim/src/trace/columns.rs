@@ -122,7 +122,7 @@ pub(super) fn append<T>(column: &mut Vec<T>, value: T) {
 }
 
 impl MessageDetails {
-    fn lengthen(&mut self) {
+    fn push_zero_row(&mut self) {
         append(&mut self.subject_id, 0);
         append(&mut self.bytes, 0);
         self.handled.push(0);
@@ -163,9 +163,9 @@ impl Messages {
     }
 
     /// Appends a row of zeros, also to the optional `details` columns if `network_columns` is set.
-    pub(super) fn lengthen(&mut self, network_columns: bool) {
+    pub(super) fn push_zero_row(&mut self, network_columns: bool) {
         if network_columns {
-            self.details.lengthen();
+            self.details.push_zero_row();
         }
         append(&mut self.from, 0);
         append(&mut self.to, 0);

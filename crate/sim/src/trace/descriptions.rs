@@ -43,25 +43,29 @@ impl Trace {
 
     /// Records the kind and the fields of the next message, or replaces those of an earlier one.
     pub fn describe(&mut self, message: u32, kind: MessageKind, fields: impl FnOnce() -> Fields) {
-        let all = &mut self.descriptions;
-        let index = all.kinds.iter().position(|known| *known == kind).unwrap_or(all.kinds.len());
-        if index == all.kinds.len() && index < KINDS_MAX {
-            all.kinds.push(kind);
+        let descriptions = &mut self.descriptions;
+        let index = descriptions
+            .kinds
+            .iter()
+            .position(|known| *known == kind)
+            .unwrap_or(descriptions.kinds.len());
+        if index == descriptions.kinds.len() && index < KINDS_MAX {
+            descriptions.kinds.push(kind);
         }
-        match all.kind.get_mut(message as usize) {
+        match descriptions.kind.get_mut(message as usize) {
             Some(known) => *known = index as u8,
-            None => append(&mut all.kind, index as u8),
+            None => append(&mut descriptions.kind, index as u8),
         }
-        if all.truncated.is_some_and(|first| message >= first) {
+        if descriptions.truncated.is_some_and(|first| message >= first) {
             return;
         }
         let fields = fields();
         let json = fields.to_json();
-        all.cost += fields.cost.max(json.len());
-        if all.cost > BYTES_MAX && message as usize >= all.fields.count() {
-            all.truncated = Some(message);
-        } else if !json.is_empty() || (message as usize) < all.fields.count() {
-            all.fields.set(message as usize, &json);
+        descriptions.cost += fields.cost.max(json.len());
+        if descriptions.cost > BYTES_MAX && message as usize >= descriptions.fields.count() {
+            descriptions.truncated = Some(message);
+        } else if !json.is_empty() || (message as usize) < descriptions.fields.count() {
+            descriptions.fields.set(message as usize, &json);
         }
     }
 }

@@ -31,35 +31,35 @@ impl Digest {
 
     #[inline]
     pub(super) fn add(&mut self, event: &Event) {
-        self.number(event.time, 8);
-        self.byte(event.kind.0.into(), 1);
-        self.number(event.from.into(), 4);
-        self.number(event.to.into(), 4);
-        self.byte(event.value.into(), 1);
-        self.number(event.round.into(), 2);
+        self.add_number(event.time, 8);
+        self.add_padded_byte(event.kind.0.into(), 1);
+        self.add_number(event.from.into(), 4);
+        self.add_number(event.to.into(), 4);
+        self.add_padded_byte(event.value.into(), 1);
+        self.add_number(event.round.into(), 2);
         if event.subject_id != NONE {
-            self.number(event.subject_id.into(), 4);
+            self.add_number(event.subject_id.into(), 4);
         }
     }
 
     /// Hashes `number` as `bytes` little-endian bytes. The high bytes that are zero are hashed in
     /// one step.
     #[inline]
-    fn number(&mut self, mut number: u64, mut bytes: usize) {
+    fn add_number(&mut self, mut number: u64, mut bytes: usize) {
         while number >> 16 != 0 {
-            self.byte(number & 0xff, 1);
-            self.byte(number >> 8 & 0xff, 1);
+            self.add_padded_byte(number & 0xff, 1);
+            self.add_padded_byte(number >> 8 & 0xff, 1);
             number >>= 16;
             bytes -= 2;
         }
-        self.byte(number & 0xff, 1);
-        self.byte(number >> 8, bytes - 1);
+        self.add_padded_byte(number & 0xff, 1);
+        self.add_padded_byte(number >> 8, bytes - 1);
     }
 
     /// Hashes `byte` followed by zero bytes, `bytes` bytes in total. In FNV-1a a zero byte only
     /// multiplies by the prime, so one multiplication by a power covers them all.
     #[inline]
-    fn byte(&mut self, byte: u64, bytes: usize) {
+    fn add_padded_byte(&mut self, byte: u64, bytes: usize) {
         self.0 = (self.0 ^ byte).wrapping_mul(POWERS[bytes]);
     }
 

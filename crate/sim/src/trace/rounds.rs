@@ -28,7 +28,7 @@ pub struct RoundSpan {
 impl Trace {
     /// Records that the engine announced the end of the next round at `now`.
     pub(crate) fn announce_round_end(&mut self, now: Tick) {
-        if self.keeps_all() {
+        if self.keeps_all_events() {
             self.announced_ends.push(now);
         }
     }
@@ -40,7 +40,7 @@ impl Trace {
     }
 
     /// The rounds of a run in lockstep, without those that would begin after its last event.
-    pub fn rounds_in_lockstep(&self) -> Vec<RoundSpan> {
+    pub fn lockstep_round_spans(&self) -> Vec<RoundSpan> {
         let mut spans = self.spans(&self.announced_ends);
         spans.retain(|span| span.from < span.to);
         spans
@@ -48,7 +48,7 @@ impl Trace {
 
     /// Computes the rounds for protocols such as OM(m), whose nodes relay each message at once. A
     /// round ends when its last message arrives.
-    pub fn rounds_of_relays(&self) -> Vec<RoundSpan> {
+    pub fn relay_round_spans(&self) -> Vec<RoundSpan> {
         let mut ends = vec![0; usize::from(self.tally().rounds) + 1];
         for (&round, arrived) in self.messages.round.iter().zip(self.messages.arrived.iter()) {
             if let Some(end) = ends.get_mut(usize::from(round)) {
@@ -62,7 +62,7 @@ impl Trace {
     /// round ends when the engine announces its end, or when the last node sends its first message
     /// of the next round. Set `sends_ahead` if the run's final messages belong to a round that
     /// never takes place.
-    pub fn rounds_of_nodes(&self, sends_ahead: bool) -> Vec<RoundSpan> {
+    pub fn node_round_spans(&self, sends_ahead: bool) -> Vec<RoundSpan> {
         let messages = &self.messages;
         let kinds = [EventKind::HOLD, EventKind::DECIDE, EventKind::TOSS, EventKind::UNANIMOUS];
         let sent = messages.round.iter().map(|round| round.saturating_sub(sends_ahead.into()));

@@ -43,13 +43,13 @@ impl Ticks {
         (0..self.len()).map(|index| self.at(index))
     }
 
-    /// The index of the first tick for which `before` is false. The ticks must be ascending.
-    pub fn partition_point(&self, before: impl Fn(Tick) -> bool) -> usize {
+    /// The index of the first tick for which `is_before` is false. The ticks must be ascending.
+    pub fn partition_point(&self, is_before: impl Fn(Tick) -> bool) -> usize {
         let mut low = 0;
         let mut high = self.len();
         while low < high {
             let middle = low + (high - low) / 2;
-            if before(self.at(middle)) { low = middle + 1 } else { high = middle }
+            if is_before(self.at(middle)) { low = middle + 1 } else { high = middle }
         }
         low
     }
@@ -70,8 +70,8 @@ impl Ticks {
     pub(super) fn set(&mut self, index: usize, tick: Tick) {
         let fits = tick < Tick::from(u32::MAX) || tick == Tick::MAX;
         if !fits && self.high.is_empty() {
-            let beyond = |&low: &u32| if low == u32::MAX { u32::MAX } else { 0 };
-            self.high = self.low.iter().map(beyond).collect();
+            let high_bits = |&low: &u32| if low == u32::MAX { u32::MAX } else { 0 };
+            self.high = self.low.iter().map(high_bits).collect();
         }
         self.low[index] = tick as u32;
         if let Some(high) = self.high.get_mut(index) {

@@ -35,17 +35,16 @@ pub struct Sent<'a> {
 }
 
 impl Trace {
-    /// The row of a message in the message table. If all messages are kept, this is its serial
-    /// number `sequence`. Otherwise it is its `slot`, so that rows are reused and the table stays
-    /// small.
+    /// The row of a message in the message table. If all messages are kept, this is its sequence
+    /// number. Otherwise it is its `slot`, so that rows are reused and the table stays small.
     #[inline]
-    pub fn number(&self, sequence: u32, slot: u32) -> u32 {
-        if self.keeps_all() { sequence } else { slot }
+    pub fn message_row(&self, sequence: u32, slot: u32) -> u32 {
+        if self.keeps_all_events() { sequence } else { slot }
     }
 
     /// Records that a node sends a message, and returns the index of the `SEND` event.
     pub fn send(&mut self, sent: &Sent, route: Route) -> u32 {
-        let message = self.message(sent, route, Outcome::Pending);
+        let message = self.add_message(sent, route, Outcome::Pending);
         let tally = &mut self.tally;
         tally.sent += 1;
         tally.rounds = tally.rounds.max(sent.view.key.round());
@@ -54,8 +53,8 @@ impl Trace {
 
     /// Records that a Byzantine node withholds a message, and returns the index of the event.
     pub(crate) fn withhold(&mut self, sent: &Sent) -> u32 {
-        let never = Route { departs: sent.now, arrives: sent.now, lost: false };
-        let message = self.message(sent, never, Outcome::Withheld);
+        let unsent_route = Route { departs: sent.now, arrives: sent.now, lost: false };
+        let message = self.add_message(sent, unsent_route, Outcome::Withheld);
         self.message_event(sent.now, EventKind::WITHHOLD, message, sent.cause)
     }
 
@@ -66,7 +65,7 @@ impl Trace {
 
     /// Records that a message reaches its receiver's inbox, where it has to wait.
     pub(crate) fn arrive(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
-        if self.keeps_all() {
+        if self.keeps_all_events() {
             self.messages.arrived.set(message as usize, now);
         }
         self.message_event(now, EventKind::ARRIVE, message, cause)
@@ -76,14 +75,14 @@ impl Trace {
     /// or rejected it.
     pub(crate) fn handle(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
         let kind = if outcome == Outcome::Delivered { EventKind::HANDLE } else { outcome.kind() };
-        self.conclude(now, message, outcome);
+        self.record_outcome(now, message, outcome);
         self.message_event(now, kind, message, cause)
     }
 
     /// Records the final outcome of a message that did not wait in an inbox, such as delivered,
     /// lost or cut off.
     pub fn end(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
-        if self.keeps_all() {
+        if self.keeps_all_events() {
             let messages = &mut self.messages;
             let index = message as usize;
             messages.arrived.set(index, now);
@@ -92,11 +91,11 @@ impl Trace {
                 messages.departed.set(index, departed);
             }
         }
-        self.conclude(now, message, outcome);
+        self.record_outcome(now, message, outcome);
         self.message_event(now, outcome.kind(), message, cause)
     }
 
-    fn conclude(&mut self, now: Tick, message: u32, outcome: Outcome) {
+    fn record_outcome(&mut self, now: Tick, message: u32, outcome: Outcome) {
         let index = message as usize;
         let tally = &mut self.tally;
         if outcome == Outcome::Delivered {
@@ -105,7 +104,7 @@ impl Trace {
         } else {
             tally.dropped += 1;
         }
-        if self.keeps_all() {
+        if self.keeps_all_events() {
             self.messages.outcome[index] = outcome as u8;
             if self.network_columns {
                 self.messages.details.handled.set(index, now);
@@ -121,7 +120,7 @@ impl Trace {
         let subject_id = NONE;
         let event = Event { time: now, kind, from, to: node, value: NO_VALUE, round, subject_id };
         let index = self.push(&event, node, from, NONE, NONE);
-        if self.keeps_all() {
+        if self.keeps_all_events() {
             self.silences.push((index, *path));
         }
         index
@@ -153,7 +152,7 @@ impl Trace {
 
     /// Sets the totals of a run that is computed without the engine: it has reached the tick `now`,
     /// with `sent` messages in `rounds` rounds.
-    pub fn count_messages(&mut self, now: Tick, sent: u32, rounds: Round) {
+    pub fn set_message_totals(&mut self, now: Tick, sent: u32, rounds: Round) {
         self.ticks = now;
         self.tally.sent = sent;
         self.tally.rounds = rounds;
@@ -179,14 +178,14 @@ impl Trace {
         self.push(&event, node, to, NONE, cause);
     }
 
-    fn message(&mut self, sent: &Sent, route: Route, outcome: Outcome) -> u32 {
-        let number = self.number(self.numbered, sent.slot);
-        self.numbered += 1;
-        while self.messages.from.len() <= number as usize {
-            self.messages.lengthen(self.network_columns);
+    fn add_message(&mut self, sent: &Sent, route: Route, outcome: Outcome) -> u32 {
+        let row = self.message_row(self.message_count, sent.slot);
+        self.message_count += 1;
+        while self.messages.from.len() <= row as usize {
+            self.messages.push_zero_row(self.network_columns);
         }
         let messages = &mut self.messages;
-        let index = number as usize;
+        let index = row as usize;
         messages.from[index] = sent.from;
         messages.to[index] = sent.to;
         messages.value[index] = sent.value.map_or(NO_VALUE, |value| value.0);
@@ -197,10 +196,10 @@ impl Trace {
             details.subject_id[index] = sent.view.meta.subject_id.unwrap_or(NONE);
             details.bytes[index] = sent.view.meta.bytes;
         }
-        if self.keeps_all() {
+        if self.keeps_all_events() {
             self.write_details(index, sent, route, outcome);
         }
-        number
+        row
     }
 
     /// Writes the columns of a message that are needed only if the whole trace is kept.
@@ -250,7 +249,7 @@ impl Trace {
         message: u32,
         cause: u32,
     ) -> u32 {
-        if self.record == Record::SumsOnly {
+        if self.record == Record::TotalsWithoutDigest {
             return self.count_event(time);
         }
         let index = message as usize;
@@ -258,7 +257,7 @@ impl Trace {
         let to = self.messages.to[index];
         let value = self.messages.value[index];
         let round = self.messages.round[index];
-        let reaches = matches!(
+        let is_at_receiver = matches!(
             kind,
             EventKind::ARRIVE
                 | EventKind::HANDLE
@@ -267,7 +266,7 @@ impl Trace {
                 | EventKind::REJECT
                 | EventKind::LATE
         );
-        let (node, peer) = if reaches { (to, from) } else { (from, to) };
+        let (node, peer) = if is_at_receiver { (to, from) } else { (from, to) };
         let details = self.messages.details.subject_id.get(index);
         let subject_id = details.copied().unwrap_or(NONE);
         let event = Event { time, kind, from, to, value, round, subject_id };
@@ -276,8 +275,8 @@ impl Trace {
 
     fn count_event(&mut self, time: Tick) -> u32 {
         self.ticks = time;
-        self.length += 1;
-        self.length - 1
+        self.event_count += 1;
+        self.event_count - 1
     }
 
     pub(super) fn push(
@@ -288,12 +287,12 @@ impl Trace {
         message: u32,
         cause: u32,
     ) -> u32 {
-        let number = self.count_event(event.time);
-        if self.record != Record::SumsOnly {
+        let index = self.count_event(event.time);
+        if self.record != Record::TotalsWithoutDigest {
             self.digest.add(event);
         }
-        if message != NONE && !self.keeps_all() {
-            return number;
+        if message != NONE && !self.keeps_all_events() {
+            return index;
         }
         let events = &mut self.events;
         events.time.push(event.time);
@@ -307,7 +306,7 @@ impl Trace {
         if self.network_columns {
             append(&mut events.subject_id, event.subject_id);
         }
-        number
+        index
     }
 }
 
@@ -325,14 +324,14 @@ pub struct FaultDetail {
 
 impl Trace {
     /// Adds details to the event of a fault.
-    pub(crate) fn detail(&mut self, event: u32, side: &[NodeId], payload: &str) {
-        if self.keeps_all() && !(side.is_empty() && payload.is_empty()) {
+    pub(crate) fn add_fault_detail(&mut self, event: u32, side: &[NodeId], payload: &str) {
+        if self.keeps_all_events() && !(side.is_empty() && payload.is_empty()) {
             self.faults.push(FaultDetail { event, side: side.into(), payload: payload.into() });
         }
     }
 
     /// Changes the value of a message.
-    pub(crate) fn say(&mut self, message: u32, value: Value) {
+    pub(crate) fn set_message_value(&mut self, message: u32, value: Value) {
         self.messages.value[message as usize] = value.0;
     }
 

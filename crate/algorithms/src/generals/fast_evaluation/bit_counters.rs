@@ -10,14 +10,14 @@ impl<const P: usize> BitCounters<P> {
     const HALF: u64 = 1 << (P - 1);
 
     /// Creates counters that all have the value `count`.
-    pub(super) fn all(count: u64) -> Self {
+    pub(super) fn splat(count: u64) -> Self {
         Self(std::array::from_fn(|digit| (count >> digit & 1).wrapping_neg()))
     }
 
-    /// Creates counters whose top bit becomes set after `need` increments. At most `HALF - 1`
+    /// Creates counters whose top bit becomes set after `threshold` increments. At most `HALF - 1`
     /// further increments may follow, or the counters overflow.
-    pub(super) fn full_with(need: u32) -> Self {
-        Self::all(Self::HALF - u64::from(need).min(Self::HALF))
+    pub(super) fn with_threshold(threshold: u32) -> Self {
+        Self::splat(Self::HALF - u64::from(threshold).min(Self::HALF))
     }
 
     /// Adds one to the counters in the mask.
@@ -51,18 +51,19 @@ impl<const P: usize> BitCounters<P> {
     /// The mask of the counters that have not reached `HALF`, but could reach it with `votes` more
     /// increments.
     #[inline]
-    pub(super) fn undecided(&self, votes: u32) -> u64 {
+    pub(super) fn can_still_fill(&self, votes: u32) -> u64 {
         self.at_least(Self::HALF as u32 - votes) & !self.full()
     }
 
-    /// The mask of the counters whose value is at least `need`, which must be below `2 * HALF`.
+    /// The mask of the counters whose value is at least `threshold`, which must be below `2 *
+    /// HALF`.
     #[inline]
-    fn at_least(&self, need: u32) -> u64 {
+    fn at_least(&self, threshold: u32) -> u64 {
         let digits = self.0.iter().enumerate();
-        // Written without a branch, because `need` changes from path to path and would be
+        // Written without a branch, because `threshold` changes from path to path and would be
         // mispredicted.
         digits.fold(u64::MAX, |reached, (index, digit)| {
-            let zero = u64::from(need >> index & 1).wrapping_sub(1);
+            let zero = u64::from(threshold >> index & 1).wrapping_sub(1);
             (reached & digit) | ((reached | digit) & zero)
         })
     }
@@ -90,7 +91,7 @@ mod tests {
     #[test]
     fn each_counter_counts_its_own_votes() {
         let masks = [0b1011_u64, 0b0110, u64::MAX, 1 << 63, 0b1010];
-        let mut counters = BitCounters::<4>::all(2);
+        let mut counters = BitCounters::<4>::splat(2);
         for mask in masks {
             counters.add(mask);
         }
@@ -98,9 +99,9 @@ mod tests {
             let votes = masks.iter().filter(|&mask| mask >> index & 1 == 1).count() as u64;
             assert_eq!(counters.count(index), 2 + votes);
             assert_eq!(counters.full() >> index & 1 == 1, 2 + votes >= 8);
-            for need in 0..16 {
-                let reached = counters.at_least(need) >> index & 1 == 1;
-                assert_eq!(reached, 2 + votes >= u64::from(need));
+            for threshold in 0..16 {
+                let reached = counters.at_least(threshold) >> index & 1 == 1;
+                assert_eq!(reached, 2 + votes >= u64::from(threshold));
             }
         }
         assert_eq!(set_bits(0b1001_0010).collect::<Vec<_>>(), [1, 4, 7]);
@@ -108,10 +109,10 @@ mod tests {
 
     #[test]
     fn a_counter_is_full_after_as_many_votes_as_it_needs() {
-        for need in 0..=9 {
-            let mut counters = BitCounters::<4>::full_with(need);
+        for threshold in 0..=9 {
+            let mut counters = BitCounters::<4>::with_threshold(threshold);
             for votes in 0..=7 {
-                assert_eq!(counters.full() & 1 == 1, votes >= need, "{votes} of {need}");
+                assert_eq!(counters.full() & 1 == 1, votes >= threshold, "{votes} of {threshold}");
                 counters.add(1);
             }
         }

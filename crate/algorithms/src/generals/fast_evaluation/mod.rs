@@ -45,7 +45,7 @@ pub struct OmEvaluation {
 
 impl OmEvaluation {
     /// Each general's decision under `rule`.
-    pub fn by(&self, rule: Rule) -> &[Option<Value>] {
+    pub fn decisions(&self, rule: Rule) -> &[Option<Value>] {
         match rule {
             Rule::Recursive => &self.recursive,
             Rule::Flat => &self.flat,
@@ -66,7 +66,7 @@ pub fn evaluate(scenario: &Scenario) -> Option<OmEvaluation> {
 pub fn decisions(scenario: &Scenario, cost_max: u128) -> Option<Vec<Option<Value>>> {
     let evaluator = Evaluator::new(scenario).filter(|it| it.cost() <= cost_max)?;
     let attackers =
-        Walk { evaluator, lies: &StrategyMasks::new(scenario), counter: &mut Pruned }.run();
+        Traversal { evaluator, lies: &StrategyMasks::new(scenario), counter: &mut NoCounts }.run();
     Some(evaluator.decisions(attackers, evaluator.loyal_lieutenants()))
 }
 
@@ -91,8 +91,8 @@ impl Evaluator {
     /// limit.
     pub fn new(scenario: &Scenario) -> Option<Self> {
         let om: &OmConfig = scenario.config();
-        let small = scenario.n <= 64 && om.m < HOPS_MAX as u32;
-        (small && scenario.is_reliable() && scenario.until.is_none()).then(|| Self {
+        let fits_masks = scenario.n <= 64 && om.m < HOPS_MAX as u32;
+        (fits_masks && scenario.is_reliable() && scenario.until.is_none()).then(|| Self {
             n: scenario.n,
             m: om.m,
             attack: om.order == ATTACK,
@@ -145,25 +145,26 @@ impl Evaluator {
         // Work from the longest relay paths to the shortest. For a path of `hops` hops, compute how
         // many paths must be visited from there, indexed by the number of traitors that are not on
         // the path.
-        let mut longer = vec![1_u128; traitors as usize + 1];
+        let mut longer_path_costs = vec![1_u128; traitors as usize + 1];
         for hops in (1..=self.m).rev() {
-            let mut these = Vec::with_capacity(longer.len());
-            for left in 0..=traitors {
+            let mut path_costs = Vec::with_capacity(longer_path_costs.len());
+            for traitors_left in 0..=traitors {
                 // How many of the lieutenants on the path are loyal.
-                let on_path = (hops - 1).saturating_sub(traitors - left);
+                let on_path = (hops - 1).saturating_sub(traitors - traitors_left);
                 let loyal = (self.n - 1 - traitors).saturating_sub(on_path);
                 let mut sum = 1;
-                if left > 0 {
-                    sum += u128::from(left) * longer[left as usize - 1];
+                if traitors_left > 0 {
+                    sum +=
+                        u128::from(traitors_left) * longer_path_costs[traitors_left as usize - 1];
                 }
-                if !self.tolerates(left) {
-                    sum += u128::from(loyal) * longer[left as usize];
+                if !self.tolerates(traitors_left) {
+                    sum += u128::from(loyal) * longer_path_costs[traitors_left as usize];
                 }
-                these.push(sum);
+                path_costs.push(sum);
             }
-            longer = these;
+            longer_path_costs = path_costs;
         }
-        longer[traitors as usize]
+        longer_path_costs[traitors as usize]
     }
 
     /// What `sender` sends to each general in the mask `to`, after receiving a value along the path
@@ -188,11 +189,11 @@ impl Evaluator {
     /// under both the recursive and the flat rule.
     fn evaluate(&self, lies: &StrategyMasks) -> OmEvaluation {
         let mut counts = ReportCounts::new();
-        let attackers = Walk { evaluator: *self, lies, counter: &mut counts }.run();
+        let attackers = Traversal { evaluator: *self, lies, counter: &mut counts }.run();
         let rounds = 1..=self.m + 1;
-        let all: u64 = rounds.clone().map(|round| self.messages_in(round)).sum();
-        let each = all / u64::from(self.n - 1).max(1);
-        let heard = |id| if id == COMMANDER { [0, 0] } else { counts.reports(id, each) };
+        let message_total: u64 = rounds.clone().map(|round| self.messages_in(round)).sum();
+        let per_lieutenant = message_total / u64::from(self.n - 1).max(1);
+        let heard = |id| if id == COMMANDER { [0, 0] } else { counts.reports(id, per_lieutenant) };
         let heard: Vec<[u64; 2]> = (0..self.n).map(heard).collect();
         let sent = |round| self.messages_in(round) - counts.silent[round as usize];
         OmEvaluation {
@@ -219,10 +220,10 @@ impl Evaluator {
     }
 
     /// Expands bit masks into one decision per general: ATTACK for those in `attack`, RETREAT for
-    /// the others, and `None` for those not in `whose`.
-    fn decisions(&self, attack: u64, whose: u64) -> Vec<Option<Value>> {
+    /// the others, and `None` for those not in `deciders`.
+    fn decisions(&self, attack: u64, deciders: u64) -> Vec<Option<Value>> {
         let value = |id: u32| if attack >> id & 1 == 1 { ATTACK } else { RETREAT };
-        (0..self.n).map(|id| (whose >> id & 1 == 1).then(|| value(id))).collect()
+        (0..self.n).map(|id| (deciders >> id & 1 == 1).then(|| value(id))).collect()
     }
 }
 
@@ -230,13 +231,13 @@ impl Evaluator {
 /// generals that are not on the current path, and `heard` those of them that received ATTACK along
 /// it. If the traversal skips paths, its result is correct only for the generals in the mask
 /// `wanted`.
-struct Walk<'a, C> {
+struct Traversal<'a, C> {
     evaluator: Evaluator,
     lies: &'a StrategyMasks,
     counter: &'a mut C,
 }
 
-impl<C: ReportCounter> Walk<'_, C> {
+impl<C: ReportCounter> Traversal<'_, C> {
     /// Runs the traversal, and returns the mask of the lieutenants that decide ATTACK under OM(m).
     fn run(&mut self) -> u64 {
         let om = self.evaluator;
@@ -278,27 +279,29 @@ impl<C: ReportCounter> Walk<'_, C> {
         // All loyal receivers get the same vote from a loyal relay, either because this is the last
         // round or by Lemma 1 of Lamport et al. In that case only the traitors' votes need to be
         // computed.
-        let settled = LAST || (C::PRUNES && om.lemma_1_applies(to));
-        let mut relays = if settled { to & om.traitors } else { to };
-        let common = (heard & !relays).count_ones();
-        let need = ((om.n - u32::from(path.round())) / 2 + 1).saturating_sub(common);
-        if C::PRUNES && (need == 0 || need > relays.count_ones()) {
-            return if need == 0 { to } else { 0 };
+        let loyal_votes_are_known = LAST || (C::PRUNES && om.lemma_1_applies(to));
+        let mut relays = if loyal_votes_are_known { to & om.traitors } else { to };
+        let loyal_attack_votes = (heard & !relays).count_ones();
+        let threshold =
+            ((om.n - u32::from(path.round())) / 2 + 1).saturating_sub(loyal_attack_votes);
+        if C::PRUNES && (threshold == 0 || threshold > relays.count_ones()) {
+            return if threshold == 0 { to } else { 0 };
         }
         if C::PRUNES
             && LAST
-            && let Some(sent) = self.lies.last_round()
+            && let Some(sent) = self.lies.attack_receivers_by_value()
         {
-            return majority_of_groups(need, [relays & !heard, relays & heard], sent) & to;
+            return majority_of_groups(threshold, [relays & !heard, relays & heard], sent) & to;
         }
-        let mut votes = BitCounters::<DIGITS>::full_with(need);
+        let mut votes = BitCounters::<DIGITS>::with_threshold(threshold);
         votes.add(heard & relays);
         self.counter.attack(heard & relays);
-        self.counter.attack_to_all(common);
+        self.counter.attack_to_all(loyal_attack_votes);
         while relays != 0 {
             // Further votes matter only to a general whose majority is still open.
-            let open = if C::PRUNES { wanted & votes.undecided(relays.count_ones()) } else { to };
-            if open == 0 {
+            let undecided =
+                if C::PRUNES { wanted & votes.can_still_fill(relays.count_ones()) } else { to };
+            if undecided == 0 {
                 break;
             }
             // Visit traitors first, because more of the paths through a traitor can be skipped:
@@ -306,7 +309,7 @@ impl<C: ReportCounter> Walk<'_, C> {
             let traitors = relays & om.traitors;
             let relay = if LAST || traitors == 0 { relays } else { traitors }.trailing_zeros();
             relays &= !(1 << relay);
-            let rest = if LAST { open } else { to } & !(1 << relay);
+            let rest = if LAST { undecided } else { to } & !(1 << relay);
             let sent = om.sent(self.lies, Some(path), relay, heard >> relay & 1 == 1, rest);
             self.counter.silence(path.round() + 1, sent.silence);
             if LAST {
@@ -314,7 +317,7 @@ impl<C: ReportCounter> Walk<'_, C> {
                 votes.add(sent.attack);
             } else {
                 self.counter.enter(relay);
-                votes.add(self.resolve(&path.then(relay), sent.attack, rest, open & rest));
+                votes.add(self.resolve(&path.then(relay), sent.attack, rest, undecided & rest));
                 self.counter.leave(relay);
             }
         }
@@ -322,17 +325,17 @@ impl<C: ReportCounter> Walk<'_, C> {
     }
 }
 
-/// Returns the mask of the receivers that get at least `need` ATTACK votes from traitors, assuming
-/// that traitors who received the same value send the same messages. `holding` has the masks of the
-/// traitors that received RETREAT and ATTACK, and `sent` the receivers to which each group sends
-/// ATTACK.
-fn majority_of_groups(need: u32, holding: [u64; 2], sent: [u64; 2]) -> u64 {
+/// Returns the mask of the receivers that get at least `threshold` ATTACK votes from traitors,
+/// assuming that traitors who received the same value send the same messages. `holding` has the
+/// masks of the traitors that received RETREAT and ATTACK, and `sent` the receivers to which each
+/// group sends ATTACK.
+fn majority_of_groups(threshold: u32, holding: [u64; 2], sent: [u64; 2]) -> u64 {
     let [retreat, attack] = holding.map(u64::count_ones);
-    let enough = |votes: u32, receivers: u64| if votes >= need { receivers } else { 0 };
+    let enough = |votes: u32, receivers: u64| if votes >= threshold { receivers } else { 0 };
     enough(retreat, sent[0]) | enough(attack, sent[1]) | enough(retreat + attack, sent[0] & sent[1])
 }
 
-/// Counts the messages of OM(m) that a [`Walk`] encounters while it traverses the relay paths.
+/// Counts the messages of OM(m) that a [`Traversal`] encounters while it traverses the relay paths.
 trait ReportCounter {
     /// If true, the traversal skips the relay paths that cannot change the decision of a loyal
     /// general.
@@ -352,9 +355,9 @@ trait ReportCounter {
 
 /// A [`ReportCounter`] that counts no messages, which lets the traversal skip relay paths. Only the
 /// decisions of loyal generals are then correct.
-struct Pruned;
+struct NoCounts;
 
-impl ReportCounter for Pruned {
+impl ReportCounter for NoCounts {
     const PRUNES: bool = true;
 }
 
@@ -375,7 +378,7 @@ struct ReportCounts {
 
 impl ReportCounts {
     fn new() -> Self {
-        let zero = BitCounters::all(0);
+        let zero = BitCounters::splat(0);
         Self { attack: zero, silence: zero, to_all: 0, missed: [0; 64], silent: [0; HOPS_MAX + 1] }
     }
 

@@ -23,19 +23,19 @@ pub(super) struct ReceiverMasks {
 impl ReceiverMasks {
     /// Keeps only the messages to the receivers in the mask `to`.
     #[must_use]
-    fn among(self, to: u64) -> Self {
+    fn restricted_to(self, to: u64) -> Self {
         Self { attack: self.attack & to, silence: self.silence & to }
     }
 
     /// Replaces the message to one receiver.
     fn set(&mut self, receiver: NodeId, value: Option<Value>) {
-        let others = self.among(!(1 << receiver));
+        let others = self.restricted_to(!(1 << receiver));
         self.attack = others.attack | u64::from(value == Some(ATTACK)) << receiver;
         self.silence = others.silence | u64::from(value.is_none()) << receiver;
     }
 
     /// Builds the masks by calling `value` for each receiver in the mask `to`.
-    fn each(to: u64, value: impl Fn(NodeId) -> Option<Value>) -> Self {
+    fn from_fn(to: u64, value: impl Fn(NodeId) -> Option<Value>) -> Self {
         let mut masks = Self::default();
         set_bits(to).for_each(|receiver| masks.set(receiver, value(receiver)));
         masks
@@ -44,13 +44,13 @@ impl ReceiverMasks {
 
 /// The fastest way to compute a strategy's lies for many receivers.
 #[derive(Debug)]
-enum Choice {
+enum LieSource {
     /// The lie depends only on the receiver and the true value, so the masks are precomputed: first
     /// for a sender that holds RETREAT, then for one that holds ATTACK.
     ByValue([ReceiverMasks; 2]),
     /// Each lie is a separate random draw. The variant holds the partly computed hash for these
     /// draws, and the already hashed id of each receiver.
-    Drawn(DrawState, Vec<Counter>),
+    Random(DrawState, Vec<Counter>),
     /// There is no shortcut, so the adversary is asked about each message.
     ByMessage,
 }
@@ -59,7 +59,7 @@ enum Choice {
 #[derive(Debug)]
 pub(super) struct StrategyMasks {
     adversary: Adversary,
-    choice: Choice,
+    source: LieSource,
 }
 
 impl StrategyMasks {
@@ -67,16 +67,17 @@ impl StrategyMasks {
         let adversary = scenario.adversary();
         let all = u64::MAX >> (64 - scenario.n);
         let key = MessageKey::Path(Path::from_origin(0));
-        let masks = |held| ReceiverMasks::each(all, |to| adversary.strategy_value(&key, to, held));
-        let choice = if adversary.ignores_path() {
-            Choice::ByValue([masks(RETREAT), masks(ATTACK)])
+        let masks =
+            |held| ReceiverMasks::from_fn(all, |to| adversary.strategy_value(&key, to, held));
+        let source = if adversary.ignores_message_key() {
+            LieSource::ByValue([masks(RETREAT), masks(ATTACK)])
         } else if scenario.strategy == Strategy::Equivocate {
             let receivers = (0..u64::from(scenario.n)).map(Counter::new);
-            Choice::Drawn(adversary.lie_draw(), receivers.collect())
+            LieSource::Random(adversary.lie_draw(), receivers.collect())
         } else {
-            Choice::ByMessage
+            LieSource::ByMessage
         };
-        Self { adversary, choice }
+        Self { adversary, source }
     }
 
     /// What the traitor `sender` sends to each general in the mask `to`, after receiving a value
@@ -91,18 +92,18 @@ impl StrategyMasks {
         to: u64,
     ) -> ReceiverMasks {
         let path = || before.map_or_else(|| Path::from_origin(sender), |path| path.then(sender));
-        match &self.choice {
-            Choice::ByValue(masks) => masks[usize::from(attack)].among(to),
-            Choice::Drawn(draw, receivers) => {
-                let draw = draw.by(&path().counters());
+        match &self.source {
+            LieSource::ByValue(masks) => masks[usize::from(attack)].restricted_to(to),
+            LieSource::Random(draw, receivers) => {
+                let draw = draw.then_all(&path().counters());
                 // The highest bit chooses one of the two values.
                 let value = |to: NodeId| draw.then(receivers[to as usize]).bits() >> 63 << to;
                 ReceiverMasks { attack: set_bits(to).map(value).sum(), silence: 0 }
             }
-            Choice::ByMessage => {
+            LieSource::ByMessage => {
                 let key = MessageKey::Path(path());
                 let held = if attack { ATTACK } else { RETREAT };
-                ReceiverMasks::each(to, |to| self.adversary.strategy_value(&key, to, held))
+                ReceiverMasks::from_fn(to, |to| self.adversary.strategy_value(&key, to, held))
             }
         }
     }
@@ -110,9 +111,9 @@ impl StrategyMasks {
     /// The masks of receivers that get ATTACK from a traitor that holds RETREAT, and from one that
     /// holds ATTACK. Returns `None` if the lie also depends on the path.
     #[inline]
-    pub(super) fn last_round(&self) -> Option<[u64; 2]> {
-        match &self.choice {
-            Choice::ByValue(masks) => Some(masks.map(|masks| masks.attack)),
+    pub(super) fn attack_receivers_by_value(&self) -> Option<[u64; 2]> {
+        match &self.source {
+            LieSource::ByValue(masks) => Some(masks.map(|masks| masks.attack)),
             _ => None,
         }
     }

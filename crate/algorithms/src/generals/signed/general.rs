@@ -106,7 +106,7 @@ impl General {
     /// Signs `order` as the last general of `chain`, and sends it to all who have not signed it.
     fn sign_and_send(&self, order: Value, chain: Path, cx: &mut Context<SignedOrder>) {
         let message = self.signatures.sign(order, chain);
-        for to in (0..self.n).filter(|&to| !chain.passes(to)) {
+        for to in (0..self.n).filter(|&to| !chain.contains(to)) {
             cx.send(to, message.clone());
         }
     }

@@ -9,11 +9,11 @@ mod signatures;
 
 use super::{COMMANDER, GeneralsPreview, params, properties, report, theorem};
 use bivouac_protocol::cost::Cost;
-use bivouac_protocol::monitor::{Judgement, PropertyInfo, listed};
+use bivouac_protocol::monitor::{Judgement, PropertyInfo, property_infos};
 use bivouac_protocol::report::ValueLabel;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Members, OF_A_MESSAGE, Protocol, ProtocolHeader,
-    ProtocolPreview, ProtocolReport, ProtocolRun, STEP, Scenario, Theorem,
+    Algorithm, AlgorithmStep, Config, EngineRun, MESSAGE_EVENT_KINDS, Members, Protocol,
+    ProtocolHeader, ProtocolPreview, ProtocolReport, ProtocolRun, STEP, Scenario, Theorem,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, Extension, ParamReader};
@@ -34,9 +34,14 @@ bivouac_sim::event_kinds! {
 pub struct SignedMessages;
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "sign", kinds: OF_A_MESSAGE, rounds: (0, 1), ..STEP },
+    AlgorithmStep { name: "sign", kinds: MESSAGE_EVENT_KINDS, rounds: (0, 1), ..STEP },
     AlgorithmStep { name: "verify", kinds: &["add_order", "reject"], weight: 1, ..STEP },
-    AlgorithmStep { name: "countersign", kinds: OF_A_MESSAGE, rounds: (2, Round::MAX), ..STEP },
+    AlgorithmStep {
+        name: "countersign",
+        kinds: MESSAGE_EVENT_KINDS,
+        rounds: (2, Round::MAX),
+        ..STEP
+    },
     AlgorithmStep { name: "choose", kinds: &["decide"], weight: 2, ..STEP },
 ];
 
@@ -53,7 +58,7 @@ impl Protocol for SignedMessages {
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
-        listed(properties::properties(scenario))
+        property_infos(properties::properties(scenario))
     }
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
@@ -102,7 +107,7 @@ impl Protocol for SignedMessages {
     }
 
     fn header(&self, _: &Scenario, trace: &Trace) -> ProtocolHeader {
-        ProtocolHeader { rounds: trace.rounds_in_lockstep(), ..Default::default() }
+        ProtocolHeader { rounds: trace.lockstep_round_spans(), ..Default::default() }
     }
 }
 
@@ -122,11 +127,11 @@ pub struct SignedExtension {
 fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let &SmConfig { m, order } = scenario.config();
     let name = |value| scenario.alphabet().name(value);
-    let report = report::shared(scenario, engine.trace());
+    let report = report::common_report(scenario, engine.trace());
     let extension = Extension::new(SignedExtension {
         m,
         order: name(order),
-        plan: report::plan(scenario, &report.decisions).map(name),
+        plan: report::common_decision(scenario, &report.decisions).map(name),
         orders: engine.nodes().iter().map(General::order_names).collect(),
     });
     // Lieutenants wait through all rounds, even if the last ones have no messages.

@@ -22,20 +22,21 @@ pub(crate) struct Purchases {
     /// For each payment for which the merchant has shipped, the height of its chain at that moment.
     pub(crate) shipments: BTreeMap<PaymentId, u32>,
     /// For how many of the shipments the attackers have been woken.
-    announced: usize,
+    announced_count: usize,
 }
 
 /// Called after each handler of `node`. Notes a new payment of the client, and wakes the double
 /// spender after a shipment, so that it can publish in the same tick.
-pub(crate) fn inform_customer(lottery: &SharedLottery, engine: &mut Engine, node: NodeId) {
+pub(crate) fn inform_double_spender(lottery: &SharedLottery, engine: &mut Engine, node: NodeId) {
     let mut purchases = lottery.purchases.borrow_mut();
     let is_client = node as usize == lottery.config.power.len();
     if is_client {
         let store = engine.nodes::<GossipNode>()[node as usize].store();
-        let new = store.ids()[purchases.payments.len()..].iter().filter_map(|&id| store.get(id));
-        purchases.payments.extend(new.map(|it| Payment { version: B, ..it.payment }));
-    } else if purchases.announced < purchases.shipments.len() {
-        purchases.announced = purchases.shipments.len();
+        let new_payments =
+            store.ids()[purchases.payments.len()..].iter().filter_map(|&id| store.get(id));
+        purchases.payments.extend(new_payments.map(|it| Payment { version: B, ..it.payment }));
+    } else if purchases.announced_count < purchases.shipments.len() {
+        purchases.announced_count = purchases.shipments.len();
         if let Some(attacker) = lottery.pool.borrow().miner() {
             engine.wake(attacker, SHIPMENT);
         }
@@ -46,9 +47,9 @@ impl Attack {
     /// Appends `block` to the secret chain of a double spender.
     fn keep_secret(&mut self, block: Rc<Block>) {
         if !block.payments.is_empty() {
-            self.with_payments.push(Rc::clone(&block));
+            self.blocks_with_payments.push(Rc::clone(&block));
         }
-        self.private.push(block);
+        self.private_blocks.push(block);
     }
 }
 
@@ -56,20 +57,30 @@ impl Miner {
     /// Version B of the payments that the chain on which this double spender mines does not contain
     /// yet, as many as fit into a block.
     pub(crate) fn conflicting_payments(&self) -> Vec<Payment> {
-        let fork = self.attack.private.first().map_or(self.tip(), |first| first.parent);
-        let spent: BTreeSet<_> =
-            self.attack.with_payments.iter().flat_map(|it| &it.payments).map(|it| it.id).collect();
-        let is_open = |it: &&Payment| !spent.contains(&it.id) && !self.chain.has_up_to(fork, it);
+        let fork = self.attack.private_blocks.first().map_or(self.tip(), |first| first.parent);
+        let spent: BTreeSet<_> = self
+            .attack
+            .blocks_with_payments
+            .iter()
+            .flat_map(|it| &it.payments)
+            .map(|it| it.id)
+            .collect();
+        let is_missing =
+            |it: &&Payment| !spent.contains(&it.id) && !self.chain.branch_has_payment(fork, it);
         let purchases = self.lottery.purchases.borrow();
-        purchases.payments.iter().filter(is_open).take(PAYMENTS_PER_BLOCK_MAX).copied().collect()
+        purchases.payments.iter().filter(is_missing).take(PAYMENTS_PER_BLOCK_MAX).copied().collect()
     }
 
     /// Whether the secret chain has version B of a payment, or can still get one. It cannot if it
     /// forks after the blocks with all payments, or if its own versions are public and have won.
     pub(crate) fn has_payment_to_replace(&self) -> bool {
-        let made = self.lottery.purchases.borrow().payments.len();
-        made < self.lottery.config.gossip.client.count as usize
-            || self.attack.with_payments.iter().any(|block| !self.chain.is_on_main_chain(block))
+        let payment_count = self.lottery.purchases.borrow().payments.len();
+        payment_count < self.lottery.config.gossip.client.count as usize
+            || self
+                .attack
+                .blocks_with_payments
+                .iter()
+                .any(|block| !self.chain.is_on_main_chain(block))
             || !self.conflicting_payments().is_empty()
     }
 
@@ -86,21 +97,22 @@ impl Miner {
     }
 
     /// The first secret block that takes back a payment for which the merchant has shipped,
-    /// provided that the secret chain is longer than the merchant's was at that shipment, and longer
-    /// than every public chain that the attacker knows.
+    /// provided that the secret chain is longer than the merchant's was at that shipment, and
+    /// longer than every public chain that the attacker knows.
     fn winning_double_spend(&self) -> Option<Rc<Block>> {
         let height = self.attack.private_height();
         if height <= self.chain.height() {
             return None;
         }
         let shipments = &self.lottery.purchases.borrow().shipments;
-        let takes_back = |payment: &Payment| {
-            payment.version == B && shipments.get(&payment.id).is_some_and(|&then| height > then)
+        let reverses_shipment = |payment: &Payment| {
+            payment.version == B
+                && shipments.get(&payment.id).is_some_and(|&shipped_at| height > shipped_at)
         };
         self.attack
-            .with_payments
+            .blocks_with_payments
             .iter()
-            .find(|block| block.payments.iter().any(takes_back))
+            .find(|block| block.payments.iter().any(reverses_shipment))
             .cloned()
     }
 
@@ -112,8 +124,8 @@ impl Miner {
     ) {
         let Some(double_spend) = self.winning_double_spend() else { return };
         self.policy = Policy::Publish;
-        let blocks = std::mem::take(&mut self.attack.private);
-        self.attack.with_payments.clear();
+        let blocks = std::mem::take(&mut self.attack.private_blocks);
+        self.attack.blocks_with_payments.clear();
         self.attack.published_early = None;
         self.publish(node, &blocks, cx);
         self.attack.double_spend = Some(double_spend);

@@ -18,10 +18,10 @@ use std::rc::Rc;
 #[derive(Debug, Default)]
 pub(super) struct Attack {
     /// The blocks that the miner has not published yet, the oldest first.
-    private: Vec<Rc<Block>>,
+    private_blocks: Vec<Rc<Block>>,
     /// The few blocks of a double spender's own branch that contain payments. Searching the
     /// whole chain after each block would take quadratic time.
-    with_payments: Vec<Rc<Block>>,
+    blocks_with_payments: Vec<Rc<Block>>,
     /// The public block on which the private chain of a double spend is built.
     base: BlockId,
     /// The tip of the branch that the schedule has made a double spender publish, and that it now
@@ -31,21 +31,21 @@ pub(super) struct Attack {
     /// chain.
     pub(super) double_spend: Option<Rc<Block>>,
     /// The height of the public chain, as far as a selfish miner knows it.
-    public: u32,
+    public_height: u32,
     /// The height at which a selfish miner last published a chain of the same length as the public
     /// one, starting a race.
-    race: Option<u32>,
+    race_height: Option<u32>,
 }
 
 impl Attack {
     /// The last block of the private chain.
     pub(super) fn tip(&self) -> BlockId {
-        self.private.last().map_or(self.base, |block| block.id)
+        self.private_blocks.last().map_or(self.base, |block| block.id)
     }
 
     /// The height of the last block that is not published yet; 0 if there is none.
     pub(super) fn private_height(&self) -> u32 {
-        self.private.last().map_or(0, |block| block.height)
+        self.private_blocks.last().map_or(0, |block| block.height)
     }
 
     /// The height of the branch with which the miner races against the others; 0 if there is none.
@@ -54,18 +54,18 @@ impl Attack {
     }
 
     /// The public block that a double spender wants all others to adopt, if there is one.
-    pub(super) fn published(&self) -> Option<&Block> {
+    pub(super) fn published_block(&self) -> Option<&Block> {
         self.double_spend.as_deref().or(self.published_early.as_deref())
     }
 
     /// Whether the block `id` is secret, so that a request for it gets no answer.
     pub(super) fn hides(&self, id: BlockId) -> bool {
-        self.private.iter().any(|block| block.id == id)
+        self.private_blocks.iter().any(|block| block.id == id)
     }
 
     /// Notes that another miner has sent `block`.
     pub(super) fn note_public(&mut self, block: &Block) {
-        self.public = self.public.max(block.height);
+        self.public_height = self.public_height.max(block.height);
     }
 }
 
@@ -78,8 +78,11 @@ impl Miner {
             true if self.lottery.pool.borrow().is_relay(self.me) => Policy::Relay,
             true => self.lottery.config.strategy,
         };
-        self.attack =
-            Attack { base: self.chain.head(), public: self.attack.public, ..Attack::default() };
+        self.attack = Attack {
+            base: self.chain.head(),
+            public_height: self.attack.public_height,
+            ..Attack::default()
+        };
         self.record_tip(now);
     }
 
@@ -104,7 +107,7 @@ impl Miner {
             Policy::Withhold => drop(self.mine(store, cx)),
             Policy::Selfish => {
                 let block = self.mine(store, cx);
-                self.attack.private.push(block);
+                self.attack.private_blocks.push(block);
             }
             Policy::Publish | Policy::Silent | Policy::Relay => return false,
         }
@@ -134,10 +137,10 @@ impl Miner {
         let attack = &mut self.attack;
         if self.policy == Policy::Private {
             attack.base = attack.tip();
-            attack.published_early = attack.private.last().cloned();
+            attack.published_early = attack.private_blocks.last().cloned();
         }
-        attack.public = attack.public.max(attack.private_height());
-        let blocks = std::mem::take(&mut attack.private);
+        attack.public_height = attack.public_height.max(attack.private_height());
+        let blocks = std::mem::take(&mut attack.private_blocks);
         self.publish(node, &blocks, cx);
     }
 
@@ -149,7 +152,7 @@ impl Miner {
         cx: &mut Context<GossipMessage>,
     ) {
         for block in blocks {
-            self.add(block, cx);
+            self.add_block(block, cx);
             let content = Content::Block(Rc::clone(block), node.gossip().ttl);
             node.send(&node.all_links(None), 1, &content, cx);
         }

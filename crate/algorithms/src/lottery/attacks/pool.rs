@@ -22,7 +22,7 @@ pub(crate) struct PowerChange {
 pub(crate) struct Pool {
     /// True if the faulty miners combine their mining power, as they do with the strategies
     /// `private` and `selfish`.
-    exists: bool,
+    is_enabled: bool,
     /// The current members: first the initial ones in id order, then those that joined later.
     members: Vec<NodeId>,
     /// Each node's own mining power, before pooling.
@@ -42,20 +42,20 @@ pub(crate) struct Pool {
 
 impl Pool {
     pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig) -> Self {
-        let exists = matches!(config.strategy, Policy::Private | Policy::Selfish);
+        let is_enabled = matches!(config.strategy, Policy::Private | Policy::Selfish);
         let attackers = config.attackers(&scenario.schedule);
         let change_ticks = scenario.schedule.iter().filter_map(|entry| match *entry {
             ScheduleEntry::At(tick, Action::Corrupt(_) | Action::Restore(_)) => Some(tick),
             _ => None,
         });
         let mut pool = Self {
-            exists,
-            members: if exists { scenario.faulty.clone() } else { Vec::new() },
+            is_enabled,
+            members: if is_enabled { scenario.faulty.clone() } else { Vec::new() },
             own_power: config.power.clone(),
             power: vec![0; config.power.len()],
             relays: vec![false; config.power.len()],
             changes: Vec::new(),
-            candidates: if exists && attackers.len() > 1 { attackers } else { Vec::new() },
+            candidates: if is_enabled && attackers.len() > 1 { attackers } else { Vec::new() },
             change_ticks: change_ticks.collect(),
         };
         pool.update_power(0);
@@ -81,7 +81,7 @@ impl Pool {
     /// honest. A new member does not inherit the secret chain of another.
     pub(crate) fn set_member(&mut self, now: Tick, node: NodeId, is_member: bool) {
         self.members.retain(|&member| member != node);
-        if is_member && self.exists {
+        if is_member && self.is_enabled {
             self.members.push(node);
         }
         if now == 0 {

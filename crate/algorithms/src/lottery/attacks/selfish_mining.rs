@@ -15,24 +15,30 @@ impl Miner {
     pub(super) fn release_selfish(&mut self) -> Vec<Rc<Block>> {
         let attack = &mut self.attack;
         let height = self.chain.height();
-        if attack.private.last().is_none_or(|last| last.id != self.chain.head()) {
+        if attack.private_blocks.last().is_none_or(|last| last.id != self.chain.head()) {
             // The public chain has overtaken the private one, so the miner abandons its secret
             // blocks.
-            attack.private.clear();
+            attack.private_blocks.clear();
             return Vec::new();
         }
-        let all = match height.saturating_sub(attack.public) {
+        let publishes_all = match height.saturating_sub(attack.public_height) {
             0 => {
-                attack.race = Some(height);
+                attack.race_height = Some(height);
                 true
             }
-            1 => attack.private.len() > 1 || attack.race == Some(attack.public),
+            1 => {
+                attack.private_blocks.len() > 1 || attack.race_height == Some(attack.public_height)
+            }
             _ => false,
         };
-        if all {
-            attack.public = height;
+        if publishes_all {
+            attack.public_height = height;
         }
-        let known = attack.private.iter().take_while(|block| block.height <= attack.public).count();
-        attack.private.drain(..known).collect()
+        let publish_count = attack
+            .private_blocks
+            .iter()
+            .take_while(|block| block.height <= attack.public_height)
+            .count();
+        attack.private_blocks.drain(..publish_count).collect()
     }
 }
