@@ -9,18 +9,19 @@ use std::collections::BTreeSet;
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU8, Ordering};
 
-/// A program that was read without an error.
+/// A program that has been parsed and resolved without an error.
 #[derive(Clone, Debug, Default)]
 pub struct Program {
-    /// The first one is the program itself, which runs once.
+    /// All functions and class bodies. Index 0 is the top-level code, which runs once.
     pub(crate) functions: Vec<Function>,
-    /// Texts and large numbers. Other constants are in the tree.
+    /// The string literals and big integers. Smaller constants are stored in the syntax tree
+    /// itself.
     pub(crate) constants: Vec<Constant>,
     pub(crate) module: Module,
     pub(crate) definitions: Vec<Definition>,
-    /// The names that occur in its expressions.
+    /// The names that the program's expressions refer to.
     pub(crate) used: BTreeSet<Arc<str>>,
-    /// The handlers that get their function by an assignment.
+    /// The handlers that are defined by an assignment instead of a `def`.
     pub(crate) assigned: Vec<Arc<str>>,
 }
 
@@ -29,11 +30,11 @@ pub struct Program {
 pub(crate) struct Definition {
     pub(crate) name: Arc<str>,
     pub(crate) location: Location,
-    /// The number of the function of a `def`.
+    /// For a `def`, the index of its function in [`Program::functions`].
     pub(crate) function: Option<usize>,
-    /// Whether it is outside all functions.
+    /// Whether the definition is outside all functions.
     pub(crate) global: bool,
-    /// Whether it assigns a number, a list or the like, which cannot be called.
+    /// Whether the assigned value is certainly not callable, such as a number or a list.
     pub(crate) is_data: bool,
 }
 
@@ -49,8 +50,8 @@ pub(crate) struct Function {
     pub(crate) parameters: Vec<Parameter>,
     pub(crate) body: Vec<Statement>,
     pub(crate) decorators: Vec<Expression>,
-    /// Its variables by slot; the parameters come first. The parser lists those that are bound by
-    /// other means than an assignment statement, and the resolver adds the rest.
+    /// The function's variables by slot, beginning with the parameters. The parser lists those that
+    /// are bound by something other than an assignment statement, and the resolver adds the rest.
     pub(crate) variables: Vec<Arc<str>>,
     pub(crate) storage: Storage,
 }
@@ -68,11 +69,11 @@ impl Function {
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct FunctionId {
     pub(crate) module: Module,
-    /// Its index in [`Program::functions`].
+    /// The function's index in [`Program::functions`].
     pub(crate) number: usize,
 }
 
-/// Where the variables of a function or a comprehension are while it runs.
+/// Where the variables of a running function or comprehension are stored.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
 pub(crate) enum Storage {
     /// In a frame in the heap, because a closure or a generator may outlive the call. The scopes
@@ -88,11 +89,11 @@ pub(crate) struct Parameter {
     pub(crate) name: Arc<str>,
     pub(crate) default: Option<Expression>,
     pub(crate) kind: ParameterKind,
-    /// The source of its annotation.
+    /// The source code of the parameter's type annotation.
     pub(crate) annotation: Option<String>,
 }
 
-/// In the order in which parameters are written.
+/// The kinds of parameter, in the order in which they must appear in a signature.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) enum ParameterKind {
     PositionalOnly,
@@ -108,9 +109,11 @@ pub(crate) struct ClassDef {
     pub(crate) bases: Vec<Expression>,
     /// The arguments for `__init_subclass__`.
     pub(crate) keywords: Vec<(Arc<str>, Expression)>,
-    /// The number of the function that is its body. Its first variable is `__class__`.
+    /// The index of the function that holds the class body. That function's first variable is
+    /// `__class__`.
     pub(crate) body: usize,
-    /// Names, and the source of their annotations, which are never evaluated.
+    /// The annotated names, each with the source code of its annotation. Annotations are never
+    /// evaluated.
     pub(crate) annotations: Vec<(Arc<str>, String)>,
 }
 
@@ -118,7 +121,7 @@ pub(crate) struct ClassDef {
 pub(crate) struct Import {
     pub(crate) target: Expression,
     pub(crate) module: Module,
-    /// The variable of the module, for `from … import`.
+    /// For `from … import`, the slot of the imported variable in the module.
     pub(crate) slot: Option<usize>,
 }
 
@@ -156,10 +159,10 @@ pub(crate) struct Case {
 pub(crate) enum Pattern {
     Wildcard,
     Value(Expression),
-    /// A name alone is `_ as name`.
+    /// `pattern as target`. A bare name is represented as `_ as name`.
     As(Box<Pattern>, Expression),
     Or(Vec<Pattern>),
-    /// The items, and which of them has a star.
+    /// The patterns of the items, and the index of the starred one, if any.
     Sequence(Vec<Pattern>, Option<usize>),
     /// The entries, and the target after `**`.
     Mapping(Vec<(Expression, Pattern)>, Option<Expression>),
@@ -185,17 +188,18 @@ pub(crate) enum StatementKind {
     If(Vec<(Expression, Block)>, Block),
     While(Expression, Block, Block),
     For(Expression, Expression, Block, Block),
-    /// A target, and the function's number.
+    /// The variable that a `def` assigns, and the index of its function.
     FunctionDef(Expression, usize),
     ClassDef(Box<ClassDef>),
     Import(Vec<Import>),
     Try(Box<Try>),
     /// The context manager, and the target after `as`.
     With(Expression, Option<Expression>, Block),
-    /// The only statement of a generator function: the function's number, and its real body.
+    /// The only statement of a generator function, which returns a new generator. It holds the
+    /// function's index and the body that the generator runs.
     Generator(usize, Block),
     Yield(Box<Yield>),
-    /// The exception and its cause, as far as they are given.
+    /// The exception and its cause (`from`). Both are optional.
     Raise(Vec<Expression>),
     Match(Expression, Vec<Case>),
     Return(Option<Expression>),
@@ -211,18 +215,19 @@ pub(crate) enum StatementKind {
 pub(crate) struct Expression {
     pub(crate) location: Location,
     pub(crate) kind: ExpressionKind,
-    /// How many levels it has.
+    /// The height of the expression's syntax tree.
     height: u8,
     pub(crate) operand: Operand,
-    /// Only an attribute uses it.
+    /// Speeds up attribute lookups. Other kinds of expression do not use this field.
     pub(crate) cache: InlineCache,
 }
 
-/// A form of an expression that the evaluator reads without recursion. The resolver finds it.
+/// Classifies an expression for the evaluator's fast path, which reads simple operands without
+/// recursion. The resolver sets it.
 #[derive(Clone, Copy, Debug)]
 #[repr(u8)]
 pub(crate) enum Operand {
-    /// Any other form.
+    /// The expression has no fast path.
     Computed,
     Constant(Value),
     /// As [`Binding::Local`].
@@ -232,21 +237,22 @@ pub(crate) enum Operand {
         levels: u32,
         slot: u32,
     },
-    /// An attribute of an atom.
+    /// An attribute of a constant or a variable, such as `me.term`.
     Attribute,
-    /// An atom with an atom as its subscript.
+    /// A subscript whose two parts are constants or variables, such as `votes[i]`.
     Item,
 }
 
 impl Operand {
-    /// Whether it is a constant or a variable.
+    /// Whether the operand is a constant or a variable.
     pub(crate) fn is_atom(self) -> bool {
         matches!(self, Self::Constant(_) | Self::Local(_) | Self::Variable { .. })
     }
 }
 
-/// The position at which an expression last found its attribute. It is checked before each use, so
-/// it changes no result, and threads may share it.
+/// The position at which an expression last found its attribute. The evaluator validates the
+/// position before each use, so a stale value cannot change a result, and threads can share the
+/// cache.
 #[derive(Debug, Default)]
 pub(crate) struct InlineCache(AtomicU8);
 
@@ -276,7 +282,8 @@ pub(crate) enum ExpressionKind {
     Tuple(Vec<Expression>),
     List(Vec<Expression>),
     Set(Vec<Expression>),
-    /// Keys and values in turn. `**other` is a starred key with the value `None`.
+    /// Alternating keys and values. `**other` is represented as a starred key with the value
+    /// `None`.
     Dict(Vec<Expression>),
     Format(Vec<FormatPart>),
     Starred(Box<Expression>),
@@ -294,11 +301,11 @@ pub(crate) enum ExpressionKind {
     Compare(Vec<Expression>, Vec<Comparison>),
     Attribute(Box<Expression>, Arc<str>),
     Subscript(Box<[Expression; 2]>),
-    /// The sequence, its first index, the index after its last one, and the step.
+    /// `sequence[start:stop:step]`, in this order. An omitted part is `None`.
     Slice(Box<[Expression; 4]>),
     Call(Box<Call>),
     Comprehension(Arc<Comprehension>),
-    /// The number of a function that returns an expression.
+    /// The index of the function that returns the lambda's expression.
     Lambda(usize),
     /// `yield`, or `yield from` if it delegates. The parser moves it to a statement of its own.
     Yield {
@@ -311,9 +318,10 @@ pub(crate) enum ExpressionKind {
 pub(crate) struct Call {
     pub(crate) function: Expression,
     pub(crate) arguments: Vec<Expression>,
-    /// `**other` has the name `**`.
+    /// The keyword arguments. `**other` is stored under the name `**`.
     pub(crate) named: Vec<(Arc<str>, Expression)>,
-    /// The method of a built-in type that has the name of `function`, if that is an attribute.
+    /// If `function` is an attribute with the name of a built-in method, that method. Resolving it
+    /// here avoids a lookup by name in each call.
     pub(crate) method: Option<Method>,
     /// Whether one of `arguments` has a star.
     pub(crate) has_star: bool,
@@ -348,7 +356,7 @@ pub(crate) struct Comprehension {
     /// The elements that are collected; for a dictionary, the key and the value.
     pub(crate) elements: Vec<Expression>,
     pub(crate) clauses: Vec<Clause>,
-    /// How many variables it has.
+    /// The number of the comprehension's own variables.
     pub(crate) slots: usize,
     pub(crate) storage: Storage,
 }
@@ -368,17 +376,17 @@ pub(crate) struct Clause {
     pub(crate) conditions: Vec<Expression>,
 }
 
-/// Where a name's value is.
+/// Where the variable that a name refers to is stored.
 #[derive(Clone, Copy, Debug, PartialEq)]
 pub(crate) enum Binding {
     /// Not resolved yet.
     Unresolved,
-    /// This far below the top of the stack of locals. The top is 1.
+    /// On the stack of locals, at this distance from the top. The topmost entry has the distance 1.
     Local(u32),
-    /// In the frame this many levels out, at this slot. Only scopes with a frame count as levels.
+    /// In a frame, as `(levels outwards, slot)`. Only scopes with a frame count as levels.
     Variable(u32, u32),
     Builtin(Builtin),
-    /// At this slot of `builtins.py`.
+    /// A global variable of `builtins.py`, by its slot.
     Library(u32),
 }
 
@@ -412,13 +420,14 @@ pub(crate) enum Comparison {
     IsNot,
 }
 
-/// So many arguments or items are evaluated without an allocation.
+/// Up to this many arguments or tuple items are evaluated into a fixed buffer, without an
+/// allocation.
 pub(crate) const INLINE_ITEMS_MAX: usize = 4;
-/// The most levels of an expression.
+/// The maximum height of an expression's syntax tree.
 const HEIGHT_MAX: u8 = 60;
 
 impl Expression {
-    /// An expression, unless it has too many levels.
+    /// Creates an expression. Fails if its syntax tree would be higher than `HEIGHT_MAX`.
     pub(crate) fn new(location: Location, kind: ExpressionKind) -> Result<Self> {
         let mut expression = Self {
             location,
@@ -444,8 +453,8 @@ impl Expression {
         matches!(self.kind, ExpressionKind::Starred(_))
     }
 
-    /// The items, if it is a tuple of at most [`INLINE_ITEMS_MAX`] items without a star, such as
-    /// `a, b`.
+    /// The items of this expression, if it is a tuple of at most [`INLINE_ITEMS_MAX`] items without
+    /// a star, such as `a, b`.
     #[inline]
     pub(crate) fn short_tuple_items(&self) -> Option<&[Expression]> {
         match &self.kind {
@@ -458,7 +467,7 @@ impl Expression {
         }
     }
 
-    /// Whether it or any expression within it passes `test`.
+    /// Whether `test` holds for this expression or for any of its subexpressions.
     pub(crate) fn contains(&mut self, test: fn(&ExpressionKind) -> bool) -> bool {
         let mut found = test(&self.kind);
         let visited = self.each_child(&mut |child| {
@@ -468,7 +477,7 @@ impl Expression {
         visited.is_ok() && found
     }
 
-    /// Visits the expressions that it directly consists of, in the order of the text.
+    /// Visits the direct subexpressions, in source order.
     pub(crate) fn each_child(
         &mut self,
         visit: &mut dyn FnMut(&mut Expression) -> Result<()>,
@@ -537,7 +546,7 @@ impl Program {
         crate::parser::parse(text, module).and_then(crate::resolver::resolve)
     }
 
-    /// The names of its global variables, by slot.
+    /// The names of the program's global variables, by slot.
     pub(crate) fn globals(&self) -> &[Arc<str>] {
         &self.functions[0].variables
     }
@@ -555,7 +564,7 @@ impl Program {
         })
     }
 
-    /// The number of the first function of this name whose `def` is not indented.
+    /// The index of the first top-level `def` with this name.
     pub(crate) fn top_level(&self, name: &str) -> Option<usize> {
         self.functions[0].body.iter().find_map(|statement| match statement.kind {
             StatementKind::FunctionDef(_, number)

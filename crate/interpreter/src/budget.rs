@@ -89,7 +89,8 @@ impl Budget {
         self.0.bytes.update(|before| before - bytes);
     }
 
-    /// The size to which a heap may grow, if `counted` of its bytes are in the budget already.
+    /// The size to which a heap may grow before it exhausts the budget. `counted` is how many of
+    /// that heap's bytes have already been charged.
     pub(crate) fn heap_bytes_max(&self, counted: u64) -> u64 {
         (BYTES_MAX + counted).saturating_sub(self.0.bytes.get())
     }

@@ -43,7 +43,8 @@ pub enum Data {
 }
 
 impl Data {
-    /// A value of a built-in type that has no variant, by the arguments that make it.
+    /// Represents a built-in value that has no variant of its own, such as a `range`, as a call of
+    /// its type with the arguments `values`.
     pub(crate) fn call_of(class: &str, values: Vec<Self>) -> Self {
         Self::Instance(class.into(), Box::new(Arguments { values, named: Vec::new() }))
     }

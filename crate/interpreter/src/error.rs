@@ -22,14 +22,17 @@ pub struct Error {
     pub location: Location,
     /// The kind of error, with its details.
     pub problem: Problem,
-    /// The calls that led to it, the most recent last. Of many, only the last ones are kept.
+    /// The calls that led to the error, the most recent last. Only the innermost `TRACEBACK_MAX`
+    /// calls are kept.
     pub traceback: Vec<TracebackEntry>,
     /// The current line in the function that the error is propagating out of, or 0 if it is not set
     /// yet.
     line: u32,
-    /// The exception object, once there is one.
+    /// The Python exception object. For the interpreter's own errors, it is created only when the
+    /// program handles the error.
     pub(crate) exception: Option<Value>,
-    /// The argument for the exception object, if that is not a message.
+    /// The argument for the exception's constructor, such as the key of a `KeyError`. If `None`,
+    /// the message is used.
     pub(crate) argument: Option<Value>,
 }
 
@@ -58,7 +61,7 @@ impl Error {
         }
     }
 
-    /// Notes that the error ends a call of this function.
+    /// Adds a traceback entry, because the error propagates out of `function`.
     pub(crate) fn unwind(&mut self, function: &str) {
         let line = std::mem::take(&mut self.line);
         if line > 0 && self.traceback.len() < TRACEBACK_MAX {
@@ -562,7 +565,7 @@ impl Problem {
     }
 }
 
-/// A result whose error says where it happened.
+/// A result whose error carries its location in the program.
 pub(crate) type Result<T, E = Box<Error>> = std::result::Result<T, E>;
 
 impl From<Problem> for Box<Error> {
@@ -573,9 +576,9 @@ impl From<Problem> for Box<Error> {
     }
 }
 
-/// Gives an error its location, unless it has one.
+/// Attaches a location to an error that does not have one yet.
 pub(crate) trait At {
-    /// The result, with `location` in its error if that has none.
+    /// Sets the location of the error, if this is an error without one.
     #[must_use]
     fn at(self, location: Location) -> Self;
 }

@@ -42,7 +42,7 @@ use crate::library::Module;
 use crate::machine::STEPS_MAX;
 use crate::value::Value;
 
-/// A call of a function, with everything that it may use.
+/// The state of one call from the host into a program, such as a handler call.
 pub(crate) struct Evaluator<'a> {
     pub(crate) program: &'a Program,
     pub(crate) heap: &'a mut Heap,
@@ -52,22 +52,23 @@ pub(crate) struct Evaluator<'a> {
     pub(crate) seed: &'a mut Option<i64>,
     /// The errors whose `except` blocks are running, the innermost last.
     pub(crate) handling: Vec<Error>,
-    /// What was printed since the last end of a line.
+    /// Printed text that has not been passed to the host yet, because its line is unfinished.
     pub(crate) output: String,
     pub(crate) me: Handle,
     pub(crate) host: &'a mut dyn Host,
-    /// What it has of the nodes, if it runs a property.
+    /// The copies of node fields, if the evaluator runs a property.
     pub(crate) copies: Option<&'a mut Copies>,
     pub(crate) budget: &'a Budget,
-    /// How many bytes of the heap the budget has counted.
+    /// How many bytes of the heap have been charged to the budget.
     pub(crate) counted: u64,
-    /// The size at which the heap has used up the budget. It falls when the host allocates.
+    /// The heap size at which the run's memory budget is exhausted. It is recomputed after a host
+    /// call, because the host charges the same budget.
     pub(crate) heap_bytes_max: u64,
     /// The variables of the running functions and comprehensions that need no frame.
     pub(crate) locals: Vec<Option<Value>>,
     /// How many steps are left.
     pub(crate) steps: u64,
-    /// How many blocks, calls and expressions are open.
+    /// The current nesting depth of blocks, calls and expressions.
     pub(crate) depth: u32,
     pub(crate) lines: Option<&'a mut Vec<u32>>,
 }
@@ -80,18 +81,20 @@ pub(crate) enum Flow {
     Return(Value),
 }
 
-/// How many blocks, calls and expressions may be open. Each one needs some of the stack of the
-/// process.
+/// The maximum nesting depth of blocks, calls and expressions. The evaluator is recursive, so this
+/// limit prevents a native stack overflow.
 const DEPTH_MAX: u32 = 400;
 /// How many lines of a call are recorded for the page.
 const LINES_MAX: usize = 10_000;
 
-/// A program's number as a count that fits every `usize`. No call has the steps for a greater one.
+/// Clamps a Python integer to a count that fits into `usize` on every platform. Clamping is safe,
+/// because a greater count would exceed the limit on steps anyway.
 fn count(int: i64) -> usize {
     int.clamp(0, i32::MAX.into()) as usize
 }
 
-// The errors of limits are made out of line, which keeps the code of each check small.
+// This function and the next two build the errors for exceeded limits. They are not inlined, so
+// that each check of a limit stays small.
 
 #[cold]
 #[inline(never)]
@@ -128,7 +131,7 @@ impl<'a> Evaluator<'a> {
         &self.code(id.module).functions[id.number]
     }
 
-    /// Runs code of a module.
+    /// Calls `run` with `module` as the current module.
     #[inline]
     fn in_module<T>(&mut self, module: Module, run: impl FnOnce(&mut Self) -> T) -> T {
         let outer = std::mem::replace(&mut self.module, module);
@@ -137,7 +140,8 @@ impl<'a> Evaluator<'a> {
         result
     }
 
-    /// Counts steps, and checks the memory of the run.
+    /// Charges `steps` to this call. Fails if no steps are left, or if the heap has exhausted the
+    /// run's memory budget.
     #[inline(always)]
     pub(crate) fn spend(&mut self, steps: usize) -> Result<()> {
         let Some(left) = self.steps.checked_sub(steps as u64) else {
@@ -150,14 +154,14 @@ impl<'a> Evaluator<'a> {
         Ok(())
     }
 
-    /// Counts the step of an operation that allocates nothing itself.
+    /// Charges one step without checking the memory, for operations that allocate nothing.
     #[inline(always)]
     fn spend_one(&mut self) -> Result<()> {
         self.steps = self.steps.checked_sub(1).ok_or_else(too_many_steps)?;
         Ok(())
     }
 
-    /// Does something nested, unless it is nested too deeply.
+    /// Calls `inner` one nesting level deeper. Fails if that exceeds `DEPTH_MAX`.
     #[inline(always)]
     pub(crate) fn nested<T>(&mut self, inner: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         if self.depth >= DEPTH_MAX {
@@ -182,7 +186,7 @@ impl<'a> Evaluator<'a> {
         Ok(Flow::Next)
     }
 
-    /// Counts a statement that begins, and records its line.
+    /// Charges the step for starting `statement`, and records its line.
     #[inline(always)]
     fn enter(&mut self, statement: &Statement) -> Result<()> {
         self.spend(1).at(statement.location)?;
@@ -301,7 +305,7 @@ impl<'a> Evaluator<'a> {
         Ok(true)
     }
 
-    /// An iterator over the value of `source`.
+    /// Evaluates `source`, and returns an iterator over the result.
     fn eval_iterator(&mut self, source: &Expression, frame: Handle) -> Result<Handle> {
         let items = self.eval(source, frame)?;
         self.iterator(items).at(source.location)
@@ -349,7 +353,7 @@ impl<'a> Evaluator<'a> {
         self.assign(&import.target, value, frame)
     }
 
-    /// `a, b = b, a`, without making the tuple.
+    /// Executes an assignment such as `a, b = b, a` without allocating the tuple.
     #[inline(never)]
     fn assign_pairwise(
         &mut self,
@@ -365,11 +369,11 @@ impl<'a> Evaluator<'a> {
         Ok(())
     }
 
-    /// `first, *rest = value`.
+    /// Executes an unpacking assignment such as `first, *rest = value`.
     #[inline(never)]
     fn unpack(&mut self, targets: &[Expression], value: Value, frame: Handle) -> Result<()> {
         let star = targets.iter().position(Expression::is_starred);
-        // No assignment can change a tuple, so its items need no copy.
+        // A tuple is immutable, so its items can be assigned without copying them first.
         if star.is_none() && self.tuple(value).is_some_and(|items| items.len() == targets.len()) {
             self.spend(targets.len())?;
             for (index, target) in targets.iter().enumerate() {
@@ -385,7 +389,8 @@ impl<'a> Evaluator<'a> {
         targets.iter().zip(values).try_for_each(|(target, value)| self.assign(target, value, frame))
     }
 
-    /// Replaces the values that a starred target takes by a list. Says whether `count` are left.
+    /// Collects the values for the starred target at index `star` into one list. Returns whether
+    /// there is then exactly one value for each of the `count` targets.
     fn gather(&mut self, values: &mut Vec<Value>, count: usize, star: Option<usize>) -> bool {
         if let (Some(star), Some(taken)) = (star, (values.len() + 1).checked_sub(count)) {
             let list = Object::List(values.drain(star..star + taken).collect());
@@ -394,7 +399,8 @@ impl<'a> Evaluator<'a> {
         values.len() == count
     }
 
-    /// An expression as a statement. The name of a function alone is a mistake.
+    /// Evaluates an expression statement, and discards its value. A bare function name is an error,
+    /// because the author has probably forgotten to call it.
     fn discard(&mut self, expression: &Expression, frame: Handle) -> Result<()> {
         let value = self.eval(expression, frame)?;
         match &expression.kind {
@@ -407,7 +413,8 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// The value of a condition. A method, as in `if me.toss:`, would always be true.
+    /// Evaluates a condition. An uncalled method, as in `if me.toss:`, is an error, because it
+    /// would always be true.
     #[inline]
     fn condition(&mut self, condition: &Expression, frame: Handle) -> Result<Value> {
         let value = self.eval(condition, frame)?;
@@ -555,7 +562,8 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// The variable of a binding.
+    /// The storage of the variable that `binding` refers to. It holds `None` while the variable is
+    /// unassigned.
     #[inline(always)]
     pub(crate) fn variable(&mut self, binding: Binding, frame: Handle) -> &mut Option<Value> {
         match binding {
@@ -577,7 +585,7 @@ impl<'a> Evaluator<'a> {
         }
     }
 
-    /// The frame this many levels out.
+    /// The frame that encloses `frame` at a distance of `levels`.
     #[inline(always)]
     pub(crate) fn frame(&self, mut frame: Handle, levels: u32) -> Handle {
         for _ in 0..levels {

@@ -122,7 +122,8 @@ impl Program {
             .collect()
     }
 
-    /// A function that nobody calls is a mistake if a part of its name is nearly one of the words.
+    /// Reports an unused function as a misspelt property if a part of its name resembles one of the
+    /// prefixes in `words`.
     fn similar_property(&self, definition: &Definition, words: &[&str]) -> Option<Problem> {
         definition.function.filter(|_| !self.used.contains(&definition.name))?;
         let name = definition.name.to_ascii_lowercase();
@@ -142,7 +143,7 @@ impl Program {
         })
     }
 
-    /// What is wrong with a definition that has the name of a handler.
+    /// Validates a definition that has the name of a handler, and returns its problem, if any.
     fn check_signature(&self, definition: &Definition, handler: &Handler) -> Option<Problem> {
         if !definition.global && self.used.contains(&definition.name) {
             return None;
@@ -164,7 +165,8 @@ impl Program {
         (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
     }
 
-    /// A function that nobody calls is a mistake if it looks like a handler that is missing.
+    /// Reports an unused function whose name or parameters resemble a handler that the program does
+    /// not define.
     fn check_name(
         &self,
         definition: &Definition,
@@ -181,13 +183,14 @@ impl Program {
         if let Some(nearest) = nearest(name, missing.clone().chain(rare).map(|(name, _)| *name)) {
             return Some(Problem::SimilarHandler { name: name.to_string(), nearest });
         }
-        // A function that ends with a result is a helper, because handlers have none.
+        // Handlers return nothing, so a function that returns or yields a value is a helper.
         if let StatementKind::Return(Some(_)) | StatementKind::Generator(..) =
             function.body.last()?.kind
         {
             return None;
         }
-        // A helper whose only call is in a comment has other parameters, such as `term`.
+        // Compare the parameter names too. Otherwise a helper would be reported as soon as the
+        // author comments out its only call.
         let looks_like = |handler: &Handler| {
             let mut names = function.parameters.iter().zip(handler.1);
             accepts(function, handler.1)

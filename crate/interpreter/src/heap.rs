@@ -21,12 +21,14 @@ use num_bigint::BigInt;
 use std::ops::Range;
 use std::sync::Arc;
 
-/// The module that owns an object in the high bits, and its index there in the others.
+/// A reference to a heap object. The high bits identify the module that owns the object, and the
+/// low bits are its index in that module's heap.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq, PartialOrd, Ord)]
 pub(crate) struct Handle(u64);
 
 impl Handle {
-    /// The limit on memory allows far fewer objects.
+    /// The number of bits for the index. It cannot overflow, because the memory limit allows far
+    /// fewer than 2^26 objects.
     const INDEX_BITS: u32 = 26;
 
     #[inline]
@@ -48,9 +50,9 @@ pub(crate) struct Class {
     pub(crate) name: Arc<str>,
     /// The method resolution order, without the class itself and built-in types.
     pub(crate) ancestors: Vec<Handle>,
-    /// The built-in type that it extends.
+    /// The built-in type that the class extends.
     pub(crate) native: Builtin,
-    /// It has the names of `attributes`.
+    /// A Bloom filter of the names in `attributes`, which speeds up failing lookups.
     pub(crate) filter: NameFilter,
     pub(crate) attributes: Attributes,
 }
@@ -65,9 +67,9 @@ impl Class {
 
 #[derive(Clone, Debug)]
 pub(crate) struct Instance {
-    /// `None` for `object()`.
+    /// The instance's class, or `None` for a plain `object()`.
     pub(crate) class: Option<Handle>,
-    /// Its value as a `dict`, an `int` and so on, if its class extends such a type.
+    /// The underlying built-in value, if the class extends a type such as `dict` or `int`.
     pub(crate) plain: Option<Value>,
     pub(crate) attributes: Attributes,
 }
@@ -75,16 +77,16 @@ pub(crate) struct Instance {
 #[derive(Clone, Debug)]
 #[repr(u8)]
 pub(crate) enum Object {
-    /// Nothing: its number can be used again.
+    /// An unused slot, which a new object can take.
     Free,
     Str(Arc<str>),
     Big(BigInt),
     Tuple(Vec<Value>),
     List(Vec<Value>),
     Dict(Dict),
-    /// The keys are its elements.
+    /// A set, stored as a dictionary whose keys are the elements.
     Set(Dict),
-    /// From, up to but not including, and the step.
+    /// The start, the exclusive stop and the step of a `range`.
     Range([i64; 3]),
     /// The keys, values or items of a dictionary.
     View(View, Handle),
@@ -98,7 +100,8 @@ pub(crate) enum Object {
     Method(Value, Arc<str>),
     /// A receiver, and a method that is written in Python.
     BoundMethod(Value, Value),
-    /// The `__init__` of a dataclass, by the tuple that is its plan.
+    /// The generated `__init__` of a dataclass. It refers to the tuple that describes the fields;
+    /// see `evaluator/dataclasses.rs`.
     Initializer(Handle),
     /// An object of the host: its type and its fields.
     Record(&'static str, Attributes),
@@ -148,14 +151,16 @@ pub(crate) enum Iter {
     Filter(Value, Handle),
     /// A generator expression, its variables, and the iterators of its open `for` clauses.
     Generator(Arc<Comprehension>, Handle, Vec<Handle>),
-    /// A generator function, its variables, and where it has paused. If closing it
-    /// would run code, the last value is the line of the statement that has this code.
+    /// A generator: its function, its frame, and the position at which it has paused. If closing
+    /// the generator would run cleanup code, the last value of the position is the line of the
+    /// statement with that code.
     Function(FunctionId, Handle, Vec<Value>),
-    /// A generator on which another one has paused in `yield from`. Only that one may resume it.
+    /// A generator to which a paused generator delegates with `yield from`. Only the delegating
+    /// generator may resume it.
     Delegated(Box<Iter>),
-    /// It is computing its next value.
+    /// A placeholder while the iterator computes its next value.
     Running,
-    /// It stays at its end, even if its source grows.
+    /// An exhausted iterator. It stays exhausted even if its source grows.
     Exhausted,
 }
 
@@ -171,27 +176,29 @@ impl Iter {
     }
 }
 
-/// The objects.
+/// The objects of one machine, with the state of the garbage collector.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Heap {
-    /// The handle of its first object. The objects of other modules are frozen.
+    /// The handle with index 0, which identifies this heap's module. Objects of other modules are
+    /// frozen: shared and immutable.
     first: Handle,
     objects: Vec<Object>,
     free: Vec<u32>,
     /// The estimated size of all objects and gaps.
     bytes: u64,
-    /// The size of the objects that the last collection has left.
+    /// The size in bytes of the objects that survived the last garbage collection.
     live: usize,
     /// The size of the unused slots between these objects.
     gaps: usize,
-    /// Whether closing one of the generators may run code.
+    /// Whether some paused generator may have cleanup code, such as a `finally` block.
     pub(crate) has_cleanup: bool,
     guard: guard::Guard,
 }
 
-/// How many bytes may be allocated before a collection.
+/// The minimum number of bytes that are allocated between two garbage collections.
 const COLLECT_BYTES_MIN: usize = 2_048;
-/// Estimates of sizes. They do not depend on the machine.
+/// Estimated sizes in bytes. They are constants, so that the memory limit is reached at the same
+/// point on every machine.
 const OBJECT_BYTES: usize = 80;
 pub(crate) const VALUE_BYTES: usize = 16;
 pub(crate) const FIELD_BYTES: usize = 48;
@@ -205,7 +212,8 @@ impl Heap {
         handle.module() != self.first.module()
     }
 
-    /// The objects that can be reached from `roots`, for other heaps to share.
+    /// Collects garbage, and returns the objects that are reachable from `roots`, so that all
+    /// machines can share them. Panics if one is a mutable collection or an iterator.
     pub(crate) fn freeze(mut self, roots: Vec<Value>) -> Vec<Object> {
         self.mark_and_sweep(roots);
         let mutable = |object: &Object| {
@@ -231,13 +239,14 @@ impl Heap {
         Handle(self.first.0 + self.objects.len() as u64 - 1)
     }
 
-    /// The index of an object of this heap. For a frozen object, it is greater than all of them.
+    /// The index of `handle` in `objects`. For a frozen object of another module, the result is out
+    /// of bounds, so one bounds check also tests ownership.
     #[inline]
     fn own_index(&self, handle: Handle) -> usize {
         (handle.0 ^ self.first.0) as usize
     }
 
-    /// An object, unless it is frozen.
+    /// The object for `handle`, or `None` if it is a frozen object of another module.
     #[inline(always)]
     pub(crate) fn get_own(&self, handle: Handle) -> Option<&Object> {
         self.objects.get(self.own_index(handle))
@@ -261,7 +270,7 @@ impl Heap {
         self.bytes += bytes as u64;
     }
 
-    /// About how much memory it takes, with the objects that are not removed yet.
+    /// The estimated size of the heap in bytes, including garbage that has not been collected yet.
     #[inline]
     pub(crate) fn bytes(&self) -> u64 {
         self.bytes
@@ -278,8 +287,8 @@ impl Heap {
         self.bytes >= (before + COLLECT_BYTES_MIN.max(before)) as u64
     }
 
-    /// Removes all objects that cannot be reached from `roots`. If closing a generator among them
-    /// would run code, it returns the line of that code.
+    /// Collects garbage like [`Self::mark_and_sweep`]. If that drops a paused generator with
+    /// cleanup code, returns the line of that code.
     pub(crate) fn dropped_cleanup(&mut self, roots: Vec<Value>) -> Option<u32> {
         let line = |object: &Object| match object {
             Object::Iterator(iterator) => iterator.cleanup_line(),
@@ -312,7 +321,8 @@ impl Heap {
         self.objects.truncate(marked.iter().rposition(|&is| is).map_or(0, |last| last + 1));
         self.objects.shrink_to(2 * self.objects.len());
         self.free = Vec::new();
-        // Low numbers are used first, so that the end can be cut off.
+        // Order the free list so that low indices are reused first. Later collections can then
+        // truncate the vector.
         for (number, object) in self.objects.iter_mut().enumerate().rev() {
             if !marked[number] {
                 *object = Object::Free;
@@ -329,7 +339,7 @@ fn frozen_object(handle: Handle) -> &'static Object {
     &handle.module().frozen().0[handle.index()]
 }
 
-/// Gives back memory that [`size`] does not count.
+/// Releases spare capacity, which [`size`] does not count.
 fn shrink(object: &mut Object) {
     if let Object::List(values)
     | Object::Tuple(values)
@@ -377,7 +387,7 @@ fn size_of_attributes(attributes: &Attributes) -> usize {
     attributes.iter().map(|(name, _)| FIELD_BYTES + name.len()).sum()
 }
 
-/// Adds the values that an object refers to.
+/// Appends the values that `object` refers to directly to `out`.
 fn trace(object: &Object, out: &mut Vec<Value>) {
     match object {
         Object::Free | Object::Str(_) | Object::Big(_) | Object::Range(_) | Object::Module(_) => {}

@@ -56,10 +56,11 @@ pub struct Effects {
 /// The record of the handler calls of all nodes in a run. Calls are numbered from 0.
 #[derive(Debug, Default)]
 pub struct Journal {
-    /// What the program names in each line.
+    /// For each line, the attributes and keys that its statements mention.
     lines: BTreeMap<u32, Mentions>,
     calls: usize,
-    /// The variables of each node. Once their copies have used up the budget, no more are made.
+    /// A copy of each node's variables after its latest call. Copying stops once `budget` is
+    /// exhausted.
     variables: BTreeMap<u32, Vec<(String, Data)>>,
     budget: Budget,
     /// For each node and name, the call that has last changed a variable or a part with that name.
@@ -153,7 +154,8 @@ impl Differences {
                     self.add(&format!("{path}.{name}"), name, field(&old.named, name), new);
                 }
             }
-            // Such as a `defaultdict` or a `deque`.
+            // An instance that wraps a built-in value, such as a `defaultdict` or a `deque`, is
+            // compared by that value.
             (Some(Data::Instance(old_class, old)), Data::Instance(class, new))
                 if old_class == class
                     && old.named == new.named

@@ -12,7 +12,7 @@ pub(crate) enum Token {
     Int(BigInt),
     Float(f64),
     Str(String),
-    /// Each character stands for a byte.
+    /// A bytes literal, in which each character stands for one byte.
     Bytes(String),
     /// The text between the quotes of an f-string, and where it begins.
     Format(String, Location),
@@ -23,7 +23,7 @@ pub(crate) enum Token {
     End,
 }
 
-/// Longer ones first.
+/// All operators and delimiters. Longer ones come first, so that the first match is the longest.
 #[rustfmt::skip]
 const SYMBOLS: [&str; 47] = [
     "**=", "//=", "<<=", ">>=", "...", "**", "//", "<<", ">>", "==", "!=", "<=", ">=", "->", ":=",
@@ -38,11 +38,13 @@ struct Lexer<'a> {
     rest: &'a str,
     location: Location,
     tokens: Vec<(Token, Location)>,
-    /// The open brackets. Between them, lines and indentation mean nothing.
+    /// The brackets that have not been closed yet. Inside brackets, line breaks and indentation are
+    /// ignored.
     open: Vec<(&'static str, Location)>,
     /// The indentation of each open block: in columns, and in characters.
     indents: Vec<(usize, usize)>,
-    /// The names so far. They are interned, so that most comparisons need only their addresses.
+    /// The interned names. Equal names share one allocation, so most comparisons need only their
+    /// addresses.
     names: BTreeSet<Arc<str>>,
 }
 
@@ -81,7 +83,8 @@ pub(crate) fn tokens_inside(text: &str, location: Location) -> Result<Vec<(Token
     Ok(lexer.tokens)
 }
 
-/// Names the characters that come with copied text, because the reader cannot see what is wrong.
+/// The error for a character that cannot start a token. Lookalikes from pasted text, such as curly
+/// quotes, get their own message, because the user cannot see what is wrong with them.
 fn unknown_character(found: char) -> Problem {
     let like = match found {
         '\u{2018}'..='\u{201f}' | '\u{b4}' => "quote",
@@ -158,7 +161,9 @@ impl<'a> Lexer<'a> {
         }
     }
 
-    /// Opens or closes blocks. As in Python, both ways to measure a line must give the same result.
+    /// Emits `Indent` or `Dedent` tokens for a line that is indented by `width` columns and
+    /// `length` characters. As in Python, both measures must agree, or else tabs and spaces are
+    /// mixed ambiguously.
     fn indent(&mut self, width: usize, length: usize) -> Result<()> {
         let mut block = self.indents[self.indents.len() - 1];
         if width > block.0 {
@@ -307,7 +312,8 @@ impl<'a> Lexer<'a> {
     }
 }
 
-/// Where a string ends: at its quote, unless a backslash stands before it.
+/// The offset of the first unescaped closing `quote` in `text`, or `None` if the string is
+/// unterminated.
 fn end_of_text(text: &str, quote: &str) -> Option<usize> {
     let mut escaped = false;
     for (at, ch) in text.char_indices() {
@@ -324,7 +330,7 @@ fn end_of_text(text: &str, quote: &str) -> Option<usize> {
     None
 }
 
-/// The text without its escapes.
+/// Replaces the escape sequences in a string literal with the characters that they stand for.
 pub(crate) fn unescape(text: &str, location: Location) -> Result<String> {
     let mut out = String::with_capacity(text.len());
     let mut rest = text;
@@ -361,7 +367,7 @@ pub(crate) fn unescape(text: &str, location: Location) -> Result<String> {
             'N' | '0'..='7' => {
                 return error(location, unsupported(&format!("\\{ch}")));
             }
-            // As in Python, a backslash before another letter is a backslash.
+            // As in Python, an unknown escape sequence is kept unchanged.
             _ => out.extend(['\\', ch]),
         }
     }

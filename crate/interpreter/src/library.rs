@@ -1,8 +1,9 @@
 //! The standard library, which is written in Python.
 //!
-//! A module is parsed and run once in a process, when it is first needed. Its objects are then
-//! frozen and shared by all machines. So an import takes none of a machine's steps or memory, and a
-//! module has no mutable state but `_storage()`. Names that begin with `_` are private to the library.
+//! A module is parsed and run once per process, when it is first needed. Its objects are then
+//! frozen and shared by all machines. An import therefore costs a machine no steps or memory, and a
+//! module must keep any mutable state in `_storage()`. Names that begin with `_` are private to the
+//! library.
 
 use crate::ast::Program;
 use crate::error::{Problem, Result};
@@ -21,7 +22,7 @@ const SOURCES: &[(&str, &str)] = sources! {
     "random" "secrets" "statistics" "string" "sys" "time" "types" "typing" "uuid"
 };
 
-// A handle has six bits for its module, and the program is one of them.
+// A handle has six bits for its module, and the user's program takes one of those 64 numbers.
 const _: () = assert!(SOURCES.len() < 64);
 
 static PROGRAMS: [OnceLock<Arc<Program>>; SOURCES.len()] = [const { OnceLock::new() }; _];
@@ -63,7 +64,8 @@ impl Module {
         })
     }
 
-    /// Its objects, and the frame of its global variables.
+    /// The module's frozen objects, and the frame of its global variables. The first call runs the
+    /// module.
     pub(crate) fn frozen(self) -> &'static (Vec<Object>, Handle) {
         OBJECTS[self.index()]
             .get_or_init(|| Machine::freeze(self.program()).expect("the library is valid"))
@@ -77,7 +79,8 @@ impl Module {
         self.program().globals().iter().position(|known| **known == *name)
     }
 
-    /// The slot of a name that the code of `importer` asks for.
+    /// The slot of the global variable `name`, for an import by the module `importer`. Fails if
+    /// there is no such variable, or if the user's program asks for a private one.
     pub(crate) fn export(self, name: &str, importer: Self) -> Result<usize> {
         let slot = self.slot(name).filter(|_| importer != Self::MAIN || !is_private(name));
         slot.ok_or_else(|| {

@@ -29,7 +29,8 @@ impl fmt::Display for Arguments {
     }
 }
 
-/// Whether a name looks like that of a class. Only the program that gets the data can tell.
+/// Whether `name` looks like the name of a class. This is only a guess, because the classes are
+/// defined by the program that later receives the data.
 fn is_class_name(name: &str) -> bool {
     name.starts_with(char::is_uppercase)
         || ["bytes", "defaultdict", "deque", "frozenset"].contains(&name)

@@ -24,7 +24,8 @@ pub enum Argument<'a> {
     Me,
     /// An ordinary value, which is copied into the program's heap.
     Data(Data),
-    /// The type and the fields of a [`Data::Record`], which need not be copied for the call.
+    /// The type and the fields of a [`Data::Record`], borrowed so that the caller does not have to
+    /// clone them.
     Record(&'static str, Vec<(&'a str, &'a Data)>),
     /// A list of the nodes with these ids. Only a [`PropertyMachine`] can pass it.
     Nodes(&'a [usize]),
@@ -40,7 +41,7 @@ pub struct Machine {
     globals: Handle,
     me: Handle,
     budget: Budget,
-    /// How many bytes of the heap the budget has counted.
+    /// How many bytes of the heap have been charged to the budget.
     counted: u64,
     /// The copies of node fields, if this machine belongs to a [`PropertyMachine`].
     copies: Option<Box<Copies>>,
@@ -85,7 +86,8 @@ impl Machine {
             Constant::Str(text) => Object::Str((&**text).into()),
             Constant::Big(int) => Object::Big(int.clone()),
         };
-        // They come first, so the index of a constant is that of its object.
+        // Allocate the constants first, so that each constant's index is also the index of its
+        // object.
         for entry in &program.constants {
             heap.add(constant(entry));
         }
@@ -106,7 +108,8 @@ impl Machine {
 
         let program = machine.program.clone();
         let mut evaluator = machine.evaluator(&program, host);
-        // The fields come last, because they may be instances of the program's classes.
+        // Import the fields after the top-level code has run, because they may be instances of the
+        // program's classes.
         let result = evaluator.block(&program.functions[0].body, globals).and_then(|_| {
             fields.iter().try_for_each(|(name, data)| evaluator.import_field(name, data))
         });
@@ -123,7 +126,7 @@ impl Machine {
         Ok((machine.heap.freeze(roots), machine.globals))
     }
 
-    /// The values that a collection must keep.
+    /// The values that the garbage collector must keep.
     fn roots(&self) -> Vec<Value> {
         let module = self.program.module;
         let constants = (0..self.program.constants.len()).map(|index| Handle::new(module, index));
@@ -169,14 +172,14 @@ impl Machine {
         self.located(name, result)
     }
 
-    /// An error without a location is at the start of the function.
+    /// Gives an error without a location that of the first statement of the function `name`.
     fn located<T>(&self, name: &str, result: Result<T>) -> Result<T, Error> {
         result
             .or_else(|error| Err(error).at(self.program.location_of(name)))
             .map_err(|error| *error)
     }
 
-    /// The result of a call, and its steps.
+    /// Calls the function `name`, and returns its result and the number of steps that it took.
     fn try_call(
         &mut self,
         name: &str,
@@ -227,7 +230,8 @@ impl Machine {
                 let field = |(name, value)| Ok((evaluator.str(name)?, value));
                 entries.into_iter().map(field).collect()
             });
-            // A function that the program calls itself may have this name for another purpose.
+            // If `show` fails and the program calls it itself, it is probably a helper with that
+            // name, so fall back to the fields.
             if shown.is_ok() || !self.program.used.iter().any(|name| **name == *SHOW) {
                 return (shown, steps);
             }
@@ -241,7 +245,8 @@ impl Machine {
         (shown, steps)
     }
 
-    /// Selects values in a copy of the memory, and adds the steps to `steps`.
+    /// Runs `select` on a copy of this machine, and exports the values that it returns. The work,
+    /// including the copying, is added to `steps`.
     fn on_copy(
         &self,
         host: &mut dyn Host,
@@ -259,7 +264,8 @@ impl Machine {
         shown.at(self.program.location_of(SHOW)).map_err(|error| *error)
     }
 
-    /// Removes unused values after a call, and counts its steps and what is left.
+    /// Finishes a call: charges its steps and allocations to the budget, collects garbage if that
+    /// is due, and enforces the memory limits.
     fn settle_budget(&mut self, steps: u64) -> Result<()> {
         self.budget.spend(steps + (self.heap.bytes() - self.counted) / ALLOCATED_BYTES_PER_STEP)?;
         if self.heap.has_cleanup {
@@ -276,8 +282,8 @@ impl Machine {
         Ok(self.budget.allocate(self.counted)?)
     }
 
-    /// Python closes a generator when its last reference goes. We count no references, so a call
-    /// must not drop a generator whose closing would run code.
+    /// Fails if the last call has dropped a paused generator with cleanup code. `CPython` would run
+    /// that code when the last reference disappears, but this interpreter counts no references.
     #[cold]
     fn refuse_dropped_cleanup(&mut self) -> Result<()> {
         self.budget.spend(self.heap.bytes() / ALLOCATED_BYTES_PER_STEP)?;

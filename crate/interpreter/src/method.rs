@@ -5,14 +5,14 @@ use crate::value::Builtin;
 
 macro_rules! methods {
     ($($variant:ident $name:literal of $($kind:ident)|+,)+) => {
-        /// The name of a method. Several types may have it.
+        /// A method of built-in types. Types that have a method of the same name share its variant.
         #[derive(Clone, Copy, Debug, PartialEq, Eq)]
         pub(crate) enum Method { $($variant,)+ }
 
         const METHODS: &[(&str, Method)] = &[$(($name, Method::$variant),)+];
 
         impl Method {
-            /// Whether the built-in type `kind` has it.
+            /// Whether the built-in type `kind` has this method.
             #[inline]
             pub(crate) fn belongs_to(self, kind: Builtin) -> bool {
                 match self {

@@ -29,7 +29,7 @@ const MISSING_METHODS: [&str; 11] = [
     "__index__", "__reduce__", "__set_name__", "__setstate__", "__trunc__",
 ];
 
-/// What messages show for the end of a line.
+/// The symbol with which error messages show the end of a line.
 pub(crate) const LINE_END: &str = "⏎";
 /// How deep blocks and brackets may be nested.
 const DEPTH_MAX: u32 = 40;
@@ -40,9 +40,10 @@ struct Scope {
     is_function: bool,
     loops: u32,
     yields: bool,
-    /// Whether it defines a function, a class or a generator expression.
+    /// Whether the body defines a function, a class or a generator expression, which may capture
+    /// its variables.
     has_closure: bool,
-    /// The innermost class around it.
+    /// The name of the innermost enclosing class, for mangling private names.
     class: Option<Arc<str>>,
     variables: Vec<Arc<str>>,
     annotations: Vec<(Arc<str>, String)>,
@@ -54,7 +55,7 @@ struct Parser {
     tokens: Vec<(Token, Location)>,
     next: usize,
     depth: u32,
-    /// In how many functions the current line is.
+    /// The number of functions that enclose the current line.
     function_depth: u32,
     functions: Vec<Function>,
     constants: Vec<Constant>,
@@ -91,7 +92,8 @@ impl Parser {
         &self.tokens[self.next].0
     }
 
-    /// Code of the library has no locations, so errors and recorded lines are those of its caller.
+    /// The location of the next token. Library code gets no locations, so that errors and recorded
+    /// lines point to the user's call instead.
     fn location(&self) -> Location {
         if self.module == Module::MAIN { self.tokens[self.next].1 } else { Location::default() }
     }
@@ -110,7 +112,7 @@ impl Parser {
         if self.eat(keyword) { self.nested(Self::block) } else { Ok(Block::new()) }
     }
 
-    /// In a class `A`, `__x` means `_A__x`.
+    /// Applies Python's name mangling: within a class `A`, `__x` becomes `_A__x`.
     fn mangle(&self, name: Arc<str>) -> Arc<str> {
         match &self.scope.class {
             Some(class) if name.starts_with("__") && !name.ends_with("__") => {
@@ -126,7 +128,7 @@ impl Parser {
         variable(location, name)
     }
 
-    /// Reads a name that gets a value.
+    /// Parses a name that is being bound, and declares it in the current scope.
     fn bound_name(&mut self) -> Result<Expression> {
         let location = self.location();
         let name = self.name()?;
@@ -139,7 +141,7 @@ impl Parser {
         token
     }
 
-    /// Whether a sign or a keyword comes next.
+    /// Whether the next token is the symbol or keyword `wanted`.
     fn check(&self, wanted: &str) -> bool {
         match self.peek() {
             Token::Symbol(sign) => *sign == wanted,
@@ -148,7 +150,7 @@ impl Parser {
         }
     }
 
-    /// Takes a sign or a keyword if it comes next.
+    /// Consumes the next token if it is the symbol or keyword `wanted`. Returns whether it was.
     fn eat(&mut self, wanted: &str) -> bool {
         let is_next = self.check(wanted);
         self.next += usize::from(is_next);
@@ -163,7 +165,7 @@ impl Parser {
         error(self.location(), Problem::Expected { wanted, found: self.found() })
     }
 
-    /// The next token as a message repeats it.
+    /// The next token as text, for an error message.
     fn found(&self) -> String {
         describe(self.peek())
     }
@@ -178,7 +180,7 @@ impl Parser {
         }
     }
 
-    /// Reads something nested, unless it is nested too deeply.
+    /// Calls `read` one nesting level deeper. Fails if that exceeds `DEPTH_MAX`.
     fn nested<T>(&mut self, read: impl FnOnce(&mut Self) -> Result<T>) -> Result<T> {
         if self.depth >= DEPTH_MAX {
             return error(self.location(), Problem::TooDeep);
@@ -222,7 +224,8 @@ impl Parser {
         Ok(())
     }
 
-    /// What follows `with`. Several context managers become nested statements.
+    /// Parses a `with` statement after its keyword. Several context managers become nested
+    /// statements.
     fn with_statement(&mut self) -> Result<StatementKind> {
         let manager = self.expression()?;
         let target = self.eat("as").then(|| self.operand()).transpose()?;
@@ -239,7 +242,7 @@ impl Parser {
         matches!(self.peek(), Token::Newline | Token::Symbol(";"))
     }
 
-    /// What follows `if`.
+    /// Parses an `if` statement after its keyword, including `elif` and `else`.
     fn branches(&mut self) -> Result<StatementKind> {
         let start = self.next;
         let condition = self.expression()?;
@@ -258,7 +261,9 @@ impl Parser {
         Ok(StatementKind::If(branches, orelse))
     }
 
-    /// Skips an indented block, if one comes next. It may use what this interpreter lacks.
+    /// Skips an indented block without parsing it, and returns whether there was one. This is for
+    /// blocks that never run, such as `if __name__ == '__main__':`, which may use unsupported
+    /// features.
     fn skip_block(&mut self) -> bool {
         let [(Token::Symbol(":"), _), (Token::Newline, _), (Token::Indent, _), ..] =
             self.tokens[self.next..]
@@ -277,7 +282,7 @@ impl Parser {
         true
     }
 
-    /// The block of a loop, and the one that runs when the loop was not left by `break`.
+    /// Parses the body of a loop and its optional `else` block.
     fn loop_blocks(&mut self) -> Result<(Block, Block)> {
         self.scope.loops += 1;
         let body = self.nested(Self::block)?;
@@ -454,7 +459,7 @@ fn variable(location: Location, name: Arc<str>) -> Result<Expression> {
     Expression::new(location, ExpressionKind::Name(name, crate::ast::Binding::Unresolved))
 }
 
-/// Whether it is `name` or `module.name`.
+/// Whether `expression` is the name `wanted`, or an attribute with that name.
 fn is_named(expression: &Expression, wanted: &str) -> bool {
     matches!(&expression.kind, ExpressionKind::Name(name, _) | ExpressionKind::Attribute(_, name) if **name == *wanted)
 }
@@ -478,7 +483,7 @@ fn assignable(target: &Expression) -> Result<()> {
     }
 }
 
-/// The operator of a sign.
+/// The binary operator that the symbol `sign` stands for.
 fn operator(sign: &str) -> Option<Operator> {
     Some(match sign {
         "+" => Operator::Add,
@@ -530,7 +535,8 @@ impl Parser {
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
     }
 
-    /// The block of the function that gets the next number.
+    /// Parses the body of a `def`. The body of a generator is wrapped in a `Generator` statement,
+    /// with the index that the caller is about to give to the function.
     fn def_block(&mut self) -> Result<Block> {
         let location = self.location();
         let body = self.block()?;
@@ -561,7 +567,8 @@ impl Parser {
         let (mut bases, mut keywords) =
             if self.eat("(") { self.arguments()? } else { Default::default() };
         if let Some(index) = keywords.iter().position(|(keyword, _)| **keyword == *"metaclass") {
-            // In the library, `ABCMeta` is another name of the base class `ABC`.
+            // The library defines `ABCMeta` as an alias of `ABC`, so this metaclass can be treated
+            // as a base class.
             let (_, metaclass) = keywords.remove(index);
             if !is_named(&metaclass, "ABCMeta") {
                 return error(location, unsupported("metaclass"));
@@ -705,7 +712,8 @@ impl Parser {
         Ok(parameters)
     }
 
-    /// Skips a type, and returns its tokens as a string.
+    /// Parses a type annotation and returns it as text. Its syntax tree is discarded, because
+    /// annotations are never evaluated.
     fn annotation(&mut self) -> Result<String> {
         let start = self.next;
         let functions = self.functions.len();
@@ -717,7 +725,7 @@ impl Parser {
     }
 }
 
-/// A token as a message repeats it.
+/// Formats a token for an error message.
 fn describe(token: &Token) -> String {
     match token {
         Token::Name(name) => name.to_string(),

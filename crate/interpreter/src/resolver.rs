@@ -26,16 +26,17 @@ const MISSING: [&str; 13] = [
 /// The variables of a function or a comprehension.
 #[derive(Default)]
 struct Scope {
-    /// The variables of a class exist from their assignment on, and its methods do not see them.
+    /// Whether this is a class body. Its variables are only visible after their assignment, and not
+    /// from its methods.
     is_class: bool,
     storage: Storage,
     first_parameter: Option<Arc<str>>,
     /// The variables that were last bound by `import`.
     modules: BTreeMap<Arc<str>, Module>,
     names: Names,
-    /// Names that it takes from the program itself.
+    /// The names that this scope declares as `global`.
     global: Names,
-    /// Names that it takes from a function around it.
+    /// The names that this scope declares as `nonlocal`.
     nonlocal: Names,
 }
 
@@ -47,12 +48,12 @@ impl Scope {
     }
 }
 
-/// What the scopes know about a name.
+/// The result of looking up a name in the enclosing scopes.
 enum Lookup {
-    /// The index of its scope, and its slot there.
+    /// The name refers to the variable at `slot` of the scope with the index `scope`.
     Variable { scope: usize, slot: usize },
-    /// No variable has it. If `global` or `nonlocal` has declared it, it is no built-in name
-    /// either.
+    /// No variable has this name. `is_declared` is true if it was declared as `global` or
+    /// `nonlocal`, in which case it cannot refer to a built-in either.
     Missing { is_declared: bool },
 }
 
@@ -201,7 +202,7 @@ impl Resolver {
         Ok(())
     }
 
-    /// Resolves something that gets a value.
+    /// Resolves the target of an assignment.
     fn target(&mut self, target: &mut Expression) -> Result<()> {
         if self.scope().is_class {
             declare_target(target, self.scope());
@@ -243,7 +244,7 @@ impl Resolver {
         expressions.into_iter().try_for_each(|expression| self.expression(expression))
     }
 
-    /// Expressions that may have a star.
+    /// Resolves a list of expressions, each of which may be starred.
     fn items(&mut self, items: &mut [Expression]) -> Result<()> {
         items.iter_mut().try_for_each(|item| match &mut item.kind {
             ExpressionKind::Starred(inner) => self.expression(inner),
@@ -251,7 +252,7 @@ impl Resolver {
         })
     }
 
-    /// `super()` stands for `super(__class__, self)`.
+    /// Resolves a call. `super()` without arguments is rewritten as `super(__class__, self)`.
     fn call(&mut self, call: &mut Call) -> Result<()> {
         self.expression(&mut call.function)?;
         if let ExpressionKind::Name(_, Binding::Builtin(Builtin::Super)) = call.function.kind
@@ -315,7 +316,8 @@ impl Resolver {
         Ok(())
     }
 
-    /// The form of an expression whose parts are resolved.
+    /// Chooses the evaluator's fast path for an expression whose subexpressions are already
+    /// resolved.
     fn operand(&self, kind: &ExpressionKind) -> Operand {
         match *kind {
             ExpressionKind::Value(value) => Operand::Constant(value),
@@ -391,7 +393,8 @@ impl Resolver {
         }
     }
 
-    /// A comprehension has variables of its own. Its first source is evaluated outside.
+    /// Resolves a comprehension in a scope of its own. As in Python, the iterable of its first
+    /// `for` belongs to the enclosing scope.
     fn comprehension(&mut self, comprehension: &mut Comprehension) -> Result<()> {
         let Comprehension { elements, clauses, slots, storage, .. } = comprehension;
         let first = clauses.first_mut().expect("a comprehension has a clause");
@@ -432,8 +435,8 @@ impl Resolver {
         Lookup::Missing { is_declared }
     }
 
-    /// The way from the current scope to the variable at `slot` of the scope with the index
-    /// `scope`.
+    /// The [`Binding`] through which the current scope reaches the variable at `slot` of the scope
+    /// with the index `scope`.
     fn address(&self, scope: usize, slot: usize) -> Binding {
         match self.scopes[scope].storage {
             Storage::Stack => {
@@ -483,7 +486,7 @@ fn has_closure(expression: &mut Expression) -> bool {
     })
 }
 
-/// Whether an expression surely gives no function.
+/// Whether the value of an expression is certainly not callable.
 fn is_data(value: &Expression) -> bool {
     use ExpressionKind::{Binary, Constant, Dict, Format, List, Negative, Set, Tuple, Value};
     match &value.kind {

@@ -26,11 +26,12 @@ const MUTATORS: &[&str] = &[
     "update",
 ];
 
-/// The attributes and the constant keys that the statements of one line name.
+/// The attribute names and string keys that the statements of one line mention.
 #[derive(Debug, Default)]
 pub(crate) struct Mentions {
     pub(crate) all: BTreeSet<String>,
-    /// Those in the target of an assignment or a `del`, or in the receiver of one of [`MUTATORS`].
+    /// The mentioned names that the line may modify: those in the target of an assignment or a
+    /// `del`, or in the receiver of one of [`MUTATORS`].
     pub(crate) changed: BTreeSet<String>,
 }
 
@@ -85,8 +86,8 @@ impl Program {
         names
     }
 
-    /// The mentions of each line on which a statement begins. An `elif` may not have been tested
-    /// when its statement has run, so it is left out.
+    /// The mentions of each line on which a statement begins. The conditions of `elif` are left
+    /// out, because executing an `if` statement does not always evaluate them.
     pub(crate) fn mentions(&self) -> BTreeMap<u32, Mentions> {
         let mut lines = BTreeMap::<u32, Mentions>::new();
         for Statement { location, kind } in self.functions.iter().flat_map(statements) {
@@ -209,7 +210,7 @@ fn visit(expression: &Expression, visitor: &mut dyn FnMut(&Expression)) {
         });
         debug_assert!(result.is_ok(), "only the closure could fail");
     }
-    // `each_child` is made for the resolver, which changes the tree.
+    // Clone the expression, because `each_child` needs a mutable tree.
     descend(&mut expression.clone(), visitor);
 }
 

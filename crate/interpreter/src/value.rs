@@ -4,8 +4,8 @@ use crate::heap::Handle;
 
 /// A value. Anything larger than a number is in the heap. `==` tests identity, not Python's equality.
 ///
-/// Every payload is an integer of 64 bits. Only then does the compiler pass a value in two
-/// registers, and not through memory.
+/// Every variant holds a 64-bit integer or nothing, which lets the compiler pass a value in two
+/// registers instead of through memory.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) enum Value {
     None,
@@ -17,7 +17,8 @@ pub(crate) enum Value {
     Object(Handle),
 }
 
-/// An `f64` in a [`Value`].
+/// The bits of an `f64`. A [`Value`] stores floats in this form, so that all its variants hold
+/// integers.
 #[derive(Clone, Copy, Debug, PartialEq, Eq)]
 pub(crate) struct FloatBits(u64);
 
@@ -62,13 +63,13 @@ impl Value {
     }
 }
 
-/// What a [`Builtin`] is.
+/// The kind of a [`Builtin`].
 #[derive(Clone, Copy, PartialEq, Eq)]
 pub(crate) enum Category {
     Type,
     Function,
     Constant,
-    /// A function that only the library can name.
+    /// A helper function that only the standard library can use.
     Intrinsic,
 }
 

@@ -12,13 +12,14 @@ use crate::resolver::nearest;
 use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
-/// Attributes are searched one by one, so their number and the length of their names are limited.
+/// Attribute lookup is a linear search, so the number of attributes and the length of their names
+/// are limited.
 pub(super) const ATTRIBUTES_MAX: usize = 256;
 const NAME_BYTES_MAX: usize = 256;
-/// The attribute of a `__dict__` that has the object whose attributes it shows.
+/// The attribute in which a `__dict__` view stores the object that it belongs to.
 pub(super) const OWNER: &str = "_owner_";
 
-/// The attributes of a built-in type that it has only in `CPython`.
+/// The attributes that a built-in type has in `CPython`, but not in this interpreter.
 #[rustfmt::skip]
 fn missing_attributes(type_name: &str) -> &'static [&'static str] {
     match type_name {
@@ -33,7 +34,8 @@ fn missing_attributes(type_name: &str) -> &'static [&'static str] {
     }
 }
 
-/// The position of the attribute `name`. It first tries the one in `cache`, and leaves it there.
+/// The position of the attribute `name`. Tries the position in `cache` first, and updates the cache
+/// after a miss.
 #[inline(always)]
 fn cached_position(attributes: &Attributes, name: &str, cache: &InlineCache) -> Option<usize> {
     let cached = cache.get();
@@ -111,7 +113,8 @@ impl Evaluator<'_> {
         self.lookup(library::builtin(class), name)
     }
 
-    /// A string that serves as the name of an attribute or an argument.
+    /// Validates the value `name` as the name of an attribute or an argument. `function` is only
+    /// used in the error.
     pub(super) fn identifier(&self, function: &str, name: Value) -> Result<Arc<str>> {
         match self.as_str(name) {
             Some(name) if name.len() > NAME_BYTES_MAX => Err(Problem::TooLarge.into()),
@@ -120,7 +123,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// `object.name`, for an expression that has this cache.
+    /// Reads `object.name`, using the expression's inline `cache`.
     #[inline(always)]
     pub(super) fn cached_attribute(
         &mut self,
@@ -226,8 +229,8 @@ impl Evaluator<'_> {
         }))
     }
 
-    /// Whether it is an instance, and all its classes have `__slots__`. In `CPython` these bases
-    /// have.
+    /// Whether `value` is an instance whose classes all define `__slots__`. The library's `ABC`,
+    /// `Generic` and `Protocol` count as such classes, because they define it in `CPython`.
     fn has_only_slots(&self, value: Value) -> bool {
         let has_slots = |class: Value| {
             self.own_attribute(class, "__slots__").is_some()
@@ -238,8 +241,8 @@ impl Evaluator<'_> {
         class.is_some_and(|class| self.mro(Value::Object(class)).all(has_slots))
     }
 
-    /// The built-in value of a mapping. That of a `__dict__` is made from the attributes of now.
-    /// That of a class that inherits from `Mapping` is a copy.
+    /// Converts a mapping to a built-in value. A `__dict__` view becomes a dictionary of its
+    /// owner's current attributes, and an instance of `Mapping` is copied.
     pub(super) fn plain_mapping(&mut self, value: Value) -> Result<Value> {
         if let Some(copy) = self.call_special(value, "_as_dict_", &[])? {
             return Ok(copy);
@@ -259,7 +262,7 @@ impl Evaluator<'_> {
         )
     }
 
-    /// `object.name = value`, for an expression that has this cache.
+    /// Executes `object.name = value`, using the expression's inline `cache`.
     #[inline]
     pub(super) fn set_attribute(
         &mut self,
@@ -303,8 +306,8 @@ impl Evaluator<'_> {
         self.call_special(object, "__setattr__", &[name, value]).map(drop)
     }
 
-    /// The attributes of an object, if neither its class nor the host has a say in assigning
-    /// `name`.
+    /// The attributes of `object`, if `name` can be assigned directly. Returns `None` if the
+    /// object's class or the host may intercept the assignment.
     #[inline(always)]
     fn unguarded_attributes(&self, object: Handle, name: &str) -> Option<&Attributes> {
         match self.heap.get(object) {
@@ -391,7 +394,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Stores an attribute, whatever its class or the host says.
+    /// Stores an attribute directly, bypassing `__setattr__`, descriptors and the host's checks.
     pub(super) fn set_field(&mut self, object: Handle, name: &Arc<str>, value: Value) {
         if let Object::Class(class) = self.heap.get_mut(object) {
             class.filter.insert(name);
@@ -439,7 +442,8 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn attribute_error<T>(&mut self, value: Value, name: &str) -> Result<T> {
-        // The search for a similar name takes time, and a program can repeat it.
+        // Charge steps for the search for a similar name, because a program could catch this error
+        // in a loop.
         let bytes: usize = self.attribute_names(value).map(str::len).sum();
         self.spend((bytes / cost::COMPARED_BYTES_PER_STEP).saturating_mul(name.len()))?;
         let of = self.defined_name(value).map_or_else(|| self.class_name(value), str::to_owned);

@@ -96,7 +96,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The function of `builtins.py` for a call that is not of the usual form.
+    /// Rust implements only the common form of some built-in functions. For any other call, such as
+    /// `int(text, base)`, returns the name of the function in `builtins.py` that handles it.
     fn general_form(
         &self,
         function: Builtin,
@@ -145,7 +146,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Functions of one number or one character.
+    /// Calls a built-in function that takes one number or one character, such as `abs` or `ord`.
     fn scalar_builtin(&mut self, function: Builtin, value: Value) -> Result<Value> {
         let name = function.name();
         if self.instance(value).is_some()
@@ -183,7 +184,8 @@ impl Evaluator<'_> {
         Ok(set)
     }
 
-    /// `list()` and the like make something empty.
+    /// Calls a built-in type without arguments, as in `list()`, which gives its empty or zero
+    /// value.
     fn nullary_builtin(&mut self, function: Builtin) -> Result<Value> {
         Ok(match function {
             Builtin::Bool => Value::False,
@@ -375,7 +377,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Functions whose results are computed only when they are used.
+    /// Calls `next`, or a built-in function that returns a lazy iterator, such as `zip` or `map`.
     fn iterator_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         let name = function.name();
         if function == Builtin::Zip {

@@ -16,10 +16,11 @@ use std::collections::BTreeSet;
 use std::fmt::Display;
 use std::sync::Arc;
 
-/// Arguments with names.
+/// The keyword arguments of a call.
 pub(super) type Keywords = [(Arc<str>, Value)];
 
-/// What a call expression calls. A method that is called at once needs no object of its own.
+/// The target of a call expression. Methods have their own variants, so that `x.f()` does not
+/// allocate a method object.
 #[derive(Clone, Copy)]
 #[repr(u8)]
 enum Callee<'c> {
@@ -220,7 +221,8 @@ impl Evaluator<'_> {
         result
     }
 
-    /// Runs a function whose parameters are the locals from `base` on. It was defined in `outer`.
+    /// Runs the body of a function whose arguments are on the stack of locals from index `base` on.
+    /// `outer` is the frame in which the function was defined.
     #[inline]
     fn run_body(&mut self, code: &Function, base: usize, outer: Handle) -> Result<Value> {
         for _ in code.parameters.len()..code.variables.len() {
@@ -304,7 +306,8 @@ impl Evaluator<'_> {
         Ok(())
     }
 
-    /// Calls a method of a built-in value that has it.
+    /// Calls `method` on a built-in value. The caller has checked that the value's type has this
+    /// method.
     #[inline(never)]
     fn call_native(
         &mut self,
@@ -334,7 +337,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Rust implements the usual form of these methods, and `builtins.py` the general one.
+    /// Whether this call needs the method's general implementation in `builtins.py`. For these
+    /// methods, Rust implements only the most common arguments.
     #[inline]
     fn is_general_form(&self, method: Method, args: &[Value], keywords: &Keywords) -> bool {
         let is_usual = match method {
@@ -375,7 +379,7 @@ impl Evaluator<'_> {
         self.import_data(&answer)
     }
 
-    /// Refuses arguments with names.
+    /// Fails if there are any keyword arguments.
     #[inline]
     pub(super) fn no_keywords(function: &str, keywords: &Keywords) -> Result<()> {
         match keywords.first() {
@@ -384,7 +388,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The argument at a position, which must be there.
+    /// The required positional argument at `index`. Fails if it is missing.
     #[inline]
     pub(super) fn argument(function: &str, args: &[Value], index: usize) -> Result<Value> {
         match args.get(index) {

@@ -111,7 +111,8 @@ impl Evaluator<'_> {
         class.ancestors.iter().find_map(|&it| self.class(Value::Object(it))?.attribute(name))
     }
 
-    /// An attribute of `super(class, receiver)`: of an ancestor of `receiver` that follows `class`.
+    /// Looks up an attribute of `super(class, receiver)`, in the classes that follow `class` in the
+    /// receiver's method resolution order.
     pub(super) fn lookup_after(&self, class: Handle, receiver: Value, name: &str) -> Option<Value> {
         let start =
             if self.class(receiver).is_some() { receiver } else { self.class_of(receiver)? };
@@ -120,7 +121,8 @@ impl Evaluator<'_> {
         later.find_map(|class| self.own_attribute(class, name))
     }
 
-    /// An attribute of a value's class.
+    /// Looks up `name` in the class of `value` but not in the value itself, as Python does for
+    /// special methods.
     #[inline(always)]
     pub(super) fn special(&self, value: Value, name: &str) -> Option<Value> {
         match self.object(value)? {
@@ -135,8 +137,8 @@ impl Evaluator<'_> {
         self.lookup(Value::Object(class), name)
     }
 
-    /// In place of a metaclass, `Enum` names the class with its own special methods in
-    /// `_metaclass_`.
+    /// Looks up a special method of a class itself, as for `len(Role)`. There are no metaclasses,
+    /// so `Enum` stores a class with these methods in its attribute `_metaclass_`.
     #[inline(never)]
     fn special_of_class(&self, class: &Class, name: &str) -> Option<Value> {
         self.lookup(self.class_attribute(class, "_metaclass_")?, name)
@@ -154,8 +156,9 @@ impl Evaluator<'_> {
         self.nested(|inner| inner.call_on(method, value, args, &[])).map(Some)
     }
 
-    /// Calls the method of an operator, or the reflected one of the right operand. That of a
-    /// subclass comes first in comparisons, and if it overrides the reflected method.
+    /// Calls an operator's special method on the left operand, and then the reflected method on the
+    /// right one. As in Python, the right operand goes first if its class is a subclass of the left
+    /// one's, and the operator is a comparison or that subclass overrides the reflected method.
     pub(super) fn call_operator(
         &mut self,
         name: &str,
@@ -181,7 +184,8 @@ impl Evaluator<'_> {
         Ok(None)
     }
 
-    /// What an attribute of a class becomes when it is read from an instance or from a class.
+    /// Binds a class attribute that is read through `receiver`: a function may become a bound
+    /// method, and a descriptor's `__get__` is called.
     pub(super) fn bind(&mut self, attribute: Value, receiver: Value, name: &str) -> Result<Value> {
         let is_class = self.native_type(receiver).is_some();
         if let Some(Object::Function(..) | Object::Initializer(_)) = self.object(attribute) {
@@ -300,7 +304,8 @@ impl Evaluator<'_> {
         self.init_subclass(class, &[])
     }
 
-    /// The method resolution order after a class with these bases: the C3 linearization.
+    /// Computes the ancestors of a class with these `bases` in method resolution order, by C3
+    /// linearization.
     fn linearize(&mut self, bases: &[Value]) -> Result<Vec<Handle>> {
         if bases.len() > ANCESTORS_MAX {
             return Err(Problem::TooDeep.into());

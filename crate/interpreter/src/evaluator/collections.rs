@@ -60,7 +60,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The position that an index names in a sequence of `length` items.
+    /// Converts a Python index to a position in a sequence of `length` items.
     fn position(&self, index: Value, length: u64) -> Result<u64> {
         match self.plain(index).as_int() {
             Some(int) => position_of(int, length),
@@ -68,7 +68,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// [`Self::position`] in a list or a string. Only a range can be longer than a `usize` counts.
+    /// Like [`Self::position`], but as a `usize`. That suffices for lists and strings, because only
+    /// a range can be longer.
     fn index(&self, index: Value, length: usize) -> Result<usize> {
         self.position(index, length as u64).map(|position| position as usize)
     }
@@ -123,7 +124,8 @@ impl Evaluator<'_> {
         self.sequence_mut(list).push(item);
     }
 
-    /// Adds items to a list. An iterator sees those that it has added.
+    /// Appends the items of `more` to a list. An iterator is consumed item by item, so its code
+    /// sees the items that were already appended.
     pub(super) fn extend(&mut self, list: Handle, more: Value) -> Result<()> {
         if let (Value::Object(more), Some(Object::Iterator(_))) = (more, self.object(more)) {
             while let Some(item) = self.next(more)? {
@@ -259,7 +261,8 @@ impl Evaluator<'_> {
         Ok(Value::None)
     }
 
-    /// As in Python, a key function sees an empty list. After an error the list is as it was.
+    /// Implements `list.sort`. As in Python, the list appears empty while it is being sorted. After
+    /// an error it keeps its original order.
     pub(super) fn sort_in_place(
         &mut self,
         list: Handle,
@@ -282,7 +285,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// What lists and tuples have in common.
+    /// Implements `index` and `count`, which both lists and tuples have.
     pub(super) fn tuple_method(
         &mut self,
         container: Handle,
@@ -303,7 +306,7 @@ impl Evaluator<'_> {
         Ok(Value::Int(count))
     }
 
-    /// The position of an item that must be there.
+    /// The position of the first item that equals `item`. Raises `ValueError` if there is none.
     fn index_of(&mut self, container: Handle, item: Value) -> Result<usize> {
         self.find_item(container, item)?
             .ok_or_else(|| Problem::NotFound { value: self.preview(item) }.into())
@@ -370,7 +373,8 @@ impl Evaluator<'_> {
         Ok(self.dict_mut(dict).remove(&key))
     }
 
-    /// Adds the entries of another dictionary, or pairs. An iterator sees those that it has added.
+    /// Adds the entries of a mapping, or an iterable of pairs, to `dict`. An iterator is consumed
+    /// pair by pair, so its code sees the entries that were already added.
     pub(super) fn update(&mut self, dict: Handle, more: Value) -> Result<()> {
         let plain = self.plain_mapping(more)?;
         if let Some(Object::Dict(more)) = self.object(plain) {
@@ -460,7 +464,8 @@ impl Evaluator<'_> {
         })
     }
 
-    /// `set |= other` and the like. An iterator sees what it has added or removed.
+    /// Executes `set |= other` and the other in-place operators. For `|` and `-`, an iterator is
+    /// consumed item by item, so its code sees the changes so far.
     pub(super) fn change_set(
         &mut self,
         set: Handle,
@@ -484,7 +489,8 @@ impl Evaluator<'_> {
         Ok(())
     }
 
-    /// Of equal elements, such as `1` and `True`, Python keeps that of the smaller set.
+    /// Intersects `set` with `other` in place. Of two equal elements, such as `1` and `True`, the
+    /// one from the smaller set is kept, as in Python.
     fn intersect(&mut self, set: Handle, other: Value) -> Result<()> {
         let own = Value::Object(set);
         let larger = self.type_name(other) == "set" && self.length(other) > self.length(own);

@@ -14,7 +14,7 @@ fn is_nan(value: Value) -> bool {
     matches!(value, Value::Float(number) if number.get().is_nan())
 }
 
-/// The result of a comparison of integers, unless it is `in` or `is`.
+/// Compares two integers. Returns `None` for `in`, `is` and their negations.
 #[inline(always)]
 fn compare_ints(sign: Comparison, left: i64, right: i64) -> Option<bool> {
     Some(match sign {
@@ -91,8 +91,8 @@ impl Evaluator<'_> {
         })
     }
 
-    /// Whether two values are the same object. Python does not say when equal numbers or strings
-    /// are.
+    /// Implements `is`. Python leaves the identity of numbers, strings and tuples unspecified, so
+    /// comparing two of them is an error unless the answer is certain.
     fn identical(&mut self, left: Value, right: Value) -> Result<bool> {
         let single =
             |value| matches!(value, Value::None | Value::False | Value::True | Value::Builtin(_));
@@ -104,7 +104,8 @@ impl Evaluator<'_> {
             _ => false,
         };
         if single(left) || single(right) || !(plain(left) && plain(right)) {
-            // The library only uses `is` where a copy gives the right result.
+            // Only the user's program needs the check for copies in a property. The library uses
+            // `is` only where a copy gives the right result too.
             let is_program = self.module == self.program.module;
             return if is_program { self.is_same_object(left, right) } else { Ok(left == right) };
         }
@@ -135,7 +136,9 @@ impl Evaluator<'_> {
         }
     }
 
-    /// An order for which `sign` gives the answer of the special method, if there is one.
+    /// Calls the special method for the comparison `sign`, such as `__lt__`, and returns an
+    /// ordering that gives the same result under `sign`. Returns `None` if neither operand
+    /// implements it.
     fn instance_order(
         &mut self,
         left: Value,
@@ -180,7 +183,8 @@ impl Evaluator<'_> {
             return Ok(left == right || self.instances_equal(left, right)?);
         }
         if let Some(order) = self.number_order(left, right) {
-            // In a list, Python takes NaN as equal to itself only if it is the same object.
+            // In a collection, Python treats NaN as equal to NaN only if both are the same object.
+            // Floats have no identity here, so the result is unknown.
             if is_nan(left) && is_nan(right) {
                 return Err(unsupported("nan in [nan]").into());
             }
@@ -222,7 +226,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Whether it is a set, or the keys or items of a dictionary.
+    /// Whether `value` is a set, or a view of a dictionary's keys or items.
     pub(super) fn is_set_like(&self, value: Value) -> bool {
         matches!(
             self.object(value),
@@ -298,8 +302,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The first items that differ in two lists or tuples. An `__eq__` may change the lists
-    /// meanwhile.
+    /// The first pair of items in which two lists or tuples differ. The items are read one at a
+    /// time, because an `__eq__` method may change the lists.
     fn first_difference(&mut self, one: Handle, other: Handle) -> Result<Option<[Value; 2]>> {
         self.nested(|inner| {
             let mut index = 0;
@@ -327,7 +331,7 @@ impl Evaluator<'_> {
         Ok(None)
     }
 
-    /// Whether a value has an item, a key or a part.
+    /// Implements `item in container`, for items, keys and substrings.
     pub(super) fn contains(&mut self, container: Value, item: Value) -> Result<bool> {
         if let Some(result) = self.call_special(container, "__contains__", &[item])? {
             return self.truth(result);
@@ -344,7 +348,8 @@ impl Evaluator<'_> {
                 }
             }
             Object::Dict(_) | Object::Set(_) => {
-                // Python looks for a set among the frozen sets.
+                // A set is unhashable, but Python allows `set in set` by converting the item to a
+                // `frozenset`.
                 let is_set =
                     self.builtin_type(item) == Some(Builtin::Set) && self.is_set_like(container);
                 let item =

@@ -11,7 +11,7 @@ use num_bigint::BigInt;
 use num_traits::{FromPrimitive, ToPrimitive};
 use std::sync::Arc;
 
-/// The longest text, in bytes.
+/// The maximum length of a string, in bytes.
 pub(super) const STR_BYTES_MAX: usize = 65_536;
 
 impl Evaluator<'_> {
@@ -123,7 +123,8 @@ impl Evaluator<'_> {
         Ok(key)
     }
 
-    /// The key in `dict` whose value equals `value`, or else a new one. `key` was made from `value`.
+    /// Finds the existing key of `dict` that equals `value` according to `__eq__`, or else returns
+    /// a new key for it. `key` is the result of [`Self::key`] for `value`.
     #[inline(never)]
     fn key_by_eq(&mut self, dict: Handle, key: Key, value: Value) -> Result<Key> {
         let needs_eq = key.needs_eq();
@@ -225,7 +226,8 @@ impl Evaluator<'_> {
 
     fn keys_of_items(&mut self, tuple: Handle) -> Result<Vec<Key>> {
         let length = self.sequence(tuple).len();
-        // A deep tuple may be long at each level, so its steps are checked before its memory is taken.
+        // Charge the steps before allocating the keys, because a nested tuple may be long at every
+        // level.
         self.spend(length / cost::ITEMS_PER_STEP)?;
         let mut keys = Vec::with_capacity(length);
         for index in 0..length {
@@ -235,7 +237,7 @@ impl Evaluator<'_> {
         Ok(keys)
     }
 
-    /// A new text, unless it is too long.
+    /// Allocates a string. Fails if it is longer than `STR_BYTES_MAX`.
     pub(super) fn new_str(&mut self, text: impl Into<Arc<str>> + AsRef<str>) -> Result<Value> {
         let length = text.as_ref().len();
         if length > STR_BYTES_MAX {
@@ -245,7 +247,7 @@ impl Evaluator<'_> {
         Ok(self.add(Object::Str(text.into())))
     }
 
-    /// The text in a value.
+    /// The contents of `value`, if it is a string or an instance of a subclass of `str`.
     pub(super) fn as_str(&self, value: Value) -> Option<Arc<str>> {
         if let Object::Str(text) = self.object(self.plain(value))? {
             Some(text.clone())
@@ -255,7 +257,7 @@ impl Evaluator<'_> {
     }
 }
 
-/// A number that is whole is the same key as that integer.
+/// The key of a float. A whole number gets the key of the equal integer, because `1.0 == 1`.
 fn float_key(number: f64) -> Key {
     if number.fract() != 0.0 {
         return Key::Float(number.to_bits());

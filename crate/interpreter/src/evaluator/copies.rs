@@ -1,6 +1,6 @@
-//! Handles reads of things that a machine does not have: a field that a record lacks, or a global
-//! variable without a value. Such a read is reported to the host. The host can therefore observe
-//! what code reads by leaving it out, while a successful read costs nothing extra.
+//! Handles reads of a field that a record lacks, and of a global variable without a value. A
+//! missing field of a node is requested from the host, which thereby learns what a property reads.
+//! Reads of existing fields take the normal path, and cost nothing extra.
 //!
 //! A property gets its nodes as empty records, and each field is copied in when it is first read.
 
@@ -14,26 +14,27 @@ use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
 use std::sync::Arc;
 
-/// A field of a node in the heap. It serves as long as the host gives the same `copy`.
+/// A node's field that has been copied into this heap. It is reused for as long as the host returns
+/// the same `copy`.
 #[derive(Clone, Debug)]
 pub(crate) struct ImportedField {
     copy: Rc<FieldCopy>,
     value: Value,
 }
 
-/// What the machine of the properties has of the nodes.
+/// The copies of nodes and their fields in the machine that runs the properties.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Copies {
-    /// The records of the running call, each with the id of its node.
+    /// The records that represent nodes in the current call, each with the id of its node.
     pub(crate) records: BTreeMap<Handle, usize>,
-    /// The fields in the heap, by the id of the node and by name.
+    /// The fields that have been copied into the heap, by node id and field name.
     pub(crate) imported: BTreeMap<usize, BTreeMap<Arc<str>, ImportedField>>,
-    /// The global variables that have no value because a handler has changed them.
+    /// The global variables that properties may not read, because a handler has changed them.
     pub(crate) withheld: BTreeSet<String>,
 }
 
 impl Copies {
-    /// The values that a collection must keep.
+    /// The values that the garbage collector must keep.
     pub(crate) fn roots(&self) -> impl Iterator<Item = Value> {
         self.imported.values().flat_map(BTreeMap::values).map(|field| field.value)
     }
@@ -64,8 +65,8 @@ impl Evaluator<'_> {
         self.copies.as_ref()?.records.get(&record).copied()
     }
 
-    /// `object` has no attribute `name`. Returns the field, if `object` stands for a node that has
-    /// it.
+    /// Called if `object` has no attribute `name`. If `object` represents a node, copies that field
+    /// from the node and returns it.
     pub(super) fn missing_field(
         &mut self,
         object: Value,
@@ -82,7 +83,8 @@ impl Evaluator<'_> {
         Ok(None)
     }
 
-    /// The code is about to see all attributes of `object` without naming them.
+    /// If `object` represents a node, copies all its remaining fields. Call this before an
+    /// operation that reads every attribute, such as `repr`.
     pub(crate) fn complete_fields(&mut self, object: Value) -> Result<()> {
         let Some((record, _)) = self.record(object) else { return Ok(()) };
         let Some(node) = self.node_of(record) else { return Ok(()) };
@@ -95,14 +97,16 @@ impl Evaluator<'_> {
                 self.copy_field(record, node, &name.as_str().into())?;
             }
         }
-        // The order must not depend on which fields the property has read before.
+        // Restore the node's own order of fields, so that the result does not depend on which ones
+        // the property read first.
         if let Object::Record(_, fields) = self.heap.get_mut(record) {
             fields.sort_by_cached_key(|(known, _)| names.iter().position(|name| **known == **name));
         }
         Ok(())
     }
 
-    /// Gives `record` the field `name` of the node with the id `node`, if that has it.
+    /// Copies the field `name` of the node with the id `node` into `record`, and returns its value.
+    /// Returns `None` if the node has no such field.
     fn copy_field(
         &mut self,
         record: Handle,
@@ -117,7 +121,8 @@ impl Evaluator<'_> {
             }
             FieldCopy::Value(data) => data,
         };
-        // Without `self.copies`, the import may build a set of instances that have no `__hash__`.
+        // Take `self.copies` out during the import. While it is set, hashing an instance by
+        // identity is an error, so a set of instances without `__hash__` could not be rebuilt.
         let copies = self.copies.take().expect("only a property gets nodes");
         let imported = copies.imported.entry(node).or_default();
         let value = match imported.get(name) {
@@ -132,7 +137,9 @@ impl Evaluator<'_> {
         Ok(Some(value))
     }
 
-    /// The import has the steps of a call for itself. It is guarded, because later calls reuse it.
+    /// Copies a node's field into the heap. The copying gets its own limit of `STEPS_MAX` steps,
+    /// and is charged to the run's budget instead of to the current call. The copy is added to the
+    /// heap's write guard, because later calls reuse it unless a property has modified it.
     fn import_copy(&mut self, data: &Data) -> Result<Value> {
         let steps_left = std::mem::replace(&mut self.steps, STEPS_MAX);
         let value = self.import_data(data);
@@ -165,7 +172,8 @@ impl Evaluator<'_> {
         Ok(())
     }
 
-    /// Whether a property is running, and `value` is of a kind that loses its identity in a copy.
+    /// Whether `value` may be a copy of a node's object, so that its identity is meaningless. This
+    /// is only possible while a property is running.
     fn may_be_copy(&self, value: Value) -> bool {
         self.copies.is_some()
             && self.mutable_handle(value).is_some()
@@ -173,8 +181,8 @@ impl Evaluator<'_> {
             && self.record(value).is_none_or(|(_, kind)| kind != NODE)
     }
 
-    /// Whether two values are one object. In a property, two objects with the same content may be
-    /// copies of one, so the answer is unknown.
+    /// Whether two values are the same object. In a property, two distinct objects with equal
+    /// content may be copies of the same original, so comparing them is an error.
     pub(super) fn is_same_object(&mut self, left: Value, right: Value) -> Result<bool> {
         if left == right || !self.may_be_copy(left) || !self.may_be_copy(right) {
             return Ok(left == right);
@@ -188,7 +196,7 @@ impl Evaluator<'_> {
         Ok(false)
     }
 
-    /// Checks that the identity of `value` can serve as a key.
+    /// Fails if `value` may be a copy, because its identity then cannot serve as a dictionary key.
     pub(super) fn check_identity(&self, value: Value) -> Result<()> {
         if self.may_be_copy(value) {
             return Err(Problem::CopyIdentity { found: self.class_name(value) }.into());

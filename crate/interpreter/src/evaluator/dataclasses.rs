@@ -9,7 +9,8 @@ use crate::error::{Result, raise};
 use crate::heap::{Handle, Object, same_name};
 use crate::value::Value;
 
-/// The parts of the tuple that `_initializer` gets.
+/// The description of a dataclass, unpacked from the tuple that `dataclasses.py` passes to
+/// `_initializer`.
 struct Plan {
     class: Value,
     /// A tuple with a [`Field`] for each field.
@@ -20,12 +21,12 @@ struct Plan {
     has_post_init: bool,
 }
 
-/// The parts of the tuple for one field.
+/// The description of one field, unpacked from its tuple in the [`Plan`].
 struct Field {
     name: Value,
-    /// Whether `__init__` has a parameter for it.
+    /// Whether `__init__` has a parameter for this field.
     is_parameter: bool,
-    /// The position of that parameter, unless it needs a keyword.
+    /// The position of that parameter, or `None` if it is keyword-only.
     position: Option<usize>,
     default: FieldDefault,
 }
@@ -76,7 +77,8 @@ impl Evaluator<'_> {
         Ok(Value::None)
     }
 
-    /// Refuses arguments for which there is no parameter, or whose parameter has another one.
+    /// Raises `TypeError` for an argument that matches no parameter, and for a parameter that is
+    /// given twice.
     fn check_field_arguments(
         &self,
         plan: &Plan,

@@ -9,7 +9,7 @@ use crate::heap::Handle;
 use crate::library;
 use crate::value::Value;
 
-/// The most characters of an exception's message that the host gets.
+/// The maximum length, in characters, of an exception's message that is reported to the host.
 const MESSAGE_MAX: usize = 500;
 
 impl Evaluator<'_> {
@@ -40,7 +40,8 @@ impl Evaluator<'_> {
         self.raise_exception(exception)
     }
 
-    /// `finish` adds the message, because `__str__` must not run for an exception that is caught.
+    /// Raises the exception object `exception`. The message stays empty until [`Self::finish`],
+    /// because `__str__` must not run for an exception that is caught.
     pub(super) fn raise_exception<T>(&self, exception: Value) -> Result<T> {
         let mut error: Box<Error> =
             Problem::Exception { name: self.class_name(exception), message: String::new() }.into();
@@ -118,7 +119,8 @@ impl Evaluator<'_> {
         result
     }
 
-    /// Finds the handler of an exception, and assigns its target.
+    /// Finds the first `except` clause that matches `exception`, binds the variable after its `as`,
+    /// and returns the clause's index.
     pub(super) fn matching_handler(
         &mut self,
         exception: Value,
@@ -161,7 +163,8 @@ impl Evaluator<'_> {
         Ok(error.exception)
     }
 
-    /// Turns an exception of a built-in class into `None`.
+    /// Catches an exception of the built-in class named `class`, and returns `None` in its place.
+    /// Other errors propagate.
     pub(super) fn suppress<T>(&mut self, class: &str, result: Result<T>) -> Result<Option<T>> {
         result.map(Some).or_else(|mut error| match self.exception_of(&mut error)? {
             Some(exception) if self.is_instance(exception, library::builtin(class))? => Ok(None),
@@ -169,7 +172,8 @@ impl Evaluator<'_> {
         })
     }
 
-    /// Ends a call from the host: completes an uncaught error, and prints an unfinished line.
+    /// Ends a call from the host: adds the message and the last traceback entry to an uncaught
+    /// error, and flushes any unfinished line of output.
     pub(crate) fn finish<T>(&mut self, mut result: Result<T>) -> Result<T> {
         if let Err(error) = &mut result {
             error.unwind("<module>");

@@ -56,7 +56,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Runs `evaluate` as one step and one level of nesting. Its errors are at `expression`.
+    /// Calls `evaluate` one nesting level deeper, and charges one step. An error without a location
+    /// gets that of `expression`.
     #[inline(always)]
     fn counted<T>(
         &mut self,
@@ -67,7 +68,8 @@ impl Evaluator<'_> {
         self.nested(evaluate).at(expression.location)
     }
 
-    /// The value of a name that is no operand: it is in the library, or it has no value.
+    /// Reads a name for which the fast path has failed, because the name belongs to the library or
+    /// its variable is unassigned.
     #[inline(never)]
     fn load(&mut self, name: &str, binding: Binding, frame: Handle) -> Result<Value> {
         match binding {
@@ -145,7 +147,7 @@ impl Evaluator<'_> {
         })
     }
 
-    /// The sequence and the ends of `sequence[start:stop:step]`.
+    /// Evaluates the four parts of `sequence[start:stop:step]`.
     pub(super) fn eval_slice_parts(
         &mut self,
         parts: &[Expression; 4],
@@ -184,7 +186,7 @@ impl Evaluator<'_> {
         })
     }
 
-    /// `item in (a, b)`, without making the tuple.
+    /// Evaluates `item in (a, b)` without allocating the tuple.
     #[inline(never)]
     fn is_among(&mut self, item: Value, items: &[Expression], frame: Handle) -> Result<bool> {
         let mut values = [Value::None; INLINE_ITEMS_MAX];
@@ -210,7 +212,8 @@ impl Evaluator<'_> {
         Ok(&buffer[..parts.len()])
     }
 
-    /// A chain such as `0 < x < 5`, which ends at the first part that is false.
+    /// Evaluates a chained comparison such as `0 < x < 5`, stopping at the first comparison that is
+    /// false.
     #[inline(never)]
     fn chain(
         &mut self,
@@ -318,7 +321,8 @@ impl Evaluator<'_> {
         self.new_str(text)
     }
 
-    /// The first source is evaluated at once. A generator evaluates the rest when it is used.
+    /// Evaluates a comprehension or creates a generator expression. As in Python, the iterable of
+    /// the first `for` is evaluated at once, even if the rest is lazy.
     #[inline(never)]
     fn comprehension(&mut self, code: &Arc<Comprehension>, outer: Handle) -> Result<Value> {
         let open = vec![self.eval_iterator(&code.clauses[0].source, outer)?];
@@ -361,7 +365,8 @@ impl Evaluator<'_> {
         Ok(Value::Object(result))
     }
 
-    /// The next element or key of a comprehension. `open` has an iterator for each open clause.
+    /// Computes the next element of a comprehension, or the next key for a dictionary. `open` holds
+    /// the iterators of the `for` clauses that are in progress, the outermost first.
     pub(super) fn next_element(
         &mut self,
         code: &Comprehension,
@@ -388,7 +393,7 @@ impl Evaluator<'_> {
         Ok(None)
     }
 
-    /// The function of a definition, with its defaults.
+    /// Creates the function object for a `def` or a lambda, and evaluates its default arguments.
     pub(super) fn function(&mut self, number: usize, frame: Handle) -> Result<Value> {
         let id = FunctionId { module: self.module, number };
         let mut defaults = Vec::new();
@@ -399,7 +404,7 @@ impl Evaluator<'_> {
         Ok(self.add(Object::Function(id, frame, defaults, Attributes::new())))
     }
 
-    /// An error about an argument of a function.
+    /// The error that `function` does not accept the type of `value`.
     #[cold]
     pub(super) fn type_error<T>(&self, function: &str, value: Value) -> Result<T> {
         Err(Problem::Type { function: function.into(), found: self.class_name(value) }.into())

@@ -10,7 +10,7 @@ use num_traits::Signed;
 
 const WIDTH_MAX: usize = 1_000;
 const PRECISION_MAX: usize = 100;
-/// The decimals of a float, as in Python.
+/// The default number of decimal places of a float, as in Python.
 const DEFAULT_PRECISION: usize = 6;
 
 /// `[[fill]align][sign][#][0][width][grouping][.precision][type]`.
@@ -56,7 +56,7 @@ impl Evaluator<'_> {
 }
 
 impl Spec {
-    /// `None` for one that is not supported.
+    /// Parses a format specification. Returns `None` if it is invalid or unsupported.
     fn parse(text: &str) -> Option<Self> {
         let chars: Vec<char> = text.chars().collect();
         let (fill, mut rest) = match chars[..] {
@@ -76,7 +76,8 @@ impl Spec {
             precision: if eat(&mut rest, ".").is_some() { Some(digits(&mut rest)?) } else { None },
             kind: eat(&mut rest, "bdoxXefgs%"),
         };
-        // Python also groups leading zeros and the digits of other bases.
+        // These combinations are unsupported. With them, Python would also group padding zeros or
+        // non-decimal digits, or use the alternate form of a float.
         let is_rare = if spec.is_any_of("boxX") {
             spec.grouping.is_some()
         } else {
@@ -172,7 +173,8 @@ fn scientific(number: f64, decimals: usize) -> (String, i32) {
     (mantissa.into(), exponent.parse().unwrap_or(0))
 }
 
-/// The type `g`. Without a type, a number in fixed notation keeps a decimal.
+/// Formats a float with the presentation type `g`. With `keeps_decimal`, fixed notation always has
+/// a decimal place, as for a specification without a type.
 fn general(number: f64, digits: usize, keeps_decimal: bool) -> String {
     let trim = |text: String| {
         if text.contains('.') {
@@ -189,14 +191,14 @@ fn general(number: f64, digits: usize, keeps_decimal: bool) -> String {
     if keeps_decimal && !text.contains('.') { text + ".0" } else { text }
 }
 
-/// Takes one of these characters from the front.
+/// Consumes and returns the first character of `rest`, if it is one of those in `any`.
 fn eat(rest: &mut &[char], any: &str) -> Option<char> {
     let (&first, after) = rest.split_first().filter(|(first, _)| any.contains(**first))?;
     *rest = after;
     Some(first)
 }
 
-/// Takes an integer from the front.
+/// Consumes the leading digits of `rest`, and returns their value.
 fn digits(rest: &mut &[char]) -> Option<usize> {
     let count = rest.iter().take_while(|ch| ch.is_ascii_digit()).count();
     let (number, after) = rest.split_at(count);

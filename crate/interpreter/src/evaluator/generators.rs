@@ -14,41 +14,47 @@ use crate::library;
 use crate::value::Value;
 use std::ops::ControlFlow::{self, Break, Continue};
 
-/// What a generator returns, or what it yields.
+/// The result of resuming a generator: `Break` with its return value, or `Continue` with the value
+/// that it yields.
 type Step = ControlFlow<Value, Value>;
 
-/// In a path, it stands for the `else` block of a loop.
+/// The note in [`Resumption::path`] which says that the generator paused in the `else` block of a
+/// loop.
 const LOOP_ELSE: Value = Value::False;
 
-/// Where a `try` has paused after its body. Its note is a tuple of this number and a value.
+/// The parts of a `try` statement, other than its body, in which a generator can pause. The
+/// statement's note in [`Resumption::path`] is a tuple of one of these numbers and a value.
 mod part {
     pub(super) const ELSE: usize = 0;
-    /// In `finally`, by how the statement goes on afterwards. The value is a result or an
-    /// exception.
+    /// The next five all mean the `finally` block, and say how the statement continues after it.
+    /// The note's value is the pending return value or exception.
     pub(super) const NEXT: usize = 1;
     pub(super) const BREAK: usize = 2;
     pub(super) const CONTINUE: usize = 3;
     pub(super) const RETURN: usize = 4;
     pub(super) const RAISE: usize = 5;
-    /// In the first `except`; the others follow. The value is the exception.
+    /// The first `except` clause. Later clauses have the following numbers, and the note's value is
+    /// the exception.
     pub(super) const HANDLER: usize = 6;
 }
 
-/// What a paused `yield` gets: a value, or an exception to raise.
+/// What the caller sends to a paused `yield`: a value, or an exception to raise there.
 pub(super) type Sent = std::result::Result<Value, Value>;
 
-/// A generator while it runs.
+/// The state of a generator between its resumption and its next pause.
 struct Resumption<'p> {
     frame: Handle,
-    /// For each open block, the outermost last: the index of its statement, then what its owner
-    /// must know, such as the number of a branch or the iterator of a loop. It is empty once the
-    /// generator is back at its `yield`.
+    /// The position at which the generator has paused. Each enclosing block, the outermost last,
+    /// has two entries: the index of its current statement, and a "note" with the state of the
+    /// statement that owns the block, such as the chosen branch or a loop's iterator. Resuming pops
+    /// these entries, so the path is empty again at the `yield`.
     path: &'p mut Vec<Value>,
     sent: Sent,
     paused: bool,
-    /// Whether closing the generator would run code of the statement that the pause is leaving.
+    /// Set while a pause propagates out of a statement that has cleanup code, such as a `finally`
+    /// block, which closing the generator would run.
     has_cleanup: bool,
-    /// The line of the outermost such statement.
+    /// The line of the outermost statement with such cleanup code.
     cleanup_line: Option<u32>,
 }
 
@@ -143,8 +149,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Runs a block, or the rest of it. A pause leaves it like `return`, and adds `note` to the
-    /// path.
+    /// Runs a block, starting at the statement at which it paused, if any. A pause propagates like
+    /// `return`, and pushes the statement's index and `note` onto the path.
     fn resume_block(
         &mut self,
         note: Value,
@@ -319,7 +325,8 @@ impl Evaluator<'_> {
         self.resume_block(note, block, resumption)
     }
 
-    /// Runs the handler of an error, or goes on in the one with this index.
+    /// Runs the `except` clause that matches `error`. If `index` is set, the generator had paused
+    /// in that clause, and resumes there.
     fn resume_handler(
         &mut self,
         mut error: Box<Error>,
@@ -360,8 +367,9 @@ impl Evaluator<'_> {
         self.resume_block(LOOP_ELSE, orelse, resumption)
     }
 
-    /// Pauses in `yield from source`. Python closes the source together with the generator, so
-    /// nothing else may resume it. Says whether that would call a method `close` of the program.
+    /// Marks `source` as delegated when a generator pauses in `yield from source`. Python would
+    /// close the source together with the generator, so no other code may resume it. Returns
+    /// whether closing the source would call a `close` method that is written in Python.
     fn delegate(&mut self, source: Handle) -> bool {
         match self.heap.get_mut(source) {
             Object::Iterator(state @ (Iter::Function(..) | Iter::Generator(..))) => {
@@ -375,7 +383,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// Its note is the iterator of `yield from`, or else `None`.
+    /// Runs or resumes a `yield` statement. On resumption, `note` holds the iterator of a
+    /// `yield from`, or Python's `None` for a plain `yield`.
     fn resume_yield(
         &mut self,
         statement: &Yield,

@@ -77,7 +77,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The hash `name` of `text`. In `text` and in the result, each character stands for a byte.
+    /// Hashes `text` with the algorithm `name`, such as `sha256`. In `text` and in the result, each
+    /// character stands for a byte.
     fn hash_bytes(&mut self, name: Value, text: Value) -> Result<Value> {
         let bytes: Vec<u8> = self.str(text)?.chars().map(|byte| byte as u8).collect();
         self.spend(bytes.len() / cost::BYTES_PER_STEP)?;
@@ -87,8 +88,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// A dictionary for the library's state on this node. It follows the program's global
-    /// variables.
+    /// The dictionary in which library modules keep their state for this node. It is created on
+    /// first use, in an extra slot after the program's global variables.
     fn storage(&mut self) -> Value {
         if let Object::Frame(slots, _) = self.heap.get(self.globals)
             && let Some(&Some(storage)) = slots.get(self.program.globals().len())
@@ -115,7 +116,7 @@ impl Evaluator<'_> {
         self.find_class(name).map_err(|_| unsupported("register").into())
     }
 
-    /// The handle of a value that can change.
+    /// The handle of `value`, if it is a mutable object of this heap.
     pub(super) fn mutable_handle(&self, value: Value) -> Option<Handle> {
         let mutable = matches!(
             self.object(value)?,
@@ -140,7 +141,8 @@ impl Evaluator<'_> {
     }
 }
 
-/// The hash with this name in `hashlib`.
+/// Hashes `bytes` with the `hashlib` algorithm `name`. Returns `None` if that algorithm is
+/// unsupported.
 fn digest(name: &str, bytes: &[u8]) -> Option<Vec<u8>> {
     match name {
         "sha256" => Some(Sha256::digest(bytes).to_vec()),
@@ -149,7 +151,8 @@ fn digest(name: &str, bytes: &[u8]) -> Option<Vec<u8>> {
     }
 }
 
-/// These give the same bits on every machine.
+/// The `libm` function with this name. Unlike the platform's math library, `libm` gives the same
+/// bits on every machine.
 fn libm_function(name: &str) -> fn(f64) -> f64 {
     match name {
         "cos" => libm::cos,
@@ -163,7 +166,7 @@ fn libm_function(name: &str) -> fn(f64) -> f64 {
     }
 }
 
-/// As many bits as a float has.
+/// Keeps the top 53 of 64 random bits, which is the precision of a float.
 fn random_bits(bits: u64) -> Value {
     Value::Int((bits >> 11) as i64)
 }

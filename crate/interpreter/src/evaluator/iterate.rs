@@ -42,7 +42,8 @@ impl Evaluator<'_> {
         Ok(self.heap.add(Object::Iterator(iterator)))
     }
 
-    /// A value that must already be an iterator.
+    /// Returns `value` as an iterator, without calling `__iter__`. Fails if it is not one;
+    /// `function` is only used in the error.
     pub(super) fn as_iterator(&mut self, function: &str, value: Value) -> Result<Handle> {
         match (value, self.object(value)) {
             (Value::Object(handle), Some(Object::Iterator(_))) => Ok(handle),
@@ -53,7 +54,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// An iterator that begins at the end of a value.
+    /// Creates the iterator for `reversed(source)`.
     pub(super) fn reversed(&mut self, source: Value) -> Result<Iter> {
         let (Value::Object(handle), Some(length)) = (source, self.length(source)) else {
             return self.type_error("reversed", source);
@@ -75,14 +76,14 @@ impl Evaluator<'_> {
         Iter::Dict { view, source, indices: dict.indices(), version: dict.version(), reversed }
     }
 
-    /// The letters of a string, each as a string.
+    /// Splits a string into strings of one character.
     pub(super) fn chars(&mut self, text: &str) -> Result<Vec<Value>> {
         self.spend(text.len())?;
         let chars = text.chars().map(|ch| Object::Str(ch.to_string().into()));
         Ok(chars.map(|ch| Value::Object(self.heap.add(ch))).collect())
     }
 
-    /// The next value, if there is one. It takes a step.
+    /// Advances an iterator, and charges one step. Returns `None` if it is exhausted.
     pub(super) fn next(&mut self, iterator: Handle) -> Result<Option<Value>> {
         self.spend(1)?;
         let state = self.iterator_mut(iterator);
@@ -113,7 +114,8 @@ impl Evaluator<'_> {
         }
     }
 
-    /// The next value of an iterator that may run code. Its state is out of the heap meanwhile.
+    /// Advances an iterator that may run Python code. Its state is moved out of the heap during the
+    /// call, so that the evaluator can be borrowed mutably.
     #[inline(never)]
     fn next_nested(&mut self, iterator: Handle) -> Result<Option<Value>> {
         let mut state = std::mem::replace(self.iterator_mut(iterator), Iter::Running);
@@ -162,7 +164,7 @@ impl Evaluator<'_> {
                 }
                 let mut entries = indices.filter_map(|index| dict.entry(index));
                 let entry = if *reversed { entries.next_back() } else { entries.next() };
-                // It takes time to pass the gaps that removed entries have left.
+                // Charge for skipping the gaps that removed entries have left.
                 self.spend((left - indices.len()) / cost::ITEMS_PER_STEP)?;
                 Ok(entry.map(|(key, value)| match view {
                     View::Keys => key,

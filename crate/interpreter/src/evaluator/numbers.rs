@@ -10,9 +10,9 @@ use num_bigint::BigInt;
 use num_traits::{FromPrimitive, Signed, ToPrimitive, Zero};
 use std::cmp::Ordering;
 
-/// The most bits of an integer.
+/// The maximum size of an integer, in bits.
 const BITS_MAX: u64 = 16_384;
-/// Above this, not every integer is an `f64`.
+/// Every integer up to this magnitude can be represented exactly as an `f64`.
 const EXACT_MAX: u64 = 1 << 53;
 
 /// A number of any kind.
@@ -62,7 +62,7 @@ impl Evaluator<'_> {
         }
     }
 
-    /// An integer of any size, unless it is too large.
+    /// Creates an integer value. Fails if it has more than `BITS_MAX` bits.
     pub(super) fn new_int(&mut self, number: BigInt) -> Result<Value> {
         if let Some(small) = number.to_i64() {
             return Ok(Value::Int(small));
@@ -171,7 +171,7 @@ fn quotient(left: Number, right: Number) -> Result<f64> {
     Ok(if negative { -result } else { result })
 }
 
-/// `libm` gives the same bits on every machine.
+/// Computes a power of floats. It uses `libm`, which gives the same bits on every machine.
 fn power(base: f64, exponent: f64) -> Result<f64> {
     match libm::pow(base, exponent) {
         result if result.is_finite() || !base.is_finite() || !exponent.is_finite() => Ok(result),
@@ -192,7 +192,8 @@ fn mixed_order(int: &BigInt, number: f64) -> Option<Ordering> {
     Some(int.cmp(&floor).then(fraction))
 }
 
-/// The result for numbers of 64 bits; `None` if it needs more bits, and for a division by 0.
+/// The fast path for arithmetic on 64-bit integers. Returns `None` on overflow, on a division by 0,
+/// and for operators that need the general path.
 #[inline]
 pub(super) fn small(operator: Operator, left: i64, right: i64) -> Option<i64> {
     match operator {
@@ -263,7 +264,7 @@ fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Result<Option<Big
     Ok(Some(result))
 }
 
-/// The result for floats.
+/// Applies `operator` to two floats. Returns `None` if floats do not support it.
 fn floats(operator: Operator, left: f64, right: f64) -> Result<Option<f64>> {
     let divides = matches!(operator, Operator::Divide | Operator::FloorDivide | Operator::Modulo);
     if divides && right == 0.0 {

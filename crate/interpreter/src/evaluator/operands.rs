@@ -11,7 +11,8 @@ use crate::heap::{Handle, Instance, Object, same_name};
 use crate::value::Value;
 
 impl Evaluator<'_> {
-    /// The value of an expression by its [`Operand`].
+    /// Reads `expression` on the fast path that its [`Operand`] selects. Returns `None` if the
+    /// general path is needed.
     #[inline(always)]
     pub(super) fn operand(&mut self, expression: &Expression, frame: Handle) -> Option<Value> {
         match expression.operand {
@@ -52,7 +53,8 @@ impl Evaluator<'_> {
         self.atom(expression, frame)
     }
 
-    /// An object's own attribute, if it is where the inline cache of `expression` expects it.
+    /// Reads an object's own attribute, if it is at the position in the inline cache of
+    /// `expression`.
     #[inline(never)]
     fn read_attribute(&mut self, expression: &Expression, frame: Handle) -> Option<Value> {
         let ExpressionKind::Attribute(object, name) = &expression.kind else { return None };
@@ -87,7 +89,8 @@ impl Evaluator<'_> {
         Some(item)
     }
 
-    /// Counts a step. If none is left, the next call of [`Self::spend`] fails.
+    /// Charges one step without failing, because the fast path cannot return errors. If no step is
+    /// left, the next call of [`Self::spend`] fails.
     #[inline(always)]
     fn count_read(&mut self) {
         self.steps = self.steps.saturating_sub(1);

@@ -131,7 +131,7 @@ impl Evaluator<'_> {
         Ok(self.add(object))
     }
 
-    /// A string, a list or a tuple several times.
+    /// Implements `*` between an integer and a string, a list or a tuple.
     fn repeat(&mut self, left: Value, right: Value) -> Result<Value> {
         let (sequence, times) = match (left.as_int(), right.as_int()) {
             (None, Some(times)) => (left, times),
@@ -159,7 +159,7 @@ impl Evaluator<'_> {
         Ok(self.add(object))
     }
 
-    /// Operators of sets and of what is like a set, and `|` of dictionaries.
+    /// Implements the set operators for sets and dictionary views, and `|` for dictionaries.
     fn set_operation(&mut self, operator: Operator, left: Value, right: Value) -> Result<Value> {
         let kinds = (self.type_name(left), self.type_name(right));
         if let (Value::Object(left_dict), Operator::Or, ("dict", "dict")) = (left, operator, kinds)
@@ -168,7 +168,7 @@ impl Evaluator<'_> {
             self.update(merged, right)?;
             return Ok(Value::Object(merged));
         }
-        // A view of a dictionary takes any iterable.
+        // If one operand is a dictionary view, Python allows any iterable as the other.
         let has_view =
             [kinds.0, kinds.1].iter().any(|kind| ["dict_keys", "dict_items"].contains(kind));
         if !(has_view || (self.is_set_like(left) && self.is_set_like(right))) {

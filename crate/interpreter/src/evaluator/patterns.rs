@@ -7,7 +7,8 @@ use crate::heap::{Handle, Object};
 use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
-/// An attempt to match a `case`. Its names get their values only if the whole pattern matches.
+/// An attempt to match a `case`. Captured values are collected here, and assigned only if the whole
+/// pattern matches.
 struct Attempt<'p> {
     frame: Handle,
     captures: Vec<(&'p Expression, Value)>,

@@ -8,9 +8,9 @@ use crate::heap::{Object, View};
 use crate::library::Module;
 use crate::value::{Category, Value};
 
-/// How deep nested values are written.
+/// The maximum nesting depth of a value that can be converted to a string.
 const DEPTH_MAX: u32 = 20;
-/// The most characters of a preview.
+/// The maximum length of a preview, in characters.
 const PREVIEW_MAX: usize = 200;
 
 #[derive(Default)]
@@ -26,7 +26,7 @@ impl Writer {
             > if self.is_preview { char::MAX_LEN_UTF8 * PREVIEW_MAX } else { STR_BYTES_MAX }
     }
 
-    /// How many items of a collection can matter.
+    /// How many items of a collection need to be written. A preview would cut off any further ones.
     fn items_max(&self) -> usize {
         if self.is_preview { PREVIEW_MAX } else { usize::MAX }
     }
@@ -52,7 +52,8 @@ impl Evaluator<'_> {
         Ok(out.text)
     }
 
-    /// A value for readers, cut to a limited length. It takes no steps and changes nothing.
+    /// Formats a value for error messages and for the page, cut to `PREVIEW_MAX` characters. It
+    /// runs no Python code and charges no steps, so it cannot affect the run.
     pub(crate) fn preview(&mut self, value: Value) -> String {
         let mut out = Writer { is_preview: true, ..Writer::default() };
         if self.write(value, &mut out).is_err() || out.text.chars().count() > PREVIEW_MAX {
@@ -149,7 +150,8 @@ impl Evaluator<'_> {
         out: &mut Writer,
         write: impl Fn(&mut Self, T, &mut Writer) -> Result<()>,
     ) -> Result<()> {
-        // An item's `__repr__` may ask for the whole collection again, and each copy takes memory.
+        // Charge for the copy of the items. An item's `__repr__` may format the whole collection
+        // again, so there can be many copies at once.
         if !out.is_preview {
             self.spend(items.len() / cost::ITEMS_PER_STEP)?;
         }
@@ -181,7 +183,8 @@ impl Evaluator<'_> {
         })
     }
 
-    /// An instance or a record by what it contains.
+    /// Writes an instance or a record as its class name and its attributes, such as
+    /// `Ballot(number=1)`.
     fn write_state(&mut self, value: Value, out: &mut Writer) -> Result<()> {
         out.text += &self.class_name(value);
         if let Some(member) = self.member_name(value) {
@@ -253,12 +256,14 @@ pub(crate) fn str_repr(text: &str) -> String {
     out
 }
 
-/// Beyond ASCII, Rust escapes the same characters as Python, unless they begin a string.
+/// Whether `repr` leaves `ch` unescaped. Outside ASCII, `escape_debug` agrees with Python except
+/// for the first character of a string, hence the leading space.
 fn is_printable(ch: char) -> bool {
     matches!(ch, ' '..='~') || format!(" {ch}").escape_debug().count() == 2
 }
 
-/// The shortest digits that stand for a number, with an exponent where Python writes one.
+/// Formats a float like Python's `repr`: with the fewest digits that identify it, and with an
+/// exponent if it is very large or very small.
 pub(crate) fn float_repr(number: f64) -> String {
     if !number.is_finite() {
         return if number.is_nan() { "nan".into() } else { format!("{number}") };

@@ -124,7 +124,8 @@ impl Evaluator<'_> {
             "ljust" => [text, &fill.repeat(missing)].concat(),
             "rjust" => [&fill.repeat(missing), text].concat(),
             _ => {
-                // If the padding is odd, the width decides on which side Python puts one more.
+                // If the padding is odd, Python puts the extra character on the left for an odd
+                // width, and on the right for an even one.
                 let left = missing / 2 + (missing & count(width) & 1);
                 [&fill.repeat(left), text, &fill.repeat(missing - left)].concat()
             }
@@ -156,7 +157,8 @@ impl Evaluator<'_> {
     }
 }
 
-/// Python counts the four separators of ASCII as white space, too.
+/// Whether Python treats `ch` as white space. Unlike Rust, it includes the four ASCII separator
+/// characters.
 fn is_space(ch: char) -> bool {
     ch.is_whitespace() || ('\x1c'..='\x1f').contains(&ch)
 }

@@ -14,7 +14,8 @@ use num_traits::ToPrimitive;
 use std::sync::Arc;
 
 impl Evaluator<'_> {
-    /// The value as [`Data`]. Functions and the node itself cannot leave the program.
+    /// Copies `value` out of the heap as [`Data`]. Fails for values that cannot leave the program,
+    /// such as functions and `me`.
     pub(crate) fn export(&mut self, value: Value) -> Result<Data> {
         self.spend(1)?;
         let handle = match value {
@@ -71,7 +72,9 @@ impl Evaluator<'_> {
     }
 
     fn export_all(&mut self, values: Vec<Value>) -> Result<Vec<Data>> {
-        // The step of each value is reserved before its memory: a long list may contain itself.
+        // Charge a step for each value before allocating, because a long list that contains itself
+        // would otherwise allocate at every level. The loop refunds that step, since `export`
+        // charges it again.
         self.spend(values.len())?;
         let mut exported = Vec::with_capacity(values.len());
         for value in values {
@@ -169,7 +172,7 @@ impl Evaluator<'_> {
         class.ok_or_else(|| Problem::UnknownName { name: name.into() }.into())
     }
 
-    /// A value from [`Data`].
+    /// Copies `data` into the heap.
     pub(crate) fn import_data(&mut self, data: &Data) -> Result<Value> {
         let object = match data {
             Data::None => return Ok(Value::None),

@@ -6,8 +6,8 @@ use std::sync::Arc;
 /// Attributes in the order of their first assignment.
 pub(crate) type Attributes = Vec<(Arc<str>, Value)>;
 
-/// Whether two names are equal. Interned names have the same address. Others are short, so a loop
-/// is faster than a call of `memcmp`.
+/// Whether two names are equal. Interned names are recognised by their address. Other names are
+/// compared in a loop, which is faster than calling `memcmp` for such short strings.
 #[inline(always)]
 pub(crate) fn same_name(one: &str, other: &str) -> bool {
     if one.len() != other.len() {

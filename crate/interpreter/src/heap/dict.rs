@@ -16,7 +16,7 @@ pub(crate) enum Key {
     None,
     Int(i64),
     Big(Arc<BigInt>),
-    /// The bits of a number that is not whole.
+    /// The bits of a float that does not equal an integer.
     Float(u64),
     Str(Arc<str>),
     Tuple(Arc<[Key]>),
@@ -26,15 +26,16 @@ pub(crate) enum Key {
     Set(Arc<[Key]>),
     /// The result of a `__hash__` method. Only `__eq__` can tell whether two such values are equal.
     Hash(i64),
-    /// How a dictionary stores a key that needs `__eq__`: its hash, and a serial number.
+    /// The stored form of a key that needs `__eq__`: its hash, and the dictionary's version at the
+    /// time of insertion, which distinguishes keys with equal hashes.
     Bucket(i64, u64),
 }
 
-/// All keys that need no `__eq__` are less than this one.
+/// The smallest `Bucket` key. All stored keys that need no `__eq__` sort before it.
 const FIRST_BUCKET: Key = Key::Bucket(i64::MIN, 0);
 
 impl Key {
-    /// `==`, with the frequent kinds inline.
+    /// The same as `==`, with inlined fast paths for integers and strings.
     #[inline(always)]
     fn equals(&self, other: &Self) -> bool {
         match (self, other) {
@@ -52,7 +53,8 @@ impl Key {
         }
     }
 
-    /// Whether its order is that of its value.
+    /// Whether keys of this kind sort in the same order as their Python values, so that a set can
+    /// list them in ascending order.
     fn is_sortable(&self) -> bool {
         match self {
             Self::Tuple(keys) => !any(keys, |key| !key.is_sortable()),
@@ -60,8 +62,9 @@ impl Key {
         }
     }
 
-    /// The result of `hash`. For numbers, and tuples and sets of them, it is that of `CPython` with 64
-    /// bits. Others are random there. Here they do not depend on where an object is in the heap.
+    /// The result of Python's `hash`. For numbers, and for tuples and sets of numbers, it equals
+    /// that of 64-bit `CPython`. Other hashes vary between runs in `CPython`, but are deterministic
+    /// here, and independent of an object's position in the heap.
     pub(crate) fn hash(&self) -> i64 {
         let hash = match self {
             Self::None | Self::Object(_) | Self::Builtin(_) => 0x2545_f491,
@@ -78,7 +81,7 @@ impl Key {
         if hash == -1 { -2 } else { hash }
     }
 
-    /// The steps that its hash takes.
+    /// The steps to charge for hashing this key.
     pub(crate) fn steps(&self) -> usize {
         1 + match self {
             Self::Str(text) => text.len() / cost::COMPARED_BYTES_PER_STEP,
@@ -88,7 +91,8 @@ impl Key {
         }
     }
 
-    /// About how much memory it takes. A string shares its memory with the value.
+    /// The estimated size of the key in bytes. A string's characters are not counted, because the
+    /// key shares them with the string object.
     fn bytes(&self) -> usize {
         KEY_BYTES
             + match self {
@@ -99,7 +103,8 @@ impl Key {
     }
 }
 
-// The recursion is out of line, so that the tests of a simple key can be inlined.
+// Whether `test` holds for any of `keys`. The recursion into tuples goes through this separate
+// function, so that its callers can be inlined for simple keys.
 
 #[inline(never)]
 fn any(keys: &[Key], test: fn(&Key) -> bool) -> bool {
@@ -120,7 +125,7 @@ fn float_hash(number: f64) -> i64 {
     i64::from(sign) * if number.is_finite() { hash as i64 } else { 314_159 }
 }
 
-/// `CPython` takes its rounds from xxHash.
+/// The hash of a tuple, computed as in `CPython` with a variant of xxHash.
 fn tuple_hash(keys: &[Key]) -> i64 {
     const PRIMES: [u64; 3] =
         [11_400_714_785_074_694_791, 14_029_467_366_897_019_727, 2_870_177_450_012_600_261];
@@ -146,9 +151,9 @@ impl From<Builtin> for Key {
 
 /// Up to this many entries, a linear scan is faster than an index.
 const SCANNED_MAX: usize = 8;
-/// So many gaps may stay, beyond one for each entry.
+/// The entries are compacted when the gaps outnumber them by more than this.
 const GAPS_MIN: usize = 16;
-/// Estimates of sizes. The first entry allocates room for several.
+/// Estimated sizes in bytes. The first entry is expensive, because it allocates room for several.
 const FIRST_ENTRY_BYTES: usize = 400;
 const ENTRY_BYTES: usize = 80;
 const KEY_BYTES: usize = 32;
@@ -156,7 +161,7 @@ const KEY_BYTES: usize = 32;
 #[derive(Clone, Debug)]
 struct Entry {
     key: Key,
-    /// The value from which `key` was made.
+    /// The key as a Python value, which iteration returns.
     name: Value,
     value: Value,
 }
@@ -164,9 +169,11 @@ struct Entry {
 /// A dictionary.
 #[derive(Clone, Debug, Default)]
 pub(crate) struct Dict {
-    /// Removed entries leave a gap until there are many.
+    /// The entries in insertion order. A removed entry leaves a gap (`None`) until the vector is
+    /// compacted.
     entries: Vec<Option<Entry>>,
-    /// How many gaps come before the first entry. A queue would pass them at each `pop`.
+    /// The position of the first entry. Without it, a dictionary that is used as a queue would
+    /// rescan the leading gaps at each `pop`.
     first: usize,
     len: usize,
     /// The position of each key, once there have been more than [`SCANNED_MAX`] positions.
@@ -175,14 +182,15 @@ pub(crate) struct Dict {
     key_bytes: usize,
     /// How many keys are not sortable.
     unsortable: u32,
-    /// It changes whenever a key is added or removed.
+    /// A counter that increases whenever a key is added or removed, so that iterators can detect
+    /// the change.
     version: u64,
-    /// Whether it is a `frozenset`.
+    /// Whether this is a `frozenset`.
     pub(crate) immutable: bool,
 }
 
 impl Dict {
-    /// About how much memory it takes.
+    /// The estimated size of the dictionary in bytes.
     #[inline]
     pub(crate) fn bytes(&self) -> usize {
         if self.version == 0 {
@@ -227,8 +235,9 @@ impl Dict {
         self.entry(self.position(key)?).map(|(_, value)| value)
     }
 
-    /// The value for an integer or a string that is itself the key of an entry, as an interned
-    /// constant is. It needs no [`Key`]. After `None`, and with an index, only [`Self::get`] can tell.
+    /// A fast lookup by identity that avoids building a [`Key`]. It finds integer keys, and string
+    /// keys that are the same object as `name`, such as constants. It skips dictionaries with an
+    /// index, so after `None` the caller must still try [`Self::get`].
     #[inline(always)]
     pub(crate) fn get_identical(&self, name: Value) -> Option<Value> {
         if self.index.is_some() {
@@ -299,8 +308,8 @@ impl Dict {
         }
     }
 
-    /// Sets the value of `key`, which was made from `name`. A key that is there keeps its position
-    /// and its name. Returns by how much [`Self::bytes`] has grown.
+    /// Sets the value of `key`, whose Python value is `name`. An existing key keeps its position
+    /// and its original Python value. Returns by how much [`Self::bytes`] has grown.
     #[inline]
     pub(crate) fn set(&mut self, key: Key, name: Value, value: Value) -> usize {
         if let Some(position) = self.position(&key) {

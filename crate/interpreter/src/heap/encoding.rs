@@ -4,7 +4,8 @@
 use super::{Attributes, Handle, Heap, Iter, Object, trace};
 use crate::value::Value;
 
-/// Tuples are written as often as they occur, so their bytes may grow exponentially.
+/// The maximum size of an encoding. A shared tuple is written once for each reference, so nested
+/// tuples could otherwise make the encoding grow exponentially.
 const BYTES_MAX: usize = 1 << 20;
 
 fn write_varint(mut number: u64, out: &mut Vec<u8>) {
@@ -35,9 +36,11 @@ fn write_names(attributes: &Attributes, out: &mut Vec<u8>) {
 /// Writes values of one heap.
 pub(crate) struct Encoder<'a> {
     heap: &'a Heap,
-    /// So many objects come first, and are the same in every heap of the program.
+    /// The number of constants. They are the first objects of the heap, and are the same in every
+    /// heap of the program.
     constants: usize,
-    /// The number of each object that is not written again, from 1 on, by index; 0 for the others.
+    /// For each heap index, the number by which later references to that object are written,
+    /// starting at 1. It is 0 for an object that has not been written or skipped.
     numbers: Vec<u32>,
     /// The indices of the objects that have a number, in the order of these numbers.
     numbered: Vec<usize>,
@@ -50,14 +53,15 @@ impl<'a> Encoder<'a> {
         Self { heap, constants, numbers, numbered }
     }
 
-    /// From now on, `object` is written as a number, without its content.
+    /// Assigns `object` a number. From now on, references to it are written as that number, without
+    /// the object's content.
     pub(crate) fn skip(&mut self, object: Handle) {
         self.numbered.push(object.index());
         self.numbers[object.index()] = self.numbered.len() as u32;
     }
 
-    /// Appends all that can be reached from `roots`, whatever earlier calls have written. Says
-    /// whether it could be written.
+    /// Appends the encoding of everything that is reachable from `roots`, including objects that
+    /// earlier calls have written. Returns `false` if a value is too large or cannot be encoded.
     pub(crate) fn write(&mut self, roots: &[Value], out: &mut Vec<u8>) -> bool {
         let skipped = self.numbered.len();
         let is_complete = self.write_reachable(roots, out);
@@ -113,7 +117,8 @@ fn encode_scalar(value: Value, out: &mut Vec<u8>) {
     write_varint(bits, out);
 }
 
-/// Writes what is not a value, and adds the values to `open`.
+/// Writes the object's type and own data, and pushes the values that it refers to onto the worklist
+/// `open`. Returns `false` if the object cannot be encoded.
 fn encode_object(object: &Object, open: &mut Vec<Value>, out: &mut Vec<u8>) -> bool {
     let before = open.len();
     match object {
@@ -154,9 +159,11 @@ fn encode_object(object: &Object, open: &mut Vec<Value>, out: &mut Vec<u8>) -> b
         Object::Method(_, name) => write_text(b'm', name, out),
         Object::BoundMethod(..) => out.push(b'n'),
         Object::Initializer(_) => out.push(b'I'),
-        // They depend on the history of their collection.
+        // These iterators cannot be encoded, because their state depends on the history of their
+        // collection, and not only on its content.
         Object::Iterator(Iter::Dict { .. } | Iter::Set(..)) => return false,
-        // Rare objects are written with their handles. At worst, an unchanged one seems changed.
+        // Rare kinds of object are written in their debug form, which includes handles. At worst,
+        // an unchanged object is then reported as changed.
         other => write_text(b'?', &format!("{other:?}"), out),
     }
     true

@@ -4,11 +4,12 @@
 use super::{Heap, Instance, Object};
 use crate::value::Value;
 
-/// The most gauges of a value, how deep they lie within it, and the most of one tuple or dictionary.
+/// Limits on a summary: the total number of gauges, the nesting depth, and the number of items
+/// taken from one tuple or dictionary.
 const GAUGES_MAX: usize = 64;
 const DEPTH_MAX: u32 = 4;
 const PARTS_MAX: usize = 8;
-/// So many bytes of a string count.
+/// Only this many leading bytes of a string are hashed.
 const BYTES_MAX: usize = 32;
 
 /// A number that summarises one part of a node's state, such as a counter or the length of a list.
@@ -51,7 +52,8 @@ impl Heap {
         let mut part = |name: &[u8], it| self.add_gauges(it, hashed(path, name), depth + 1, out);
         match object {
             Some(Object::Instance(Instance { plain: Some(plain), .. })) => part(&[], *plain),
-            // The only record that counts is the node. The others are messages.
+            // Skip nested records, which are stored messages. Only the root record, the node
+            // itself, is summarised.
             Some(Object::Record(..)) if depth > 0 => {}
             Some(Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. })) => {
                 for (name, value) in attributes {
@@ -61,7 +63,7 @@ impl Heap {
             Some(Object::Tuple(items)) => {
                 (0..).zip(items).take(PARTS_MAX).for_each(|(index, it)| part(&[index], *it));
             }
-            // A list tends to grow at its end.
+            // Summarise only the last item, because lists usually change at their end.
             Some(Object::List(items)) if let Some(last) = items.last() => part(&[], *last),
             Some(Object::Dict(dict)) if dict.indices().len() <= PARTS_MAX => {
                 for (key, value) in dict.entries() {

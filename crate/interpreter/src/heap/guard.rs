@@ -3,12 +3,12 @@
 use super::{Handle, Heap, trace};
 use crate::value::Value;
 
-/// The chosen objects of a heap.
+/// The set of watched objects in a heap, and whether any of them may have changed.
 #[derive(Clone, Debug, Default)]
 pub(super) struct Guard {
-    /// Whether each object is one of them, by index.
+    /// For each heap index, whether that object is watched.
     covers: Vec<bool>,
-    /// Whether the guard was set, and none of them was borrowed for a change since then.
+    /// True if the guard has been set, and no watched object has been borrowed mutably since then.
     is_intact: bool,
 }
 
@@ -18,7 +18,7 @@ impl Guard {
         self.covers.get(index) == Some(&true)
     }
 
-    /// The object at `index` is borrowed for a change.
+    /// Records that the object at `index` is borrowed mutably, and so may change.
     #[inline]
     pub(super) fn touch(&mut self, index: usize) {
         if self.covers(index) {

@@ -34,8 +34,8 @@ impl Data {
 /// Gives the value that a member of an enumeration equals, by the member's name.
 type MemberValues<'a> = &'a mut dyn FnMut(&str) -> Option<Data>;
 
-/// A value of a node without the program's classes. A key of a dictionary or an element of a set
-/// must stay hashable, so there every collection becomes a tuple.
+/// Converts `data` to built-in types. With `is_key`, lists, sets and records become tuples, because
+/// a dictionary key or a set element must stay hashable.
 fn plain(data: &Data, is_key: bool, members: MemberValues) -> Data {
     let mut all =
         |items: &[Data], is_key| items.iter().map(|it| plain(it, is_key, members)).collect();

@@ -18,12 +18,13 @@ struct Place {
     attribute: Option<String>,
 }
 
-/// The encoding of each place that has a value; `None` if that cannot be encoded.
+/// A snapshot of the global variables and class attributes. Each place that has a value maps to its
+/// encoding, or to `None` if the value cannot be encoded.
 #[derive(Debug, Default)]
 struct GlobalState(BTreeMap<Place, Option<Vec<u8>>>);
 
 impl GlobalState {
-    /// The places that may differ between the two.
+    /// The places whose values may differ between the two snapshots.
     fn differences<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Place> {
         let changed = self
             .0
@@ -38,12 +39,14 @@ impl GlobalState {
 #[derive(Debug)]
 pub struct PropertyMachine {
     machine: Machine,
-    /// Its global state when it was loaded, and now.
+    /// The machine's global state right after loading. `current` is its latest global state.
     loaded: GlobalState,
     current: GlobalState,
-    /// The places in which a node has differed from `loaded`.
+    /// The places whose value in some node has differed from `loaded`. Properties may not read
+    /// them.
     changed: BTreeSet<Place>,
-    /// How many calls have changed its global state, as an invariant does that keeps a history.
+    /// How many calls have changed the machine's global state, as an invariant that keeps a history
+    /// does.
     writes: u64,
 }
 
@@ -130,8 +133,8 @@ impl PropertyMachine {
         self.machine.without_classes(data)
     }
 
-    /// A node that a property has stored for a later call must stay as it is now. So all its fields
-    /// count as read.
+    /// Copies all remaining fields of the nodes that a property has stored for a later call. Such a
+    /// record must show the node as it is now, so its fields cannot be copied lazily.
     fn complete_stored_nodes(&mut self, host: &mut dyn Host) -> Result<()> {
         let machine = &mut self.machine;
         machine.heap.set_guard(machine.globals);
@@ -174,14 +177,16 @@ impl Machine {
         matches!(self.heap.get(handle), Object::Class(_)).then_some(handle)
     }
 
-    /// Encodes the global state, and guards it against changes. The steps count in `budget`.
+    /// Takes a snapshot of the global state, and sets the heap's write guard to notice later
+    /// changes. The steps are charged to `budget`.
     fn guard_globals(&mut self, budget: &Budget) -> GlobalState {
         self.heap.set_guard(self.globals);
         let _ = budget.spend(self.heap.bytes() / ALLOCATED_BYTES_PER_STEP);
         let constants = self.program.constants.len();
         let mut encoder = Encoder::new(&self.heap, constants);
-        // A function leads to all global variables, and an instance to its class. They have their
-        // own places, so a change in one must not show in all others.
+        // Skip the frame of globals and, below, the classes. Every function refers to that frame
+        // and every instance to its class, so a change in one place would otherwise show up in many
+        // others.
         encoder.skip(self.globals);
         let mut places = Vec::new();
         for (slot, value) in self.global_values() {
@@ -195,7 +200,7 @@ impl Machine {
                 }
             }
         }
-        // With one buffer, the encoder's limit is one for all places.
+        // Use one buffer, so that the encoder's size limit applies to all places together.
         let mut bytes = Vec::new();
         let entries = places.into_iter().map(|(place, value)| {
             let start = bytes.len();
@@ -217,7 +222,8 @@ impl Machine {
             return;
         };
         let Some(class) = self.global(&name).ok().and_then(|it| self.own_class(it)) else { return };
-        // It fails only if the budget is used up, and then so does the next call.
+        // The error can be ignored: it only occurs if the budget is exhausted, and then the next
+        // call fails too.
         let _ = self.evaluator(&program, &mut ()).withhold_attribute(class, &name, attribute);
     }
 }

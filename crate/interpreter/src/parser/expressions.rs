@@ -12,12 +12,13 @@ use crate::value::{Builtin, Value};
 use num_traits::ToPrimitive;
 use std::sync::Arc;
 
-/// The signs of operators with two operands by precedence, the lowest first.
+/// The symbols of the binary operators, grouped by precedence, the lowest first.
 const LEVELS: [&[&str]; 6] =
     [&["|"], &["^"], &["&"], &["<<", ">>"], &["+", "-"], &["*", "//", "/", "%"]];
 
 impl Parser {
-    /// What may stand in parentheses, or on the right side of an assignment.
+    /// Parses a `yield` or a list of expressions, as allowed in parentheses and on the right side
+    /// of an assignment.
     pub(super) fn yield_or_expressions(&mut self) -> Result<Expression> {
         let location = self.location();
         if !self.eat("yield") {
@@ -57,7 +58,7 @@ impl Parser {
         Expression::new(location, ExpressionKind::Tuple(parts))
     }
 
-    /// What `read` reads, with or without a star before it.
+    /// Parses an optional `*`, followed by the expression that `read` parses.
     pub(super) fn starred_or(
         &mut self,
         read: fn(&mut Self) -> Result<Expression>,
@@ -92,7 +93,7 @@ impl Parser {
         })
     }
 
-    /// A lambda is a function that returns its expression.
+    /// Parses a lambda, as a function whose only statement returns the expression.
     fn lambda(&mut self, location: Location) -> Result<Expression> {
         let parameters = self.parameters(":", false)?;
         let code = self.function_body(|parser| {

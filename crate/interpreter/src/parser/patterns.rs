@@ -10,7 +10,8 @@ impl Parser {
         matches!(self.peek(), Token::Name(name) if **name == *word)
     }
 
-    /// `match` is a keyword only in a line that ends with a colon.
+    /// Whether a `match` statement begins here. `match` is a soft keyword, so it counts only in a
+    /// line that ends with a colon.
     pub(super) fn at_match(&self) -> bool {
         let line =
             self.tokens[self.next..].iter().take_while(|(token, _)| *token != Token::Newline);
@@ -48,7 +49,8 @@ impl Parser {
         Ok(StatementKind::Match(subject, cases))
     }
 
-    /// Patterns up to `end`. One without a comma is a sequence only in square brackets.
+    /// Parses comma-separated patterns up to the symbol `end`. A single pattern without a comma is
+    /// a sequence only if it is in square brackets.
     fn sequence_pattern(&mut self, end: &str) -> Result<Pattern> {
         let mut items = Vec::new();
         let mut star = None;

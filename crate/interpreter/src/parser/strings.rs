@@ -126,7 +126,8 @@ fn moved(start: Location, text: &str) -> Location {
     }
 }
 
-/// Where a sign is outside all brackets and quotes. `!=` does not count as `!`.
+/// The offset of the first `sign` in `text` that is outside all brackets and quotes. `!=` does not
+/// count as `!`.
 fn top_level(text: &str, sign: char) -> Option<usize> {
     let mut depth = 0_u32;
     let mut quote = None;

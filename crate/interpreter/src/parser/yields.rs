@@ -11,7 +11,8 @@ use crate::error::{Location, Problem, Result, error, unsupported};
 use crate::value::Value;
 use std::mem::{replace, take};
 
-/// How deep the blocks of the result may be nested, and how many variables it may add.
+/// Limits on the rewritten function: the nesting depth of its blocks, and the number of temporary
+/// variables.
 const DEPTH_MAX: u32 = 80;
 const TEMPORARIES_MAX: usize = 1000;
 
@@ -50,7 +51,8 @@ impl Hoister {
         Ok(replace(&mut self.out, outer))
     }
 
-    /// A new variable, with a name that no program can write.
+    /// Creates a temporary variable. Its name is not a valid identifier, so it cannot collide with
+    /// the program's own.
     fn temporary(&mut self, location: Location) -> Result<Expression> {
         self.temporaries += 1;
         if self.temporaries > TEMPORARIES_MAX {
@@ -63,7 +65,8 @@ impl Hoister {
         self.statement(value.location, StatementKind::Assign(vec![target.clone()], value))
     }
 
-    /// Evaluates an expression now, and replaces it by the variable that has its value.
+    /// Emits an assignment of `expression` to a temporary variable, and replaces the expression
+    /// with that variable. Constants stay as they are.
     fn save(&mut self, expression: &mut Expression) -> Result<()> {
         let location = expression.location;
         match &mut expression.kind {
@@ -149,7 +152,8 @@ impl Hoister {
         Ok(())
     }
 
-    /// Adds `target = value` as a statement if the value is a `yield`, and says so.
+    /// If `value` is a `yield`, emits `target = value` as a `Yield` statement. Returns whether it
+    /// was one.
     fn pause(&mut self, target: Option<&Expression>, value: &mut Expression) -> Result<bool> {
         let ExpressionKind::Yield { value: inner, delegates } = &mut value.kind else {
             return Ok(false);
@@ -177,7 +181,8 @@ impl Hoister {
         self.block(orelse)
     }
 
-    /// `while True: done = not condition; if done: break; body`, and then `if done: orelse`.
+    /// Rewrites a loop with `yield` in its condition as
+    /// `while True: done = not condition; if done: break; body`, followed by `if done: orelse`.
     fn while_loop(&mut self, condition: Expression, body: Block, orelse: Block) -> Result<()> {
         let location = condition.location;
         let done = self.temporary(location)?;
@@ -229,7 +234,8 @@ impl Hoister {
             ExpressionKind::Comprehension(code) => {
                 self.expression(&mut std::sync::Arc::make_mut(code).clauses[0].source)
             }
-            // A chain may end before its third operand.
+            // A chained comparison may stop before its third operand, so a `yield` from there on
+            // cannot be hoisted. The resolver then rejects it.
             ExpressionKind::Compare(operands, _) => {
                 if operands[2..].iter_mut().any(has_yield) {
                     Ok(())
@@ -237,7 +243,8 @@ impl Hoister {
                     self.in_order(expression)
                 }
             }
-            // Each value becomes a text before the next one is evaluated.
+            // Wrap each part in its own f-string, because Python formats each value before it
+            // evaluates the next one.
             ExpressionKind::Format(pieces) if pieces.len() > 1 => {
                 for piece in pieces {
                     let value =
