@@ -6,7 +6,7 @@ use crate::period::UNIT_MAX;
 use crate::setup::DEADLINE_USUAL;
 use crate::{Case, Checker, swarm};
 use bivouac_scenario::model::{FaultKind, ProblemKind};
-use bivouac_sim::schedule::{Action, MessageFault, ScheduleEntry, Selector, Which};
+use bivouac_sim::schedule::{Action, MessageFault, MessageFilter, ScheduleEntry, Selector};
 use bivouac_sim::{NodeId, Tick};
 use std::ops::Range;
 
@@ -76,7 +76,7 @@ pub(crate) fn outage(
     } else {
         return None;
     };
-    let which = Which::Period(period.start, period.end);
+    let which = MessageFilter::Period(period.start, period.end);
     let entry = |(from, to)| ScheduleEntry::On(Selector { from, to, which }, fault.clone());
     Some(links.into_iter().map(entry).collect())
 }

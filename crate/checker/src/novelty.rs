@@ -75,7 +75,7 @@ impl Sightings {
     pub(crate) fn note(&mut self, run: &dyn ProtocolRun) {
         let Some(LastHandler { node, lines, gauges }) = last_handler(run) else { return };
         let engine = run.engine();
-        let decisions = (0..).zip(&engine.trace().tally().decided);
+        let decisions = (0..).zip(&engine.trace().tally().decisions);
         let honest = decisions.filter(|&(id, _)| !engine.faults().was_ever_byzantine(id));
         let decided = honest.clone().filter(|(_, decision)| decision.is_some()).count();
         if decided == honest.count() || engine.faults().was_ever_byzantine(node) {

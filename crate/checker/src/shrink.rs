@@ -4,7 +4,7 @@
 use crate::{Case, Checker};
 use bivouac_protocol::violation::Violation;
 use bivouac_scenario::params::TICKS_MAX;
-use bivouac_sim::schedule::{MessageFault, ScheduleEntry, Selector, Which};
+use bivouac_sim::schedule::{MessageFault, MessageFilter, ScheduleEntry, Selector};
 use std::ops::Range;
 
 /// If a counterexample has at least this many schedule entries on one link, shrinking tries to
@@ -108,7 +108,7 @@ impl Shrinker {
                 let link = |it: Selector| (it.from, it.to);
                 let is_on_link = |it: &mut ScheduleEntry| it.order().0.map(link) == Some(link(own));
                 (schedule.extract_if(.., is_on_link).count() >= JOINED_MIN).then_some(())?;
-                let which = Which::Period(0, TICKS_MAX.min(self.violation.tick + 1));
+                let which = MessageFilter::Period(0, TICKS_MAX.min(self.violation.tick + 1));
                 schedule.push(ScheduleEntry::On(Selector { which, ..own }, fault));
                 schedule.sort_by_key(ScheduleEntry::order);
             }

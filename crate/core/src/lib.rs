@@ -60,7 +60,7 @@ pub mod scenario {
     pub use bivouac_protocol::scenario::{ParseResult, Scenario};
     pub use bivouac_scenario::*;
     pub use bivouac_sim::schedule::{
-        Action, MessageFault, MessageId, ScheduleEntry, Selector, Which,
+        Action, MessageFault, MessageFilter, MessageId, ScheduleEntry, Selector,
     };
 }
 

@@ -131,7 +131,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> RunReport {
     let faults = run.faults();
     let mut judgement = run.judge(scenario);
     let scenario = &scenario.with_faulty(&faults.made_faulty());
-    let ProtocolReport { decisions, held, rounds, limit, mut measures, error, extension } =
+    let ProtocolReport { decisions, held_values, rounds, limit, mut measures, error, extension } =
         run.report(scenario, &judgement);
     let schedule = fault_reports(scenario, faults);
     if !schedule.is_empty() {
@@ -143,7 +143,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> RunReport {
     if judgement.error.take_if(|error| error.reason == ViolationReason::Error).is_some() {
         measures.clear();
     }
-    let nodes = node_reports(scenario, trace, &decisions, &held, &run.value_names(scenario));
+    let nodes = node_reports(scenario, trace, &decisions, &held_values, &run.value_names(scenario));
     RunReport {
         scenario: scenario.text(),
         engine: crate::MAJOR_VERSION,
@@ -218,7 +218,7 @@ fn node_reports(
     scenario: &Scenario,
     trace: &Trace,
     decisions: &[Option<Value>],
-    held: &[Option<Value>],
+    held_values: &[Option<Value>],
     names: &[ValueName],
 ) -> Vec<NodeReport> {
     let entry =
@@ -231,7 +231,11 @@ fn node_reports(
         id: id as NodeId,
         correct: scenario.is_honest(id as NodeId),
         decision: decisions[id].map(|value| scenario.value_name(names, value)),
-        holds: held.get(id).copied().flatten().map(|value| scenario.value_name(names, value)),
+        holds: held_values
+            .get(id)
+            .copied()
+            .flatten()
+            .map(|value| scenario.value_name(names, value)),
         heard: heard(id),
     };
     (0..decisions.len()).map(node).collect()
@@ -273,7 +277,7 @@ pub struct ProtocolReport {
     /// What each node decided, by id.
     pub decisions: Vec<Option<Value>>,
     /// What each node holds at the end, by id; empty if the report does not show that.
-    pub held: Vec<Option<Value>>,
+    pub held_values: Vec<Option<Value>>,
     /// The number of rounds that the run took.
     pub rounds: Round,
     /// The limit that ended the run, if any.
@@ -292,7 +296,7 @@ impl ProtocolReport {
     pub fn from_decisions(decisions: Vec<Option<Value>>, rounds: Round) -> Self {
         Self {
             decisions,
-            held: Vec::new(),
+            held_values: Vec::new(),
             rounds,
             limit: None,
             measures: Measures::new(),
@@ -304,8 +308,8 @@ impl ProtocolReport {
     /// Creates a report from the decisions in `trace`, for protocols whose nodes call `decide`.
     pub fn from_trace(scenario: &Scenario, trace: &Trace) -> Self {
         let tally = trace.tally();
-        let decisions = tally.decided.iter().map(|decided| decided.map(|(value, _)| value));
-        let rounds = rounds_until_decided(scenario, &tally.decided).unwrap_or(tally.rounds);
+        let decisions = tally.decisions.iter().map(|decided| decided.map(|(value, _)| value));
+        let rounds = rounds_until_decided(scenario, &tally.decisions).unwrap_or(tally.rounds);
         Self::from_decisions(decisions.collect(), rounds)
     }
 }

@@ -8,7 +8,9 @@ use crate::python::{Arguments, Python};
 use crate::units::{time, time_text};
 use crate::{Alphabet, ParamReader, labels};
 use bivouac_sim::message_key::{HOPS_MAX, MessageKey, Path, StepKey};
-use bivouac_sim::schedule::{Action, MessageFault, MinerAction, ScheduleEntry, Selector, Which};
+use bivouac_sim::schedule::{
+    Action, MessageFault, MessageFilter, MinerAction, ScheduleEntry, Selector,
+};
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use std::fmt::Display;
 
@@ -162,22 +164,22 @@ impl Words<'_> {
 
     /// Parses the words that select messages of `sender`: `msg`, `round`, `via`, or `from` and
     /// `until`.
-    fn which(&mut self, sender: NodeId) -> Option<Which> {
+    fn which(&mut self, sender: NodeId) -> Option<MessageFilter> {
         if let Some(number) = self.count("msg", u32::MAX) {
-            return Some(Which::Number(number));
+            return Some(MessageFilter::Number(number));
         }
         if let Some(round) = self.count("round", Round::MAX.into()) {
             let phase = self.count("phase", u8::MAX.into());
-            return Some(Which::Round(round as Round, phase.map(|phase| phase as u8)));
+            return Some(MessageFilter::Round(round as Round, phase.map(|phase| phase as u8)));
         }
         if let Some(origin) = self.after("via", id) {
             return path(&self.ids(Some(origin)))
                 .filter(|it| it.sender() == sender)
-                .map(Which::Path);
+                .map(MessageFilter::Path);
         }
         let from = self.time("from").unwrap_or(0);
         let until = self.time("until").unwrap_or(Tick::MAX);
-        (from < until).then_some(Which::Period(from, until))
+        (from < until).then_some(MessageFilter::Period(from, until))
     }
 }
 
@@ -265,14 +267,14 @@ fn parse_link_entry(
 /// Builds the `MessageKey` of a message that the schedule injects, from the sender and the round or
 /// relay path that the entry gives. Round and phase default to 1.
 fn injected_key(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> Option<MessageKey> {
-    let which = if which == Which::ALL { Which::Round(1, None) } else { which };
+    let which = if which == MessageFilter::ALL { MessageFilter::Round(1, None) } else { which };
     match (which, alphabet) {
-        (Which::Path(path), _) => Some(MessageKey::Path(path)),
+        (MessageFilter::Path(path), _) => Some(MessageKey::Path(path)),
         // A message of OM(m) is identified by its relay path. The sender and the round determine
         // that path only in rounds 1 and 2, so later rounds need an explicit path.
-        (Which::Round(1, None), Alphabet::Orders) => path(&[from]).map(MessageKey::Path),
-        (Which::Round(2, None), Alphabet::Orders) => path(&[0, from]).map(MessageKey::Path),
-        (Which::Round(round, phase), Alphabet::Letters) => {
+        (MessageFilter::Round(1, None), Alphabet::Orders) => path(&[from]).map(MessageKey::Path),
+        (MessageFilter::Round(2, None), Alphabet::Orders) => path(&[0, from]).map(MessageKey::Path),
+        (MessageFilter::Round(round, phase), Alphabet::Letters) => {
             Some(MessageKey::Step(StepKey { round, phase: phase.unwrap_or(1), from }))
         }
         _ => None,
@@ -287,7 +289,7 @@ impl Limits<'_> {
             ScheduleEntry::At(_, action) => self.action_error(action),
             &ScheduleEntry::On(Selector { from, to, which }, ref fault) => {
                 let path_error = || match which {
-                    Which::Path(path) => (self.message_error)(&MessageKey::Path(path), to),
+                    MessageFilter::Path(path) => (self.message_error)(&MessageKey::Path(path), to),
                     _ => None,
                 };
                 self.pair_error(from, to).or_else(path_error).or_else(|| match fault {
@@ -383,11 +385,11 @@ pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
 
 /// The shortest selector that identifies the message with `key`. This is the inverse of
 /// [`injected_key`].
-fn selector_for(key: &MessageKey) -> Which {
+fn selector_for(key: &MessageKey) -> MessageFilter {
     match (*key, key.round(), key.phase()) {
-        (MessageKey::Path(path), 3.., _) => Which::Path(path),
-        (_, 1, 1) => Which::ALL,
-        (_, round, phase) => Which::Round(round, Some(phase).filter(|&phase| phase > 1)),
+        (MessageKey::Path(path), 3.., _) => MessageFilter::Path(path),
+        (_, 1, 1) => MessageFilter::ALL,
+        (_, round, phase) => MessageFilter::Round(round, Some(phase).filter(|&phase| phase > 1)),
     }
 }
 
@@ -395,12 +397,14 @@ fn link(Selector { from, to, which }: Selector) -> String {
     let time =
         |word, tick, default| keyword_and_value(word, (tick != default).then(|| time_text(tick)));
     let which = match which {
-        Which::Number(number) => format!("-msg-{number}"),
-        Which::Round(round, phase) => {
+        MessageFilter::Number(number) => format!("-msg-{number}"),
+        MessageFilter::Round(round, phase) => {
             format!("-round-{round}{}", keyword_and_value("phase", phase))
         }
-        Which::Path(path) => format!("-via{}", list(path.hops())),
-        Which::Period(from, until) => time("from", from, 0) + &time("until", until, Tick::MAX),
+        MessageFilter::Path(path) => format!("-via{}", list(path.hops())),
+        MessageFilter::Period(from, until) => {
+            time("from", from, 0) + &time("until", until, Tick::MAX)
+        }
     };
     format!("-{from}-to-{to}{which}")
 }

@@ -27,7 +27,7 @@ pub use hooks::{FaultSource, Outgoing, Supervisor, Twin};
 use nodes::TypedNodes;
 pub use nodes::{AnyNodes, Input};
 pub use observer::{HiddenState, Observation, Observer, RoundObservation};
-use queued::{DeliveryStep, Queued};
+use queued::{DeliveryStep, QueuedEvent};
 
 use crate::byzantine_strategies::Adversary;
 use crate::network::Network;
@@ -89,7 +89,7 @@ pub struct Engine<T: ?Sized = dyn AnyNodes> {
     /// If false, all remaining rounds end at that moment, so that nodes stop waiting and can
     /// decide.
     skips_rounds_after_stop: bool,
-    queue: Queue<Queued>,
+    queue: Queue<QueuedEvent>,
     /// A buffer for the effects that a handler requests, reused between events to avoid
     /// allocations.
     effects: Vec<Effect>,
@@ -182,11 +182,11 @@ impl Engine {
         self.add_twins();
         self.apply_before_start();
         if let Some(first) = self.observer.as_ref().map(|observer| observer.first_round_end) {
-            self.queue.push(first, Queued::Observe);
+            self.queue.push(first, QueuedEvent::Observe);
         }
         if let Some(ticks) = self.network.round_ticks {
             for round in 1..=self.rounds {
-                self.queue.push(Tick::from(round) * ticks, Queued::EndRound);
+                self.queue.push(Tick::from(round) * ticks, QueuedEvent::EndRound);
             }
         }
         for node in 0..self.node_count {
@@ -251,7 +251,7 @@ impl Engine {
         &nodes.expect("a protocol asks only for its own nodes").nodes
     }
 
-    /// The current value of each node (see [`Node::held`]), indexed by node id.
+    /// The current value of each node (see [`Node::held_value`]), indexed by node id.
     pub fn held_values(&self) -> Vec<Option<Value>> {
         self.nodes.held_values()
     }
@@ -267,14 +267,16 @@ impl Engine {
         self.faults.omissions.is_online(node) && !self.faults.is_crashed(node)
     }
 
-    fn handle(&mut self, tick: Tick, event: Queued) {
+    fn handle(&mut self, tick: Tick, event: QueuedEvent) {
         self.now = tick;
         match event {
-            Queued::Message(delivery) => self.advance_delivery(delivery),
-            Queued::SelfMessage(id, slot, cause) => self.run_node(id, cause, Input::Receive(slot)),
-            Queued::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
-            Queued::Observe => self.observe(),
-            Queued::EndRound => _ = self.end_round(),
+            QueuedEvent::Message(delivery) => self.advance_delivery(delivery),
+            QueuedEvent::SelfMessage(id, slot, cause) => {
+                self.run_node(id, cause, Input::Receive(slot))
+            }
+            QueuedEvent::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
+            QueuedEvent::Observe => self.observe(),
+            QueuedEvent::EndRound => _ = self.end_round(),
         }
         self.end_run_or_rounds_if_due();
     }
@@ -326,15 +328,15 @@ impl Engine {
         }
         let hidden = self.hidden_state();
         let Some(observer) = &mut self.observer else { return };
-        let held =
-            self.nodes.held_values().into_iter().map(|held| held.unwrap_or(observer::ABSENT));
+        let values =
+            self.nodes.held_values().into_iter().map(|value| value.unwrap_or(observer::ABSENT));
         let RoundObservation { unanimous, next_in } =
-            observer.observe_round(&held.collect::<Vec<_>>(), hidden, self.decided_count);
+            observer.observe_round(&values.collect::<Vec<_>>(), hidden, self.decided_count);
         if let Some((value, round)) = unanimous {
             self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value, round, NONE);
         }
         match next_in {
-            Some(ticks) => self.queue.push(self.now + ticks, Queued::Observe),
+            Some(ticks) => self.queue.push(self.now + ticks, QueuedEvent::Observe),
             None => self.stop_run(),
         }
     }
@@ -348,11 +350,11 @@ impl Engine {
         {
             return state;
         }
-        for (node, held) in
+        for (node, held_value) in
             (0..).zip(self.nodes.held_values()).filter(|it| !self.is_byzantine(it.0))
         {
-            state.values.push(held);
-            state.values.extend(self.nodes.heard(node));
+            state.values.push(held_value);
+            state.values.extend(self.nodes.remembered_values(node));
         }
         let messages = self.trace.messages();
         for delivery in self.queue.iter().filter_map(|(_, event)| event.delivery()) {
@@ -400,7 +402,7 @@ impl Engine {
             event.delivery().map_or(0, |delivery| delivery.sequence.into())
         });
         for (_, event) in pending {
-            let Queued::Message(delivery) = event else { continue };
+            let QueuedEvent::Message(delivery) = event else { continue };
             let trace = &mut self.trace;
             let now = self.now;
             let row = delivery.row(trace);

@@ -79,7 +79,7 @@
 //! };
 //! let mut engine = Engine::new(setup, vec![Member(0), Member(1)]);
 //! while !engine.advance(100) {}
-//! assert_eq!(engine.trace().tally().decided, [None, Some((Value(1), 1))]);
+//! assert_eq!(engine.trace().tally().decisions, [None, Some((Value(1), 1))]);
 //! assert_eq!(engine.now(), 5 * MILLISECOND);
 //! ```
 

@@ -57,7 +57,7 @@ pub trait Message: Clone {
 
 /// What a receiver checks before it handles a message.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
-pub enum Validated {
+pub enum ValidationKind {
     /// The receiver checks nothing.
     #[default]
     Nothing,
@@ -76,7 +76,7 @@ pub struct MessageMeta {
     /// The size of the message in bytes.
     pub bytes: u32,
     /// What the receiver checks before it handles the message.
-    pub validated: Validated,
+    pub validated: ValidationKind,
     /// Whether the message's data is invalid in a way that any validating receiver detects.
     pub invalid: bool,
     /// Whether the message contains a forged signature. Every receiver rejects such a message.
@@ -208,13 +208,13 @@ pub trait Node {
 
     /// The value that the node currently holds, if any. The engine reads it after each round to
     /// detect whether all correct nodes agree.
-    fn held(&self) -> Option<Value> {
+    fn held_value(&self) -> Option<Value> {
         None
     }
 
     /// The values of others that the node remembers and will count. After a fault they may be
     /// outdated, so the engine compares them before it concludes that a run is stuck.
-    fn heard(&self) -> &[Option<Value>] {
+    fn remembered_values(&self) -> &[Option<Value>] {
         &[]
     }
 }

@@ -27,12 +27,12 @@ pub struct Selector {
     /// The receiver.
     pub to: NodeId,
     /// Which messages on this link are selected.
-    pub which: Which,
+    pub which: MessageFilter,
 }
 
 /// The ways in which a schedule entry can select messages on a link.
 #[derive(Clone, Copy, Debug, PartialEq, Eq, PartialOrd, Ord)]
-pub enum Which {
+pub enum MessageFilter {
     /// The single message with this number on the link; see [`MessageId::count`].
     Number(u32),
     /// All messages of this round or, if a phase is given, of that phase of the round.
@@ -43,7 +43,7 @@ pub enum Which {
     Period(Tick, Tick),
 }
 
-impl Which {
+impl MessageFilter {
     /// Selects every message on the link.
     pub const ALL: Self = Self::Period(0, Tick::MAX);
 
@@ -63,7 +63,7 @@ impl Which {
 
 impl From<MessageId> for Selector {
     fn from(MessageId { from, to, count }: MessageId) -> Self {
-        Self { from, to, which: Which::Number(count) }
+        Self { from, to, which: MessageFilter::Number(count) }
     }
 }
 
@@ -185,7 +185,10 @@ impl ScheduleEntry {
     /// Whether this entry is a scripted lie: it sets the value of, or drops, the messages of a
     /// round or path. If the sender is Byzantine, such an entry overrides the sender's strategy.
     pub fn is_lie(&self) -> bool {
-        let Self::On(Selector { which: Which::Round(..) | Which::Path(_), .. }, fault) = self
+        let Self::On(
+            Selector { which: MessageFilter::Round(..) | MessageFilter::Path(_), .. },
+            fault,
+        ) = self
         else {
             return false;
         };
@@ -198,7 +201,7 @@ impl ScheduleEntry {
     /// Whether this entry applies to all messages on a link from some tick on, without an end, as
     /// `drop-0-to-1` does.
     pub(crate) fn is_endless(&self) -> bool {
-        matches!(self, Self::On(Selector { which: Which::Period(_, Tick::MAX), .. }, _))
+        matches!(self, Self::On(Selector { which: MessageFilter::Period(_, Tick::MAX), .. }, _))
     }
 }
 
@@ -208,8 +211,8 @@ pub fn last_tick(entries: &[ScheduleEntry]) -> Tick {
     let tick = |entry: &ScheduleEntry| match *entry {
         ScheduleEntry::At(tick, _) => tick,
         ScheduleEntry::On(Selector { which, .. }, _) => match which {
-            Which::Period(from, Tick::MAX) => from,
-            Which::Period(_, until) => until,
+            MessageFilter::Period(from, Tick::MAX) => from,
+            MessageFilter::Period(_, until) => until,
             _ => 0,
         },
     };

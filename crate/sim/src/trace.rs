@@ -29,7 +29,7 @@ use crate::{NodeId, Round, TAMPERED, VALUES_MAX, Value};
 use std::any::Any;
 use std::collections::BTreeMap;
 use write::Event;
-pub(crate) use write::Sent;
+pub(crate) use write::SentMessage;
 
 use crate::message_key::Path;
 use crate::{SubjectId, Tick};
@@ -146,7 +146,7 @@ impl Trace {
     #[must_use]
     pub fn with_capacity(mut self, messages: usize) -> Self {
         if self.keeps_all_events() {
-            self.events.reserve(EVENTS_PER_MESSAGE * messages + self.tally.decided.len());
+            self.events.reserve(EVENTS_PER_MESSAGE * messages + self.tally.decisions.len());
             self.messages.reserve(messages);
         }
         self
@@ -267,14 +267,15 @@ pub struct Tally {
     pub rounds: Round,
     /// How many messages with each value reached each node. Messages without a proposal do not
     /// count.
-    pub heard: Vec<[u32; VALUES_MAX as usize]>,
+    pub heard_counts: Vec<[u32; VALUES_MAX as usize]>,
     /// For each node and value, how many messages with that value reached the node. This map covers
-    /// only the rare values from `VALUES_MAX` on, which do not fit into the arrays of `heard`.
+    /// only the rare values from `VALUES_MAX` on, which do not fit into the arrays of
+    /// `heard_counts`.
     heard_rare: BTreeMap<(NodeId, Value), u32>,
     /// The value that each node last reported with `Context::hold`.
-    pub held: Vec<Option<Value>>,
+    pub held_values: Vec<Option<Value>>,
     /// What each node decided, and in which round.
-    pub decided: Vec<Option<(Value, Round)>>,
+    pub decisions: Vec<Option<(Value, Round)>>,
     /// How many coins each node tossed.
     pub tosses: Vec<u32>,
     /// For each node, the number of messages that it handled and their total size in bytes.
@@ -290,10 +291,10 @@ impl Tally {
             delivered: 0,
             dropped: 0,
             rounds: 0,
-            heard: vec![[0; VALUES_MAX as usize]; nodes],
+            heard_counts: vec![[0; VALUES_MAX as usize]; nodes],
             heard_rare: BTreeMap::new(),
-            held: vec![None; nodes],
-            decided: vec![None; nodes],
+            held_values: vec![None; nodes],
+            decisions: vec![None; nodes],
             tosses: vec![0; nodes],
             handled: vec![(0, 0); nodes],
         }
@@ -305,7 +306,7 @@ impl Tally {
         let handled = &mut self.handled[node as usize];
         *handled = (handled.0 + 1, handled.1 + u64::from(bytes));
         if value.0 < VALUES_MAX {
-            self.heard[node as usize][usize::from(value.0)] += 1;
+            self.heard_counts[node as usize][usize::from(value.0)] += 1;
         } else if value < TAMPERED {
             self.count_rare_value(node, value);
         }
@@ -320,7 +321,7 @@ impl Tally {
     /// always listed, and higher ones only if they occurred.
     pub fn heard_by(&self, node: NodeId) -> impl Iterator<Item = (Value, u32)> {
         let further = self.heard_rare.range((node, Value(0))..(node, TAMPERED));
-        let first = (0..VALUES_MAX).map(Value).zip(self.heard[node as usize]);
+        let first = (0..VALUES_MAX).map(Value).zip(self.heard_counts[node as usize]);
         first.chain(further.map(|(&(_, value), &count)| (value, count)))
     }
 }

@@ -3,7 +3,9 @@
 
 use crate::support::repository;
 use bivouac::check::{Case, CheckReport, Checker, Origin, RUNS, SERIES_WORK, Series, Shrinker};
-use bivouac::scenario::{Action, Allowed, MessageFault, MessageId, ScheduleEntry, Which, escape};
+use bivouac::scenario::{
+    Action, Allowed, MessageFault, MessageFilter, MessageId, ScheduleEntry, escape,
+};
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, RunEnd, Violation};
 use rayon::prelude::*;
@@ -664,7 +666,7 @@ def end_round(me, round):
     while !shrinker.advance(&checker, 100) {}
     let schedule = &shrinker.case().schedule[..];
     assert!(
-        matches!(schedule, [ScheduleEntry::On(it, _)] if matches!(it.which, Which::Period(..)))
+        matches!(schedule, [ScheduleEntry::On(it, _)] if matches!(it.which, MessageFilter::Period(..)))
     );
     let last = checker.report(1, Some(shrinker.case())).unwrap().story.pop().unwrap();
     assert_eq!((last.code, last.node, last.peer), ("waits", 0, Some(1)));

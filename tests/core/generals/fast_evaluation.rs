@@ -70,7 +70,7 @@ fn an_evaluation_of_generals_equals_a_run_with_messages() {
             by_engine.map(|it| RunResult { duration: None, ..it }),
             "{text}"
         );
-        for (heard, node) in evaluation.heard.iter().zip(&run.nodes) {
+        for (heard, node) in evaluation.heard_counts.iter().zip(&run.nodes) {
             let reports = [u64::from(node.heard["r"]), u64::from(node.heard["a"])];
             assert_eq!(*heard, reports, "general {} of {text}", node.id);
         }

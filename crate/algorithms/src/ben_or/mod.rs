@@ -151,7 +151,7 @@ fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
 
 fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let mut report = ProtocolReport::from_trace(scenario, engine.trace());
-    report.held.clone_from(&engine.trace().tally().held);
+    report.held_values.clone_from(&engine.trace().tally().held_values);
     let tosses = &engine.trace().tally().tosses;
     let tosses = scenario.correct_nodes().map(|node| u64::from(tosses[node as usize])).sum();
     report.measures.insert("tosses".into(), tosses);

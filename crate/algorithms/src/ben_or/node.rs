@@ -117,7 +117,7 @@ impl Node for BenOrNode {
         }
     }
 
-    fn held(&self) -> Option<Value> {
+    fn held_value(&self) -> Option<Value> {
         Some(self.value)
     }
 }

@@ -98,7 +98,8 @@ impl EigTree {
     /// The relay paths of `round` for which neither a value nor silence has been recorded yet.
     pub(crate) fn missing_paths(&self, round: Round) -> Vec<Path> {
         let Some(level) = self.levels.get(usize::from(round) - 1) else { return Vec::new() };
-        let indices = level.iter().enumerate().filter(|(_, heard)| **heard == Received::Nothing);
+        let indices =
+            level.iter().enumerate().filter(|(_, received)| **received == Received::Nothing);
         indices.map(|(index, _)| self.path(round, index)).collect()
     }
 
@@ -152,7 +153,7 @@ impl EigTree {
     /// Counts for `rule=flat`: a single majority over all received values, whatever their relay
     /// path, with `tie` as the tie-break.
     pub(crate) fn flat_majority(&self, tie: Tie) -> Votes {
-        let reports = self.levels.iter().flatten().map(|heard| match heard {
+        let reports = self.levels.iter().flatten().map(|received| match received {
             Received::Value(value) => Some(*value),
             Received::Nothing | Received::Silence => None,
         });

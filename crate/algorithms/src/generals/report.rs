@@ -63,7 +63,7 @@ pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> Pro
 /// The part of the report that OM(m) and SM(m) share.
 pub(super) fn common_report(scenario: &Scenario, trace: &Trace) -> ProtocolReport {
     let mut report = ProtocolReport::from_trace(scenario, trace);
-    let heard = &trace.tally().heard;
+    let heard = &trace.tally().heard_counts;
     let total =
         |value: Value| heard.iter().map(|counts| u64::from(counts[usize::from(value.0)])).sum();
     report.measures = measures(total(ATTACK), total(RETREAT));
@@ -108,8 +108,9 @@ pub(super) fn common_decision(scenario: &Scenario, decisions: &[Option<Value>]) 
 pub(super) fn run_result(scenario: &Scenario, evaluation: &OmEvaluation) -> RunResult {
     let judgement =
         judge_decisions(scenario, evaluation.decisions(scenario.config::<OmConfig>().rule));
-    let heard =
-        |value: Value| evaluation.heard.iter().map(|counts| counts[usize::from(value.0)]).sum();
+    let heard = |value: Value| {
+        evaluation.heard_counts.iter().map(|counts| counts[usize::from(value.0)]).sum()
+    };
     let measures = measures(heard(ATTACK), heard(RETREAT));
     RunResult::new(judgement, evaluation.rounds, evaluation.sent, measures)
 }

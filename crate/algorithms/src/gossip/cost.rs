@@ -1,7 +1,7 @@
 //! Estimates the number of messages in a gossip run. It depends on random choices, so it cannot be
 //! computed exactly in advance.
 
-use super::params::{BALANCE, Client, GossipConfig, PAY_EVERY, PING_EVERY, Service, until};
+use super::params::{BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PING_EVERY, until};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::cost::Cost;
 use bivouac_sim::Tick;
@@ -55,12 +55,12 @@ fn payment_copies(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) ->
     let rounds = duration.saturating_sub(client.from) / gossip.interval;
     first
         + match gossip.service {
-            Service::Push | Service::PushPull if gossip.ttl > 0 => {
+            GossipVariant::Push | GossipVariant::PushPull if gossip.ttl > 0 => {
                 let others = (degree - 1.0).max(0.0);
                 first * forwarded_copies(fanout.min(degree), fanout.min(others), gossip.ttl - 1)
             }
-            Service::Flood => (n * (degree - 1.0)).max(0.0),
-            Service::UniformPush | Service::UniformPushPull => n * rounds as f64,
+            GossipVariant::Flood => (n * (degree - 1.0)).max(0.0),
+            GossipVariant::UniformPush | GossipVariant::UniformPushPull => n * rounds as f64,
             _ => 0.0,
         }
 }
@@ -81,8 +81,10 @@ fn link_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> 
 pub(crate) fn payment_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> u128 {
     let times = |every: u64| u128::from(duration / every);
     let asked = match gossip.service {
-        Service::Pull | Service::Ranged | Service::PushPull => f64::from(gossip.fanout),
-        Service::UniformPull | Service::UniformPushPull => 1.0,
+        GossipVariant::Pull | GossipVariant::Ranged | GossipVariant::PushPull => {
+            f64::from(gossip.fanout)
+        }
+        GossipVariant::UniformPull | GossipVariant::UniformPushPull => 1.0,
         _ => 0.0,
     };
     let messages_per_pull = 2.0 * asked.min(scenario.degree()) * f64::from(scenario.n);

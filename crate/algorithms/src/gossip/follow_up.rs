@@ -9,18 +9,19 @@ use bivouac_scenario::params::Role;
 use bivouac_sim::{TAMPERED, Value};
 use std::collections::BTreeMap;
 
-/// Derives the inputs for a consensus run from `held`, the version of a payment that each node has
-/// after gossip. Returns `None` unless both versions occur among correct nodes. A node with no
+/// Derives the inputs for a consensus run from `versions`, the version of a payment that each node
+/// has after gossip. Returns `None` unless both versions occur among correct nodes. A node with no
 /// version, or a tampered one, gets the version that more correct nodes hold, or `a` on a tie.
-pub(super) fn inputs(scenario: &Scenario, held: &[Option<Value>]) -> Option<Vec<Value>> {
-    let holders =
-        |version| scenario.correct_nodes().filter(|&it| held[it as usize] == Some(version)).count();
+pub(super) fn inputs(scenario: &Scenario, versions: &[Option<Value>]) -> Option<Vec<Value>> {
+    let holders = |version| {
+        scenario.correct_nodes().filter(|&it| versions[it as usize] == Some(version)).count()
+    };
     let a = holders(A);
     let b = holders(B);
-    let input = |held: &Option<Value>| {
-        held.filter(|&it| it != TAMPERED).unwrap_or(if b > a { B } else { A })
+    let input = |version: &Option<Value>| {
+        version.filter(|&it| it != TAMPERED).unwrap_or(if b > a { B } else { A })
     };
-    (a > 0 && b > 0).then(|| held.iter().map(input).collect())
+    (a > 0 && b > 0).then(|| versions.iter().map(input).collect())
 }
 
 /// For each suitable consensus algorithm, builds the text of a scenario that decides between the

@@ -6,7 +6,7 @@ use super::ledger::{
 use super::store::SharedIds;
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::{MessageKey, SequenceKey};
-use bivouac_sim::node::{Message, MessageMeta, Validated};
+use bivouac_sim::node::{Message, MessageMeta, ValidationKind};
 use bivouac_sim::{NOTHING, SubjectId, Value};
 use std::rc::Rc;
 
@@ -157,9 +157,11 @@ impl Message for GossipMessage {
                 _ => self.bytes,
             },
             validated: match &self.content {
-                Content::Payment(payment, _) if payment.is_plain() => Validated::Signature,
-                Content::Payment(..) | Content::Block(..) | Content::Blocks(_) => Validated::Data,
-                _ => Validated::Nothing,
+                Content::Payment(payment, _) if payment.is_plain() => ValidationKind::Signature,
+                Content::Payment(..) | Content::Block(..) | Content::Blocks(_) => {
+                    ValidationKind::Data
+                }
+                _ => ValidationKind::Nothing,
             },
             invalid: matches!(&self.content, Content::Payment(payment, _) if payment.balance < 0),
             forged: false,

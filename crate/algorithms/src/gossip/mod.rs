@@ -29,7 +29,7 @@ pub(crate) use node::{
     BlockProducer, GossipNode, PUBLICATION, SCHEDULED_WIN, SHIPMENT, WIN, nodes,
 };
 pub(crate) use params::{
-    BALANCE, Client, GossipConfig, PAY_EVERY, PAYMENTS, Service, adjust, configure, until,
+    BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PAYMENTS, adjust, configure, until,
 };
 pub use report::{PaymentReport, PaymentsExtension, Settlement};
 pub(crate) use store::{Store, StoredPayment};

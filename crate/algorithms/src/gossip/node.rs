@@ -4,7 +4,8 @@ use super::ledger::{self, Payment, PaymentId, creator};
 use super::links::Links;
 use super::message::{Content, GossipMessage, KnownIds};
 use super::params::{
-    CLIENT_FANOUT, Client, GossipConfig, LINK_TIMEOUT, PAY_EVERY, PING_EVERY, PULL_AFTER, Service,
+    CLIENT_FANOUT, Client, GossipConfig, GossipVariant, LINK_TIMEOUT, PAY_EVERY, PING_EVERY,
+    PULL_AFTER,
 };
 use super::store::Store;
 use super::wallet::Wallet;
@@ -256,7 +257,10 @@ impl GossipNode {
     }
 
     fn pulls(&self) -> bool {
-        matches!(self.gossip.service, Service::Pull | Service::Ranged | Service::PushPull)
+        matches!(
+            self.gossip.service,
+            GossipVariant::Pull | GossipVariant::Ranged | GossipVariant::PushPull
+        )
     }
 
     /// Pings the neighbours that have been silent for a while, and drops the links to those that
@@ -354,11 +358,11 @@ impl GossipNode {
         let is_new = self.store_payment(from, payment, cx);
         let onward = Content::Payment(payment, ttl.saturating_sub(1));
         match self.gossip.service {
-            Service::Push | Service::PushPull if ttl > 0 => {
+            GossipVariant::Push | GossipVariant::PushPull if ttl > 0 => {
                 let receivers = self.random_links(self.gossip.fanout, Some(from), cx);
                 self.send(&receivers, hop.saturating_add(1), &onward, cx);
             }
-            Service::Flood if is_new => {
+            GossipVariant::Flood if is_new => {
                 let receivers = self.all_links(Some(from));
                 self.send(&receivers, hop.saturating_add(1), &onward, cx);
             }
@@ -369,7 +373,7 @@ impl GossipNode {
     /// Sends the ids of this node's payments to a few random neighbours, which answer with the ids
     /// that it lacks.
     fn pull(&mut self, cx: &mut Context<GossipMessage>) {
-        let known = if self.gossip.is_p2psimpy && self.gossip.service != Service::Ranged {
+        let known = if self.gossip.is_p2psimpy && self.gossip.service != GossipVariant::Ranged {
             KnownIds::Live(self.store.shared_ids())
         } else {
             KnownIds::AsSent(self.known_ids())
@@ -381,7 +385,7 @@ impl GossipNode {
 
     fn known_ids(&self) -> Rc<[PaymentId]> {
         match self.gossip.service {
-            Service::Ranged => self.store.last_id_per_client().into(),
+            GossipVariant::Ranged => self.store.last_id_per_client().into(),
             _ => self.store.ids().into(),
         }
     }
@@ -390,7 +394,7 @@ impl GossipNode {
     /// tells `from` about the payments that `from` lacks, and requests the ones that it lacks
     /// itself.
     fn reconcile(&mut self, from: NodeId, peer_ids: &[PaymentId], cx: &mut Context<GossipMessage>) {
-        let ranged = self.gossip.service == Service::Ranged;
+        let ranged = self.gossip.service == GossipVariant::Ranged;
         let lacks = |id: &PaymentId| {
             if ranged {
                 !peer_ids.iter().any(|other| creator(*other) == creator(*id) && other >= id)
@@ -412,7 +416,7 @@ impl GossipNode {
         peer_ids: &[PaymentId],
         cx: &mut Context<GossipMessage>,
     ) {
-        let lacking: Vec<PaymentId> = if self.gossip.service == Service::Ranged {
+        let lacking: Vec<PaymentId> = if self.gossip.service == GossipVariant::Ranged {
             for &id in peer_ids {
                 self.store.note_id(id);
             }
@@ -512,13 +516,13 @@ impl GossipNode {
     /// asks it for missing ones, or both.
     fn run_uniform_round(&mut self, cx: &mut Context<GossipMessage>) {
         let partner = self.random_links(1, None, cx);
-        if self.gossip.service != Service::UniformPull {
+        if self.gossip.service != GossipVariant::UniformPull {
             let payments: Vec<Payment> = self.store.payments().collect();
             for payment in payments {
                 self.send(&partner, 1, &Content::Payment(payment, 0), cx);
             }
         }
-        if self.gossip.service != Service::UniformPush {
+        if self.gossip.service != GossipVariant::UniformPush {
             self.send(&partner, 1, &Content::KnownIds(KnownIds::AsSent(self.known_ids())), cx);
         }
         cx.wake_in(self.gossip.interval, ROUND);

@@ -1,6 +1,6 @@
 //! Notices about settings of gossip that cannot have an effect with the other settings.
 
-use super::params::{GossipConfig, Service};
+use super::params::{GossipConfig, GossipVariant};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Notice;
 use bivouac_sim::byzantine_strategies::Strategy;
@@ -36,8 +36,8 @@ pub(super) fn notices(scenario: &Scenario) -> Vec<Notice> {
 /// Whether a payment gets further than the nodes to which the client sends it.
 fn relays(gossip: &GossipConfig) -> bool {
     match gossip.service {
-        Service::Direct => false,
-        Service::Push => gossip.ttl > 0,
+        GossipVariant::Direct => false,
+        GossipVariant::Push => gossip.ttl > 0,
         _ => true,
     }
 }
@@ -46,8 +46,8 @@ fn relays(gossip: &GossipConfig) -> bool {
 /// copies, rounded down, and never the answer to a pull.
 fn relays_to_several(gossip: &GossipConfig) -> bool {
     match gossip.service {
-        Service::Flood => true,
-        Service::Push | Service::PushPull => gossip.ttl > 0 && gossip.fanout > 1,
+        GossipVariant::Flood => true,
+        GossipVariant::Push | GossipVariant::PushPull => gossip.ttl > 0 && gossip.fanout > 1,
         _ => false,
     }
 }

@@ -35,7 +35,7 @@ const INTERVALS_MAX: Tick = 200;
 #[derive(Clone, Debug, PartialEq)]
 pub(crate) struct GossipConfig {
     /// How nodes pass on payments.
-    pub service: Service,
+    pub service: GossipVariant,
     /// The number of neighbours to which a payment or block is forwarded, or from which a node
     /// pulls.
     pub fanout: u32,
@@ -77,7 +77,7 @@ pub(crate) struct ClientConfig {
     pub may_overdraw: bool,
 }
 
-impl Service {
+impl GossipVariant {
     /// Whether this is uniform gossip, where payments spread only in rounds, with one random
     /// partner per node.
     pub(crate) fn has_rounds(self) -> bool {
@@ -116,7 +116,7 @@ impl GossipConfig {
 
 choice! {
     /// The values of the key `gossip`: how nodes spread payments.
-    Service {
+    GossipVariant {
         /// Push: a node forwards each copy that it receives to a few random neighbours.
         Push = "push",
         /// Pull: each node regularly asks a few others for payments that it does not have.
@@ -175,7 +175,7 @@ pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
     let is_p2psimpy = reader.word("network") == P2PSIMPY;
     let kind = Client::named(reader.word("client"));
     let rejects = reader.settings.word("signatures") != Some("off");
-    let service = Service::named(reader.word("gossip"));
+    let service = GossipVariant::named(reader.word("gossip"));
     let has_limit = reader.settings.time("until").is_some();
     GossipConfig {
         service,
@@ -224,7 +224,7 @@ pub(super) const STRATEGIES: [(&str, Strategy); 3] =
 #[rustfmt::skip]
 pub(crate) const PARAMS: &[Param] = &[
     strategy(&names(&STRATEGIES), "tamper"),
-    param("gossip", Algorithm, choice(Service::NAMES), Value("uniform_push"))
+    param("gossip", Algorithm, choice(GossipVariant::NAMES), Value("uniform_push"))
         .defaults_with(&[("network", P2PSIMPY, "pull")]).prominent(),
     param("fanout", Size, POSITIVE_COUNT, Value("3")).unit("nodes")
         .needs(&[("gossip", &["push", "pull", "ranged", "push_pull"])]),

@@ -124,16 +124,16 @@ pub(crate) fn report_with(
     let mut payments = Vec::new();
     for payment in ledger::payments(engine.trace()) {
         let id = payment.a.id;
-        let held = first_versions(nodes, id);
+        let versions = first_versions(nodes, id);
         let Outcome { decided, rounds, decide, settled } = outcome(nodes, &payment);
-        let is_contested = follow_up::inputs(scenario, &held).is_some();
+        let is_contested = follow_up::inputs(scenario, &versions).is_some();
         let is_settled = common_version(scenario, &decided).is_some();
         *measures.entry("contested".into()).or_default() += u64::from(is_contested);
         *measures.entry("settled".into()).or_default() += u64::from(is_settled);
         payments.push(PaymentReport {
             id: format!("{}_{}", name(scenario, creator(id)), sequence_number(id)),
             subject: id,
-            inputs: names(scenario, &held),
+            inputs: names(scenario, &versions),
             decisions: names(scenario, &decided),
             verdict: judgement.subjects.get(&id).cloned().unwrap_or_default(),
             rounds,

@@ -1,8 +1,8 @@
 //! An estimate of the messages of a lottery: those of gossip, and the copies of blocks.
 
-use super::params::{LotteryConfig, Mining, Policy};
+use super::params::{DrawMode, LotteryConfig, MinerPolicy};
 use crate::gossip::cost::{forwarded_copies, payment_messages};
-use crate::gossip::{self, GossipConfig, Service};
+use crate::gossip::{self, GossipConfig, GossipVariant};
 use bivouac_protocol::Scenario;
 use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
@@ -12,9 +12,9 @@ pub(super) fn messages(scenario: &Scenario) -> u128 {
     let lottery: &LotteryConfig = scenario.config();
     let duration = estimated_duration(scenario, lottery).min(gossip::until(scenario));
     let winners = match lottery.mining {
-        Mining::Normal => scenario.n,
-        Mining::Slots => lottery.winners,
-        Mining::Exponential => 1,
+        DrawMode::Normal => scenario.n,
+        DrawMode::Slots => lottery.winners,
+        DrawMode::Exponential => 1,
     };
     let blocks = u128::from(duration / lottery.block_time) * u128::from(winners);
     let copies = blocks.saturating_mul(block_copies(scenario, &lottery.gossip));
@@ -26,7 +26,7 @@ pub(super) fn messages(scenario: &Scenario) -> u128 {
 /// fault.
 fn estimated_duration(scenario: &Scenario, lottery: &LotteryConfig) -> Tick {
     let publishes =
-        |&node: &NodeId| scenario.is_honest(node) || lottery.strategy == Policy::Publish;
+        |&node: &NodeId| scenario.is_honest(node) || lottery.strategy == MinerPolicy::Publish;
     let power = |node: NodeId| lottery.power.get(node as usize).copied().unwrap_or(0);
     let public_power: u64 = (0..scenario.n).filter(publishes).map(power).sum();
     let mut slowest_power = public_power;
@@ -58,8 +58,8 @@ fn block_copies(scenario: &Scenario, gossip: &GossipConfig) -> u128 {
     let fanout = f64::from(gossip.fanout);
     let others = (degree - 1.0).max(0.0);
     (match gossip.service {
-        Service::Direct => degree,
-        Service::Flood => degree + f64::from(scenario.n) * others,
+        GossipVariant::Direct => degree,
+        GossipVariant::Flood => degree + f64::from(scenario.n) * others,
         _ => forwarded_copies(fanout.min(degree), fanout.min(others), gossip.ttl),
     }) as u128
 }

@@ -7,9 +7,9 @@
 
 use super::chain::Chain;
 use super::miner::Miner;
-use super::params::{LotteryConfig, Policy};
+use super::params::{LotteryConfig, MinerPolicy};
 use crate::gossip::ledger::{self, creator};
-use crate::gossip::{GossipNode, Service};
+use crate::gossip::{GossipNode, GossipVariant};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
 use std::collections::BTreeMap;
@@ -123,7 +123,7 @@ impl<'a> Miners<'a> {
     /// Whether `node` is a miner that is neither crashed nor silent.
     fn is_active(self, node: NodeId) -> bool {
         !self.engine.faults().is_crashed(node)
-            && self.get(node).is_some_and(|miner| miner.policy != Policy::Silent)
+            && self.get(node).is_some_and(|miner| miner.policy != MinerPolicy::Silent)
     }
 
     /// The ids of the miners that are neither crashed nor silent, in ascending order.
@@ -133,7 +133,7 @@ impl<'a> Miners<'a> {
 
     /// The power with which `node` mines blocks that it publishes at once.
     fn public_power(self, node: NodeId) -> u64 {
-        self.get(node).filter(|miner| miner.policy == Policy::Publish).map_or(0, Miner::power)
+        self.get(node).filter(|miner| miner.policy == MinerPolicy::Publish).map_or(0, Miner::power)
     }
 
     /// Breadth-first search from `sources`, over links that work in both directions. Returns the
@@ -183,8 +183,8 @@ impl<'a> Miners<'a> {
     fn receives_blocks(self) -> Vec<bool> {
         let gossip = self.nodes()[0].gossip();
         let hops = match gossip.service {
-            Service::Direct => 1,
-            Service::Flood => ANY_HOPS,
+            GossipVariant::Direct => 1,
+            GossipVariant::Flood => ANY_HOPS,
             _ => gossip.ttl + 1,
         };
         let sources = self.active_nodes().filter(|&node| self.public_power(node) > 0).collect();
@@ -264,7 +264,7 @@ impl Race<'_> {
     /// conflicting version. The chance of overtaking the public chain is computed as a gambler's
     /// ruin (Nakamoto 2008, section 11).
     pub(super) fn may_double_spend(&self) -> bool {
-        if self.attacker.policy != Policy::Private {
+        if self.attacker.policy != MinerPolicy::Private {
             return self.attacker.attack.double_spend.is_some();
         }
         let needed =
@@ -277,7 +277,7 @@ impl Race<'_> {
     /// Whether the attacker is a selfish miner whose secret chain is ahead. It would publish that
     /// chain before the others catch up.
     fn is_led_by_selfish_miner(&self) -> bool {
-        self.attacker.policy == Policy::Selfish
+        self.attacker.policy == MinerPolicy::Selfish
             && self.attacker.attack.private_height() > self.public.height()
     }
 

@@ -1,8 +1,8 @@
 //! Closed formulas from the literature for the mean result of many lottery runs. A formula is only
 //! offered if the scenario meets its assumptions, so that it can be compared with the simulation.
 
-use super::params::{Leader, LotteryConfig, Mining, Policy};
-use crate::gossip::{Client, Service, until};
+use super::params::{DrawMode, Leader, LotteryConfig, MinerPolicy};
+use crate::gossip::{Client, GossipVariant, until};
 use bivouac_protocol::Scenario;
 use bivouac_sim::MILLION;
 use serde::Serialize;
@@ -56,26 +56,26 @@ pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let has_time = 2.0 * blocks * lottery.block_time as f64 <= (1.0 - q) * until as f64;
     let is_fast = lottery.block_time >= IDEAL_DELAYS_PER_BLOCK * scenario.network.delay;
     let is_ideal =
-        scenario.is_reliable() && !gossip.is_p2psimpy && gossip.service == Service::Flood;
-    let is_fair = (lottery.mining, lottery.leader) == (Mining::Exponential, Leader::Any);
+        scenario.is_reliable() && !gossip.is_p2psimpy && gossip.service == GossipVariant::Flood;
+    let is_fair = (lottery.mining, lottery.leader) == (DrawMode::Exponential, Leader::Any);
     if !(is_ideal && is_fair && is_complete_graph && is_fast && has_time) {
         return None;
     }
     let pays_once = (gossip.client.kind, gossip.client.count) == (Client::Honest, 1);
     let (name, mean) = match (measure, lottery.strategy) {
-        ("shipped_lost", Policy::Private)
+        ("shipped_lost", MinerPolicy::Private)
             if pays_once
                 && scenario.is_honest(lottery.merchant)
                 && late_win_probability(q, lottery) <= LATE_WIN_PROBABILITY_MAX =>
         {
             ("rosenfeld", double_spend_probability(q, lottery.confirmations))
         }
-        ("faulty_blocks", Policy::Selfish)
+        ("faulty_blocks", MinerPolicy::Selfish)
             if lottery.blocks >= SELFISH_BLOCKS_MIN && q <= SELFISH_POWER_MAX =>
         {
             ("eyal-sirer", blocks * selfish_share(q, lottery.gamma as f64 / MILLION as f64))
         }
-        ("faulty_blocks", Policy::Publish) => ("power", blocks * q),
+        ("faulty_blocks", MinerPolicy::Publish) => ("power", blocks * q),
         _ => return None,
     };
     Some(Formula { name, mean_pm: libm::round(1e3 * mean) as u32 })

@@ -9,13 +9,13 @@ use super::attacks::double_spend::Purchases;
 use super::attacks::pool::Pool;
 use super::chain::{AddOutcome, Chain};
 use super::merchant::Merchant;
-use super::params::{LotteryConfig, Mining, PAYMENTS_PER_BLOCK_MAX, Policy};
+use super::params::{DrawMode, LotteryConfig, MinerPolicy, PAYMENTS_PER_BLOCK_MAX};
 use super::records::Tip;
 use super::winners::Ticket;
 use crate::gossip::ledger::{self, Block, BlockId, GENESIS, Payment, make_id};
 use crate::gossip::{
-    BlockProducer, Content, GossipMessage, GossipNode, PUBLICATION, SCHEDULED_WIN, SHIPMENT,
-    Service, Store,
+    BlockProducer, Content, GossipMessage, GossipNode, GossipVariant, PUBLICATION, SCHEDULED_WIN,
+    SHIPMENT, Store,
 };
 use bivouac_protocol::Scenario;
 use bivouac_sim::node::{Context, NodeEvent, Timer};
@@ -39,7 +39,7 @@ pub(super) struct Miner {
     /// The number of blocks that this miner has made, which numbers the next one.
     pub(super) blocks_mined: u32,
     /// What the miner does with the blocks that it wins. An honest miner publishes them.
-    pub(super) policy: Policy,
+    pub(super) policy: MinerPolicy,
     pub(super) attack: Attack,
     /// The history of the miner's head and of the block that it mines on, for the page. Like
     /// `secret_blocks`, it is filled only if the full trace is recorded.
@@ -113,7 +113,7 @@ impl Miner {
             merchant: Merchant::new(&lottery.config, me),
             ticket: Ticket { parent: GENESIS, draw_count: 0, due: None },
             blocks_mined: 0,
-            policy: Policy::Publish,
+            policy: MinerPolicy::Publish,
             attack: Attack::default(),
             tips: Vec::new(),
             secret_blocks: Vec::new(),
@@ -124,7 +124,7 @@ impl Miner {
 
     /// Wins a block if the miner's ticket says so, and draws the next ticket.
     fn check_ticket(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
-        if self.policy == Policy::Relay {
+        if self.policy == MinerPolicy::Relay {
             // This attacker has only been forwarding blocks while another one mined with its power.
             // That other attacker may have become honest, so choose this miner's behaviour again.
             self.choose_policy(cx.now, true);
@@ -137,7 +137,7 @@ impl Miner {
     /// Wins a block on the newest head, because the schedule says so. The miner keeps the time of
     /// its ticket, so that no random win moves.
     fn win_by_schedule(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
-        if self.policy == Policy::Relay {
+        if self.policy == MinerPolicy::Relay {
             // The member that mined for the pool became honest in this tick, so this miner must
             // stop relaying and take over.
             self.choose_policy(cx.now, true);
@@ -161,8 +161,8 @@ impl Miner {
     /// (`docs/origins.md`).
     pub(super) fn tip(&self) -> BlockId {
         match self.policy {
-            Policy::Private => self.attack.tip(),
-            _ if self.lottery.config.mining == Mining::Normal && self.power() > 0 => {
+            MinerPolicy::Private => self.attack.tip(),
+            _ if self.lottery.config.mining == DrawMode::Normal && self.power() > 0 => {
                 self.ticket.parent
             }
             _ => self.chain.head(),
@@ -197,7 +197,7 @@ impl Miner {
         let block = Rc::new(Block { id, parent, height, payments });
         cx.report(NodeEvent::new(ledger::MINE).about(id).value(NOTHING).round(height));
         cx.attach(block.clone());
-        if self.lottery.is_recorded && self.policy != Policy::Publish {
+        if self.lottery.is_recorded && self.policy != MinerPolicy::Publish {
             self.secret_blocks.push(id);
         }
         block
@@ -237,8 +237,8 @@ impl Miner {
     ) {
         let is_new = !self.chain.has_seen(block.id);
         let is_forwarded = match node.gossip().service {
-            Service::Direct => false,
-            Service::Flood => is_new,
+            GossipVariant::Direct => false,
+            GossipVariant::Flood => is_new,
             _ => ttl > 0,
         };
         if !is_forwarded && self.chain.block(block.id).is_some() {
@@ -273,7 +273,7 @@ impl Miner {
         }
         if let Some(head) = self.chain.block(self.chain.head())
             && head.id != old_head
-            && node.gossip().service != Service::Direct
+            && node.gossip().service != GossipVariant::Direct
         {
             forward_block(node, Some(from), 1, Rc::clone(head), 0, cx);
         }
@@ -308,7 +308,7 @@ fn forward_block(
     cx: &mut Context<GossipMessage>,
 ) {
     let receivers = match node.gossip().service {
-        Service::Direct | Service::Flood => node.all_links(from),
+        GossipVariant::Direct | GossipVariant::Flood => node.all_links(from),
         _ => node.random_links(node.gossip().fanout, from, cx),
     };
     node.send(&receivers, hop, &Content::Block(block, ttl), cx);

@@ -46,7 +46,7 @@ use bivouac_sim::engine::{Engine, Setup, Supervisor};
 use bivouac_sim::trace::{Record, Trace};
 use ending::EndCondition;
 use miner::{Miner, SharedLottery};
-use params::{LotteryConfig, Policy};
+use params::{LotteryConfig, MinerPolicy};
 use serde::Serialize;
 use std::rc::Rc;
 
@@ -157,7 +157,7 @@ struct LotterySupervisor {
 impl Supervisor for LotterySupervisor {
     fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
         if let Some(node) = node
-            && self.lottery.config.strategy == Policy::Private
+            && self.lottery.config.strategy == MinerPolicy::Private
         {
             double_spend::inform_double_spender(&self.lottery, engine, node);
         }

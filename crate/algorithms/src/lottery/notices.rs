@@ -1,7 +1,7 @@
 //! Notices about settings of a lottery that will not do what the user probably expects.
 
-use super::params::{LotteryConfig, Policy};
-use crate::gossip::{GossipConfig, PAY_EVERY, Service};
+use super::params::{LotteryConfig, MinerPolicy};
+use crate::gossip::{GossipConfig, GossipVariant, PAY_EVERY};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Notice;
 use bivouac_sim::Tick;
@@ -30,7 +30,7 @@ fn unused_keys(scenario: &Scenario) -> impl Iterator<Item = Notice> {
 /// payment or fire the timer of a round.
 fn unused_interval(scenario: &Scenario) -> Vec<Notice> {
     let LotteryConfig { gossip, .. } = scenario.config();
-    let is_idle = gossip.service == Service::UniformPush && gossip.client.count == 0;
+    let is_idle = gossip.service == GossipVariant::UniformPush && gossip.client.count == 0;
     if is_idle && scenario.schedule.is_empty() {
         scenario.ineffective(&["interval"], "no_payment")
     } else {
@@ -47,14 +47,14 @@ fn unused_interval(scenario: &Scenario) -> Vec<Notice> {
 fn attack_obstacle(scenario: &Scenario) -> Option<&'static str> {
     let lottery @ LotteryConfig { gossip, .. } = scenario.config();
     let attackers = lottery.attackers(&scenario.schedule);
-    let is_attack = matches!(lottery.strategy, Policy::Private | Policy::Selfish);
+    let is_attack = matches!(lottery.strategy, MinerPolicy::Private | MinerPolicy::Selfish);
     if !is_attack || attackers.is_empty() || scenario.schedule.iter().any(may_bypass_obstacles) {
         return None;
     }
     if attackers.iter().all(|&node| lottery.power[node as usize] == 0) {
         return Some("no_power");
     }
-    if lottery.strategy == Policy::Selfish {
+    if lottery.strategy == MinerPolicy::Selfish {
         return None;
     }
     if scenario.correct_nodes().all(|node| lottery.power[node as usize] == 0) {

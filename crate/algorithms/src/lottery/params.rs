@@ -1,6 +1,6 @@
 //! The parameters of a lottery.
 
-use crate::gossip::{self, Client, GossipConfig, Service};
+use crate::gossip::{self, Client, GossipConfig, GossipVariant};
 use bivouac_protocol::Members;
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Size};
@@ -19,17 +19,17 @@ pub(super) const BLOCKS_MAX: u64 = 60_000;
 const TIME_LIMIT_FACTOR: Tick = 100;
 
 /// The strategies of Byzantine miners, by their names in links.
-const STRATEGIES: [(&str, Policy); 5] = [
-    ("withhold", Policy::Withhold),
-    ("private", Policy::Private),
-    ("selfish", Policy::Selfish),
-    ("silent", Policy::Silent),
-    ("honest", Policy::Publish),
+const STRATEGIES: [(&str, MinerPolicy); 5] = [
+    ("withhold", MinerPolicy::Withhold),
+    ("private", MinerPolicy::Private),
+    ("selfish", MinerPolicy::Selfish),
+    ("silent", MinerPolicy::Silent),
+    ("honest", MinerPolicy::Publish),
 ];
 
 /// What a miner does with the blocks that it wins.
 #[derive(Clone, Copy, PartialEq, Eq, Debug)]
-pub(super) enum Policy {
+pub(super) enum MinerPolicy {
     /// Honest mining: the miner publishes each block at once.
     Publish,
     /// The miner acts honestly, but the adversary withholds all its messages.
@@ -53,9 +53,9 @@ pub(super) struct LotteryConfig {
     /// How payments and blocks are passed on.
     pub gossip: GossipConfig,
     /// What Byzantine miners do.
-    pub strategy: Policy,
+    pub strategy: MinerPolicy,
     /// How the winners of the lottery are drawn.
-    pub mining: Mining,
+    pub mining: DrawMode,
     /// The mean time between blocks, in ticks. With `draw=normal`, it is the mean time for each
     /// single miner instead.
     pub block_time: Tick,
@@ -104,7 +104,7 @@ impl LotteryConfig {
 
 choice! {
     /// The values of the key `draw`: how the winners of the lottery are drawn.
-    Mining {
+    DrawMode {
         /// Each node wins after a normally distributed time, independently of the others. The
         /// standard deviation is a fifth of the mean. This reproduces a course notebook
         /// (`docs/origins.md`).
@@ -141,7 +141,7 @@ pub(super) const PARAMS: &[Param] = &[
     param("blocks", Size, ParamType::Int { min: 1, max: BLOCKS_MAX }, Derived("confirmations + 14"))
         .unit("blocks"),
     param("block_time", Algorithm, DURATION, Value("1s")).prominent(),
-    param("draw", Algorithm, choice(Mining::NAMES), Value("exponential")).prominent(),
+    param("draw", Algorithm, choice(DrawMode::NAMES), Value("exponential")).prominent(),
     param("winners", Algorithm, POSITIVE_COUNT, Value("1")).unit("nodes").needs(&[("draw", &["slots"])]),
     param("leader", Algorithm, choice(Leader::NAMES), Value("any")),
     param("confirmations", Algorithm, ParamType::Int { min: 1, max: 1_000 }, Value("6"))
@@ -150,7 +150,7 @@ pub(super) const PARAMS: &[Param] = &[
         .needs(&[("strategy", &["selfish", "private", "honest"])]),
     param("client", Algorithm, choice(Client::NAMES), Value("none"))
         .defaults_with(&[("strategy", "private", "honest")]).prominent(),
-    param("gossip", Algorithm, choice(Service::NAMES), Value("flood")),
+    param("gossip", Algorithm, choice(GossipVariant::NAMES), Value("flood")),
     param("fanout", Size, POSITIVE_COUNT, Value("6")).unit("nodes").needs(FANOUT_SERVICES),
     param("ttl", Size, ParamType::Int { min: 0, max: 100 }, Value("3")).unit("hops").needs(FANOUT_SERVICES),
     Param { default: Derived("the last fault + 100 * blocks * block_time"), ..UNTIL },
@@ -162,7 +162,7 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
     reader.at_most("winners", 1, n, "n");
     let strategy =
         reader.settings.choice_value("strategy", &STRATEGIES).expect("the table has a default");
-    let is_private = strategy == Policy::Private;
+    let is_private = strategy == MinerPolicy::Private;
     // In a double spend the attacker creates the second version of the payment, so the client must
     // be honest.
     if is_private && reader.word("client") != "honest" {
@@ -177,14 +177,14 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         None if reader.settings.has("until") => BLOCKS_MAX,
         // Attacks get more blocks by default, because the published formulas for their success hold
         // only for long runs.
-        None if strategy == Policy::Selfish => 100,
+        None if strategy == MinerPolicy::Selfish => 100,
         None => confirmations + if is_private { 34 } else { 14 },
     };
-    let mining = Mining::named(reader.word("draw"));
+    let mining = DrawMode::named(reader.word("draw"));
     let leader = Leader::named(reader.word("leader"));
     let weight = |(power, node): (u64, NodeId)| match (leader, mining) {
         (Leader::Honest, _) if faulty.contains(&node) => 0,
-        (_, Mining::Normal) => power.min(1),
+        (_, DrawMode::Normal) => power.min(1),
         _ => power,
     };
     let mut gossip = gossip::configure(reader);

@@ -1,6 +1,6 @@
 //! The conditions under which a lottery is safe (Nakamoto 2008, section 11).
 
-use super::params::{LotteryConfig, Mining};
+use super::params::{DrawMode, LotteryConfig};
 use crate::gossip::ledger::{self, BlockId};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::theorem::{Condition, RunFaults, Theorem};
@@ -104,9 +104,9 @@ fn honest_majority(
 /// theorem.
 fn block_gap(scenario: &Scenario, lottery: &LotteryConfig) -> Condition {
     let gap = match lottery.mining {
-        Mining::Normal => lottery.block_time / u64::from(scenario.n),
-        Mining::Slots if lottery.winners > 1 => 0,
-        Mining::Exponential | Mining::Slots => lottery.block_time,
+        DrawMode::Normal => lottery.block_time / u64::from(scenario.n),
+        DrawMode::Slots if lottery.winners > 1 => 0,
+        DrawMode::Exponential | DrawMode::Slots => lottery.block_time,
     };
     Condition::at_least("block_gap>=10*delay", gap, SAFE_DELAYS_PER_BLOCK * scenario.network.delay)
 }

@@ -3,7 +3,7 @@
 //! change to an attacker's branch instead (Eyal, Sirer, "Majority is not enough", 2014).
 
 use super::miner::Miner;
-use super::params::Policy;
+use super::params::MinerPolicy;
 use super::winners::LOTTERY_DRAWS;
 use crate::gossip::GossipMessage;
 use crate::gossip::ledger::{Block, creator};
@@ -18,7 +18,7 @@ impl Miner {
         let config = &self.lottery.config;
         let chance = || cx.draw(LOTTERY_DRAWS, &[u64::from(self.me), u64::from(block.id), 1]);
         block.height == self.chain.height()
-            && self.policy == Policy::Publish
+            && self.policy == MinerPolicy::Publish
             && config.faulty.contains(&creator(block.id))
             && below(MILLION, chance()) < config.gamma
     }

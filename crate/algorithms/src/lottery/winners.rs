@@ -1,7 +1,7 @@
 //! Who wins the lottery, and when. Each miner draws the time of its next win and sets a timer.
 
 use super::miner::Miner;
-use super::params::{LotteryConfig, Mining};
+use super::params::{DrawMode, LotteryConfig};
 use crate::gossip::ledger::{BlockId, SEQUENCE_MAX};
 use crate::gossip::{GossipMessage, WIN};
 use bivouac_sim::network::Normal;
@@ -99,11 +99,11 @@ impl Miner {
         self.ticket.draw_count += 1;
         self.ticket.parent = self.chain.head();
         let wait_ticks = match self.lottery.config.mining {
-            Mining::Normal => normal_wait(&self.lottery.config, power, &mut draws),
-            Mining::Slots => {
+            DrawMode::Normal => normal_wait(&self.lottery.config, power, &mut draws),
+            DrawMode::Slots => {
                 self.lottery.config.block_time - cx.now % self.lottery.config.block_time
             }
-            Mining::Exponential => exponential_wait(
+            DrawMode::Exponential => exponential_wait(
                 self.lottery.config.block_time,
                 power,
                 self.lottery.total_power,
@@ -126,7 +126,7 @@ impl Miner {
         if self.ticket.due.is_none_or(|due| cx.now > due) {
             return false;
         }
-        self.lottery.config.mining != Mining::Slots || {
+        self.lottery.config.mining != DrawMode::Slots || {
             let slot = cx.now / self.lottery.config.block_time;
             let seed = cx.draw(LOTTERY_DRAWS, &[]);
             let pool = self.lottery.pool.borrow();

@@ -64,7 +64,7 @@ pub(super) struct VoteEvaluation {
     /// The current value of each node.
     values: Vec<Value>,
     /// Each node's decision and its round. Nodes decide only with `stop=decided`.
-    pub(super) decided: Vec<Option<(Value, Round)>>,
+    pub(super) decisions: Vec<Option<(Value, Round)>>,
     /// The number of messages sent, not counting withheld ones.
     pub(super) sent: u64,
     /// The limit that ended the vote, if any. Reaching the maximum number of rounds is not stored
@@ -103,7 +103,7 @@ struct Adjacency {
     /// For each link, the index of the link in the opposite direction.
     opposite: Vec<u32>,
     /// For each link, the neighbour's latest vote, or [`NOTHING`] if there is none.
-    heard: Vec<Value>,
+    last_votes: Vec<Value>,
 }
 
 impl Adjacency {
@@ -121,7 +121,7 @@ impl Adjacency {
             opposite.push(next[node as usize]);
             next[node as usize] += 1;
         }
-        Self { link_offsets, heard: vec![NOTHING; neighbour.len()], neighbour, opposite }
+        Self { link_offsets, last_votes: vec![NOTHING; neighbour.len()], neighbour, opposite }
     }
 
     fn range(&self, node: NodeId) -> Range<usize> {
@@ -130,7 +130,7 @@ impl Adjacency {
 
     /// How many neighbours of `node` have last voted for `value`.
     fn count(&self, node: NodeId, value: Value) -> u32 {
-        self.heard[self.range(node)].iter().map(|&vote| u32::from(vote == value)).sum()
+        self.last_votes[self.range(node)].iter().map(|&vote| u32::from(vote == value)).sum()
     }
 }
 
@@ -218,7 +218,7 @@ impl VoteEvaluation {
             change_count: 0,
             correct_decided: 0,
             values: scenario.inputs.clone(),
-            decided: vec![None; scenario.n as usize],
+            decisions: vec![None; scenario.n as usize],
             sent: 0,
             limit: None,
             trace,
@@ -367,7 +367,7 @@ impl VoteEvaluation {
     /// its value changed.
     fn vote(&mut self, node: NodeId) -> bool {
         let index = node as usize;
-        if self.voters[index].is_crashed || self.decided[index].is_some() {
+        if self.voters[index].is_crashed || self.decisions[index].is_some() {
             return false;
         }
         let current_value = self.values[index];
@@ -412,7 +412,7 @@ impl VoteEvaluation {
             }
         }
         if decides {
-            self.decided[index] = Some((value, self.round));
+            self.decisions[index] = Some((value, self.round));
             self.correct_decided += u32::from(is_honest);
             self.record_event(EventKind::DECIDE, node, value);
         }
@@ -422,13 +422,13 @@ impl VoteEvaluation {
     /// The votes that `node` counts in this round.
     #[inline]
     fn tally_votes(&mut self, node: NodeId) -> VoteCounts {
-        let heard = &self.links.heard[self.links.range(node)];
+        let last_votes = &self.links.last_votes[self.links.range(node)];
         let is_vote = |vote: &Value| *vote != NOTHING;
         let mut counts = if let Some(size) = self.voting.sample {
             self.samplers[node as usize].draw(size, self.round, &mut self.drawn);
-            VoteCounts::of(self.drawn.iter().map(|&index| heard[index]).filter(is_vote))
+            VoteCounts::of(self.drawn.iter().map(|&index| last_votes[index]).filter(is_vote))
         } else {
-            VoteCounts::of(heard.iter().copied().filter(is_vote))
+            VoteCounts::of(last_votes.iter().copied().filter(is_vote))
         };
         if self.voting.own_vote {
             counts.add(self.values[node as usize]);
@@ -475,7 +475,7 @@ impl VoteEvaluation {
     #[inline]
     fn deliver(&mut self, link: usize, vote: Value) {
         let before =
-            std::mem::replace(&mut self.links.heard[self.links.opposite[link] as usize], vote);
+            std::mem::replace(&mut self.links.last_votes[self.links.opposite[link] as usize], vote);
         let receiver = self.links.neighbour[link] as usize;
         let current_value = self.values[receiver];
         let voter = &mut self.voters[receiver];

@@ -35,7 +35,7 @@ impl TracedRun for LargeRun {
 
     /// Converts `budget` from events to rounds, counting each round as one event per node.
     fn advance(&mut self, budget: u32) -> bool {
-        let rounds = budget.div_ceil(self.vote.decided.len() as u32);
+        let rounds = budget.div_ceil(self.vote.decisions.len() as u32);
         (0..rounds).any(|_| self.vote.next_round())
     }
 
@@ -44,8 +44,8 @@ impl TracedRun for LargeRun {
     }
 
     fn report(&self, scenario: &Scenario, _: &Judgement) -> ProtocolReport {
-        let held = self.trace().tally().held.clone();
-        ProtocolReport { held, ..report::from_evaluation(scenario, &self.vote) }
+        let held_values = self.trace().tally().held_values.clone();
+        ProtocolReport { held_values, ..report::from_evaluation(scenario, &self.vote) }
     }
 
     fn columns(&self, scenario: &Scenario) -> Vec<NamedColumn<'static>> {

@@ -106,7 +106,7 @@ pub(super) fn judge_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> Ju
     let end = run_end(scenario, vote.observation());
     let held = Nodes::of(scenario).with(vote.held_values());
     let decided = decision_properties(scenario).map(|list| {
-        let decisions = vote.decided.iter().map(|decided| decided.map(|(value, _)| value));
+        let decisions = vote.decisions.iter().map(|decided| decided.map(|(value, _)| value));
         judge_final_state(list, &Nodes::of(scenario).with(decisions), end)
     });
     decided

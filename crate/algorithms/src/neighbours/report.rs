@@ -25,13 +25,14 @@ pub(crate) const MEASURES: &[Measure] = &[
 pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let observation = engine.observation().expect("an observer watches each vote");
     let tally = engine.trace().tally();
-    let report = from_final_state(scenario, observation, &engine.held_values(), &tally.decided);
-    ProtocolReport { held: tally.held.clone(), ..report }
+    let report = from_final_state(scenario, observation, &engine.held_values(), &tally.decisions);
+    ProtocolReport { held_values: tally.held_values.clone(), ..report }
 }
 
 /// Builds the report on a `vote` that was computed round by round, without simulating messages.
 pub(super) fn from_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> ProtocolReport {
-    let report = from_final_state(scenario, vote.observation(), &vote.held_values(), &vote.decided);
+    let report =
+        from_final_state(scenario, vote.observation(), &vote.held_values(), &vote.decisions);
     ProtocolReport { limit: vote.limit.or(report.limit), ..report }
 }
 
@@ -42,12 +43,12 @@ pub(super) fn run_result(scenario: &Scenario, vote: &VoteEvaluation) -> RunResul
     RunResult { limit, ..RunResult::new(judgement, rounds, vote.sent, measures) }
 }
 
-/// Builds the report from the final state of a vote: each node's value in `held`, and its decision
-/// in `decided`.
+/// Builds the report from the final state of a vote: each node's value in `held_values`, and its
+/// decision in `decided`.
 fn from_final_state(
     scenario: &Scenario,
     observation: &Observation,
-    held: &[Option<Value>],
+    held_values: &[Option<Value>],
     decided: &[Option<(Value, Round)>],
 ) -> ProtocolReport {
     // With `stop=agreed`, nodes never decide. If the vote converged, their final values count as
@@ -55,12 +56,12 @@ fn from_final_state(
     let decisions = if scenario.config::<VotingConfig>().stop == Stop::Decided {
         decided.iter().map(|decided| decided.map(|(value, _)| value)).collect()
     } else {
-        held.iter().map(|held| held.filter(|_| observation.goal_round.is_some())).collect()
+        held_values.iter().map(|value| value.filter(|_| observation.goal_round.is_some())).collect()
     };
     let rounds = observation.goal_round.unwrap_or(observation.rounds);
     ProtocolReport {
         limit: observation.is_out_of_rounds.then_some(Limit::Rounds { rounds: observation.rounds }),
-        measures: measures(scenario, observation, held, decided),
+        measures: measures(scenario, observation, held_values, decided),
         ..ProtocolReport::from_decisions(decisions, rounds)
     }
 }
@@ -68,7 +69,7 @@ fn from_final_state(
 fn measures(
     scenario: &Scenario,
     observation: &Observation,
-    held: &[Option<Value>],
+    held_values: &[Option<Value>],
     decided: &[Option<(Value, Round)>],
 ) -> Measures {
     let mut measures = Measures::new();
@@ -79,7 +80,8 @@ fn measures(
         measures.insert("stuck_period".into(), u64::from(period));
         measures.insert("stuck_since".into(), u64::from(since));
     }
-    let counts = VoteCounts::of(scenario.correct_nodes().filter_map(|node| held[node as usize]));
+    let counts =
+        VoteCounts::of(scenario.correct_nodes().filter_map(|node| held_values[node as usize]));
     let leaders = counts.leaders();
     // In a sampled vote the lead changes by chance, so the leader of an unfinished run has not won.
     let is_open =

@@ -74,7 +74,7 @@ pub struct Voter {
     /// The number of rounds in which this node has voted.
     round: Round,
     /// The last vote of each neighbour.
-    heard: Vec<Option<Value>>,
+    last_votes: Vec<Option<Value>>,
     /// The number of rounds for which the node's value has not changed.
     stable_rounds: Round,
     has_decided: bool,
@@ -127,7 +127,7 @@ pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
         },
         log: (record == Record::Everything && !neighbours.is_empty())
             .then(|| TurnLog::new(neighbours.len(), rounds_max)),
-        heard: vec![None; neighbours.len()],
+        last_votes: vec![None; neighbours.len()],
         neighbours,
         value: scenario.inputs[me],
         round: 0,
@@ -247,7 +247,7 @@ impl Node for Voter {
             log.add_message(neighbour);
         }
         if let Some(index) = neighbour {
-            let old = self.heard[index].replace(vote.value);
+            let old = self.last_votes[index].replace(vote.value);
             if self.races_with_count(cx.now, old != Some(vote.value)) {
                 cx.note_random_choice();
             }
@@ -265,7 +265,7 @@ impl Node for Voter {
             }
             Update::Sync if self.counts_next => {
                 self.vote(cx);
-                self.heard.iter_mut().for_each(|heard| *heard = None);
+                self.last_votes.iter_mut().for_each(|last_votes| *last_votes = None);
                 cx.wake_in(1, ROUND_TIMER);
                 self.counts_next = false;
             }
@@ -277,12 +277,12 @@ impl Node for Voter {
         }
     }
 
-    fn held(&self) -> Option<Value> {
+    fn held_value(&self) -> Option<Value> {
         Some(self.value)
     }
 
-    fn heard(&self) -> &[Option<Value>] {
-        &self.heard
+    fn remembered_values(&self) -> &[Option<Value>] {
+        &self.last_votes
     }
 }
 
@@ -320,8 +320,8 @@ impl Voter {
         let voting = &self.config.voting;
         let drawn = self.draw_sample();
         let mut votes = match &drawn {
-            Some(drawn) => VoteCounts::of(drawn.iter().filter_map(|&index| self.heard[index])),
-            None => VoteCounts::of(self.heard.iter().flatten().copied()),
+            Some(drawn) => VoteCounts::of(drawn.iter().filter_map(|&index| self.last_votes[index])),
+            None => VoteCounts::of(self.last_votes.iter().flatten().copied()),
         };
         if voting.own_vote {
             votes.add(self.value);
@@ -341,7 +341,7 @@ impl Voter {
                 count: CountResult::new(&votes, voting, winner),
             };
             let is_asked = |index| drawn.as_ref().is_none_or(|drawn| drawn.contains(&index));
-            log.add_turn(turn, |index| self.heard[index].is_some() && is_asked(index));
+            log.add_turn(turn, |index| self.last_votes[index].is_some() && is_asked(index));
         }
         if value == self.value {
             self.stable_rounds += 1;

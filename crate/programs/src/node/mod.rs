@@ -315,7 +315,7 @@ impl Node for ProgramNode {
         };
     }
 
-    fn held(&self) -> Option<Value> {
+    fn held_value(&self) -> Option<Value> {
         Some(self.runtime.held).filter(|&held| held != NO_PROPOSAL)
     }
 }

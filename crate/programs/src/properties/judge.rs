@@ -179,7 +179,7 @@ impl Judge {
         let faults = engine.faults();
         let before = (decisions.roles[id], decisions.values[id], crashed[id]);
         crashed[id] = faults.is_crashed(node);
-        decisions.values[id] = engine.trace().tally().decided[id].map(|(value, _)| value);
+        decisions.values[id] = engine.trace().tally().decisions[id].map(|(value, _)| value);
         decisions.roles[id] = match self.first_roles[id] {
             _ if faults.was_corrupted_or_restored(node) => FaultStatus::Byzantine,
             FaultStatus::Correct if !faults.is_correct(node) => FaultStatus::Crashed,

@@ -109,7 +109,7 @@ impl Node for Member {
         self.node()?.timer_name(timer)
     }
 
-    fn held(&self) -> Option<Value> {
-        self.node()?.held()
+    fn held_value(&self) -> Option<Value> {
+        self.node()?.held_value()
     }
 }

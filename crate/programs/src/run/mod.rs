@@ -125,7 +125,7 @@ impl TracedRun for ProgramRun {
         let report = match agreed.filter(|_| output.error.is_none()) {
             // For a node that has not decided, the value that it holds counts as its decision.
             Some(round) => {
-                let held = engine.held_values().into_iter().zip(&engine.trace().tally().decided);
+                let held = engine.held_values().into_iter().zip(&engine.trace().tally().decisions);
                 let decisions = held.map(|(held, decided)| decided.map(|it| it.0).or(held));
                 ProtocolReport::from_decisions(decisions.collect(), round)
             }

@@ -1,7 +1,7 @@
 //! Sets and cancels the timers of nodes. In a fully recorded run, this module also writes timer
 //! changes, and each node's state after an event, to the trace.
 
-use super::queued::Queued;
+use super::queued::QueuedEvent;
 use super::{AnyNodes, Engine};
 use crate::node::Timer;
 use crate::trace::Change;
@@ -11,7 +11,7 @@ impl Engine {
     /// Schedules `timer` of node `id` to fire at the tick `due`.
     #[inline]
     pub(super) fn set_timer(&mut self, id: NodeId, timer: Timer, due: Tick) {
-        self.queue.push(due, Queued::Wake(id, timer));
+        self.queue.push(due, QueuedEvent::Wake(id, timer));
         if self.trace.keeps_changes() {
             self.record_timer(id, timer, Change::TimerSet, &due.to_string());
         }
@@ -26,7 +26,7 @@ impl Engine {
     ) {
         let mut cancelled = Vec::new();
         self.queue.remove(|_, &event| match event {
-            Queued::Wake(node, timer) if node == id && which(&self.nodes, timer) => {
+            QueuedEvent::Wake(node, timer) if node == id && which(&self.nodes, timer) => {
                 cancelled.push(timer);
                 true
             }

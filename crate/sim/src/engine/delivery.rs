@@ -1,11 +1,11 @@
 //! Message delivery, and the execution of the effects that nodes request.
 
-use super::queued::{Delivery, DeliveryStep, Queued};
+use super::queued::{Delivery, DeliveryStep, QueuedEvent};
 use super::{Engine, Input};
 use crate::network::Route;
 use crate::node::{Effect, MessageView, Randomness};
 use crate::schedule::{MessageFault, ScheduleEntry};
-use crate::trace::{EventKind, Outcome, Sent};
+use crate::trace::{EventKind, Outcome, SentMessage};
 use crate::{NodeId, Tick, Value};
 use std::cmp::Ordering;
 
@@ -42,7 +42,8 @@ impl Engine {
     /// Puts the arrival or the loss of a message into the queue.
     fn schedule_arrival(&mut self, row: u32, delivery: Delivery) {
         let step = if delivery.lost { DeliveryStep::Lose } else { DeliveryStep::Arrive };
-        self.queue.push(self.arrival_tick(row), Queued::Message(Delivery { step, ..delivery }));
+        self.queue
+            .push(self.arrival_tick(row), QueuedEvent::Message(Delivery { step, ..delivery }));
     }
 
     /// Processes the arrival of a message. The receiver handles it at once, or later if the message
@@ -68,7 +69,7 @@ impl Engine {
         if handled_at > now {
             let cause = self.trace.arrive(now, row, delivery.cause);
             let delivery = Delivery { cause, step, ..delivery };
-            return self.queue.push(handled_at, Queued::Message(delivery));
+            return self.queue.push(handled_at, QueuedEvent::Message(delivery));
         }
         self.handle_message(row, Delivery { step, ..delivery }, false);
     }
@@ -214,7 +215,7 @@ impl Engine {
         if to == from {
             let is_received = !self.faults.omissions.misses(&view.key, to);
             if is_received {
-                self.queue.push(self.now, Queued::SelfMessage(from, slot, cause));
+                self.queue.push(self.now, QueuedEvent::SelfMessage(from, slot, cause));
             }
             return is_received;
         }
@@ -279,7 +280,7 @@ impl Engine {
         if trace.keeps_fields() {
             trace.describe(sequence, self.nodes.kind(slot), || self.nodes.fields(slot));
         }
-        let sent = Sent { now, from, to, view, value, cause, contents, signers, slot };
+        let sent = SentMessage { now, from, to, view, value, cause, contents, signers, slot };
         let cause = match value_and_route {
             Some((_, route)) => trace.send(&sent, route),
             None => trace.withhold(&sent),
@@ -298,7 +299,7 @@ impl Engine {
         if self.network.has_inboxes() {
             self.schedule_arrival(delivery.row(&self.trace), delivery);
         } else {
-            self.queue.push(route.departs, Queued::Message(delivery));
+            self.queue.push(route.departs, QueuedEvent::Message(delivery));
         }
     }
 

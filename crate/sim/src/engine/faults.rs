@@ -3,14 +3,14 @@
 //! Every entry ends with an outcome: either the event that it added to the trace, or the reason why
 //! it had no effect ([`Missed`]). Reports show these outcomes to the user.
 
-use super::queued::{Delivery, Queued};
+use super::queued::{Delivery, QueuedEvent};
 use super::{Engine, Input};
 use crate::message_key::MessageKey;
 use crate::network::Route;
 use crate::node::Effect;
 use crate::omissions::Omissions;
 use crate::schedule::{
-    self, Action, MessageFault, MessageId, MinerAction, ScheduleEntry, Selector, Which,
+    self, Action, MessageFault, MessageFilter, MessageId, MinerAction, ScheduleEntry, Selector,
 };
 use crate::trace::{EventKind, Missed, NONE};
 use crate::{NOTHING, NodeId, Round, Tick, Value};
@@ -309,11 +309,11 @@ impl Faults {
             let last =
                 self.traffic.get(&(from, to)).filter(|it| it.sent > 0 && !self.is_crashed(from));
             last.is_some_and(|last| match which {
-                Which::Number(number) => last.sent < number,
-                Which::Round(round, _) => last.round < round,
-                Which::Period(begin, Tick::MAX) => last.tick < begin,
-                Which::Period(_, end) => now < end,
-                Which::Path(_) => false,
+                MessageFilter::Number(number) => last.sent < number,
+                MessageFilter::Round(round, _) => last.round < round,
+                MessageFilter::Period(begin, Tick::MAX) => last.tick < begin,
+                MessageFilter::Period(_, end) => now < end,
+                MessageFilter::Path(_) => false,
             })
         };
         !self.delayed.is_empty() || self.entries[self.next..].iter().any(is_pending)
@@ -511,7 +511,7 @@ impl Engine {
                 observer.constant_lies || self.faults.is_byzantine_now(node) != Some(true);
         }
         if was_correct {
-            self.decided_count -= u32::from(self.trace.tally().decided[node as usize].is_some());
+            self.decided_count -= u32::from(self.trace.tally().decisions[node as usize].is_some());
             self.awaited.iter_mut().for_each(|awaited| awaited.retain(|&id| id != node));
         }
     }
@@ -559,8 +559,8 @@ impl Engine {
 
     fn fire_timer_early(&mut self, node: NodeId, name: &str) -> Result<u32, Missed> {
         require(!self.faults.is_crashed(node), Missed::Crashed)?;
-        let timer_of = |tick: Tick, queued: &Queued| match *queued {
-            Queued::Wake(id, timer) if id == node && self.nodes.has_timer(id, timer, name) => {
+        let timer_of = |tick: Tick, queued: &QueuedEvent| match *queued {
+            QueuedEvent::Wake(id, timer) if id == node && self.nodes.has_timer(id, timer, name) => {
                 Some((tick, timer))
             }
             _ => None,

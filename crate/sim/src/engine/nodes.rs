@@ -51,8 +51,8 @@ pub trait AnyNodes: Any {
     fn listens(&self, id: NodeId, from: NodeId) -> bool;
     /// The current value of each node, indexed by node id.
     fn held_values(&self) -> Vec<Option<Value>>;
-    /// The values of others that node `id` remembers; see [`Node::heard`].
-    fn heard(&self, id: NodeId) -> &[Option<Value>];
+    /// The values of others that node `id` remembers; see [`Node::remembered_values`].
+    fn remembered_values(&self, id: NodeId) -> &[Option<Value>];
     /// The fields of a node's state for the trace; see `Node::state`.
     fn state(&self, id: NodeId) -> Option<Fields>;
     /// The name of a node's timer in the trace; `None` if the timer is not recorded.
@@ -165,11 +165,11 @@ impl<N: Node + 'static> AnyNodes for TypedNodes<N> {
     }
 
     fn held_values(&self) -> Vec<Option<Value>> {
-        self.nodes.iter().map(Node::held).collect()
+        self.nodes.iter().map(Node::held_value).collect()
     }
 
-    fn heard(&self, id: NodeId) -> &[Option<Value>] {
-        self.nodes[id as usize].heard()
+    fn remembered_values(&self, id: NodeId) -> &[Option<Value>] {
+        self.nodes[id as usize].remembered_values()
     }
 
     fn state(&self, id: NodeId) -> Option<Fields> {

@@ -104,28 +104,28 @@ impl Observer {
         self.observation.history.clear();
     }
 
-    /// Examines the nodes at the end of a round, and decides whether the run continues. `held` has
-    /// the value of each node by id, and `decided_count` counts the correct nodes that have
+    /// Examines the nodes at the end of a round, and decides whether the run continues. `values`
+    /// has the value of each node by id, and `decided_count` counts the correct nodes that have
     /// decided.
     pub fn observe_round(
         &mut self,
-        held: &[Value],
+        values: &[Value],
         hidden: HiddenState,
         decided_count: u32,
     ) -> RoundObservation {
         // If all nodes are correct, copy the values without indexing. This speeds up sweeps of
         // large votes.
-        let state: Vec<u8> = if self.correct.len() == held.len() {
-            held.iter().map(|value| value.0).collect()
+        let state: Vec<u8> = if self.correct.len() == values.len() {
+            values.iter().map(|value| value.0).collect()
         } else {
-            self.correct.iter().map(|&node| held[node as usize].0).collect()
+            self.correct.iter().map(|&node| values[node as usize].0).collect()
         };
         let observation = &mut self.observation;
         observation.rounds += 1;
         let round = observation.rounds;
         let common = state
             .first()
-            .filter(|&&common| common != ABSENT.0 && state.iter().all(|&held| held == common));
+            .filter(|&&common| common != ABSENT.0 && state.iter().all(|&value| value == common));
         let common = common.map(|&common| Value(common));
         let first_agreement =
             common.filter(|_| observation.unanimous.is_none()).map(|value| (value, round));

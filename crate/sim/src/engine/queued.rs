@@ -7,7 +7,7 @@ use crate::trace::Trace;
 
 /// An event that is still to happen.
 #[derive(Clone, Copy, Debug)]
-pub(super) enum Queued {
+pub(super) enum QueuedEvent {
     /// The next delivery step of a message in transit.
     Message(Delivery),
     /// A node's message to itself, as `(node id, slot of the message, index of the causing event)`.
@@ -52,7 +52,7 @@ impl Delivery {
     }
 }
 
-impl Queued {
+impl QueuedEvent {
     /// The delivery state, if this entry is a message between two nodes.
     pub(super) fn delivery(&self) -> Option<&Delivery> {
         if let Self::Message(delivery) = self { Some(delivery) } else { None }
@@ -66,6 +66,6 @@ mod tests {
     /// The size matters because the queue may hold a million events at once.
     #[test]
     fn an_event_takes_sixteen_bytes() {
-        assert_eq!(size_of::<Queued>(), 16);
+        assert_eq!(size_of::<QueuedEvent>(), 16);
     }
 }

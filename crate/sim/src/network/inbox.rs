@@ -6,7 +6,7 @@
 
 use super::Validation;
 use super::latency::{normal, ticks};
-use crate::node::{MessageMeta, Validated};
+use crate::node::{MessageMeta, ValidationKind};
 use crate::rng::{Draws, Purpose};
 use crate::{NodeId, TAMPERED, Tick, Value};
 use rand_distr::{Distribution, LogNormal};
@@ -53,18 +53,18 @@ impl Inboxes {
         *busy_until
     }
 
-    fn validation_time(&self, validated: Validated, counters: [u64; 3]) -> Tick {
+    fn validation_time(&self, validated: ValidationKind, counters: [u64; 3]) -> Tick {
         let is_checked = match validated {
-            Validated::Nothing => false,
-            Validated::Signature => self.validation.rejects,
-            Validated::Data => true,
+            ValidationKind::Nothing => false,
+            ValidationKind::Signature => self.validation.rejects,
+            ValidationKind::Data => true,
         };
         if !(is_checked && self.validation.takes_time) {
             return 0;
         }
         let mut draws = Draws::new(self.seed, Purpose::VALIDATION, &counters);
         let signature = normal(SIGNATURE_MEAN_MS, SIGNATURE_SD_MS, &mut draws);
-        if validated == Validated::Signature {
+        if validated == ValidationKind::Signature {
             return ticks(signature);
         }
         let data = DATA_CHECK_LEAST_MS + self.data_check.sample(&mut draws);
@@ -74,7 +74,7 @@ impl Inboxes {
     /// Whether a receiver rejects a message: its data is invalid, or its signature shows that it
     /// was changed.
     pub(crate) fn rejects(&self, meta: &MessageMeta, value: Value) -> bool {
-        let checked = meta.validated != Validated::Nothing;
+        let checked = meta.validated != ValidationKind::Nothing;
         self.validation.rejects && checked && (meta.invalid || value == TAMPERED)
     }
 }
@@ -87,26 +87,26 @@ mod tests {
         Inboxes::new(1, 3, Validation { rejects, takes_time: true })
     }
 
-    fn message(validated: Validated) -> MessageMeta {
+    fn message(validated: ValidationKind) -> MessageMeta {
         MessageMeta { validated, ..MessageMeta::default() }
     }
 
     #[test]
     fn a_message_waits_for_earlier_ones_even_if_it_needs_no_check() {
         let mut inboxes = inboxes(true);
-        let first = inboxes.enqueue(100, 1, &message(Validated::Data), [0, 0, 1]);
+        let first = inboxes.enqueue(100, 1, &message(ValidationKind::Data), [0, 0, 1]);
         assert!((5_000..8_000).contains(&(first - 100)), "about 5.9 ms: {first}");
-        let second = inboxes.enqueue(101, 1, &message(Validated::Nothing), [0, 1, 1]);
+        let second = inboxes.enqueue(101, 1, &message(ValidationKind::Nothing), [0, 1, 1]);
         assert_eq!(second, first);
-        let elsewhere = inboxes.enqueue(101, 2, &message(Validated::Nothing), [0, 2, 2]);
+        let elsewhere = inboxes.enqueue(101, 2, &message(ValidationKind::Nothing), [0, 2, 2]);
         assert_eq!(elsewhere, 101, "another receiver has an inbox of its own");
     }
 
     #[test]
     fn only_a_receiver_that_checks_rejects() {
         let tampered = |checks, validated| inboxes(checks).rejects(&message(validated), TAMPERED);
-        assert!(tampered(true, Validated::Signature));
-        assert!(!tampered(false, Validated::Data));
-        assert!(!tampered(true, Validated::Nothing));
+        assert!(tampered(true, ValidationKind::Signature));
+        assert!(!tampered(false, ValidationKind::Data));
+        assert!(!tampered(true, ValidationKind::Nothing));
     }
 }

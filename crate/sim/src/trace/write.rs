@@ -20,7 +20,7 @@ pub(crate) struct Event {
 }
 
 /// A message that is added to the trace.
-pub struct Sent<'a> {
+pub struct SentMessage<'a> {
     pub now: Tick,
     pub from: NodeId,
     pub to: NodeId,
@@ -43,7 +43,7 @@ impl Trace {
     }
 
     /// Records that a node sends a message, and returns the index of the `SEND` event.
-    pub fn send(&mut self, sent: &Sent, route: Route) -> u32 {
+    pub fn send(&mut self, sent: &SentMessage, route: Route) -> u32 {
         let message = self.add_message(sent, route, Outcome::Pending);
         let tally = &mut self.tally;
         tally.sent += 1;
@@ -52,7 +52,7 @@ impl Trace {
     }
 
     /// Records that a Byzantine node withholds a message, and returns the index of the event.
-    pub(crate) fn withhold(&mut self, sent: &Sent) -> u32 {
+    pub(crate) fn withhold(&mut self, sent: &SentMessage) -> u32 {
         let unsent_route = Route { departs: sent.now, arrives: sent.now, lost: false };
         let message = self.add_message(sent, unsent_route, Outcome::Withheld);
         self.message_event(sent.now, EventKind::WITHHOLD, message, sent.cause)
@@ -139,8 +139,8 @@ impl Trace {
     ) {
         let tally = &mut self.tally;
         match kind {
-            EventKind::DECIDE => tally.decided[node as usize] = Some((value, round)),
-            EventKind::HOLD => tally.held[node as usize] = Some(value),
+            EventKind::DECIDE => tally.decisions[node as usize] = Some((value, round)),
+            EventKind::HOLD => tally.held_values[node as usize] = Some(value),
             EventKind::TOSS => tally.tosses[node as usize] += 1,
             _ => {}
         }
@@ -178,7 +178,7 @@ impl Trace {
         self.push(&event, node, to, NONE, cause);
     }
 
-    fn add_message(&mut self, sent: &Sent, route: Route, outcome: Outcome) -> u32 {
+    fn add_message(&mut self, sent: &SentMessage, route: Route, outcome: Outcome) -> u32 {
         let row = self.message_row(self.message_count, sent.slot);
         self.message_count += 1;
         while self.messages.from.len() <= row as usize {
@@ -204,7 +204,7 @@ impl Trace {
 
     /// Writes the columns of a message that are needed only if the whole trace is kept.
     #[inline(never)]
-    fn write_details(&mut self, index: usize, sent: &Sent, route: Route, outcome: Outcome) {
+    fn write_details(&mut self, index: usize, sent: &SentMessage, route: Route, outcome: Outcome) {
         let path = self.intern(sent.view.key.hops());
         let messages = &mut self.messages;
         messages.held[index] = sent.view.value.0;

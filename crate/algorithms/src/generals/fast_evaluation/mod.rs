@@ -36,7 +36,7 @@ pub struct OmEvaluation {
     /// Each general's decision under `rule=flat`, where every received message is one vote.
     pub flat: Vec<Option<Value>>,
     /// For each general, the number of messages received with each order, as `[RETREAT, ATTACK]`.
-    pub heard: Vec<[u64; 2]>,
+    pub heard_counts: Vec<[u64; 2]>,
     /// The number of messages sent, not counting withheld ones.
     pub sent: u64,
     /// The last round in which a message is sent.
@@ -193,26 +193,27 @@ impl Evaluator {
         let rounds = 1..=self.m + 1;
         let message_total: u64 = rounds.clone().map(|round| self.messages_in(round)).sum();
         let per_lieutenant = message_total / u64::from(self.n - 1).max(1);
-        let heard = |id| if id == COMMANDER { [0, 0] } else { counts.reports(id, per_lieutenant) };
-        let heard: Vec<[u64; 2]> = (0..self.n).map(heard).collect();
+        let heard_counts =
+            |id| if id == COMMANDER { [0, 0] } else { counts.reports(id, per_lieutenant) };
+        let heard_counts: Vec<[u64; 2]> = (0..self.n).map(heard_counts).collect();
         let sent = |round| self.messages_in(round) - counts.silent[round as usize];
         OmEvaluation {
             recursive: self.decisions(attackers, self.lieutenants()),
-            flat: self.decisions(self.flat_attackers(lies, &heard), self.lieutenants()),
+            flat: self.decisions(self.flat_attackers(lies, &heard_counts), self.lieutenants()),
             sent: rounds.clone().map(sent).sum(),
             rounds: rounds.rev().find(|&round| sent(round) > 0).unwrap_or(0) as Round,
-            heard,
+            heard_counts,
         }
     }
 
     /// The mask of the generals that decide ATTACK under `rule=flat`, where every received message
     /// is one vote.
-    fn flat_attackers(&self, lies: &StrategyMasks, heard: &[[u64; 2]]) -> u64 {
+    fn flat_attackers(&self, lies: &StrategyMasks, heard_counts: &[[u64; 2]]) -> u64 {
         let on_tie = match self.tie {
             Tie::First => self.sent(lies, None, COMMANDER, self.attack, self.lieutenants()).attack,
             Tie::Retreat => 0,
         };
-        let bits = heard
+        let bits = heard_counts
             .iter()
             .enumerate()
             .map(|(id, &[retreat, attack])| u64::from(attack + (on_tie >> id & 1) > retreat) << id);
@@ -228,8 +229,8 @@ impl Evaluator {
 }
 
 /// One depth-first traversal of the relay paths of OM(m). In its methods, the mask `to` holds the
-/// generals that are not on the current path, and `heard` those of them that received ATTACK along
-/// it. If the traversal skips paths, its result is correct only for the generals in the mask
+/// generals that are not on the current path, and `heard_attack` those of them that received ATTACK
+/// along it. If the traversal skips paths, its result is correct only for the generals in the mask
 /// `wanted`.
 struct Traversal<'a, C> {
     evaluator: Evaluator,
@@ -254,15 +255,15 @@ impl<C: ReportCounter> Traversal<'_, C> {
     /// Step 3 of OM(m) for a `path` whose value is relayed further. Returns the mask of the
     /// generals whose majority for this path is ATTACK.
     #[inline]
-    fn resolve(&mut self, path: &Path, heard: u64, to: u64, wanted: u64) -> u64 {
+    fn resolve(&mut self, path: &Path, heard_attack: u64, to: u64, wanted: u64) -> u64 {
         if u32::from(path.round()) < self.evaluator.m {
-            self.majority::<false, 7>(path, heard, to, wanted)
+            self.majority::<false, 7>(path, heard_attack, to, wanted)
         } else if !C::PRUNES && self.evaluator.traitors.count_ones() <= 6 {
             // With at most six traitors there are at most seven votes to add, so faster 4-bit
             // counters suffice.
-            self.majority::<true, 4>(path, heard, to, wanted)
+            self.majority::<true, 4>(path, heard_attack, to, wanted)
         } else {
-            self.majority::<true, 7>(path, heard, to, wanted)
+            self.majority::<true, 7>(path, heard_attack, to, wanted)
         }
     }
 
@@ -271,7 +272,7 @@ impl<C: ReportCounter> Traversal<'_, C> {
     fn majority<const LAST: bool, const DIGITS: usize>(
         &mut self,
         path: &Path,
-        heard: u64,
+        heard_attack: u64,
         to: u64,
         wanted: u64,
     ) -> u64 {
@@ -281,7 +282,7 @@ impl<C: ReportCounter> Traversal<'_, C> {
         // computed.
         let loyal_votes_are_known = LAST || (C::PRUNES && om.lemma_1_applies(to));
         let mut relays = if loyal_votes_are_known { to & om.traitors } else { to };
-        let loyal_attack_votes = (heard & !relays).count_ones();
+        let loyal_attack_votes = (heard_attack & !relays).count_ones();
         let threshold =
             ((om.n - u32::from(path.round())) / 2 + 1).saturating_sub(loyal_attack_votes);
         if C::PRUNES && (threshold == 0 || threshold > relays.count_ones()) {
@@ -291,11 +292,15 @@ impl<C: ReportCounter> Traversal<'_, C> {
             && LAST
             && let Some(sent) = self.lies.attack_receivers_by_value()
         {
-            return majority_of_groups(threshold, [relays & !heard, relays & heard], sent) & to;
+            return majority_of_groups(
+                threshold,
+                [relays & !heard_attack, relays & heard_attack],
+                sent,
+            ) & to;
         }
         let mut votes = BitCounters::<DIGITS>::with_threshold(threshold);
-        votes.add(heard & relays);
-        self.counter.attack(heard & relays);
+        votes.add(heard_attack & relays);
+        self.counter.attack(heard_attack & relays);
         self.counter.attack_to_all(loyal_attack_votes);
         while relays != 0 {
             // Further votes matter only to a general whose majority is still open.
@@ -310,7 +315,7 @@ impl<C: ReportCounter> Traversal<'_, C> {
             let relay = if LAST || traitors == 0 { relays } else { traitors }.trailing_zeros();
             relays &= !(1 << relay);
             let rest = if LAST { undecided } else { to } & !(1 << relay);
-            let sent = om.sent(self.lies, Some(path), relay, heard >> relay & 1 == 1, rest);
+            let sent = om.sent(self.lies, Some(path), relay, heard_attack >> relay & 1 == 1, rest);
             self.counter.silence(path.round() + 1, sent.silence);
             if LAST {
                 self.counter.attack(sent.attack);

@@ -67,8 +67,9 @@ impl StrategyMasks {
         let adversary = scenario.adversary();
         let all = u64::MAX >> (64 - scenario.n);
         let key = MessageKey::Path(Path::from_origin(0));
-        let masks =
-            |held| ReceiverMasks::from_fn(all, |to| adversary.strategy_value(&key, to, held));
+        let masks = |true_value| {
+            ReceiverMasks::from_fn(all, |to| adversary.strategy_value(&key, to, true_value))
+        };
         let source = if adversary.ignores_message_key() {
             LieSource::ByValue([masks(RETREAT), masks(ATTACK)])
         } else if scenario.strategy == Strategy::Equivocate {
@@ -102,8 +103,8 @@ impl StrategyMasks {
             }
             LieSource::ByMessage => {
                 let key = MessageKey::Path(path());
-                let held = if attack { ATTACK } else { RETREAT };
-                ReceiverMasks::from_fn(to, |to| self.adversary.strategy_value(&key, to, held))
+                let true_value = if attack { ATTACK } else { RETREAT };
+                ReceiverMasks::from_fn(to, |to| self.adversary.strategy_value(&key, to, true_value))
             }
         }
     }

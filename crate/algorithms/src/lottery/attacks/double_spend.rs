@@ -7,7 +7,7 @@ use super::Attack;
 use crate::gossip::ledger::{B, Block, BlockId, Payment, PaymentId};
 use crate::gossip::{GossipMessage, GossipNode, SHIPMENT};
 use crate::lottery::miner::{Miner, SharedLottery};
-use crate::lottery::params::{PAYMENTS_PER_BLOCK_MAX, Policy};
+use crate::lottery::params::{MinerPolicy, PAYMENTS_PER_BLOCK_MAX};
 use bivouac_sim::NodeId;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::node::Context;
@@ -123,7 +123,7 @@ impl Miner {
         cx: &mut Context<GossipMessage>,
     ) {
         let Some(double_spend) = self.winning_double_spend() else { return };
-        self.policy = Policy::Publish;
+        self.policy = MinerPolicy::Publish;
         let blocks = std::mem::take(&mut self.attack.private_blocks);
         self.attack.blocks_with_payments.clear();
         self.attack.published_early = None;
@@ -141,7 +141,7 @@ impl Miner {
             for block in branch.cloned().collect::<Vec<_>>().into_iter().rev() {
                 self.attack.keep_secret(block);
             }
-            self.policy = Policy::Private;
+            self.policy = MinerPolicy::Private;
         }
     }
 }

@@ -7,7 +7,7 @@ pub(super) mod pool;
 mod selfish_mining;
 
 use super::miner::Miner;
-use super::params::Policy;
+use super::params::MinerPolicy;
 use crate::gossip::ledger::{Block, BlockId};
 use crate::gossip::{Content, GossipMessage, GossipNode, Store};
 use bivouac_sim::Tick;
@@ -74,8 +74,8 @@ impl Miner {
     /// chain. Any new private chain will start at the miner's current head.
     pub(super) fn choose_policy(&mut self, now: Tick, byzantine: bool) {
         self.policy = match byzantine {
-            false => Policy::Publish,
-            true if self.lottery.pool.borrow().is_relay(self.me) => Policy::Relay,
+            false => MinerPolicy::Publish,
+            true if self.lottery.pool.borrow().is_relay(self.me) => MinerPolicy::Relay,
             true => self.lottery.config.strategy,
         };
         self.attack = Attack {
@@ -90,8 +90,8 @@ impl Miner {
     /// schedule entries at tick 0 may have changed the set of attackers. A double spender starts
     /// with one pre-mined block.
     pub(super) fn begin_attack(&mut self, cx: &mut Context<GossipMessage>) {
-        self.choose_policy(cx.now, self.policy != Policy::Publish);
-        if self.policy == Policy::Private {
+        self.choose_policy(cx.now, self.policy != MinerPolicy::Publish);
+        if self.policy == MinerPolicy::Private {
             self.extend_private_chain(Vec::new(), cx);
         }
     }
@@ -103,13 +103,13 @@ impl Miner {
         cx: &mut Context<GossipMessage>,
     ) -> bool {
         match self.policy {
-            Policy::Private => self.extend_private_chain(self.conflicting_payments(), cx),
-            Policy::Withhold => drop(self.mine(store, cx)),
-            Policy::Selfish => {
+            MinerPolicy::Private => self.extend_private_chain(self.conflicting_payments(), cx),
+            MinerPolicy::Withhold => drop(self.mine(store, cx)),
+            MinerPolicy::Selfish => {
                 let block = self.mine(store, cx);
                 self.attack.private_blocks.push(block);
             }
-            Policy::Publish | Policy::Silent | Policy::Relay => return false,
+            MinerPolicy::Publish | MinerPolicy::Silent | MinerPolicy::Relay => return false,
         }
         true
     }
@@ -122,8 +122,8 @@ impl Miner {
         cx: &mut Context<GossipMessage>,
     ) {
         match self.policy {
-            Policy::Private => self.release_double_spend(node, cx),
-            Policy::Selfish => {
+            MinerPolicy::Private => self.release_double_spend(node, cx),
+            MinerPolicy::Selfish => {
                 let blocks = self.release_selfish();
                 self.publish(node, &blocks, cx);
             }
@@ -135,7 +135,7 @@ impl Miner {
     /// strategy again, from the last of these blocks.
     pub(super) fn publish_now(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
         let attack = &mut self.attack;
-        if self.policy == Policy::Private {
+        if self.policy == MinerPolicy::Private {
             attack.base = attack.tip();
             attack.published_early = attack.private_blocks.last().cloned();
         }

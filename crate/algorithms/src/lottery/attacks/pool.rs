@@ -2,7 +2,7 @@
 //! miners form one pool, as in the papers: the first member mines with the power of all, and the
 //! others only forward blocks.
 
-use crate::lottery::params::{LotteryConfig, Policy};
+use crate::lottery::params::{LotteryConfig, MinerPolicy};
 use bivouac_protocol::Scenario;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
@@ -42,7 +42,7 @@ pub(crate) struct Pool {
 
 impl Pool {
     pub(crate) fn new(scenario: &Scenario, config: &LotteryConfig) -> Self {
-        let is_enabled = matches!(config.strategy, Policy::Private | Policy::Selfish);
+        let is_enabled = matches!(config.strategy, MinerPolicy::Private | MinerPolicy::Selfish);
         let attackers = config.attackers(&scenario.schedule);
         let change_ticks = scenario.schedule.iter().filter_map(|entry| match *entry {
             ScheduleEntry::At(tick, Action::Corrupt(_) | Action::Restore(_)) => Some(tick),
