@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { groupsOfGuides, guide, idOf } from '../../www/build/guides.js';
+import { groupsOfGuides, guide, headingId } from '../../www/build/guides.js';
 import { parse, run } from './support/core.js';
 
 const ROOT = new URL('../../', import.meta.url);
@@ -41,7 +41,8 @@ const found = (pattern) =>
  * @param {URL} file
  * @returns {string[]}
  */
-const headings = (file) => [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title]) => idOf(title));
+const headings = (file) =>
+  [...read(file).matchAll(/^#+ (.*)$/gm)].map(([, title]) => headingId(title));
 
 test('every link leads to a file, and to a heading in it', () => {
   const links = found(/\]\((?!https?:)([^)\s]+)\)/g);

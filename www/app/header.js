@@ -152,13 +152,13 @@ function tools(state, store, { commands, chooseLanguage, href }) {
     },
     { width: 500, button: dialogButton('share', hasWidth(500) ? 'primary' : 'ghost') },
   ];
-  const buttonsPlaced = (/** @type {boolean} */ inRow) =>
+  const buttonsFor = (/** @type {boolean} */ inRow) =>
     buttons.map((one) => (hasWidth(one.width) === inRow ? one.button : nothing));
-  const menuItems = html`${buttonsPlaced(false)}${fullPageLink(state, href(), t('header-frame-open'))}
+  const menuItems = html`${buttonsFor(false)}${fullPageLink(state, href(), t('header-frame-open'))}
     ${dialogButton('glossary')}${dialogButton('help')}
     ${guideLink('index', t('header-open.guides'))}
     ${dialogButton('drafts')}${fileInput(store, commands)}${preferences(store, chooseLanguage)}`;
-  return html`<div class="header-tools">${buttonsPlaced(true)}
+  return html`<div class="header-tools">${buttonsFor(true)}
     ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, menuItems)}</div>`;
 }
 

@@ -7,25 +7,26 @@ import { catalogFiles, LANGUAGES, readCatalog } from '../i18n/catalogs.js';
 
 const PREFIX = 'virtual:catalog/';
 /** The folders of www/ whose translations are downloaded with their code. */
-const ON_DEMAND = ['programs', 'lessons'];
+const ON_DEMAND_FOLDERS = ['programs', 'lessons'];
 
 /**
  * Matches the keys of the UI texts that are downloaded after the first render: those for "All
  * settings", "How it works" and the checker. The first download has only the main value of each (a
  * title or label), without its Fluent attributes.
  */
-const LATER = /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story)$)/;
+const DEFERRED_KEYS =
+  /^(about-|question-|[\w-]+-help$|core-(units|measures|sweep|check|grade|story)$)/;
 
 /**
  * The source code of one dynamic import for each language and each separately downloaded group of
  * UI texts. The English group `first` needs none, because it is bundled with the page.
  */
 const loaders = Object.keys(LANGUAGES)
-  .flatMap((tag) => ['first', 'later', ...ON_DEMAND].map((part) => `${tag}_${part}`))
+  .flatMap((tag) => ['first', 'later', ...ON_DEMAND_FOLDERS].map((part) => `${tag}_${part}`))
   .filter((name) => name !== 'en_first')
   .map((name) => `'${name}': () => import('${PREFIX}${name}')`);
 
-const FOR_BROWSERS = `
+const BROWSER_MODULE = `
   export { default as ENGLISH } from '${PREFIX}en_first';
   export const LANGUAGES = ${JSON.stringify(LANGUAGES)};
   const LOADERS = { ${loaders} };
@@ -42,11 +43,13 @@ const FOR_BROWSERS = `
 export function messagesOf(language, part) {
   const folderOf = (/** @type {string} */ path) => basename(dirname(path));
   const files = catalogFiles(language);
-  if (ON_DEMAND.includes(part))
+  if (ON_DEMAND_FOLDERS.includes(part))
     return readCatalog(files.filter((path) => folderOf(path) === part)).body;
-  const { body } = readCatalog(files.filter((path) => !ON_DEMAND.includes(folderOf(path))));
-  if (part === 'later') return body.filter(({ id }) => LATER.test(id));
-  return body.map((message) => (LATER.test(message.id) ? { ...message, attributes: {} } : message));
+  const { body } = readCatalog(files.filter((path) => !ON_DEMAND_FOLDERS.includes(folderOf(path))));
+  if (part === 'later') return body.filter(({ id }) => DEFERRED_KEYS.test(id));
+  return body.map((message) =>
+    DEFERRED_KEYS.test(message.id) ? { ...message, attributes: {} } : message,
+  );
 }
 
 /** @type {import('vite').Plugin} */
@@ -54,7 +57,7 @@ export const catalogs = {
   name: 'bivouac-catalogs',
   resolveId: (id) => (id.startsWith(PREFIX) ? `\0${id}` : null),
   load(id) {
-    if (id.endsWith('/www/i18n/catalogs.js')) return FOR_BROWSERS;
+    if (id.endsWith('/www/i18n/catalogs.js')) return BROWSER_MODULE;
     if (!id.startsWith(`\0${PREFIX}`)) return null;
     const [language, part] = id.slice(1 + PREFIX.length).split('_');
     for (const path of catalogFiles(language)) this.addWatchFile(path);

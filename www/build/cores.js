@@ -13,13 +13,13 @@ export const FULL_CORE = 'bivouac_wasm';
 export const SMALL_CORE = 'bivouac_small';
 
 /** @param {string} name */
-const moduleOf = (name) => new URL(`${name}_bg.wasm`, PKG);
+const wasmPath = (name) => new URL(`${name}_bg.wasm`, PKG);
 
 /** @param {string} name */
 const declaration = (name) => `
 import ${name}_url from './${name}_bg.wasm?url';
 import ${name}_worker from './${name}.worker.js?raw';
-const ${name} = { url: ${name}_url, worker: ${name}_worker, bytes: ${statSync(moduleOf(name)).size} };`;
+const ${name} = { url: ${name}_url, worker: ${name}_worker, bytes: ${statSync(wasmPath(name)).size} };`;
 
 /**
  * Returns the algorithm names and scenario keys that the small WebAssembly module knows. The page
@@ -27,7 +27,7 @@ const ${name} = { url: ${name}_url, worker: ${name}_worker, bytes: ${statSync(mo
  */
 async function smallVocabulary() {
   const { call, initSync } = await import(new URL(`${SMALL_CORE}.js`, PKG).href);
-  initSync({ module: readFileSync(moduleOf(SMALL_CORE)) });
+  initSync({ module: readFileSync(wasmPath(SMALL_CORE)) });
   const { algorithms, params } = /** @type {Description} */ (call({ describe: {} }));
   return {
     algorithms: algorithms.map(({ name }) => name),

@@ -13,7 +13,7 @@ const ROOT = new URL('../../', import.meta.url);
  */
 const LINKED_PAGE = JSON.parse(readFileSync(new URL('package.json', ROOT), 'utf8')).homepage;
 /** The files that the guides link to. Their pictures are found in their HTML. */
-const FILES = ['notebooks/agreement.ipynb', 'slides.html'];
+const LINKED_FILES = ['notebooks/agreement.ipynb', 'slides.html'];
 /** The files of reveal.js that the example slide deck needs. */
 const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'dist/plugin/notes.js', 'LICENSE'];
 
@@ -41,7 +41,7 @@ const toHtml = (text) =>
  * The id of a heading, made as GitHub makes it, so that a link to it works in both places.
  * @param {string} title
  */
-export const idOf = (title) =>
+export const headingId = (title) =>
   title
     .toLowerCase()
     .replace(/[^\w\s-]/g, '')
@@ -70,7 +70,7 @@ export const guide = (name) =>
     .replaceAll(`href="${LINKED_PAGE}`, 'href="../index.html')
     .replace(/<table>[^]*?<\/table>/g, '<div class="table">$&</div>')
     .replace(/<(h[123])>(.*?)<\/\1>/g, (_, tag, title) => {
-      const id = idOf(title.replace(/<[^>]*>|&\w+;/g, ''));
+      const id = headingId(title.replace(/<[^>]*>|&\w+;/g, ''));
       return `<${tag} id="${id}">${title}</${tag}>`;
     });
 
@@ -79,7 +79,7 @@ export const guide = (name) =>
  * @param {string} tag the HTML tag of each list
  * @param {(entry: Entry) => string} item
  */
-const lists = (groups, tag, item) =>
+const groupedLists = (groups, tag, item) =>
   groups
     .map(
       ({ heading, entries }) =>
@@ -91,9 +91,9 @@ const lists = (groups, tag, item) =>
  * @param {Group[]} groups
  * @param {string} title
  * @param {string} body
- * @param {string} [here]
+ * @param {string} [currentGuide]
  */
-const page = (groups, title, body, here) => `<!doctype html>
+const page = (groups, title, body, currentGuide) => `<!doctype html>
 <html lang="en">
 <head>
 <meta charset="utf-8">
@@ -106,11 +106,11 @@ const page = (groups, title, body, here) => `<!doctype html>
 <body>
 <nav aria-label="Guides">
 <a href="../index.html">Bivouac</a> · <a href="index.html">All guides</a>
-${lists(
+${groupedLists(
   groups,
   'ul',
-  ({ name, title: other }) =>
-    `<li><a href="${name}.html"${name === here ? ' aria-current="page"' : ''}>${other}</a></li>`,
+  ({ name, title: linkTitle }) =>
+    `<li><a href="${name}.html"${name === currentGuide ? ' aria-current="page"' : ''}>${linkTitle}</a></li>`,
 )}
 </nav>
 <main>
@@ -131,7 +131,7 @@ export function writeGuides(site) {
   const copy = (/** @type {string} */ path) =>
     cpSync(new URL(`docs/${path}`, ROOT), new URL(path, folder));
   const groups = groupsOfGuides();
-  const index = lists(
+  const index = groupedLists(
     groups,
     'dl',
     ({ name, title, about }) => `<dt><a href="${name}.html">${title}</a></dt><dd>${about}</dd>`,
@@ -146,7 +146,7 @@ export function writeGuides(site) {
   }
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
   write('icon.svg', read('www/icon.svg'));
-  for (const path of FILES) copy(path);
+  for (const path of LINKED_FILES) copy(path);
   for (const path of REVEAL) {
     cpSync(
       new URL(`node_modules/reveal.js/${path}`, ROOT),

@@ -13,7 +13,7 @@ const EXAMPLES = new URL('../crate/core/examples/', WWW);
  * Reads one algorithm of the library.
  * @param {string} name the name of its folder
  */
-function algorithm(name) {
+function readAlgorithm(name) {
   const read = (/** @type {string} */ file) =>
     readFileSync(new URL(`${name}/${file}`, LIBRARY), 'utf8').replaceAll('\r\n', '\n');
   const { sources, defaults, scenarios } = JSON.parse(read('algorithm.json'));
@@ -24,7 +24,7 @@ function algorithm(name) {
  * Returns a summary of all scenario settings as JSON, without the details that only the dialog "All
  * settings" needs.
  */
-function params() {
+function summarizeParams() {
   const rows = call({ describe: {} }).params.map(({ key, role, kind, overridden_by, ...rest }) =>
     JSON.stringify({
       key,
@@ -42,7 +42,7 @@ function params() {
  * keys, because TypeScript infers the keys of a JSON file but not its strings. Each algorithm
  * writes all of its columns with its default settings, so one run of each finds them all.
  */
-function tables() {
+function collectTables() {
   /** @type {Record<string, Record<string, 0>>} */
   const all = {};
   for (const { name } of call({ describe: {} }).algorithms) {
@@ -64,9 +64,9 @@ function tables() {
 /**
  * Collects the example scenarios from crate/core/examples and from the library of Python programs.
  * Each gets its algorithm and its `family`, the group of algorithms by which the page chooses a UI.
- * @param {ReturnType<typeof algorithm>[]} library
+ * @param {ReturnType<typeof readAlgorithm>[]} library
  */
-function examples(library) {
+function collectExamples(library) {
   const files = readdirSync(EXAMPLES)
     .filter((file) => file.endsWith('.bivouac'))
     .map((file) => [file.split('.')[0], readFileSync(new URL(file, EXAMPLES), 'utf8').trim()]);
@@ -90,9 +90,9 @@ export function writeLibrary() {
     .filter((entry) => entry.isDirectory())
     .map(({ name }) => name)
     .sort();
-  const library = names.map(algorithm);
+  const library = names.map(readAlgorithm);
   writeFileSync(new URL('pkg/library.json', WWW), JSON.stringify(library));
-  writeFileSync(new URL('pkg/examples.json', WWW), JSON.stringify(examples(library)));
-  writeFileSync(new URL('pkg/params.json', WWW), params());
-  writeFileSync(new URL('pkg/tables.json', WWW), JSON.stringify(tables()));
+  writeFileSync(new URL('pkg/examples.json', WWW), JSON.stringify(collectExamples(library)));
+  writeFileSync(new URL('pkg/params.json', WWW), summarizeParams());
+  writeFileSync(new URL('pkg/tables.json', WWW), JSON.stringify(collectTables()));
 }

@@ -3,7 +3,7 @@
 
 import { readFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
-import { embedPolicy, guarded } from './policy.js';
+import { embedPolicy, withPolicy } from './policy.js';
 
 /** @import { Plugin, Rolldown } from 'vite' */
 
@@ -15,7 +15,7 @@ const CORE = new URL('pkg/bivouac_wasm_bg.wasm', www);
  * Matches the elements to remove from index.html: those that load other files, and metadata for
  * search engines.
  */
-const OUTSIDE = [
+const EXTERNAL_ELEMENTS = [
   /^\s*<meta (?:property="og:|name="twitter:|name="description")[^>]*>\n/gm,
   /^\s*<link [^>]*>\n/gm,
   /^\s*<script [^>]*><\/script>\n/gm,
@@ -49,9 +49,9 @@ function coreWithProgress() {
   const length = Math.ceil(core.length / CORE_PARTS);
   const parts = Array.from({ length: CORE_PARTS }, (_, i) => {
     const text = core.slice(i * length, (i + 1) * length);
-    const done = (CORE_SHARE * (i + 1)) / CORE_PARTS;
+    const progress = (CORE_SHARE * (i + 1)) / CORE_PARTS;
     return `<script type="text/plain" class="core">${text}</script>
-      <progress value="${done}" aria-hidden="true"></progress>`;
+      <progress value="${progress}" aria-hidden="true"></progress>`;
   });
   return parts.join('');
 }
@@ -61,15 +61,15 @@ function coreWithProgress() {
  * @param {string} text
  * @param {(hex: string) => string} escape builds the escape from the hexadecimal code point
  */
-const inAscii = (text, escape) =>
-  text.replace(/\P{ASCII}/gu, (one) => escape(Number(one.codePointAt(0)).toString(16)));
+const escapeNonAscii = (text, escape) =>
+  text.replace(/\P{ASCII}/gu, (character) => escape(Number(character.codePointAt(0)).toString(16)));
 
 // Escapes the script to pure ASCII, as `asciiStyle` does for the style sheet. If a server declared
 // an encoding other than UTF-8, other characters would change the hashes that the content security
 // policy allows.
 const asciiScript = (/** @type {string} */ code) =>
-  inAscii(code, (hex) => (hex.length > 4 ? `\\u{${hex}}` : `\\u${hex.padStart(4, '0')}`));
-const asciiStyle = (/** @type {string} */ code) => inAscii(code, (hex) => `\\${hex} `);
+  escapeNonAscii(code, (hex) => (hex.length > 4 ? `\\u{${hex}}` : `\\u${hex.padStart(4, '0')}`));
+const asciiStyle = (/** @type {string} */ code) => escapeNonAscii(code, (hex) => `\\${hex} `);
 
 /**
  * Makes code safe inside a `<script>` element, by escaping `</script` and `<!--`. The result is one
@@ -78,7 +78,7 @@ const asciiStyle = (/** @type {string} */ code) => inAscii(code, (hex) => `\\${h
  * @param {string} code
  * @returns {string}
  */
-const inElement = (code) =>
+const escapeForScriptElement = (code) =>
   code
     .trim()
     .replace(/<(?=\/script|!--)/gi, '\\x3C')
@@ -89,15 +89,15 @@ const inElement = (code) =>
  * @param {{ script: string, style: string }} parts
  * @returns {string}
  */
-function together(page, { script, style }) {
-  const bare = OUTSIDE.reduce((text, pattern) => text.replace(pattern, ''), page);
+function inlineAssets(page, { script, style }) {
+  const strippedPage = EXTERNAL_ELEMENTS.reduce((text, pattern) => text.replace(pattern, ''), page);
   // Embed the icon, because a browser that finds none would request one from the server.
   const head =
     `  <link rel="icon" href="data:image/svg+xml;base64,${ICON}">\n` +
     `<style>${style}</style>\n</head>`;
   const body = `<script type="module">${script}</script>\n${NOT_STARTED}\n</body>`;
   // The replacements are functions, because in a string a dollar sign has a special meaning.
-  return guarded(bare, embedPolicy(script, style))
+  return withPolicy(strippedPage, embedPolicy(script, style))
     .replace(/(?<=<\/progress>)/, coreWithProgress)
     .replace('</head>', () => head)
     .replace('</body>', () => body);
@@ -105,13 +105,15 @@ function together(page, { script, style }) {
 
 /**
  * @param {Rolldown.OutputBundle} bundle
- * @param {string} ending
+ * @param {string} extension
  * @returns {string | Uint8Array} the content of the bundle's only file with this extension
  */
-function contents(bundle, ending) {
-  const [file, ...more] = Object.values(bundle).filter(({ fileName }) => fileName.endsWith(ending));
-  if (!file || more.length > 0) {
-    throw new Error(`not one ${ending} in ${Object.keys(bundle).join(', ')}`);
+function onlyFileContent(bundle, extension) {
+  const [file, ...otherFiles] = Object.values(bundle).filter(({ fileName }) =>
+    fileName.endsWith(extension),
+  );
+  if (!file || otherFiles.length > 0) {
+    throw new Error(`not one ${extension} in ${Object.keys(bundle).join(', ')}`);
   }
   return file.type === 'chunk' ? file.code : file.source;
 }
@@ -128,9 +130,9 @@ export const oneFile = (fileName) => ({
   generateBundle: {
     order: 'post',
     handler(_, bundle) {
-      const source = together(String(contents(bundle, '.html')), {
-        script: inElement(asciiScript(String(contents(bundle, '.js')))),
-        style: asciiStyle(String(contents(bundle, '.css')).trim()),
+      const source = inlineAssets(String(onlyFileContent(bundle, '.html')), {
+        script: escapeForScriptElement(asciiScript(String(onlyFileContent(bundle, '.js')))),
+        style: asciiStyle(String(onlyFileContent(bundle, '.css')).trim()),
       });
       for (const name of Object.keys(bundle)) delete bundle[name];
       this.emitFile({ type: 'asset', fileName, source });

@@ -5,10 +5,10 @@ import { createHash } from 'node:crypto';
 
 /** The names of the Trusted Types policies: the first is Lit's, for its templates, the second is
  * the page's, for the address of its worker. */
-const TRUSTED = "require-trusted-types-for 'script'; trusted-types lit-html bivouac";
+const TRUSTED_TYPES = "require-trusted-types-for 'script'; trusted-types lit-html bivouac";
 
 /** The policy for the normal site, which loads its files from its own host. */
-const PAGE = [
+const SITE_POLICY = [
   "default-src 'none'",
   "script-src 'self' 'wasm-unsafe-eval'",
   'worker-src blob:',
@@ -18,14 +18,15 @@ const PAGE = [
   "img-src 'self' data: blob:",
   "base-uri 'none'",
   "form-action 'none'",
-  TRUSTED,
+  TRUSTED_TYPES,
 ].join('; ');
 
 /**
  * @param {string} text
  * @returns {string} the source expression that allows exactly this text
  */
-const hashOf = (text) => `'sha256-${createHash('sha256').update(text, 'utf8').digest('base64')}'`;
+const hashSource = (text) =>
+  `'sha256-${createHash('sha256').update(text, 'utf8').digest('base64')}'`;
 
 /**
  * The policy for embed.html. It uses hashes rather than 'self', because in a sandboxed frame WebKit
@@ -36,14 +37,14 @@ const hashOf = (text) => `'sha256-${createHash('sha256').update(text, 'utf8').di
 export const embedPolicy = (script, style) =>
   [
     "default-src 'none'",
-    `script-src ${hashOf(script)} 'wasm-unsafe-eval'`,
+    `script-src ${hashSource(script)} 'wasm-unsafe-eval'`,
     'worker-src blob:',
-    `style-src ${hashOf(style)}`,
+    `style-src ${hashSource(style)}`,
     'font-src data:',
     'img-src data: blob:',
     "base-uri 'none'",
     "form-action 'none'",
-    TRUSTED,
+    TRUSTED_TYPES,
   ].join('; ');
 
 const CHARSET = '<meta charset="utf-8">';
@@ -54,7 +55,7 @@ const CHARSET = '<meta charset="utf-8">';
  * @param {string} policy
  * @returns {string}
  */
-export function guarded(html, policy) {
+export function withPolicy(html, policy) {
   if (!html.includes(CHARSET)) throw new Error('the page does not begin with its charset');
   const tag = `<meta http-equiv="Content-Security-Policy" content="${policy}">`;
   return html.replace(CHARSET, `${CHARSET}\n  ${tag}`);
@@ -68,5 +69,5 @@ export function guarded(html, policy) {
 export const pagePolicy = {
   name: 'bivouac-page-policy',
   apply: 'build',
-  transformIndexHtml: { order: 'post', handler: (html) => guarded(html, PAGE) },
+  transformIndexHtml: { order: 'post', handler: (html) => withPolicy(html, SITE_POLICY) },
 };

@@ -29,7 +29,7 @@ const withoutFonts = {
 };
 
 /** @param {string} text */
-const inRem = (text) => text.replace(/(\d*\.?\d+)px\b/g, (_, px) => `${px / 16}rem`);
+const pxToRem = (text) => text.replace(/(\d*\.?\d+)px\b/g, (_, px) => `${px / 16}rem`);
 
 /**
  * The style sheets give lengths in px, like the drawing code. The build converts them to rem, so
@@ -39,8 +39,8 @@ const scalableLengths = {
   postcssPlugin: 'bivouac-scalable-lengths',
   /** @param {import('postcss').Root} sheet */
   Once(sheet) {
-    sheet.walkDecls((declaration) => void (declaration.value = inRem(declaration.value)));
-    sheet.walkAtRules((rule) => void (rule.params = inRem(rule.params)));
+    sheet.walkDecls((declaration) => void (declaration.value = pxToRem(declaration.value)));
+    sheet.walkAtRules((rule) => void (rule.params = pxToRem(rule.params)));
   },
 };
 const plugins = [withoutFonts, scalableLengths];
@@ -50,7 +50,7 @@ const plugins = [withoutFonts, scalableLengths];
  * any URL.
  * @type {UserConfig}
  */
-const shared = { root, base: './', resolve, css: { postcss: { plugins } } };
+const sharedConfig = { root, base: './', resolve, css: { postcss: { plugins } } };
 
 /**
  * Preloads the chunks that main.js imports, so that the browser downloads them in parallel.
@@ -96,7 +96,7 @@ const listChunks = {
  * @type {UserConfig}
  */
 export const page = {
-  ...shared,
+  ...sharedConfig,
   plugins: [catalogs, preloadPage, pagePolicy, listChunks],
   build: {
     emptyOutDir: true,
@@ -127,7 +127,7 @@ export const page = {
  * @type {UserConfig}
  */
 export const embed = {
-  ...shared,
+  ...sharedConfig,
   plugins: [catalogs, oneFile('embed.html')],
   build: {
     target,

@@ -158,7 +158,7 @@ async function checkSettings({ scenario, goal }, preview, report) {
   report(goal.line, ...fatalNoticeTexts(result));
 }
 
-/** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} HeadlineState */
+/** @typedef {{ lesson: Lesson | null, problems: readonly Problem[] }} ParseResult */
 
 /**
  * Converts a scenario from a shared link into plain text that can be edited. Shared links have a
@@ -179,7 +179,7 @@ async function toPlainScenario(scenario, preview) {
  * or its problems.
  * @param {string} text
  * @param {Core} core
- * @returns {Promise<HeadlineState>}
+ * @returns {Promise<ParseResult>}
  */
 export async function readLesson(text, core) {
   try {

@@ -23,7 +23,7 @@ import { requestErrorText } from '../i18n/core.js';
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
-/** @import { HeadlineState } from './check.js' */
+/** @import { ParseResult } from './check.js' */
 /** @import { Choice, Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
@@ -196,7 +196,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
    * shows those instead.
    * @param {string} text
    * @param {number} at
-   * @param {HeadlineState} parseResult
+   * @param {ParseResult} parseResult
    */
   async function openParsed(text, at, { lesson: parsedLesson, problems }) {
     lesson = problems.length === 0 ? parsedLesson : null;

@@ -7,10 +7,10 @@ import { fact, messageRound } from '../views/details/parts.js';
 import { programReason } from '../views/details/reason.js';
 import { dotsRenderer } from '../views/stage/dots/renderer.js';
 import { describeValues } from '../views/stage/frame.js';
-import { formatOf } from './cards/content.js';
+import { cardFormat } from './cards/content.js';
 import { CARDS_MAX } from './cards/layout.js';
 import { isReplicatedLog } from './cards/logs.js';
-import { cards, describeCard } from './cards/renderer.js';
+import { cardsRenderer, describeCard } from './cards/renderer.js';
 import { controls } from './controls.js';
 import * as logTable from './log-table.js';
 import { manyRuns } from './many-runs.js';
@@ -29,7 +29,7 @@ export default {
   ],
   manyRuns,
   controls,
-  renderer: ({ trace }) => (trace.header.n <= CARDS_MAX ? cards : dotsRenderer),
+  renderer: ({ trace }) => (trace.header.n <= CARDS_MAX ? cardsRenderer : dotsRenderer),
   describe: (scene, node) =>
     isClient(scene.trace.header, node)
       ? commandsUpTo(scene.run, node, scene.now).map((command) => commandText(command, scene.now))
@@ -51,7 +51,7 @@ export default {
     },
     message: messageRound,
   },
-  diagram: ({ trace }) => (formatOf(trace).hasLog ? logTable.mount : null),
+  diagram: ({ trace }) => (cardFormat(trace).hasLog ? logTable.mount : null),
   lesson: {
     beside: ({ lesson }) => (lesson?.show.parts.includes('diagram') ? logTable.mount : null),
   },

@@ -9,13 +9,13 @@ import { hasStates } from '../trace/node-state.js';
 import * as icons from '../ui/icons.js';
 import { nodeHeading } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
-import { cardOf, formatOf, hueOf } from './cards/content.js';
+import { buildCard, cardFormat, epochHue } from './cards/content.js';
 
 /** @import { State } from '../store/state.js' */
 /** @import { Run } from '../trace/run.js' */
 
 /** The table shows at most the first 25 nodes and the latest 100 entries. */
-const MOST = { nodes: 25, entries: 100 };
+const LIMITS = { nodes: 25, entries: 100 };
 
 /**
  * Renders the logs of all nodes at the playhead.
@@ -24,12 +24,12 @@ const MOST = { nodes: 25, entries: 100 };
  */
 export function logTable(state, { trace, index }) {
   const scene = { trace, index, now: state.now };
-  const cards = range(Math.min(nonClientCount(trace.header), MOST.nodes)).map((id) =>
-    cardOf(scene, id),
+  const cards = range(Math.min(nonClientCount(trace.header), LIMITS.nodes)).map((id) =>
+    buildCard(scene, id),
   );
   const length = Math.max(1, ...cards.map(({ log }) => log.length));
-  const indexes = range(1, length + 1).slice(-MOST.entries);
-  const { epochName = '' } = formatOf(trace);
+  const indexes = range(1, length + 1).slice(-LIMITS.entries);
+  const { epochName = '' } = cardFormat(trace);
 
   /**
    * @param {number} node
@@ -40,7 +40,7 @@ export function logTable(state, { trace, index }) {
     if (at > log.length) return html`<td></td>`;
     const { epoch, command } = log[at - 1];
     const status = at <= committed ? 'committed' : 'uncommitted';
-    return html`<td class="${status} value-${hueOf(epoch)}"><div><b>${command || '–'}</b>
+    return html`<td class="${status} value-${epochHue(epoch)}"><div><b>${command || '–'}</b>
       <span>${epoch === null ? nothing : `${epochName} ${epoch}`}</span>
       <span class="unseen">${t(`stage-log.${status}`)}</span></div></td>`;
   }

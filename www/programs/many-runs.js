@@ -13,7 +13,7 @@ import { axis, lossAxis } from '../store/controls.js';
  * harmless.
  * @type {Record<string, string | undefined>}
  */
-const HARDER = { crash: 'silent', random: 'equivocate' };
+const HARDER_STRATEGIES = { crash: 'silent', random: 'equivocate' };
 
 /**
  * Returns the charts that the tab "Many runs" offers for a Python program.
@@ -21,11 +21,14 @@ const HARDER = { crash: 'silent', random: 'equivocate' };
  * @returns {ManyRuns}
  */
 export function manyRuns({ properties, values, given }) {
-  const strategy = (!given.includes('strategy') && HARDER[values.strategy]) || values.strategy;
-  const isJudged = properties.length > 0;
+  const strategy =
+    (!given.includes('strategy') && HARDER_STRATEGIES[values.strategy]) || values.strategy;
+  const hasProperties = properties.length > 0;
   return {
-    question: isJudged ? t('runs-question-programs') : '',
-    first: isJudged ? { show: 'all=held', keys: ['n', 't'] } : { show: 'messages', keys: ['n'] },
+    question: hasProperties ? t('runs-question-programs') : '',
+    first: hasProperties
+      ? { show: 'all=held', keys: ['n', 't'] }
+      : { show: 'messages', keys: ['n'] },
     measures: ['rounds', 'messages'],
     axes: [
       axis('n', [3, 4, 5, 6, 7]),

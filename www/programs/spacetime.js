@@ -7,7 +7,7 @@ import { t } from '../i18n/index.js';
 import { truncate, programKindOf } from '../trace/fields.js';
 import { memoize, memoizeWeak } from '../trace/memoize.js';
 import { changesUpTo, fieldHistory } from '../trace/node-state.js';
-import { cardOf, contentOf, formatOf } from './cards/content.js';
+import { buildCard, messageContent, cardFormat } from './cards/content.js';
 import { countText } from './cards/tallies.js';
 
 /** @import { Trace } from '../trace/decode.js' */
@@ -20,15 +20,15 @@ const CAPTIONS_MAX = 2;
 const CAPTION_MAX = 18;
 
 /** Looks up the contents of a trace's messages. Each message is parsed only once. */
-const contentsOf = memoizeWeak((/** @type {Run['trace']} */ trace) =>
-  memoize((/** @type {number} */ id) => contentOf(trace, id)),
+const cachedContents = memoizeWeak((/** @type {Run['trace']} */ trace) =>
+  memoize((/** @type {number} */ id) => messageContent(trace, id)),
 );
 
 /**
  * For each node: the ticks at which its state changes, and a memoized function that returns the
  * captions and vote count to draw on its lifeline at such a tick.
  */
-const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
+const nodeHistories = memoizeWeak((/** @type {Run} */ { trace, index }) =>
   range(trace.header.n).map((node) => {
     const changes = changesUpTo(trace, Infinity, node)
       .filter(({ kind }) => kind === 'field')
@@ -56,18 +56,18 @@ const historiesOf = memoizeWeak((/** @type {Run} */ { trace, index }) =>
 function changedTally(card, before, node) {
   const tally = card.tallies.find(({ name, answers }) => {
     const earlier = before.tallies.find((one) => one.name === name)?.answers ?? [];
-    const answered = range(answers.length).filter((other) => answers[other] !== undefined);
-    const isNew = answered.some((other) => answers[other] !== earlier[other]);
-    return isNew && answered.some((other) => other !== node);
+    const answeringNodes = range(answers.length).filter((other) => answers[other] !== undefined);
+    const isNew = answeringNodes.some((other) => answers[other] !== earlier[other]);
+    return isNew && answeringNodes.some((other) => other !== node);
   });
   if (!tally) return null;
   const { values, count, quorum } = tally;
-  const leading = values.filter(([, times]) => times === count);
+  const leadingValues = values.filter(([, times]) => times === count);
   return {
     name: tally.name,
     total: tally.answers.filter((answer) => answer !== undefined).length,
     text: countText(tally),
-    value: leading.length === 1 ? leading[0][0] : 'u',
+    value: leadingValues.length === 1 ? leadingValues[0][0] : 'u',
     isReached: quorum !== null && count >= quorum,
   };
 }
@@ -83,8 +83,8 @@ function changedTally(card, before, node) {
  * @returns {Note['captions']}
  */
 function changedLines(card, before, tick, hasClients) {
-  const changed = card.lines.filter(({ text }, i) => text !== before.lines[i].text);
-  const captions = changed.flatMap(({ name, value }) =>
+  const changedFields = card.lines.filter(({ text }, i) => text !== before.lines[i].text);
+  const captions = changedFields.flatMap(({ name, value }) =>
     value ? { text: `${name} ${valueStyle(value).letter}`, value } : [],
   );
   if (card.hasDecided && !before.hasDecided) {
@@ -93,7 +93,9 @@ function changedLines(card, before, tick, hasClients) {
   }
   // Do not caption a change of the term, view or ballot, because the names of the diagram's phases
   // already show it.
-  const line = changed.find(({ text, isEpoch }) => (hasClients || /^\d+$/.test(text)) && !isEpoch);
+  const line = changedFields.find(
+    ({ text, isEpoch }) => (hasClients || /^\d+$/.test(text)) && !isEpoch,
+  );
   if (captions.length > 0 || !line || tick === 0) return captions;
   return [{ text: `${line.name} ${line.text}`, value: 'u' }];
 }
@@ -107,10 +109,10 @@ function changedLines(card, before, tick, hasClients) {
  * @returns {Note}
  */
 function noteAt({ trace, index }, node, tick) {
-  const before = cardOf({ trace, index, now: tick - 1 }, node);
-  const card = cardOf({ trace, index, now: tick }, node);
+  const before = buildCard({ trace, index, now: tick - 1 }, node);
+  const card = buildCard({ trace, index, now: tick }, node);
   const roles =
-    card.standsOut && card.role !== before.role ? [{ text: card.role, value: 'u' }] : [];
+    card.hasSpecialRole && card.role !== before.role ? [{ text: card.role, value: 'u' }] : [];
   const isByzantine = index.faults.byzantine(tick, node);
   const lines = isByzantine ? [] : changedLines(card, before, tick, trace.header.clients > 0);
   const captions = [...roles, ...lines];
@@ -123,8 +125,8 @@ function noteAt({ trace, index }, node, tick) {
   };
 }
 
-/** @type {typeof contentOf} */
-const messageOf = (trace, id) => contentsOf(trace)(id);
+/** @type {typeof messageContent} */
+const messageOf = (trace, id) => cachedContents(trace)(id);
 
 /**
  * Returns a label for a message that a lesson should point out, or null: one that carries a proof
@@ -137,7 +139,7 @@ function keyLabel({ trace, index }, id, tick) {
   const { proven, epoch } = messageOf(trace, id);
   if (proven)
     return `${programKindOf(trace, id)} ${t('stage-proof', { value: valueStyle(proven).letter })}`;
-  const name = formatOf(trace).epochName;
+  const name = cardFormat(trace).epochName;
   if (epoch === null || !name || arrived[id] > tick) return null;
   const sent = index.inFlightDuring(0, arrived[id]).filter((other) => from[other] === to[id]);
   const newest = Math.max(epoch, ...sent.map((other) => messageOf(trace, other).epoch ?? epoch));
@@ -150,13 +152,13 @@ export const spacetime = {
   messageOf,
   keyLabel,
   notesOf(run, node, from, until) {
-    const { ticks, noteAt } = historiesOf(run)[node];
+    const { ticks, noteAt } = nodeHistories(run)[node];
     return ticks.filter((tick) => from <= tick && tick <= until).map(noteAt);
   },
   isLeader: ({ trace, index }, now, node) =>
-    !index.faults.crashed(now, node) && cardOf({ trace, index, now }, node).isLeader,
+    !index.faults.crashed(now, node) && buildCard({ trace, index, now }, node).isLeader,
   formatOf({ trace }) {
-    const { epochName, tallies } = formatOf(trace);
+    const { epochName, tallies } = cardFormat(trace);
     const quorum = Number(fieldHistory(trace).get('quorum')?.[0].json);
     return {
       epochName,

@@ -9,7 +9,7 @@ import { baseSpeed, transitTicks } from '../trace/playback-speed.js';
  * Such a period plays `speed` times as fast. It starts `after` message delays after one change, and
  * ends `before` message delays before the next.
  */
-const ROUTINE = { speed: 3, after: 5, before: 3 };
+const QUIET_PERIOD = { speed: 3, after: 5, before: 3 };
 
 /** The sorted ticks at which a node's state changes or a fault happens. */
 const changeTicks = memoizeWeak((/** @type {import('../trace/run.js').Run} */ { trace, index }) =>
@@ -25,6 +25,6 @@ export function speedAt(run, tick) {
   if (!trace.header.program?.wake || !hasStates(trace, tick)) return false;
   const ticks = changeTicks(run);
   const delay = transitTicks(trace);
-  const next = ticks[bisectRight(ticks, tick - ROUTINE.after * delay)] ?? Infinity;
-  return next > tick + ROUTINE.before * delay && ROUTINE.speed * baseSpeed(trace);
+  const next = ticks[bisectRight(ticks, tick - QUIET_PERIOD.after * delay)] ?? Infinity;
+  return next > tick + QUIET_PERIOD.before * delay && QUIET_PERIOD.speed * baseSpeed(trace);
 }

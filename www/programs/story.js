@@ -21,8 +21,8 @@ import {
   lieEntries,
 } from '../views/story/decisions.js';
 import { firstAfterEachFault, participantsText, defineStory } from '../views/story/entries.js';
-import { cardOf, formatOf } from './cards/content.js';
-import { committedBy, isReplicatedLog } from './cards/logs.js';
+import { buildCard, cardFormat } from './cards/content.js';
+import { committedCount, isReplicatedLog } from './cards/logs.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Command } from '../trace/clients.js' */
@@ -84,12 +84,12 @@ function startText(run) {
  * @param {string} name
  * @returns {Change[]}
  */
-function changesOf({ trace }, name) {
+function fieldChanges({ trace }, name) {
   /** @type {string[]} */
-  const last = [];
+  const lastValues = [];
   return (fieldHistory(trace).get(name) ?? []).flatMap(({ tick, node, json }) => {
-    const before = last[node] ?? json;
-    last[node] = json;
+    const before = lastValues[node] ?? json;
+    lastValues[node] = json;
     return before === json ? [] : { tick, node, value: JSON.parse(json) };
   });
 }
@@ -99,9 +99,9 @@ function changesOf({ trace }, name) {
  * @param {Run} run
  * @param {string} name
  */
-function recordsOf(run, name) {
+function newMaxima(run, name) {
   let highest = 0;
-  return changesOf(run, name).filter(({ value }) => {
+  return fieldChanges(run, name).filter(({ value }) => {
     const isHigher = Number(value) > highest;
     if (isHigher) highest = Number(value);
     return isHigher;
@@ -115,8 +115,8 @@ function recordsOf(run, name) {
  * @param {number} node
  */
 function epochText({ trace, index }, now, node) {
-  const { epoch } = cardOf({ trace, index, now }, node);
-  return epoch === null ? 'none' : `${formatOf(trace).epochName} ${epoch}`;
+  const { epoch } = buildCard({ trace, index, now }, node);
+  return epoch === null ? 'none' : `${cardFormat(trace).epochName} ${epoch}`;
 }
 
 /**
@@ -127,15 +127,17 @@ function epochText({ trace, index }, now, node) {
  */
 function roleEntries(run) {
   const { trace } = run;
-  const { epochName = '', usualRole } = formatOf(trace);
-  const roles = changesOf(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
-  const places = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
-  const epochs = recordsOf(run, epochName).filter((one) => !places.has(`${one.tick} ${one.node}`));
+  const { epochName = '', usualRole } = cardFormat(trace);
+  const roles = fieldChanges(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
+  const roleChangeKeys = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
+  const epochs = newMaxima(run, epochName).filter(
+    (one) => !roleChangeKeys.has(`${one.tick} ${one.node}`),
+  );
   /**
    * @param {string} id
    * @returns {(change: Change) => Entry}
    */
-  const entryOf =
+  const entryBuilder =
     (id) =>
     ({ tick, node, value }) => {
       const text = t(id, {
@@ -147,9 +149,9 @@ function roleEntries(run) {
     };
   const byRole = groupBy(roles, ({ value }) => shortText(value));
   return [
-    ...firstAfterEachFault(run, epochs, CHANGES_MAX, entryOf('story-state.epoch')),
+    ...firstAfterEachFault(run, epochs, CHANGES_MAX, entryBuilder('story-state.epoch')),
     ...[...byRole.values()].flatMap((changes) =>
-      firstAfterEachFault(run, changes, CHANGES_MAX, entryOf('story-state.role')),
+      firstAfterEachFault(run, changes, CHANGES_MAX, entryBuilder('story-state.role')),
     ),
   ];
 }
@@ -160,7 +162,7 @@ function roleEntries(run) {
  * @returns {Entry[]}
  */
 function commitEntries(run) {
-  const commits = recordsOf(run, 'committed');
+  const commits = newMaxima(run, 'committed');
   return firstAfterEachFault(run, commits, CHANGES_MAX, ({ tick, node, value }) => ({
     tick,
     text: t('story-state.commit', {
@@ -195,8 +197,11 @@ function commandEntries(run) {
   const answers = (/** @type {Command[]} */ commands) =>
     commands.filter(({ answered }) => answered < Infinity).map(entryAt('answered'));
   const history = commandHistory(run);
-  const named = history.filter(({ violated }) => violated < Infinity).slice(-COMMANDS_MAX);
-  if (named.length > 0) return [...named.map(entryAt('requested')), ...answers(named)];
+  const violatingCommands = history
+    .filter(({ violated }) => violated < Infinity)
+    .slice(-COMMANDS_MAX);
+  if (violatingCommands.length > 0)
+    return [...violatingCommands.map(entryAt('requested')), ...answers(violatingCommands)];
   const all = answers(history).sort(earlierFirst);
   return firstAfterEachFault(run, all, CHANGES_MAX, (entry) => entry);
 }
@@ -210,12 +215,12 @@ function logText(run) {
   const { trace, index } = run;
   const tick = trace.header.ticks;
   const n = nonClientCount(trace.header);
-  const up = range(n).filter((id) => !index.faults.crashed(tick, id));
-  const leaders = up
-    .filter((id) => cardOf({ trace, index, now: tick }, id).isLeader)
+  const runningNodes = range(n).filter((id) => !index.faults.crashed(tick, id));
+  const leaders = runningNodes
+    .filter((id) => buildCard({ trace, index, now: tick }, id).isLeader)
     .slice(0, LEADERS_MAX)
     .map((id) => {
-      const count = up.filter((other) => !index.faults.isCut(tick, id, other)).length;
+      const count = runningNodes.filter((other) => !index.faults.isCut(tick, id, other)).length;
       return t('story-leader', {
         node: nodePhrase(trace.header, id),
         epoch: epochText(run, tick, id),
@@ -224,5 +229,5 @@ function logText(run) {
         n,
       });
     });
-  return joinSentences(...leaders, t('story-log', { count: committedBy(run, tick) }));
+  return joinSentences(...leaders, t('story-log', { count: committedCount(run, tick) }));
 }

@@ -11,16 +11,23 @@ export const mount = defineView(({ store }) => ({
   render({ stage }, run) {
     const header = run?.trace.header;
     if (!header?.has_messages) return nothing;
-    const [usual, other] = header.clients > 0 ? ['spacetime', 'nodes'] : ['nodes', 'spacetime'];
-    const chosen = stage.layout === other ? other : usual;
+    const [defaultLayout, otherLayout] =
+      header.clients > 0 ? ['spacetime', 'nodes'] : ['nodes', 'spacetime'];
+    const chosenLayout = stage.layout === otherLayout ? otherLayout : defaultLayout;
     // Store the default layout as undefined, to keep it out of the URL.
     const choose = (/** @type {string} */ name) =>
       store.dispatch({
         type: 'stage',
-        options: { ...stage, layout: name === usual ? undefined : name },
+        options: { ...stage, layout: name === defaultLayout ? undefined : name },
       });
     const nameOf = (/** @type {string} */ name) =>
       html`<span title=${t(`stage-layout-${name}.title`)}>${t(`stage-layout-${name}`)}</span>`;
-    return choiceButtons(t('stage-layout'), [usual, other], chosen, nameOf, choose);
+    return choiceButtons(
+      t('stage-layout'),
+      [defaultLayout, otherLayout],
+      chosenLayout,
+      nameOf,
+      choose,
+    );
   },
 }));

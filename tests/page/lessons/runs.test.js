@@ -15,7 +15,7 @@ import { ask, reportTree, run } from '../support/core.js';
 import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
 import { load } from '../support/store.js';
 import { draw, sceneAt } from '../support/stage.js';
-import { cardOf } from '../../../www/programs/cards/content.js';
+import { buildCard } from '../../../www/programs/cards/content.js';
 import { chainOf } from '../../../www/algorithms/lottery/chain.js';
 
 /**
@@ -202,7 +202,7 @@ test('two of four nodes of Raft never elect a leader, and three of five do', () 
   function hasLeader(n) {
     const known = load(withParams(plain, { n }));
     const scene = sceneAt(known, { now: known.trace.header.ticks });
-    return [...Array(n).keys()].some((node) => cardOf(scene, node).isLeader);
+    return [...Array(n).keys()].some((node) => buildCard(scene, node).isLeader);
   }
   assert.deepEqual([4, 5].map(hasLeader), [false, true]);
 });

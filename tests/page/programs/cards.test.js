@@ -7,10 +7,10 @@ import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { nextCommand } from '../../../www/store/fault-schedule.js';
 import { baseSpeed, playbackScale } from '../../../www/trace/playback-speed.js';
-import { cardOf, contentOf, entryText } from '../../../www/programs/cards/content.js';
+import { buildCard, messageContent, entryText } from '../../../www/programs/cards/content.js';
 import { layOut } from '../../../www/programs/cards/layout.js';
 import { describeNode, hitTest } from '../../../www/views/stage/frame.js';
-import { committedBy, fateOf } from '../../../www/programs/cards/logs.js';
+import { committedCount, commandStatus } from '../../../www/programs/cards/logs.js';
 import { tallyText } from '../../../www/programs/cards/tallies.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { parse } from '../support/core.js';
@@ -60,9 +60,9 @@ const SIZES = [
 ];
 
 test('a card shows the role, the timer and the log at the playhead', () => {
-  assert.deepEqual(cardOf(at(125_000), 0).timer, { name: 'promote', left: 0.75 });
-  const [before, after] = [499_999, 500_000].map((tick) => cardOf(at(tick), 0));
-  assert.deepEqual([before.role, before.standsOut, before.isLeader], ['BACKUP', false, false]);
+  assert.deepEqual(buildCard(at(125_000), 0).timer, { name: 'promote', left: 0.75 });
+  const [before, after] = [499_999, 500_000].map((tick) => buildCard(at(tick), 0));
+  assert.deepEqual([before.role, before.hasSpecialRole, before.isLeader], ['BACKUP', false, false]);
   assert.deepEqual([after.role, after.isLeader, after.timer], ['PRIMARY', true, undefined]);
   const entries = (/** @type {number} */ tick) =>
     draw(at(tick)).text.match(/(?<=data-committed=")\w+/g);
@@ -121,7 +121,7 @@ test('up to nine nodes are cards, and more are dots', () => {
 test('a leader, a primary and a coordinator have a crown', () => {
   const hasCrown = (/** @type {string} */ role) => {
     const py = encodeURIComponent(`def start(me): me.role = '${role}'`);
-    return cardOf(at(0, load(`v=2&alg=program&n=1&py=${py}`)), 0).isLeader;
+    return buildCard(at(0, load(`v=2&alg=program&n=1&py=${py}`)), 0).isLeader;
   };
   const roles = ['leader', 'primary', 'coordinator', 'follower'];
   assert.deepEqual(roles.filter(hasCrown), ['leader', 'primary', 'coordinator']);
@@ -168,7 +168,7 @@ test('a tally counts the answers that agree, against the quorum', () => {
   };
   for (const [votes, text] of Object.entries(texts)) {
     const source = `def start(me):\n  pass\ndef show(me):\n  return {'quorum': 3, 'votes': ${votes}}`;
-    assert.equal(cardOf(at(0, program(source)), 0).tallies.map(tallyText)[0], text, votes);
+    assert.equal(buildCard(at(0, program(source)), 0).tallies.map(tallyText)[0], text, votes);
   }
 });
 
@@ -278,7 +278,7 @@ test('the cards of the library show the quorums that their lessons speak of', ()
 test('a view change names the value that it proves, if it proves one', () => {
   const proven = [3, 4].map((step) => {
     const { trace, index } = runOf('pbft', step);
-    return [...new Set(index.inFlight(105_000).map((id) => contentOf(trace, id).proven))];
+    return [...new Set(index.inFlight(105_000).map((id) => messageContent(trace, id).proven))];
   });
   assert.deepEqual(proven, [[null, 'b'], ['b']]);
 });
@@ -287,7 +287,7 @@ test('a promise names the ballot in which its value was accepted', () => {
   const schedule = "cut-0-from-2-at-0ms,request-0-at-0ms('a'),request-2-at-50ms('b')";
   const { trace, index } = load(`v=2&alg=paxos&n=3&jitter=0&schedule=${schedule}`);
   const earlier = [15_000, 65_000].map((tick) =>
-    Array.from(index.inFlight(tick), (id) => contentOf(trace, id).earlier),
+    Array.from(index.inFlight(tick), (id) => messageContent(trace, id).earlier),
   );
   assert.deepEqual(earlier, [[null], [{ name: 'accepted', epoch: 3 }]]);
 });
@@ -295,10 +295,10 @@ test('a promise names the ballot in which its value was accepted', () => {
 test('the command of an isolated leader is open until it is replaced', () => {
   const run = runOf('raft-log', 2);
   const fates = (/** @type {number} */ tick) =>
-    ['x', 'y', 'z'].map((one) => fateOf(run, tick, one));
+    ['x', 'y', 'z'].map((one) => commandStatus(run, tick, one));
   assert.deepEqual(fates(300_000), ['committed', 'open', 'open']);
   assert.deepEqual(fates(500_000), ['committed', 'lost', 'committed']);
-  assert.equal(committedBy(run, Infinity), 4);
+  assert.equal(committedCount(run, Infinity), 4);
 });
 
 test('the badge of a log notices a different committed entry', () => {
@@ -324,7 +324,7 @@ def wake(me, name):
  * @param {number} id
  */
 function summary(run, id) {
-  const { role, lines, log, committed, value } = cardOf(at(run.trace.header.ticks, run), id);
+  const { role, lines, log, committed, value } = buildCard(at(run.trace.header.ticks, run), id);
   const entries = log.map(
     (entry, i) => entryText(entry).replace(' ', '') + (i < committed ? '*' : ''),
   );

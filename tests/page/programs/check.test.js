@@ -9,7 +9,7 @@ import { setLanguage } from '../../../www/i18n/index.js';
 import { LIBRARY } from '../../../www/programs/library.js';
 import { scenarioOf } from '../support/library.js';
 import { showsCounterexample } from '../../../www/store/counterexample.js';
-import { checkText, isChecked } from '../../../www/programs/checker/fault-model.js';
+import { scenarioToCheck, isChecked } from '../../../www/programs/checker/fault-model.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { sameRun, withParams } from '../../../www/trace/scenario.js';
 import { buttonText, result } from '../../../www/programs/checker/view.js';
@@ -50,7 +50,7 @@ const searched = (text, runs) => call({ check_series: { text, series: seriesOf(r
 function textOf(name, scenario) {
   const text = readFileSync(new URL(`../../data/corpus/wrong-${name}.py`, import.meta.url), 'utf8');
   const state = { scenario, preview: parse(scenario), program: { text }, check: {} };
-  return checkText(/** @type {any} */ (state));
+  return scenarioToCheck(/** @type {any} */ (state));
 }
 
 test('tasks find the same run as one search, and its link is checked in the same model', async () => {
@@ -104,7 +104,7 @@ test('each example of a built-in algorithm can be checked', () => {
     const state = stateOf(text);
     if (!state.preview.ok || state.preview.parsed.has_program) continue;
     if (state.preview.parsed.cost.band !== 'draw') continue;
-    assert.doesNotThrow(() => searched(checkText(state), 0), text);
+    assert.doesNotThrow(() => searched(scenarioToCheck(state), 0), text);
   }
 });
 

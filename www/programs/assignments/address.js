@@ -22,7 +22,7 @@ const SOURCE_BYTES_MAX = 1024 * 1024;
  * @param {string} source
  * @returns {string}
  */
-export const addressOfSource = (source) => `${pack(source)}.toml`;
+export const encodeAssignmentAddress = (source) => `${pack(source)}.toml`;
 
 /**
  * Converts the value of the scenario key `assignment` to what the core needs in order to load that
@@ -32,7 +32,7 @@ export const addressOfSource = (source) => `${pack(source)}.toml`;
  * @returns {Promise<string | null>} a built-in name or the file's text, for the core; null if the
  *   address is damaged
  */
-export const sourceAt = async (address, names) =>
+export const decodeAssignmentAddress = async (address, names) =>
   names.includes(address) ? address : unpack(address.replace(/\.toml$/, ''), SOURCE_BYTES_MAX);
 
 /**
@@ -41,22 +41,26 @@ export const sourceAt = async (address, names) =>
  * @param {State} state
  * @returns {string} empty if the run has no assignment
  */
-export const addressInRun = ({ preview }) => decodeValue(preview?.parsed?.values.assignment ?? '');
+export const currentAssignmentAddress = ({ preview }) =>
+  decodeValue(preview?.parsed?.values.assignment ?? '');
 
 /**
  * Returns the programming assignment that the user is working on.
  * @param {State} state
  * @returns {OpenAssignment | null} the loaded assignment, if it belongs to the displayed run
  */
-export const assignmentOf = (state) =>
-  addressInRun(state) === state.program.assignment?.address ? state.program.assignment : null;
+export const currentAssignment = (state) =>
+  currentAssignmentAddress(state) === state.program.assignment?.address
+    ? state.program.assignment
+    : null;
 
 /**
  * Picks one language from a text that an assignment file gives in several.
  * @param {Assignment['title']} texts by language
  * @returns {string} the text in the user's language, or else in English or any other
  */
-export const translated = (texts) => texts[language] ?? texts.en ?? Object.values(texts)[0] ?? '';
+export const inUserLanguage = (texts) =>
+  texts[language] ?? texts.en ?? Object.values(texts)[0] ?? '';
 
 /**
  * Marks a scenario as belonging to an assignment, by setting its keys `assignment` and `title`.
@@ -64,5 +68,5 @@ export const translated = (texts) => texts[language] ?? texts.en ?? Object.value
  * @param {OpenAssignment} assignment
  * @returns {string}
  */
-export const within = (scenario, { address, content }) =>
-  withParams(scenario, { assignment: address, title: translated(content.title) });
+export const withAssignment = (scenario, { address, content }) =>
+  withParams(scenario, { assignment: address, title: inUserLanguage(content.title) });

@@ -4,7 +4,12 @@
 import { errorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { parseParams } from '../../trace/scenario.js';
-import { addressInRun, addressOfSource, sourceAt, within } from './address.js';
+import {
+  currentAssignmentAddress,
+  encodeAssignmentAddress,
+  decodeAssignmentAddress,
+  withAssignment,
+} from './address.js';
 import { INITIAL_STATE, NO_CHECK, showNotice } from '../../store/state.js';
 import { EXERCISE } from '../editor/commands.js';
 
@@ -31,7 +36,7 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
    */
   async function read(address) {
     const names = (await shippedAssignments()).map(([name]) => name);
-    const source = await sourceAt(address, names);
+    const source = await decodeAssignmentAddress(address, names);
     if (!source) throw new Error(t('assignment-damaged', { names: names.join(', ') }));
     const answer = await client.request({ assignment: { source } });
     if ('Ok' in answer) return { address, content: answer.Ok };
@@ -52,10 +57,10 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
   // When a newly opened scenario names an assignment that is not loaded yet, load it. This happens
   // after a reload, and when the user opens a link or a saved program.
   store.subscribe((state, before) => {
-    const address = state.preview !== before.preview && addressInRun(state);
+    const address = state.preview !== before.preview && currentAssignmentAddress(state);
     if (!address || address === state.program.assignment?.address) return;
     read(address).then((assignment) => {
-      if (address !== addressInRun(store.state())) return;
+      if (address !== currentAssignmentAddress(store.state())) return;
       select(assignment);
       if (store.state().view === INITIAL_STATE.view) program.showEditor();
     }, report);
@@ -69,7 +74,7 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
    */
   function restartAssignment(assignment, from) {
     const { start, cases } = assignment.content;
-    return program.openProgramText(start, within(cases[0].scenario, assignment), from);
+    return program.openProgramText(start, withAssignment(cases[0].scenario, assignment), from);
   }
 
   /**
@@ -93,6 +98,6 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
     openAssignment,
     restartAssignment,
     /** @param {string} text */
-    openAssignmentFile: (text) => openAssignment(addressOfSource(text), 'example', true),
+    openAssignmentFile: (text) => openAssignment(encodeAssignmentAddress(text), 'example', true),
   };
 }

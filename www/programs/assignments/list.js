@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { translated } from './address.js';
+import { inUserLanguage } from './address.js';
 
 /**
  * Renders a button for each built-in assignment.
@@ -16,6 +16,6 @@ export async function assignmentList({ shippedAssignments, openAssignment }, onO
     <p class="quiet">${t('assignment-list.intro')}</p>
     <p class="buttons">${all.map(
       ([name, { title }]) => html`<button data-assignment=${name}
-        @click=${() => openAssignment(name).then(onOpened)}>${translated(title)}</button>`,
+        @click=${() => openAssignment(name).then(onOpened)}>${inUserLanguage(title)}</button>`,
     )}</p>`;
 }

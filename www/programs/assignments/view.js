@@ -11,7 +11,7 @@ import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
 import { readSource } from '../../markdown/source.js';
 import { copyText } from '../../platform/browser.js';
 import { linkButton } from '../../ui/buttons.js';
-import { translated } from './address.js';
+import { inUserLanguage } from './address.js';
 import { isChecked } from '../checker/fault-model.js';
 import { showNotice } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
@@ -29,19 +29,22 @@ import { resultLine } from '../checker/view.js';
  * @param {string} text in Markdown
  */
 function taskText(text) {
-  const plain = (/** @type {Problem[]} */ problems) =>
+  const plainTask = (/** @type {Problem[]} */ problems) =>
     html`<p>${t('assignment-task-wrong')}</p>${problemList(problems)}
       <p class="assignment-plain">${text}</p>`;
   const { markdown, pictures, problems } = readSource(text);
-  if (problems.length > 0) return plain(problems);
-  const read = readMarkdown(markdown, pictures, (node, problem) =>
+  if (problems.length > 0) return plainTask(problems);
+  const parsedTask = readMarkdown(markdown, pictures, (node, problem) =>
     problems.push({ line: lineOf(node), problem }),
   );
-  if (problems.length > 0) return plain(problems);
-  const draw = () => renderMarkdown(read.tree.children);
+  if (problems.length > 0) return plainTask(problems);
+  const draw = () => renderMarkdown(parsedTask.tree.children);
   // Until the formulas are typeset, and if that cannot be loaded, they are shown in TeX.
-  const whole = typeset(read).then((wrong) => (wrong.length > 0 ? plain(wrong) : draw()), draw);
-  return until(whole, draw());
+  const typesetTask = typeset(parsedTask).then(
+    (formulaProblems) => (formulaProblems.length > 0 ? plainTask(formulaProblems) : draw()),
+    draw,
+  );
+  return until(typesetTask, draw());
 }
 
 /**
@@ -64,7 +67,7 @@ async function copyLink(address, { dispatch }) {
  */
 export function assignmentTask(assignment, store, { restartAssignment }) {
   const { address, content, isFromFile } = assignment;
-  const [title, task] = [content.title, content.task].map(translated);
+  const [title, task] = [content.title, content.task].map(inUserLanguage);
   /**
    * @param {string} name
    * @param {() => void} onClick
@@ -92,11 +95,11 @@ function resultText({ result, runs, unjudged, report, errors }, { budget }) {
  * @param {OpenAssignment} assignment
  * @param {Check} check
  */
-export function points({ content }, { grades, message }) {
+export function pointsLine({ content }, { grades, message }) {
   const hasPassed = grades.every((grade) => grade?.result === 'passed');
   const text = t('assignment-points', {
     points: sum(grades, (grade) => grade?.points),
-    max: sum(content.cases, (one) => one.points),
+    max: sum(content.cases, (testCase) => testCase.points),
   });
   return message || resultLine(hasPassed, text);
 }
@@ -112,29 +115,29 @@ export function assignmentCases({ content }, { state, dispatch }, { showCountere
   const grades = isChecked(state()) ? state().check.grades : [];
   /**
    * @param {Grade} grade
-   * @param {AssignmentCase} one
+   * @param {AssignmentCase} testCase
    */
-  function result(grade, one) {
+  function result(grade, testCase) {
     function show() {
       dispatch({ type: 'check', change: { report: grade.report } });
       showCounterexample();
     }
-    const text = resultText(grade, one);
+    const text = resultText(grade, testCase);
     return grade.report ? linkButton('show-case', text, show) : text;
   }
   /**
-   * @param {AssignmentCase} one
+   * @param {AssignmentCase} testCase
    * @param {number} index
    */
-  function item(one, index) {
+  function item(testCase, index) {
     const grade = grades.at(index);
     const verdict = grade ? (grade.result === 'passed' ? 'held' : 'violated') : 'open';
     return html`<li data-result=${grade?.result ?? 'unknown'}>
       <span class="check-${verdict}">${icons.verdict[verdict]}</span>
-      <details><summary><bdi>${translated(one.name)}</bdi></summary>
-        <pre>${one.model}\n${one.properties}</pre></details>
-      <span>${grade && result(grade, one)}</span>
-      <b>${grade?.points ?? '–'} / ${one.points}</b></li>`;
+      <details><summary><bdi>${inUserLanguage(testCase.name)}</bdi></summary>
+        <pre>${testCase.model}\n${testCase.properties}</pre></details>
+      <span>${grade && result(grade, testCase)}</span>
+      <b>${grade?.points ?? '–'} / ${testCase.points}</b></li>`;
   }
   return html`<ol class="assignment-cases" aria-label=${t('assignment-cases')}>
     ${content.cases.map(item)}</ol>`;

@@ -19,9 +19,9 @@ import { countValues } from '../../views/stage/dots/tally.js';
 /** @import { Data, Field, Tagged } from '../../trace/fields.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
 
-/** @typedef {ReturnType<typeof entryOf>} LogEntry */
-/** @typedef {ReturnType<typeof cardOf>} Card */
-/** @typedef {ReturnType<typeof tallyOf>} Tally */
+/** @typedef {ReturnType<typeof parseLogEntry>} LogEntry */
+/** @typedef {ReturnType<typeof buildCard>} Card */
+/** @typedef {ReturnType<typeof summarizeTally>} Tally */
 /**
  * @typedef {{ name: string, i?: number, head: string }} Row a row of a card's grid: the list in the
  *   field `name`, or row `i` of the table in that field
@@ -36,14 +36,14 @@ import { countValues } from '../../views/stage/dots/tally.js';
  * The field names under which programs usually keep their epoch, the number that grows with each
  * new leader.
  */
-const EPOCHS = ['term', 'view', 'ballot'];
+const EPOCH_FIELDS = ['term', 'view', 'ballot'];
 /** The values of a node's field `role` that mark the node as a leader. */
-const LEADERS = ['leader', 'primary', 'coordinator'];
+const LEADER_ROLES = ['leader', 'primary', 'coordinator'];
 /**
  * The fields of a node's state that have their own place on the node's card. Other fields are
  * listed as ordinary lines of name and value.
  */
-const PLACED = ['role', 'value', 'log', 'committed', 'quorum'];
+const SPECIAL_FIELDS = ['role', 'value', 'log', 'committed', 'quorum'];
 /**
  * A node's card shows at most this many tallies, which are fields that collect other nodes'
  * answers, such as votes.
@@ -52,9 +52,9 @@ export const TALLIES_MAX = 2;
 /**
  * The maximum length of a timer's name on a card. A longer one would overlap the field beside it.
  */
-const TIMER_MAX = 9;
+const TIMER_NAME_MAX = 9;
 /** A list is drawn as a row of cells up to this many items, each of up to this many characters. */
-const SMALL_MAX = 9;
+const ROW_SIZE_MAX = 9;
 /**
  * The letters of the values whose colours are borrowed for successive epochs (terms, views or
  * ballots).
@@ -67,16 +67,16 @@ const HUES = 'abcdeg';
  * @returns {string} the letter of the value that has this colour; `u` (neutral) if there is no
  *   epoch yet
  */
-export const hueOf = (epoch) =>
+export const epochHue = (epoch) =>
   epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
 
 /**
  * @param {Field[]} fields
  * @returns {number | null}
  */
-const epochIn = (fields) =>
+const findEpoch = (fields) =>
   /** @type {number | undefined} */ (
-    fields.find(([name, data]) => EPOCHS.includes(name) && Number.isInteger(data))?.[1]
+    fields.find(([name, data]) => EPOCH_FIELDS.includes(name) && Number.isInteger(data))?.[1]
   ) ?? null;
 
 /**
@@ -84,7 +84,7 @@ const epochIn = (fields) =>
  * @param {Data | undefined} data
  * @returns {string | null} the data if it is the letter of a value
  */
-export const letterIn = ({ header }, data) =>
+export const asValueLetter = ({ header }, data) =>
   typeof data === 'string' && data.length === 1 && header.values.includes(data) ? data : null;
 
 /**
@@ -92,7 +92,7 @@ export const letterIn = ({ header }, data) =>
  * command and whose first may be the epoch.
  * @param {Data} data
  */
-export function entryOf(data) {
+export function parseLogEntry(data) {
   const parts = /** @type {Tagged | null} */ (data)?.record?.map(([, one]) => one) ?? asArray(data);
   const command = parts.at(-1) ?? null;
   return {
@@ -116,7 +116,7 @@ export const entryText = ({ epoch, command }) => `${epoch ?? ''} ${command}`.tri
  * @param {Data} data
  * @returns {Map<Data, Data> | null} null if the field is not a tally
  */
-function answersIn(trace, data) {
+function parseAnswers(trace, data) {
   const { set, dict } = /** @type {Tagged | null} */ (data) ?? {};
   /** @type {[Data, Data][] | undefined} */
   const pairs = fieldHistory(trace).has('quorum') && set ? set.map((node) => [node, true]) : dict;
@@ -125,7 +125,7 @@ function answersIn(trace, data) {
       Number.isInteger(node) &&
       Number(node) >= 0 &&
       Number(node) < nonClientCount(trace.header) &&
-      (answer === null || typeof answer === 'boolean' || letterIn(trace, answer)),
+      (answer === null || typeof answer === 'boolean' || asValueLetter(trace, answer)),
   );
   return isTally ? new Map(pairs) : null;
 }
@@ -138,10 +138,10 @@ function answersIn(trace, data) {
  * @param {Map<string, Data>} fields
  * @param {string} name
  */
-function tallyOf(trace, fields, name) {
-  const given = answersIn(trace, fields.get(name) ?? null);
+function summarizeTally(trace, fields, name) {
+  const answerByNode = parseAnswers(trace, fields.get(name) ?? null);
   const answers = range(nonClientCount(trace.header)).map(
-    (node) => /** @type {Answer} */ (given?.get(node)),
+    (node) => /** @type {Answer} */ (answerByNode?.get(node)),
   );
   const values = countValues(answers.filter((answer) => typeof answer === 'string'));
   const others = answers.filter((answer) => answer === true || answer === null).length;
@@ -160,10 +160,10 @@ function entryNamed(name, fields) {
   const index = Number(/entry[ _](\d+)$/.exec(name)?.[1]);
   const data = asArray(fields.get('log') ?? [])[index - 1];
   if (data === undefined) return null;
-  const { epoch } = entryOf(data);
-  const epochName = EPOCHS.find((one) => epoch !== null && Number(fields.get(one)) > epoch);
+  const { epoch } = parseLogEntry(data);
+  const epochName = EPOCH_FIELDS.find((one) => epoch !== null && Number(fields.get(one)) > epoch);
   return {
-    hue: hueOf(epoch),
+    hue: epochHue(epoch),
     isCommitted: index <= Number(fields.get('committed')),
     /**
      * If the entry is from an earlier epoch than the node's current one, the entry's epoch as text,
@@ -180,40 +180,40 @@ function entryNamed(name, fields) {
  * @param {string} name
  * @param {Data | undefined} data
  */
-function lineOf(trace, name, data) {
-  const { hasLog, epochName } = formatOf(trace);
+function formatFieldLine(trace, name, data) {
+  const { hasLog, epochName } = cardFormat(trace);
   const [epoch, second, ...rest] = asArray(data ?? null);
   const isPair = epochName !== undefined && Number.isInteger(epoch) && rest.length === 0;
-  const value = hasLog ? null : letterIn(trace, isPair ? (second ?? data) : data);
+  const value = hasLog ? null : asValueLetter(trace, isPair ? (second ?? data) : data);
   const letter = value && valueStyle(value).letter + (isPair ? `, ${epochName} ${epoch}` : '');
   const text = letter ?? (data === undefined ? '' : shortText(data));
-  return { name, text, value, isEpoch: EPOCHS.includes(name) };
+  return { name, text, value, isEpoch: EPOCH_FIELDS.includes(name) };
 }
 
 /**
  * Determines which fields the node cards of a run show, and in which form. The result is derived
  * from the whole run, so that the cards' layout does not change during playback.
  */
-export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
+export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
   const history = fieldHistory(trace);
-  const free = [...history.keys()].filter((name) => !PLACED.includes(name));
-  const tallies = free.filter((name) =>
-    history.get(name)?.every(({ json }) => answersIn(trace, JSON.parse(json))),
+  const ordinaryFields = [...history.keys()].filter((name) => !SPECIAL_FIELDS.includes(name));
+  const tallies = ordinaryFields.filter((name) =>
+    history.get(name)?.every(({ json }) => parseAnswers(trace, JSON.parse(json))),
   );
-  const others = free.filter((name) => !tallies.includes(name));
-  const starts = (history.get('role') ?? [])
+  const others = ordinaryFields.filter((name) => !tallies.includes(name));
+  const initialRoles = (history.get('role') ?? [])
     .slice(0, nonClientCount(trace.header))
     .map(({ json }) => json);
-  const usual = greatest(groupBy(starts, String).values(), (same) => same.length);
+  const commonestRoles = greatest(groupBy(initialRoles, String).values(), (group) => group.length);
   const longestLog = greatest(history.get('log') ?? [], ({ json }) => json.length);
-  const entries = asArray(JSON.parse(longestLog?.json ?? '[]')).map(entryOf);
+  const entries = asArray(JSON.parse(longestLog?.json ?? '[]')).map(parseLogEntry);
   return {
     /**
      * The names of the fields that a card lists as ordinary lines, starting with the term, view or
      * ballot.
      */
-    names: sort(others, (name) => !EPOCHS.includes(name)),
-    epochName: others.find((name) => EPOCHS.includes(name)),
+    names: sort(others, (name) => !EPOCH_FIELDS.includes(name)),
+    epochName: others.find((name) => EPOCH_FIELDS.includes(name)),
     /**
      * The fields in `names` that a card reserves space for. Lists that no node has
      * at the start, such as a leader's bookkeeping, are left out.
@@ -230,11 +230,11 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
     /** The name of a timer that is too long for the cards, and is shown in the legend instead. */
     longTimer: range(trace.header.n)
       .map((id) => stateAt(trace, 0, id)?.timers[0]?.name ?? '')
-      .find((name) => name.length > TIMER_MAX),
+      .find((name) => name.length > TIMER_NAME_MAX),
     hasQuorum: history.has('quorum'),
     hasRole: history.has('role'),
     /** The role in which most nodes start. Other roles are emphasized. */
-    usualRole: usual ? shortText(JSON.parse(usual[0])) : '',
+    usualRole: commonestRoles ? shortText(JSON.parse(commonestRoles[0])) : '',
     /**
      * True if the nodes have a field `log`. Colours then represent terms, views or ballots;
      * otherwise they represent values.
@@ -248,7 +248,8 @@ export const formatOf = memoizeWeak((/** @type {Trace} */ trace) => {
 
 /** @type {(data: Data) => boolean} */
 const isRow = (data) =>
-  Array.isArray(data) && [data, ...data.map(shortText)].every(({ length }) => length <= SMALL_MAX);
+  Array.isArray(data) &&
+  [data, ...data.map(shortText)].every(({ length }) => length <= ROW_SIZE_MAX);
 
 /** @type {(items: Data[]) => number} the width in px of a column that can show each of the items */
 export const columnWidth = (items) =>
@@ -259,20 +260,20 @@ export const columnWidth = (items) =>
  * the tables first. Positions are labelled as nodes if there is always one for each node, and
  * otherwise by their index.
  */
-export const gridOf = memoizeWeak((/** @type {Trace} */ trace) => {
+export const cardGrid = memoizeWeak((/** @type {Trace} */ trace) => {
   /** @type {(all: Data[][]) => boolean} */
   const isByNode = (all) => all.every(({ length }) => length === trace.header.n);
   /** @type {(all: Data[][]) => string[]} */
-  const headsOf = (all) =>
+  const columnHeads = (all) =>
     range(max(all, ({ length }) => length) ?? 0).map((i) =>
       nodeLabel(isByNode(all) ? customNames(trace.header) : [], i),
     );
   /** @type {Row[]} */
   const rows = [];
-  const lists = formatOf(trace).needed.flatMap((name) => {
+  const lists = cardFormat(trace).needed.flatMap((name) => {
     const all = (fieldHistory(trace).get(name) ?? []).map(({ json }) => JSON.parse(json));
     if (all.flat().every(isRow)) {
-      rows.unshift(...headsOf(all).map((head, i) => ({ name, i, head: `${name} ${head}` })));
+      rows.unshift(...columnHeads(all).map((head, i) => ({ name, i, head: `${name} ${head}` })));
       return all.flat();
     }
     if (!all.every(isRow)) return [];
@@ -281,7 +282,7 @@ export const gridOf = memoizeWeak((/** @type {Trace} */ trace) => {
   });
   return {
     rows,
-    heads: headsOf(lists),
+    heads: columnHeads(lists),
     isByNode: isByNode(lists),
     headWidth: columnWidth(['about', ...rows.map(({ head }) => head)]),
   };
@@ -293,32 +294,32 @@ export const gridOf = memoizeWeak((/** @type {Trace} */ trace) => {
  * @param {Pick<Scene, 'trace' | 'index' | 'now'>} scene
  * @param {number} id
  */
-export function cardOf({ trace, index, now }, id) {
-  const { names, usualRole, hasLog, tallies, slots } = formatOf(trace);
+export function buildCard({ trace, index, now }, id) {
+  const { names, usualRole, hasLog, tallies, slots } = cardFormat(trace);
   const { fields = new Map(), timers = [] } = stateAt(trace, now, id) ?? {};
   const role = fields.has('role') ? shortText(fields.get('role')) : '';
   const decision = index.decision(now, id);
   const value = valueName(trace.header, decision ?? index.votes.held(now, id));
-  const epoch = epochIn([...fields]);
+  const epoch = findEpoch([...fields]);
   const [timer] = timers;
   return {
     fields,
     role,
-    isLeader: LEADERS.includes(role.toLowerCase()),
+    isLeader: LEADER_ROLES.includes(role.toLowerCase()),
     epoch,
-    standsOut: role !== '' && role !== usualRole,
-    hue: hasLog ? hueOf(epoch) : 'u',
-    lines: names.map((name) => lineOf(trace, name, fields.get(name))),
+    hasSpecialRole: role !== '' && role !== usualRole,
+    hue: hasLog ? epochHue(epoch) : 'u',
+    lines: names.map((name) => formatFieldLine(trace, name, fields.get(name))),
     tallies: tallies
       .filter((name) => fields.has(name))
       .slice(0, slots)
-      .map((name) => tallyOf(trace, fields, name)),
+      .map((name) => summarizeTally(trace, fields, name)),
     value:
       decision !== null || (fields.has('value') && trace.header.settings.problem !== 'custom')
         ? value
         : null,
     hasDecided: decision !== null,
-    log: asArray(fields.get('log') ?? []).map(entryOf),
+    log: asArray(fields.get('log') ?? []).map(parseLogEntry),
     committed: Number(fields.get('committed')) || 0,
     /** The next timer, and the fraction of its duration that remains. */
     timer: timer && {
@@ -334,10 +335,10 @@ export function cardOf({ trace, index, now }, id) {
  * @param {Trace} trace
  * @param {Field} field
  */
-function provenIn(trace, [, data]) {
+function provenValue(trace, [, data]) {
   const [value, ...others] = asArray(data).map((item) => {
-    const inner = new Map(/** @type {Tagged | null} */ (item)?.record);
-    return inner.has('signers') ? letterIn(trace, inner.get('value')) : null;
+    const itemFields = new Map(/** @type {Tagged | null} */ (item)?.record);
+    return itemFields.has('signers') ? asValueLetter(trace, itemFields.get('value')) : null;
   });
   return value && others.every((other) => other === value) ? value : null;
 }
@@ -348,10 +349,14 @@ function provenIn(trace, [, data]) {
  * @param {Field[]} fields
  * @returns {{name: string, epoch: number} | null}
  */
-function earlierIn(fields) {
+function findEarlierEpoch(fields) {
   for (const [field, data] of fields) {
     const [, name, kind] = /^(.+)_(.+)$/.exec(field) ?? [];
-    if (EPOCHS.includes(kind) && Number.isInteger(data) && Number(data) < (epochIn(fields) ?? 0))
+    if (
+      EPOCH_FIELDS.includes(kind) &&
+      Number.isInteger(data) &&
+      Number(data) < (findEpoch(fields) ?? 0)
+    )
       return { name, epoch: Number(data) };
   }
   return null;
@@ -362,23 +367,23 @@ function earlierIn(fields) {
  * @param {Trace} trace
  * @param {number} id
  */
-export function contentOf(trace, id) {
-  const { hasLog } = formatOf(trace);
+export function messageContent(trace, id) {
+  const { hasLog } = cardFormat(trace);
   const fields = fieldsOf(trace, id);
-  const epoch = epochIn(fields);
-  const proven = fields.map((field) => provenIn(trace, field)).find(Boolean) ?? null;
+  const epoch = findEpoch(fields);
+  const proven = fields.map((field) => provenValue(trace, field)).find(Boolean) ?? null;
   const value = sentValue(trace, id) ?? 'u';
-  const shown = value === 'u' ? proven : value;
+  const shownValue = value === 'u' ? proven : value;
   const answers = fields.filter(([, data]) => typeof data === 'boolean');
   const entries = hasLog ? fields.find(([name]) => name === 'entries')?.[1] : null;
   return {
     epoch,
     proven,
-    earlier: hasLog || value === 'u' ? null : earlierIn(fields),
-    value: shown,
-    hue: hasLog && epoch !== null ? hueOf(epoch) : (shown ?? 'u'),
+    earlier: hasLog || value === 'u' ? null : findEarlierEpoch(fields),
+    value: shownValue,
+    hue: hasLog && epoch !== null ? epochHue(epoch) : (shownValue ?? 'u'),
     /** Yes or no, if exactly one field is a Boolean. */
     answer: answers.length === 1 ? Boolean(answers[0][1]) : null,
-    entries: asArray(entries ?? []).map(entryOf),
+    entries: asArray(entries ?? []).map(parseLogEntry),
   };
 }

@@ -6,7 +6,7 @@ import { angleBetween, onCircle, pointAround, pointBetween } from '../../draw/po
 import { boxAround, centerOf, overlaps } from '../../draw/text-layout.js';
 import { normalize } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
-import { formatOf, gridOf, TALLIES_MAX } from './content.js';
+import { cardFormat, cardGrid, TALLIES_MAX } from './content.js';
 
 /** @import { Box, Point, Size } from '../../draw/pen.js' */
 /** @import { Route } from '../../views/stage/route.js' */
@@ -47,7 +47,7 @@ const TINY = { ...MEDIUM, width: 112, gap: { x: 16, y: 14 } };
  * The height in px that a card gives to a count of votes or similar answers: `full` with a row that
  * shows each node's answer, and `short` without.
  */
-export const TALLY = { full: 38, short: 17 };
+export const TALLY_HEIGHT = { full: 38, short: 17 };
 /**
  * With more nodes than this, the stage draws the nodes of a Python program as plain discs instead
  * of cards that show their state.
@@ -55,18 +55,18 @@ export const TALLY = { full: 38, short: 17 };
 export const CARDS_MAX = 9;
 /** The widths of a grid's cells in px. They ignore the content, so that a fault moves no card. */
 const CELL = { wide: 62, narrow: 24 };
-const LINES = { least: 2, most: 5 };
+const LINES = { min: 2, max: 5 };
 /**
  * The height in px to keep free above and below a node's card, for small labels such as "restart"
  * or a client's command.
  */
-export const TAG = 15;
+export const TAG_HEIGHT = 15;
 /**
  * The sideways offsets in px to try for a route's control point, from the straightest to the most
  * curved.
  */
-const BOWS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
-const SHARES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
+const BEND_OFFSETS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
+const ROUTE_SAMPLES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
 const FIGURES_MAX = 150;
 
 /**
@@ -75,7 +75,7 @@ const FIGURES_MAX = 150;
  * @returns {Box[]}
  */
 export const withTags = ({ boxes }) =>
-  boxes.map((box) => ({ ...box, y: box.y - TAG, height: box.height + 2 * TAG }));
+  boxes.map((box) => ({ ...box, y: box.y - TAG_HEIGHT, height: box.height + 2 * TAG_HEIGHT }));
 
 /**
  * Arranges the nodes in two columns. With an odd number, node 0 is centred above them.
@@ -158,8 +158,8 @@ function routeBetween(from, to, nodes, card, size) {
    * @param {Point} target
    */
   const edge = (node, target) => {
-    const share = Math.min(rx / Math.abs(target.x - node.x), ry / Math.abs(target.y - node.y));
-    return pointBetween(node, target, share);
+    const fraction = Math.min(rx / Math.abs(target.x - node.x), ry / Math.abs(target.y - node.y));
+    return pointBetween(node, target, fraction);
   };
   if (from === to) {
     const side = from.y < size.height / 2 ? 1 : -1;
@@ -168,8 +168,8 @@ function routeBetween(from, to, nodes, card, size) {
     return bentRoute({ x: from.x - 16, y }, bend, { x: from.x + 16, y });
   }
   const middle = pointBetween(edge(from, to), edge(to, from), 0.5);
-  const routes = BOWS.map((bow) => {
-    const bend = pointAround(middle, angleBetween(from, to) + Math.PI / 2, bow);
+  const routes = BEND_OFFSETS.map((offset) => {
+    const bend = pointAround(middle, angleBetween(from, to) + Math.PI / 2, offset);
     return bentRoute(edge(from, bend), bend, edge(to, bend));
   });
   const others = nodes
@@ -179,48 +179,50 @@ function routeBetween(from, to, nodes, card, size) {
     const spot = boxAround(point, 0);
     return overlaps({ x: 0, y: 0, ...size }, spot) && !others.some((box) => overlaps(box, spot));
   };
-  return routes.find(({ at }) => SHARES.every((share) => isFree(at(share)))) ?? routes[0];
+  return (
+    routes.find(({ at }) => ROUTE_SAMPLES.every((fraction) => isFree(at(fraction)))) ?? routes[0]
+  );
 }
 
 /**
- * Returns how many lines of fields and how many vote counts (`slots`) a node's card has (`own`),
- * and how many the layout reserves space for (`room`). An added fault can prevent some fields from
+ * Returns how many lines of fields and how many vote counts (`slots`) a node's card has (`actual`),
+ * and how many the layout reserves space for (`reserved`). An added fault can prevent some fields from
  * ever appearing. So that the cards do not move then, a program with a field `quorum` always gets
  * the maximum space, or space for at least one vote count if it has a log.
  * @param {Scene['trace']} trace
  */
-function contentsOf(trace) {
-  const { names, needed, hasRole, hasQuorum, hasLog, slots } = formatOf(trace);
+function contentSizes(trace) {
+  const { names, needed, hasRole, hasQuorum, hasLog, slots } = cardFormat(trace);
   const role = Number(hasRole);
   const beside = trace.header.program?.wake
     ? LARGE.beside
     : Math.min(LARGE.beside, names.length + role);
-  const lines = Math.min(Math.max(needed.length + role, beside, LINES.least), LINES.most);
-  const own = { lines, slots };
-  if (!hasQuorum) return { own, room: own };
-  const room = hasLog
+  const lines = Math.min(Math.max(needed.length + role, beside, LINES.min), LINES.max);
+  const actual = { lines, slots };
+  if (!hasQuorum) return { actual, reserved: actual };
+  const reserved = hasLog
     ? { lines, slots: Math.max(1, slots) }
-    : { lines: LINES.most, slots: TALLIES_MAX };
-  return { own, room };
+    : { lines: LINES.max, slots: TALLIES_MAX };
+  return { actual, reserved };
 }
 
 /**
  * The card formats to try, from the most detailed to the most compact.
- * @param {number} most the maximum number of lines
+ * @param {number} maxLines the maximum number of lines
  */
-function formsOf(most) {
-  const { full, short } = TALLY;
-  const fewer = Math.min(most, LINES.most - 1);
+function cardForms(maxLines) {
+  const { full, short } = TALLY_HEIGHT;
+  const fewerLines = Math.min(maxLines, LINES.max - 1);
   return [
-    { ...LARGE, lines: most, tally: full },
-    { ...LARGE, lines: fewer, tally: full },
-    { ...MEDIUM, lines: fewer, tally: full },
-    { ...SMALL, lines: fewer, tally: full },
-    { ...MEDIUM, lines: fewer, tally: short },
-    { ...SMALL, lines: fewer, tally: short },
-    { ...SMALL, lines: LINES.least, tally: short },
-    { ...TINY, lines: LINES.least, tally: short },
-    { ...TINY, lines: LINES.least, tally: 0 },
+    { ...LARGE, lines: maxLines, tally: full },
+    { ...LARGE, lines: fewerLines, tally: full },
+    { ...MEDIUM, lines: fewerLines, tally: full },
+    { ...SMALL, lines: fewerLines, tally: full },
+    { ...MEDIUM, lines: fewerLines, tally: short },
+    { ...SMALL, lines: fewerLines, tally: short },
+    { ...SMALL, lines: LINES.min, tally: short },
+    { ...TINY, lines: LINES.min, tally: short },
+    { ...TINY, lines: LINES.min, tally: 0 },
     { ...TINY, lines: 1, tally: 0 },
     { ...TINY, lines: 1, tally: 0, foot: 0 },
   ];
@@ -230,11 +232,11 @@ function formsOf(most) {
  * The card formats with a grid: first with lists and tables, and then with lists only.
  * @param {Scene['trace']} trace
  */
-function gridFormsOf(trace) {
-  const { rows: all, heads, headWidth } = gridOf(trace);
-  const { needed, hasRole } = formatOf(trace);
+function gridCardForms(trace) {
+  const { rows: all, heads, headWidth } = cardGrid(trace);
+  const { needed, hasRole } = cardFormat(trace);
   const others = needed.length + Number(hasRole) - all.filter(({ i }) => !i).length;
-  const lines = Math.max(others, trace.header.program?.wake ? LARGE.beside : LINES.least);
+  const lines = Math.max(others, trace.header.program?.wake ? LARGE.beside : LINES.min);
   return [all, all.filter(({ i }) => i === undefined)]
     .filter((rows) => rows.length > 0)
     .flatMap((rows) =>
@@ -246,7 +248,7 @@ function gridFormsOf(trace) {
       ].map((form) => {
         const cells = heads.length * form.cell;
         const width = Math.max(form.width, 2 * form.padding + headWidth + cells);
-        return { ...form, width, rows, lines, tally: TALLY.full };
+        return { ...form, width, rows, lines, tally: TALLY_HEIGHT.full };
       }),
     );
 }
@@ -257,25 +259,25 @@ function gridFormsOf(trace) {
  * @param {Scene['trace']} trace
  * @param {Box} area
  */
-function fit(trace, area) {
+function fitCards(trace, area) {
   const { n } = trace.header;
-  const { own, room } = contentsOf(trace);
-  const forms = [...gridFormsOf(trace), ...formsOf(room.lines)];
+  const { actual, reserved } = contentSizes(trace);
+  const forms = [...gridCardForms(trace), ...cardForms(reserved.lines)];
   /**
    * @param {(typeof forms)[number]} form
-   * @param {typeof own} content
+   * @param {typeof actual} content
    */
-  function sizeOf({ width, padding, line, lines, disc, tally, foot, rows }, content) {
+  function cardSize({ width, padding, line, lines, disc, tally, foot, rows }, content) {
     const head = Math.max(2 * disc + 4, line * Math.min(lines, content.lines) + 2);
-    const below = content.slots * tally + (formatOf(trace).hasFoot ? foot : 6);
+    const below = content.slots * tally + (cardFormat(trace).hasFoot ? foot : 6);
     const grid = rows.length && (rows.length + 1) * line;
     return { width, height: 2 * padding + head + grid + below };
   }
-  const arrangements = forms.map((form) => arrange(n, area, sizeOf(form, room), form.gap));
+  const arrangements = forms.map((form) => arrange(n, area, cardSize(form, reserved), form.gap));
   const form = forms[arrangements.findIndex(Boolean)] ?? forms[forms.length - 1];
-  const card = sizeOf(form, own);
+  const card = cardSize(form, actual);
   const nodes = arrangements.find(Boolean) ?? stretch(inColumns(n), area, card);
-  return { nodes, card, form: { ...form, lines: Math.min(form.lines, own.lines) } };
+  return { nodes, card, form: { ...form, lines: Math.min(form.lines, actual.lines) } };
 }
 
 /**
@@ -285,8 +287,13 @@ function fit(trace, area) {
  */
 export function layOut({ trace }, size) {
   const margin = Math.max(10, size.width / 40);
-  const area = { x: margin, y: TAG, width: size.width - 2 * margin, height: size.height - 2 * TAG };
-  const { nodes, card, form } = fit(trace, area);
+  const area = {
+    x: margin,
+    y: TAG_HEIGHT,
+    width: size.width - 2 * margin,
+    height: size.height - 2 * TAG_HEIGHT,
+  };
+  const { nodes, card, form } = fitCards(trace, area);
   return {
     nodes,
     card,

@@ -6,19 +6,19 @@ import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, asArray, stateAt } from '../../trace/node-state.js';
 import { earlierFirst } from '../../trace/time.js';
-import { entryOf } from './content.js';
+import { parseLogEntry } from './content.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Data } from '../../trace/fields.js' */
 /** @import { Run } from '../../trace/run.js' */
 
-const FIELDS = ['log', 'committed'];
+const LOG_FIELDS = ['log', 'committed'];
 
 /**
  * Whether the program has the fields `log` and `committed`.
  * @param {Trace} trace
  */
-export const isReplicatedLog = (trace) => FIELDS.every((name) => fieldHistory(trace).has(name));
+export const isReplicatedLog = (trace) => LOG_FIELDS.every((name) => fieldHistory(trace).has(name));
 
 const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   /**
@@ -30,8 +30,10 @@ const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
    * The tick at which each command first appeared in a log.
    * @type {Map<string, number>}
    */
-  const appended = new Map();
-  const changes = FIELDS.flatMap((name) => fieldHistory(trace).get(name) ?? []).sort(earlierFirst);
+  const appendTicks = new Map();
+  const changes = LOG_FIELDS.flatMap((name) => fieldHistory(trace).get(name) ?? []).sort(
+    earlierFirst,
+  );
   /** @type {Record<string, Data>[]} */
   const states = [];
   // Look at a node only after all its changes of one tick.
@@ -41,12 +43,12 @@ const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
     for (const { name, json } of all) state[name] = JSON.parse(json);
     if (index.faults.byzantine(tick, node)) continue;
     asArray(state.log ?? []).forEach((entry, i) => {
-      const { command } = entryOf(entry);
-      if (!appended.has(command)) appended.set(command, tick);
+      const { command } = parseLogEntry(entry);
+      if (!appendTicks.has(command)) appendTicks.set(command, tick);
       if (i < Number(state.committed)) commits[i] ??= { tick, command };
     });
   }
-  return { commits, appended };
+  return { commits, appendTicks };
 });
 
 /**
@@ -55,7 +57,7 @@ const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
  * @param {number} tick
  * @returns {number}
  */
-export const committedBy = (run, tick) =>
+export const committedCount = (run, tick) =>
   logHistory(run).commits.filter((one) => one.tick <= tick).length;
 
 /**
@@ -65,13 +67,13 @@ export const committedBy = (run, tick) =>
  * @param {string} command
  * @returns {'committed' | 'lost' | 'open'} `lost` if it was in a log but no log has it any more
  */
-export function fateOf(run, tick, command) {
-  const { commits, appended } = logHistory(run);
+export function commandStatus(run, tick, command) {
+  const { commits, appendTicks } = logHistory(run);
   if (commits.some((one) => one.command === command && one.tick <= tick)) return 'committed';
-  const hasIt = (/** @type {number} */ node) =>
+  const hasCommand = (/** @type {number} */ node) =>
     asArray(stateAt(run.trace, tick, node)?.fields.get('log') ?? []).some(
-      (entry) => entryOf(entry).command === command,
+      (entry) => parseLogEntry(entry).command === command,
     );
-  const wasAppended = (appended.get(command) ?? Infinity) <= tick;
-  return wasAppended && !range(run.trace.header.n).some(hasIt) ? 'lost' : 'open';
+  const wasAppended = (appendTicks.get(command) ?? Infinity) <= tick;
+  return wasAppended && !range(run.trace.header.n).some(hasCommand) ? 'lost' : 'open';
 }

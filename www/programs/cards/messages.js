@@ -15,7 +15,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
 import { nodeLabel } from '../../ui/names.js';
 import { transitProgress, reachedFraction, routeOf } from '../../views/stage/messages.js';
-import { contentOf, formatOf } from './content.js';
+import { messageContent, cardFormat } from './content.js';
 import { withTags } from './layout.js';
 import { drawEntry, tagBoxes } from './nodes.js';
 
@@ -32,15 +32,15 @@ const ENTRIES_MAX = 2;
  * On a stage at least this wide, in px, a message's label spells out "term 2" (or view, or ballot)
  * instead of only the number.
  */
-const WORDS_FROM = 800;
+const EPOCH_NAME_WIDTH_MIN = 800;
 /** The radius of the mark of a lost message. */
-const LOSS = 7.5;
+const LOSS_MARK_RADIUS = 7.5;
 /**
  * If the mark of a lost message would overlap something, it is moved along the message's route by
  * these fractions of the route, in order.
  */
 const LOSS_SHIFTS = [0, 0.04, -0.04, 0.08, -0.08, 0.16, -0.16, 0.3];
-const SHARES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
+const ROUTE_SAMPLES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
 /**
  * A message's label normally moves only along the part of its route where it covers no card. If
  * that part is a smaller fraction of the route than this, the label would seem to stand still, so
@@ -60,8 +60,8 @@ const LOSS_MS = 600;
  * @param {number} id
  */
 function createLabel({ trace, index, names }, { size }, id) {
-  const content = contentOf(trace, id);
-  const { hasLog, epochName } = formatOf(trace);
+  const content = messageContent(trace, id);
+  const { hasLog, epochName } = cardFormat(trace);
   const { epoch, proven, earlier, value } = content;
   const signers = index.signers(id).map((node) => nodeLabel(names, node));
   const text = [
@@ -70,7 +70,7 @@ function createLabel({ trace, index, names }, { size }, id) {
     !hasLog &&
       !proven &&
       epoch !== null &&
-      `(${size.width >= WORDS_FROM && epochName ? `${epochName} ` : ''}${epoch})`,
+      `(${size.width >= EPOCH_NAME_WIDTH_MIN && epochName ? `${epochName} ` : ''}${epoch})`,
     earlier &&
       value &&
       `· ${truncate(earlier.name, KIND_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
@@ -80,8 +80,8 @@ function createLabel({ trace, index, names }, { size }, id) {
     .join(' ');
   const entries = content.entries.slice(-ENTRIES_MAX);
   const textEnd = LABEL.start + textWidth(text, TEXT_MIN, 700) + 8;
-  const more = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
-  return { ...content, text, entries, textEnd, width: textEnd + more + 8 };
+  const extraWidth = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
+  return { ...content, text, entries, textEnd, width: textEnd + extraWidth + 8 };
 }
 
 /**
@@ -89,15 +89,15 @@ function createLabel({ trace, index, names }, { size }, id) {
  * on which the label covers no card.
  * @type {(layout: CardLayout) => {labels: ReturnType<typeof createLabel>[], spans: number[][]}}
  */
-const cacheOf = memoizeWeak(() => ({ labels: [], spans: [] }));
+const labelCache = memoizeWeak(() => ({ labels: [], spans: [] }));
 
 /**
  * @param {Scene} scene
  * @param {CardLayout} layout
  * @param {number} id
  */
-const labelOf = (scene, layout, id) =>
-  (cacheOf(layout).labels[id] ??= createLabel(scene, layout, id));
+const cachedLabel = (scene, layout, id) =>
+  (labelCache(layout).labels[id] ??= createLabel(scene, layout, id));
 
 /**
  * The box of a message's label, kept within the stage's width.
@@ -107,10 +107,11 @@ const labelOf = (scene, layout, id) =>
  * @returns {Box}
  */
 export function messageBox(scene, layout, { id, x, y }) {
-  const half = labelOf(scene, layout, id).width / 2;
+  const half = cachedLabel(scene, layout, id).width / 2;
   // Shift the label of a message that a partition stops, to leave space for its cross.
-  const aside = reachedFraction(scene, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
-  const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + aside };
+  const sidewaysShift =
+    reachedFraction(scene, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
+  const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + sidewaysShift };
   return boxAround(center, half, LABEL.height / 2);
 }
 
@@ -123,11 +124,11 @@ export function messageBox(scene, layout, { id, x, y }) {
  */
 function freeSpan(scene, layout, id) {
   const { at } = routeOf(scene, layout, id);
-  const free = SHARES.filter((share) => {
-    const label = messageBox(scene, layout, { id, ...at(share) });
+  const freeFractions = ROUTE_SAMPLES.filter((fraction) => {
+    const label = messageBox(scene, layout, { id, ...at(fraction) });
     return !layout.boxes.some((box) => overlaps(box, label));
   });
-  const span = [free[0], free[free.length - 1]];
+  const span = [freeFractions[0], freeFractions[freeFractions.length - 1]];
   return span[1] - span[0] >= SPAN_MIN ? span : [0, 1];
 }
 
@@ -138,8 +139,8 @@ function freeSpan(scene, layout, id) {
  * @param {CardLayout} layout
  * @param {number} id
  */
-export function shareOf(scene, layout, id) {
-  const [start, end] = (cacheOf(layout).spans[id] ??= freeSpan(scene, layout, id));
+export function routeFraction(scene, layout, id) {
+  const [start, end] = (labelCache(layout).spans[id] ??= freeSpan(scene, layout, id));
   return Math.min(start + (end - start) * transitProgress(scene, id), reachedFraction(scene, id));
 }
 
@@ -150,7 +151,7 @@ export function shareOf(scene, layout, id) {
  */
 function isStopped(scene, layout, id) {
   const reach = reachedFraction(scene, id);
-  return reach < 1 && shareOf(scene, layout, id) >= reach;
+  return reach < 1 && routeFraction(scene, layout, id) >= reach;
 }
 
 /**
@@ -181,10 +182,13 @@ function drawAnswer(pen, isYes) {
  * @param {Box} box
  */
 export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
-  const { hue, text, textEnd, answer, entries, width } = labelOf(frame, frame.layout, id);
+  const { hue, text, textEnd, answer, entries, width } = cachedLabel(frame, frame.layout, id);
   pen.group({ x: box.x, y: centerOf(box).y }, () => {
-    const outline = (by = 0) =>
-      addRoundedRect(pen, boxAround({ x: width / 2, y: 0 }, width / 2 + by, LABEL.height / 2 + by));
+    const outline = (margin = 0) =>
+      addRoundedRect(
+        pen,
+        boxAround({ x: width / 2, y: 0 }, width / 2 + margin, LABEL.height / 2 + margin),
+      );
     if (isHighlighted) outline(4).paint('halo');
     outline().paint(isFalse ? 'message-lie' : `message.${hue}`);
     pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `value-text.${hue}`);
@@ -203,11 +207,12 @@ export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
  * @param {CardFrame} frame
  */
 export function drawDots(pen, frame) {
-  const taken = frame.messages.flatMap(({ box }) => box ?? []);
+  const occupiedBoxes = frame.messages.flatMap(({ box }) => box ?? []);
   for (const { id, x, y, box } of frame.messages) {
-    const own = boxAround({ x, y }, 10, 7.5);
-    if (box || isStopped(frame, frame.layout, id) || !placeLabel([own], taken)) continue;
-    const { hue, answer, value } = labelOf(frame, frame.layout, id);
+    const envelopeBox = boxAround({ x, y }, 10, 7.5);
+    if (box || isStopped(frame, frame.layout, id) || !placeLabel([envelopeBox], occupiedBoxes))
+      continue;
+    const { hue, answer, value } = cachedLabel(frame, frame.layout, id);
     const isFree =
       value && !withTags(frame.layout).some((card) => overlaps(boxAround({ x, y }, 6), card));
     pen.group({ x, y, data: { message: id } }, () => {
@@ -227,16 +232,17 @@ export function drawDots(pen, frame) {
 export function drawRoutes(pen, frame) {
   const isCrowded = frame.messages.length > ARROWS_MAX;
   /** @param {{ id: number, route: Route }} message */
-  const wayOf = ({ id, route }) =>
+  const travelledPath = ({ id, route }) =>
     reachedFraction(frame, id) < 1
       ? { from: route.from, to: route.at(reachedFraction(frame, id)) }
       : route;
-  for (const loss of lossesOf(frame, frame.layout)) addPath(pen, wayOf(loss)).paint('route-lost');
+  for (const loss of placeLossMarks(frame, frame.layout))
+    addPath(pen, travelledPath(loss)).paint('route-lost');
   for (const { id, route, isFalse, isRelated } of frame.messages) {
-    const { hue } = labelOf(frame, frame.layout, id);
+    const { hue } = cachedLabel(frame, frame.layout, id);
     const style = isFalse ? 'lie' : `message-route.${hue}`;
     pen.group({ opacity: isCrowded && !isRelated && !isFalse ? 0.3 : 1 }, () =>
-      drawArrow(pen, wayOf({ id, route }), style),
+      drawArrow(pen, travelledPath({ id, route }), style),
     );
   }
 }
@@ -246,7 +252,7 @@ export function drawRoutes(pen, frame) {
  * @param {Pen} pen
  */
 export function drawLoss(pen) {
-  pen.ellipse(0, 0, LOSS).paint('plate.t');
+  pen.ellipse(0, 0, LOSS_MARK_RADIUS).paint('plate.t');
   drawCross(pen, 3, 'sign-light');
 }
 
@@ -256,7 +262,7 @@ export function drawLoss(pen) {
  * @param {Scene} scene
  * @param {CardLayout} layout
  */
-export function lossesOf(scene, layout) {
+export function placeLossMarks(scene, layout) {
   const { trace, index, now } = scene;
   const { to } = trace.messages;
   /** @type {{id: number, route: Route, box: Box}[]} */
@@ -267,9 +273,12 @@ export function lossesOf(scene, layout) {
     const route = routeOf(scene, layout, id);
     const reach = reachedFraction(scene, id);
     const card = withTags(layout)[to[id]];
-    const isClear = (/** @type {number} */ share) => !overlaps(card, boxAround(route.at(share), 5));
-    const end = reach < 1 ? reach : (SHARES.findLast(isClear) ?? 1);
-    const boxes = LOSS_SHIFTS.map((shift) => boxAround(route.at(clamp(end + shift, 0, 1)), LOSS));
+    const isClear = (/** @type {number} */ fraction) =>
+      !overlaps(card, boxAround(route.at(fraction), 5));
+    const end = reach < 1 ? reach : (ROUTE_SAMPLES.findLast(isClear) ?? 1);
+    const boxes = LOSS_SHIFTS.map((shift) =>
+      boxAround(route.at(clamp(end + shift, 0, 1)), LOSS_MARK_RADIUS),
+    );
     const others = [
       ...layout.boxes,
       ...tagBoxes(scene, layout),
@@ -287,6 +296,6 @@ export function lossesOf(scene, layout) {
  * @param {CardFrame} frame
  */
 export function drawLosses(pen, frame) {
-  for (const { id, box } of lossesOf(frame, frame.layout))
+  for (const { id, box } of placeLossMarks(frame, frame.layout))
     pen.group({ ...centerOf(box), data: { undelivered: id } }, drawLoss);
 }

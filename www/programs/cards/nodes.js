@@ -21,9 +21,17 @@ import { literalOf, valueName } from '../../trace/votes.js';
 import { nodeLabel } from '../../ui/names.js';
 import { drawCheck } from '../../views/stage/dots/nodes.js';
 import { faultKind, highlightStyle, isCrashed } from '../../views/stage/scene.js';
-import { cardOf, columnWidth, entryText, formatOf, gridOf, hueOf, letterIn } from './content.js';
-import { TAG, TALLY } from './layout.js';
-import { fateOf, isReplicatedLog } from './logs.js';
+import {
+  buildCard,
+  columnWidth,
+  entryText,
+  cardFormat,
+  cardGrid,
+  epochHue,
+  asValueLetter,
+} from './content.js';
+import { TAG_HEIGHT, TALLY_HEIGHT } from './layout.js';
+import { commandStatus, isReplicatedLog } from './logs.js';
 import { drawTally } from './tallies.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
@@ -46,20 +54,20 @@ const SEGMENTS = 48;
  * After an event from the schedule, such as a restart, the node's card shows a small label for this
  * long, in real milliseconds at speed 1x.
  */
-const EVENT_MS = 2500;
-const EVENTS = ['request', 'fire_early', 'restart'];
+const EVENT_TAG_MS = 2500;
+const TAGGED_EVENTS = ['request', 'fire_early', 'restart'];
 
 /**
  * The centre of the disc with the node's name.
  * @param {Form} form
  */
-const discOf = ({ padding, disc }) => ({ x: padding + 1.25 * disc, y: padding + disc });
+const discCenter = ({ padding, disc }) => ({ x: padding + 1.25 * disc, y: padding + disc });
 
 /**
  * The x at which the lines beside the disc begin.
  * @param {Form} form
  */
-const indentOf = ({ padding, disc }) => padding + 3 * disc;
+const textIndent = ({ padding, disc }) => padding + 3 * disc;
 
 /**
  * Draws the cards of all nodes.
@@ -80,14 +88,14 @@ export function drawCards(pen, frame) {
 function drawCard(pen, frame, id) {
   const { form } = frame.layout;
   const { width, height } = frame.layout.card;
-  const card = cardOf(frame, id);
+  const card = buildCard(frame, id);
   const crashed = isCrashed(frame, id);
   const fault = faultKind(frame, id);
-  const outline = (/** @type {number} */ by) =>
+  const outline = (/** @type {number} */ margin) =>
     addRoundedRect(
       pen,
-      { x: -by, y: -by, width: width + 2 * by, height: height + 2 * by },
-      form.padding + 3 + by,
+      { x: -margin, y: -margin, width: width + 2 * margin, height: height + 2 * margin },
+      form.padding + 3 + margin,
     );
   const highlight = highlightStyle(frame, 'node', id);
   if (highlight) outline(5).paint(highlight);
@@ -101,15 +109,15 @@ function drawCard(pen, frame, id) {
   if (crashed) {
     // If the program has no field `role`, the card's first line shows another field, so put the
     // label "crashed" above that line instead of over it.
-    const y = formatOf(frame.trace).hasRole ? 0 : -form.line;
+    const y = cardFormat(frame.trace).hasRole ? 0 : -form.line;
     pen.group({ y, data: { crashed: id } }, () =>
       drawRole(pen, form, t('stage-crashed'), 'plate.t'),
     );
-  } else if (card.role) drawRoleOf(pen, form, card);
+  } else if (card.role) drawCardRole(pen, form, card);
   if (fault === 'byzantine') pen.group({ x: width - 2, y: height - 4 }, drawMask);
   if (fault === 'crash' && !crashed) outline(-3).paint('may-crash');
-  drawEvent(pen, frame, id);
-  drawClient(pen, frame, id);
+  drawEventTag(pen, frame, id);
+  drawCommandTag(pen, frame, id);
 }
 
 /**
@@ -120,7 +128,7 @@ function drawCard(pen, frame, id) {
  * @param {Card} card
  */
 function drawLowerPart(pen, frame, card) {
-  const { hasLog, hasFoot, slots } = formatOf(frame.trace);
+  const { hasLog, hasFoot, slots } = cardFormat(frame.trace);
   const { padding, foot, tally } = frame.layout.form;
   const { height } = frame.layout.card;
   const width = frame.layout.card.width - 2 * padding;
@@ -129,7 +137,7 @@ function drawLowerPart(pen, frame, card) {
   card.tallies.slice(0, tally && slots).forEach((one, i) => {
     const data = { tally: one.name, count: one.count };
     pen.group({ x: padding, y: bottom - (slots - i) * tally, data }, () =>
-      drawTally(pen, one, width, tally === TALLY.full),
+      drawTally(pen, one, width, tally === TALLY_HEIGHT.full),
     );
   });
   // If the card has no room at the bottom for a log or value, a decision is drawn across the card's
@@ -153,10 +161,10 @@ function drawLowerPart(pen, frame, card) {
 function drawGrid(pen, { trace, layout }, { fields }, bottom) {
   const { rows, line, width, padding } = layout.form;
   if (rows.length === 0) return;
-  const { heads, isByNode, headWidth } = gridOf(trace);
+  const { heads, isByNode, headWidth } = cardGrid(trace);
   const pitch = (width - 2 * padding - headWidth) / heads.length;
   const xOf = (/** @type {number} */ column) => padding + headWidth + (column + 0.5) * pitch;
-  const shortened = (/** @type {string} */ text) =>
+  const shortenForCell = (/** @type {string} */ text) =>
     columnWidth([text]) <= pitch + 4
       ? text
       : text === 'unknown'
@@ -165,21 +173,21 @@ function drawGrid(pen, { trace, layout }, { fields }, bottom) {
   let y = bottom - rows.length * line;
   pen.rect(padding, y - 14, width - 2 * padding, 1.5).paint('ground');
   pen.text(t(isByNode ? 'stage-card.about' : 'stage-card.index'), padding, y, 'note');
-  heads.forEach((head, j) => pen.text(shortened(head), xOf(j), y, 'axis-text'));
+  heads.forEach((head, j) => pen.text(shortenForCell(head), xOf(j), y, 'axis-text'));
   for (const { name, i, head } of rows) {
     y += line;
     pen.text(head, padding, y, 'note');
     /** @type {Data[] | undefined} */
     const items = i === undefined ? fields.get(name) : fields.get(name)?.[i];
     items?.forEach((item, j) => {
-      const value = letterIn(trace, item);
+      const value = asValueLetter(trace, item);
       const text = value?.toUpperCase() ?? shortText(item ?? '');
       const code = trace.header.values.indexOf(dataText(item));
       const hue = value ?? valueName(trace.header, code) ?? 'u';
       const isFilled = i === undefined && text;
       const box = boxAround({ x: xOf(j), y: y - 4 }, pitch / 2 - 1, line / 2 - 1);
       addRoundedRect(pen, box, 4).paint(isFilled ? `plate.${hue}` : 'ground');
-      pen.text(shortened(text), xOf(j), y, isFilled ? 'cell-text' : `value-text.${hue}`);
+      pen.text(shortenForCell(text), xOf(j), y, isFilled ? 'cell-text' : `value-text.${hue}`);
     });
   }
 }
@@ -195,7 +203,7 @@ function drawCommand(pen, { run, now, layout: { form } }, id) {
   drawRole(pen, form, t('spacetime-client'), 'plate.u');
   const command = commandsUpTo(run, id, now).at(-1);
   if (!command || lines < 2) return;
-  const space = width - padding - (beside > 1 ? indentOf(form) : padding);
+  const space = width - padding - (beside > 1 ? textIndent(form) : padding);
   const text = shortenToFit(commandText(command, now), space, TEXT_MIN, 700);
   pen.text(text, width - padding, padding + 2 * line, 'card-field.u');
 }
@@ -204,15 +212,15 @@ function drawCommand(pen, { run, now, layout: { form } }, id) {
  * Draws a timer as a ring that empties as its time runs out.
  * @param {Pen} pen
  * @param {number} r
- * @param {number} left the remaining fraction, from 0 to 1
+ * @param {number} remaining the remaining fraction, from 0 to 1
  */
-export function drawTimer(pen, r, left) {
+export function drawTimer(pen, r, remaining) {
   const width = r / 4.5;
   pen.ellipse(0, 0, r).paint('timer-track', { width });
   pen.move(0, -r);
-  const steps = Math.ceil(SEGMENTS * left);
+  const steps = Math.ceil(SEGMENTS * remaining);
   for (let i = 1; i <= steps; i++) {
-    const angle = (2 * Math.PI * left * i) / steps;
+    const angle = (2 * Math.PI * remaining * i) / steps;
     pen.line(r * Math.sin(angle), -r * Math.cos(angle));
   }
   pen.paint('hairline', { width });
@@ -229,8 +237,13 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
   const isShort = name.length <= NAME_MAX;
   // A longer name goes above the card, leaving space for a leader's crown.
   if (!isShort)
-    pen.text(shortenToFit(name, form.width - indentOf(form), TEXT_MIN), indentOf(form), -4, 'note');
-  pen.group(discOf(form), () => {
+    pen.text(
+      shortenToFit(name, form.width - textIndent(form), TEXT_MIN),
+      textIndent(form),
+      -4,
+      'note',
+    );
+  pen.group(discCenter(form), () => {
     if (timer) drawTimer(pen, form.disc, timer.left);
     else pen.ellipse(0, 0, form.disc).paint('timer-track', { width: 1.5 });
     drawCenteredText(
@@ -241,9 +254,9 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
       Math.max(TEXT_MIN, form.disc),
     );
     const hasRoom = form.beside > 1 && form.lines >= form.beside;
-    if (timer && timer.name !== formatOf(trace).longTimer && hasRoom)
+    if (timer && timer.name !== cardFormat(trace).longTimer && hasRoom)
       pen.text(
-        shortenToFit(timer.name, indentOf(form) - 4, TEXT_MIN),
+        shortenToFit(timer.name, textIndent(form) - 4, TEXT_MIN),
         0,
         form.disc + 15,
         'axis-text',
@@ -258,7 +271,7 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
  * @param {string} plate the style name of the background
  */
 function drawRole(pen, form, text, plate, ink = 'cell-text') {
-  const x = indentOf(form);
+  const x = textIndent(form);
   const box = { x, y: form.padding - 1, width: form.width - form.padding - x, height: form.line };
   addRoundedRect(pen, box, 6).paint(plate);
   drawCenteredText(pen, shortenToFit(text, box.width, TEXT_MIN, 700), centerOf(box), ink, 12.5);
@@ -269,11 +282,11 @@ function drawRole(pen, form, text, plate, ink = 'cell-text') {
  * @param {Form} form
  * @param {Card} card
  */
-function drawRoleOf(pen, form, { role, isLeader, standsOut, hue }) {
+function drawCardRole(pen, form, { role, isLeader, hasSpecialRole, hue }) {
   if (isLeader) {
     drawRole(pen, form, role, `plate.${hue}`);
-    pen.group({ x: discOf(form).x, y: form.padding - 3 }, drawCrown);
-  } else if (standsOut) drawRole(pen, form, role, `plate-outline.${hue}`, `value-text.${hue}`);
+    pen.group({ x: discCenter(form).x, y: form.padding - 3 }, drawCrown);
+  } else if (hasSpecialRole) drawRole(pen, form, role, `plate-outline.${hue}`, `value-text.${hue}`);
   else drawRole(pen, form, role, 'ground', 'card-role');
 }
 
@@ -284,12 +297,12 @@ function drawRoleOf(pen, form, { role, isLeader, standsOut, hue }) {
  * @param {Card} card
  */
 function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
-  const first = Number(formatOf(trace).hasRole);
-  const inGrid = form.rows.length > 0 ? gridOf(trace).rows : [];
+  const first = Number(cardFormat(trace).hasRole);
+  const inGrid = form.rows.length > 0 ? cardGrid(trace).rows : [];
   const others = lines.filter(({ name }) => !inGrid.some((row) => row.name === name));
   others.slice(0, form.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
     if (text === '') return;
-    const left = i + first < form.beside ? indentOf(form) : form.padding;
+    const left = i + first < form.beside ? textIndent(form) : form.padding;
     const right = form.width - form.padding;
     const y = form.padding + (i + first) * form.line + 15;
     if (isEpoch && text.length <= 4) {
@@ -303,15 +316,15 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
       pen.text(text, right, y, 'card-field.u');
       return;
     }
-    const forValue = Math.max(space / 2, space - textWidth(name, TEXT_MIN));
-    const shown = shortenToFit(text, forValue, TEXT_MIN, 700);
+    const valueWidth = Math.max(space / 2, space - textWidth(name, TEXT_MIN));
+    const shownText = shortenToFit(text, valueWidth, TEXT_MIN, 700);
     pen.text(
-      shortenToFit(name, space - textWidth(shown, TEXT_MIN, 700), TEXT_MIN),
+      shortenToFit(name, space - textWidth(shownText, TEXT_MIN, 700), TEXT_MIN),
       left,
       y,
       'note',
     );
-    pen.text(shown, right, y, `card-field.${value ?? 'u'}`);
+    pen.text(shownText, right, y, `card-field.${value ?? 'u'}`);
   });
 }
 
@@ -324,7 +337,7 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
  * @param {boolean} isCommitted
  */
 export function drawEntry(pen, box, entry, isCommitted) {
-  const hue = hueOf(entry.epoch);
+  const hue = epochHue(entry.epoch);
   const size = Math.max(TEXT_MIN, box.height / 2 + 1);
   addRoundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'plate-outline'}.${hue}`);
   const text = shortenToFit(entryText(entry), box.width + 2, size, 700);
@@ -341,17 +354,18 @@ export function drawEntry(pen, box, entry, isCommitted) {
  * @param {Size} size
  */
 function drawLog(pen, { trace }, { log, committed }, { width, height }) {
-  const least = formatOf(trace).entryLength <= 3 ? CELL.short : CELL.long;
+  const minCellWidth = cardFormat(trace).entryLength <= 3 ? CELL.short : CELL.long;
   const left = width >= LOG_TITLE + 4 * CELL.short ? LOG_TITLE : 0;
-  const cells = Math.floor((width - left) / least);
+  const cells = Math.floor((width - left) / minCellWidth);
   const pitch = (width - left + 3) / cells;
   const baseline = height / 2 + 4;
   if (left > 0) pen.text(t('stage-log.title'), 0, baseline, 'note');
-  const skipped = Math.max(0, log.length - cells);
+  const skippedCount = Math.max(0, log.length - cells);
   for (let cell = 0; cell < cells; cell++) {
     const box = { x: left + cell * pitch, y: 0, width: pitch - 3, height };
-    const at = skipped + cell;
-    if (skipped > 0 && cell === 0) pen.text(`+${at + 1}`, centerOf(box).x, baseline, 'card-role');
+    const at = skippedCount + cell;
+    if (skippedCount > 0 && cell === 0)
+      pen.text(`+${at + 1}`, centerOf(box).x, baseline, 'card-role');
     else if (at >= log.length) addRoundedRect(pen, box, 4).paint('ground');
     else {
       const data = { entry: at + 1, committed: String(at < committed) };
@@ -372,11 +386,11 @@ function drawValue(pen, { value, hasDecided }, { width, height }) {
   const text = t(hasDecided ? 'stage-card.decided' : 'stage-card.holds', { value: letter });
   addRoundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'plate-outline'}.${value}`);
   const size = Math.max(TEXT_MIN, height / 2 + 1);
-  const free = width - textWidth(text, size, 700);
-  if (!literalOf(value) && free > 2 * height)
+  const spareWidth = width - textWidth(text, size, 700);
+  if (!literalOf(value) && spareWidth > 2 * height)
     drawShape(pen, value, height / 2, height / 2, 5, hasDecided ? 'surface' : `dot.${value}`);
   const style = hasDecided ? 'cell-text' : `value-text.${value}`;
-  drawCenteredText(pen, free > 0 ? text : letter, centerOf(box), style, size);
+  drawCenteredText(pen, spareWidth > 0 ? text : letter, centerOf(box), style, size);
   if (hasDecided) pen.group({ x: width - 2, y: 2 }, () => drawCheck(pen, 7, 0));
 }
 
@@ -385,7 +399,7 @@ function drawValue(pen, { value, hasDecided }, { width, height }) {
  * @param {CardFrame} frame
  * @param {number} event
  */
-const commandIn = ({ index }, event) =>
+const requestCommand = ({ index }, event) =>
   index.faults.detail(event)?.payload.replace(/["']/g, '') ?? '';
 
 /**
@@ -393,7 +407,7 @@ const commandIn = ({ index }, event) =>
  * @param {number} id
  * @returns the last request to a node of a replicated log
  */
-const requestTo = ({ trace, index, now }, id) =>
+const lastRequest = ({ trace, index, now }, id) =>
   isReplicatedLog(trace) &&
   index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.tick <= now);
 
@@ -405,15 +419,15 @@ const requestTo = ({ trace, index, now }, id) =>
  * @returns {Box[]}
  */
 export function tagBoxes(scene, { boxes }) {
-  const { hasFoot } = formatOf(scene.trace);
+  const { hasFoot } = cardFormat(scene.trace);
   const upper = boxes
-    .filter((_, id) => eventAt(scene, id))
-    .map((box) => ({ ...box, y: box.y - TAG, height: TAG }));
+    .filter((_, id) => recentEvent(scene, id))
+    .map((box) => ({ ...box, y: box.y - TAG_HEIGHT, height: TAG_HEIGHT }));
   const lower = boxes
     .filter((_, id) =>
-      hasFoot ? requestTo(scene, id) : scene.index.decision(scene.now, id) !== null,
+      hasFoot ? lastRequest(scene, id) : scene.index.decision(scene.now, id) !== null,
     )
-    .map((box) => ({ ...box, y: box.y + box.height, height: TAG - 2 }));
+    .map((box) => ({ ...box, y: box.y + box.height, height: TAG_HEIGHT - 2 }));
   return [...upper, ...lower];
 }
 
@@ -423,15 +437,15 @@ export function tagBoxes(scene, { boxes }) {
  * @param {CardFrame} frame
  * @param {number} id
  */
-function drawClient(pen, frame, id) {
-  const request = requestTo(frame, id);
+function drawCommandTag(pen, frame, id) {
+  const request = lastRequest(frame, id);
   if (!request) return;
-  const command = commandIn(frame, request.event);
-  const fate = fateOf(frame.run, frame.now, command);
+  const command = requestCommand(frame, request.event);
+  const fate = commandStatus(frame.run, frame.now, command);
   const { width, height } = frame.layout.card;
-  const short = t(`stage-command.${fate}`, { command: truncate(command, 6) });
-  const long = t('stage-command', { fate: short });
-  const text = textWidth(long, TEXT_MIN, 700) < width ? long : short;
+  const shortStatus = t(`stage-command.${fate}`, { command: truncate(command, 6) });
+  const longStatus = t('stage-command', { fate: shortStatus });
+  const text = textWidth(longStatus, TEXT_MIN, 700) < width ? longStatus : shortStatus;
   pen.group({ x: width / 2, y: height + 5, data: { command, fate } }, () => {
     const box = boxAround(ORIGIN, textWidth(text, TEXT_MIN, 700) / 2 + 4, 8);
     addRoundedRect(pen, box).paint(
@@ -447,10 +461,11 @@ function drawClient(pen, frame, id) {
  * @param {Scene} scene
  * @param {number} id
  */
-function eventAt({ trace, index, now }, id) {
-  const since = now - EVENT_MS * baseSpeed(trace);
+function recentEvent({ trace, index, now }, id) {
+  const since = now - EVENT_TAG_MS * baseSpeed(trace);
   const event = index.faults.all.findLast(
-    (one) => one.node === id && EVENTS.includes(one.kind) && since < one.tick && one.tick <= now,
+    (one) =>
+      one.node === id && TAGGED_EVENTS.includes(one.kind) && since < one.tick && one.tick <= now,
   );
   return event?.kind === 'request' && isReplicatedLog(trace) ? undefined : event;
 }
@@ -461,10 +476,10 @@ function eventAt({ trace, index, now }, id) {
  * @param {CardFrame} frame
  * @param {number} id
  */
-function drawEvent(pen, frame, id) {
-  const event = eventAt(frame, id);
+function drawEventTag(pen, frame, id) {
+  const event = recentEvent(frame, id);
   if (!event) return;
-  const command = truncate(commandIn(frame, event.event), 6);
+  const command = truncate(requestCommand(frame, event.event), 6);
   const text = t(`stage-event.${event.kind}`, { command });
   const half = textWidth(text, TEXT_MIN, 700) / 2 + 6;
   const center = { x: frame.layout.card.width - half, y: -6 };

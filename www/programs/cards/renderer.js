@@ -11,7 +11,7 @@ import { truncate, programKindOf } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { legendEntry, maskSymbol } from '../../views/stage/legend.js';
 import { faultKind, isCrashed } from '../../views/stage/scene.js';
-import { cardOf, entryText, formatOf } from './content.js';
+import { buildCard, entryText, cardFormat } from './content.js';
 import { layOut } from './layout.js';
 import {
   drawRoutes,
@@ -20,9 +20,9 @@ import {
   drawLoss,
   drawLosses,
   drawMessage,
-  lossesOf,
+  placeLossMarks,
   messageBox,
-  shareOf,
+  routeFraction,
 } from './messages.js';
 import { drawCards, drawTimer, tagBoxes } from './nodes.js';
 import { tallyText } from './tallies.js';
@@ -33,20 +33,20 @@ import { tallyText } from './tallies.js';
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
 /** Screen readers get at most this many of a log's latest entries. */
-const SPOKEN_MAX = 6;
+const SPOKEN_ENTRIES_MAX = 6;
 /** They get this many characters of a field, which is enough for a small table. */
 const SPOKEN_FIELD_MAX = 250;
 
 /** @type {Renderer<CardLayout>} */
-export const cards = {
+export const cardsRenderer = {
   showsCrashes: true,
   layOut,
   obstacles: ({ layout }) => layout.boxes,
   reserved: (scene, layout) => [
     ...tagBoxes(scene, layout),
-    ...lossesOf(scene, layout).map(({ box }) => box),
+    ...placeLossMarks(scene, layout).map(({ box }) => box),
   ],
-  shareOf,
+  shareOf: routeFraction,
   messageBox,
   drawLinks,
   drawDots,
@@ -78,17 +78,19 @@ const hasLosses = memoizeWeak((/** @type {Trace} */ { header, messages }) =>
 /** @param {CardFrame} frame */
 function legend(frame) {
   const { trace } = frame;
-  const { hasLog, epochName, longTimer } = formatOf(trace);
-  const unnamed = frame.messages
+  const { hasLog, epochName, longTimer } = cardFormat(trace);
+  const unlabelledKinds = frame.messages
     .filter(({ box }) => !box)
     .map(({ id }) => programKindOf(trace, id));
-  const kinds = [...new Set(unnamed)].filter(Boolean).map((kind) => truncate(kind, KIND_MAX));
+  const kinds = [...new Set(unlabelledKinds)]
+    .filter(Boolean)
+    .map((kind) => truncate(kind, KIND_MAX));
   const faults = frame.layout.nodes.map((_, id) => faultKind(frame, id));
   /**
    * @param {string} id
    * @param {(pen: Pen) => void} draw
    */
-  const symbol = (id, draw, more = {}) => legendEntry(t(id), draw, { width: 14, ...more });
+  const symbol = (id, draw, options = {}) => legendEntry(t(id), draw, { width: 14, ...options });
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     addRoundedRect(pen, boxAround(ORIGIN, 6), 3).paint(style);
   const entries = [
@@ -132,16 +134,16 @@ function legend(frame) {
  */
 export function describeCard(scene, id) {
   const { trace } = scene;
-  const { role, lines, tallies, log, committed } = cardOf(scene, id);
+  const { role, lines, tallies, log, committed } = buildCard(scene, id);
   return [
     role,
     ...lines.map(({ name, text }) => text && `${name} ${truncate(text, SPOKEN_FIELD_MAX)}`),
     ...tallies.map((tally) => `${tally.name} ${tallyText(tally)}`),
-    formatOf(trace).hasLog &&
+    cardFormat(trace).hasLog &&
       t('stage-log', {
         count: log.length,
         committed: Math.min(committed, log.length),
-        entries: log.slice(-SPOKEN_MAX).map(entryText).join('; '),
+        entries: log.slice(-SPOKEN_ENTRIES_MAX).map(entryText).join('; '),
       }),
   ];
 }

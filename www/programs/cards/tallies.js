@@ -54,13 +54,14 @@ export function drawTally(pen, tally, width, hasChips) {
   const { name, answers, count, quorum, entry } = tally;
   const spaceBeside = (/** @type {string} */ text) => width - textWidth(text, TEXT_MIN, 700);
   const fits = (/** @type {string} */ text) => spaceBeside(text) >= textWidth(name, TEXT_MIN);
-  const needed = quorum === null ? '' : ` ${count < quorum ? '<' : '≥'} ${quorum}`;
-  const short = (fits(countText(tally) + needed) ? countText(tally) : count) + needed;
+  const quorumSuffix = quorum === null ? '' : ` ${count < quorum ? '<' : '≥'} ${quorum}`;
+  const compactText =
+    (fits(countText(tally) + quorumSuffix) ? countText(tally) : count) + quorumSuffix;
   // An uncommitted log entry from an earlier term can have enough copies and still not be
   // committed. Show the long text, which explains this, even if the field's name must then be
   // truncated.
   const isExplained = entry?.earlier && !entry.isCommitted;
-  const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : short;
+  const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : compactText;
   const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
   pen.text(shortenToFit(name, spaceBeside(text), TEXT_MIN), 0, 13, 'note');
   pen.text(text, width, 13, isReached ? 'tally-reached' : 'axis-end-strong');

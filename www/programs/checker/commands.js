@@ -6,9 +6,9 @@ import { requestErrorText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
 import { runCheck } from './job.js';
-import { assignmentOf, within } from '../assignments/address.js';
+import { currentAssignment, withAssignment } from '../assignments/address.js';
 import { baseScenario, showsCounterexample } from '../../store/counterexample.js';
-import { checkText, isChecked, nextRun } from './fault-model.js';
+import { scenarioToCheck, isChecked, nextRun } from './fault-model.js';
 import { NO_CHECK, programOf, select } from '../../store/state.js';
 import { latestOnly } from '../../store/commands/task.js';
 
@@ -19,7 +19,7 @@ import { latestOnly } from '../../store/commands/task.js';
 /** @import { EditQueue } from '../../store/commands/edit-queue.js' */
 
 /**
- * @typedef {object} SweepProgress
+ * @typedef {object} CheckContext
  * @property {Pool} pool
  * @property {AbortSignal} signal
  * @property {(change: Partial<Check>) => void} update
@@ -27,7 +27,7 @@ import { latestOnly } from '../../store/commands/task.js';
 
 /**
  * Runs the search for a counterexample, and stores its report.
- * @param {SweepProgress} work
+ * @param {CheckContext} work
  * @param {string} text
  * @param {Series[]} series the batches of random runs that earlier searches have tried; this search
  *   appends its own
@@ -48,7 +48,7 @@ async function search({ pool, signal, update }, text, series, from) {
 /**
  * Grades a program on all test cases of an assignment. The checker's report for the first failing
  * case is put into the state, so that its counterexample can be shown.
- * @param {SweepProgress} work
+ * @param {CheckContext} work
  * @param {OpenAssignment} assignment
  * @param {string} program
  */
@@ -68,7 +68,7 @@ async function grade({ pool, signal, update }, assignment, program) {
     const request = { grade: { source, case: index, program } };
     const result = await pool.request(request, { signal, onProgress });
     if (result.report?.scenario)
-      result.report.scenario = within(result.report.scenario, assignment);
+      result.report.scenario = withAssignment(result.report.scenario, assignment);
     onProgress(cases[index].runs);
     grades = grades.with(index, result);
     update({ grades, report: grades.find((one) => one?.report)?.report ?? null });
@@ -112,8 +112,8 @@ export function createCheck(
       set({ opened: { scenario, base: baseScenario(state()) } });
       if (!(await openRun(scenario, { from: 'checker', compare: null, confirmed: true }))) return;
     }
-    const last = story.findLast(({ node }) => violation.nodes.includes(node));
-    const id = last?.node ?? violation.nodes.at(-1);
+    const lastStep = story.findLast(({ node }) => violation.nodes.includes(node));
+    const id = lastStep?.node ?? violation.nodes.at(-1);
     // For a Python program, the Story consists of the checker's steps followed by one entry for the
     // violation, so `story.length` is the index of that entry.
     const entry = state().preview?.parsed?.has_program ? story.length : undefined;
@@ -133,8 +133,8 @@ export function createCheck(
     set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
     // Run an edited program first, so that the stage shows the program that is being checked.
     if (programOf(state()) && programOf(state()) !== state().program.text) await runProgram();
-    const text = checkText(state());
-    const assignment = assignmentOf(state());
+    const text = scenarioToCheck(state());
+    const assignment = currentAssignment(state());
     set({ text });
     const work = { pool, signal, update: set };
     const result = assignment

@@ -13,7 +13,7 @@ import {
   withoutParams,
   withParams,
 } from '../../trace/scenario.js';
-import { addressInRun } from '../assignments/address.js';
+import { currentAssignmentAddress } from '../assignments/address.js';
 import { baseScenario } from '../../store/counterexample.js';
 import { programOf } from '../../store/state.js';
 
@@ -32,7 +32,7 @@ export const FIRST_LINE = /^\s*#[ \t]*bivouac:(.*)\n?/;
  * @returns {Record<string, string> | null} the settings in the program's `# bivouac:` line; null if
  *   it has none
  */
-export function firstLineOf(program) {
+export function parseFirstLine(program) {
   const line = FIRST_LINE.exec(program)?.[1];
   return line === undefined ? null : parseParams(line.trim().replace(/\s+/g, '&'));
 }
@@ -42,13 +42,13 @@ export function firstLineOf(program) {
  * @returns {Record<string, string>} the explicit fault model: from the program's first line, or
  *   else from the scenario
  */
-function statedModel(state) {
-  const stated = programOf(state) && firstLineOf(state.program.text);
-  if (stated) return stated;
+function explicitModel(state) {
+  const firstLineSettings = programOf(state) && parseFirstLine(state.program.text);
+  if (firstLineSettings) return firstLineSettings;
   // Omit the deadline and the requests, which the checker chooses itself.
-  const given = Object.entries(parseParams(baseScenario(state)));
+  const params = Object.entries(parseParams(baseScenario(state)));
   return Object.fromEntries(
-    given.filter(
+    params.filter(
       ([key]) => keysWithRole('model').includes(key) && !['deadline', 'requests'].includes(key),
     ),
   );
@@ -59,7 +59,7 @@ function statedModel(state) {
  * @param {State} state
  * @returns {Record<string, string>} the fault model, with defaults filled in
  */
-export function modelOf(state) {
+export function faultModel(state) {
   const { values = {}, faulty = [] } = state.preview?.parsed ?? {};
   const {
     n = '',
@@ -70,8 +70,8 @@ export function modelOf(state) {
     t_max = String(faulty.length || f || m),
   } = values;
   /** @type {Record<string, string>} */
-  const own = programOf(state) ? { n, f, signatures: 'off' } : { faults, timing, t_max };
-  return { ...own, channels: 'reliable', ...statedModel(state) };
+  const defaults = programOf(state) ? { n, f, signatures: 'off' } : { faults, timing, t_max };
+  return { ...defaults, channels: 'reliable', ...explicitModel(state) };
 }
 
 /**
@@ -83,11 +83,11 @@ export function modelOf(state) {
  */
 export function firstLineEdit(state, changes) {
   const pairs = Object.entries({
-    ...statedModel(state),
+    ...explicitModel(state),
     ...(changes.f && { t: '', t_max: '' }),
     ...changes,
   });
-  const words = pairs.filter(([, given]) => given).map((pair) => pair.join('='));
+  const words = pairs.filter(([, value]) => value).map((pair) => pair.join('='));
   const to = FIRST_LINE.exec(state.program.text)?.[0].length ?? 0;
   return { from: 0, to, insert: `# bivouac: ${words.join(' ')}\n` };
 }
@@ -98,26 +98,26 @@ export function firstLineEdit(state, changes) {
  * @param {State} state
  * @returns {string}
  */
-export function checkText(state) {
+export function scenarioToCheck(state) {
   // An assignment's test cases say which faults to try, so only the program is taken from the page.
-  if (addressInRun(state)) return scenarioWith({ py: state.program.text });
-  const given = parseParams(baseScenario(state));
+  if (currentAssignmentAddress(state)) return scenarioWith({ py: state.program.text });
+  const params = parseParams(baseScenario(state));
   const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};
-  const base = scenarioWith({ ...libraryAlgorithm(given.alg)?.defaults, ...given, ...program });
+  const base = scenarioWith({ ...libraryAlgorithm(params.alg)?.defaults, ...params, ...program });
   const { inputs = '', values = '', power = '' } = parseParams(base);
-  const { t, ...model } = modelOf(state);
+  const { t, ...model } = faultModel(state);
   // Let the checker choose the inputs, unless they are the only place that says which numbers or
   // strings the program works with.
   const hasList = !/^\d*$/.test(values);
   const isElection = model.problem === 'election';
-  const chosen = ['c', 'order', 'shares', 'messengers'];
-  if (isElection || hasList || /^[a-h,]*$/.test(inputs)) chosen.push('inputs');
-  if (isElection && hasList) chosen.push('values');
+  const checkerChosenKeys = ['c', 'order', 'shares', 'messengers'];
+  if (isElection || hasList || /^[a-h,]*$/.test(inputs)) checkerChosenKeys.push('inputs');
+  if (isElection && hasList) checkerChosenKeys.push('values');
   // If `power` is a single number, it is the mining power of the faulty nodes. The checker has yet
   // to choose those nodes, so remove the setting.
-  if (!power.includes(',')) chosen.push('power');
-  const ofOneRun = keysWithRole('faulty', 'fault', 'seed', 'label', 'model');
-  const settings = withoutParams(base, [...ofOneRun, ...chosen]);
+  if (!power.includes(',')) checkerChosenKeys.push('power');
+  const singleRunKeys = keysWithRole('faulty', 'fault', 'seed', 'label', 'model');
+  const settings = withoutParams(base, [...singleRunKeys, ...checkerChosenKeys]);
   return withParams(settings, { t_max: t, ...model });
 }
 
@@ -127,7 +127,7 @@ export function checkText(state) {
  * @returns {boolean} whether the last check applies to the current scenario and program
  */
 export const isChecked = (state) =>
-  state.check.text !== '' && sameRun(state.check.text, checkText(state));
+  state.check.text !== '' && sameRun(state.check.text, scenarioToCheck(state));
 
 /**
  * Lets the checker continue with new random runs if its last search for this scenario was

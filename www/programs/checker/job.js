@@ -21,28 +21,28 @@ const PROGRESS_MS = 500;
  * @returns {Promise<CheckReport>}
  */
 export async function runCheck(pool, text, series, signal, onProgress) {
-  let reported = -Infinity;
+  let lastReportTime = -Infinity;
   /** @param {boolean} isShrinking */
   function report(isShrinking) {
-    if (performance.now() - reported < PROGRESS_MS) return;
-    reported = performance.now();
+    if (performance.now() - lastReportTime < PROGRESS_MS) return;
+    lastReportTime = performance.now();
     onProgress(isShrinking);
   }
   /** @param {Parameters<Pool['request']>[1]} options */
   const finish = (options) =>
     pool.request({ check: { text, series, is_stopped: signal.aborted } }, options);
-  const rest = new AbortController();
-  signal.addEventListener('abort', () => rest.abort());
-  if (signal.aborted) rest.abort();
+  const seriesController = new AbortController();
+  signal.addEventListener('abort', () => seriesController.abort());
+  if (signal.aborted) seriesController.abort();
 
-  const findings = series.map(async (one, index) => {
-    /** @param {Series} advanced */
-    function note(advanced) {
-      series[index] = advanced;
+  const findings = series.map(async (batch, index) => {
+    /** @param {Series} updatedSeries */
+    function onSeriesProgress(updatedSeries) {
+      series[index] = updatedSeries;
       report(false);
     }
-    const options = { signal: rest.signal, onProgress: note };
-    series[index] = await pool.request({ check_series: { text, series: one } }, options);
+    const options = { signal: seriesController.signal, onProgress: onSeriesProgress };
+    series[index] = await pool.request({ check_series: { text, series: batch } }, options);
     return series[index].finding;
   });
   // Once one batch of runs has found a violation, the later batches are aborted. Mark their
@@ -50,10 +50,10 @@ export async function runCheck(pool, text, series, signal, onProgress) {
   Promise.allSettled(findings);
   try {
     for (const finding of findings) if (await finding) break;
-    rest.abort();
+    seriesController.abort();
     return await finish({ signal, onProgress: report });
   } catch (failure) {
-    rest.abort();
+    seriesController.abort();
     if (!signal.aborted) throw failure;
     return finish({ first: true });
   }

@@ -14,14 +14,14 @@ import { decodeValue, encodeValue, isEditable } from '../../trace/scenario.js';
  * @param {Pick<Client, 'parse'>} client
  * @returns {Promise<Draft>}
  */
-async function converted(draft, client) {
+async function convertDraft(draft, client) {
   // Let the core convert the `# bivouac:` line together with a trivial program, because it would
   // reject the user's own program if that has errors.
   const py = `${FIRST_LINE.exec(draft.text)?.[0] ?? ''}\ndef start(me):\n    pass\n`;
-  const [{ parsed }, ofLine] = await Promise.all(
+  const [{ parsed }, linePreview] = await Promise.all(
     [draft.base, `v=1&alg=program&n=1&py=${encodeValue(py)}`].map((text) => client.parse(text)),
   );
-  const line = FIRST_LINE.exec(decodeValue(ofLine.parsed?.values.py ?? ''))?.[0];
+  const line = FIRST_LINE.exec(decodeValue(linePreview.parsed?.values.py ?? ''))?.[0];
   return {
     ...draft,
     text: draft.text.replace(FIRST_LINE, (old) => line ?? old),
@@ -39,6 +39,8 @@ async function converted(draft, client) {
 export function convertOldDrafts(drafts, documents, client) {
   const old = drafts.filter(({ base }) => !isEditable(base));
   return Promise.allSettled(
-    old.map(async (draft) => documents.write('python', draft.id, await converted(draft, client))),
+    old.map(async (draft) =>
+      documents.write('python', draft.id, await convertDraft(draft, client)),
+    ),
   );
 }

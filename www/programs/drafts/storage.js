@@ -24,7 +24,7 @@ const SELECTED_KEY = 'bivouac/python';
  * @param {string[]} [ids] the drafts to read; all by default
  * @returns {Draft[]} the newest first
  */
-const draftsOf = (documents, ids = documents.ids('python')) =>
+const readDrafts = (documents, ids = documents.ids('python')) =>
   ids
     .map((id) => documents.read('python', id))
     .filter((draft) => typeof draft?.text === 'string' && typeof draft.base === 'string')
@@ -44,7 +44,7 @@ export function createDrafts(scope, documents) {
    * Returns the saved program that this browser tab is editing. The choice survives a reload.
    * @returns {Draft | null}
    */
-  const current = () => draftsOf(documents, [id])[0] ?? null;
+  const current = () => readDrafts(documents, [id])[0] ?? null;
 
   let isFromLink = current()?.isFromLink;
 
@@ -75,15 +75,15 @@ export function createDrafts(scope, documents) {
    * @param {(draft: Draft) => boolean} matches
    */
   const find = (matches) =>
-    [current(), ...draftsOf(documents)].find((draft) => draft && matches(draft)) ?? null;
+    [current(), ...readDrafts(documents)].find((draft) => draft && matches(draft)) ?? null;
 
   return {
-    all: () => draftsOf(documents),
+    all: () => readDrafts(documents),
     /**
      * Returns the user's programs that the browser refused to store, and that would be lost when
      * the page closes.
      */
-    unsaved: () => draftsOf(documents, documents.unsavedIds(kind)),
+    unsaved: () => readDrafts(documents, documents.unsavedIds(kind)),
     select,
     save,
     find,

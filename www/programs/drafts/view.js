@@ -23,21 +23,21 @@ const TITLE_MAX = 80;
  * the `# bivouac:` line, which is usually a comment.
  * @param {Draft} draft
  */
-function titleOf({ text, base }) {
+function draftTitle({ text, base }) {
   const { assignment, title } = parseParams(base);
   const line = /[^#\s].*/.exec(text.replace(FIRST_LINE, ''))?.[0];
   return ((assignment && title) || line || t('drafts-untitled')).slice(0, TITLE_MAX);
 }
 
 /** @param {Draft} draft */
-const timeOf = ({ time }) =>
+const savedTimeText = ({ time }) =>
   new Date(time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
 
 /** @param {Draft} draft */
-const nameOf = (draft) => `${fileName(titleOf(draft))}.py`;
+const draftFileName = (draft) => `${fileName(draftTitle(draft))}.py`;
 
 /** @param {Draft} draft */
-const saveFile = (draft) => download(nameOf(draft), new Blob([draft.text]));
+const saveFile = (draft) => download(draftFileName(draft), new Blob([draft.text]));
 
 /**
  * Creates the dialog that lists the user's saved programs, with buttons to open, download and
@@ -53,15 +53,15 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
    * The deleted drafts, most recent first, for Undo.
    * @type {Draft[]}
    */
-  const removed = [];
+  const removedDrafts = [];
   /** @param {Draft} draft */
   function remove(draft) {
-    removed.unshift(draft);
+    removedDrafts.unshift(draft);
     documents.remove('python', draft.id);
     document.getElementById('undo-delete')?.focus();
   }
   function undo() {
-    const draft = /** @type {Draft} */ (removed.shift());
+    const draft = /** @type {Draft} */ (removedDrafts.shift());
     documents.write('python', draft.id, draft);
   }
   /** @param {Draft} draft */
@@ -72,13 +72,13 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
   /** @param {Draft} draft */
   const row = (draft) => html`<li class="buttons">
     <button class="draft-open" data-action="open-draft" @click=${() => open(draft)}>
-      <b>${titleOf(draft)}</b><span class="quiet small">${timeOf(draft)}
+      <b>${draftTitle(draft)}</b><span class="quiet small">${savedTimeText(draft)}
         ${draft.isFromLink ? t('drafts-from-link') : nothing}</span></button>
     <button class="ghost" data-action="save-draft"
-      aria-label="${t('drafts-save-file')}: ${titleOf(draft)}"
+      aria-label="${t('drafts-save-file')}: ${draftTitle(draft)}"
       @click=${() => saveFile(draft)}>${t('drafts-save-file')}</button>
     <button class="ghost" data-action="delete-draft"
-      aria-label="${t('drafts-remove')}: ${titleOf(draft)}"
+      aria-label="${t('drafts-remove')}: ${draftTitle(draft)}"
       @click=${() => remove(draft)}>${t('drafts-remove')}</button></li>`;
 
   documents.subscribe(() => {
@@ -91,9 +91,9 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
     return html`<p class="quiet">${t('drafts-intro')}</p>
       ${all.length > 0 ? html`<ul class="draft-list">${rows}</ul>` : html`<p>${t('drafts-none')}</p>`}
       <p role="status">${
-        removed.length === 0
+        removedDrafts.length === 0
           ? nothing
-          : html`${t('drafts-removed', { title: titleOf(removed[0]) })}
+          : html`${t('drafts-removed', { title: draftTitle(removedDrafts[0]) })}
         <button class="plain link" id="undo-delete" @click=${undo}>${t('drafts-undo')}</button>`
       }</p>`;
   };
@@ -107,28 +107,28 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
  */
 export function mountWarning(el, { documents, drafts }) {
   /** @type {Draft[]} */
-  let unsaved = [];
-  const textsInFiles = new Set();
+  let unsavedDrafts = [];
+  const downloadedTexts = new Set();
   /** @param {Draft} draft */
   const button = (draft) =>
     html`<button @click=${() => {
       saveFile(draft);
-      textsInFiles.add(draft.text);
-    }}>${nameOf(draft)}</button>`;
+      downloadedTexts.add(draft.text);
+    }}>${draftFileName(draft)}</button>`;
 
   documents.subscribe(() => {
-    unsaved = drafts.unsaved();
+    unsavedDrafts = drafts.unsaved();
     render(
-      unsaved.length === 0
+      unsavedDrafts.length === 0
         ? nothing
         : html`<p class="notice">
-      <span role="alert">${t('drafts-unsaved')}</span>${unsaved.map(button)}</p>`,
+      <span role="alert">${t('drafts-unsaved')}</span>${unsavedDrafts.map(button)}</p>`,
       el,
     );
   });
   // An iframe must not stop the user from leaving the page around it.
   if (isFramed()) return;
   window.addEventListener('beforeunload', (event) => {
-    if (unsaved.some(({ text }) => !textsInFiles.has(text))) event.preventDefault();
+    if (unsavedDrafts.some(({ text }) => !downloadedTexts.has(text))) event.preventDefault();
   });
 }

@@ -4,7 +4,7 @@
 
 import { unpack } from '../../platform/packed-text.js';
 import { baseScenario } from '../../store/counterexample.js';
-import { firstLineOf } from '../checker/fault-model.js';
+import { parseFirstLine } from '../checker/fault-model.js';
 import { newestScenario } from '../../store/history.js';
 import { stepShows } from '../../store/lesson-state.js';
 import { LINK_MAX } from '../../store/address.js';
@@ -44,7 +44,8 @@ function withProgramText(scenario, py) {
   const before = programIn(scenario);
   const losesTitle =
     py !== before && EXAMPLES.some(({ text }) => parseParams(text).title === title);
-  const keepsProblem = assignment || firstLineOf(py)?.problem === firstLineOf(before)?.problem;
+  const keepsProblem =
+    assignment || parseFirstLine(py)?.problem === parseFirstLine(before)?.problem;
   return withParams(scenario, {
     py,
     title: losesTitle ? null : title,
@@ -69,13 +70,15 @@ export function editedScenario(state) {
  * @param {string} scenario
  * @param {string} text the program
  */
-function withSizeOf(scenario, text) {
-  const [after, before] = [text, programIn(scenario)].map((one) => firstLineOf(one) ?? {});
+function withSizeFromFirstLine(scenario, text) {
+  const [after, before] = [text, programIn(scenario)].map((one) => parseFirstLine(one) ?? {});
   const resizes = after.n && after.n !== before.n && after.n !== parseParams(scenario).n;
-  const sized = resizes
+  const resizedScenario = resizes
     ? withParams(withoutSize(scenario), { n: after.n, schedule: null })
     : scenario;
-  return after.f && (resizes || after.f !== before.f) ? withParams(sized, { f: after.f }) : sized;
+  return after.f && (resizes || after.f !== before.f)
+    ? withParams(resizedScenario, { f: after.f })
+    : resizedScenario;
 }
 
 /**
@@ -84,7 +87,7 @@ function withSizeOf(scenario, text) {
  * @param {Store} store
  * @param {Drafts} drafts
  */
-function followRuns(store, drafts) {
+function syncEditorWithRuns(store, drafts) {
   /** The scenario and the program of the most recent run that had a program. */
   let scenario = '';
   let program = '';
@@ -119,7 +122,7 @@ function followRuns(store, drafts) {
    * sender may be asking for help with it.
    * @param {State} state
    */
-  async function showRefused({ opened, preview }) {
+  async function showBrokenProgram({ opened, preview }) {
     const error = programError(preview);
     if (!error || opened?.from !== 'link') return;
     const { z } = parseParams(opened.text);
@@ -132,7 +135,7 @@ function followRuns(store, drafts) {
 
   store.subscribe((state, before) => {
     follow();
-    if (state.preview !== before.preview) showRefused(state);
+    if (state.preview !== before.preview) showBrokenProgram(state);
   });
 
   return {
@@ -159,14 +162,14 @@ function followRuns(store, drafts) {
  * @param {Drafts} drafts
  */
 export function createEditProgram(store, client, { openRun, afterEdits }, drafts) {
-  const runs = followRuns(store, drafts);
+  const editorSync = syncEditorWithRuns(store, drafts);
   /** @param {Partial<EditedProgram>} change */
   const update = (change) => store.dispatch({ type: 'editProgram', change });
   /**
    * @param {string} scenario
    * @returns {Promise<InputError | null>} the error in the scenario's program, if any
    */
-  async function errorIn(scenario) {
+  async function findProgramError(scenario) {
     // Ignore a broken worker here: opening the run will report the failure.
     const preview = await client.parse(scenario, true).catch(() => null);
     return programError(preview) ?? null;
@@ -182,8 +185,8 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
    * @param {Opened['from']} [from]
    */
   async function openProgramDraft(draft, from = 'example') {
-    runs.show(draft);
-    await runs.open(() => openRun(draft.base, { from }));
+    editorSync.show(draft);
+    await editorSync.open(() => openRun(draft.base, { from }));
     showEditor();
   }
 
@@ -194,12 +197,12 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
    * @param {string} [scenario]
    * @param {Opened['from']} [from]
    */
-  async function openProgramText(text, scenario = runs.scenario(), from = 'example') {
+  async function openProgramText(text, scenario = editorSync.scenario(), from = 'example') {
     const withProgram = withProgramText(scenario, text);
-    const error = await errorIn(withProgram);
-    runs.show(null, text);
+    const error = await findProgramError(withProgram);
+    editorSync.show(null, text);
     update({ error });
-    await runs.open(() => openRun(withProgram, { from }));
+    await editorSync.open(() => openRun(withProgram, { from }));
   }
 
   return {
@@ -233,12 +236,12 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
      * Makes the editor show the displayed run's own program instead of the user's saved edits. The
      * edits remain stored.
      */
-    closeProgramDraft: () => runs.show(null),
+    closeProgramDraft: () => editorSync.show(null),
     /** @param {string} text what the editor holds now */
     typeProgram(text) {
       const before = store.state().program;
       if (text === before.text) return;
-      drafts.save(text, runs.scenario());
+      drafts.save(text, editorSync.scenario());
       update({ text, isRestored: before.isRestored && before.text !== programOf(store.state()) });
     },
     /**
@@ -249,7 +252,9 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       const state = store.state();
       const { text } = state.program;
       const isKnown = text === '' || text === programOf(state);
-      const error = isKnown ? null : await errorIn(withProgramText(runs.scenario(), text));
+      const error = isKnown
+        ? null
+        : await findProgramError(withProgramText(editorSync.scenario(), text));
       if (store.state().program.text === text) update({ error });
       return error;
     },
@@ -262,12 +267,12 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       return afterEdits(async (open) => {
         const state = store.state();
         const base = baseScenario(state, newestScenario(state));
-        const sized = withProgramText(withSizeOf(base, text), text);
-        const fits = (await client.parse(sized, true).catch(() => null))?.ok;
-        const withProgram = fits ? sized : withProgramText(base, text);
-        const error = fits ? null : await errorIn(withProgram);
+        const resizedScenario = withProgramText(withSizeFromFirstLine(base, text), text);
+        const isSizeValid = (await client.parse(resizedScenario, true).catch(() => null))?.ok;
+        const withProgram = isSizeValid ? resizedScenario : withProgramText(base, text);
+        const error = isSizeValid ? null : await findProgramError(withProgram);
         update({ error, isRestored: false });
-        if (!error) await runs.open(() => open(withProgram, { from: 'settings' }));
+        if (!error) await editorSync.open(() => open(withProgram, { from: 'settings' }));
       });
     },
   };

@@ -7,14 +7,14 @@ import { membersOf } from './api.js';
 /** @import { CompletionContext, CompletionResult } from '@codemirror/autocomplete' */
 /** @import { EditorState } from '@codemirror/state' */
 
-const TEXTS = ['Comment', 'String', 'FormatString'];
+const TEXT_NODE_TYPES = ['Comment', 'String', 'FormatString'];
 
 /**
  * @param {EditorState} state
  * @param {number} position
  */
 const isInText = (state, position) =>
-  TEXTS.includes(syntaxTree(state).resolveInner(position, -1).name);
+  TEXT_NODE_TYPES.includes(syntaxTree(state).resolveInner(position, -1).name);
 
 /**
  * Finds out whether the name at a position is an attribute of `me` or of `message`. A program may
@@ -37,7 +37,7 @@ function ownerAt({ doc }, position) {
  * @param {string} variable
  * @param {number} position
  */
-const attributesOf = (state, variable, position) =>
+const usedAttributes = (state, variable, position) =>
   [...state.doc.toString().matchAll(new RegExp(`(?<=\\b${variable}\\.)\\w+`, 'g'))]
     .filter(({ index }) => index !== position && !isInText(state, index))
     .map(([name]) => name);
@@ -93,14 +93,20 @@ export function complete(context) {
   const owner = ownerAt(state, from);
   if (!owner) return null;
   const members = membersOf(owner.group);
-  const used = attributesOf(state, owner.variable, from);
-  const own = new Set(owner.group === 'me' ? used : [...sentFields(state), ...used]);
-  for (const { name } of members) own.delete(name);
+  const usedNames = usedAttributes(state, owner.variable, from);
+  const programNames = new Set(
+    owner.group === 'me' ? usedNames : [...sentFields(state), ...usedNames],
+  );
+  for (const { name } of members) programNames.delete(name);
   return {
     from,
     validFor: /^\w*$/,
     options: [
-      ...[...own].map((label) => ({ label, boost: 1, info: t(`editor-own.${owner.group}`) })),
+      ...[...programNames].map((label) => ({
+        label,
+        boost: 1,
+        info: t(`editor-own.${owner.group}`),
+      })),
       ...members.map(({ name, parameters, help }) => ({
         label: name,
         detail: parameters,

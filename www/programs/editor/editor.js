@@ -43,7 +43,7 @@ const COLOURS = HighlightStyle.define([
   { tag: tags.definition(tags.function(tags.variableName)), color: 'var(--retreat)' },
 ]);
 
-const LOOK = EditorView.theme({
+const THEME = EditorView.theme({
   '&': {
     height: '100%',
     backgroundColor: 'var(--surface)',
@@ -95,7 +95,7 @@ const LINT_DELAY_MS = 600;
  * @param {number} line
  * @param {number} [column] by default, the first character after the indentation
  */
-function positionOf({ doc }, line, column) {
+function documentOffset({ doc }, line, column) {
   const { from, text } = doc.line(clamp(line, 1, doc.lines));
   return from + (column ? [...text].slice(0, column - 1).join('').length : text.search(/\S|$/));
 }
@@ -105,17 +105,17 @@ function positionOf({ doc }, line, column) {
  * @param {InputError | null} error
  * @returns {Diagnostic[]}
  */
-function diagnosticsOf(state, error) {
+function toDiagnostics(state, error) {
   if (error?.allowed.type !== 'program_error') return [];
-  const from = positionOf(state, error.allowed.line, error.allowed.column);
+  const from = documentOffset(state, error.allowed.line, error.allowed.column);
   const to = clamp(state.wordAt(from)?.to ?? 0, from + 1, state.doc.lineAt(from).to);
   return [{ from, to, severity: 'error', message: errorText(error) }];
 }
 
 /** @type {import('@codemirror/state').StateEffectType<Marks>} */
-const mark = StateEffect.define();
-const RAN = Decoration.line({ class: 'line-ran' });
-const FAILED = Decoration.line({ class: 'line-failed' });
+const setMarks = StateEffect.define();
+const RAN_LINE = Decoration.line({ class: 'line-ran' });
+const FAILED_LINE = Decoration.line({ class: 'line-failed' });
 
 /**
  * @param {EditorState} state
@@ -129,7 +129,7 @@ function decorations({ doc }, { ran, failed }) {
   const at = (decoration, line) =>
     line && line <= doc.lines ? decoration.range(doc.line(line).from) : [];
   return Decoration.set(
-    [[...new Set(ran)].flatMap((line) => at(RAN, line)), at(FAILED, failed)].flat(),
+    [[...new Set(ran)].flatMap((line) => at(RAN_LINE, line)), at(FAILED_LINE, failed)].flat(),
     true,
   );
 }
@@ -137,11 +137,12 @@ function decorations({ doc }, { ran, failed }) {
 /**
  * The editor state for the highlighted lines. The highlights move with the text as it is edited.
  */
-const marked = StateField.define({
+const markedLines = StateField.define({
   create: () => Decoration.none,
   update: (before, transaction) =>
     transaction.effects.reduce(
-      (found, effect) => (effect.is(mark) ? decorations(transaction.state, effect.value) : found),
+      (current, effect) =>
+        effect.is(setMarks) ? decorations(transaction.state, effect.value) : current,
       before.map(transaction.changes),
     ),
   provide: (field) => EditorView.decorations.from(field),
@@ -171,13 +172,13 @@ export function createEditor(el, { label, run, typed, lint }) {
     autocompletion({ override: [complete], icons: false }),
     // Keep tooltips inside the editor, because the panel clips anything outside it.
     tooltips({ position: 'absolute', tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }),
-    linter(async ({ state }) => diagnosticsOf(state, await lint()), { delay: LINT_DELAY_MS }),
+    linter(async ({ state }) => toDiagnostics(state, await lint()), { delay: LINT_DELAY_MS }),
     EditorState.phrases.of({
       Completions: t('editor-phrase.completions'),
       'Selection deleted': t('editor-phrase.deleted'),
     }),
-    LOOK,
-    marked,
+    THEME,
+    markedLines,
     EditorView.lineWrapping,
     EditorView.contentAttributes.of({ 'aria-label': label, tabindex: '0' }),
     // Ignore dropped files: the page opens them, and CodeMirror would also insert their text.
@@ -200,7 +201,7 @@ export function createEditor(el, { label, run, typed, lint }) {
      * @param {number} line
      */
     reveal(line) {
-      const { top } = view.lineBlockAt(positionOf(view.state, line));
+      const { top } = view.lineBlockAt(documentOffset(view.state, line));
       view.scrollDOM.scrollTop = top - 0.6 * view.scrollDOM.clientHeight;
     },
     /**
@@ -209,7 +210,7 @@ export function createEditor(el, { label, run, typed, lint }) {
      * @param {number} [column]
      */
     goTo(line, column) {
-      const anchor = positionOf(view.state, line, column);
+      const anchor = documentOffset(view.state, line, column);
       view.dispatch({ selection: { anchor }, scrollIntoView: true });
       view.focus();
     },
@@ -225,7 +226,7 @@ export function createEditor(el, { label, run, typed, lint }) {
      */
     replace: (doc) => view.setState(EditorState.create({ doc, extensions })),
     /** @param {Marks} marks */
-    mark: (marks) => view.dispatch({ effects: mark.of(marks) }),
+    mark: (marks) => view.dispatch({ effects: setMarks.of(marks) }),
     destroy: () => view.destroy(),
   };
 }

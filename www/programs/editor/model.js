@@ -5,7 +5,7 @@ import { range, union } from 'd3-array';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { keySuffixes, t } from '../../i18n/index.js';
-import { modelOf } from '../checker/fault-model.js';
+import { faultModel } from '../checker/fault-model.js';
 import { parseParams } from '../../trace/scenario.js';
 import { onValue } from '../../ui/view.js';
 
@@ -21,14 +21,14 @@ const NODES_MAX = 10;
 /**
  * @param {number} from
  * @param {number} to
- * @param {string} given
- * @returns {number[]} the integers from `from` to `to`, plus the current value `given`
+ * @param {string} currentValue
+ * @returns {number[]} the integers from `from` to `to`, plus the current value `currentValue`
  */
-const numbers = (from, to, given) =>
-  [...union(range(from, to + 1), [Number(given)])].filter(Number.isInteger);
+const integersWith = (from, to, currentValue) =>
+  [...union(range(from, to + 1), [Number(currentValue)])].filter(Number.isInteger);
 
 /** @param {string} key */
-const valuesOf = (key) => keySuffixes(`check-model-${key}.`);
+const modelValues = (key) => keySuffixes(`check-model-${key}.`);
 
 /**
  * Renders the menus. A setting that the program does not state stays empty until the user chooses
@@ -37,7 +37,7 @@ const valuesOf = (key) => keySuffixes(`check-model-${key}.`);
  * @param {(changes: Record<string, string>) => void} change
  */
 export function modelRow(state, change) {
-  const model = modelOf(state);
+  const model = faultModel(state);
   const faulty = model.t ?? model.f;
   /**
    * @param {string} key
@@ -61,13 +61,16 @@ export function modelRow(state, change) {
     menu(
       key,
       `${key}=${model[key]}`,
-      valuesOf(key).map((value) => [`${key}=${value}`, t(`check-model-${key}.${value}`)]),
+      modelValues(key).map((value) => [`${key}=${value}`, t(`check-model-${key}.${value}`)]),
     );
   /** @type {Choice[]} */
-  const sizes = numbers(2, NODES_MAX, model.n).map((n) => [`n=${n}`, t('check-choice.n', { n })]);
+  const sizes = integersWith(2, NODES_MAX, model.n).map((n) => [
+    `n=${n}`,
+    t('check-choice.n', { n }),
+  ]);
   /** @type {Choice[]} */
-  const faults = valuesOf('faults').flatMap((faults) =>
-    numbers(0, Math.min(Number(model.n) - 1, NODES_MAX), faulty).map(
+  const faults = modelValues('faults').flatMap((faults) =>
+    integersWith(0, Math.min(Number(model.n) - 1, NODES_MAX), faulty).map(
       (f) =>
         /** @type {Choice} */ ([`f=${f}&faults=${faults}`, t(`check-choice.${faults}`, { f })]),
     ),

@@ -23,7 +23,7 @@ import { isReached } from '../../trace/timeline.js';
  * @param {InputError | null | undefined} error
  * @returns the line, column and traceback of an error in a program; null for other errors
  */
-export const locationOf = (error) =>
+export const errorLocation = (error) =>
   error?.allowed.type === 'program_error' ? error.allowed : null;
 
 /**
@@ -31,12 +31,12 @@ export const locationOf = (error) =>
  * @param {InputError} error
  * @param {Editor | null} editor
  */
-export function refusal(error, editor) {
-  const at = locationOf(error);
+export function programErrorBox(error, editor) {
+  const location = errorLocation(error);
   return html`<div class="program-error" role="status"><p>${errorText(error)}</p>${
-    at
-      ? linkButton('error-line', t('editor-error.line', { line: at.line }), () =>
-          editor?.goTo(at.line, at.column),
+    location
+      ? linkButton('error-line', t('editor-error.line', { line: location.line }), () =>
+          editor?.goTo(location.line, location.column),
         )
       : nothing
   }</div>`;
@@ -50,9 +50,9 @@ export function refusal(error, editor) {
  * @param {Store} store
  * @param {Editor | null} editor
  */
-export function failure({ node, ms, error }, { trace: { header } }, store, editor) {
-  const at = locationOf(error);
-  if (!at) return nothing;
+export function runtimeErrorBox({ node, ms, error }, { trace: { header } }, store, editor) {
+  const location = errorLocation(error);
+  if (!location) return nothing;
   const tick = tickOf({ ms });
   const program = programOf(store.state());
   const source = program.split('\n');
@@ -63,9 +63,9 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
   const goToMoment = () => {
     store.dispatch({ type: 'seek', now: tick });
     store.dispatch(select('node', node));
-    editor?.reveal(at.line);
+    editor?.reveal(location.line);
   };
-  /** @param {(typeof at.traceback)[number]} call */
+  /** @param {(typeof location.traceback)[number]} call */
   const callItem = (call) => html`<li
     >${linkButton('error-call', t('core-traceback.call', { ...call }), () => editor?.goTo(call.line))}
     <code>${source[call.line - 1]?.trim()}</code></li>`;
@@ -73,8 +73,8 @@ export function failure({ node, ms, error }, { trace: { header } }, store, edito
     <p><b>${t('editor-error.stopped', where)}</b>
       ${linkButton('error-moment', t('editor-error.moment'), goToMoment)}</p>
     <ol class="program-traceback" aria-label=${t('editor-error.traceback')}
-      >${at.traceback.map(callItem)}</ol>
-    <p>${errorText({ ...error, allowed: { ...at, traceback: [] } })}</p></div>`;
+      >${location.traceback.map(callItem)}</ol>
+    <p>${errorText({ ...error, allowed: { ...location, traceback: [] } })}</p></div>`;
 }
 
 /**
@@ -90,7 +90,7 @@ const isBuiltIn = ({ name }) => name !== 'disk' && Object.hasOwn(API.me, name);
  * @param {ProgramCall} call
  * @param {Run} run
  */
-export function variables({ node, variables: all }, run) {
+export function variableList({ node, variables: all }, run) {
   const sorted = sort(all, isBuiltIn).filter(({ name }) => name !== 'round');
   return html`<h3>${t('editor-variables', { who: nodePhrase(run.trace.header, node) })}</h3>
     <dl class="program-variables">${sorted.map(
@@ -104,7 +104,7 @@ export function variables({ node, variables: all }, run) {
  * @param {State} state
  * @param {Run} run
  */
-export function printed({ now }, run) {
+export function printedOutput({ now }, run) {
   const lines = run.report.output?.printed.filter((line) => isReached(run.trace.header, line, now));
   if (!lines?.length) return nothing;
   const items = () =>

@@ -7,7 +7,7 @@ import { until } from 'lit/directives/until.js';
 import { algorithmTitle } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { button } from '../../ui/buttons.js';
-import { assignmentOf, translated } from '../assignments/address.js';
+import { currentAssignment, inUserLanguage } from '../assignments/address.js';
 import { EXERCISE, isExercise } from './commands.js';
 import { firstLineEdit, isChecked } from '../checker/fault-model.js';
 import { libraryAlgorithm, programIn } from '../library.js';
@@ -15,7 +15,7 @@ import { programOf } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { algorithmPage } from '../../views/how-it-works/view.js';
 import { buttonText, progress, result } from '../checker/view.js';
-import { assignmentTask, points } from '../assignments/view.js';
+import { assignmentTask, pointsLine } from '../assignments/view.js';
 import { modelRow } from './model.js';
 
 /** @import { Programs } from '../../store/commands/index.js' */
@@ -44,7 +44,7 @@ export function howItWorks(store, services) {
  */
 function task(store, services, programs) {
   const state = store.state();
-  const assignment = assignmentOf(state);
+  const assignment = currentAssignment(state);
   if (assignment) return assignmentTask(assignment, store, programs);
   if (isExercise(programOf(state))) {
     return html`<details class="task" open><summary>${algorithmTitle('missing-line')}</summary>
@@ -62,7 +62,7 @@ function task(store, services, programs) {
 function isSolved(state) {
   const { isBusy, grades, report } = state.check;
   if (isBusy || !isChecked(state)) return false;
-  if (assignmentOf(state))
+  if (currentAssignment(state))
     return grades.length > 0 && grades.every((one) => one?.result === 'passed');
   const [model] = programIn(EXERCISE).split('\n');
   const { text } = state.program;
@@ -82,7 +82,7 @@ async function nextButton(address, { shippedAssignments, openAssignment }) {
   const next = (!address || position >= 0) && all.at(position + 1);
   if (!next) return nothing;
   const [name, { title }] = next;
-  return button('next-exercise', t('editor-solved.next', { title: translated(title) }), () =>
+  return button('next-exercise', t('editor-solved.next', { title: inUserLanguage(title) }), () =>
     openAssignment(name),
   );
 }
@@ -91,9 +91,9 @@ async function nextButton(address, { shippedAssignments, openAssignment }) {
  * @param {State} state
  * @param {Programs} programs
  */
-function solved(state, programs) {
+function solvedBanner(state, programs) {
   if (!isSolved(state)) return nothing;
-  const address = assignmentOf(state)?.address;
+  const address = currentAssignment(state)?.address;
   return html`<p class="buttons workbench-row"><b>${t('editor-solved')}</b>
     ${guard([address], () => until(nextButton(address, programs)))}</p>`;
 }
@@ -101,10 +101,10 @@ function solved(state, programs) {
 /** @param {State} state */
 function status(state) {
   const { check } = state;
-  const assignment = assignmentOf(state);
+  const assignment = currentAssignment(state);
   if (check.isBusy) return nothing;
   if (!isChecked(state)) return html`<span class="small quiet">${t('check-hint')}</span>`;
-  return assignment ? points(assignment, check) : result(check);
+  return assignment ? pointsLine(assignment, check) : result(check);
 }
 
 /**
@@ -134,7 +134,7 @@ export function tools(store, services, programs, editor, run) {
     else if (form?.reportValidity()) programs.check();
   }
   return html`${task(store, services, programs)}<form>
-    ${assignmentOf(state) ? nothing : modelRow(state, changeModel)}
+    ${currentAssignment(state) ? nothing : modelRow(state, changeModel)}
     <div class="buttons workbench-row">
       <button type="button" data-action="run-program"
         @click=${run}>${icons.play}${t('editor-run')}</button>
@@ -142,5 +142,5 @@ export function tools(store, services, programs, editor, run) {
         @click=${check}>${buttonText(state, 'check-start')}</button>
       <div class="workbench-status">${progress(state.check)}
         <div class="check-result" role="status">${status(state)}</div></div></div></form>
-    ${solved(state, programs)}`;
+    ${solvedBanner(state, programs)}`;
 }

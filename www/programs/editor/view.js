@@ -6,7 +6,7 @@ import { violationText } from '../../i18n/core.js';
 import { t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 import { linkButton } from '../../ui/buttons.js';
-import { assignmentOf } from '../assignments/address.js';
+import { currentAssignment } from '../assignments/address.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { programOf } from '../../store/state.js';
 import { tickOf } from '../../trace/time.js';
@@ -14,7 +14,13 @@ import { defineView } from '../../ui/view.js';
 import * as spacetime from '../../views/spacetime/view.js';
 import { assignmentCases } from '../assignments/view.js';
 import { help } from './help.js';
-import { failure, locationOf, printed, refusal, variables } from './output.js';
+import {
+  runtimeErrorBox,
+  errorLocation,
+  printedOutput,
+  programErrorBox,
+  variableList,
+} from './output.js';
 import { tools } from './tools.js';
 import { byId } from '../../platform/browser.js';
 
@@ -37,14 +43,14 @@ function problems(store, { closeProgramDraft }, editor) {
   const program = programOf(store.state());
   const run = store.run();
   const { text, error, isRestored } = store.state().program;
-  const { output, property_error: ofProperty } = run?.report ?? {};
+  const { output, property_error: propertyError } = run?.report ?? {};
   return [
     error
-      ? refusal(error, editor)
-      : run && output?.error && failure(output.error, run, store, editor),
-    ofProperty &&
+      ? programErrorBox(error, editor)
+      : run && output?.error && runtimeErrorBox(output.error, run, store, editor),
+    propertyError &&
       html`<p class="program-error"
-        data-property-error=${ofProperty.property}>${violationText(ofProperty)}</p>`,
+        data-property-error=${propertyError.property}>${violationText(propertyError)}</p>`,
     (isRestored || error) && text !== program
       ? html`<p class="small">${t('drafts-restored')}
         ${linkButton('close-draft', t('drafts-restored.original'), closeProgramDraft)}</p>`
@@ -65,18 +71,18 @@ export const mount = defineView(({ store, update, signal }, services) => {
   let call = /** @type {ProgramCall | null} */ (null);
   let hideCounterexample = /** @type {(() => void) | null} */ (null);
   /** The text currently in the editor. */
-  let shown = '';
-  let marks = '';
+  let editorText = '';
+  let marksKey = '';
 
   async function run() {
     await programs.runProgram();
-    marks = '';
+    marksKey = '';
     update();
   }
 
   /** @param {string} text */
   function typed(text) {
-    shown = text;
+    editorText = text;
     programs.typeProgram(text);
   }
 
@@ -99,10 +105,10 @@ export const mount = defineView(({ store, update, signal }, services) => {
     const error = (report?.output?.error ?? report?.property_error)?.error;
     // Mark the error's line only if the error is in the program. It may also be in an assignment's
     // Python property functions, which are a separate source text.
-    const failed = error?.key === 'py' ? (locationOf(error)?.line ?? null) : null;
-    const lines = { ran: call?.lines ?? [], failed };
-    if (JSON.stringify(lines) === marks) return;
-    marks = JSON.stringify(lines);
+    const failedLine = error?.key === 'py' ? (errorLocation(error)?.line ?? null) : null;
+    const lines = { ran: call?.lines ?? [], failed: failedLine };
+    if (JSON.stringify(lines) === marksKey) return;
+    marksKey = JSON.stringify(lines);
     editor.mark(lines);
     const last = lines.ran.at(-1);
     if (last && hideCounterexample && !state.playing) editor.reveal(last);
@@ -114,12 +120,12 @@ export const mount = defineView(({ store, update, signal }, services) => {
    * @param {boolean} isShown
    */
   function showCounterexample(isShown) {
-    const place = byId('counterexample');
+    const host = byId('counterexample');
     if (isShown === (hideCounterexample !== null)) return;
     hideCounterexample?.();
-    hideCounterexample = isShown ? spacetime.mount(place, store, services) : null;
+    hideCounterexample = isShown ? spacetime.mount(host, store, services) : null;
     // Scroll to it, because on a phone the stage is above the visible part of the page.
-    if (isShown) place.scrollIntoView({ block: 'nearest' });
+    if (isShown) host.scrollIntoView({ block: 'nearest' });
   }
 
   /**
@@ -132,27 +138,27 @@ export const mount = defineView(({ store, update, signal }, services) => {
     const node = selection?.kind === 'node' ? selection.id : null;
     // At the end of the timeline, look ahead to the error, because a timer may fail after the last
     // event.
-    const failed = now < ticks ? 0 : tickOf(store.run()?.report.output?.error ?? { ms: 0 });
-    call = ask({ program_call: { tick: Math.max(now, failed), node } });
+    const errorTick = now < ticks ? 0 : tickOf(store.run()?.report.output?.error ?? { ms: 0 });
+    call = ask({ program_call: { tick: Math.max(now, errorTick), node } });
   }
 
   const showDrafts = () => store.dispatch({ type: 'dialog', dialog: 'drafts' });
 
   loadEditor();
   return {
-    render(state, result) {
+    render(state, shownRun) {
       const { text } = state.program;
-      const assignment = assignmentOf(state);
+      const assignment = currentAssignment(state);
       loadCall(state);
-      if (editor && text !== shown) {
-        [shown, marks] = [text, ''];
+      if (editor && text !== editorText) {
+        [editorText, marksKey] = [text, ''];
         editor.replace(text);
       }
       return html`<div class="workbench">${tools(store, services, programs, editor, run)}${container}
         ${problems(store, programs, editor)}</div>
         <div class="workbench-more">
           ${assignment && assignmentCases(assignment, store, programs)}
-          ${result && [printed(state, result), call && variables(call, result)]}${reference}
+          ${shownRun && [printedOutput(state, shownRun), call && variableList(call, shownRun)]}${reference}
           <p>${linkButton('show-drafts', t('drafts-title'), showDrafts)}</p>
         </div>`;
     },

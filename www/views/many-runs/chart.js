@@ -37,13 +37,13 @@ import {
 /**
  * The vertical scale is logarithmic if the largest result is at least this many times the smallest.
  */
-const LOGARITHMIC_FROM = 100;
+const LOG_SCALE_RATIO_MIN = 100;
 
 /**
  * A setting's axis is logarithmic if its largest value is at least this many times its smallest.
  * Shares are always linear, so that a proportional result is a straight line.
  */
-const LOGARITHMIC_AXIS_FROM = 8;
+const LOG_AXIS_RATIO_MIN = 8;
 
 /**
  * The bar for the runs whose result is open: on top of their point, or on the axis if the point
@@ -67,8 +67,7 @@ const OPEN_BARS = {
 export function axisScale(axis) {
   const { values, label, unit } = axis;
   const last = values.length - 1;
-  const isLog =
-    unit !== 'share' && values[0] > 0 && values[last] >= LOGARITHMIC_AXIS_FROM * values[0];
+  const isLog = unit !== 'share' && values[0] > 0 && values[last] >= LOG_AXIS_RATIO_MIN * values[0];
   const amounts = isLog ? values.map(Math.log) : values;
   const range = amounts[last] - amounts[0] || 1;
   return discreteScale(
@@ -120,7 +119,7 @@ export function resultScale(plan, results) {
   const min = Math.min(...results);
   const max = Math.max(0, ...results);
   if (marked || max === 0) return { ...scale, domain: [0, 1] };
-  if (min === 0 || max < LOGARITHMIC_FROM * min) return { ...scale, zero: true };
+  if (min === 0 || max < LOG_SCALE_RATIO_MIN * min) return { ...scale, zero: true };
   return { ...scale, type: 'log', label: t('runs-logarithmic', { label }) };
 }
 

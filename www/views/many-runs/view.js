@@ -22,7 +22,7 @@ import { cellName, settingsText, quantityName, summaryTexts } from './texts.js';
 /** @import { Plan } from './plan.js' */
 
 /**
- * @typedef {object} SweepProgress
+ * @typedef {object} SweepJob
  * @property {string} key the sweep as JSON, to detect changes
  * @property {'running' | 'done' | 'stopped' | 'failed'} phase
  * @property {number} progress from 0 to 1
@@ -45,7 +45,7 @@ const tabState = {
   algorithm: '',
   choice: /** @type {ManyRunsChoice | null} */ (null),
   plan: /** @type {Plan | null} */ (null),
-  work: /** @type {SweepProgress | null} */ (null),
+  work: /** @type {SweepJob | null} */ (null),
   /**
    * The scenario of the run that the user opened from the chart. While that run is displayed, the
    * chart stays as it is instead of starting a new sweep.
@@ -92,7 +92,7 @@ function chartSelectors(offer, parsed, { show, keys }, choose) {
 
 /**
  * @param {Plan} plan
- * @param {SweepProgress} work
+ * @param {SweepJob} work
  * @param {() => void} toggle stops the sweep, or restarts it
  */
 function status({ question, note }, { phase, progress, failure }, toggle) {
@@ -108,16 +108,16 @@ function status({ question, note }, { phase, progress, failure }, toggle) {
  * @param {Plan} plan
  * @param {Commands} commands
  * @param {() => void} update
- * @returns {SweepProgress}
+ * @returns {SweepJob}
  */
 function startSweep({ sweep }, commands, update) {
   tabState.work?.controller.abort();
   const controller = new AbortController();
   const key = JSON.stringify(sweep);
-  /** @type {SweepProgress} */
+  /** @type {SweepJob} */
   const work = { key, phase: 'running', progress: 0, cells: [], controller, failure: '' };
   const timer = setInterval(update, REDRAW_MS);
-  const end = (/** @type {Partial<SweepProgress>} */ change) => {
+  const end = (/** @type {Partial<SweepJob>} */ change) => {
     Object.assign(work, change);
     clearInterval(timer);
     controller.abort();
@@ -147,7 +147,7 @@ function startSweep({ sweep }, commands, update) {
  * @param {Task} task
  * @param {ParsedScenario} parsed
  * @param {Plan} plan
- * @param {SweepProgress} work
+ * @param {SweepJob} work
  */
 function lessonChart(task, parsed, plan, { cells }) {
   const [key, values] = plan.sweep.axes[0].split('=');
@@ -183,7 +183,7 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
    * @param {State} state
    * @param {ParsedScenario} parsed
    * @param {Plan} plan
-   * @param {SweepProgress} work
+   * @param {SweepJob} work
    */
   function results({ scenario, opened }, parsed, plan, { cells }) {
     const selectedIndex =

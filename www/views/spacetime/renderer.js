@@ -39,7 +39,7 @@ import { formatOf } from './scene.js';
  * The minimum length of a typical message's arrow along the time axis: in px, and as a fraction of
  * the stage.
  */
-const FLIGHT_MIN = { length: 36, share: 1 / 14 };
+const ARROW_LENGTH_MIN = { length: 36, share: 1 / 14 };
 /** The width of a lane in a figure, in px. */
 const FIGURE_LANE = 70;
 /**
@@ -82,11 +82,11 @@ const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
 function medianTransit(run) {
   const { departed, arrived } = run.trace.messages;
   const { height } = timeScaleOf(run, 'events');
-  const flights = run.index
+  const transitTimes = run.index
     .inFlightDuring(0, Infinity)
     .slice(0, TRANSIT_SAMPLE_SIZE)
     .map((id) => height(arrived[id]) - height(departed[id]));
-  return Math.max(1, sort(flights)[flights.length >> 1] ?? 1);
+  return Math.max(1, sort(transitTimes)[transitTimes.length >> 1] ?? 1);
 }
 
 /**
@@ -95,11 +95,11 @@ function medianTransit(run) {
  */
 function layOut({ run }, size) {
   const longerSide = Math.max(size.width, size.height);
-  const flight = Math.max(FLIGHT_MIN.length, FLIGHT_MIN.share * longerSide);
+  const arrowLength = Math.max(ARROW_LENGTH_MIN.length, ARROW_LENGTH_MIN.share * longerSide);
   return layOutAt(
     run,
     size,
-    Math.log2(flight / medianTransit(run) / UNIT_LENGTH.events(longerSide)),
+    Math.log2(arrowLength / medianTransit(run) / UNIT_LENGTH.events(longerSide)),
   );
 }
 
@@ -110,7 +110,7 @@ function layOut({ run }, size) {
  * @param {number} width
  */
 export function layOutWholeRun({ run }, width) {
-  const length = (FLIGHT_MIN.length * timeScaleOf(run, 'events').length) / medianTransit(run);
+  const length = (ARROW_LENGTH_MIN.length * timeScaleOf(run, 'events').length) / medianTransit(run);
   const lanes = FIGURE_LANE * (run.trace.header.n + 1);
   const height = length < width ? Math.min(lanes, width - 1) : Math.round(width * Math.SQRT2);
   return layOutAt(run, { width, height }, -Infinity);
