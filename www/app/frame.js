@@ -84,8 +84,9 @@ export function withoutFrameParameters(href) {
  * Implements autoplay: plays while at least half of an element is visible, and pauses otherwise.
  * Playback does not resume if the user paused it or the run has ended.
  * @param {Store} store
- * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>} createObserver
- * calls `onVisibilityChange` whenever half of the element becomes visible or invisible
+ * @param {(seen: IntersectionObserverCallback) => Pick<IntersectionObserver, 'observe'>}
+ *   createObserver the observer calls `onVisibilityChange` whenever half of the element becomes
+ *   visible or invisible
  * @param {Element} el
  */
 export function playWhileVisible(store, createObserver, el) {
@@ -119,7 +120,8 @@ const CLICKER_KEYS = new Map([
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
- * @param {boolean} waitsForClicker true to wait for Page Down instead of playing when the slide starts
+ * @param {boolean} waitsForClicker true to wait for Page Down instead of playing when the slide
+ *   starts
  */
 function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
   /**

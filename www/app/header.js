@@ -143,7 +143,8 @@ function tools(state, store, { commands, chooseLanguage, href }) {
       .programs()
       .then(({ openProgram }) => openProgram())
       .then(scrollToPanel);
-  // The header keeps to one row, so each button is in the menu unless the window has its width.
+  // The header must fit one row, so a button moves into the menu if the window is narrower than
+  // `width`.
   const buttons = [
     { width: 375, button: dialogButton('lessons', 'ghost', state.lesson !== null) },
     {

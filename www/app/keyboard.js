@@ -154,8 +154,8 @@ const isPresented = (store) =>
   matchMedia('(display-mode: fullscreen)').matches;
 
 /**
- * Whether the focused element, such as a text field, needs the key itself, so that it is no
- * shortcut. `composedPath` finds that element even inside a shadow root.
+ * Whether the focused element, such as a text field, handles the key itself, so that the key must
+ * not trigger a shortcut. `composedPath` finds that element even inside a shadow root.
  * @param {KeyboardEvent} event
  * @param {Shortcut} shortcut what the key would do otherwise
  * @param {Store} store

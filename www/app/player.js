@@ -30,9 +30,9 @@ const REPLAY_MS = 2500;
 /**
  * What the headline shows during playback.
  * @typedef {object} HeadlineState
- * @property {Entry} [entry] the last entry of the Story that it has shown
+ * @property {Entry} [entry] the last Story entry that the headline has shown
  * @property {string} [status] the run's status, if that has replaced the entry
- * @property {number} remainingMs how much longer it stays, in ms
+ * @property {number} remainingMs how much longer the headline is shown, in ms
  */
 
 /**
@@ -45,8 +45,8 @@ const pausesFor = ({ lesson }, entry) =>
   entry?.isRemark && Object.keys(lesson?.settings ?? {}).length === 0;
 
 /**
- * Replaces the headline once it has been read, or has become false. Entries tell of the past, so
- * only a status can become false.
+ * Replaces the headline once it has been read, or has become false. Story entries describe the
+ * past, so only a status can become false.
  * @param {HeadlineState} headlineState
  * @param {State} state
  * @param {Run} run

@@ -33,8 +33,10 @@ import { memoize } from '../trace/memoize.js';
  * @property {(x: number, y: number, width: number, height: number) => Pen} rect
  * @property {() => Pen} close closes the path with a line to its start
  * @property {(outline: string) => Pen} shape  adds a path of absolute M, L, C, Q and Z commands
- * @property {(style: string, ink?: StyleOverrides) => void} paint  paints the path and starts a new one
- * @property {(text: string, x: number, y: number, style: string, ink?: StyleOverrides) => void} text
+ * @property {(style: string, ink?: StyleOverrides) => void} paint  paints the path and starts a new
+ *   one
+ * @property {(text: string, x: number, y: number, style: string, ink?: StyleOverrides) => void}
+ *   text
  * @property {(options: GroupOptions, body: (pen: Pen) => void) => void} group
  * @property {(key: string, box: Box, body: (pen: Pen) => void) => void} cached draws a part that
  *   lies inside `box`. The same key must always give the same picture, because the pen may cache it

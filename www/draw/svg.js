@@ -1,5 +1,6 @@
-// A pen that makes SVG, as a plain tree of elements with presentation attributes. `patchElement` updates an
-// element of the page to match a tree; `serialize` writes the tree as text for an export.
+// A pen that makes SVG, as a plain tree of elements with presentation attributes. `patchElement`
+// updates an element of the page to match a tree; `serialize` writes the tree as text for an
+// export.
 
 import { resolveStyle } from './styles.js';
 

@@ -92,8 +92,8 @@ const VALUE_STYLES = {
   g: { letter: 'G', token: 'value-g', shape: 'hexagon' },
   h: { letter: 'H', token: 'value-h', shape: 'bar' },
   u: { letter: '?', token: 'ink-2', shape: 'ring' },
-  // A tampered value uses the text colour, because red would be too close to the colour of A. Its
-  // shape is no cross, which marks a message that was rejected or lost.
+  // A tampered value uses the text colour, because red would be too close to the colour of A. The
+  // shape must not be a cross, because a cross marks a rejected or lost message.
   t: { letter: 'T', token: 'ink', shape: 'diamond' },
 };
 

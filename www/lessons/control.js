@@ -287,7 +287,8 @@ export function createLessonController(store, { commands, progress, opener, name
   const showRun = (scenario, play) => openStepRun(store, commands, step(), scenario, play);
   /**
    * Shows the run that demonstrates an answer. For a question about many runs it jumps to the end,
-   * because one run is only an example, unless the step has remarks on how that run goes on.
+   * because one run is only an example. If the step has several remarks on that run, the run plays
+   * instead.
    * @param {string} scenario
    * @param {LessonState['runSets']} runSets
    */

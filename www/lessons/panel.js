@@ -257,7 +257,7 @@ function goalPart(goal, store, lesson, control, tools) {
   const { preview } = store.state();
   const hasSettings = Object.keys(lesson.settings).length > 0;
   const hasTried = hasSettings || hasActed(store.state());
-  // Choosing a winner is one move of many: it is no failed attempt, and leaves nothing to watch.
+  // The user chooses several winners in a row, so one choice is not reported as a failed attempt.
   const isMidGame = stepShows({ lesson }, 'winners') && !hasSettings;
   const valueOf = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.parsed?.values[key] ?? '');

@@ -80,7 +80,10 @@ function checkParagraphs(lines) {
   });
 }
 
-/** @param {{ line: number, fence: string }} openDirective the start of a `:::` directive that never ends */
+/**
+ * @param {{ line: number, fence: string }} openDirective the start of a `:::` directive that never
+ *   ends
+ */
 const notClosed = ({ line, fence }) => ({
   line,
   problem: t('lesson-problem-not-closed', { fence }),

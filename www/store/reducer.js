@@ -39,7 +39,7 @@ const opensDetails = ({ lesson, view, preview }) =>
   !lesson && !(view === 'code' && preview?.parsed?.has_program);
 
 /**
- * Whether the user is at the end of a run in free play, or was there before a series of changes.
+ * Whether the run has played to its end outside a lesson, or had done so before a series of edits.
  * @param {State} state
  */
 function hasSeenEnd(state) {

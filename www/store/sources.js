@@ -16,7 +16,8 @@ import { stepShows } from './lesson-state.js';
  *   button "Undo" is offered
  * @property {boolean} [keepsOldRun] true if the old run stays on the stage while the new one is
  *   computed, unless that takes long
- * @property {boolean} [replays] true if a user who has seen the old end gets the new end quickly
+ * @property {boolean} [replays] true if the new run is fast-forwarded to its end when the old run
+ *   had played to its end
  * @property {Target['kind'][]} [keeps] the kinds of selection that carry over to the new run
  * @property {(request: OpenRequest, state: State) => Pick<Opened, 'at' | 'play'>} [start] where
  *   the run starts. By default, the run starts at the scenario's `at`, and plays if `request.play`

@@ -28,7 +28,10 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {{ now: number, entry?: number, isQuick?: boolean }} Stop where playback should pause: a
  *   tick, and optionally the index of a story entry at that tick. `isQuick` fast-forwards to it
  */
-/** @typedef {{ text: string, wrong?: string }} Headline a plain sentence, or a red one */
+/**
+ * @typedef {{ text: string, wrong?: string }} Headline the sentence above the stage; a failure is
+ *   shown in red
+ */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */
 /**
  * @typedef {'settings' | 'help' | 'share' | 'lessons' | 'drafts' | 'glossary' | `term-${string}` |
@@ -60,8 +63,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {number | null} at the tick at which the playhead starts; null to use the scenario's
  *   own `at`
  * @property {boolean} play true if playback starts as soon as the run is ready
- * @property {boolean} isReplay true if the user changed a run at its end, and so gets the new end
- *   quickly
+ * @property {boolean} isReplay true if the user edited a finished run, so the new run is
+ *   fast-forwarded to its end
  * @property {FaultEdit | null} edit the fault edit that produced the scenario
  */
 /**
@@ -125,8 +128,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {number} ticks the last tick that the playhead can reach
  * @property {number | null} entry the index of the chosen story entry, which matters when several
  *   share the playhead's tick
- * @property {Headline | null} headline replaces the headline of the playhead's tick: the one that
- *   the player is holding, or the event that the user has stepped to
+ * @property {Headline | null} headline replaces the headline of the playhead's tick: a headline
+ *   that playback keeps until it can be read, or the event that the user has stepped to
  * @property {boolean} playing
  * @property {Stop | null} stop where playing pauses, after Page Down or in a quick replay
  * @property {number} speed

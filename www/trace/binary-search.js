@@ -126,8 +126,9 @@ export function groupBy(items, keyOf) {
 const BLOCK_SIZE = 128;
 
 /**
- * Builds an index for finding the intervals [from, to) that contain a tick. Each block of `BLOCK_SIZE`
- * intervals stores its latest end, so a search can skip blocks whose intervals have all ended.
+ * Builds an index for finding the intervals [from, to) that contain a tick. Each block of
+ * `BLOCK_SIZE` intervals stores its latest end, so a search can skip blocks whose intervals have
+ * all ended.
  * @param {Numbers} ids   sorted by their start
  * @param {Numbers} from the start of each interval, indexed by id
  * @param {Numbers} to the end of each interval, indexed by id

@@ -107,7 +107,8 @@ export function decode(buffer) {
 export const eventKind = ({ header, events }, event) => header.kinds[events.kind[event]];
 
 /**
- * The outcome of a message, such as "delivered" or "lost". `finalOutcome` also tells whether it was late.
+ * The outcome of a message, such as "delivered" or "lost". `finalOutcome` also tells whether it was
+ * late.
  * @param {Trace} trace
  * @param {number} id
  */

@@ -181,8 +181,8 @@ function indexProvenance({ header, messages, hops, signatures }, departures, inj
 
 /**
  * The messages that arrived after their receiver had stopped waiting for their round, which only
- * generals do. In lockstep the trace says so, and otherwise the arrival follows a `silence`.
- * Maps the id of each to the event of its arrival, the earliest first.
+ * generals do. In lockstep such an arrival is a `late` event; otherwise it comes after a `silence`
+ * event. The result maps each message id to its arrival event, the earliest first.
  */
 export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
   const { node, round, message } = trace.events;

@@ -42,8 +42,8 @@ export function playbackStart(trace) {
 }
 
 /**
- * The ticks that a message needs: the longest transit time among the first messages. For a program
- * with timers it is the setting `delay`, so that no fault changes it.
+ * The typical transit time in ticks, estimated as the longest among the first messages. For a
+ * program with timers it is the setting `delay`, so that no fault changes it.
  */
 export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
   const { messages, header } = trace;
@@ -78,7 +78,7 @@ export const baseSpeed = memoizeWeak((/** @type {Trace} */ trace) => {
  * The playing time of a period. Waiting for a timer or a block is fast-forwarded.
  * @param {Run} run
  * @param {number[]} period its first and last tick
- * @param {number} steps how many ticks with events it stands for
+ * @param {number} steps the number of ticks with events in the period
  */
 function playingTime(run, [from, to], steps) {
   const { trace, index, ui } = run;

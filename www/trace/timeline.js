@@ -13,11 +13,13 @@ import { tickOf } from './time.js';
  * @property {(tick: number) => number | null} nextTick      the next tick with an event
  * @property {(tick: number) => number | null} previousTick the previous tick with an event
  * @property {() => Band[]} roundBands  the rounds, if there are any
- * @property {(tick: number, property: string, subject?: number | null) => VerdictAtTick} verdict the
- *   verdict on a property as of the tick. `subject` restricts it to one item, such as a payment;
- *   without it, the verdict is about the whole run
+ * @property {(tick: number, property: string, subject?: number | null) => VerdictAtTick} verdict
+ *   the verdict on a property as of the tick. `subject` restricts it to one item, such as a
+ *   payment; without it, the verdict is about the whole run
  */
-/** @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'verdict' | 'violation'>} VerdictAtTick */
+/**
+ * @typedef {Pick<import('../pkg/types.js').VerdictEvent, 'verdict' | 'violation'>} VerdictAtTick
+ */
 
 /** @type {VerdictAtTick} */
 const OPEN = { verdict: 'open' };

@@ -36,13 +36,13 @@ import { memoizeWeak } from './memoize.js';
  */
 
 /**
- * @type {import('../pkg/types.js').NoProposal} the number that stands in a trace's value columns
- *   for a Ben-Or proposal without a value
+ * @type {import('../pkg/types.js').NoProposal} the code in a trace's value columns for a Ben-Or
+ *   proposal without a value
  */
 export const NO_PROPOSAL = 254;
 /**
- * @type {import('../pkg/types.js').Tampered} the number that stands in a trace's value columns for
- *   a payment that a relay has forged
+ * @type {import('../pkg/types.js').Tampered} the code in a trace's value columns for a payment that
+ *   a relay has forged
  */
 export const TAMPERED = 253;
 

@@ -20,9 +20,9 @@ import { onValue } from './view.js';
 /** @import { Menu } from './fault-menus.js' */
 
 /**
- * If a faulty node sends more than `UNSPLIT_MESSAGES_MAX` messages, the buttons are shown for one round at a
- * time, which the user picks. A round with more than `ROUND_MESSAGES_MAX` messages is split further, for
- * example by whose value is relayed.
+ * If a faulty node sends more than `UNSPLIT_MESSAGES_MAX` messages, the buttons are shown for one
+ * round at a time, which the user picks. A round with more than `ROUND_MESSAGES_MAX` messages is
+ * split further, for example by whose value is relayed.
  */
 const UNSPLIT_MESSAGES_MAX = 12;
 const ROUND_MESSAGES_MAX = 30;
@@ -125,8 +125,8 @@ const splitIntoSections = memoizeLast((/** @type {Run} */ run, /** @type {number
  * Renders the section of the tab "Details" in which the user chooses a faulty node's lies.
  * @param {Menu} menu
  * @param {number} node
- * @param {{ title: string, pick: (title: string) => void }} sectionChoice the title of the round that is
- *   shown, and a callback to change it
+ * @param {{ title: string, pick: (title: string) => void }} sectionChoice the title of the round
+ *   that is shown, and a callback to change it
  */
 export function liesSection({ run, editRun }, node, sectionChoice) {
   const { parts, needsChoice } = splitIntoSections(run, node);

@@ -19,8 +19,8 @@ import { stepAction } from './story/step.js';
 /** @import { Action, State } from '../store/state.js' */
 
 /**
- * @typedef {(createAction: () => Action) => void} Move dispatches an action once all queued edits have
- *   produced their run
+ * @typedef {(createAction: () => Action) => void} Move dispatches an action once all queued edits
+ *   have produced their run
  */
 
 /**

@@ -13,8 +13,8 @@ import { fitsSmallCore } from './small-core.js';
 import { EngineError } from './supervised-worker.js';
 
 /**
- * @typedef {typeof FULL_CORE} Core a build of the core: its URL, its size in bytes, and the script of
- *   its worker
+ * @typedef {typeof FULL_CORE} Core a build of the core: its URL, its size in bytes, and the script
+ *   of its worker
  */
 
 /**

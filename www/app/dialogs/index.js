@@ -26,7 +26,7 @@ const DISPLAYED_STATE_KEYS = /** @type {const} */ (['phase', 'scenario', 'descri
 /**
  * Calls `close` when the user leaves the dialog: by Escape, the back gesture, or a click beside
  * it. The browser sends `cancel` before it closes the dialog, and `close` some time later. By then
- * another dialog may be open, so `close` counts only if there was no `cancel`.
+ * another dialog may be open, so the event `close` is ignored if it follows a `cancel`.
  * @param {HTMLDialogElement} el
  * @param {() => boolean} isShown whether a dialog should be open
  * @param {() => void} close

@@ -26,8 +26,8 @@ import { onValue } from '../../ui/view.js';
 /**
  * The data for rendering the dialog's fields.
  * @typedef {object} Form
- * @property {Record<string, string>} explicitValues the values that are written in the scenario being
- *   edited, without defaults
+ * @property {Record<string, string>} explicitValues the values that are written in the scenario
+ *   being edited, without defaults
  * @property {ParsedScenario} parsed
  * @property {InputError[]} errors
  * @property {(changes: Changes) => void} change

@@ -53,7 +53,10 @@ export const TALLY_HEIGHT = { full: 38, short: 17 };
  * of cards that show their state.
  */
 export const CARDS_MAX = 9;
-/** The widths of a grid's cells in px. They ignore the content, so that a fault moves no card. */
+/**
+ * The widths of a grid's cells in px. They are fixed, so that the cards stay in place when a fault
+ * changes the content.
+ */
 const CELL = { wide: 62, narrow: 24 };
 const LINES = { min: 2, max: 5 };
 /**
@@ -186,9 +189,9 @@ function routeBetween(from, to, nodes, card, size) {
 
 /**
  * Returns how many lines of fields and how many vote counts (`slots`) a node's card has (`actual`),
- * and how many the layout reserves space for (`reserved`). An added fault can prevent some fields from
- * ever appearing. So that the cards do not move then, a program with a field `quorum` always gets
- * the maximum space, or space for at least one vote count if it has a log.
+ * and how many the layout reserves space for (`reserved`). An added fault can prevent some fields
+ * from ever appearing. So that the cards do not move then, a program with a field `quorum` always
+ * gets the maximum space, or space for at least one vote count if it has a log.
  * @param {Scene['trace']} trace
  */
 function contentSizes(trace) {

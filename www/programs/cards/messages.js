@@ -1,5 +1,5 @@
 // Draws the messages between cards: an arrow, and on it a label with the kind and the main fields.
-// Where a label has no space, an envelope travels. A cross marks a loss.
+// A message whose label does not fit is drawn as an envelope. A cross marks a loss.
 
 import { addPath, drawArrow } from '../../draw/arrow.js';
 import { drawCross, addRoundedRect } from '../../draw/figures.js';

@@ -34,7 +34,7 @@ import { tallyText } from './tallies.js';
 
 /** Screen readers get at most this many of a log's latest entries. */
 const SPOKEN_ENTRIES_MAX = 6;
-/** They get this many characters of a field, which is enough for a small table. */
+/** Screen readers get this many characters of a field, which is enough for a small table. */
 const SPOKEN_FIELD_MAX = 250;
 
 /** @type {Renderer<CardLayout>} */

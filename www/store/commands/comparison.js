@@ -63,7 +63,7 @@ export async function readComparison(client, comparison, currentPreview) {
 export async function computeWithComparison({ scenario, comparison }, compute) {
   if (!comparison) return { run: await compute(scenario), ...comparisonResult(null) };
   const [cached] = comparison.runs;
-  // The worker answers later queries about the run that it computed last, so the order matters.
+  // The worker keeps only its last run for later queries, so the displayed run is computed last.
   const earlier = cached ?? (await compute(comparison.scenario));
   const run = await compute(scenario);
   const differs = !cached && !earlier.report.digest.startsWith(comparison.parsed?.digest ?? '');

@@ -20,8 +20,8 @@ import { isScenarioError } from '../state.js';
 /** @import { EditQueue } from './edit-queue.js' */
 
 /**
- * @typedef {(parsed: ParsedScenario) => Changes | null} ComputeChanges computes the changes from the
- *   latest settings; null means that nothing changes
+ * @typedef {(parsed: ParsedScenario) => Changes | null} ComputeChanges computes the changes from
+ *   the latest settings; null means that nothing changes
  */
 
 /** Changing one of these settings discards the lies that the user chose for individual messages. */

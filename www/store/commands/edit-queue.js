@@ -16,7 +16,7 @@
 export function createEditQueue(runCommands) {
   /**
    * `end` resolves once the last task in the queue has opened its scenario or finished, so that the
-   * next task may start. Replacing this object drops all waiting tasks.
+   * next task may start. A waiting task is dropped if this object has been replaced.
    */
   let queue = { end: Promise.resolve() };
   const clear = () => (queue = { end: Promise.resolve() });

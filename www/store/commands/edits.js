@@ -46,7 +46,8 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
   /**
    * Applies an edit to the latest run. If the core rejects the edited scenario, for example because
    * its schedule has too many entries, the old run is kept and a notice gives the reason.
-   * @param {(moment: RunMoment) => EditedRun | null} computeEdit returns null if nothing is to change
+   * @param {(moment: RunMoment) => EditedRun | null} computeEdit returns null if nothing is to
+   *   change
    */
   function editRun(computeEdit) {
     const algorithm = store.state().preview?.parsed?.algorithm;

@@ -24,7 +24,8 @@ import { runSweep } from '../../worker/sweep.js';
 /** @typedef {ReturnType<typeof import('../../programs/services.js').createPrograms>} Programs */
 /**
  * The dependencies of the lazily loaded services for Python programs.
- * @typedef {{ store: Store, client: Client, pool: Pool, queue: import('./edit-queue.js').EditQueue }} ProgramDependencies
+ * @typedef {{ store: Store, client: Client, pool: Pool, queue: import('./edit-queue.js').EditQueue
+ *   }} ProgramDependencies
  */
 
 /**
@@ -37,8 +38,8 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {(text: string) => unknown} dependencies.openLesson
  * @param {(parts: ProgramDependencies) => Promise<Programs>} dependencies.loadPrograms
  * @param {import('./open-run.js').LoadUi} dependencies.loadUi
- * @param {(ms: number) => Promise<unknown>} [dependencies.wait] the timer that decides when a run counts
- *   as slow
+ * @param {(ms: number) => Promise<unknown>} [dependencies.wait] the timer that decides when a run
+ *   counts as slow
  * @param {() => Promise<unknown>} [dependencies.whenOffline] resolves once a download has failed
  * @param {() => boolean} [dependencies.reducesMotion]
  */

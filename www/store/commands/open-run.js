@@ -2,7 +2,8 @@
 //
 // `openRun` has four steps:
 // 1. `parse` gets a `Preview` with errors, settings and cost from the core, and loads the UI.
-// 2. `decidePhase` decides whether the scenario runs now. An expensive one needs the user's consent.
+// 2. `decidePhase` decides whether the scenario runs now. An expensive one needs the user's
+//    consent.
 // 3. `compute` simulates the scenario in the worker, and decodes and indexes its trace.
 // 4. `show` puts the run into the store, and sets the playhead.
 //
@@ -221,8 +222,8 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       ...(await computeRun(client, scenario, { signal, onProgress })),
       ui: /** @type {Run['ui']} */ (parsedAction.ui),
     }));
-    // Keep showing the old run for up to `KEEP_OLD_RUN_MS`. A run that fails also replaces the old one,
-    // so that the button "Run again" and the controls refer to the failed scenario.
+    // Keep showing the old run for up to `KEEP_OLD_RUN_MS`. A run that fails also replaces the old
+    // one, so that the button "Run again" and the controls refer to the failed scenario.
     const keepsOldRun =
       SOURCES[from].keepsOldRun &&
       store.state().phase === 'ready' &&
@@ -299,9 +300,9 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   }
 
   /**
-   * Waits until the most recently opened scenario is parsed and in the undo history. An edit is
-   * awaited indefinitely. Any other scenario is given up if it is slow and a download has failed,
-   * because the old run must stay usable without a network.
+   * Waits until the most recently opened scenario is parsed and in the undo history. For an edit
+   * there is no timeout. For any other scenario, the wait ends once a download has failed, because
+   * the old run must stay usable without a network.
    * @returns {Promise<boolean | undefined>} whether the history has the scenario
    */
   const whenRecorded = () => Promise.race([latestOpening.recorded, ...latestOpening.timeouts]);

@@ -2,9 +2,9 @@
 
 /**
  * @template {any[]} A
- * @typedef {((...args: A) => Promise<boolean>) & { abort: () => void }} LatestOnly a function wrapped
- *   by `latestOnly`. Its promise says whether the call was still the most recent one when it ended.
- *   `abort` cancels the running call
+ * @typedef {((...args: A) => Promise<boolean>) & { abort: () => void }} LatestOnly a function
+ *   wrapped by `latestOnly`. Its promise says whether the call was still the most recent one when
+ *   it ended. `abort` cancels the running call
  */
 
 /**

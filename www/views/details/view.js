@@ -83,7 +83,8 @@ function nodeChoice({ store, run }, node) {
     store.dispatch(select('node', id));
   });
   if (header.n > LISTED_NODES_MAX) {
-    // The labels of an edge list are often numbers too, so tell the name from the id.
+    // The labels of an edge list are often numbers too, so the label says which is the name and
+    // which is the id.
     const label = t(`details-choice.${header.names[node] ? 'named' : 'number'}`, {
       node: name(node),
     });
@@ -249,7 +250,7 @@ function messageValue({ run: { trace, index } }, id) {
 const ARRIVED_OUTCOMES = ['delivered', 'late', 'missed', 'refused', 'rejected'];
 
 /**
- * When a message is sent and received, and what has become of it up to the playhead.
+ * When a message is sent and received, and its status at the playhead.
  * @param {Context} context
  * @param {number} id
  */

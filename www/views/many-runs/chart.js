@@ -46,8 +46,8 @@ const LOG_SCALE_RATIO_MIN = 100;
 const LOG_AXIS_RATIO_MIN = 8;
 
 /**
- * The bar for the runs whose result is open: on top of their point, or on the axis if the point
- * leaves them out.
+ * The bar for the runs whose result is open. It is stacked on the data point, or starts at the axis
+ * if the point's fraction excludes these runs.
  * @type {Record<string, import('@observablehq/plot').RuleXOptions>}
  */
 const OPEN_BARS = {

@@ -179,8 +179,8 @@ export function cellPositions([xAxis, yAxis]) {
  * Finds the combination of settings in a sweep that matches the displayed scenario.
  * @param {Axis[]} axes
  * @param {ParsedScenario} parsed
- * @returns {number} an index into `cellPositions(axes)`. On an axis that lacks the scenario's value,
- *   the first value is used
+ * @returns {number} an index into `cellPositions(axes)`. On an axis that lacks the scenario's
+ *   value, the first value is used
  */
 export function currentCell(axes, parsed) {
   const [x, y = 0] = axes.map((axis) =>

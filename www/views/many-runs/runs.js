@@ -25,7 +25,10 @@ import { linkButton } from '../../ui/buttons.js';
 
 /** The maximum number of numeric bars. More would be too narrow to touch. */
 const BARS_MAX = 10;
-/** The winners of more votes than this are shown as bars, because squares would fill the tab. */
+/**
+ * With more runs than this, the winners are shown as a histogram, because squares would fill the
+ * tab.
+ */
 const WINNER_SQUARES_MAX = 100;
 /** @type {Record<string, string | undefined>} */
 const RESULT_SYMBOLS = { held: '✓', violated: '×', open: '…', vacuous: '–', error: '!' };

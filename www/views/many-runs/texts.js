@@ -133,8 +133,9 @@ export const openCount = ({ share, values, marked }) =>
   share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
 
 /**
- * Whether a fraction leaves out the runs of `openCount`. It does for the winner of a vote, which
- * such a run may never have. Other fractions include them, and so are lower bounds.
+ * Whether a fraction leaves out the runs of `openCount`. That is the case for the winner of a vote,
+ * because an open run may never get a winner. Other fractions include them, and so are lower
+ * bounds.
  * @param {{ fact: string }} runs
  */
 export const omitsOpen = ({ fact }) => fact === 'winner';

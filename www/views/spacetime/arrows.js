@@ -36,8 +36,8 @@ export const ARROWS_MAX = 700;
  */
 export const LANE_MIN = 3;
 /**
- * With more than `THIN_ARROWS_FROM` arrows in view, all are drawn thin. With more than `SCALED_ARROWS_MAX`, they no longer
- * get thicker in an enlarged picture.
+ * With more than `THIN_ARROWS_FROM` visible arrows, all are drawn thin. With more than
+ * `SCALED_ARROWS_MAX`, they no longer get thicker in an enlarged picture.
  */
 const THIN_ARROWS_FROM = 150;
 const SCALED_ARROWS_MAX = 40;

@@ -43,7 +43,9 @@ import { focusedIds, formatOf, lastDrawnTick } from './scene.js';
 const BANDS_MAX = 400;
 /** The font size of a phase's name at scale 1. */
 const NAME_SIZE = TEXT_MIN;
-/** The radius of a node at scale 1, in px. Below `minRadius`, a node is drawn as its number only. */
+/**
+ * The radius of a node at scale 1, in px. Below `minRadius`, a node is drawn as its number only.
+ */
 const NODE = { maxRadius: 14, minRadius: 8, gap: 8 };
 /**
  * The width of a lifeline's highlight in px, which is also the minimum distance between node

@@ -73,7 +73,8 @@ export function drawHistory(pen, scene, layout) {
  * @param {SpacetimeScene} scene
  * @param {SpacetimeLayout} layout
  * @param {Command} command
- * @param {number} coveredFrom the tick from which the bar of the client's next command hides this one
+ * @param {number} coveredFrom the tick from which the bar of the client's next command hides this
+ *   one
  */
 function drawCommand(pen, scene, layout, command, coveredFrom) {
   const knownUntil = scene.isOnStage ? scene.now : scene.trace.header.ticks;

@@ -19,7 +19,8 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @property {number} from the departure tick of its median message
  * @property {number} until the arrival tick of its median message
  * @property {number[]} [ids] its messages
- * @property {boolean} [isInLowerHalf] true if only the nodes with the higher half of the ids take part
+ * @property {boolean} [isInLowerHalf] true if only the nodes with the higher half of the ids take
+ *   part
  */
 
 /**

@@ -124,7 +124,8 @@ function nodeButtons(menu, node, isInLesson) {
       takesRequests(run) &&
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
     !isInLesson && !isClient(header, node) && roleButton(menu, node),
-    // These come and go during playback, so they are last, where they shift no other button.
+    // These buttons appear and disappear during playback, so they come last to keep the others in
+    // place.
     isUp && !isInLesson && run.ui.moves?.(menu, node),
   ];
 }

@@ -1,6 +1,6 @@
 // One frame of the stage, for any renderer: layout, drawing, hit testing, and descriptions of the
-// nodes for screen readers. To draw a frame, call `buildScene` (scene.js), `layOut`, `buildFrame` and
-// `drawFrame`.
+// nodes for screen readers. To draw a frame, call `buildScene` (scene.js), `layOut`, `buildFrame`
+// and `drawFrame`.
 
 import { drawCross, addSlash } from '../../draw/figures.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';

@@ -18,8 +18,8 @@ import { clamp } from '../../trace/clamp.js';
 
 const ARC_LENGTH_STEPS = 24;
 /**
- * A curved route is cut off in steps of about `step` px. Its end loses at `most` this fraction of
- * the curve, and the fraction `left` always remains.
+ * A curved route is cut off in steps of about `step` px. At most the fraction `most` is cut off its
+ * end, and at least the fraction `left` remains.
  */
 const TRIM = { step: 4, most: 0.6, left: 0.15 };
 

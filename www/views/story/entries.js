@@ -30,8 +30,8 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
  *   tick does not determine the round
  * @property {string} [wrong] the failure at this moment. It is shown in red before the text, and is
  *   the headline instead
- * @property {string} [earlierFailure] the run's main failure, if an earlier entry has reported it. The
- *   last headline repeats it, but the Story does not
+ * @property {string} [earlierFailure] the run's main failure, if an earlier entry has reported it.
+ *   The last headline repeats it, but the Story does not
  * @property {string[]} [names] the names by which a link can refer to this moment, as in
  *   `at=first-lie`
  * @property {number | null} [node] the node that the stage highlights during this entry
@@ -274,8 +274,9 @@ export const eventEntry = (run, event, text = eventText(run, event)) => ({
 });
 
 /**
- * Makes story entries for the first `maxPerPeriod` items, and again for the first `maxPerPeriod` after each fault
- * such as a crash or partition. This shows the user the consequences of each fault.
+ * Makes story entries for the first `maxPerPeriod` items, and again for the first `maxPerPeriod`
+ * after each fault such as a crash or partition. This shows the user the consequences of each
+ * fault.
  * @template {{ tick: number }} T
  * @param {Run} run
  * @param {T[]} all sorted by time

@@ -32,7 +32,8 @@ const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}\d“„{])(?![^{]*\})/u;
 export const firstSentence = (text) => text.split(SENTENCE_END, 1)[0];
 
 /**
- * The headline of a Story entry. A lesson's remark is shown whole, because it has no other place.
+ * The headline of a Story entry. A lesson's remark is shown in full, because the page shows it
+ * nowhere else.
  * @param {Omit<Entry, 'tick'>} [entry]
  * @returns {Headline}
  */

@@ -1,5 +1,6 @@
-// The layout for `dotsRenderer`, the default renderer, which draws nodes as discs. It places the nodes,
-// their names and their links, and reserves space for the bar that counts the nodes by value.
+// The layout for `dotsRenderer`, the default renderer, which draws nodes as discs. It places the
+// nodes, their names and their links, and reserves space for the bar that counts the nodes by
+// value.
 
 import { greatest, range } from 'd3-array';
 import { distanceToPath, firstPart } from '../../../draw/arrow.js';
@@ -87,9 +88,9 @@ const cachedArranger = memoizeWeak((/** @type {Run['trace']} */ { header }) =>
 );
 
 /**
- * Bends each link of a small network that would run through a third node. Moving that node would
- * not do, because nodes keep their positions when the user adds a link. If no curve finds a
- * way between the nodes, they shrink.
+ * Bends each link of a small network that would run through a third node. That node cannot be moved
+ * instead, because nodes keep their positions when the user adds a link. If no curve fits between
+ * the nodes, the nodes are made smaller.
  * @param {[number, number][]} edges
  * @param {Arrangement} arrangement
  * @param {Box} area
