@@ -82,7 +82,7 @@ pub(crate) fn strip_control_characters(text: &str) -> String {
     text.replace(|it: char| it.is_control() && !matches!(it, '\n' | '\t'), "\u{fffd}")
 }
 
-/// As [`visible`], with spaces in place of line breaks and tabs.
+/// Like [`strip_control_characters`], but with spaces in place of line breaks and tabs.
 pub(crate) fn one_line(text: &str) -> String {
     strip_control_characters(text).replace(['\n', '\t'], " ")
 }

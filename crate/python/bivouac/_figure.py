@@ -170,7 +170,11 @@ def animation(run, path, start, end, speed, size, theme, lang, progress):
         raise BivouacError(f"size cannot be {size!r}. Allowed: (width, height), each 300 to 1920")
     if not path.absolute().parent.is_dir():
         raise FileNotFoundError(f"the folder {path.parent} does not exist")
-    request = {"scenario": str(run.scenario), "start": _format_moment(start), "end": _format_moment(end)}
+    request = {
+        "scenario": str(run.scenario),
+        "start": _format_moment(start),
+        "end": _format_moment(end),
+    }
 
     async def task(browser):
         viewport = {"width": int(size[0]), "height": int(size[1])}

@@ -11,7 +11,7 @@ import pandas
 from ._command import PAGE, BivouacError, call
 from ._figure import Figure, animation, figure
 from ._settings import ScenarioText, options, words
-from ._tables import history, states, trace, parse_value
+from ._tables import history, parse_value, states, trace
 
 
 class ProgramError(BivouacError):
@@ -161,7 +161,9 @@ def _report(answer):
 
 
 def _violation(violation):
-    return violation and Violation(violation["property"], violation["reason"], violation["ms"], violation["nodes"])
+    return violation and Violation(
+        violation["property"], violation["reason"], violation["ms"], violation["nodes"]
+    )
 
 
 def _run(arguments):
@@ -208,7 +210,12 @@ def check(scenario=None, /, *, runs=None, threads=None, progress=True, **setting
             raise TypeError(
                 f"{name} was removed with the exhaustive search. To try more random runs, set runs."
             )
-    arguments = [*words(scenario, settings), "--format", "json", *options(runs=runs, threads=threads)]
+    arguments = [
+        *words(scenario, settings),
+        "--format",
+        "json",
+        *options(runs=runs, threads=threads),
+    ]
     report = _report(call("check", *arguments, progress=progress).warn())
     fields = {key: report[key] for key in ("result", "runs", "scenario", "schedule")}
     return CheckResult(**fields, violation=_violation(report["violation"]), report=report)

@@ -57,7 +57,9 @@ def _format_item(key, value):
         case timedelta():
             return f"{value // timedelta(microseconds=1)}us"
         case list() | tuple():
-            return ("-" if "edges" in _types(key) else ",").join(_format_item(key, it) for it in value)
+            return ("-" if "edges" in _types(key) else ",").join(
+                _format_item(key, it) for it in value
+            )
         case str() if re.fullmatch(r"[\d.]+%", value) and key != "names":
             return value
         case str() | int():

@@ -109,7 +109,9 @@ def _global_names(source):
             if instruction.opname in names:
                 names[instruction.opname].add(instruction.argval)
         # The body of a class reads and defines its own names with the same instructions.
-        class_names = set() if code is module else names["STORE_NAME"] | {"__name__", "__annotations__"}
+        class_names = (
+            set() if code is module else names["STORE_NAME"] | {"__name__", "__annotations__"}
+        )
         reads |= names["LOAD_GLOBAL"] | (names["LOAD_NAME"] - class_names)
         defines |= names["STORE_GLOBAL"] | (names["STORE_NAME"] - class_names)
     return reads, defines

@@ -272,7 +272,7 @@ impl Engine {
         match event {
             QueuedEvent::Message(delivery) => self.advance_delivery(delivery),
             QueuedEvent::SelfMessage(id, slot, cause) => {
-                self.run_node(id, cause, Input::Receive(slot))
+                self.run_node(id, cause, Input::Receive(slot));
             }
             QueuedEvent::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
             QueuedEvent::Observe => self.observe(),

@@ -124,7 +124,7 @@ impl Trace {
     }
 
     /// Creates an empty trace for a run that is computed without the engine. It records only the
-    /// events of nodes, and [the number of messages](Self::count_messages).
+    /// events of nodes, and [the number of messages](Self::set_message_totals).
     pub fn without_messages(nodes: u32) -> Self {
         Self { has_messages: false, ..Self::new(Record::Events, nodes) }
     }

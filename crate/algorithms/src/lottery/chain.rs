@@ -18,7 +18,7 @@ pub(crate) struct Chain {
     /// The ids of all blocks that have arrived, including orphans and invalid blocks.
     seen_ids: BTreeSet<BlockId>,
     /// The ids of the blocks in the main chain, from height 1 to the head.
-    main_chain: Vec<BlockId>,
+    main_ids: Vec<BlockId>,
     /// The payments in the main chain, each with its version and the height of its block.
     included_payments: BTreeMap<PaymentId, (Value, u32)>,
 }
@@ -43,19 +43,19 @@ impl Chain {
             blocks: Vec::new(),
             orphans: BTreeMap::new(),
             seen_ids: BTreeSet::new(),
-            main_chain: Vec::new(),
+            main_ids: Vec::new(),
             included_payments: BTreeMap::new(),
         }
     }
 
     /// The id of the last block of the main chain.
     pub(crate) fn head(&self) -> BlockId {
-        self.main_chain.last().copied().unwrap_or(GENESIS)
+        self.main_ids.last().copied().unwrap_or(GENESIS)
     }
 
     /// The height of the main chain, which is its number of blocks after the genesis block.
     pub(crate) fn height(&self) -> u32 {
-        self.main_chain.len() as u32
+        self.main_ids.len() as u32
     }
 
     /// The block with this id, if it is in the tree.
@@ -70,7 +70,7 @@ impl Chain {
 
     /// Whether `block` is part of the main chain.
     pub(crate) fn is_on_main_chain(&self, block: &Block) -> bool {
-        self.main_chain.get(block.height as usize - 1) == Some(&block.id)
+        self.main_ids.get(block.height as usize - 1) == Some(&block.id)
     }
 
     /// Whether the parent of `block` is not in the tree.
@@ -82,8 +82,8 @@ impl Chain {
     /// main chain. Another node can tell from them roughly where the two chains fork.
     pub(crate) fn locator(&self) -> Rc<[BlockId]> {
         let depths = std::iter::successors(Some(1), |depth| Some(2 * depth));
-        let indices = depths.map_while(|depth| self.main_chain.len().checked_sub(depth));
-        indices.map(|index| self.main_chain[index]).collect()
+        let indices = depths.map_while(|depth| self.main_ids.len().checked_sub(depth));
+        indices.map(|index| self.main_ids[index]).collect()
     }
 
     /// The height of the block `id`, or 0 for the genesis block and for unknown blocks.
@@ -187,7 +187,7 @@ impl Chain {
 
     /// Appends `block` to the main chain and indexes its payments.
     fn extend_main_chain(&mut self, block: &Block) {
-        self.main_chain.push(block.id);
+        self.main_ids.push(block.id);
         for payment in &block.payments {
             self.included_payments.insert(payment.id, (payment.version, block.height));
         }
@@ -195,7 +195,7 @@ impl Chain {
 
     /// Rebuilds the main chain so that it ends in `head`.
     fn set_head(&mut self, head: BlockId) {
-        self.main_chain.clear();
+        self.main_ids.clear();
         self.included_payments.clear();
         let mut chain: Vec<Rc<Block>> = self.ancestors(head).cloned().collect();
         chain.reverse();
