@@ -21,7 +21,7 @@ import { markupOf } from './support/template.js';
 
 /** @type {import('../../www/store/algorithm-ui.js').AlgorithmUi} */
 const MINIMAL = {
-  controls: (parsed) => sizeControls(parsed, { most: 10 }),
+  controls: (parsed) => sizeControls(parsed, { nodesMax: 10 }),
   renderer: () => dotsRenderer,
   story: defineStory((run) => ({
     start: inputsText(run),
@@ -30,7 +30,7 @@ const MINIMAL = {
   })),
   manyRuns: () => ({
     question: 'How many rounds does it take?',
-    first: { show: 'rounds', keys: ['n'] },
+    initialChoice: { show: 'rounds', keys: ['n'] },
     measures: ['rounds'],
     axes: [axis('n', [6, 8, 10])],
     runs: 10,

@@ -9,7 +9,7 @@ import { linkFragment, withComparison } from '../../www/store/address.js';
 import { worldRuns } from '../../www/store/state.js';
 import { comparisonCaption } from '../../www/views/comparison.js';
 import { storyList } from '../../www/views/story/list.js';
-import { displayedStory } from '../../www/views/story/shown.js';
+import { displayedStory } from '../../www/views/story/displayed.js';
 import { pageWith, quickClient, stepControl } from './support/commands.js';
 import { run } from './support/core.js';
 import { LONG } from './support/long.js';

@@ -124,7 +124,7 @@ test('two faults at one moment have the same result in either order', () => {
     } = both.run;
     assert.equal(header.outcomes[messages.outcome[one]], 'lost');
     assert.deepEqual(
-      index.faults.to(two).map(({ kind }) => kind),
+      index.faults.appliedTo(two).map(({ kind }) => kind),
       ['alter'],
     );
     assert.equal(index.isLie(two), false);
@@ -260,7 +260,7 @@ test('duplicates and injected messages do not change the names of later messages
   const id = from.findIndex((sender, id) => sender === 0 && to[id] === 1 && phase[id] === 2);
   const { text } = addFault({ ...now, now: queued[id] }, { kind: 'drop', message: id });
   assert.match(text, /drop-0-to-1-msg-2/);
-  assert.equal(at(text, 0).run.index.faults.to(id)[0].kind, 'drop');
+  assert.equal(at(text, 0).run.index.faults.appliedTo(id)[0].kind, 'drop');
 });
 
 test('a command reaches the program as it was typed, also after another change', () => {

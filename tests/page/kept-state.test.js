@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isolateName } from '../../www/i18n/given-name.js';
+import { isolateName } from '../../www/i18n/custom-name.js';
 import { plainText } from '../../www/ui/values.js';
 import { buildLink, viewOptionsOf, readViewOptions } from '../../www/store/address.js';
 import { bugReportText } from '../../www/views/notices.js';

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { latestOnly } from '../../www/store/commands/task.js';
+import { latestOnly } from '../../www/store/commands/cancellation.js';
 
 const settle = () =>
   new Promise((resolve) => {

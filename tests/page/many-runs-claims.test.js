@@ -81,7 +81,7 @@ const GENERATORS = {
 function assertNamesOverrides(plan, page, cell) {
   const text = settingsText(plan);
   assert.equal(text.includes('Each run repeats'), Boolean(cell.values.schedule), text);
-  const axes = plan.axes.flatMap(({ key, tied }) => (tied ? [key, 'n', 't'] : key));
+  const axes = plan.axes.flatMap(({ key, tiedSettings }) => (tiedSettings ? [key, 'n', 't'] : key));
   const ignored = [...axes, ...keysWithRole('seed', 'label', 'text')];
   for (const key of new Set([...page.given, ...cell.given])) {
     if (ignored.includes(key) || page.values[key] === cell.values[key]) continue;
@@ -168,8 +168,8 @@ for (const [alg, generate] of Object.entries(GENERATORS)) {
       const { parsed: page, errors } = parse(text);
       if (errors.length > 0) continue;
       const offer = uiOf(page).manyRuns(page);
-      const keys = pick(offer.first.keys, [pick(...offer.axes).key]);
-      const plan = planSweep(page.scenario, page, offer, { ...offer.first, keys });
+      const keys = pick(offer.initialChoice.keys, [pick(...offer.axes).key]);
+      const plan = planSweep(page.scenario, page, offer, { ...offer.initialChoice, keys });
       const cells = await runSweep(pool, { ...plan.sweep, runs: RUNS });
       try {
         plan.axes.forEach(assertTrueScale);
@@ -218,7 +218,7 @@ test('the confirmations double until the risk is below 1 %, and the chart says w
     const { parsed } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);
     const offer = uiOf(parsed).manyRuns(parsed);
     const { note, axes } = planSweep(parsed.scenario, parsed, offer, {
-      ...offer.first,
+      ...offer.initialChoice,
       keys: ['confirmations'],
     });
     const counts = Array.from({ length: 96 }, (_, i) => i + 1);
@@ -234,7 +234,10 @@ test('along the share of A, the nodes start with A as often as the axis says', a
   for (const values of [2, 3, 8]) {
     const { parsed } = parse(`v=2&alg=neighbours&n=2500&values=${values}&rounds=1`);
     const offer = uiOf(parsed).manyRuns(parsed);
-    const plan = planSweep(parsed.scenario, parsed, offer, { ...offer.first, keys: ['shares'] });
+    const plan = planSweep(parsed.scenario, parsed, offer, {
+      ...offer.initialChoice,
+      keys: ['shares'],
+    });
     const text = withParams(plan.sweep.text, { rounds: 1 });
     const cells = await runSweep(pool, { ...plan.sweep, text, runs: 1 });
     for (const [i, share] of plan.axes[0].values.entries()) {

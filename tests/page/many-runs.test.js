@@ -282,8 +282,8 @@ test('every formula agrees with the runs, over the whole range of the controls a
   const compared = new Set();
   for (const [strategy, power] of cross(strategies, [...positions('power'), '0.7', '0.9'])) {
     const { offer } = await planFor(`${attack}&strategy=${strategy}&power=${power}`);
-    const text = `${attack}&strategy=${strategy}&power=${power}&blocks=${offer.fixed?.blocks}`;
-    const [fact] = offer.first.show.split('=');
+    const text = `${attack}&strategy=${strategy}&power=${power}&blocks=${offer.fixedSettings?.blocks}`;
+    const [fact] = offer.initialChoice.show.split('=');
     const { formula } = sample(text, fact, 0);
     if (!formula) continue;
     const { values, mean } = sample(text, fact, runs);

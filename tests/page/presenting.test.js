@@ -5,7 +5,7 @@ import { test } from 'node:test';
 import { goToStop } from '../../www/app/keyboard.js';
 import { reduce } from '../../www/store/reducer.js';
 import { createStore } from '../../www/store/store.js';
-import { currentEntryIndex, displayedStory } from '../../www/views/story/shown.js';
+import { currentEntryIndex, displayedStory } from '../../www/views/story/displayed.js';
 import { pageWith } from './support/commands.js';
 import { startClock } from './support/player.js';
 import { storeAt } from './support/store.js';

@@ -36,10 +36,10 @@ function sceneOf(text) {
 
 /**
  * @param {ReturnType<typeof sceneOf>} scene
- * @param {TimeScaleKind} by
+ * @param {TimeScaleKind} timeScaleKind
  */
-const whole = ({ run }, by, size = SIZE, zoom = zoomToFit(run, size, by)) =>
-  layOutSpacetime(run, size, { by, zoom, scrolled: 0 });
+const whole = ({ run }, timeScaleKind, size = SIZE, zoom = zoomToFit(run, size, timeScaleKind)) =>
+  layOutSpacetime(run, size, { timeScaleKind, zoom, scrollPosition: 0 });
 
 /**
  * @param {Parameters<typeof drawSpacetime>[1]} scene
@@ -55,18 +55,21 @@ test('later moments are never above earlier ones, and a height leads back to its
   for (const text of [SEVEN, VOTE, 'v=2&alg=ben-or&n=6&t=1', 'v=2&alg=om&n=1&t=0']) {
     const scene = sceneOf(text);
     const { ticks } = scene.trace.header;
-    for (const by of TIME_SCALES) {
-      const scale = timeScaleOf(scene, by);
+    for (const timeScaleKind of TIME_SCALES) {
+      const scale = timeScaleOf(scene, timeScaleKind);
       let before = -1;
       for (let i = 0; i <= 200; i++) {
         const tick = (ticks * i) / 200;
-        const height = scale.height(tick);
-        assert.ok(height >= before && height <= scale.length, `${text} ${by} ${tick}: ${height}`);
+        const position = scale.position(tick);
         assert.ok(
-          Math.abs(scale.moment(height) - tick) <= ticks * 1e-6 + 1e-6,
-          `${text} ${by} ${tick}`,
+          position >= before && position <= scale.length,
+          `${text} ${timeScaleKind} ${tick}: ${position}`,
         );
-        before = height;
+        assert.ok(
+          Math.abs(scale.tickAt(position) - tick) <= ticks * 1e-6 + 1e-6,
+          `${text} ${timeScaleKind} ${tick}`,
+        );
+        before = position;
       }
     }
   }
@@ -75,9 +78,9 @@ test('later moments are never above earlier ones, and a height leads back to its
 test('by events every tick with a row is one step', () => {
   const scene = sceneOf(SEVEN);
   const ticks = [...new Set(scene.trace.events.time)];
-  const { height } = timeScaleOf(scene, 'events');
+  const { position } = timeScaleOf(scene, 'events');
   assert.deepEqual(
-    ticks.map(height),
+    ticks.map(position),
     ticks.map((_, i) => i),
   );
 });
@@ -88,8 +91,8 @@ for (const { size, time, lanes } of /** @type {const} */ ([
 ])) {
   test(`in ${size.width} x ${size.height}, every message has an arrow along ${time}`, () => {
     const scene = sceneOf(SEVEN);
-    for (const by of TIME_SCALES) {
-      const layout = whole(scene, by, size);
+    for (const timeScaleKind of TIME_SCALES) {
+      const layout = whole(scene, timeScaleKind, size);
       const ids = visibleMessages(scene, layout) ?? [];
       assert.deepEqual(
         [...ids].sort((a, b) => a - b),
@@ -123,7 +126,11 @@ for (const { size, time, lanes } of /** @type {const} */ ([
 test('only what is in the window is drawn', () => {
   const scene = sceneOf(SEVEN);
   const { messages } = scene.trace;
-  const layout = layOutSpacetime(scene.run, SIZE, { by: 'events', zoom: 0, scrolled: 900 });
+  const layout = layOutSpacetime(scene.run, SIZE, {
+    timeScaleKind: 'events',
+    zoom: 0,
+    scrollPosition: 900,
+  });
   const seen = new Set(visibleMessages(scene, layout));
   for (let id = 0; id < messages.length; id++) {
     const inside = messages.departed[id] <= layout.until && messages.arrived[id] > layout.from;
@@ -162,7 +169,7 @@ test('lies, silence and loss are marked', () => {
   const layout = layOutSpacetime(
     lossy.run,
     { width: 520, height: 4000 },
-    { by: 'time', zoom: -1, scrolled: 0 },
+    { timeScaleKind: 'time', zoom: -1, scrollPosition: 0 },
   );
   const text = draw(lossy, layout);
   const drawn = new Set(Array.from(text.matchAll(/data-message="(\d+)"/g), ([, id]) => Number(id)));
@@ -253,9 +260,14 @@ test('the steps of a counterexample happen at the height of their sentences', ()
     { ...step, tick: departed[1], message: 1, top: 150 },
     { ...step, tick: arrived[0], message: 0, top: 400 },
   ];
-  const layout = layOutSpacetime(scene.run, SIZE, { by: 'events', zoom: 0, scrolled: 0, steps });
+  const layout = layOutSpacetime(scene.run, SIZE, {
+    timeScaleKind: 'events',
+    zoom: 0,
+    scrollPosition: 0,
+    steps,
+  });
   const [first, second] = [0, 1].map((id) => messageLine(scene, layout, id));
   assert.deepEqual([first.from.y, second.from.y, first.to.y], [100, 150, 400]);
-  assert.equal(Math.round(layout.moment(400)), arrived[0]);
+  assert.equal(Math.round(layout.tickAt(400)), arrived[0]);
   assert.doesNotMatch(draw(scene, layout), /NaN|undefined|Infinity/);
 });

@@ -88,7 +88,7 @@ test('while the run is paused, a lie shows what should be said and what is said'
   const scene = sceneOf(SEVEN);
   const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] + 2000 };
   assert.match(draw(lying).text, /should say A, says R/);
-  assert.doesNotMatch(draw({ ...lying, paused: false }).text, /should say A, says R/);
+  assert.doesNotMatch(draw({ ...lying, isPaused: false }).text, /should say A, says R/);
 });
 
 test('given names are shortened to the available room, or replaced by numbers', () => {

@@ -6,7 +6,7 @@ import { setLanguage } from '../../www/i18n/index.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { tickOf } from '../../www/trace/time.js';
 import { entryHeadline } from '../../www/views/story/headline.js';
-import { displayedStory } from '../../www/views/story/shown.js';
+import { displayedStory } from '../../www/views/story/displayed.js';
 import { badges, verdictLabel, verdicts } from '../../www/views/verdicts.js';
 import { PLAIN_VIOLATIONS } from './claims/oracles/shared/verdicts.js';
 import { parse } from './support/core.js';
@@ -153,13 +153,13 @@ function compareWithReport(run, text) {
     said.includes(verdictLabel(header, property, 'violated')) ||
     PLAIN_VIOLATIONS[property]?.test(said);
   violations.forEach(({ property }, i) => {
-    const first = story.find((entry) => entry.wrong && tells(textOf(entry), property));
+    const first = story.find((entry) => entry.failure && tells(textOf(entry), property));
     assert.equal(first?.tick, violatedAt[i], `${property}: ${text}`);
   });
-  for (const { tick, wrong } of story.slice(0, -1))
-    assert.ok(!wrong || violatedAt.includes(tick), text);
-  const { wrong = '' } = entryHeadline(story.at(-1));
-  const told = header.properties.filter(({ name }) => tells(wrong, name));
+  for (const { tick, failure } of story.slice(0, -1))
+    assert.ok(!failure || violatedAt.includes(tick), text);
+  const { failure = '' } = entryHeadline(story.at(-1));
+  const told = header.properties.filter(({ name }) => tells(failure, name));
   assert.deepEqual(
     told.map(({ name }) => run.report.verdict[name]),
     violations.length > 0 ? ['violated'] : [],

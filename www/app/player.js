@@ -7,7 +7,7 @@ import { HEADLINE_MS, playbackScale } from '../trace/playback-speed.js';
 import { isReplaying, longestRun } from '../store/state.js';
 import { plainText } from '../ui/values.js';
 import { entryHeadline, statusSince } from '../views/story/headline.js';
-import { shownEntry, displayedStory } from '../views/story/shown.js';
+import { shownEntry, displayedStory } from '../views/story/displayed.js';
 
 /** @import { Entry } from '../views/story/entries.js' */
 /** @import { State } from '../store/state.js' */
@@ -99,7 +99,7 @@ export function startPlayer(store, scheduler, reducedMotion) {
       return;
     const scale = playbackScale(run, state.ticks);
     const speed = Math.max(state.speed, isReplaying(state) ? scale.length / REPLAY_MS : 0);
-    const playedTick = scale.moment(scale.height(exactTick) + ms * speed);
+    const playedTick = scale.tickAt(scale.position(exactTick) + ms * speed);
     const targetTick = reducedMotion()
       ? (run.index.nextTick(Math.ceil(playedTick) - 1) ?? state.ticks)
       : playedTick;

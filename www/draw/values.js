@@ -7,7 +7,7 @@ import { range, sort } from 'd3-array';
 import { truncate, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
 import { literalOf, valueName } from '../trace/votes.js';
 import { TEXT_MIN } from './text-layout.js';
-import { isolateName } from '../i18n/given-name.js';
+import { isolateName } from '../i18n/custom-name.js';
 
 /**
  * @typedef {'up' | 'down' | 'square' | 'diamond' | 'pentagon' | 'plus' | 'hexagon' | 'bar'

@@ -242,7 +242,7 @@ export async function checkAnswers({ steps }, core) {
   for (const { question, goal, scenario: text } of steps) {
     const scenario = withoutMoment(text).plain;
     const task = question ?? goal;
-    if (!task || question?.right) continue;
+    if (!task || question?.authorAnswer) continue;
     const check =
       'want' in task ? checkGoal(task, scenario, core) : checkQuestion(task, scenario, core);
     const problem = await check.catch(requestErrorText);

@@ -1,7 +1,7 @@
 // What Page Down and Page Up do in a lesson. A presenter's clicker sends these keys.
 
 /** @import { Store } from '../store/store.js' */
-/** @import { LessonController } from './control.js' */
+/** @import { LessonController } from './controller.js' */
 
 /**
  * Handles Page Down or Page Up in a lesson. Page Down first reveals the step's answer or solution,

@@ -5,7 +5,7 @@ import { t } from '../i18n/index.js';
 import { byId, reducesMotion } from '../platform/browser.js';
 import { unpack } from '../platform/packed-text.js';
 import { advance } from './clicker.js';
-import { createLessonController, createOpener } from './control.js';
+import { createLessonController, createOpener } from './controller.js';
 import { lessonList, LESSONS, loadLesson, SUCCESSORS } from './list.js';
 import * as panel from './panel.js';
 import { createProgress } from './progress.js';

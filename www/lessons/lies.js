@@ -12,7 +12,7 @@ import { splitList } from '../trace/scenario.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { MessageGroup, FaultyMessage } from '../store/fault-schedule.js' */
-/** @import { LessonController } from './control.js' */
+/** @import { LessonController } from './controller.js' */
 /** @import { Goal } from './parse.js' */
 
 /**

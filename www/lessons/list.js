@@ -73,7 +73,7 @@ export async function lessonList(progress, open) {
   /** @param {string} name */
   const card = (name) => {
     const index = LESSONS.indexOf(name);
-    const { title, hook, steps } = all[index];
+    const { title, summary, steps } = all[index];
     const { step, finished } = progress.of(name);
     const state = finished
       ? t('lesson-finished')
@@ -84,7 +84,7 @@ export async function lessonList(progress, open) {
       @click=${() => open(name)}>
       <span class="lesson-number">${finished ? icons.verdict.held : index + 1}</span>
       <span class="lesson-about"><b>${title}</b>
-        <span class="quiet small">${hook}</span>
+        <span class="quiet small">${summary}</span>
         ${state ? html`<span class="quiet small">${state}</span>` : null}</span></button></li>`;
   };
   return html`<p class="quiet">${t('lesson-intro')}</p>

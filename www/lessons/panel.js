@@ -25,7 +25,7 @@ import { withRetry } from '../platform/loading.js';
 /** @import { Store } from '../store/store.js' */
 /** @import { Mount } from '../ui/view.js' */
 /** @import { Choice, Goal, Question, Setting, Step, Trial } from './parse.js' */
-/** @import { LessonController } from './control.js' */
+/** @import { LessonController } from './controller.js' */
 
 /** A program with more lines than this is collapsed, so that the task stays visible. */
 const EXPANDED_LINES_MAX = 25;
@@ -235,9 +235,9 @@ const choices = ({ key, choices: all }, current, control) =>
  * @param {LessonState} lesson
  * @param {boolean} hasTried
  */
-function goalStatus({ reached, tries }, { phase, problem, answer, attempts }, hasTried) {
+function goalStatus({ successText, tries }, { phase, problem, answer, attempts }, hasTried) {
   const title = answer === 'no' ? t('lesson-unreached') : t('lesson-reached');
-  if (phase === 'done') return outcome(true, title, renderMarkdown(reached));
+  if (phase === 'done') return outcome(true, title, renderMarkdown(successText));
   if (phase === 'checking') return checkingProgress();
   if (phase !== 'trying' || !hasTried) return nothing;
   const advice = tries
@@ -279,7 +279,7 @@ function goalPart(goal, store, lesson, control, tools) {
  * @param {LessonState} lesson
  * @param {LessonController} control
  */
-function trialPart({ text, choices: all, reached }, store, lesson, control) {
+function trialPart({ text, choices: all, successText }, store, lesson, control) {
   const { attempts, guess, phase, show } = lesson;
   const isPlaying = attempts.at(-1)?.value === guess && !hasEnded(store.state());
   const row = (/** @type {Choice} */ choice) => {
@@ -304,7 +304,7 @@ function trialPart({ text, choices: all, reached }, store, lesson, control) {
       )}</tr></thead><tbody>${all.map(row)}</tbody></table>
     ${isPlaying ? watchPart(store) : nothing}
     <div role="status">${
-      phase === 'done' ? outcome(true, t('lesson-trial'), renderMarkdown(reached)) : nothing
+      phase === 'done' ? outcome(true, t('lesson-trial'), renderMarkdown(successText)) : nothing
     }</div>`;
 }
 
@@ -351,7 +351,7 @@ function lessonFooter({ step, phase }, steps, control, store) {
 function runsPart([runs], { opened }, { watch }) {
   if (!runs) return nothing;
   const part = withRetry(() => import('../views/many-runs/runs.js')).then((view) =>
-    view.runsPart('', runs, { shown: opened?.text ?? '', open: watch }),
+    view.runsPart('', runs, { openedScenario: opened?.text ?? '', open: watch }),
   );
   return html`<div class="lesson-runs">${until(part)}</div>`;
 }

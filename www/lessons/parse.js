@@ -17,7 +17,7 @@ import { parseNumber, expandRange } from './tasks.js';
 /**
  * @typedef {object} Lesson
  * @property {string} title
- * @property {string} hook one or two sentences that describe the lesson in the list of lessons
+ * @property {string} summary one or two sentences that describe the lesson in the list of lessons
  * @property {Step[]} steps
  * @property {Formula[]} formulas all formulas in the lesson's texts
  */
@@ -40,7 +40,7 @@ import { parseNumber, expandRange } from './tasks.js';
  * @typedef {object} Question
  * @property {string} ask the question for the core, in the syntax of docs/lessons.md; empty if the
  *   author gives the answer
- * @property {string} right the author's answer: a number, or the index of a choice, counted from 1
+ * @property {string} authorAnswer the author's answer: a number, or the index of a choice, counted from 1
  * @property {number} tolerance by how much a typed number may differ from the correct answer and
  *   still count as right
  * @property {number} line
@@ -59,7 +59,7 @@ import { parseNumber, expandRange } from './tasks.js';
  *   solution
  * @property {RootContent[]} text the description of the task
  * @property {Setting[]} settings
- * @property {RootContent[]} reached the text that is shown once the user has solved the task
+ * @property {RootContent[]} successText the text that is shown once the user has solved the task
  * @property {string} against the property that the user must violate by choosing the traitors'
  *   lies; empty for a goal with settings
  * @property {number} [until] the user can turn only those messages into lies that are sent up to
@@ -69,7 +69,7 @@ import { parseNumber, expandRange } from './tasks.js';
  */
 /**
  * A task in which the user tries every choice on all side-by-side runs of the step.
- * @typedef {{ text: RootContent[], choices: Choice[], reached: RootContent[] }} Trial
+ * @typedef {{ text: RootContent[], choices: Choice[], successText: RootContent[] }} Trial
  */
 /**
  * A setting that the user can change in a lesson's task: a number in a range, one of several
@@ -106,14 +106,14 @@ export function parseLesson(text) {
     problems.push({ line: lineOf(node), problem });
   const { tree, formulas } = readMarkdown(markdown, pictures, report);
   /** @type {Lesson} */
-  const lesson = { title: '', hook: '', steps: [], formulas };
+  const lesson = { title: '', summary: '', steps: [], formulas };
   for (const node of tree.children) {
     const step = lesson.steps.at(-1);
     if (node.type === 'heading' && node.depth === 1) lesson.title = toString(node);
     else if (node.type === 'heading' && node.depth === 2) lesson.steps.push(emptyStep(node, step));
     else if (step) addToStep(step, node, report);
     else if (node.type.endsWith('Directive')) report(node, t('lesson-problem-outside-step'));
-    else lesson.hook = toString(node);
+    else lesson.summary = toString(node);
   }
   if (!lesson.title) report(tree, t('lesson-problem-no-title'));
   if (lesson.steps.length === 0) report(tree, t('lesson-problem-no-steps'));
@@ -213,9 +213,9 @@ function parseQuestion(node, report) {
     const allowed = 'ask, answer, tolerance';
     report(node, t('lesson-problem-value', { name: ':::question', got, allowed }));
   }
-  const { text, reached: explanation } = splitAtRule(node);
+  const { text, successText: explanation } = splitAtRule(node);
   const tolerance = Math.abs(numberAttribute(node, 'tolerance', report));
-  const question = { ask: '', right: '', tolerance, line: lineOf(node), explanation };
+  const question = { ask: '', authorAnswer: '', tolerance, line: lineOf(node), explanation };
   if (
     'answer' in attributes ||
     ('ask' in attributes && 'tolerance' in attributes && !choiceList(node))
@@ -223,7 +223,7 @@ function parseQuestion(node, report) {
     if (explanation.length === 0) report(node, t('lesson-problem-number-explanation'));
     const number =
       'answer' in attributes
-        ? { right: String(numberAttribute(node, 'answer', report)) }
+        ? { authorAnswer: String(numberAttribute(node, 'answer', report)) }
         : { ask: requiredAttribute(node, 'ask', report) };
     return { ...question, ...number, text, answers: [] };
   }
@@ -273,7 +273,7 @@ function parseMarkedChoices(node, report) {
   const right = items.filter(({ mark }) => mark?.trim());
   if (right.length !== 1 && items.length > 0 && items.every(({ mark }) => mark))
     report(node, t('lesson-problem-marks', { got: right.length }));
-  return { answers: items.map(({ choice }) => choice), right: right[0]?.choice.value ?? '' };
+  return { answers: items.map(({ choice }) => choice), authorAnswer: right[0]?.choice.value ?? '' };
 }
 
 /**
@@ -286,7 +286,7 @@ function parseGoal(node, show, report) {
   const settings = parseSettings(parseChoices(node, report));
   if (settings.length === 0 && !show.parts.some((part) => ACTING_PARTS.includes(part)))
     report(node, t('lesson-problem-settings'));
-  const { text, reached } = splitAtRule(node);
+  const { text, successText } = splitAtRule(node);
   if (text.length === node.children.length) report(node, t('lesson-problem-reached'));
   return {
     want: requiredAttribute(node, 'want', report),
@@ -294,7 +294,7 @@ function parseGoal(node, show, report) {
     line: lineOf(node),
     text: textBeforeList(node),
     settings,
-    reached,
+    successText,
     against: '',
   };
 }
@@ -323,13 +323,13 @@ function parseLiesGoal(node, report) {
 /**
  * Splits a task's content at `---` into the task's text and the text shown at its end.
  * @param {Directives} node
- * @returns {{ text: RootContent[], reached: RootContent[] }}
+ * @returns {{ text: RootContent[], successText: RootContent[] }}
  */
 function splitAtRule({ children }) {
   const end = children.findIndex(({ type }) => type === 'thematicBreak');
   return end < 0
-    ? { text: children, reached: [] }
-    : { text: children.slice(0, end), reached: children.slice(end + 1) };
+    ? { text: children, successText: [] }
+    : { text: children.slice(0, end), successText: children.slice(end + 1) };
 }
 
 /**

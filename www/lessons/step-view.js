@@ -28,13 +28,13 @@ function chosenView(state) {
   const { view, worlds } = lesson.show;
   if (worlds.length > 0) return '';
   if (!STAGE_VIEWS.includes(view) && lesson.phase !== 'asking') return view;
-  return ui?.lesson?.beside?.(state) ? 'beside' : '';
+  return ui?.lesson?.sideView?.(state) ? 'beside' : '';
 }
 
 /** @type {View} */
 const content = switchView((state) => {
   const name = chosenView(state);
-  if (name === 'beside') return state.ui?.lesson?.beside?.(state);
+  if (name === 'beside') return state.ui?.lesson?.sideView?.(state);
   return VIEWS[name]?.mount;
 });
 

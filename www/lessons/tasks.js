@@ -141,8 +141,8 @@ function isWithinTolerance(text, answer, tolerance) {
  * @param {Pick<Core, 'ask'>} core
  * @returns {Promise<QuestionAnswer>}
  */
-export async function findCorrectAnswer({ ask, right, answers, tolerance }, scenario, core) {
-  if (right) return { answer: right, scenario, runs: [] };
+export async function findCorrectAnswer({ ask, authorAnswer, answers, tolerance }, scenario, core) {
+  if (authorAnswer) return { answer: authorAnswer, scenario, runs: [] };
   const result = await core.ask(ask, scenario);
   const distance = (/** @type {string} */ text) =>
     Math.abs(Number(parseNumber(text)) - Number(result.answer));

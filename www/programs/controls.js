@@ -32,7 +32,7 @@ const clientsControl = (parsed) =>
  * @param {ParsedScenario} parsed
  */
 export const controls = (parsed) => [
-  ...sizeControls(parsed, { most: NODES_MAX, faultyMost: FAULTY_MAX }),
+  ...sizeControls(parsed, { nodesMax: NODES_MAX, faultyMax: FAULTY_MAX }),
   ...(parsed.clients > 0 ? [clientsControl(parsed)] : []),
   lossControl(parsed),
   delayControl(parsed),

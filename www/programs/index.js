@@ -53,6 +53,6 @@ export default {
   },
   diagram: ({ trace }) => (cardFormat(trace).hasLog ? logTable.mount : null),
   lesson: {
-    beside: ({ lesson }) => (lesson?.show.parts.includes('diagram') ? logTable.mount : null),
+    sideView: ({ lesson }) => (lesson?.show.parts.includes('diagram') ? logTable.mount : null),
   },
 };

@@ -26,21 +26,22 @@ export function manyRuns({ properties, values, given }) {
   const hasProperties = properties.length > 0;
   return {
     question: hasProperties ? t('runs-question-programs') : '',
-    first: hasProperties
+    initialChoice: hasProperties
       ? { show: 'all=held', keys: ['n', 't'] }
       : { show: 'messages', keys: ['n'] },
     measures: ['rounds', 'messages'],
     axes: [
       axis('n', [3, 4, 5, 6, 7]),
       axis('t', [0, 1, 2], {
-        needs: { faulty: 'random', strategy },
+        requiredChanges: { faulty: 'random', strategy },
       }),
       lossAxis(),
       axis('delay', [1, 10, 50, 100, 200], { unit: 'ms' }),
     ],
     // If the program implements a replicated log, the sweep must send it requests, or the log stays
     // empty, and must set a deadline, or a late commit would not count as a violation.
-    fixed: values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
+    fixedSettings:
+      values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
     runs: 20,
   };
 }

@@ -76,7 +76,7 @@
  *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
  * @property {boolean} [hasOwnRounds] true if each node counts rounds at its own pace. The Story
  *   then labels an event with the round that the trace records, and anything else with its time
- * @property {(run: Run, state: State, commands: Commands) => unknown} [next] renders buttons that
+ * @property {(run: Run, state: State, commands: Commands) => unknown} [nextSteps] renders buttons that
  *   appear below the Story once playback has reached the end
  * @property {(run: Run) => Record<string, 'main' | 'none'>} [relevance] the properties that matter
  *   more or less than usual in a run, by name. A summary of several violations names the `main`
@@ -101,7 +101,7 @@
 /**
  * What only lessons need.
  * @typedef {object} LessonParts
- * @property {(state: State) => View | null} [beside] returns the view that a step shows beside the
+ * @property {(state: State) => View | null} [sideView] returns the view that a step shows beside the
  *   stage, if any. Its title has the key `lesson-picture-<family>`
  * @property {(menu: Menu) => unknown} [winners] renders the buttons of the step's part `winners`
  * @property {WorldParts} [world] how a lesson shows runs side by side
@@ -114,16 +114,16 @@
  * `measures`, the tab can chart how often any property holds.
  * @typedef {object} ManyRuns
  * @property {string} question the question that the initial chart answers
- * @property {ManyRunsChoice} first the initial chart
+ * @property {ManyRunsChoice} initialChoice the initial chart
  * @property {{ label: string, at: (value: number) => number }} [baseline] a reference line in the
  *   initial chart
  * @property {string[]} measures the measurements of a run that can be charted: `name` charts the
  *   mean, and `name=1` the fraction of runs in which the measurement is 1
  * @property {Axis[]} axes
- * @property {import('../trace/scenario.js').Changes} [fixed] scenario settings that apply to all
+ * @property {import('../trace/scenario.js').Changes} [fixedSettings] scenario settings that apply to all
  *   runs of the sweep
  * @property {number} runs the number of runs for each data point
- * @property {number | false} [firstRuns] replaces `runs` in the initial chart
+ * @property {number | false} [initialRuns] replaces `runs` in the initial chart
  */
 /**
  * @typedef {{ show: string, keys: string[] }} ManyRunsChoice a chart of the tab "Many runs": the
@@ -136,16 +136,16 @@
  * @property {string} label
  * @property {number[]} values
  * @property {'share' | 'ms'} [unit]
- * @property {(value: number) => string} [written] converts a value to the scenario's syntax, if
+ * @property {(value: number) => string} [toScenarioValue] converts a value to the scenario's syntax, if
  *   that is not a plain number
  * @property {string} [note] a text that says what theory predicts for this axis; shown with the
  *   chart
  * @property {number} [current] the displayed run's value on this axis, if it cannot be read
  *   directly from the setting `key`
- * @property {(value: number) => Record<string, number>} [tied] returns the values of other settings
+ * @property {(value: number) => Record<string, number>} [tiedSettings] returns the values of other settings
  *   that change along with this one, such as n = 3m + 1. Such an axis cannot be combined with a
  *   second axis
- * @property {import('../trace/scenario.js').Changes} [needs] changes that the sweep makes to the
+ * @property {import('../trace/scenario.js').Changes} [requiredChanges] changes that the sweep makes to the
  *   scenario when it uses this axis, because the axis would otherwise have no effect
  */
 

@@ -96,17 +96,17 @@ export function faultyChanges({ faulty, given, values }, n, count) {
 /**
  * The steppers for the number of nodes and of faulty nodes. At least one node stays correct.
  * @param {ParsedScenario} parsed
- * @param {{ most: number, faultyMost?: number }} range the maximum numbers of nodes and of faulty
+ * @param {{ nodesMax: number, faultyMax?: number }} range the maximum numbers of nodes and of faulty
  *   nodes
  * @returns {Control[]}
  */
-export const sizeControls = (parsed, { most, faultyMost = most - 1 }) => [
+export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1 }) => [
   {
     name: 'n',
     form: 'stepper',
     label: t('control-nodes'),
     value: String(parsed.n),
-    positions: integerStrings(NODES_MIN, most),
+    positions: integerStrings(NODES_MIN, nodesMax),
     change: (nodes) => ({
       n: nodes,
       ...faultyChanges(parsed, +nodes, Math.min(parsed.faulty.length, +nodes - 1)),
@@ -117,7 +117,7 @@ export const sizeControls = (parsed, { most, faultyMost = most - 1 }) => [
     form: 'stepper',
     label: t('control-faulty'),
     value: String(parsed.faulty.length),
-    positions: integerStrings(0, faultyMost),
+    positions: integerStrings(0, faultyMax),
     change: (count) => {
       const n = Math.max(parsed.n, +count + 1);
       return { n, ...faultyChanges(parsed, n, +count) };

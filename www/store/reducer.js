@@ -23,7 +23,8 @@ import {
 function keptSelection({ opened, selection, picked, preview }, next) {
   // The first run keeps the selection that was read from the URL.
   if (!preview) return { selection };
-  if (!opened || !selection || !SOURCES[opened.from].keeps?.includes(selection.kind)) return {};
+  if (!opened || !selection || !SOURCES[opened.from].keptSelectionKinds?.includes(selection.kind))
+    return {};
   return {
     selection,
     picked: next.parsed?.algorithm === preview.parsed?.algorithm ? picked : null,
@@ -59,7 +60,7 @@ const REDUCERS = {
     const history = state.isOpening ? state.history : withPlayhead(state.history, state.now);
     const keptComparison = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
     const start = SOURCES[from].start?.(request, state) ?? { at: null, play };
-    const isReplay = Boolean(SOURCES[from].replays && start.at === 0 && hasSeenEnd(state));
+    const isReplay = Boolean(SOURCES[from].fastForwards && start.at === 0 && hasSeenEnd(state));
     return {
       lesson: staysInLesson ? state.lesson : null,
       opened: { text, from, edit, isReplay, ...start },

@@ -16,9 +16,9 @@ import { stepShows } from './lesson-state.js';
  *   button "Undo" is offered
  * @property {boolean} [keepsOldRun] true if the old run stays on the stage while the new one is
  *   computed, unless that takes long
- * @property {boolean} [replays] true if the new run is fast-forwarded to its end when the old run
+ * @property {boolean} [fastForwards] true if the new run is fast-forwarded to its end when the old run
  *   had played to its end
- * @property {Target['kind'][]} [keeps] the kinds of selection that carry over to the new run
+ * @property {Target['kind'][]} [keptSelectionKinds] the kinds of selection that carry over to the new run
  * @property {(request: OpenRequest, state: State) => Pick<Opened, 'at' | 'play'>} [start] where
  *   the run starts. By default, the run starts at the scenario's `at`, and plays if `request.play`
  *   is set
@@ -44,8 +44,8 @@ const startAtEdit = ({ edit, reducesMotion }, { lesson }) => ({
 const USER_EDIT = {
   isEdit: true,
   isMadeHere: true,
-  replays: true,
-  keeps: ['node'],
+  fastForwards: true,
+  keptSelectionKinds: ['node'],
   start: startAtEdit,
 };
 
@@ -60,15 +60,15 @@ export const SOURCES = {
   lesson: {},
   network: { isMadeHere: true },
   payment: { isMadeHere: true, start: startAtEdit },
-  checker: { isEdit: true, isMadeHere: true, keeps: ['node'] },
+  checker: { isEdit: true, isMadeHere: true, keptSelectionKinds: ['node'] },
   controls: { ...USER_EDIT, keepsOldRun: true },
   settings: USER_EDIT,
-  faults: { ...USER_EDIT, keepsOldRun: true, keeps: ['node', 'message'] },
+  faults: { ...USER_EDIT, keepsOldRun: true, keptSelectionKinds: ['node', 'message'] },
   comparison: { ...USER_EDIT, keepsOldRun: true },
   history: {
     isEdit: true,
     keepsOldRun: true,
-    keeps: ['node', 'message'],
+    keptSelectionKinds: ['node', 'message'],
     start: ({ step = 0 }, { history }) => ({ at: history.steps[step].tick, play: false }),
   },
 };

@@ -29,7 +29,7 @@ import { clamp } from '../trace/clamp.js';
  *   tick, and optionally the index of a story entry at that tick. `isQuick` fast-forwards to it
  */
 /**
- * @typedef {{ text: string, wrong?: string }} Headline the sentence above the stage; a failure is
+ * @typedef {{ text: string, failure?: string }} Headline the sentence above the stage; a failure is
  *   shown in red
  */
 /** @typedef {'auto' | 'light' | 'dark'} Theme */

@@ -35,7 +35,7 @@ import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
  *   nodes, the largest first
  * @property {(message: number) => boolean} isExtra whether the message is a duplicate or was
  *   injected
- * @property {(message: number) => AppliedFault[]} to the faults that were applied to a message
+ * @property {(message: number) => AppliedFault[]} appliedTo the faults that were applied to a message
  */
 
 /** @type {EventName[]} */
@@ -119,7 +119,7 @@ export function indexFaults(trace, kinds) {
     offline: (tick, node) => lastOutage(tick, node) === 'offline' || crashed(tick, node),
     ...indexCuts(trace, all),
     isExtra: (message) => extraMessages.has(message),
-    to: (message) => all.filter((fault) => fault.message === message),
+    appliedTo: (message) => all.filter((fault) => fault.message === message),
   };
 }
 

@@ -158,7 +158,7 @@ function indexProvenance({ header, messages, hops, signatures }, departures, inj
   // A message is a lie if it differs from the honest one and either its sender was faulty or no
   // fault altered it in transit.
   const isLie = (/** @type {number} */ id) =>
-    differs(id) && (hadFaultySender(id) || faults.to(id).length === 0);
+    differs(id) && (hadFaultySender(id) || faults.appliedTo(id).length === 0);
   const falseMessages = departures.filter(isFalse);
   return {
     isFalse,

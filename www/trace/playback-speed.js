@@ -110,7 +110,7 @@ export const playbackScale = memoizeLast((run, end) => {
   const events = timeScaleOf(run, 'events');
   const steps = Math.ceil(events.length / SAMPLE.events);
   const storyTicks = [...run.ui.story(run).map(({ tick }) => tick), Math.max(end, 1)];
-  const all = new Set([...range(0, events.length, steps).map(events.moment), ...storyTicks]);
+  const all = new Set([...range(0, events.length, steps).map(events.tickAt), ...storyTicks]);
   const ticks = sort(all).filter((tick) => tick >= playbackStart(trace));
   const periods = pairs(ticks);
   const baseTimes = periods.map((period) => playingTime(run, period, steps));

@@ -14,9 +14,9 @@ import { clamp } from './clamp.js';
 /**
  * @typedef {Object} TimeScale
  * @property {number} length the length of the whole run on this scale, in steps
- * @property {(tick: number) => number} height the position of a tick on the time axis, in steps
- * @property {(height: number) => number} moment the tick at a position on the time axis; the
- *   inverse of `height`
+ * @property {(tick: number) => number} position the position of a tick on the time axis, in steps
+ * @property {(height: number) => number} tickAt the tick at a position on the time axis; the
+ *   inverse of `position`
  */
 
 /** @type {readonly TimeScaleKind[]} */
@@ -95,8 +95,8 @@ export function linearScale(times, positions) {
   };
   return {
     length: positions[positions.length - 1],
-    height: (tick) => interpolate(times, positions, tick),
-    moment: (height) => interpolate(positions, times, height),
+    position: (tick) => interpolate(times, positions, tick),
+    tickAt: (height) => interpolate(positions, times, height),
   };
 }
 
@@ -126,12 +126,12 @@ export function sliderScale(ticks, end) {
  */
 export function stretchScale(scale, marks, after) {
   const outer = linearScale(
-    [-1, ...marks.map(({ tick }) => scale.height(tick)), scale.length + 1],
+    [-1, ...marks.map(({ tick }) => scale.position(tick)), scale.length + 1],
     [0, ...marks.map(({ height }) => height), (marks.at(-1)?.height ?? 0) + after],
   );
   return {
     length: outer.length,
-    height: (tick) => outer.height(scale.height(tick)),
-    moment: (height) => scale.moment(outer.moment(height)),
+    position: (tick) => outer.position(scale.position(tick)),
+    tickAt: (height) => scale.tickAt(outer.tickAt(height)),
   };
 }

@@ -395,7 +395,7 @@ function messageActions(menu, message) {
 export function messageFaultMenu(store, run, message, commands) {
   const menu = createMenuContext(store, commands);
   if (!menu) return nothing;
-  const kinds = new Set(run.index.faults.to(message).map(({ kind }) => kind));
+  const kinds = new Set(run.index.faults.appliedTo(message).map(({ kind }) => kind));
   const appliedNotes = [...kinds].map(
     (kind) => html`<p class="small" data-applied=${kind}>${t(`fault-applied.${kind}`)}</p>`,
   );

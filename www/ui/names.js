@@ -1,7 +1,7 @@
 // Translated names of runs, nodes, messages and times, for use in sentences and headings.
 
 import { sort } from 'd3-array';
-import { isolateName } from '../i18n/given-name.js';
+import { isolateName } from '../i18n/custom-name.js';
 import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
 import {
   capitalize,

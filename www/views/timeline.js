@@ -11,7 +11,7 @@ import { SPEEDS } from '../store/state.js';
 import { t } from '../i18n/index.js';
 import { sliderScale } from '../trace/time-scale.js';
 import { MS } from '../trace/time.js';
-import { listedEntries, displayedStory } from './story/shown.js';
+import { listedEntries, displayedStory } from './story/displayed.js';
 import { stepAction } from './story/step.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -48,7 +48,7 @@ function seekTo(store, move, event) {
   const track = /** @type {HTMLElement} */ (event.currentTarget);
   const { left, width } = track.getBoundingClientRect();
   const fraction = (event.clientX - left) / Math.max(width, 1);
-  move(() => ({ type: 'seek', now: currentSliderScale(store).moment(fraction) }));
+  move(() => ({ type: 'seek', now: currentSliderScale(store).tickAt(fraction) }));
 }
 
 /**
@@ -75,13 +75,13 @@ function beginDrag(store, move, event) {
 function slider(state, store, move) {
   const run = store.run();
   const isReady = state.phase === 'ready' && run;
-  const { height: toFraction } = currentSliderScale(store);
+  const { position: toFraction } = currentSliderScale(store);
   const percent = (/** @type {number} */ tick) => `${(100 * toFraction(tick)).toFixed(3)}%`;
   const x = percent(state.now);
   const round = run && roundText(run.trace.header, state.now);
   const story = listedEntries(displayedStory(state, run));
   const lines = story.map(
-    ({ tick, wrong }) => svg`<line class="mark" ?data-wrong=${wrong && tick <= state.now}
+    ({ tick, failure }) => svg`<line class="mark" ?data-wrong=${failure && tick <= state.now}
     x1=${percent(tick)} x2=${percent(tick)} y1="0.4em" y2="2em" />`,
   );
   return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
@@ -107,7 +107,7 @@ function slider(state, store, move) {
  */
 function controls(state, store, move) {
   const disabled = state.phase !== 'ready';
-  /** @type {(name: string, icon: unknown, by: 1 | -1) => unknown} */
+  /** @type {(name: string, icon: unknown, direction: 1 | -1) => unknown} */
   const step = (name, icon, direction) =>
     iconButton(name, icon, t(`timeline-${name}`), () => move(() => stepAction(store, direction)), {
       disabled,

@@ -21,7 +21,7 @@ import { stageLegend } from '../../../www/views/stage/legend.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
 import { entryHeadline } from '../../../www/views/story/headline.js';
 import { messagesText, storyList } from '../../../www/views/story/list.js';
-import { shownEntry, displayedStory } from '../../../www/views/story/shown.js';
+import { shownEntry, displayedStory } from '../../../www/views/story/displayed.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { reportTree } from '../support/core.js';
 import { inspect, sentenceIn, storeAt, textOf } from '../support/store.js';
@@ -220,9 +220,9 @@ function reportsOf(scene, node) {
 function diagramsIn(store, run) {
   const { family, has_messages: hasMessages } = run.trace.header;
   const diagram = { generals: graph, votes }[String(family)]?.picture(store, PANEL);
-  const request = /** @type {const} */ ({ by: 'events', zoom: 0, scrolled: 0 });
+  const request = /** @type {const} */ ({ timeScaleKind: 'events', zoom: 0, scrollPosition: 0 });
   const scrolled = layOutSpacetime(run, PANEL, request).along(store.state().now) - PANEL.height / 2;
-  const layout = layOutSpacetime(run, PANEL, { ...request, scrolled: Math.max(0, scrolled) });
+  const layout = layOutSpacetime(run, PANEL, { ...request, scrollPosition: Math.max(0, scrolled) });
   const scene = spacetime.buildSpacetimeScene(store, run);
   return {
     ...(diagram && { diagram: marksOf(diagram.draw) }),

@@ -118,7 +118,7 @@ test('a question may have a list before its choices', () => {
   const text = CHOICES.replace('Which is true?', '1. One\n2. Two\n\nWhich is true?');
   const { question: asked } = parseLesson(stepWith(text)).steps[1];
   assert.deepEqual(
-    [asked?.text.map(({ type }) => type), asked?.right],
+    [asked?.text.map(({ type }) => type), asked?.authorAnswer],
     [['list', 'paragraph'], '2'],
   );
 });

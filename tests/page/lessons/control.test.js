@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { createLessonController, createOpener } from '../../../www/lessons/control.js';
+import { createLessonController, createOpener } from '../../../www/lessons/controller.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { createProgress } from '../../../www/lessons/progress.js';

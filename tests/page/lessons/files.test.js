@@ -10,7 +10,7 @@ import { withParams } from '../../../www/trace/scenario.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { createLessonController, createOpener } from '../../../www/lessons/control.js';
+import { createLessonController, createOpener } from '../../../www/lessons/controller.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { FILE_MAX } from '../../../www/ui/open-file.js';

@@ -72,7 +72,7 @@ function wordsOf({ heading, text, question, goal, trial }) {
   return {
     step:
       heading.split(' ').length + count(...paragraphs(text), ...paragraphs(task?.text), ...labels),
-    explanation: count(...paragraphs(question?.explanation ?? (goal ?? trial)?.reached)),
+    explanation: count(...paragraphs(question?.explanation ?? (goal ?? trial)?.successText)),
   };
 }
 

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { parseParams, sameRun, withParams } from '../../../www/trace/scenario.js';
-import { displayedStory } from '../../../www/views/story/shown.js';
+import { displayedStory } from '../../../www/views/story/displayed.js';
 import { recordOf } from '../claims/record.js';
 import { GENERALS } from './remarks/generals.js';
 import { momentOf } from './remarks/moment.js';

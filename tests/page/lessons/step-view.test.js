@@ -9,7 +9,7 @@ import { serialize, svgPen } from '../../../www/draw/svg.js';
 import { treePicture } from '../../../www/algorithms/generals/tree.js';
 import { readLesson } from '../../../www/lessons/check.js';
 import { worldScenario } from '../../../www/lessons/show.js';
-import { displayedStory } from '../../../www/views/story/shown.js';
+import { displayedStory } from '../../../www/views/story/displayed.js';
 import { changedLesson, DEFAULT_SHOW } from '../../../www/store/lesson-state.js';
 import { parseParams, withoutMoment, withParams } from '../../../www/trace/scenario.js';
 import { NO_PROPOSAL } from '../../../www/trace/votes.js';

@@ -65,8 +65,8 @@ test('the keys up and down go to the next row of a field', () => {
 test('the first rounds play slowly enough to see, and a thousand take at most 25 seconds', () => {
   const run = load('v=2&alg=neighbours&n=4096&tie=random&seed=7');
   const { roundAt, rounds } = run.index.votes;
-  const { moment, length } = playbackScale(run, run.trace.header.ticks);
-  assert.ok(rounds > 1000 && roundAt(moment(3000)) <= 2);
+  const { tickAt, length } = playbackScale(run, run.trace.header.ticks);
+  assert.ok(rounds > 1000 && roundAt(tickAt(3000)) <= 2);
   assert.ok(length > 15_000 && length < 25_000, `${length} ms`);
 });
 

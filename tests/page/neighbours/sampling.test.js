@@ -20,7 +20,7 @@ const pool = { request: async (request) => call(request) };
 async function firstChart(keys) {
   const { parsed } = parse(`v=2&alg=neighbours&update=sync&${keys}`);
   const offer = uiOf(parsed).manyRuns(parsed);
-  const plan = planSweep(parsed.scenario, parsed, offer, offer.first);
+  const plan = planSweep(parsed.scenario, parsed, offer, offer.initialChoice);
   const cells = await runSweep(pool, plan.sweep);
   return { plan, points: cells.map((runs, i) => ({ share: plan.axes[0].values[i], runs })) };
 }

@@ -128,10 +128,10 @@ test('a leader, a primary and a coordinator have a crown', () => {
 });
 
 test('idle time passes quickly, and messages keep their speed', () => {
-  const { height } = playbackScale(RUN, RUN.trace.header.ticks);
+  const { position } = playbackScale(RUN, RUN.trace.header.ticks);
   assert.ok(550_000 / baseSpeed(RUN.trace) > 60_000, 'else it would take a minute');
-  assert.ok(height(550_000) < 2000);
-  assert.ok(Math.abs(height(610_000) - height(600_000) - 1200) <= 20);
+  assert.ok(position(550_000) < 2000);
+  assert.ok(Math.abs(position(610_000) - position(600_000) - 1200) <= 20);
 });
 
 test('each request has a new command', () => {
@@ -239,12 +239,12 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
       const frame = draw(at(tick, run), size);
       assert.equal(frame.text.match(/data-partition="0 1"/g)?.length, 1, `${size.width}`);
       const boxes = [
-        ...(frame.renderer.reserved?.(frame, frame.layout) ?? []),
+        ...(frame.renderer.reservedBoxes?.(frame, frame.layout) ?? []),
         ...frame.messages.flatMap(({ box }) => box ?? []),
       ];
       // Rounded corners leave some space.
-      const inner = boxes.map(({ x, y, width, height }) => {
-        return { x: x + 2, y: y + 2, width: width - 4, height: height - 4 };
+      const inner = boxes.map(({ x, y, width, height: position }) => {
+        return { x: x + 2, y: y + 2, width: width - 4, height: position - 4 };
       });
       const isCovered = inner.some((a, i) => inner.slice(0, i).some((b) => overlaps(a, b)));
       assert.ok(!isCovered, `${size.width} at ${tick}`);

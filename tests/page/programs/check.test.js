@@ -13,7 +13,7 @@ import { scenarioToCheck, isChecked } from '../../../www/programs/checker/fault-
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { sameRun, withParams } from '../../../www/trace/scenario.js';
 import { buttonText, result } from '../../../www/programs/checker/view.js';
-import { shownEntry, displayedStory } from '../../../www/views/story/shown.js';
+import { shownEntry, displayedStory } from '../../../www/views/story/displayed.js';
 import { runCheck } from '../../../www/programs/checker/job.js';
 import { pageWithPrograms } from '../support/commands.js';
 import { ask, call, parse } from '../support/core.js';
@@ -151,7 +151,7 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
   assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
   assert.ok(showsCounterexample(page.state()) && isChecked(page.state()));
   assert.match(
-    shownEntry(page.state(), page.run())?.wrong ?? '',
+    shownEntry(page.state(), page.run())?.failure ?? '',
     /against the loyal commander’s order/,
   );
   const story = displayedStory(page.state(), page.run()).map(({ text }) => text);

@@ -1,6 +1,6 @@
 // The page's lessons with the real store, commands, core and player, but without a document.
 
-import { createLessonController, createOpener } from '../../../www/lessons/control.js';
+import { createLessonController, createOpener } from '../../../www/lessons/controller.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { reduce } from '../../../www/store/reducer.js';

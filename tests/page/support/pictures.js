@@ -34,9 +34,9 @@ export const UNSENT = ['fifteen-ten'];
 function spacetimePicture(store, size) {
   const run = /** @type {Run} */ (store.run());
   const { now } = store.state();
-  const whole = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled: 0 });
-  const scrolled = whole.along(now) - size.height / 2;
-  const layout = layOutSpacetime(run, size, { by: 'events', zoom: 0, scrolled });
+  const whole = layOutSpacetime(run, size, { timeScaleKind: 'events', zoom: 0, scrollPosition: 0 });
+  const scrollPosition = whole.along(now) - size.height / 2;
+  const layout = layOutSpacetime(run, size, { timeScaleKind: 'events', zoom: 0, scrollPosition });
   return {
     size,
     draw: (pen) => drawSpacetime(pen, spacetime.buildSpacetimeScene(store, run), layout),

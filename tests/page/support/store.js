@@ -92,11 +92,11 @@ export const inspect = (store, selection) =>
   );
 
 /**
- * @param {{ text: string, earlierFailure?: string, wrong?: string }} entry of a story
+ * @param {{ text: string, earlierFailure?: string, failure?: string }} entry of a story
  * @returns {string}
  */
-export const textOf = ({ text, earlierFailure, wrong }) =>
-  plainText(joinSentences(earlierFailure, wrong, text));
+export const textOf = ({ text, earlierFailure, failure }) =>
+  plainText(joinSentences(earlierFailure, failure, text));
 
 /**
  * The entries of a run's story, as texts.

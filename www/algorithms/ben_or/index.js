@@ -35,17 +35,17 @@ export default {
   hasOwnRounds: true,
   controls: (parsed) =>
     withFewRounds(parsed, [
-      ...sizeControls(parsed, { most: NODES_MAX }),
+      ...sizeControls(parsed, { nodesMax: NODES_MAX }),
       strategyControl(parsed),
       choiceControl(parsed, 'variant', ['byzantine', 'crash']),
       choiceControl(parsed, 'coin', ['local', 'common']),
     ]),
   manyRuns: ({ n, given, values }) => ({
     question: t('runs-question-votes'),
-    first: { show: 'rounds', keys: ['t'] },
+    initialChoice: { show: 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', 'tosses'],
     axes: [axis('t', faultyCounts(n)), axis('n', SIZES), lossAxis()],
-    fixed: {
+    fixedSettings: {
       rounds: Math.max(given.includes('rounds') ? +values.rounds : 0, ROUNDS_MIN),
       until: null,
     },

@@ -59,7 +59,7 @@ export default {
   exam,
   resultWithoutRun,
   lesson: {
-    beside: ({ lesson, preview }) =>
+    sideView: ({ lesson, preview }) =>
       lesson?.show.follow !== null && ['om', 'sm'].includes(preview?.parsed?.algorithm ?? '')
         ? reports.mount
         : null,

@@ -15,10 +15,10 @@ import { axis, lossAxis } from '../../store/controls.js';
 export function manyRuns({ algorithm, n, m, faulty }) {
   const loss = lossAxis([0, 0.1, 0.2, 0.3, 0.4, 0.5]);
   if (m === undefined) {
-    const first = { show: 'all=held', keys: ['loss'] };
+    const initialChoice = { show: 'all=held', keys: ['loss'] };
     return {
       question: t('runs-question-loss'),
-      first,
+      initialChoice,
       measures: ['messages'],
       axes: [loss],
       runs: 100,
@@ -32,8 +32,8 @@ export function manyRuns({ algorithm, n, m, faulty }) {
       name: algorithm.toUpperCase(),
       m,
     }),
-    fixed: hasOwnDepth ? { m } : {},
-    first: { show: 'all=held', keys: ['n', 't'] },
+    fixedSettings: hasOwnDepth ? { m } : {},
+    initialChoice: { show: 'all=held', keys: ['n', 't'] },
     measures: ['messages', 'heard_attack', 'heard_retreat'],
     axes: [
       axis('n', [3, 4, 5, 6, 7, 8, 9, 10], { label: t('runs-setting-generals') }),
@@ -41,8 +41,8 @@ export function manyRuns({ algorithm, n, m, faulty }) {
       axis('m', [1, 2, 3, 4], {
         // Start at m = 1: with n = 3m + 1, m = 0 would leave only the commander.
         current: Math.max(m, 1),
-        tied: (depth) => ({ n: 3 * depth + 1, t: depth }),
-        needs: { rule: null },
+        tiedSettings: (depth) => ({ n: 3 * depth + 1, t: depth }),
+        requiredChanges: { rule: null },
       }),
       loss,
     ],

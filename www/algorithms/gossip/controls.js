@@ -7,7 +7,7 @@ const NODES_MAX = 40;
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi['controls']} */
 export const controls = (parsed) => [
-  ...sizeControls(parsed, { most: NODES_MAX }),
+  ...sizeControls(parsed, { nodesMax: NODES_MAX }),
   choiceControl(parsed, 'gossip', ['push', 'pull', 'push_pull', 'flood']),
   choiceControl(parsed, 'client', ['honest', 'conflicting']),
   lossControl(parsed),

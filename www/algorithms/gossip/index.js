@@ -37,7 +37,7 @@ export default {
   },
   story,
   status,
-  next: decideButtons,
+  nextSteps: decideButtons,
   event,
   details: {
     node: (context, node) => nodeDetails(context, node, reasonOf),

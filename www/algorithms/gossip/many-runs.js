@@ -10,7 +10,7 @@ import { axis, lossAxis } from '../../store/controls.js';
  */
 export const manyRuns = () => ({
   question: t('runs-question-gossip'),
-  first: { show: 'last_heard_ms', keys: ['n'] },
+  initialChoice: { show: 'last_heard_ms', keys: ['n'] },
   measures: ['last_heard_ms', 'messages', 'coverage_pm', 'tampered_pm'],
   axes: [axis('n', [8, 16, 32, 64, 128]), axis('t', [0, 1, 2, 3, 4, 5]), lossAxis()],
   runs: 20,

@@ -131,7 +131,7 @@ function spreadEntries(run) {
  * Renders buttons that open a consensus algorithm to decide between the conflicting versions of a
  * payment. They use the payment that the user is watching if it is contested, or else the first
  * contested one.
- * @type {NonNullable<AlgorithmUi['next']>}
+ * @type {NonNullable<AlgorithmUi['nextSteps']>}
  */
 export function decideButtons({ report: { payments = [] } }, { stage }, commands) {
   const contested = payments.filter(({ decide }) => Object.keys(decide).length > 0);

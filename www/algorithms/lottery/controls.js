@@ -94,7 +94,7 @@ function attackerControl(parsed) {
  * @returns {Control[]}
  */
 export function controls(parsed) {
-  const [miners] = sizeControls(parsed, { most: Number(MINERS.at(-1)) });
+  const [miners] = sizeControls(parsed, { nodesMax: Number(MINERS.at(-1)) });
   const hasAttacker = parsed.faulty.length > 0;
   /** @type {Control} */
   const power = {

@@ -38,7 +38,7 @@ function confirmationsAxis(power, safe, blocksFor) {
   const most = Math.max(...values);
   const kind = safe ? 'safe' : power < 0.5 ? 'beyond' : 'never';
   return axis('confirmations', values, {
-    needs: { blocks: blocksFor(most) },
+    requiredChanges: { blocks: blocksFor(most) },
     note: t(`runs-confirmations.${kind}`, { power: formatPercent(power), count: safe ?? most }),
   });
 }
@@ -52,12 +52,12 @@ export function manyRuns(parsed) {
   const { n, faulty, values, given } = parsed;
   const delay = axis('delay', [10, 50, 100, 200, 500, 1000], {
     unit: 'ms',
-    needs: { network: null, latency: null, regions: null },
+    requiredChanges: { network: null, latency: null, regions: null },
   });
   const power = axis('power', [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45], {
     current: Number(Number(attackerPower(parsed)).toFixed(SHARE_DIGITS)),
     unit: 'share',
-    needs: values.draw === 'normal' ? { draw: null } : {},
+    requiredChanges: values.draw === 'normal' ? { draw: null } : {},
   });
   const measures = [
     ...(parsed.clients > 0 ? ['settled_blocks'] : []),
@@ -80,29 +80,35 @@ export function manyRuns(parsed) {
   // Theory assumes that chance chooses the winners, and that attackers follow their strategy.
   const hasTheory = !hasMoves(values.schedule);
   if (!hasTheory) delete confirmations.note;
-  const shared = { fixed: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
+  const shared = { fixedSettings: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
   if (faulty.length === 0 && values.client === 'conflicting') {
     const blockTime = axis('block_time', [100, 250, 500, 1000, 2000], {
       unit: 'ms',
     });
-    const first = { show: 'settled_blocks', keys: ['block_time'] };
+    const initialChoice = { show: 'settled_blocks', keys: ['block_time'] };
     return {
       question: t('runs-question-settled'),
-      first,
+      initialChoice,
       measures,
       axes: [blockTime, delay],
       ...shared,
     };
   }
   if (faulty.length === 0) {
-    const first = { show: 'stale', keys: ['delay'] };
-    return { question: t('runs-question-forks'), first, measures, axes: [delay], ...shared };
+    const initialChoice = { show: 'stale', keys: ['delay'] };
+    return {
+      question: t('runs-question-forks'),
+      initialChoice,
+      measures,
+      axes: [delay],
+      ...shared,
+    };
   }
   const spendsTwice = values.strategy === 'private';
   const show = spendsTwice ? 'shipped_lost=1' : 'faulty_blocks';
   return {
     question: hasTheory ? t(spendsTwice ? 'runs-question-merchant' : 'runs-question-attacker') : '',
-    first: { show, keys: ['power'] },
+    initialChoice: { show, keys: ['power'] },
     measures: [show, ...measures],
     axes: [power, ...(spendsTwice ? [confirmations] : []), delay],
     baseline:

@@ -122,8 +122,8 @@ export const strategyControl = (parsed) => ({
 function controlsAmongNeighbours(parsed) {
   const { n, faulty, values } = parsed;
   const [nodes, liars] = sizeControls(parsed, {
-    most: NODES_MAX,
-    faultyMost: Math.max(n, NODES_MAX) - 1,
+    nodesMax: NODES_MAX,
+    faultyMax: Math.max(n, NODES_MAX) - 1,
   });
   const squares = FIELD_GRAPHS.includes(values.graph) ? FIELD_SIDES.map((side) => side ** 2) : [];
   const asked = askedControl(parsed);
@@ -178,7 +178,7 @@ export const controls = (parsed) =>
   parsed.algorithm === 'neighbours'
     ? controlsAmongNeighbours(parsed)
     : withFewRounds(parsed, [
-        ...sizeControls(parsed, { most: NODES_MAX }),
+        ...sizeControls(parsed, { nodesMax: NODES_MAX }),
         strategyControl(parsed),
         valuesControl(parsed),
         choiceControl(parsed, 'rule', ['plurality', 'strict', 'two_thirds']),

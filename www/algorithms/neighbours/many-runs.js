@@ -58,8 +58,9 @@ function shareAxis({ values, shares }) {
   return axis('shares', [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9], {
     unit: 'share',
     current: rounded(weights[0] / sum(weights)),
-    written: (share) => `[${[share * others, ...Array(others).fill(1 - share)].map(rounded)}]`,
-    needs: { inputs: null },
+    toScenarioValue: (share) =>
+      `[${[share * others, ...Array(others).fill(1 - share)].map(rounded)}]`,
+    requiredChanges: { inputs: null },
   });
 }
 
@@ -82,18 +83,18 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     axis('t', faultyCounts(n), {
       label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
       // Place the liars at random, as the control above the stage does.
-      needs: {
+      requiredChanges: {
         ...withFaults,
         ...(algorithm === 'neighbours' && faulty.length === 0 && { faulty: 'random' }),
       },
     }),
     axis('n', isField ? FIELD_SIZES : SIZES),
     axis('values', [2, 3, 4, 6, 8], {
-      needs: { inputs: null, shares: null },
+      requiredChanges: { inputs: null, shares: null },
     }),
     algorithm === 'neighbours' &&
       axis('degree', [2, 4, 6, 8, 10], {
-        needs: { graph: 'regular', p: null, edges: null },
+        requiredChanges: { graph: 'regular', p: null, edges: null },
       }),
     algorithm === 'neighbours' && shareAxis(values),
     lossAxis(),
@@ -102,17 +103,17 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     question: t(isObserved ? 'runs-question-votes.lasting' : 'runs-question-votes', {
       rounds: stable,
     }),
-    first: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
+    initialChoice: { show: isObserved ? 'convergence=held' : 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', ...winners, 'winner_pm'],
     axes: axes.filter((one) => one !== false),
-    fixed: { ...limits, until: null },
+    fixedSettings: { ...limits, until: null },
     runs: n > 100 ? 20 : 100,
     ...(values.sample &&
       faulty.length === 0 && {
         question: t('runs-question-votes.sampled'),
-        first: { show: 'winner=a', keys: ['shares'] },
+        initialChoice: { show: 'winner=a', keys: ['shares'] },
         baseline: { label: t('runs-proportional'), at: (share) => share },
-        firstRuns: n <= PRECISE.nodesMax && PRECISE.runs,
+        initialRuns: n <= PRECISE.nodesMax && PRECISE.runs,
       }),
   };
 }

@@ -66,7 +66,7 @@ export const story = defineStory((run) => {
       agreement && joinSentences(relapseText(run), agreement),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
-    wrong: deadlock && t('story-deadlock', { rounds: Number(settings.rounds) }),
+    failure: deadlock && t('story-deadlock', { rounds: Number(settings.rounds) }),
     notes: joinSentences(deadlock, agreement && observerText(run), lastVoteText(run)),
   };
 });

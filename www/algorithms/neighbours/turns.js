@@ -93,7 +93,7 @@ export const timesOf = (asked) => rollup(asked, ({ length }) => length, Number);
  */
 export function flawOf({ trace: { messages }, index }, turn, id) {
   if (index.isFalse(id)) return index.isLie(id) ? 'lie' : 'altered';
-  if (index.faults.to(id).some(({ kind }) => kind !== 'alter')) return 'late';
+  if (index.faults.appliedTo(id).some(({ kind }) => kind !== 'alter')) return 'late';
   const present = index.votes.held(turn.tick - 1, messages.from[id]);
   return messages.value[id] === present ? null : 'outdated';
 }

@@ -21,7 +21,7 @@ import { viewTitle } from '../../views/index.js';
 
 /**
  * @typedef {object} Offer a file that the user can save
- * @property {string} ending the file extension
+ * @property {string} extension the file extension
  * @property {string} [view] the view that the file shows, if it is a figure
  * @property {() => Blob | Promise<Blob | null>} make creates the file; null if the browser does not
  *   allow it
@@ -60,8 +60,12 @@ function figureOffers(view, draw, link) {
     return canvas && new Promise((resolve) => void canvas.toBlob(resolve));
   }
   return [
-    { ending: 'svg', view, make: async () => new Blob([await svg()], { type: 'image/svg+xml' }) },
-    { ending: 'png', view, make: png },
+    {
+      extension: 'svg',
+      view,
+      make: async () => new Blob([await svg()], { type: 'image/svg+xml' }),
+    },
+    { extension: 'png', view, make: png },
   ];
 }
 
@@ -91,9 +95,9 @@ function textFileOffers(store) {
     new Blob([`${atTick(state.scenario, state.now)}\n`], { type: 'text/plain' });
   const program = () => new Blob([state.program.text], { type: 'text/x-python' });
   return [
-    ...(run ? [{ ending: 'csv', make: () => buildEventsCsv(run) }] : []),
-    { ending: 'bivouac', make: scenario },
-    ...(programOf(state) ? [{ ending: 'py', make: program }] : []),
+    ...(run ? [{ extension: 'csv', make: () => buildEventsCsv(run) }] : []),
+    { extension: 'bivouac', make: scenario },
+    ...(programOf(state) ? [{ extension: 'py', make: program }] : []),
   ];
 }
 
@@ -124,11 +128,11 @@ export function createExportSection(store, commands, redraw) {
   }
 
   /** @param {Offer} offer */
-  async function save({ ending, view = 'stage', make }) {
+  async function save({ extension, view = 'stage', make }) {
     if (status === t('export-writing')) return;
     report(t('export-writing'));
     const suffix = view === 'stage' ? '' : `-${view}`;
-    const file = `${fileName(runTitle(store.state()))}${suffix}.${ending}`;
+    const file = `${fileName(runTitle(store.state()))}${suffix}.${extension}`;
     try {
       const blob = await make();
       if (blob) download(file, blob);
@@ -139,8 +143,8 @@ export function createExportSection(store, commands, redraw) {
   }
 
   /** @param {Offer} offer */
-  const button = (offer) => html`<button data-take=${offer.ending} @click=${() => save(offer)}
-    >${t(`export-file.${offer.ending}`)}</button>`;
+  const button = (offer) => html`<button data-take=${offer.extension} @click=${() => save(offer)}
+    >${t(`export-file.${offer.extension}`)}</button>`;
 
   /** @param {string} link */
   function figureSection(link) {

@@ -218,7 +218,7 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
      * The fields in `names` that a card reserves space for. Lists that no node has
      * at the start, such as a leader's bookkeeping, are left out.
      */
-    needed: others.filter(
+    reservedNames: others.filter(
       (name) => history.get(name)?.[0].tick === 0 || history.get(name)?.[0].json[0] !== '[',
     ),
     tallies,
@@ -226,7 +226,7 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
      * How many tallies (fields that collect other nodes' answers, such as votes) each card reserves
      * space for.
      */
-    slots: Math.min(TALLIES_MAX, maxFieldsSetAtOnce(trace, tallies)),
+    tallySlots: Math.min(TALLIES_MAX, maxFieldsSetAtOnce(trace, tallies)),
     /** The name of a timer that is too long for the cards, and is shown in the legend instead. */
     longTimer: range(trace.header.n)
       .map((id) => stateAt(trace, 0, id)?.timers[0]?.name ?? '')
@@ -240,7 +240,7 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
      * otherwise they represent values.
      */
     hasLog: history.has('log'),
-    hasFoot:
+    hasFooter:
       history.has('log') || (history.has('value') && trace.header.settings.problem !== 'custom'),
     entryLength: max(entries, (entry) => entryText(entry).length) ?? 0,
   };
@@ -270,7 +270,7 @@ export const cardGrid = memoizeWeak((/** @type {Trace} */ trace) => {
     );
   /** @type {Row[]} */
   const rows = [];
-  const lists = cardFormat(trace).needed.flatMap((name) => {
+  const lists = cardFormat(trace).reservedNames.flatMap((name) => {
     const all = (fieldHistory(trace).get(name) ?? []).map(({ json }) => JSON.parse(json));
     if (all.flat().every(isRow)) {
       rows.unshift(...columnHeads(all).map((head, i) => ({ name, i, head: `${name} ${head}` })));
@@ -295,7 +295,7 @@ export const cardGrid = memoizeWeak((/** @type {Trace} */ trace) => {
  * @param {number} id
  */
 export function buildCard({ trace, index, now }, id) {
-  const { names, usualRole, hasLog, tallies, slots } = cardFormat(trace);
+  const { names, usualRole, hasLog, tallies, tallySlots } = cardFormat(trace);
   const { fields = new Map(), timers = [] } = stateAt(trace, now, id) ?? {};
   const role = fields.has('role') ? shortText(fields.get('role')) : '';
   const decision = index.decision(now, id);
@@ -312,7 +312,7 @@ export function buildCard({ trace, index, now }, id) {
     lines: names.map((name) => formatFieldLine(trace, name, fields.get(name))),
     tallies: tallies
       .filter((name) => fields.has(name))
-      .slice(0, slots)
+      .slice(0, tallySlots)
       .map((name) => summarizeTally(trace, fields, name)),
     value:
       decision !== null || (fields.has('value') && trace.header.settings.problem !== 'custom')

@@ -17,7 +17,7 @@ import { cardFormat, cardGrid, TALLIES_MAX } from './content.js';
 /** @typedef {Frame<CardLayout>} CardFrame */
 
 /**
- * The dimensions of a card, in px. `beside` is the number of lines next to the disc that has the
+ * The dimensions of a card, in px. `linesBesideDisc` is the number of lines next to the disc that has the
  * node's name and timer. `gap` is the minimum space between two cards. `rows` are the rows
  * of lists and tables that the card shows as a grid.
  */
@@ -26,7 +26,7 @@ const LARGE = {
   width: 200,
   padding: 9,
   line: 19,
-  beside: 3,
+  linesBesideDisc: 3,
   disc: 19,
   foot: 30,
   gap: { x: 70, y: 36 },
@@ -36,7 +36,7 @@ const MEDIUM = {
   width: 168,
   padding: 5,
   line: 17,
-  beside: 1,
+  linesBesideDisc: 1,
   disc: 9,
   foot: 24,
   gap: { x: 50, y: 26 },
@@ -188,24 +188,24 @@ function routeBetween(from, to, nodes, card, size) {
 }
 
 /**
- * Returns how many lines of fields and how many vote counts (`slots`) a node's card has (`actual`),
+ * Returns how many lines of fields and how many vote counts (`tallySlots`) a node's card has (`actual`),
  * and how many the layout reserves space for (`reserved`). An added fault can prevent some fields
  * from ever appearing. So that the cards do not move then, a program with a field `quorum` always
  * gets the maximum space, or space for at least one vote count if it has a log.
  * @param {Scene['trace']} trace
  */
 function contentSizes(trace) {
-  const { names, needed, hasRole, hasQuorum, hasLog, slots } = cardFormat(trace);
+  const { names, reservedNames, hasRole, hasQuorum, hasLog, tallySlots } = cardFormat(trace);
   const role = Number(hasRole);
   const beside = trace.header.program?.wake
-    ? LARGE.beside
-    : Math.min(LARGE.beside, names.length + role);
-  const lines = Math.min(Math.max(needed.length + role, beside, LINES.min), LINES.max);
-  const actual = { lines, slots };
+    ? LARGE.linesBesideDisc
+    : Math.min(LARGE.linesBesideDisc, names.length + role);
+  const lines = Math.min(Math.max(reservedNames.length + role, beside, LINES.min), LINES.max);
+  const actual = { lines, tallySlots };
   if (!hasQuorum) return { actual, reserved: actual };
   const reserved = hasLog
-    ? { lines, slots: Math.max(1, slots) }
-    : { lines: LINES.max, slots: TALLIES_MAX };
+    ? { lines, tallySlots: Math.max(1, tallySlots) }
+    : { lines: LINES.max, tallySlots: TALLIES_MAX };
   return { actual, reserved };
 }
 
@@ -237,9 +237,9 @@ function cardForms(maxLines) {
  */
 function gridCardForms(trace) {
   const { rows: all, heads, headWidth } = cardGrid(trace);
-  const { needed, hasRole } = cardFormat(trace);
-  const others = needed.length + Number(hasRole) - all.filter(({ i }) => !i).length;
-  const lines = Math.max(others, trace.header.program?.wake ? LARGE.beside : LINES.min);
+  const { reservedNames, hasRole } = cardFormat(trace);
+  const others = reservedNames.length + Number(hasRole) - all.filter(({ i }) => !i).length;
+  const lines = Math.max(others, trace.header.program?.wake ? LARGE.linesBesideDisc : LINES.min);
   return [all, all.filter(({ i }) => i === undefined)]
     .filter((rows) => rows.length > 0)
     .flatMap((rows) =>
@@ -272,7 +272,7 @@ function fitCards(trace, area) {
    */
   function cardSize({ width, padding, line, lines, disc, tally, foot, rows }, content) {
     const head = Math.max(2 * disc + 4, line * Math.min(lines, content.lines) + 2);
-    const below = content.slots * tally + (cardFormat(trace).hasFoot ? foot : 6);
+    const below = content.tallySlots * tally + (cardFormat(trace).hasFooter ? foot : 6);
     const grid = rows.length && (rows.length + 1) * line;
     return { width, height: 2 * padding + head + grid + below };
   }

@@ -128,21 +128,21 @@ function drawCard(pen, frame, id) {
  * @param {Card} card
  */
 function drawLowerPart(pen, frame, card) {
-  const { hasLog, hasFoot, slots } = cardFormat(frame.trace);
+  const { hasLog, hasFooter, tallySlots } = cardFormat(frame.trace);
   const { padding, foot, tally } = frame.layout.form;
   const { height } = frame.layout.card;
   const width = frame.layout.card.width - 2 * padding;
-  const bottom = height - padding - (hasFoot ? foot : 6);
-  drawGrid(pen, frame, card, bottom - slots * tally - 3);
-  card.tallies.slice(0, tally && slots).forEach((one, i) => {
+  const bottom = height - padding - (hasFooter ? foot : 6);
+  drawGrid(pen, frame, card, bottom - tallySlots * tally - 3);
+  card.tallies.slice(0, tally && tallySlots).forEach((one, i) => {
     const data = { tally: one.name, count: one.count };
-    pen.group({ x: padding, y: bottom - (slots - i) * tally, data }, () =>
+    pen.group({ x: padding, y: bottom - (tallySlots - i) * tally, data }, () =>
       drawTally(pen, one, width, tally === TALLY_HEIGHT.full),
     );
   });
   // If the card has no room at the bottom for a log or value, a decision is drawn across the card's
   // lower edge.
-  const isInside = hasFoot && foot > 0;
+  const isInside = hasFooter && foot > 0;
   const size = { width, height: isInside ? foot - 4 : 18 };
   pen.group({ x: padding, y: isInside ? bottom + 4 : height - 8 }, () => {
     if (!hasLog) drawValue(pen, card, size);
@@ -199,11 +199,11 @@ function drawGrid(pen, { trace, layout }, { fields }, bottom) {
  * @param {number} id
  */
 function drawCommand(pen, { run, now, layout: { form } }, id) {
-  const { width, padding, line, lines, beside } = form;
+  const { width, padding, line, lines, linesBesideDisc } = form;
   drawRole(pen, form, t('spacetime-client'), 'plate.u');
   const command = commandsUpTo(run, id, now).at(-1);
   if (!command || lines < 2) return;
-  const space = width - padding - (beside > 1 ? textIndent(form) : padding);
+  const space = width - padding - (linesBesideDisc > 1 ? textIndent(form) : padding);
   const text = shortenToFit(commandText(command, now), space, TEXT_MIN, 700);
   pen.text(text, width - padding, padding + 2 * line, 'card-field.u');
 }
@@ -253,7 +253,7 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
       'disc-count',
       Math.max(TEXT_MIN, form.disc),
     );
-    const hasRoom = form.beside > 1 && form.lines >= form.beside;
+    const hasRoom = form.linesBesideDisc > 1 && form.lines >= form.linesBesideDisc;
     if (timer && timer.name !== cardFormat(trace).longTimer && hasRoom)
       pen.text(
         shortenToFit(timer.name, textIndent(form) - 4, TEXT_MIN),
@@ -302,7 +302,7 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
   const others = lines.filter(({ name }) => !inGrid.some((row) => row.name === name));
   others.slice(0, form.lines - first).forEach(({ name, text, value, isEpoch }, i) => {
     if (text === '') return;
-    const left = i + first < form.beside ? textIndent(form) : form.padding;
+    const left = i + first < form.linesBesideDisc ? textIndent(form) : form.padding;
     const right = form.width - form.padding;
     const y = form.padding + (i + first) * form.line + 15;
     if (isEpoch && text.length <= 4) {
@@ -419,13 +419,13 @@ const lastRequest = ({ trace, index, now }, id) =>
  * @returns {Box[]}
  */
 export function tagBoxes(scene, { boxes }) {
-  const { hasFoot } = cardFormat(scene.trace);
+  const { hasFooter } = cardFormat(scene.trace);
   const upper = boxes
     .filter((_, id) => recentEvent(scene, id))
     .map((box) => ({ ...box, y: box.y - TAG_HEIGHT, height: TAG_HEIGHT }));
   const lower = boxes
     .filter((_, id) =>
-      hasFoot ? lastRequest(scene, id) : scene.index.decision(scene.now, id) !== null,
+      hasFooter ? lastRequest(scene, id) : scene.index.decision(scene.now, id) !== null,
     )
     .map((box) => ({ ...box, y: box.y + box.height, height: TAG_HEIGHT - 2 }));
   return [...upper, ...lower];

@@ -42,11 +42,11 @@ export const cardsRenderer = {
   showsCrashes: true,
   layOut,
   obstacles: ({ layout }) => layout.boxes,
-  reserved: (scene, layout) => [
+  reservedBoxes: (scene, layout) => [
     ...tagBoxes(scene, layout),
     ...placeLossMarks(scene, layout).map(({ box }) => box),
   ],
-  shareOf: routeFraction,
+  routeFraction,
   messageBox,
   drawLinks,
   drawDots,

@@ -10,7 +10,7 @@ import { currentAssignment, withAssignment } from '../assignments/address.js';
 import { baseScenario, showsCounterexample } from '../../store/counterexample.js';
 import { scenarioToCheck, isChecked, nextRun } from './fault-model.js';
 import { NO_CHECK, programOf, select } from '../../store/state.js';
-import { latestOnly } from '../../store/commands/task.js';
+import { latestOnly } from '../../store/commands/cancellation.js';
 
 /** @import { Grade, Series } from '../../pkg/types.js' */
 /** @import { Pool } from '../../worker/pool.js' */

@@ -28,7 +28,7 @@ import {
 import { SOURCES } from '../sources.js';
 import { programError } from '../state.js';
 import { computeWithComparison, readComparison } from './comparison.js';
-import { unlessAborted } from './task.js';
+import { unlessAborted } from './cancellation.js';
 
 /** @import { Store } from '../store.js' */
 /** @import { Action, Notice, Opened, OpenRequest } from '../state.js' */

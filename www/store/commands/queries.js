@@ -1,6 +1,6 @@
 // Queries to the core about the displayed run, for details that are not in its trace.
 
-import { latestOnly } from './task.js';
+import { latestOnly } from './cancellation.js';
 import { sleep } from '../../platform/browser.js';
 
 /** @import { AnswerTo, Request } from '../../pkg/bivouac_wasm.js' */

@@ -51,8 +51,10 @@ export function resolveChoice(offer, parsed, userChoice) {
   const isOffered = (/** @type {string} */ key) => offer.axes.some((axis) => axis.key === key);
   const isApplicable =
     userChoice?.keys.every(isOffered) && chartableFacts(offer, parsed).includes(userChoice.show);
-  if (!userChoice || !isApplicable) return offer.first;
-  const tiedAxis = offer.axes.find(({ key, tied }) => tied && userChoice.keys.includes(key));
+  if (!userChoice || !isApplicable) return offer.initialChoice;
+  const tiedAxis = offer.axes.find(
+    ({ key, tiedSettings }) => tiedSettings && userChoice.keys.includes(key),
+  );
   return tiedAxis ? { ...userChoice, keys: [tiedAxis.key] } : userChoice;
 }
 
@@ -82,7 +84,10 @@ function withCurrentValue(axis, parsed) {
  * @param {Axis} axis
  * @returns {string[]} the scenario keys that vary along the axis
  */
-const variedKeys = ({ key, tied, values }) => [key, ...Object.keys(tied?.(values[0]) ?? {})];
+const variedKeys = ({ key, tiedSettings, values }) => [
+  key,
+  ...Object.keys(tiedSettings?.(values[0]) ?? {}),
+];
 
 /**
  * Prepares a scenario for a sweep that varies the number of nodes or of faulty nodes, by removing
@@ -110,9 +115,14 @@ function withoutSizeSettings(scenario, { n, faulty }, keys) {
  * @returns {string} the axis in the core's syntax, such as `n=4,7,10`
  */
 function axisText(axis) {
-  const { values, unit, tied, written = (value) => (unit === 'ms' ? `${value}ms` : value) } = axis;
+  const {
+    values,
+    unit,
+    tiedSettings,
+    toScenarioValue = (value) => (unit === 'ms' ? `${value}ms` : value),
+  } = axis;
   const step = (/** @type {number} */ value) =>
-    [written(value), ...Object.values(tied?.(value) ?? {})].join('-');
+    [toScenarioValue(value), ...Object.values(tiedSettings?.(value) ?? {})].join('-');
   return `${variedKeys(axis).join('-')}=${values.map(step)}`;
 }
 
@@ -133,12 +143,13 @@ export function planSweep(scenario, parsed, offer, choice) {
   const isResized = keys.includes('n') || keys.includes('t');
   const sweepBase = withParams(
     isResized ? withoutSizeSettings(scenario, parsed, keys) : scenario,
-    Object.assign({}, offer.fixed, ...axes.map(({ needs }) => needs)),
+    Object.assign({}, offer.fixedSettings, ...axes.map(({ requiredChanges }) => requiredChanges)),
   );
   const text = withoutParams(sweepBase, [...SINGLE_RUN_KEYS, ...keys]);
   const [fact, marked = null] = show.split('=');
-  const isInitialChart = show === offer.first.show && `${keys}` === `${offer.first.keys}`;
-  const runs = (isInitialChart && offer.firstRuns) || offer.runs;
+  const isInitialChart =
+    show === offer.initialChoice.show && `${keys}` === `${offer.initialChoice.keys}`;
+  const runs = (isInitialChart && offer.initialRuns) || offer.runs;
   const [shownParams, sweepParams] = [scenario, text].map(parseParams);
   const strategy = keys.includes('t') ? (sweepParams.strategy ?? parsed.values.strategy) : '';
   const placement = keys.includes('t') ? (sweepParams.faulty ?? 'last') : '';

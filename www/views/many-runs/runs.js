@@ -15,7 +15,7 @@ import { linkButton } from '../../ui/buttons.js';
 
 /**
  * @typedef {object} RunOpener
- * @property {string} shown the scenario that was opened last
+ * @property {string} openedScenario the scenario that was opened last
  * @property {(scenario: string) => void} open
  */
 /**
@@ -54,7 +54,7 @@ const scenarioWithSeed = ({ scenario, seeds }, index) =>
  * @param {RunSet} runs
  * @param {RunOpener} runOpener
  */
-function squares(runs, { shown, open }) {
+function squares(runs, { openedScenario, open }) {
   const all = runs.values.map((value, i) => {
     const scenario = scenarioWithSeed(runs, i);
     const label = t('runs-square', { run: i + 1, result: resultText(runs.fact, value) });
@@ -62,7 +62,7 @@ function squares(runs, { shown, open }) {
     const sign =
       RESULT_SYMBOLS[value] ?? (tone === 'wrong' ? RESULT_SYMBOLS.violated : resultLetter(value));
     return html`<label data-tone=${tone}>
-      ${radio('runs', { label, isChosen: scenario === shown, choose: () => open(scenario) })}
+      ${radio('runs', { label, isChosen: scenario === openedScenario, choose: () => open(scenario) })}
       <span aria-hidden="true">${sign}</span>
     </label>`;
   });
@@ -110,11 +110,11 @@ const singleRunLink = (runs, { open }) =>
  * @param {RunSet} runs
  * @param {RunOpener} runOpener
  */
-function histogram(runs, { shown, open }) {
+function histogram(runs, { openedScenario, open }) {
   const bars = histogramBars(runs.values);
   const choices = bars.map(({ value, runs: runIndices }) => ({
     label: t('runs-bar', { result: resultText(runs.fact, value), count: runIndices.length }),
-    isChosen: runIndices.some((index) => scenarioWithSeed(runs, index) === shown),
+    isChosen: runIndices.some((index) => scenarioWithSeed(runs, index) === openedScenario),
     choose: runIndices.length > 0 ? () => open(scenarioWithSeed(runs, runIndices[0])) : null,
   }));
   const ticks = bars.map(({ tick }) => tick);
@@ -174,7 +174,7 @@ export function chooseForm({ fact, statistic, values }) {
 export function runsPart(title, runs, runOpener) {
   const { formula, values } = runs;
   const form = chooseForm(runs);
-  const isShown = values.some((_, i) => scenarioWithSeed(runs, i) === runOpener.shown);
+  const isShown = values.some((_, i) => scenarioWithSeed(runs, i) === runOpener.openedScenario);
   const hint = t(`runs-heading.${isShown && form !== 'same' ? 'shown' : form}`, {
     count: values.length,
   });

@@ -79,7 +79,7 @@ function chartSelectors(offer, parsed, { show, keys }, choose) {
    */
   const select = (name, list, next) =>
     dropDown(name, t(`runs-choose.${name}`), list, (value) => choose(next(value)));
-  const untiedKeys = offer.axes.filter(({ tied }) => !tied).map(({ key }) => key);
+  const untiedKeys = offer.axes.filter(({ tiedSettings }) => !tiedSettings).map(({ key }) => key);
   const others = ['', ...untiedKeys.filter((key) => key !== first)];
   const secondAxis = select('and', options(others, second, axisName), (key) =>
     choiceWithAxes(first, key),
@@ -198,7 +198,7 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
     const runs = cells[selectedIndex];
     return html`${chart(plan, cells, selectedIndex, pick)}
       <p class="quiet small">${settingsText(plan)}</p>
-      ${runs ? runsPart(name, runs, { shown: opened?.text ?? '', open }) : nothing}`;
+      ${runs ? runsPart(name, runs, { openedScenario: opened?.text ?? '', open }) : nothing}`;
   }
 
   return {
@@ -210,7 +210,7 @@ export const mount = defineView(({ update, keep }, { commands, task }) => {
       if (tabState.algorithm !== parsed.algorithm)
         Object.assign(tabState, { algorithm: parsed.algorithm, choice: null });
       const requestedChoice = task
-        ? { ...offer.first, keys: [task.settingKey()] }
+        ? { ...offer.initialChoice, keys: [task.settingKey()] }
         : tabState.choice;
       const choice = resolveChoice(offer, parsed, requestedChoice);
       const frozenPlan = state.opened?.text === tabState.opened && tabState.plan;

@@ -184,7 +184,8 @@ const isOutsideEmphasis = ({ excerpt, trace: { messages } }, id) =>
  * @returns {number}
  */
 function messageOpacity(scene, id) {
-  if (scene.told?.size) return scene.told.has(id) || isSelected(scene, id) ? 1 : OPACITY.unrelated;
+  if (scene.counterexampleMessages?.size)
+    return scene.counterexampleMessages.has(id) || isSelected(scene, id) ? 1 : OPACITY.unrelated;
   if (scene.trace.messages.departed[id] > scene.now) return OPACITY.future;
   if (isOutsideEmphasis(scene, id) && !touchesSelection(scene, id)) return OPACITY.aside;
   const hasFocus = scene.selection !== null || scene.hover !== null;
@@ -286,7 +287,7 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
 
   if (isSelected(scene, id)) segment(pen, line.from, end).paint('relay-path', { width: 7 });
   const isFalse = scene.index.isFalse(id);
-  const isHighlighted = isSelected(scene, id) || scene.told?.has(id);
+  const isHighlighted = isSelected(scene, id) || scene.counterexampleMessages?.has(id);
   const minWidth = isHighlighted ? WIDTH.highlighted : isFalse ? WIDTH.lie * layout.scale : 0;
   const hasTip = !(isInFlight && scene.isOnStage) && !isUnfinished(scene.trace, id);
   const tip = failure ? 'lost' : shape;
@@ -332,12 +333,12 @@ export function drawWithheld(pen, scene, layout) {
  * @param {number[]} ids
  */
 export function drawLabels(pen, scene, layout, ids) {
-  const { told, trace } = scene;
+  const { counterexampleMessages, trace } = scene;
   const isMain = (/** @type {number} */ id) =>
-    told?.size ? told.has(id) : touchesSelection(scene, id);
+    counterexampleMessages?.size ? counterexampleMessages.has(id) : touchesSelection(scene, id);
   const selectedIds = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter((id) => !isSelected(scene, id));
-  const hasRoom = Boolean(told?.size) && ids.length <= THIN_ARROWS_FROM;
+  const hasRoom = Boolean(counterexampleMessages?.size) && ids.length <= THIN_ARROWS_FROM;
   const contextMessages = others.filter((id) => hasRoom && !isMain(id) && programKindOf(trace, id));
   const area = labelArea(layout);
   /** @type {(Box & { text: string })[]} */

@@ -40,7 +40,7 @@ export function chooseExcerpt(run, now, node, maxPhases) {
   // complete phase.
   const visibleUntil =
     all.length < findPhases(run).length ? Math.min(now, all[all.length - 1].until) : now;
-  const { height } = timeScaleOf(run, 'events');
+  const { position } = timeScaleOf(run, 'events');
   /** @param {number} tick */
   function phasesAt(tick) {
     const startedCount = all.filter(({ from }) => from < tick).length;
@@ -48,8 +48,8 @@ export function chooseExcerpt(run, now, node, maxPhases) {
   }
   /** @param {Phase[]} visiblePhases */
   const spanOf = (visiblePhases) => ({
-    start: height(Math.min(now, visiblePhases[0].from)),
-    end: height(Math.max(visibleUntil, ...visiblePhases.map(({ until }) => until))),
+    start: position(Math.min(now, visiblePhases[0].from)),
+    end: position(Math.max(visibleUntil, ...visiblePhases.map(({ until }) => until))),
   });
 
   const phases = phasesAt(now);

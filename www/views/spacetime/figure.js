@@ -61,7 +61,7 @@ function drawAxis(pen, { index, now }, layout) {
   drawTick(0);
   drawTick(now);
   for (let along = layout.along(0); along < layout.along(now); along += LABEL_GAP)
-    drawTick(index.previousTick(layout.moment(along) + 1) ?? 0);
+    drawTick(index.previousTick(layout.tickAt(along) + 1) ?? 0);
 }
 
 /** @param {string} value */

@@ -15,13 +15,13 @@ import { findPhases } from './phases.js';
 /** @typedef {ReturnType<typeof layOutSpacetime>} SpacetimeLayout */
 /**
  * @typedef {object} LayoutRequest
- * @property {TimeScaleKind} by whether the time axis spaces events evenly, spaces rounds evenly, or
+ * @property {TimeScaleKind} timeScaleKind whether the time axis spaces events evenly, spaces rounds evenly, or
  *   is proportional to time
  * @property {number} zoom in powers of two
- * @property {number} scrolled how much of the whole run lies before the window, in px
+ * @property {number} scrollPosition how much of the whole run lies before the window, in px
  * @property {number} [foot] the height that stays free for a caption
  * @property {(Step & { top: number })[]} [steps] the steps of a counterexample, each with the
- *   vertical position of its text. If given, `by` and `zoom` are ignored, and time runs downward in
+ *   vertical position of its text. If given, `timeScaleKind` and `zoom` are ignored, and time runs downward in
  *   line with the texts
  */
 
@@ -104,7 +104,7 @@ function sidewaysAxes(run, size, foot) {
 export function layOutSpacetime(
   run,
   size,
-  { by, zoom, scrolled, foot = FOOTER_HEIGHT, steps = [] },
+  { timeScaleKind, zoom, scrollPosition, foot = FOOTER_HEIGHT, steps = [] },
 ) {
   const { n, ticks } = run.trace.header;
   const hasSteps = steps.length > 0;
@@ -115,24 +115,24 @@ export function layOutSpacetime(
   const marks = steps.map(({ tick, top }) => ({ tick, height: top - time.start - padding }));
   const timeScale = hasSteps
     ? stretchScale(timeScaleOf(run, 'events'), marks, padding)
-    : timeScaleOf(run, by);
-  const step = hasSteps ? 1 : UNIT_LENGTH[by](window) * 2 ** zoom;
+    : timeScaleOf(run, timeScaleKind);
+  const step = hasSteps ? 1 : UNIT_LENGTH[timeScaleKind](window) * 2 ** zoom;
   const length = Math.max(window, timeScale.length * step + 2 * padding);
   const unit = hasSteps ? 1 : (length - 2 * padding) / timeScale.length;
-  const scrollOffset = clamp(scrolled, 0, length - window);
+  const scrollOffset = clamp(scrollPosition, 0, length - window);
   const origin = time.start + padding - scrollOffset;
   const lane = (lanes.end - lanes.start) / n;
   const placedSteps = steps.map((one) => ({ ...one, along: one.top - scrollOffset }));
-  const along = (/** @type {number} */ tick) => origin + timeScale.height(tick) * unit;
-  const moment = (/** @type {number} */ at) =>
-    clamp(timeScale.moment((at - origin) / unit), 0, ticks);
+  const along = (/** @type {number} */ tick) => origin + timeScale.position(tick) * unit;
+  const tickAt = (/** @type {number} */ at) =>
+    clamp(timeScale.tickAt((at - origin) / unit), 0, ticks);
   return {
     ...axes,
     size,
     foot,
     isSideways,
     /** Whether distances along the time axis are proportional to time. */
-    isToScale: by === 'time' && !hasSteps,
+    isToScale: timeScaleKind === 'time' && !hasSteps,
     /**
      * The width in px of the strip that each node gets, which is also the distance between two
      * lifelines.
@@ -151,10 +151,10 @@ export function layOutSpacetime(
      */
     firstAlong: (/** @type {number} */ tick) =>
       placedSteps.find((one) => one.tick === tick)?.along ?? along(tick),
-    moment,
+    tickAt,
     /** The first visible tick and the last one. */
-    from: moment(time.start),
-    until: moment(time.end),
+    from: tickAt(time.start),
+    until: tickAt(time.end),
   };
 }
 
@@ -193,11 +193,15 @@ export function boxAt(layout, along, across) {
  * Computes the zoom level for the button that shows the whole run in the space-time diagram.
  * @param {Run} run
  * @param {Size} size
- * @param {TimeScaleKind} by
+ * @param {TimeScaleKind} timeScaleKind
  * @returns {number} the greatest zoom at which the whole run is visible
  */
-export function zoomToFit(run, size, by) {
-  const { window, padding } = layOutSpacetime(run, size, { by, zoom: 0, scrolled: 0 });
-  const unzoomed = timeScaleOf(run, by).length * UNIT_LENGTH[by](window);
+export function zoomToFit(run, size, timeScaleKind) {
+  const { window, padding } = layOutSpacetime(run, size, {
+    timeScaleKind,
+    zoom: 0,
+    scrollPosition: 0,
+  });
+  const unzoomed = timeScaleOf(run, timeScaleKind).length * UNIT_LENGTH[timeScaleKind](window);
   return Math.min(0, Math.floor(Math.log2((window - 2 * padding) / unzoomed)));
 }

@@ -81,11 +81,11 @@ const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
  */
 function medianTransit(run) {
   const { departed, arrived } = run.trace.messages;
-  const { height } = timeScaleOf(run, 'events');
+  const { position } = timeScaleOf(run, 'events');
   const transitTimes = run.index
     .inFlightDuring(0, Infinity)
     .slice(0, TRANSIT_SAMPLE_SIZE)
-    .map((id) => height(arrived[id]) - height(departed[id]));
+    .map((id) => position(arrived[id]) - position(departed[id]));
   return Math.max(1, sort(transitTimes)[transitTimes.length >> 1] ?? 1);
 }
 
@@ -112,8 +112,8 @@ function layOut({ run }, size) {
 export function layOutWholeRun({ run }, width) {
   const length = (ARROW_LENGTH_MIN.length * timeScaleOf(run, 'events').length) / medianTransit(run);
   const lanes = FIGURE_LANE * (run.trace.header.n + 1);
-  const height = length < width ? Math.min(lanes, width - 1) : Math.round(width * Math.SQRT2);
-  return layOutAt(run, { width, height }, -Infinity);
+  const position = length < width ? Math.min(lanes, width - 1) : Math.round(width * Math.SQRT2);
+  return layOutAt(run, { width, height: position }, -Infinity);
 }
 
 /**
@@ -122,7 +122,12 @@ export function layOutWholeRun({ run }, width) {
  * @param {number} zoom in powers of two. The run always fills at least the whole picture
  */
 function layOutAt(run, size, zoom) {
-  const request = { by: /** @type {const} */ ('events'), zoom, scrolled: 0, foot: 0 };
+  const request = {
+    timeScaleKind: /** @type {const} */ ('events'),
+    zoom,
+    scrollPosition: 0,
+    foot: 0,
+  };
   const start = layOutSpacetime(run, size, request);
   const nodes = range(run.trace.header.n).map((node) => nodePoint(start, node));
   const r = nodeRadius(start);
@@ -147,10 +152,10 @@ function layOutWindow(frame) {
     const { span } = excerpt;
     const step = (start.window - 2 * start.padding) / (span.end - span.start || 1);
     const zoom = Math.log2(step / UNIT_LENGTH.events(start.window));
-    return layOutSpacetime(run, size, { ...request, zoom, scrolled: span.start * step });
+    return layOutSpacetime(run, size, { ...request, zoom, scrollPosition: span.start * step });
   }
-  const scrolled = start.along(now) - start.time.start - PLAYHEAD_AT * start.window;
-  return layOutSpacetime(run, size, { ...request, scrolled });
+  const scrollPosition = start.along(now) - start.time.start - PLAYHEAD_AT * start.window;
+  return layOutSpacetime(run, size, { ...request, scrollPosition });
 }
 
 /** Whether any message of a run fails to arrive in time. */
@@ -200,6 +205,6 @@ function legend(frame) {
   return {
     entries,
     captions: [!isDrawn && noArrowsText(stageScene(frame), window)],
-    isWhole: true,
+    isComplete: true,
   };
 }

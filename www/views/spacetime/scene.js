@@ -15,7 +15,7 @@
  * @property {Target | null} selection
  * @property {Target | null} hover
  * @property {number | null} [storyNode] the node that the current story entry is about
- * @property {Set<number>} [told] the ids of the messages that the steps of the checker's
+ * @property {Set<number>} [counterexampleMessages] the ids of the messages that the steps of the checker's
  *   counterexample mention; they are highlighted
  * @property {import('./excerpt.js').Excerpt} [excerpt] if set, only this part of the run is drawn
  * @property {boolean} [isOnStage] true if the diagram replaces the nodes on the stage. It then

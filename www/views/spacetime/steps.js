@@ -8,7 +8,7 @@ import { t } from '../../i18n/index.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { timeScaleOf } from '../../trace/time-scale.js';
 import { entryText, storyList } from '../story/list.js';
-import { currentEntryIndex, displayedStory } from '../story/shown.js';
+import { currentEntryIndex, displayedStory } from '../story/displayed.js';
 
 /** @import { CheckReport } from '../../pkg/types.js' */
 /** @import { State } from '../../store/state.js' */
@@ -64,9 +64,9 @@ export const counterexampleHeading = (
  * @param {Run} run
  */
 export function stepList(store, steps, run) {
-  const { height } = timeScaleOf(run, 'events');
+  const { position } = timeScaleOf(run, 'events');
   return storyList(store, steps, (index) => {
-    const events = height(steps[index].tick) - height(steps[index - 1]?.tick ?? 0);
+    const events = position(steps[index].tick) - position(steps[index - 1]?.tick ?? 0);
     return Math.min(GAP.event * events, GAP.max);
   });
 }

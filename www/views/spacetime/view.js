@@ -31,7 +31,7 @@ import { counterexampleHeading, stepList, counterexampleSteps } from './steps.js
 /** @import { LayoutRequest, SpacetimeLayout } from './layout.js' */
 /** @import { SpacetimeScene } from './scene.js' */
 
-/** @typedef {Pick<LayoutRequest, 'by' | 'zoom'>} Scale */
+/** @typedef {Pick<LayoutRequest, 'timeScaleKind' | 'zoom'>} Scale */
 
 /** The assumed size of the diagram, in px, until it has been painted once. */
 const INITIAL_SIZE = { width: 900, height: 1200 };
@@ -56,7 +56,9 @@ const WIDTH_MIN = 40;
  */
 export function buildSpacetimeScene(store, run) {
   const { now, selection, hover } = store.state();
-  const told = counterexampleSteps(store.state(), run).flatMap(({ message }) => message ?? []);
+  const messageIds = counterexampleSteps(store.state(), run).flatMap(
+    ({ message }) => message ?? [],
+  );
   return {
     run,
     trace: run.trace,
@@ -64,7 +66,7 @@ export function buildSpacetimeScene(store, run) {
     now,
     selection,
     hover,
-    told: new Set(told),
+    counterexampleMessages: new Set(messageIds),
   };
 }
 
@@ -75,7 +77,7 @@ export function buildSpacetimeScene(store, run) {
  * @param {boolean} hasRounds
  * @param {(change: Partial<Scale>) => void} set
  */
-function toolbar({ by, zoom }, minZoom, hasRounds, set) {
+function toolbar({ timeScaleKind, zoom }, minZoom, hasRounds, set) {
   /** @type {(name: string, icon: unknown, to: number) => unknown} */
   const zoomButton = (name, icon, to) =>
     iconButton(name, icon, t(`spacetime-${name}`), () => set({ zoom: to }), {
@@ -84,9 +86,9 @@ function toolbar({ by, zoom }, minZoom, hasRounds, set) {
   const scales = choiceButtons(
     t('spacetime-by'),
     TIME_SCALES.filter((scale) => hasRounds || scale !== 'rounds'),
-    by,
+    timeScaleKind,
     (scale) => t(`spacetime-scale.${scale}`),
-    (scale) => scale === by || set({ by: scale, zoom: 0 }),
+    (scale) => scale === timeScaleKind || set({ timeScaleKind: scale, zoom: 0 }),
   );
   return html`<div class="buttons canvas-tools">${scales}
     <span class="zooms">${zoomButton('zoom-out', icons.minus, zoom - 1)}
@@ -113,12 +115,16 @@ function layOutViewport(box, run, state, scale) {
     ...step,
     top: (items[i].offsetTop + items[i].offsetHeight / 2) / room.scale,
   }));
-  const unscrolledLayout = layOutSpacetime(run, room, { ...scale, steps, scrolled: 0 });
+  const unscrolledLayout = layOutSpacetime(run, room, { ...scale, steps, scrollPosition: 0 });
   const { length, window, isSideways } = unscrolledLayout;
   const offset = isSideways ? 'scrollLeft' : 'scrollTop';
   const overflow = Math.min((length - window) * room.scale, SCROLL_LENGTH_MAX);
   const stretch = overflow > 0 ? (length - window) / overflow : 1;
-  const layout = layOutSpacetime(run, room, { ...scale, steps, scrolled: box[offset] * stretch });
+  const layout = layOutSpacetime(run, room, {
+    ...scale,
+    steps,
+    scrollPosition: box[offset] * stretch,
+  });
   return {
     layout,
     room,
@@ -169,12 +175,14 @@ export const mount = defineView((host) => {
   /** @type {SpacetimeLayout | null} */
   let paintedLayout = null;
   let magnification = 1;
-  const viewState = host.keep({ scale: /** @type {Scale} */ ({ by: 'events', zoom: 0 }) });
+  const viewState = host.keep({
+    scale: /** @type {Scale} */ ({ timeScaleKind: 'events', zoom: 0 }),
+  });
   const box = () => query('.canvas-scroll');
   const viewport = (/** @type {Run} */ run) =>
     layOutViewport(box(), run, store.state(), viewState.scale);
   const minZoomFor = (/** @type {Run} */ run) =>
-    zoomToFit(run, paintedLayout?.size ?? INITIAL_SIZE, viewState.scale.by);
+    zoomToFit(run, paintedLayout?.size ?? INITIAL_SIZE, viewState.scale.timeScaleKind);
 
   /**
    * Changes the time scale or zoom. The diagram stays centred on the playhead if that was visible,
@@ -222,7 +230,7 @@ export const mount = defineView((host) => {
     if (!paintedLayout) return;
     const { along } = toDiagramCoordinates(paintedLayout, pointOf(event));
     if (along > paintedLayout.time.start)
-      store.dispatch({ type: 'seek', now: paintedLayout.moment(along) });
+      store.dispatch({ type: 'seek', now: paintedLayout.tickAt(along) });
   }
 
   trackHover(host, targetAt);

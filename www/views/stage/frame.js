@@ -80,13 +80,13 @@ export function drawFrame(pen, frame) {
   }
   drawFollowed(pen, frame);
   // Messages that are drawn as dots go below the nodes, so that they do not hide small nodes. A
-  // `detailed` renderer has large nodes that would hide the dots, so its dots are drawn after the
+  // `isDetailed` renderer has large nodes that would hide the dots, so its dots are drawn after the
   // nodes.
-  if (!renderer.detailed) (renderer.drawDots ?? drawDots)(pen, frame);
+  if (!renderer.isDetailed) (renderer.drawDots ?? drawDots)(pen, frame);
   renderer.drawNodes(pen, frame);
   drawOutages(pen, frame);
   drawGroupMarks(pen, frame);
-  if (renderer.detailed) drawDots(pen, frame);
+  if (renderer.isDetailed) drawDots(pen, frame);
   for (const message of frame.messages) {
     const { id, box } = message;
     if (!box) continue;

@@ -44,9 +44,9 @@ export function drawLabels(pen, frame) {
  * @param {Frame} frame
  */
 function collectLabels(frame) {
-  const { messages, paused, renderer, layout } = frame;
-  const isDetailed = renderer.detailed && frame.form === 'figures';
-  const others = (paused ? messages : []).filter(
+  const { messages, isPaused, renderer, layout } = frame;
+  const isDetailed = renderer.isDetailed && frame.form === 'figures';
+  const others = (isPaused ? messages : []).filter(
     (one) => !one.isHighlighted && (one.box || (one.isRelated && one.isFalse)),
   );
   const labels = [];
@@ -63,7 +63,7 @@ function collectLabels(frame) {
     });
     if (labels.length === LABELS_MAX) break;
   }
-  for (const message of paused && isDetailed ? frame.withheld : []) {
+  for (const message of isPaused && isDetailed ? frame.withheld : []) {
     const anchor = renderer.messageBox(frame, layout, message);
     labels.push({ texts: [t('stage-missing.short')], style: 'label-lie', anchor, required: false });
   }
@@ -102,7 +102,7 @@ function pathText({ trace, index, names }, id) {
 function faultTexts({ trace, index }, id, isFalse) {
   if (finalOutcome(trace, id) === 'late') return [t('stage-late')];
   const faultKeys = index.faults
-    .to(id)
+    .appliedTo(id)
     .map(({ kind }) => `stage-fault.${kind}`)
     .filter(hasTranslation);
   if (faultKeys.length > 0) return [Array.from(new Set(faultKeys), (key) => t(key)).join(', ')];

@@ -93,7 +93,7 @@ export function stageLegend(frame) {
   const rendererLegend = frame.renderer.legend(frame);
   const captions = [
     ...rendererLegend.captions,
-    ...(rendererLegend.isWhole ? [] : overflowCaptions(frame)),
+    ...(rendererLegend.isComplete ? [] : overflowCaptions(frame)),
   ];
   const partition =
     partitionGroups(frame).length > 0 &&
@@ -103,7 +103,7 @@ export function stageLegend(frame) {
   return [
     partition,
     ...rendererLegend.entries,
-    ...faultEntries(frame, !rendererLegend.isWhole),
+    ...faultEntries(frame, !rendererLegend.isComplete),
     ...captions.map((text) => text && { text }),
   ].flatMap((item) => item || []);
 }

@@ -99,8 +99,8 @@ export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
  * @param {Frame} frame
  */
 function drawRoutes(pen, frame) {
-  const { messages, renderer, form, paused } = frame;
-  const showsAllRoutes = renderer.detailed && form === 'figures';
+  const { messages, renderer, form, isPaused } = frame;
+  const showsAllRoutes = renderer.isDetailed && form === 'figures';
   // The links of a highlighted node are emphasized already, so routes beside them add nothing.
   const hasLinks = frame.trace.header.edges.length > 0;
   const routedMessages = messages.filter(
@@ -119,7 +119,7 @@ function drawRoutes(pen, frame) {
   };
   for (const [style, group] of groupBy(routedMessages, styleOf)) {
     if (style === null) continue;
-    const hasArrows = !style.endsWith('faint') && (showsAllRoutes ? paused : style !== 'route');
+    const hasArrows = !style.endsWith('faint') && (showsAllRoutes ? isPaused : style !== 'route');
     for (const route of new Set(group.map((message) => message.route))) {
       drawArrow(pen, route, style, { tip: hasArrows ? 'head' : null });
     }

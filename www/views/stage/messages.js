@@ -87,7 +87,7 @@ export function locateMessages(scene, layout, renderer) {
     };
   }
   const shareOf = (/** @type {number} */ id) =>
-    renderer.shareOf?.(scene, layout, id) ??
+    renderer.routeFraction?.(scene, layout, id) ??
     Math.min(transitProgress(scene, id), reachedFraction(scene, id));
   const messages = inFlight.map((id) => locate(scene, layout, renderer, id, shareOf(id)));
   const prominentMessages = messages.filter(({ content }) => content !== 'other');
@@ -178,12 +178,12 @@ function assignBoxes(scene, layout, renderer, messages) {
   const { rx, ry, isBox } = layout.outline;
   const fraction = isBox ? 1 : 0.8;
   const occupiedBoxes = layout.nodes.map((node) => boxAround(node, fraction * rx, fraction * ry));
-  occupiedBoxes.push(...(renderer.reserved?.(scene, layout) ?? []));
+  occupiedBoxes.push(...(renderer.reservedBoxes?.(scene, layout) ?? []));
   const order = sort(messages, (message) => !message.isHighlighted);
   for (const message of order) {
     moveToLane(scene, message, isBox);
     const box = renderer.messageBox(scene, layout, message);
-    const mayCover = renderer.detailed || message.isHighlighted;
+    const mayCover = renderer.isDetailed || message.isHighlighted;
     if (mayCover) occupiedBoxes.push(box);
     if (mayCover || placeLabel([box], occupiedBoxes, layout.size)) message.box = box;
   }

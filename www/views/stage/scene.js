@@ -9,7 +9,7 @@ import {
   remarkedNode,
 } from '../../store/lesson-state.js';
 import { customNames } from '../../ui/names.js';
-import { shownEntry } from '../story/shown.js';
+import { shownEntry } from '../story/displayed.js';
 
 /** @import { Box, Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -47,13 +47,13 @@ import { shownEntry } from '../story/shown.js';
  * flag or a rider, as opposed to a dot.
  * @template {Layout} [L=Layout]
  * @typedef {object} Renderer
- * @property {boolean} [detailed] if true, messages are drawn as full pictures with routes even
+ * @property {boolean} [isDetailed] if true, messages are drawn as full pictures with routes even
  *   where they overlap, and every lie has a label. If false, a picture that would cover something
  *   becomes a dot, and only selected routes are drawn
  * @property {(scene: Scene, size: Size) => L} layOut
  * @property {(frame: Frame<L>) => Box[]} obstacles the boxes that the labels of messages must not
  *   cover
- * @property {(scene: Scene, layout: L) => Box[]} [reserved] the boxes, besides those of the nodes,
+ * @property {(scene: Scene, layout: L) => Box[]} [reservedBoxes] the boxes, besides those of the nodes,
  *   that the pictures of messages must not cover
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox the bounding box of a
  *   message when it is drawn as a full picture
@@ -67,13 +67,13 @@ import { shownEntry } from '../story/shown.js';
  *   messages, instead of the default in links.js
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] draws the messages that have no room
  *   for a full picture, instead of the default in messages.js
- * @property {(scene: Scene, layout: L, id: number) => number} [shareOf] how far along its route a
+ * @property {(scene: Scene, layout: L, id: number) => number} [routeFraction] how far along its route a
  *   message is (0 to 1), if that is not proportional to time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawForeground]
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |
- *   false)[], isWhole?: boolean}} legend returns the legend entries for symbols that only this
- *   renderer draws. If `isWhole` is true, the stage does not add its own captions about numerous
+ *   false)[], isComplete?: boolean}} legend returns the legend entries for symbols that only this
+ *   renderer draws. If `isComplete` is true, the stage does not add its own captions about numerous
  *   links and messages, or its entries for the routes of lies and missing messages
  * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] returns the
  *   node or message to select for a click on something that only this renderer draws; tried before
@@ -112,7 +112,7 @@ export function buildScene(run, state) {
     hover,
     picked,
     names: customNames(run.trace.header),
-    paused: !state.playing,
+    isPaused: !state.playing,
     options: state.stage,
     isSpacetime: showsSpacetime(run, state),
     followedNode: followedNode(state, run),

@@ -3,7 +3,7 @@
 // violations and the ending in the same way for all algorithms.
 //
 // The sentence above the stage, the tab "Story", the marks on the timeline and the playback speed
-// are all derived from the Story. views/story/shown.js decides which Story is displayed.
+// are all derived from the Story. views/story/displayed.js decides which Story is displayed.
 
 import { pairs, sort } from 'd3-array';
 import { errorText, limitText, violationText } from '../../i18n/core.js';
@@ -28,7 +28,7 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
  *   English. Witnesses, conditions and caveats follow
  * @property {number} [round] the round of its event, for runs in which rounds overlap so that the
  *   tick does not determine the round
- * @property {string} [wrong] the failure at this moment. It is shown in red before the text, and is
+ * @property {string} [failure] the failure at this moment. It is shown in red before the text, and is
  *   the headline instead
  * @property {string} [earlierFailure] the run's main failure, if an earlier entry has reported it.
  *   The last headline repeats it, but the Story does not
@@ -43,7 +43,7 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
 
 /**
  * The name by which a link refers to the moment of a run's first violation, as in
- * `at=first-wrong-decision`.
+ * `at=first-failure-decision`.
  */
 const VIOLATION_MOMENT = 'first-wrong-decision';
 /** A story reports at most this many faults of one kind. */
@@ -57,7 +57,7 @@ const FAULTS_MAX = 6;
  * @property {Entry[]} events in any order; entries with the same tick keep their order
  * @property {string} end the text of the last entry. `defineStory` adds the violations, and any
  *   limit that cut the run off
- * @property {string} [wrong] a more precise headline for the violation at the end, if there is one
+ * @property {string} [failure] a more precise headline for the violation at the end, if there is one
  * @property {string} [notes] explanations that follow all other text of the last entry
  */
 
@@ -97,7 +97,7 @@ function completeStory(run, { start, events, ...ending }) {
     .filter(({ text }, i, sorted) => !text || text !== sorted[i - 1]?.text);
   // A violation belongs to the round of the event that causes it.
   for (const [before, entry] of pairs(entries))
-    if (entry.wrong && entry.tick === before.tick) entry.round = before.round;
+    if (entry.failure && entry.tick === before.tick) entry.round = before.round;
   const names = violations.length > 0 ? ['last-decision', VIOLATION_MOMENT] : ['last-decision'];
   return [{ tick: 0, text: start }, ...entries, { ...lastEntry(run, ending, violations), names }];
 }
@@ -116,15 +116,15 @@ function violationEntries(run) {
   );
   const byTick = groupBy(violations, (one) => Math.min(tickOf(one), header.ticks));
   return Array.from(byTick, ([tick, [main, ...others]]) => {
-    const { wrong, text } = violationTexts(run, main);
-    const more = others.map((one) => violationTexts(run, one).wrong);
-    return { tick, wrong, text: joinSentences(text, ...more), names: [VIOLATION_MOMENT] };
+    const { failure, text } = violationTexts(run, main);
+    const more = others.map((one) => violationTexts(run, one).failure);
+    return { tick, failure, text: joinSentences(text, ...more), names: [VIOLATION_MOMENT] };
   });
 }
 
 /**
- * Says what has failed (`wrong`), and gives the witnesses (`text`). An algorithm can replace the
- * badge's label by a plainer sentence with the key `story-wrong.<property>`.
+ * Says what has failed (`failure`), and gives the witnesses (`text`). An algorithm can replace the
+ * badge's label by a plainer sentence with the key `story-failure.<property>`.
  * @param {Run} run
  * @param {Violation} violation
  */
@@ -132,16 +132,19 @@ export function violationTexts({ trace: { header } }, violation) {
   const { property, reason, error, end } = violation;
   const specificId = specificKey(header, `story-wrong.${property}`);
   const args = { rounds: Number(header.settings.rounds), end: end?.code ?? '' };
-  const wrong = hasTranslation(specificId)
+  const failure = hasTranslation(specificId)
     ? t(specificId, args)
     : `${verdictLabel(header, property, 'violated')}.`;
   // For a Python property that returned false, the reason would only repeat the label.
-  if (reason === 'false') return { wrong, text: error ? errorText(error) : '' };
-  // Omit why the run has ended where that is obvious, or where `wrong` has counted the rounds.
+  if (reason === 'false') return { failure, text: error ? errorText(error) : '' };
+  // Omit why the run has ended where that is obvious, or where `failure` has counted the rounds.
   const isObvious = ['stop', 'rest', hasTranslation(specificId) && 'rounds'].includes(
     end?.code ?? '',
   );
-  return { wrong, text: reasonText(header, { ...violation, end: isObvious ? null : end }) };
+  return {
+    failure,
+    text: reasonText(header, { ...violation, end: isObvious ? null : end }),
+  };
 }
 
 /**
@@ -152,14 +155,18 @@ export function violationTexts({ trace: { header } }, violation) {
  * @param {Entry[]} violations
  * @returns {Entry}
  */
-function lastEntry(run, { end, wrong, notes }, violations) {
+function lastEntry(run, { end, failure, notes }, violations) {
   const { report } = run;
   const { header } = run.trace;
   const tick = header.ticks;
   const finalViolation = violations.find((one) => one.tick === tick);
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
   if (error)
-    return { tick, wrong: error, text: joinSentences(finalViolation?.wrong, finalViolation?.text) };
+    return {
+      tick,
+      failure: error,
+      text: joinSentences(finalViolation?.failure, finalViolation?.text),
+    };
   // If a limit, such as the maximum time, cut the run off, say so, unless the explanation of the
   // first violation already names that limit.
   const isLimitReported = report.violations[0]?.end?.code === report.limit?.code;
@@ -171,11 +178,11 @@ function lastEntry(run, { end, wrong, notes }, violations) {
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
   );
-  const earlierFailure = violations[0] === finalViolation ? undefined : violations[0].wrong;
+  const earlierFailure = violations[0] === finalViolation ? undefined : violations[0].failure;
   return {
     tick,
     text: joinSentences(text || t('story-over'), notes),
-    wrong: finalViolation && (wrong || finalViolation.wrong),
+    failure: finalViolation && (failure || finalViolation.failure),
     earlierFailure,
   };
 }

@@ -13,7 +13,7 @@ import { editText } from '../../ui/fault-menus.js';
 import { defineView } from '../../ui/view.js';
 import { resultWithoutRun } from '../placeholder.js';
 import { entryText } from './list.js';
-import { shownEntry } from './shown.js';
+import { shownEntry } from './displayed.js';
 
 /** @import { Entry } from './entries.js' */
 /** @import { Headline, State } from '../../store/state.js' */
@@ -37,8 +37,8 @@ export const firstSentence = (text) => text.split(SENTENCE_END, 1)[0];
  * @param {Omit<Entry, 'tick'>} [entry]
  * @returns {Headline}
  */
-export function entryHeadline({ text, wrong, earlierFailure, isRemark } = { text: '' }) {
-  if (earlierFailure || wrong) return { text: '', wrong: earlierFailure || wrong };
+export function entryHeadline({ text, failure, earlierFailure, isRemark } = { text: '' }) {
+  if (earlierFailure || failure) return { text: '', failure: earlierFailure || failure };
   return { text: isRemark ? text : firstSentence(text) };
 }
 
@@ -125,8 +125,8 @@ export const mount = defineView(({ store }, /** @type {Services} */ { announce }
   let announcedText = '';
   /** @param {State} state */
   function headlineText(state) {
-    const { text, wrong } = currentHeadline(state, store.run());
-    return joinSentences(text, wrong);
+    const { text, failure } = currentHeadline(state, store.run());
+    return joinSentences(text, failure);
   }
   return {
     reads: [headlineText, 'notices', 'lesson', 'phase'],

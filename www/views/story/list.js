@@ -8,17 +8,17 @@ import { isLockstep } from '../../trace/lockstep.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { defineView, isHovered } from '../../ui/view.js';
-import { currentEntryIndex, listedEntries, displayedStory } from './shown.js';
+import { currentEntryIndex, listedEntries, displayedStory } from './displayed.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Entry } from './entries.js' */
 
 /**
  * Renders the text of a story entry, with its violation in red.
- * @param {Pick<Entry, 'text' | 'wrong'>} entry
+ * @param {Pick<Entry, 'text' | 'failure'>} entry
  */
-export const entryText = ({ text, wrong }) =>
-  html`${wrong ? html`<b class="wrong">${coloredText(wrong)}</b>` : nothing} ${coloredText(text)}`;
+export const entryText = ({ text, failure }) =>
+  html`${failure ? html`<b class="wrong">${coloredText(failure)}</b>` : nothing} ${coloredText(text)}`;
 
 /**
  * The round of an entry, or its time if it has no round. Runs that are shown side by side share
@@ -50,7 +50,7 @@ export function storyList(store, story, gapBefore = () => 0) {
    * @param {number} position in the list
    */
   function item(entry, position) {
-    const { index, tick, node = null, wrong } = entry;
+    const { index, tick, node = null, failure } = entry;
     function show() {
       store.dispatch({ type: 'seek', now: tick, entry: index });
       // In the tab "Code", also select the entry's node, so that the editor shows its lines and
@@ -59,7 +59,7 @@ export function storyList(store, story, gapBefore = () => 0) {
     }
     return html`<li .style=${`margin-block-start: ${gapBefore(index)}px`}>
       <button aria-current=${index === current ? 'step' : 'false'} @click=${show}>
-        <b class="story-number" ?data-wrong=${wrong}>${position + 1}</b>
+        <b class="story-number" ?data-wrong=${failure}>${position + 1}</b>
         <span class="story-text">${entryText(entry)}</span>
         <span class="story-time">${momentText(store, entry, story.slice(0, index))}</span></button></li>`;
   }
@@ -87,7 +87,7 @@ export const mount = defineView(({ el, store }, { commands }) => {
       const count = currentEntryIndex(state, story) + 1;
       if (story !== seenEntries.story || count > seenEntries.count) seenEntries = { story, count };
       return html`${storyList(store, story.slice(0, seenEntries.count))}
-        ${state.now >= state.ticks ? run.ui.next?.(run, state, commands) : nothing}
+        ${state.now >= state.ticks ? run.ui.nextSteps?.(run, state, commands) : nothing}
         <button class="plain link story-events" id="view-events"
           @click=${() => store.dispatch({ type: 'view', view: 'events' })}>${t('view-events')}</button>
         <span class="small quiet">${state.comparison ? nothing : messagesText(run)}</span>`;

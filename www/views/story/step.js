@@ -6,7 +6,7 @@ import { isLockstep } from '../../trace/lockstep.js';
 import { playbackStart } from '../../trace/playback-speed.js';
 import { eventText } from '../../ui/events.js';
 import { entryHeadline } from './headline.js';
-import { currentEntryIndex, displayedStory } from './shown.js';
+import { currentEntryIndex, displayedStory } from './displayed.js';
 
 /** @import { Action, Stop } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */

@@ -74,7 +74,7 @@ const ROUND_TOTAL_FROM = 310;
 
 /** @type {Renderer<CampLayout>} */
 export const camps = {
-  detailed: true,
+  isDetailed: true,
   layOut,
   obstacles: (frame) => annotationsOf(frame).taken,
   isShown,

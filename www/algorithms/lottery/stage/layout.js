@@ -184,7 +184,7 @@ function foldAndSlide(scene, tree, capacity, now) {
   const { columns } = folded;
   const since = tree.mined.at(-1)?.tick ?? 0;
   const left = 1 - (now - since) / (SLIDE_MS * baseSpeed(scene.trace));
-  if (scene.paused || left <= 0 || since === 0) return folded;
+  if (scene.isPaused || left <= 0 || since === 0) return folded;
   const before = fold(treeOf({ ...scene, now: since - 1 }), capacity).columns;
   let shift = 0;
   for (const [height, column] of columns) {

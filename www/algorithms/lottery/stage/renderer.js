@@ -33,7 +33,7 @@ export const lottery = {
       boxAround(layout.nodes[id], layout.r),
       panelBox(layout, id),
     ]),
-  reserved: ({ run }, layout) => minersOf(run).ids.map((id) => panelBox(layout, id)),
+  reservedBoxes: ({ run }, layout) => minersOf(run).ids.map((id) => panelBox(layout, id)),
   ...blocksInTransit,
   drawBackground(pen, frame) {
     const links = drawTree(pen, placeTree(frame));
@@ -129,6 +129,6 @@ function legend(frame) {
   return {
     entries,
     captions: [t('blocks-legend'), nodesOnly && t('blocks-legend.hidden')],
-    isWhole: true,
+    isComplete: true,
   };
 }

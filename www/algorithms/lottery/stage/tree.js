@@ -87,8 +87,8 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace }) =>
  * @param {Scene} scene
  * @returns {number}
  */
-export function steadyTick({ run, now, paused, storyTick }) {
-  if (paused) return now;
+export function steadyTick({ run, now, isPaused, storyTick }) {
+  if (isPaused) return now;
   const ticks = changesOf(run);
   const brief = FLICKER_MS * baseSpeed(run.trace);
   let shown = now;

@@ -53,7 +53,7 @@ export const field = {
     return {
       entries: [hasByzantine(frame) && liar],
       captions: [t('stage-squares', { count: n }), t(`field-caption.${graph}`)],
-      isWhole: true,
+      isComplete: true,
     };
   },
 };

@@ -43,7 +43,7 @@ export const neighbours = {
   ...dotsRenderer,
   layOut,
   obstacles: (frame) => nodeBoxes(frame.layout).concat(explanationOf(frame).bubble?.box ?? []),
-  reserved: (_, layout) => nodeBoxes(layout),
+  reservedBoxes: (_, layout) => nodeBoxes(layout),
   drawLinks(pen, frame) {
     const { clickedEdge } = frame.options;
     const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : frame.options.edge;

@@ -113,17 +113,17 @@ function worldsStory(worlds) {
     report.violations.slice(0, 1).map((violation) => ({
       tick: Math.min(tickOf(violation), header.ticks),
       text: '',
-      wrong: t('worlds-violated', {
+      failure: t('worlds-violated', {
         world: i + 1,
         label: verdictLabel(header, violation.property, 'violated'),
       }),
     })),
   );
-  const wrong = violations.map((entry) => entry.wrong).join(' ');
+  const failure = violations.map((entry) => entry.failure).join(' ');
   return [
     { tick: 0, text: t('worlds-moment') },
     ...violations.filter(({ tick }) => tick < end).sort(earlierFirst),
-    { tick: end, text: t('worlds-end'), wrong },
+    { tick: end, text: t('worlds-end'), failure },
   ];
 }
 
