@@ -5,7 +5,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { FluentResource } from '@fluent/bundle';
 import { parseAst } from 'vite';
-import { messagesOf } from '../../www/build/catalogs.js';
+import { readCatalogPart } from '../../www/build/catalogs.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import { scenarioTitle } from '../../www/i18n/core.js';
 import { hasTranslation, setLanguage, t } from '../../www/i18n/index.js';
@@ -199,7 +199,7 @@ test('every id is used', () => {
 
 for (const folder of ['programs', 'lessons']) {
   test(`no other folder needs the translations of ${folder}/, which are loaded on demand`, () => {
-    const own = new Set(messagesOf('en', folder).map(({ id }) => id));
+    const own = new Set(readCatalogPart('en', folder).map(({ id }) => id));
     const isOwn = (/** @type {string} */ id) => own.has(id.split('.')[0]);
     const fromCode = scripts
       .filter(({ file }) => !file.startsWith(folder))
@@ -214,7 +214,7 @@ for (const folder of ['programs', 'lessons']) {
 
 test('only code that waits for the second download of translations uses them', () => {
   const waiting = /^(programs|views.how-it-works|i18n.core)/;
-  const later = messagesOf('en', 'later').map(({ id }) => `${id}.`);
+  const later = readCatalogPart('en', 'later').map(({ id }) => `${id}.`);
   const isLater = (/** @type {string} */ id) => later.some((start) => id.startsWith(start));
   const early = scripts
     .filter(({ file }) => !waiting.test(file))

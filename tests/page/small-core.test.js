@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { messagesOf } from '../../www/build/catalogs.js';
+import { readCatalogPart } from '../../www/build/catalogs.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
 import * as small from '../../www/pkg/bivouac_small.js';
 import { EXAMPLES } from '../../www/store/examples.js';
@@ -45,9 +45,9 @@ test('a schedule with Python arguments needs the full core, however they are esc
 
 test('no sentence that is loaded first refers to one that is loaded later', async () => {
   for (const language of Object.keys(LANGUAGES)) {
-    const first = JSON.stringify(messagesOf(language, 'first'));
+    const first = JSON.stringify(readCatalogPart(language, 'first'));
     const used = Array.from(first.matchAll(/"name":"([\w-]+)","attr":"/g), ([, id]) => id);
     assert.ok(used.includes('core-algorithms'));
-    for (const { id } of messagesOf(language, 'later')) assert.ok(!used.includes(id), id);
+    for (const { id } of readCatalogPart(language, 'later')) assert.ok(!used.includes(id), id);
   }
 });

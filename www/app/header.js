@@ -154,7 +154,7 @@ function tools(state, store, { commands, chooseLanguage, href }) {
     { width: 500, button: dialogButton('share', hasWidth(500) ? 'primary' : 'ghost') },
   ];
   const buttonsFor = (/** @type {boolean} */ inRow) =>
-    buttons.map((one) => (hasWidth(one.width) === inRow ? one.button : nothing));
+    buttons.map((item) => (hasWidth(item.width) === inRow ? item.button : nothing));
   const menuItems = html`${buttonsFor(false)}${fullPageLink(state, href(), t('header-frame-open'))}
     ${dialogButton('glossary')}${dialogButton('help')}
     ${guideLink('index', t('header-open.guides'))}

@@ -40,7 +40,7 @@ const BROWSER_MODULE = `
  * @param {string} language
  * @param {string} part the group: `first`, `later`, `programs` or `lessons`
  */
-export function messagesOf(language, part) {
+export function readCatalogPart(language, part) {
   const folderOf = (/** @type {string} */ path) => basename(dirname(path));
   const files = catalogFiles(language);
   if (ON_DEMAND_FOLDERS.includes(part))
@@ -62,7 +62,7 @@ export const catalogs = {
     const [language, part] = id.slice(1 + PREFIX.length).split('_');
     for (const path of catalogFiles(language)) this.addWatchFile(path);
     // A browser reads JSON much faster than Fluent's syntax, or than the same value as code.
-    const json = JSON.stringify({ body: messagesOf(language, part) });
+    const json = JSON.stringify({ body: readCatalogPart(language, part) });
     return `export default JSON.parse(${JSON.stringify(json)});`;
   },
 };

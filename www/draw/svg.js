@@ -189,20 +189,20 @@ export function patchElement(element, tree) {
 /**
  * @param {Element} element
  * @param {Tree | string} child
- * @param {ChildNode | undefined} old
+ * @param {ChildNode | undefined} existingChild
  */
-function patchChild(element, child, old) {
+function patchChild(element, child, existingChild) {
   if (typeof child === 'string') {
-    if (old?.nodeValue !== child) element.replaceChildren(child);
+    if (existingChild?.nodeValue !== child) element.replaceChildren(child);
     return;
   }
-  if (old?.nodeName === child.tag) {
-    patchElement(/** @type {Element} */ (old), child);
+  if (existingChild?.nodeName === child.tag) {
+    patchElement(/** @type {Element} */ (existingChild), child);
     return;
   }
   const newElement = element.ownerDocument.createElementNS(SVG_NAMESPACE, child.tag);
   patchElement(newElement, child);
-  if (old) old.replaceWith(newElement);
+  if (existingChild) existingChild.replaceWith(newElement);
   else element.append(newElement);
 }
 

@@ -224,11 +224,11 @@ export function roundKeepingExtremes(value, places, ends = [0, 1, 1000]) {
 
 /**
  * Formats a fraction as a percentage, such as "33.3 %" or "99.98 %".
- * @param {number} share from 0 to 1
+ * @param {number} fraction from 0 to 1
  * @returns {string}
  */
-export function formatPercent(share) {
-  const value = formatNumber(roundKeepingExtremes(100 * share, 1, [0, 100]), {
+export function formatPercent(fraction) {
+  const value = formatNumber(roundKeepingExtremes(100 * fraction, 1, [0, 100]), {
     maximumFractionDigits: 20,
   });
   return t('language-percent', { value });
@@ -237,10 +237,10 @@ export function formatPercent(share) {
 /**
  * Formats a percentage without decimals, for narrow cells. Values near the ends become "<1" and
  * ">99".
- * @param {number} share from 0 to 1
+ * @param {number} fraction from 0 to 1
  */
-export function formatShortPercent(share) {
-  const roundedValue = roundKeepingExtremes(100 * share, 0, [0, 100]);
+export function formatShortPercent(fraction) {
+  const roundedValue = roundKeepingExtremes(100 * fraction, 0, [0, 100]);
   return t('language-percent', {
     value: Number.isInteger(roundedValue) ? roundedValue : roundedValue < 1 ? '<1' : '>99',
   });

@@ -77,11 +77,11 @@ export async function checkRuns({ steps }, { preview }) {
   /** @type {Problem[]} */
   const problems = [];
   /** @type {ReportProblem} */
-  const report = (line, ...found) => problems.push(...found.map((problem) => ({ line, problem })));
+  const report = (line, ...texts) => problems.push(...texts.map((problem) => ({ line, problem })));
   for (const [line, scenario] of runs) {
-    const found = await preview(withoutMoment(scenario).plain);
-    const { errors, parsed } = found;
-    report(line, ...errorTexts(found));
+    const result = await preview(withoutMoment(scenario).plain);
+    const { errors, parsed } = result;
+    report(line, ...errorTexts(result));
     // A step in which the user chooses lies needs an even smaller run, because each message of a
     // traitor becomes a button.
     const hasLies = steps.some(({ runLine, goal }) => runLine === line && goal?.against);
@@ -129,13 +129,16 @@ async function checkShow({ scenario, show, trial }, preview, report) {
   const choices = [{}, ...(trial?.choices.map(({ value }) => parseParams(value)) ?? [])];
   for (const world of worlds) {
     const texts = choices.map((settings) => worldScenario(scenario, world, settings));
-    const problems = (await Promise.all(texts.map((text) => preview(text)))).flatMap((one) => {
-      const mistakes = errorTexts(one);
-      if (mistakes.length > 0 || !one.parsed) return mistakes;
-      if (one.parsed.cost.band !== 'draw') return t('lesson-problem-large-run');
-      const hasMatchingSize = world.groupSize === 1 || one.parsed.n === 3 * world.groupSize;
-      return hasMatchingSize ? [] : t('lesson-problem-groups', { size: world.groupSize });
-    });
+    const problems = (await Promise.all(texts.map((text) => preview(text)))).flatMap(
+      (worldPreview) => {
+        const mistakes = errorTexts(worldPreview);
+        if (mistakes.length > 0 || !worldPreview.parsed) return mistakes;
+        if (worldPreview.parsed.cost.band !== 'draw') return t('lesson-problem-large-run');
+        const hasMatchingSize =
+          world.groupSize === 1 || worldPreview.parsed.n === 3 * world.groupSize;
+        return hasMatchingSize ? [] : t('lesson-problem-groups', { size: world.groupSize });
+      },
+    );
     report(world.line, ...new Set(problems));
   }
 }

@@ -261,7 +261,7 @@ const hasSkipped = ({ now, ticks }, from) => now !== from && now >= ticks;
  */
 function withAttempt(attempts, { schedule }) {
   const value = splitList(schedule).sort().join();
-  const isNew = value !== '' && attempts.every((one) => one.value !== value);
+  const isNew = value !== '' && attempts.every((attempt) => attempt.value !== value);
   return isNew ? [...attempts, { value, fails: [] }] : attempts;
 }
 
@@ -390,7 +390,7 @@ export function createLessonController(store, { commands, progress, opener, name
    */
   async function attempt({ value }) {
     const { scenario, trial } = step();
-    const others = state().attempts.filter((one) => one.value !== value);
+    const others = state().attempts.filter((earlier) => earlier.value !== value);
     update({ settings: parseParams(value), guess: value, attempts: others });
     if (state().phase === 'asking') update({ phase: 'trying' });
     const stateBefore = state();

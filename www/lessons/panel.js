@@ -126,8 +126,8 @@ function numberField({ name, step, guess, phase }, control) {
  * @returns {string}
  */
 function correctNumberText({ tolerance }, answer) {
-  const [number, margin] = [Number(answer), tolerance].map((one) =>
-    formatNumber(one, { maximumFractionDigits: 15, useGrouping: false }),
+  const [number, margin] = [Number(answer), tolerance].map((value) =>
+    formatNumber(value, { maximumFractionDigits: 15, useGrouping: false }),
   );
   return t('lesson-number.right', { number: tolerance > 0 ? `${number} ± ${margin}` : number });
 }
@@ -180,8 +180,8 @@ function questionPart(question, lesson, control, store) {
   return html`<div class="lesson-question" id="lesson-question">${renderMarkdown(question.text)}</div>
     ${
       hasChoices
-        ? html`<ul class="answers" aria-labelledby="lesson-question">${question.answers.map((one) =>
-            guessButton(one, lesson, control),
+        ? html`<ul class="answers" aria-labelledby="lesson-question">${question.answers.map(
+            (answer) => guessButton(answer, lesson, control),
           )}</ul>`
         : numberField(lesson, control)
     }
@@ -265,7 +265,9 @@ function goalPart(goal, store, lesson, control, tools) {
     ${tools}
     ${goal.settings
       .filter(({ range, choices: all }) => range || all.length > 0)
-      .map((one) => (one.range ? stepper : choices)(one, valueOf(one.key), control))}
+      .map((setting) =>
+        (setting.range ? stepper : choices)(setting, valueOf(setting.key), control),
+      )}
     ${lesson.phase === 'playing' && !isMidGame ? watchPart(store) : nothing}
     <div role="status">${isWaiting(store.state()) ? waitingNote() : goalStatus(goal, lesson, hasTried && !isMidGame)}</div>`;
 }
@@ -285,7 +287,7 @@ function trialPart({ text, choices: all, successText }, store, lesson, control) 
   const row = (/** @type {Choice} */ choice) => {
     const { value, label } = choice;
     const isKnown = value !== guess || hasEnded(store.state());
-    const fails = isKnown ? attempts.find((one) => one.value === value)?.fails : undefined;
+    const fails = isKnown ? attempts.find((attempt) => attempt.value === value)?.fails : undefined;
     const results = show.worlds.map((_, world) => {
       if (!fails) return html`<td></td>`;
       return fails[world]

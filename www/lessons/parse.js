@@ -40,7 +40,8 @@ import { parseNumber, expandRange } from './tasks.js';
  * @typedef {object} Question
  * @property {string} ask the question for the core, in the syntax of docs/lessons.md; empty if the
  *   author gives the answer
- * @property {string} authorAnswer the author's answer: a number, or the index of a choice, counted from 1
+ * @property {string} authorAnswer the author's answer: a number, or the index of a choice, counted
+ *   from 1
  * @property {number} tolerance by how much a typed number may differ from the correct answer and
  *   still count as right
  * @property {number} line

@@ -136,6 +136,6 @@ export function withDirective(step, node, report) {
  */
 export function worldScenario(scenario, { changes }, settings = {}) {
   const entries = Object.entries(parseParams(changes)).map(([key, value]) => [key, value || null]);
-  const changed = withSettings(withoutMoment(scenario).plain, settings);
-  return withParams(changed, Object.fromEntries(entries));
+  const changedScenario = withSettings(withoutMoment(scenario).plain, settings);
+  return withParams(changedScenario, Object.fromEntries(entries));
 }

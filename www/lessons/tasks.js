@@ -37,10 +37,10 @@ export function splitAtMissingLine(program) {
  * @returns {string}
  */
 export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
-  const changed = withParams(scenario, params);
-  if (!line) return changed;
-  const [before, indent, after] = splitAtMissingLine(programIn(changed));
-  return withParams(changed, { py: before + indent + line.trim() + after });
+  const changedScenario = withParams(scenario, params);
+  if (!line) return changedScenario;
+  const [before, indent, after] = splitAtMissingLine(programIn(changedScenario));
+  return withParams(changedScenario, { py: before + indent + line.trim() + after });
 }
 
 /**
@@ -93,7 +93,7 @@ export function expandRange(text) {
  */
 export function canEnterSolution({ solution, settings }) {
   return Object.entries(parseParams(solution)).every(([key, value]) => {
-    const setting = settings.find((one) => one.key === key);
+    const setting = settings.find((candidate) => candidate.key === key);
     if (!setting) return false;
     const { range, choices } = setting;
     return (

@@ -81,7 +81,7 @@ export function readMarkdown(markdown, pictures, report) {
   const definitions = new Map(
     definitionsIn(tree)
       .reverse()
-      .map((one) => [one.identifier, one]),
+      .map((definition) => [definition.identifier, definition]),
   );
   /** @type {Formula[]} */
   const formulas = [];

@@ -55,7 +55,7 @@ function checkSize(lines, limits, partName, line) {
   const size = {
     characters: text.length,
     lines: lines.length,
-    items: lines.flatMap((one) => listMarkers(one).match(/>|[^\s>]+/g) ?? []).length,
+    items: lines.flatMap((sourceLine) => listMarkers(sourceLine).match(/>|[^\s>]+/g) ?? []).length,
     markup: text.replace(/[^*_`[{$]+/g, '').length,
   };
   return Object.entries(size)

@@ -55,7 +55,7 @@ const nodeHistories = memoizeWeak((/** @type {Run} */ { trace, index }) =>
  */
 function changedTally(card, before, node) {
   const tally = card.tallies.find(({ name, answers }) => {
-    const earlier = before.tallies.find((one) => one.name === name)?.answers ?? [];
+    const earlier = before.tallies.find((oldTally) => oldTally.name === name)?.answers ?? [];
     const answeringNodes = range(answers.length).filter((other) => answers[other] !== undefined);
     const isNew = answeringNodes.some((other) => answers[other] !== earlier[other]);
     return isNew && answeringNodes.some((other) => other !== node);

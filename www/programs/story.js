@@ -131,7 +131,7 @@ function roleEntries(run) {
   const roles = fieldChanges(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
   const roleChangeKeys = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
   const epochs = newMaxima(run, epochName).filter(
-    (one) => !roleChangeKeys.has(`${one.tick} ${one.node}`),
+    (change) => !roleChangeKeys.has(`${change.tick} ${change.node}`),
   );
   /**
    * @param {string} id

@@ -76,8 +76,8 @@
  *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
  * @property {boolean} [hasOwnRounds] true if each node counts rounds at its own pace. The Story
  *   then labels an event with the round that the trace records, and anything else with its time
- * @property {(run: Run, state: State, commands: Commands) => unknown} [nextSteps] renders buttons that
- *   appear below the Story once playback has reached the end
+ * @property {(run: Run, state: State, commands: Commands) => unknown} [nextSteps] renders buttons
+ *   that appear below the Story once playback has reached the end
  * @property {(run: Run) => Record<string, 'main' | 'none'>} [relevance] the properties that matter
  *   more or less than usual in a run, by name. A summary of several violations names the `main`
  *   property first, and a property with the relevance `none` has no badge
@@ -101,8 +101,8 @@
 /**
  * What only lessons need.
  * @typedef {object} LessonParts
- * @property {(state: State) => View | null} [sideView] returns the view that a step shows beside the
- *   stage, if any. Its title has the key `lesson-picture-<family>`
+ * @property {(state: State) => View | null} [sideView] returns the view that a step shows beside
+ *   the stage, if any. Its title has the key `lesson-picture-<family>`
  * @property {(menu: Menu) => unknown} [winners] renders the buttons of the step's part `winners`
  * @property {WorldParts} [world] how a lesson shows runs side by side
  * @property {number} [extraPlayTime] how long a lesson keeps playing after the run ends, as a
@@ -120,8 +120,8 @@
  * @property {string[]} measures the measurements of a run that can be charted: `name` charts the
  *   mean, and `name=1` the fraction of runs in which the measurement is 1
  * @property {Axis[]} axes
- * @property {import('../trace/scenario.js').Changes} [fixedSettings] scenario settings that apply to all
- *   runs of the sweep
+ * @property {import('../trace/scenario.js').Changes} [fixedSettings] scenario settings that apply
+ *   to all runs of the sweep
  * @property {number} runs the number of runs for each data point
  * @property {number | false} [initialRuns] replaces `runs` in the initial chart
  */
@@ -136,17 +136,17 @@
  * @property {string} label
  * @property {number[]} values
  * @property {'share' | 'ms'} [unit]
- * @property {(value: number) => string} [toScenarioValue] converts a value to the scenario's syntax, if
- *   that is not a plain number
+ * @property {(value: number) => string} [toScenarioValue] converts a value to the scenario's
+ *   syntax, if that is not a plain number
  * @property {string} [note] a text that says what theory predicts for this axis; shown with the
  *   chart
  * @property {number} [current] the displayed run's value on this axis, if it cannot be read
  *   directly from the setting `key`
- * @property {(value: number) => Record<string, number>} [tiedSettings] returns the values of other settings
- *   that change along with this one, such as n = 3m + 1. Such an axis cannot be combined with a
- *   second axis
- * @property {import('../trace/scenario.js').Changes} [requiredChanges] changes that the sweep makes to the
- *   scenario when it uses this axis, because the axis would otherwise have no effect
+ * @property {(value: number) => Record<string, number>} [tiedSettings] returns the values of other
+ *   settings that change along with this one, such as n = 3m + 1. Such an axis cannot be combined
+ *   with a second axis
+ * @property {import('../trace/scenario.js').Changes} [requiredChanges] changes that the sweep makes
+ *   to the scenario when it uses this axis, because the axis would otherwise have no effect
  */
 
 export {};

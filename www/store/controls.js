@@ -58,9 +58,9 @@ export function durationText(time) {
 
 /**
  * Formats a fraction such as `0.05` as a percentage.
- * @param {string} share
+ * @param {string} fraction
  */
-export const percentText = (share) => formatPercent(parseAmount(share));
+export const percentText = (fraction) => formatPercent(parseAmount(fraction));
 
 /**
  * A control that sets one key of the scenario and nothing else.
@@ -96,8 +96,8 @@ export function faultyChanges({ faulty, given, values }, n, count) {
 /**
  * The steppers for the number of nodes and of faulty nodes. At least one node stays correct.
  * @param {ParsedScenario} parsed
- * @param {{ nodesMax: number, faultyMax?: number }} range the maximum numbers of nodes and of faulty
- *   nodes
+ * @param {{ nodesMax: number, faultyMax?: number }} range the maximum numbers of nodes and of
+ *   faulty nodes
  * @returns {Control[]}
  */
 export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1 }) => [

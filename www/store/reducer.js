@@ -158,9 +158,9 @@ const REDUCERS = {
   programsLoaded: (_, { programs }) => ({ programs }),
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
   notice: (state, { notice }) => ({
-    notices: [...state.notices.filter((one) => one.message !== notice.message), notice],
+    notices: [...state.notices.filter((other) => other.message !== notice.message), notice],
   }),
-  dismiss: (state, { notice }) => ({ notices: state.notices.filter((one) => one !== notice) }),
+  dismiss: (state, { notice }) => ({ notices: state.notices.filter((other) => other !== notice) }),
 };
 
 /**

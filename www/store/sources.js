@@ -16,9 +16,10 @@ import { stepShows } from './lesson-state.js';
  *   button "Undo" is offered
  * @property {boolean} [keepsOldRun] true if the old run stays on the stage while the new one is
  *   computed, unless that takes long
- * @property {boolean} [fastForwards] true if the new run is fast-forwarded to its end when the old run
- *   had played to its end
- * @property {Target['kind'][]} [keptSelectionKinds] the kinds of selection that carry over to the new run
+ * @property {boolean} [fastForwards] true if the new run is fast-forwarded to its end when the old
+ *   run had played to its end
+ * @property {Target['kind'][]} [keptSelectionKinds] the kinds of selection that carry over to the
+ *   new run
  * @property {(request: OpenRequest, state: State) => Pick<Opened, 'at' | 'play'>} [start] where
  *   the run starts. By default, the run starts at the scenario's `at`, and plays if `request.play`
  *   is set

@@ -35,7 +35,8 @@ import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
  *   nodes, the largest first
  * @property {(message: number) => boolean} isExtra whether the message is a duplicate or was
  *   injected
- * @property {(message: number) => AppliedFault[]} appliedTo the faults that were applied to a message
+ * @property {(message: number) => AppliedFault[]} appliedTo the faults that were applied to a
+ *   message
  */
 
 /** @type {EventName[]} */

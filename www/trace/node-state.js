@@ -105,7 +105,7 @@ function replayChanges(all, past) {
     else if (kind === 'timer_set') {
       const pending = timers.get(name) ?? [];
       const due = Number(json);
-      pending.splice(pending.findLastIndex((one) => one.due <= due) + 1, 0, {
+      pending.splice(pending.findLastIndex((timer) => timer.due <= due) + 1, 0, {
         name,
         since: tick,
         due,
@@ -147,15 +147,15 @@ export const fieldHistory = memoizeWeak((/** @type {Trace} */ trace) => {
  * @returns {number} the largest number of these fields that one node has set at the same time
  */
 export function maxFieldsSetAtOnce(trace, fields) {
-  let most = 0;
+  let maxCount = 0;
   for (let node = 0; node < trace.header.n; node++) {
     const setFields = new Set();
     changesUpTo(trace, Infinity, node).forEach(({ tick, kind, name, json }, i, all) => {
       if (kind === 'field' && fields.includes(name)) setFields[json ? 'add' : 'delete'](name);
-      if (all[i + 1]?.tick !== tick) most = Math.max(most, setFields.size);
+      if (all[i + 1]?.tick !== tick) maxCount = Math.max(maxCount, setFields.size);
     });
   }
-  return most;
+  return maxCount;
 }
 
 /**

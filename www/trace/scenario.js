@@ -23,7 +23,9 @@ import { parseTime, formatScenarioTime } from './time.js';
  * @returns {string[]} the scenario keys whose parameter has one of these roles
  */
 export const keysWithRole = (...roles) =>
-  PARAMS.filter(({ role }) => roles.some((one) => one === role)).map(({ key }) => key);
+  PARAMS.filter(({ role }) => roles.some((wantedRole) => wantedRole === role)).map(
+    ({ key }) => key,
+  );
 
 /** @param {string} text */
 const splitPairs = (text) => text.split('&').filter(Boolean);

@@ -49,7 +49,8 @@ export const optionLabel = (subject, key, option) =>
  */
 export const options = (values, selected, nameOf) =>
   values.map(
-    (one) => html`<option value=${one} .selected=${live(one === selected)}>${nameOf(one)}</option>`,
+    (value) =>
+      html`<option value=${value} .selected=${live(value === selected)}>${nameOf(value)}</option>`,
   );
 
 /**
@@ -95,12 +96,12 @@ export const strategyChoice = (parsed) =>
  * @template {string} T
  * @param {string} label the accessible name of the row
  * @param {readonly T[]} values
- * @param {string} chosen
+ * @param {string} pressedValue
  * @param {(value: T) => unknown} contentOf
  * @param {(value: T) => void} choose
  */
-export const choiceButtons = (label, values, chosen, contentOf, choose) =>
+export const choiceButtons = (label, values, pressedValue, contentOf, choose) =>
   html`<div class="choices" role="group" aria-label=${label}>${values.map(
-    (value) => html`<button data-choice=${value} aria-pressed=${value === chosen}
+    (value) => html`<button data-choice=${value} aria-pressed=${value === pressedValue}
       @click=${() => choose(value)}>${contentOf(value)}</button>`,
   )}</div>`;

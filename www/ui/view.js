@@ -105,7 +105,7 @@ export function defineView(create) {
       // contained it, or else to the group around the view. If the view is now empty, such as a
       // closed lesson, focus the sentence above the stage.
       const headline = el.firstElementChild ? null : document.getElementById('narration');
-      const group = groups.find((one) => one?.isConnected) ?? headline;
+      const group = groups.find((candidate) => candidate?.isConnected) ?? headline;
       if (focusedElement?.isConnected === false && group instanceof HTMLElement)
         group.focus({ preventScroll: true });
       view.updated?.(state, previous);

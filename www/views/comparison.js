@@ -72,8 +72,8 @@ function settingText(key, side, other) {
     const others = new Set(LIST_ITEMS[key](other));
     const extraItems = LIST_ITEMS[key](side).filter((item) => !others.has(item));
     const items = extraItems.slice(0, ITEMS_MAX).join('; ');
-    const more = Math.max(0, extraItems.length - ITEMS_MAX);
-    return items && t('comparison-only', { key, items, more });
+    const omittedCount = Math.max(0, extraItems.length - ITEMS_MAX);
+    return items && t('comparison-only', { key, items, more: omittedCount });
   }
   const controls = run.ui.controls(parsed);
   if (key === 'faulty') {
@@ -86,7 +86,9 @@ function settingText(key, side, other) {
   }
   const value = parsed.values[key];
   if (value === undefined || (key === 'strategy' && parsed.faulty.length === 0)) return '';
-  const control = controls.find((one) => (one.key ?? one.name) === key && one.value === value);
+  const control = controls.find(
+    (candidate) => (candidate.key ?? candidate.name) === key && candidate.value === value,
+  );
   return t('comparison-setting', {
     fact: control?.label ?? settingLabel(parsed, key),
     value:

@@ -69,7 +69,7 @@ export const definitionText = ({ name, kind, definition }) =>
  * @param {Verdict} verdict
  */
 export function verdictLabel({ properties }, name, verdict) {
-  const isPython = properties.find((one) => one.name === name)?.definition === 'python';
+  const isPython = properties.find((candidate) => candidate.name === name)?.definition === 'python';
   const property = propertyTitle(name);
   if (verdict !== 'violated') return t('verdict-label', { property, verdict });
   if (isPython) return t('verdict-violated.python', { property });
@@ -99,7 +99,7 @@ function createBadge(property, verdict, reason = '') {
  */
 export function summaryBadge(all) {
   const withVerdict = (/** @type {Verdict} */ verdict) =>
-    all.filter((one) => one.verdict === verdict);
+    all.filter((badge) => badge.verdict === verdict);
   const violated = withVerdict('violated');
   if (violated.length > 0) return violated.find(({ isMain }) => isMain) ?? violated[0];
   const verdict = withVerdict('open').length > 0 ? 'open' : 'held';

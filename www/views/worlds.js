@@ -88,7 +88,7 @@ function lessonCaption(show, world, i) {
   const parts = run.ui.lesson?.world;
   const name =
     firstViolatedProperty(run, tick) ?? parts?.property(world) ?? header.properties[0]?.name;
-  const property = header.properties.find((one) => one.name === name);
+  const property = header.properties.find((candidate) => candidate.name === name);
   const { verdict, violation } = run.index.verdict(tick, name);
   if (!property || (verdict !== 'held' && !violation)) return heading;
   const specificId = parts ? `${parts.verdictKey}.${name}` : '';

@@ -54,7 +54,7 @@ export function createEmbedSection(store, redraw, copyField) {
   const chosenOptions = { controls: 'basic' };
 
   /** @param {string} key */
-  function choice(key, nameOf = (/** @type {string} */ one) => t(`embed-${key}.${one}`)) {
+  function choice(key, nameOf = (/** @type {string} */ value) => t(`embed-${key}.${value}`)) {
     const items = options(CHOICES[key], chosenOptions[key] ?? defaultOf(key), nameOf);
     return dropDown(
       key,

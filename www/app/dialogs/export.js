@@ -151,8 +151,8 @@ export function createExportSection(store, commands, redraw) {
     const state = store.state();
     const figures = allFigures(store, commands);
     const names = Object.keys(figures);
-    const view = [chosenFigure, state.view, 'comparison', ...names].find((one) =>
-      names.includes(one),
+    const view = [chosenFigure, state.view, 'comparison', ...names].find((name) =>
+      names.includes(name),
     );
     if (!view) return nothing;
     const choose = onValue((name) => {

@@ -87,7 +87,7 @@ const errorLine = (error) => html`<b class="lie">${withKeyAsCode(errorText(error
  * @param {Param} param
  */
 function field({ explicitValues, parsed, errors, change }, { key, kind }) {
-  const error = errors.find((one) => one.key === key);
+  const error = errors.find((candidate) => candidate.key === key);
   const defaultValue = decodeValue(parsed.values[key] ?? '');
   const edit = onValue((text) => change({ [key]: text || null }));
   const value = explicitValues[key] ?? defaultValue;

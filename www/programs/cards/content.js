@@ -93,7 +93,8 @@ export const asValueLetter = ({ header }, data) =>
  * @param {Data} data
  */
 export function parseLogEntry(data) {
-  const parts = /** @type {Tagged | null} */ (data)?.record?.map(([, one]) => one) ?? asArray(data);
+  const parts =
+    /** @type {Tagged | null} */ (data)?.record?.map(([, value]) => value) ?? asArray(data);
   const command = parts.at(-1) ?? null;
   return {
     epoch: parts.length > 1 && Number.isInteger(parts[0]) ? Number(parts[0]) : null,
@@ -161,7 +162,9 @@ function entryNamed(name, fields) {
   const data = asArray(fields.get('log') ?? [])[index - 1];
   if (data === undefined) return null;
   const { epoch } = parseLogEntry(data);
-  const epochName = EPOCH_FIELDS.find((one) => epoch !== null && Number(fields.get(one)) > epoch);
+  const epochName = EPOCH_FIELDS.find(
+    (field) => epoch !== null && Number(fields.get(field)) > epoch,
+  );
   return {
     hue: epochHue(epoch),
     isCommitted: index <= Number(fields.get('committed')),

@@ -17,8 +17,8 @@ import { cardFormat, cardGrid, TALLIES_MAX } from './content.js';
 /** @typedef {Frame<CardLayout>} CardFrame */
 
 /**
- * The dimensions of a card, in px. `linesBesideDisc` is the number of lines next to the disc that has the
- * node's name and timer. `gap` is the minimum space between two cards. `rows` are the rows
+ * The dimensions of a card, in px. `linesBesideDisc` is the number of lines next to the disc that
+ * has the node's name and timer. `gap` is the minimum space between two cards. `rows` are the rows
  * of lists and tables that the card shows as a grid.
  */
 const LARGE = {
@@ -176,8 +176,8 @@ function routeBetween(from, to, nodes, card, size) {
     return bentRoute(edge(from, bend), bend, edge(to, bend));
   });
   const others = nodes
-    .filter((one) => one !== from && one !== to)
-    .map((one) => boxAround(one, rx, ry));
+    .filter((node) => node !== from && node !== to)
+    .map((node) => boxAround(node, rx, ry));
   const isFree = (/** @type {Point} */ point) => {
     const spot = boxAround(point, 0);
     return overlaps({ x: 0, y: 0, ...size }, spot) && !others.some((box) => overlaps(box, spot));
@@ -188,10 +188,10 @@ function routeBetween(from, to, nodes, card, size) {
 }
 
 /**
- * Returns how many lines of fields and how many vote counts (`tallySlots`) a node's card has (`actual`),
- * and how many the layout reserves space for (`reserved`). An added fault can prevent some fields
- * from ever appearing. So that the cards do not move then, a program with a field `quorum` always
- * gets the maximum space, or space for at least one vote count if it has a log.
+ * Returns how many lines of fields and how many vote counts (`tallySlots`) a node's card has
+ * (`actual`), and how many the layout reserves space for (`reserved`). An added fault can prevent
+ * some fields from ever appearing. So that the cards do not move then, a program with a field
+ * `quorum` always gets the maximum space, or space for at least one vote count if it has a log.
  * @param {Scene['trace']} trace
  */
 function contentSizes(trace) {

@@ -58,7 +58,7 @@ const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
  * @returns {number}
  */
 export const committedCount = (run, tick) =>
-  logHistory(run).commits.filter((one) => one.tick <= tick).length;
+  logHistory(run).commits.filter((commit) => commit.tick <= tick).length;
 
 /**
  * The status of a client's command at a tick.
@@ -69,7 +69,8 @@ export const committedCount = (run, tick) =>
  */
 export function commandStatus(run, tick, command) {
   const { commits, appendTicks } = logHistory(run);
-  if (commits.some((one) => one.command === command && one.tick <= tick)) return 'committed';
+  if (commits.some((commit) => commit.command === command && commit.tick <= tick))
+    return 'committed';
   const hasCommand = (/** @type {number} */ node) =>
     asArray(stateAt(run.trace, tick, node)?.fields.get('log') ?? []).some(
       (entry) => parseLogEntry(entry).command === command,

@@ -282,7 +282,7 @@ export function placeLossMarks(scene, layout) {
     const others = [
       ...layout.boxes,
       ...tagBoxes(scene, layout),
-      ...marks.filter((one) => one.route !== route).map(({ box }) => box),
+      ...marks.filter((mark) => mark.route !== route).map(({ box }) => box),
     ];
     const box = placeLabel(boxes, others);
     if (box) marks.push({ id, route, box });

@@ -134,10 +134,10 @@ function drawLowerPart(pen, frame, card) {
   const width = frame.layout.card.width - 2 * padding;
   const bottom = height - padding - (hasFooter ? foot : 6);
   drawGrid(pen, frame, card, bottom - tallySlots * tally - 3);
-  card.tallies.slice(0, tally && tallySlots).forEach((one, i) => {
-    const data = { tally: one.name, count: one.count };
+  card.tallies.slice(0, tally && tallySlots).forEach((cardTally, i) => {
+    const data = { tally: cardTally.name, count: cardTally.count };
     pen.group({ x: padding, y: bottom - (tallySlots - i) * tally, data }, () =>
-      drawTally(pen, one, width, tally === TALLY_HEIGHT.full),
+      drawTally(pen, cardTally, width, tally === TALLY_HEIGHT.full),
     );
   });
   // If the card has no room at the bottom for a log or value, a decision is drawn across the card's
@@ -409,7 +409,9 @@ const requestCommand = ({ index }, event) =>
  */
 const lastRequest = ({ trace, index, now }, id) =>
   isReplicatedLog(trace) &&
-  index.faults.all.findLast((one) => one.node === id && one.kind === 'request' && one.tick <= now);
+  index.faults.all.findLast(
+    (fault) => fault.node === id && fault.kind === 'request' && fault.tick <= now,
+  );
 
 /**
  * Returns the boxes of the small labels that currently stick out of the node cards: events such as
@@ -464,8 +466,11 @@ function drawCommandTag(pen, frame, id) {
 function recentEvent({ trace, index, now }, id) {
   const since = now - EVENT_TAG_MS * baseSpeed(trace);
   const event = index.faults.all.findLast(
-    (one) =>
-      one.node === id && TAGGED_EVENTS.includes(one.kind) && since < one.tick && one.tick <= now,
+    (fault) =>
+      fault.node === id &&
+      TAGGED_EVENTS.includes(fault.kind) &&
+      since < fault.tick &&
+      fault.tick <= now,
   );
   return event?.kind === 'request' && isReplicatedLog(trace) ? undefined : event;
 }

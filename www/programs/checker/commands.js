@@ -37,10 +37,10 @@ async function search({ pool, signal, update }, text, series, from) {
   series.push(...(await pool.request({ check_plan: { from } })));
   /** @param {boolean} isShrinking */
   function onProgress(isShrinking) {
-    const tried = sum(series, (one) => one.tried);
-    const done = sum(series, (one) => one.done) / series.length;
+    const triedRuns = sum(series, (batch) => batch.tried);
+    const done = sum(series, (batch) => batch.done) / series.length;
     if (isShrinking) update({ message: t('check-progress.shrinking'), done: null });
-    else update({ message: t('check-progress.random', { tried }), done });
+    else update({ message: t('check-progress.random', { tried: triedRuns }), done });
   }
   update({ report: await runCheck(pool, text, series, signal, onProgress) });
 }
@@ -54,16 +54,16 @@ async function search({ pool, signal, update }, text, series, from) {
  */
 async function grade({ pool, signal, update }, assignment, program) {
   const { source, cases } = assignment.content;
-  const runs = sum(cases, (one) => one.runs);
-  const tried = cases.map(() => 0);
+  const runs = sum(cases, (testCase) => testCase.runs);
+  const triedRuns = cases.map(() => 0);
   /** @type {(Grade | null)[]} */
   let grades = cases.map(() => null);
 
   /** @param {number} index */
   async function gradeCase(index) {
     const onProgress = (/** @type {number} */ count) => {
-      tried[index] = count;
-      update({ message: t('assignment-running'), done: sum(tried) / runs });
+      triedRuns[index] = count;
+      update({ message: t('assignment-running'), done: sum(triedRuns) / runs });
     };
     const request = { grade: { source, case: index, program } };
     const result = await pool.request(request, { signal, onProgress });
@@ -71,7 +71,7 @@ async function grade({ pool, signal, update }, assignment, program) {
       result.report.scenario = withAssignment(result.report.scenario, assignment);
     onProgress(cases[index].runs);
     grades = grades.with(index, result);
-    update({ grades, report: grades.find((one) => one?.report)?.report ?? null });
+    update({ grades, report: grades.find((caseGrade) => caseGrade?.report)?.report ?? null });
   }
   // If a worker fails on one case, let the other cases finish before throwing.
   const outcomes = await Promise.allSettled(cases.map((_, index) => gradeCase(index)));

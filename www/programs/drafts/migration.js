@@ -24,7 +24,7 @@ async function convertDraft(draft, client) {
   const line = FIRST_LINE.exec(decodeValue(linePreview.parsed?.values.py ?? ''))?.[0];
   return {
     ...draft,
-    text: draft.text.replace(FIRST_LINE, (old) => line ?? old),
+    text: draft.text.replace(FIRST_LINE, (oldLine) => line ?? oldLine),
     base: parsed?.has_program ? parsed.scenario : DEFAULT_SCENARIO,
   };
 }
@@ -37,9 +37,9 @@ async function convertDraft(draft, client) {
  * @param {Pick<Client, 'parse'>} client
  */
 export function convertOldDrafts(drafts, documents, client) {
-  const old = drafts.filter(({ base }) => !isEditable(base));
+  const oldDrafts = drafts.filter(({ base }) => !isEditable(base));
   return Promise.allSettled(
-    old.map(async (draft) =>
+    oldDrafts.map(async (draft) =>
       documents.write('python', draft.id, await convertDraft(draft, client)),
     ),
   );

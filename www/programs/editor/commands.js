@@ -71,7 +71,9 @@ export function editedScenario(state) {
  * @param {string} text the program
  */
 function withSizeFromFirstLine(scenario, text) {
-  const [after, before] = [text, programIn(scenario)].map((one) => parseFirstLine(one) ?? {});
+  const [after, before] = [text, programIn(scenario)].map(
+    (program) => parseFirstLine(program) ?? {},
+  );
   const resizes = after.n && after.n !== before.n && after.n !== parseParams(scenario).n;
   const resizedScenario = resizes
     ? withParams(withoutSize(scenario), { n: after.n, schedule: null })

@@ -63,7 +63,7 @@ function isSolved(state) {
   const { isBusy, grades, report } = state.check;
   if (isBusy || !isChecked(state)) return false;
   if (currentAssignment(state))
-    return grades.length > 0 && grades.every((one) => one?.result === 'passed');
+    return grades.length > 0 && grades.every((grade) => grade?.result === 'passed');
   const [model] = programIn(EXERCISE).split('\n');
   const { text } = state.program;
   const hasPassed = report?.result === 'not_found' && !report.early_end;

@@ -118,7 +118,9 @@ function findRepair(text, { errors, notices, parsed }, requestedChanges, tries) 
   }
   const isDisconnected = notices.some(({ code }) => code === 'GROUPS');
   if (parsed && isDisconnected && !parsed.values.edges) return nextGraphAttempt(parsed, tries);
-  const notice = notices.filter((one) => 'key' in one).find(({ code }) => code !== 'GROUPS');
+  const notice = notices
+    .filter((candidate) => 'key' in candidate)
+    .find(({ code }) => code !== 'GROUPS');
   return notice ? { [notice.key]: null } : null;
 }
 

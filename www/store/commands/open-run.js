@@ -74,7 +74,7 @@ function decidePhase({ confirmed }, { preview, comparison }) {
   if (parsed?.has_program && programError(preview)) return 'invalid';
   if (!parsed || parsed.cost.band === 'refuse') return 'refused';
   const earlierSettings = comparison?.runs.length === 0 ? comparison.parsed : null;
-  return [parsed, earlierSettings].some((one) => one?.cost.band === 'ask') && !confirmed
+  return [parsed, earlierSettings].some((settings) => settings?.cost.band === 'ask') && !confirmed
     ? 'asking'
     : 'running';
 }
@@ -116,8 +116,8 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
 
   /**
    * The work on the most recently opened scenario.
-   * @type {{ controller: AbortController, recorded?: Promise<boolean>,
-   *   timeouts: Promise<boolean>[], shown?: Promise<void> }}
+   * @type {{ controller: AbortController, recording?: Promise<boolean>,
+   *   timeouts: Promise<boolean>[], showing?: Promise<void> }}
    */
   let latestOpening = { controller: new AbortController(), timeouts: [] };
   /** The scenario of the last run that was shown. */
@@ -148,7 +148,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     const request = { ...opened, ...withoutMoment(text), confirmed, notice, isEdited, signal };
 
     const parsing = parse(request);
-    const shown = parsing
+    const showing = parsing
       .then(async (parsedAction) => {
         const phase = decidePhase(request, parsedAction);
         if (phase !== 'running') return showWithoutRun(parsedAction, phase);
@@ -157,11 +157,11 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       })
       .catch((cause) => (signal.aborted ? undefined : fail(request, cause)));
 
-    const recorded = parsing.then(Boolean, () => false);
+    const recording = parsing.then(Boolean, () => false);
     const waitUntilOffline = () => wait(KEEP_OLD_RUN_MS).then(whenOffline);
     const timeouts = isEdit ? [] : [waitUntilOffline().then(() => false)];
-    latestOpening = { controller, recorded, timeouts, shown };
-    await shown;
+    latestOpening = { controller, recording, timeouts, showing };
+    await showing;
     return store.state().opened === opened;
   }
 
@@ -305,11 +305,11 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    * the old run must stay usable without a network.
    * @returns {Promise<boolean | undefined>} whether the history has the scenario
    */
-  const whenRecorded = () => Promise.race([latestOpening.recorded, ...latestOpening.timeouts]);
+  const whenRecorded = () => Promise.race([latestOpening.recording, ...latestOpening.timeouts]);
 
   /** Waits until the most recently opened run is shown, has failed or was stopped. */
   async function whenShown() {
-    if (await whenRecorded()) await latestOpening.shown;
+    if (await whenRecorded()) await latestOpening.showing;
   }
 
   function stopRun() {

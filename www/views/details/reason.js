@@ -91,7 +91,7 @@ function causeText(run, id) {
   const cause = readCell(trace.events.cause, id);
   if (cause !== null) return t('reason-program.cause', { event: eventText(run, cause) });
   const firedTimers = changesUpTo(trace, tick, node).filter(
-    (one) => one.kind === 'timer_fired' && one.tick === tick,
+    (change) => change.kind === 'timer_fired' && change.tick === tick,
   );
   if (firedTimers.length !== 1) return '';
   return t('reason-program.timer', { name: truncate(firedTimers[0].name, NAME_MAX) });

@@ -194,7 +194,7 @@ export function cellSymbol({ runs, value }) {
  * @returns {[string, number]}
  */
 function cellShade({ runs, value }, max) {
-  const failureCount = runs.values.filter((one) => isFailure(runs, one)).length;
+  const failureCount = runs.values.filter((result) => isFailure(runs, result)).length;
   if (failureCount > 0)
     return ['var(--violated)', 0.15 + (0.35 * failureCount) / runs.values.length];
   if (cellSymbol({ runs, value }) === '✓') return ['var(--held)', 0.25];

@@ -93,7 +93,7 @@ export function histogramBars(values) {
     .sort();
   const otherBar = (/** @type {string} */ value) => {
     const tick = value === 'open' ? '∞' : (RESULT_SYMBOLS[value] ?? resultLetter(value));
-    return { value, tick, runs: indicesWhere((one) => one === value) };
+    return { value, tick, runs: indicesWhere((result) => result === value) };
   };
   return [...bars, ...others.map(otherBar)];
 }

@@ -127,7 +127,7 @@ function startSweep({ sweep }, commands, update) {
     .sweep(sweep, {
       signal: controller.signal,
       onCell: (index, cell) => (work.cells[index] = cell),
-      onProgress: (share) => (work.progress = share),
+      onProgress: (fraction) => (work.progress = fraction),
     })
     .then(
       () => end({ phase: 'done' }),

@@ -248,7 +248,7 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
 function headFraction({ from, to }, tallies, r) {
   const dx = Math.abs(to.x - from.x);
   const dy = Math.abs(to.y - from.y);
-  const box = tallies.find((one) => overlaps(one, boxAround(to, 1)));
+  const box = tallies.find((tallyBox) => overlaps(tallyBox, boxAround(to, 1)));
   const coveredFraction = box ? Math.min(box.width / 2 / dx, box.height / 2 / dy) : 0;
   return Math.max(0, 1 - coveredFraction - r / (Math.hypot(dx, dy) || 1));
 }
@@ -353,7 +353,7 @@ export function drawLabels(pen, scene, layout, ids) {
     if (!text) continue;
     const box = labelBox(text, middle, layout, 1);
     const isRepeated = occupiedBoxes.some(
-      (one) => one.text === text && Math.abs(one.y - box.y) < REPEATED_LABEL_GAP,
+      (label) => label.text === text && Math.abs(label.y - box.y) < REPEATED_LABEL_GAP,
     );
     if (
       (isRepeated && contextMessages.includes(id)) ||

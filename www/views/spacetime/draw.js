@@ -32,7 +32,7 @@ import { drawHistory } from './history.js';
 import { boxAt, NAME_ROW, NAME_ROWS, toDiagramCoordinates, pointAt } from './layout.js';
 import { drawMarks, drawNotes, drawSteps, placeNotes } from './marks.js';
 import { shadedBands } from './phases.js';
-import { focusedIds, formatOf, lastDrawnTick } from './scene.js';
+import { focusedIds, spacetimeFormat, lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Target } from '../../store/state.js' */
@@ -223,7 +223,8 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
  */
 function drawPlayhead(pen, { now, isOnStage }, layout) {
   const { time, lanes, steps } = layout;
-  const along = steps.find((one) => one.isCurrent && one.tick === now)?.along ?? layout.along(now);
+  const along =
+    steps.find((step) => step.isCurrent && step.tick === now)?.along ?? layout.along(now);
   if (along < time.start - 1 || along > time.end + 1) return;
   const breadth = layout.isSideways ? lanes : crossSpan(layout);
   const start = pointAt(layout, along, breadth.start);
@@ -283,7 +284,7 @@ function drawNodeHeader(pen, scene, layout) {
 function drawNode(pen, scene, layout, node) {
   const { run, trace, index, now } = scene;
   const r = nodeRadius(layout);
-  const held = formatOf(run).holdsValues ? index.votes.held(now, node) : null;
+  const held = spacetimeFormat(run).holdsValues ? index.votes.held(now, node) : null;
   const isByzantine = index.faults.byzantine(now, node);
   const value = isByzantine ? null : valueName(trace.header, index.decision(now, node) ?? held);
   const size = clamp(r, TEXT_MIN, 13 * layout.scale);

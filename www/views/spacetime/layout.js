@@ -15,14 +15,14 @@ import { findPhases } from './phases.js';
 /** @typedef {ReturnType<typeof layOutSpacetime>} SpacetimeLayout */
 /**
  * @typedef {object} LayoutRequest
- * @property {TimeScaleKind} timeScaleKind whether the time axis spaces events evenly, spaces rounds evenly, or
- *   is proportional to time
+ * @property {TimeScaleKind} timeScaleKind whether the time axis spaces events evenly, spaces rounds
+ *   evenly, or is proportional to time
  * @property {number} zoom in powers of two
  * @property {number} scrollPosition how much of the whole run lies before the window, in px
  * @property {number} [foot] the height that stays free for a caption
  * @property {(Step & { top: number })[]} [steps] the steps of a counterexample, each with the
- *   vertical position of its text. If given, `timeScaleKind` and `zoom` are ignored, and time runs downward in
- *   line with the texts
+ *   vertical position of its text. If given, `timeScaleKind` and `zoom` are ignored, and time runs
+ *   downward in line with the texts
  */
 
 /** The maximum zoom, as a power of two. */
@@ -122,7 +122,7 @@ export function layOutSpacetime(
   const scrollOffset = clamp(scrollPosition, 0, length - window);
   const origin = time.start + padding - scrollOffset;
   const lane = (lanes.end - lanes.start) / n;
-  const placedSteps = steps.map((one) => ({ ...one, along: one.top - scrollOffset }));
+  const placedSteps = steps.map((step) => ({ ...step, along: step.top - scrollOffset }));
   const along = (/** @type {number} */ tick) => origin + timeScale.position(tick) * unit;
   const tickAt = (/** @type {number} */ at) =>
     clamp(timeScale.tickAt((at - origin) / unit), 0, ticks);
@@ -150,7 +150,7 @@ export function layOutSpacetime(
      * counterexample share the tick, this is the position of the first step rather than the last.
      */
     firstAlong: (/** @type {number} */ tick) =>
-      placedSteps.find((one) => one.tick === tick)?.along ?? along(tick),
+      placedSteps.find((step) => step.tick === tick)?.along ?? along(tick),
     tickAt,
     /** The first visible tick and the last one. */
     from: tickAt(time.start),

@@ -13,7 +13,7 @@ import { valueName } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
 import { ARROWS_MAX } from './arrows.js';
 import { pointAt } from './layout.js';
-import { formatOf, lastDrawnTick } from './scene.js';
+import { spacetimeFormat, lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Excerpt } from './excerpt.js' */
@@ -45,7 +45,7 @@ const NOTE_LANE_MIN = 36;
  */
 export function drawMarks(pen, scene, layout) {
   const { header, events } = scene.trace;
-  const { holdsValues } = formatOf(scene.run);
+  const { holdsValues } = spacetimeFormat(scene.run);
   const r = clamp(layout.lane * 0.3, 4, 8.5 * layout.scale);
   for (let node = 0; node < header.n; node++) {
     const marks = scene.index.nodeEvents(node, layout.from, lastDrawnTick(scene, layout));
@@ -66,8 +66,8 @@ export function drawMarks(pen, scene, layout) {
       // If the number of a counterexample's step is drawn at this point of the lifeline, draw the
       // mark beside that number.
       const step =
-        layout.steps.find((one) => one.event === event) ??
-        layout.steps.findLast((one) => one.node === node && one.tick === tick);
+        layout.steps.find((candidate) => candidate.event === event) ??
+        layout.steps.findLast((candidate) => candidate.node === node && candidate.tick === tick);
       const across = layout.across(node) + (step ? STEP_RADIUS + r + 3 : 0);
       const at = pointAt(layout, step?.along ?? layout.firstAlong(tick), across);
       pen.group({ ...at, opacity }, () =>

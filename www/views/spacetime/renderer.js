@@ -27,7 +27,7 @@ import { drawBar } from './history.js';
 import { layOutSpacetime, UNIT_LENGTH } from './layout.js';
 import { drawTally } from './marks.js';
 import { hasSeveralEpochs } from './phases.js';
-import { formatOf } from './scene.js';
+import { spacetimeFormat } from './scene.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -166,7 +166,7 @@ const hasLosses = memoizeWeak((/** @type {Run} */ { trace, index }) =>
 /** @param {SpacetimeFrame} frame */
 function legend(frame) {
   const { run, trace } = frame;
-  const { epochName, quorum, hasTallies } = formatOf(run);
+  const { epochName, quorum, hasTallies } = spacetimeFormat(run);
   /**
    * @param {string} id
    * @param {(pen: Pen) => void} draw

@@ -15,8 +15,8 @@
  * @property {Target | null} selection
  * @property {Target | null} hover
  * @property {number | null} [storyNode] the node that the current story entry is about
- * @property {Set<number>} [counterexampleMessages] the ids of the messages that the steps of the checker's
- *   counterexample mention; they are highlighted
+ * @property {Set<number>} [counterexampleMessages] the ids of the messages that the steps of the
+ *   checker's counterexample mention; they are highlighted
  * @property {import('./excerpt.js').Excerpt} [excerpt] if set, only this part of the run is drawn
  * @property {boolean} [isOnStage] true if the diagram replaces the nodes on the stage. It then
  *   draws nothing after the current tick, and leaves the legend to the stage
@@ -55,7 +55,7 @@
  * @param {Run} run
  * @returns {SpacetimeFormat}
  */
-export const formatOf = (run) =>
+export const spacetimeFormat = (run) =>
   run.ui.spacetime?.formatOf(run) ?? {
     hasTallies: false,
     holdsValues: true,

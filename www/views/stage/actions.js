@@ -159,7 +159,7 @@ function selectionRow(menu, { kind, id }, isInLesson) {
   const buttons = isNode ? nodeButtons(menu, id, isInLesson) : messageButtons(menu, id);
   if (!buttons.some(Boolean) || (isInLesson && !isNode)) return null;
   const name = isNode ? capitalize(menu.name(id)) : messageName(menu.run.trace, id);
-  return html`<b>${name}</b>${buttons.map((one) => one || nothing)}`;
+  return html`<b>${name}</b>${buttons.map((rendered) => rendered || nothing)}`;
 }
 
 /**

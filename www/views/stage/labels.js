@@ -47,10 +47,10 @@ function collectLabels(frame) {
   const { messages, isPaused, renderer, layout } = frame;
   const isDetailed = renderer.isDetailed && frame.form === 'figures';
   const others = (isPaused ? messages : []).filter(
-    (one) => !one.isHighlighted && (one.box || (one.isRelated && one.isFalse)),
+    (message) => !message.isHighlighted && (message.box || (message.isRelated && message.isFalse)),
   );
   const labels = [];
-  for (const message of [...messages.filter((one) => one.isHighlighted), ...others]) {
+  for (const message of [...messages.filter((candidate) => candidate.isHighlighted), ...others]) {
     const { id, box, isHighlighted, isRelated, isFalse } = message;
     const path = isHighlighted || (isDetailed && isRelated) ? pathText(frame, id) : '';
     const [fault, ...shorterTexts] = faultTexts(frame, id, isFalse && (isDetailed || isRelated));

@@ -104,9 +104,11 @@ function drawRoutes(pen, frame) {
   // The links of a highlighted node are emphasized already, so routes beside them add nothing.
   const hasLinks = frame.trace.header.edges.length > 0;
   const routedMessages = messages.filter(
-    (one) =>
-      (showsAllRoutes || one.isFalse || (one.isRelated ? !hasLinks : one.content === 'other')) &&
-      reachedFraction(frame, one.id) === 1,
+    (message) =>
+      (showsAllRoutes ||
+        message.isFalse ||
+        (message.isRelated ? !hasLinks : message.content === 'other')) &&
+      reachedFraction(frame, message.id) === 1,
   );
   const hasFewLies = routedMessages.filter(({ isFalse }) => isFalse).length <= LIES_MAX;
   const hasFewRelated = routedMessages.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;

@@ -149,7 +149,7 @@ function locate(scene, layout, renderer, id, fraction) {
     x,
     y,
     angle,
-    ...(renderer.contentOf ?? contentOf)(scene, id),
+    ...(renderer.contentOf ?? defaultContent)(scene, id),
     isFalse: scene.index.isFalse(id),
     isHighlighted,
     isRelated: isHighlighted || endHighlight !== null,
@@ -161,7 +161,7 @@ function locate(scene, layout, renderer, id, fraction) {
  * @param {Scene} scene
  * @param {number} id
  */
-const contentOf = ({ trace }, id) => ({
+const defaultContent = ({ trace }, id) => ({
   content: 'value',
   value: sentValue(trace, id) ?? 'u',
 });

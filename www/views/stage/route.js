@@ -18,10 +18,10 @@ import { clamp } from '../../trace/clamp.js';
 
 const ARC_LENGTH_STEPS = 24;
 /**
- * A curved route is cut off in steps of about `step` px. At most the fraction `most` is cut off its
- * end, and at least the fraction `left` remains.
+ * A curved route is cut off in steps of about `step` px. At most the fraction `cutMax` is cut off
+ * its end, and at least the fraction `keptMin` remains.
  */
-const TRIM = { step: 4, most: 0.6, left: 0.15 };
+const TRIM = { step: 4, cutMax: 0.6, keptMin: 0.15 };
 
 /**
  * Memoizes the routes between pairs of nodes.
@@ -77,9 +77,9 @@ export function curvedRoute(sender, receiver, city, offset) {
     pointBetween(pointBetween(start, bend, u), pointBetween(bend, end, u), v);
   const step = TRIM.step / (distanceBetween(from, to) || 1);
   let last = 1;
-  while (last - step > 1 - TRIM.most && receiver.covers(blossom(last))) last -= step;
+  while (last - step > 1 - TRIM.cutMax && receiver.covers(blossom(last))) last -= step;
   let first = 0;
-  while (first + step < last - TRIM.left && sender.covers(blossom(first))) first += step;
+  while (first + step < last - TRIM.keptMin && sender.covers(blossom(first))) first += step;
   return bentRoute(blossom(first), blossom(first, last), blossom(last));
 }
 

@@ -53,8 +53,8 @@ import { shownEntry } from '../story/displayed.js';
  * @property {(scene: Scene, size: Size) => L} layOut
  * @property {(frame: Frame<L>) => Box[]} obstacles the boxes that the labels of messages must not
  *   cover
- * @property {(scene: Scene, layout: L) => Box[]} [reservedBoxes] the boxes, besides those of the nodes,
- *   that the pictures of messages must not cover
+ * @property {(scene: Scene, layout: L) => Box[]} [reservedBoxes] the boxes, besides those of the
+ *   nodes, that the pictures of messages must not cover
  * @property {(scene: Scene, layout: L, message: Message) => Box} messageBox the bounding box of a
  *   message when it is drawn as a full picture
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawBackground]
@@ -67,8 +67,8 @@ import { shownEntry } from '../story/displayed.js';
  *   messages, instead of the default in links.js
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawDots] draws the messages that have no room
  *   for a full picture, instead of the default in messages.js
- * @property {(scene: Scene, layout: L, id: number) => number} [routeFraction] how far along its route a
- *   message is (0 to 1), if that is not proportional to time
+ * @property {(scene: Scene, layout: L, id: number) => number} [routeFraction] how far along its
+ *   route a message is (0 to 1), if that is not proportional to time
  * @property {(pen: Pen, frame: Frame<L>, message: Message, box: Box) => void} drawMessage
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawForeground]
  * @property {(frame: Frame<L>) => {entries: (Entry | false | undefined)[], captions: (string |

@@ -139,7 +139,7 @@ export function decidedText({ trace: { header, events } }, decisions) {
 export function agreementText({ trace: { header }, index: { votes, faults }, report }) {
   const { verdict, decisions, rounds, measures, limit } = report;
   const { termination, convergence = termination, agreement = convergence } = verdict;
-  const decision = decisions.find((one, node) => one !== null && !header.faulty.includes(node));
+  const decision = decisions.find((value, node) => value !== null && !header.faulty.includes(node));
   if (convergence !== 'held' || agreement !== 'held' || !decision) return '';
   return t('story-agreed', {
     value: valueText(header, header.values.indexOf(decision)),

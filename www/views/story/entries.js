@@ -28,8 +28,8 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
  *   English. Witnesses, conditions and caveats follow
  * @property {number} [round] the round of its event, for runs in which rounds overlap so that the
  *   tick does not determine the round
- * @property {string} [failure] the failure at this moment. It is shown in red before the text, and is
- *   the headline instead
+ * @property {string} [failure] the failure at this moment. It is shown in red before the text, and
+ *   is the headline instead
  * @property {string} [earlierFailure] the run's main failure, if an earlier entry has reported it.
  *   The last headline repeats it, but the Story does not
  * @property {string[]} [names] the names by which a link can refer to this moment, as in
@@ -57,7 +57,8 @@ const FAULTS_MAX = 6;
  * @property {Entry[]} events in any order; entries with the same tick keep their order
  * @property {string} end the text of the last entry. `defineStory` adds the violations, and any
  *   limit that cut the run off
- * @property {string} [failure] a more precise headline for the violation at the end, if there is one
+ * @property {string} [failure] a more precise headline for the violation at the end, if there is
+ *   one
  * @property {string} [notes] explanations that follow all other text of the last entry
  */
 
@@ -110,15 +111,20 @@ function completeStory(run, { start, events, ...ending }) {
 function violationEntries(run) {
   const { header } = run.trace;
   const violations = sort(
-    run.report.violations.filter((one) => !neutralLabel(header, one)),
+    run.report.violations.filter((violation) => !neutralLabel(header, violation)),
     ({ property }) => run.ui.relevance?.(run)[property] !== 'main',
     ({ ms }) => -ms,
   );
-  const byTick = groupBy(violations, (one) => Math.min(tickOf(one), header.ticks));
+  const byTick = groupBy(violations, (violation) => Math.min(tickOf(violation), header.ticks));
   return Array.from(byTick, ([tick, [main, ...others]]) => {
     const { failure, text } = violationTexts(run, main);
-    const more = others.map((one) => violationTexts(run, one).failure);
-    return { tick, failure, text: joinSentences(text, ...more), names: [VIOLATION_MOMENT] };
+    const otherFailures = others.map((violation) => violationTexts(run, violation).failure);
+    return {
+      tick,
+      failure,
+      text: joinSentences(text, ...otherFailures),
+      names: [VIOLATION_MOMENT],
+    };
   });
 }
 
@@ -159,7 +165,7 @@ function lastEntry(run, { end, failure, notes }, violations) {
   const { report } = run;
   const { header } = run.trace;
   const tick = header.ticks;
-  const finalViolation = violations.find((one) => one.tick === tick);
+  const finalViolation = violations.find((violation) => violation.tick === tick);
   const error = failureText(run) || (report.property_error && violationText(report.property_error));
   if (error)
     return {
@@ -196,8 +202,10 @@ function assumptionsText(header) {
   const brokenAssumptions = header.broken_assumptions;
   return joinSentences(
     brokenAssumptions.length > 0 && t('story-assumption', { count: brokenAssumptions.length }),
-    ...brokenAssumptions.map((one) => tFor(header, `story-assumption.${one.name}`, one)),
-    brokenAssumptions.some((one) => 'has_crash' in one && one.has_crash) &&
+    ...brokenAssumptions.map((assumption) =>
+      tFor(header, `story-assumption.${assumption.name}`, assumption),
+    ),
+    brokenAssumptions.some((assumption) => 'has_crash' in assumption && assumption.has_crash) &&
       t('story-assumption.crash'),
   );
 }
@@ -230,11 +238,11 @@ function faultEntries(run, faults) {
     message === null ? event : `${kind} ${node} ${peer}`,
   );
   return [...groupBy(faultGroups.values(), ([{ kind }]) => kind).values()].flatMap((groupsOfKind) =>
-    groupsOfKind.slice(0, FAULTS_MAX).map(([{ event }, ...more], i) => {
+    groupsOfKind.slice(0, FAULTS_MAX).map(([{ event }, ...repeats], i) => {
       const omitted = i === FAULTS_MAX - 1 ? groupsOfKind.slice(FAULTS_MAX).flat().length : 0;
       const text = joinSentences(
         eventText(run, event),
-        more.length > 0 && t('story-more', { count: more.length }),
+        repeats.length > 0 && t('story-more', { count: repeats.length }),
         omitted > 0 && t('story-more.omitted', { count: omitted }),
       );
       return eventEntry(run, event, text);
@@ -251,9 +259,9 @@ function faultEntries(run, faults) {
 function firstEventWithTotal(run, kind, names) {
   const events = eventsByKind(run.trace).events(kind);
   const total = events.length > 1 && t(`story-more.${kind}`, { count: events.length });
-  return firstEventEntry(run, events, names).map((one) => ({
-    ...one,
-    text: joinSentences(one.text, total),
+  return firstEventEntry(run, events, names).map((entry) => ({
+    ...entry,
+    text: joinSentences(entry.text, total),
   }));
 }
 

@@ -33,7 +33,7 @@ function momentText(store, { tick, round }, earlier) {
   if (!run?.index.votes.hasRounds || run.ui.hasOwnRounds || worldRuns(store.state()).length > 0)
     return timeText(tick);
   if (isLockstep(run.trace.header)) return timeText(tick);
-  const startedRound = earlier.findLast((one) => one.tick === tick && one.round)?.round ?? 0;
+  const startedRound = earlier.findLast((entry) => entry.tick === tick && entry.round)?.round ?? 0;
   return t('story-moment', { round: Math.max(startedRound, run.index.votes.roundOf(tick)) });
 }
 
