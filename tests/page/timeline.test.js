@@ -30,10 +30,10 @@ test('the wait for a block is short', () => {
 
 test('the log shows its first and its last row, however many there are', () => {
   for (const length of [1, 40, 325_000, 3_000_000]) {
-    const { height: position } = visibleWindow(length, 0, 600);
+    const { height } = visibleWindow(length, 0, 600);
     assert.equal(visibleWindow(length, 0, 600).first, 0);
-    assert.equal(visibleWindow(length, Math.max(position - 600, 0), 600).last, length);
-    const middle = visibleWindow(length, position / 2, 600);
+    assert.equal(visibleWindow(length, Math.max(height - 600, 0), 600).last, length);
+    const middle = visibleWindow(length, height / 2, 600);
     assert.ok(middle.last - middle.first < 30);
   }
 });

@@ -57,7 +57,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
    * @param {string} name
    * @param {number} [step] by default, where the user has left the lesson
    */
-  function open(name, step = progress.of(name).finished ? 0 : progress.of(name).step) {
+  function open(name, step = progress.read(name).finished ? 0 : progress.read(name).step) {
     const successor = SUCCESSORS.get(name);
     if (successor) return control.open(successor, 0);
     return LESSONS.includes(name)

@@ -74,7 +74,7 @@ export async function lessonList(progress, open) {
   const card = (name) => {
     const index = LESSONS.indexOf(name);
     const { title, summary, steps } = all[index];
-    const { step, finished } = progress.of(name);
+    const { step, finished } = progress.read(name);
     const state = finished
       ? t('lesson-finished')
       : step > 0

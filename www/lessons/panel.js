@@ -50,7 +50,7 @@ function programPart({ scenario, goal }, lesson, control) {
       : html`<details><summary>${t('lesson-program')}</summary>${listing}</details>`;
   }
   const [before, indent, after] = splitAtMissingLine(program);
-  const line = settings[MISSING_LINE] ?? control.progress.of(name).lines[step] ?? '';
+  const line = settings[MISSING_LINE] ?? control.progress.read(name).lines[step] ?? '';
   const onTyped = onValue((text) => control.progress.saveLine(name, step, text));
   const submit = onSubmit(MISSING_LINE, (text) => control.change({ [MISSING_LINE]: text }));
   return keyed(

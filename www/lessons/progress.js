@@ -32,7 +32,7 @@ export function createProgress(documents) {
   const setOpen = (/** @type {string | null} */ open) => documents.write('visit', 'last', { open });
 
   return {
-    of: read,
+    read,
     /**
      * @param {string} name
      * @param {number} step

@@ -61,12 +61,12 @@ function stepper(control, move) {
     const used = field.value === '' ? value : String(clamp(got, min, max));
     field.value = used;
     if (got < min || got > max)
-      move(() => used, t('control-clamped', { label, got, used, least: min, most: max }));
+      move(() => used, t('control-clamped', { label, got, used, min, max }));
     else if (used !== value) move(() => used);
   };
-  return html`<span class="field counter" title=${t('control-range', { least: min, most: max })}>${step('less')}
+  return html`<span class="field counter" title=${t('control-range', { min, max })}>${step('less')}
     <input id="control-${name}" type="number" min=${min} max=${max} .value=${value}
-      data-digits=${value.length} title=${t('control-range', { least: min, most: max })} @change=${onTyped}>
+      data-digits=${value.length} title=${t('control-range', { min, max })} @change=${onTyped}>
     ${step('more')}</span>`;
 }
 

@@ -380,12 +380,12 @@ test('progress is kept for the next visit if the browser can store it', () => {
     const progress = createProgress(documents);
     assert.equal(currentLesson(documents), 'three-generals');
     progress.save(last, 3);
-    assert.deepEqual(progress.of('oral-messages'), { step: 2, finished: true, lines: {} });
+    assert.deepEqual(progress.read('oral-messages'), { step: 2, finished: true, lines: {} });
     assert.equal(currentLesson(documents), 'oral-messages');
     progress.leave();
     assert.equal(currentLesson(documents), null);
   }
-  assert.deepEqual(createProgress(createDocuments(tab)).of('oral-messages'), {
+  assert.deepEqual(createProgress(createDocuments(tab)).read('oral-messages'), {
     step: 2,
     finished: true,
     lines: {},
@@ -398,7 +398,7 @@ test('closing a lesson in an older tab keeps the line that was typed in another 
   newer.saveLine('own-rule', 1, 'me.send(');
   older.save(lessonAt('own-rule', 0), 5);
   older.leave();
-  assert.deepEqual(newer.of('own-rule').lines, { 1: 'me.send(' });
+  assert.deepEqual(newer.read('own-rule').lines, { 1: 'me.send(' });
 });
 
 const GUIDE = ['lessons', 'embedding']

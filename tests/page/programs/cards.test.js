@@ -243,8 +243,8 @@ test('at a partition, labels and crosses cover neither each other nor the tag of
         ...frame.messages.flatMap(({ box }) => box ?? []),
       ];
       // Rounded corners leave some space.
-      const inner = boxes.map(({ x, y, width, height: position }) => {
-        return { x: x + 2, y: y + 2, width: width - 4, height: position - 4 };
+      const inner = boxes.map(({ x, y, width, height }) => {
+        return { x: x + 2, y: y + 2, width: width - 4, height: height - 4 };
       });
       const isCovered = inner.some((a, i) => inner.slice(0, i).some((b) => overlaps(a, b)));
       assert.ok(!isCovered, `${size.width} at ${tick}`);

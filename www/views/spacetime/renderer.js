@@ -112,8 +112,8 @@ function layOut({ run }, size) {
 export function layOutWholeRun({ run }, width) {
   const length = (ARROW_LENGTH_MIN.length * timeScaleOf(run, 'events').length) / medianTransit(run);
   const lanes = FIGURE_LANE * (run.trace.header.n + 1);
-  const position = length < width ? Math.min(lanes, width - 1) : Math.round(width * Math.SQRT2);
-  return layOutAt(run, { width, height: position }, -Infinity);
+  const height = length < width ? Math.min(lanes, width - 1) : Math.round(width * Math.SQRT2);
+  return layOutAt(run, { width, height }, -Infinity);
 }
 
 /**

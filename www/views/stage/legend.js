@@ -57,8 +57,8 @@ export const legendEntry = (text, draw, options) => ({ text, draw, ...options })
  * @param {Partial<Entry>} options
  */
 export function translatedEntry(header, id, draw, options) {
-  const shortText = hasTranslation(`${id}.short`) ? t(`${id}.short`) : undefined;
-  return legendEntry(tFor(header, id), draw, { short: shortText, ...options });
+  const short = hasTranslation(`${id}.short`) ? t(`${id}.short`) : undefined;
+  return legendEntry(tFor(header, id), draw, { short, ...options });
 }
 
 /**
