@@ -1,6 +1,6 @@
 // Generates the JSON files that the page imports: the Python library, the examples, a summary of
-// the parameters, and the names of the trace's tables. The page needs these without waiting for a
-// worker.
+// the parameters, the core's limits, and the names of the trace's tables. The page needs these
+// without waiting for a worker.
 
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { call, initSync } from '../pkg/bivouac_wasm.js';
@@ -83,7 +83,7 @@ function collectExamples(library) {
   });
 }
 
-/** Writes library.json, examples.json, params.json and tables.json into www/pkg. */
+/** Writes library.json, examples.json, params.json, limits.json and tables.json into www/pkg. */
 export function writeLibrary() {
   initSync({ module: readFileSync(new URL('pkg/bivouac_wasm_bg.wasm', WWW)) });
   const names = readdirSync(LIBRARY, { withFileTypes: true })
@@ -95,4 +95,5 @@ export function writeLibrary() {
   writeFileSync(new URL('pkg/examples.json', WWW), JSON.stringify(collectExamples(library)));
   writeFileSync(new URL('pkg/params.json', WWW), summarizeParams());
   writeFileSync(new URL('pkg/tables.json', WWW), JSON.stringify(collectTables()));
+  writeFileSync(new URL('pkg/limits.json', WWW), JSON.stringify(call({ describe: {} }).limits));
 }

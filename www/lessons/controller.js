@@ -15,7 +15,7 @@ import { showNotice } from '../store/state.js';
 import { firstViolatedProperty } from '../views/worlds.js';
 import { checkAnswers, readLesson } from './check.js';
 import { worldScenario } from './show.js';
-import { findCorrectAnswer, solutionActionTicks, withSettings } from './tasks.js';
+import { findCorrectAnswer, withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
 import { requestErrorText } from '../i18n/core.js';
 
@@ -160,7 +160,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
         settings: {},
         problem: '',
         show,
-        solutionTicks: show.parts.includes('winners') ? [] : solutionActionTicks(goal),
+        solutionTicks: [],
         runs: [],
         attempts: [],
         phase: (question ?? trial) ? 'asking' : goal ? 'trying' : 'done',
@@ -173,6 +173,13 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
       return resumeStep(store, commands, lesson.steps[index], lastState);
     const shouldPlay = !(question ?? goal ?? trial) && !reducesMotion();
     await openStepRun(store, commands, lesson.steps[index], scenario, shouldPlay);
+    if (!goal || show.parts.includes('winners')) return;
+    // Playback pauses for the user wherever the author's solution has an entry in its schedule.
+    const text = withSettings(scenario, parseParams(goal.solution));
+    const solved = await commands.query({ parse: { text, file: true } }).catch(() => null);
+    const solutionTicks = solved?.parsed?.schedule.map(({ tick }) => tick);
+    if (solutionTicks && store.state().lesson?.show === show)
+      store.dispatch({ type: 'lesson', change: { solutionTicks } });
   }
 
   /**

@@ -4,9 +4,10 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { nodeHeading } from '../ui/names.js';
-import { lieEntry, lieIn, faultyMessages } from '../store/fault-schedule.js';
+import { lieEntry, faultyMessages } from '../store/fault-schedule.js';
 import { lieToggles, roundHeading, groupSubject } from '../ui/lies.js';
 import { splitList } from '../trace/scenario.js';
+import { valueCode } from '../trace/votes.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
@@ -37,7 +38,10 @@ export function createLieButtons(store, control) {
    */
   function toggleLie({ trace: { header } }, { target, says, isChosen }) {
     const lies = splitList(store.state().lesson?.settings.schedule);
-    const others = lies.filter((lie) => lieIn(lie)?.target !== target);
+    const possible = [says, 'x', ...header.values].map((value) =>
+      lieEntry(target, valueCode(header, value)),
+    );
+    const others = lies.filter((lie) => !possible.includes(lie));
     const falseValue = isChosen ? says : (header.values.find((value) => value !== says) ?? says);
     const next = others.length < lies.length ? others : [...others, lieEntry(target, falseValue)];
     control.change({ schedule: next.join(',') });

@@ -4,7 +4,6 @@
 import { least } from 'd3-array';
 import { parseAmount, splitList, withParams, parseParams } from '../trace/scenario.js';
 import { programIn } from '../programs/library.js';
-import { tickIn } from '../store/fault-schedule.js';
 import { parseTime, formatScenarioTime } from '../trace/time.js';
 
 /** @import { QuestionAnswer } from '../pkg/types.js' */
@@ -42,15 +41,6 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
   const [before, indent, after] = splitAtMissingLine(programIn(changedScenario));
   return withParams(changedScenario, { py: before + indent + line.trim() + after });
 }
-
-/**
- * Lists the moments at which the author's solution of a lesson task intervenes in the run. Playback
- * pauses at these moments so that the user can act.
- * @param {Goal | null} goal
- * @returns {(number | null)[]} the tick of each entry in the schedule of its solution, if it has one
- */
-export const solutionActionTicks = (goal) =>
-  splitList(parseParams(goal?.solution ?? '').schedule).map(tickIn);
 
 /**
  * When a lesson lets the user choose a number from a range such as `0%..50%`, the range is divided

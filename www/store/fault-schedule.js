@@ -4,14 +4,14 @@
 // playhead is at the end of the run, the fault applies from the start instead, and all other faults
 // are kept. A change to the setup, such as an input or a lie, always applies from the start.
 //
-// This is the only module of the page that writes or parses schedule entries. The core validates
-// each edited schedule and prints its canonical text (crate/scenario/src/schedule.rs).
+// This is the only module of the page that writes schedule entries. The core parses and validates
+// each edited schedule, and prints its canonical text (crate/scenario/src/schedule.rs).
 
 import { sort } from 'd3-array';
 import { recordedOutcome } from '../trace/decode.js';
 import { programKindOf } from '../trace/fields.js';
-import { splitList, parseParams, withParams } from '../trace/scenario.js';
-import { parseTime, tickOf, formatScenarioTime } from '../trace/time.js';
+import { splitList, withParams } from '../trace/scenario.js';
+import { tickOf, formatScenarioTime } from '../trace/time.js';
 import { literalOf, sentValue, valueCode } from '../trace/votes.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -84,45 +84,25 @@ function entryOf({ run, now }, fault) {
   return `${fault.kind}-${fault.node}-${at}${payload}`;
 }
 
-/**
- * Parses a schedule entry if it is a lie, and returns null otherwise. A lie alters or drops a
- * message that it identifies by round or relay path, as in `alter-1-to-2-round-2-says-b`.
- * @param {string} entry
- * @returns {{ from: number, target: string } | null} `target` names the message
- */
-export function lieIn(entry) {
-  const found = /^(?:alter|drop)-((\d+)-to-\d+-(?:round|via)-[\w-]+?)(?:-says-\w+)?$/.exec(entry);
-  return found && { from: Number(found[2]), target: found[1] };
-}
+/** @param {{ text: string }[]} entries */
+const entryTexts = (entries) => entries.map(({ text }) => text);
 
 /**
  * Returns the changes that remove from a scenario's schedule the lies that the user chose for
  * individual messages. Once no such lie is left, `strategy=honest` is removed too, so that the
  * faulty nodes follow their default strategy again.
- * @param {string} text
+ * @param {ParsedScenario} parsed
  * @param {number} [node] removes only the lies of this node
  * @returns {Changes} empty if the schedule has no such lie
  */
-export function withoutLies(text, node) {
-  const { schedule, strategy } = parseParams(text);
-  const all = splitList(schedule);
-  const rest = all.filter((entry) => {
-    const lie = lieIn(entry);
-    return !lie || (node !== undefined && lie.from !== node);
-  });
-  if (rest.length === all.length) return {};
+export function withoutLies({ schedule, values }, node) {
+  const rest = schedule.filter(({ lie }) => !lie || (node !== undefined && lie.from !== node));
+  if (rest.length === schedule.length) return {};
   return {
-    schedule: rest,
-    ...(strategy === 'honest' && !rest.some(lieIn) && { strategy: null }),
+    schedule: entryTexts(rest),
+    ...(values.strategy === 'honest' && !rest.some(({ lie }) => lie) && { strategy: null }),
   };
 }
-
-/**
- * The tick at which a schedule entry takes effect; null for an entry that targets a message.
- * @param {string} entry
- * @returns {number | null}
- */
-export const tickIn = (entry) => parseTime(/-at-([\w.]+)/.exec(entry)?.[1]);
 
 /**
  * The schedule entries that survive an edit at the playhead: those that have already taken effect,
@@ -130,25 +110,21 @@ export const tickIn = (entry) => parseTime(/-at-([\w.]+)/.exec(entry)?.[1]);
  * @param {RunMoment} moment
  */
 const keptEntries = ({ run, now }) =>
-  (run.report.schedule ?? [])
-    .filter(
-      ({ ms, text }) =>
-        (ms !== null && tickOf({ ms }) <= now) ||
-        run.index.faults.faulty(now, lieIn(text)?.from ?? -1),
-    )
-    .map(({ text }) => text);
+  entryTexts(
+    (run.report.schedule ?? []).filter(
+      ({ ms, lie }) =>
+        (ms !== null && tickOf({ ms }) <= now) || run.index.faults.faulty(now, lie?.from ?? -1),
+    ),
+  );
 
-/**
- * Whether a schedule, or a kind of entry, chooses a lottery's winner or publishes a secret chain.
- * @param {string} [schedule]
- */
-export const hasMoves = (schedule = '') => /(^|,)(win|publish)\b/.test(schedule);
+/** The kinds of entry that choose a lottery's winner or publish a secret chain. */
+export const MINER_ACTIONS = ['win', 'publish'];
 
 /**
  * A fault that the user adds at the end of a run normally applies from the start. These kinds
  * instead apply at the end, and make the run continue.
  */
-const CONTINUING = ['heal', 'restart', 'request', 'win', 'publish'];
+const CONTINUING = ['heal', 'restart', 'request', ...MINER_ACTIONS];
 
 /**
  * Whether the playhead is at the end of the run.
@@ -195,7 +171,7 @@ export function addFault(moment, fault) {
   // lottery that is idle long before its limit keeps it, because more time would add random wins.
   const { limit } = run.report;
   const isAtLimit = isOver(moment) && CONTINUING.includes(fault.kind) && limit?.code === 'until';
-  const needsTime = isAtLimit && (!hasMoves(fault.kind) || 2 * now > tickOf(limit));
+  const needsTime = isAtLimit && (!MINER_ACTIONS.includes(fault.kind) || 2 * now > tickOf(limit));
   return {
     text: withParams(scenario, {
       schedule,
@@ -234,8 +210,8 @@ export function removeFault({ run, scenario }, entry) {
   const entries = run.report.schedule ?? [];
   const index = entries.findLastIndex(({ text }) => text === entry);
   if (index < 0) return null;
-  const schedule = entries.toSpliced(index, 1).map(({ text }) => text);
-  const tick = lieIn(entry) ? 0 : tickOf({ ms: entries[index].ms ?? 0 });
+  const schedule = entryTexts(entries.toSpliced(index, 1));
+  const tick = entries[index].lie ? 0 : tickOf({ ms: entries[index].ms ?? 0 });
   return { text: withParams(scenario, { schedule }), edit: { kind: 'remove', tick } };
 }
 
@@ -281,19 +257,24 @@ export function toggleFaulty({ run, scenario, parsed }, node) {
   const wasFaulty = parsed.faulty.includes(node);
   const others = parsed.faulty.filter((id) => id !== node);
   const faulty = wasFaulty ? others : sort([...others, node]);
-  const changesSide = new RegExp(`^(corrupt|restore)-${node}-`);
-  const schedule = splitList(parseParams(scenario).schedule).filter(
-    (entry) => !changesSide.test(entry),
-  );
+  const schedule = parsed.schedule.filter((entry) => entry.changes_side !== node);
   const { m, f, power } = parsed.values;
   const first = others.length === 0 && run.ui.firstStrategy?.(parsed);
   const strategy = first && { strategy: wasFaulty ? null : first };
-  const text = withParams(scenario, { m, f, faulty, t: null, schedule, ...strategy });
   // If `power` is a single number, it is the combined mining power of the faulty nodes, so remove
   // it when no faulty node is left.
   const isPowerUnused = faulty.length === 0 && splitList(power).length === 1;
   return {
-    text: withParams(text, { ...withoutLies(text, node), ...(isPowerUnused && { power: null }) }),
+    text: withParams(scenario, {
+      m,
+      f,
+      faulty,
+      t: null,
+      schedule: entryTexts(schedule),
+      ...withoutLies({ ...parsed, schedule }, node),
+      ...strategy,
+      ...(isPowerUnused && { power: null }),
+    }),
     edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, tick: 0 },
   };
 }
@@ -345,11 +326,12 @@ export const lieEntry = (target, code) =>
  * @returns {EditedRun}
  */
 export function setLies({ run, scenario }, node, targets, value) {
-  const entries = (run.report.schedule ?? []).map(({ text }) => text);
-  const others = entries.filter((entry) => !targets.includes(lieIn(entry)?.target ?? ''));
+  const others = (run.report.schedule ?? []).filter(
+    ({ lie }) => !targets.includes(lie?.target ?? ''),
+  );
   const lies = targets.map((target) => lieEntry(target, valueCode(run.trace.header, value)));
   return {
-    text: withParams(scenario, { schedule: [...others, ...lies] }),
+    text: withParams(scenario, { schedule: [...entryTexts(others), ...lies] }),
     edit: { kind: 'say', node, tick: 0 },
   };
 }
@@ -380,7 +362,7 @@ export function setLies({ run, scenario }, node, targets, value) {
  */
 export function faultyMessages({ trace, index, report }, node) {
   const { messages, hops } = trace;
-  const chosen = new Set(report.schedule?.map(({ text }) => lieIn(text)?.target));
+  const chosen = new Set(report.schedule?.map(({ lie }) => lie?.target));
   const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
   const groups = new Map();

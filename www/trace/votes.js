@@ -1,5 +1,5 @@
-// Queries about the value that each node holds at a tick or after a round, and about proposals and
-// coin tosses. The results are read from the trace's events; no votes are recounted here.
+// Queries about the value that each node holds at a tick or after a round, and about coin tosses.
+// The results are read from the trace's events; no votes are recounted here.
 
 import { bisectRight, range, rollup } from 'd3-array';
 import { groupItems, lastUpTo } from './binary-search.js';
@@ -26,8 +26,6 @@ import { memoizeWeak } from './memoize.js';
  *   tick, as an index into `header.values`
  * @property {(round: number, node: number) => number | null} heldAfter the value of a node after a
  *   round; round 0 gives the initial value
- * @property {(round: number, node: number) => number | null} proposal the value that a node
- *   proposed in the second phase of a round, as in Ben-Or
  * @property {(round: number, node: number) => number | null} toss the result of a node's coin toss
  *   in a round; null if it tossed none
  * @property {(node: number) => number | null} decidedIn  the round in which a node decided
@@ -128,10 +126,9 @@ export function voteHistory(trace, kinds) {
     if (event !== undefined) return events.value[event];
     return node === sender ? header.inputs[node] : null;
   };
-  const { phase, round, from, held } = trace.messages;
+  const { phase } = trace.messages;
   // The phases of a Python program's messages can mean anything, so they are not read as proposals.
   const phases = !header.program && phase.includes(2) ? 2 : 1;
-  const proposals = phases > 1 ? range(phase.length).filter((id) => phase[id] === 2) : [];
   const decisionRounds = rollup(
     kinds.events('decide'),
     ([first]) => rounds[first],
@@ -149,7 +146,6 @@ export function voteHistory(trace, kinds) {
     roundOf: (tick) => Math.min(bisectRight(ends, tick - 1), ends.length - 1),
     held: (tick, node) => valueUpTo(events.time, tick, node),
     heldAfter: (round, node) => valueUpTo(rounds, round, node),
-    proposal: indexByRound(proposals, { round, node: from, value: held }, header.n),
     toss: indexByRound(kinds.events('toss'), events, header.n),
     decidedIn: (node) => decisionRounds.get(node) ?? null,
   };

@@ -99,7 +99,7 @@ export function runTitle(state) {
     algorithm: algorithmTitle(algorithm),
     n,
     // The title stays for the whole run, so it omits a count that the schedule can raise.
-    faulty: parsed.values.schedule?.includes('corrupt-') ? 0 : faulty.length,
+    faulty: parsed.schedule.some(({ kind }) => kind === 'corrupt') ? 0 : faulty.length,
   });
 }
 

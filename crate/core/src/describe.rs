@@ -2,6 +2,8 @@
 //! editor and the CLI's help are built from it.
 
 use crate::REGISTRY;
+use bivouac_algorithms::generals::{SIGNED_DEPTH_MAX, SIGNED_GENERALS_MAX};
+use bivouac_algorithms::lottery::proof_of_work::HEIGHT_MAX;
 use bivouac_protocol::report::Measure;
 use bivouac_protocol::{Algorithm, Registry};
 use bivouac_scenario::params::Param;
@@ -22,6 +24,20 @@ pub struct Description {
     pub params: &'static [Param],
     /// The algorithm-specific measures that a report may contain.
     pub measures: &'static [Measure],
+    /// The limits that the page's controls and views must respect.
+    pub limits: DeclaredLimits,
+}
+
+/// Limits of the built-in algorithms. The page's build copies them to `pkg/limits.json`.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct DeclaredLimits {
+    /// The most generals that SM(m) can have.
+    pub signed_generals: u64,
+    /// The greatest m of SM(m).
+    pub signed_depth: u64,
+    /// The greatest height at which a block of a lottery gets a hash.
+    pub hashed_height: u32,
 }
 
 impl Description {
@@ -36,6 +52,11 @@ impl Description {
                 .collect(),
             params: registry.params.all(),
             measures: &registry.measures,
+            limits: DeclaredLimits {
+                signed_generals: SIGNED_GENERALS_MAX,
+                signed_depth: SIGNED_DEPTH_MAX,
+                hashed_height: HEIGHT_MAX,
+            },
         }
     }
 }

@@ -7,7 +7,7 @@ use crate::run::refusal;
 use crate::scenario::ParseResult;
 use crate::theorem::{Condition, conditions};
 use crate::{Family, Registry, Scenario};
-use bivouac_scenario::{Extension, InputError, Notice, ParamValue, Source};
+use bivouac_scenario::{Extension, InputError, Notice, ParamValue, ParsedEntry, Source};
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
@@ -60,6 +60,8 @@ pub struct ParsedScenario {
     pub clients: u32,
     /// The ids of the faulty nodes, in ascending order.
     pub faulty: Vec<NodeId>,
+    /// The entries of the fault schedule, in the order in which `scenario` lists them.
+    pub schedule: Vec<ParsedEntry>,
     /// The values that the key `strategy` may have, in the order of their declaration.
     pub strategies: &'static [&'static str],
     /// The seed as a string, because it may exceed JavaScript's integers.
@@ -160,6 +162,11 @@ fn parsed(scenario: &Scenario, extension: Extension) -> ParsedScenario {
         n: scenario.n,
         clients: scenario.clients(),
         faulty: scenario.faulty.clone(),
+        schedule: scenario
+            .schedule
+            .iter()
+            .map(|it| ParsedEntry::new(it, scenario.alphabet()))
+            .collect(),
         strategies: scenario.settings.choices("strategy"),
         seed: scenario.seed.to_string(),
         at: scenario.at,

@@ -4,7 +4,7 @@ use crate::limit::Limit;
 use crate::monitor::{Name, Verdicts};
 use crate::violation::{Violation, ViolationReason};
 use crate::{Scenario, TracedRun};
-use bivouac_scenario::{Alphabet, Extension, InputError, ValueName, entry_text};
+use bivouac_scenario::{Alphabet, Extension, InputError, Lie, ValueName, entry_text};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::{Missed, Tally, Trace};
 use bivouac_sim::{NodeId, Round, Tick, Value, milliseconds};
@@ -255,6 +255,10 @@ pub struct FaultReport {
     pub tick: Option<Tick>,
     /// If the entry had no effect, the reason.
     pub missed: Option<Missed>,
+    /// The message in which a node lies. Omitted unless the entry is a lie.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional))]
+    pub lie: Option<Lie>,
 }
 
 /// Reports the effect of each entry of the scenario's schedule, in order. Requests that the client
@@ -265,6 +269,7 @@ fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
         event: outcome.ok().map(|(event, _)| event),
         tick: outcome.ok().map(|(_, tick)| tick),
         missed: outcome.err(),
+        lie: Lie::in_entry(entry),
     };
     let mut outcomes = faults.outcomes();
     let entries = scenario.schedule.iter();

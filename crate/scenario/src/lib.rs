@@ -52,7 +52,7 @@ pub use network::{GraphKind, P2PSIMPY};
 pub use pairs::{CONSTANTS_KEY, PROPERTIES_KEY, Pairs};
 pub use param_reader::{ParamReader, random_ids};
 pub use param_types::{ParamType, ParamValue};
-pub use schedule::text as entry_text;
+pub use schedule::{Lie, ParsedEntry, text as entry_text};
 pub use settings::Settings;
 pub use text::{Source, TEXT_MAX, checksum, escape, repaired, unescape, without_double_escapes};
 pub use values::{ATTACK, Alphabet, DISTINCT_VALUES_MAX, RETREAT, ValueName};

@@ -12,6 +12,7 @@ use bivouac_sim::schedule::{
     Action, MessageFault, MessageFilter, MinerAction, ScheduleEntry, Selector,
 };
 use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
+use serde::Serialize;
 use std::fmt::Display;
 
 const KEY: &str = "schedule";
@@ -338,6 +339,64 @@ impl Limits<'_> {
 
 fn id_error(node: NodeId, nodes: u32) -> Option<Allowed> {
     (node >= nodes).then_some(Allowed::IdsUpTo { max: nodes - 1 })
+}
+
+/// The parts of a schedule entry that the page needs, so that it does not have to parse the text.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct ParsedEntry {
+    /// The entry as the scenario writes it.
+    pub text: String,
+    /// The entry's verb, such as `crash`.
+    pub kind: String,
+    /// The tick at which the entry applies, or `None` if it applies to messages.
+    #[cfg_attr(feature = "types", ts(type = "number | null"))]
+    pub tick: Option<Tick>,
+    /// The node that the entry makes Byzantine or honest, if it does.
+    pub changes_side: Option<NodeId>,
+    /// The message in which a node lies, if the entry is a lie.
+    pub lie: Option<Lie>,
+}
+
+impl ParsedEntry {
+    /// Describes `entry`, whose values are written in `alphabet`.
+    pub fn new(entry: &ScheduleEntry, alphabet: Alphabet) -> Self {
+        let text = text(entry, alphabet);
+        let (tick, changes_side) = match *entry {
+            ScheduleEntry::At(tick, Action::Corrupt(node) | Action::Restore(node)) => {
+                (Some(tick), Some(node))
+            }
+            ScheduleEntry::At(tick, _) => (Some(tick), None),
+            ScheduleEntry::On(..) => (None, None),
+        };
+        let kind = text.split('-').next().unwrap_or_default().into();
+        Self { text, kind, tick, changes_side, lie: Lie::in_entry(entry) }
+    }
+}
+
+/// A schedule entry is a lie if it drops a message or alters only its value, and identifies the
+/// message by round or relay path, as in `alter-1-to-2-round-2-says-b`.
+#[derive(Clone, Debug, Serialize)]
+#[cfg_attr(feature = "types", derive(ts_rs::TS))]
+pub struct Lie {
+    /// The sender of the message.
+    pub from: NodeId,
+    /// The name of the message in the schedule, such as `1-to-2-round-2`.
+    pub target: String,
+}
+
+impl Lie {
+    /// The lie that `entry` is, or `None` if it is another kind of fault.
+    pub fn in_entry(entry: &ScheduleEntry) -> Option<Self> {
+        let ScheduleEntry::On(selector, fault) = entry else { return None };
+        let changes_value = match fault {
+            MessageFault::Alter(_, fields) => fields.is_empty(),
+            _ => matches!(fault, MessageFault::Drop),
+        };
+        (changes_value
+            && matches!(selector.which, MessageFilter::Round(..) | MessageFilter::Path(_)))
+        .then(|| Self { from: selector.from, target: link(*selector).split_off(1) })
+    }
 }
 
 /// Formats a schedule entry as scenario text, such as `crash-2-at-5ms`, without percent-encoding.

@@ -144,7 +144,10 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
         // The trace does not record the message of a node to itself, which comes first.
         const counted = [header.inputs[node], ...heard].slice(0, header.n - 2);
         const winner = [0, 1].find((one) => counted.filter((v) => v === one).length >= needed);
-        assert.equal(index.votes.proposal(1, node), winner ?? NO_PROPOSAL, `${settings}, ${seed}`);
+        const proposal = messages.from.findIndex(
+          (from, id) => from === node && messages.phase[id] === 2,
+        );
+        assert.equal(messages.held[proposal], winner ?? NO_PROPOSAL, `${settings}, ${seed}`);
       }
     }
   }

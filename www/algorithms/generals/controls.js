@@ -2,6 +2,7 @@
 // messages are signed, and the decision rule.
 
 import { t } from '../../i18n/index.js';
+import LIMITS from '../../pkg/limits.json' with { type: 'json' };
 import {
   delayControl,
   faultyChanges,
@@ -22,9 +23,7 @@ import { COMMANDER } from './orders.js';
  */
 const GENERALS_MAX = 13;
 /** @type {Record<string, number>} */
-const DEPTH_MAX = { om: 4, sm: 11 };
-/** The core refuses SM(m) with more generals, although a link to OM(m) can have them. */
-const SIGNED_GENERALS_MAX = 700;
+const DEPTH_MAX = { om: 4, sm: LIMITS.signed_depth };
 /** At least this many generals stay loyal, so that agreement means something. */
 const LOYAL_MIN = 2;
 const MESSENGERS_MAX = 12;
@@ -154,7 +153,8 @@ const messagesControl = ({ n, m, parsed }) => ({
   form: 'select',
   label: t('control-messages'),
   value: parsed.algorithm,
-  positions: n > SIGNED_GENERALS_MAX ? ['om'] : ['om', 'sm'],
+  // A link to OM(m) can have more generals than the core allows in SM(m).
+  positions: n > LIMITS.signed_generals ? ['om'] : ['om', 'sm'],
   textOf: (alg) => t(`control-messages.${alg}`),
   change(alg) {
     let depth = Math.min(m, DEPTH_MAX[alg]);

@@ -4,6 +4,7 @@
 
 import { bisectRight, range, sort } from 'd3-array';
 import { groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
+import { readCell } from '../../trace/decode.js';
 import { memoize, memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
 
@@ -22,6 +23,11 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  * @property {number} height  0 for the genesis block
  * @property {number} miner
  * @property {number} tick
+ * @property {boolean} isByAttacker whether the miner was an attacker when it mined the block
+ * @property {boolean} isHeadStart whether this is the free block that a double spender starts with
+ * @property {number | null} winEvent the event `win`, if the schedule chose the block's winner
+ * @property {number | null} secretUntil if the block was mined in secret, the tick of its
+ *   publication, or Infinity if it stays secret
  * @property {import('../gossip/messages.js').Version[]} payments
  */
 /** @typedef {{block: number, value: number}} Placement  a block that contains a payment */
@@ -116,7 +122,7 @@ const buildChain = memoizeWeak((trace) => {
  * @param {Trace} trace
  * @returns {{blocks: Block[], positions: Map<number, number>}}
  */
-function growTree({ blocks: table, block_payments: payments }) {
+function growTree({ blocks: table, block_payments: payments, messages }) {
   const order = sort(
     range(table.length),
     (entry) => table.tick[entry],
@@ -133,6 +139,12 @@ function growTree({ blocks: table, block_payments: payments }) {
       height: table.height[entry],
       miner: table.miner[entry],
       tick: table.tick[entry],
+      isByAttacker: table.attacker[entry] === 1,
+      isHeadStart: table.head_start[entry] === 1,
+      winEvent: readCell(table.win, entry),
+      secretUntil: table.secret[entry]
+        ? (messages.queued[table.publication[entry]] ?? Infinity)
+        : null,
       payments: range(from, from + table.count[entry]).map((row) => ({
         payment: payments.payment[row],
         value: payments.value[row],

@@ -31,7 +31,7 @@ export function blockName(run, id) {
 
 /**
  * @param {Run} run
- * @param {number | null} id
+ * @param {number | null} [id]
  */
 function blockText(run, id) {
   const name = blockName(run, id ?? -1);
@@ -63,8 +63,8 @@ export const details = {
 /** @type {NonNullable<AlgorithmUi['event']>} */
 export function event(run, event) {
   const { id, kind, message } = event;
-  // The block of a chosen winner is mined in the next event.
-  const about = kind === 'win' ? run.trace.events.about[id + 1] : event.about;
+  const about =
+    kind === 'win' ? chainOf(run).blocks.find(({ winEvent }) => winEvent === id)?.id : event.about;
   const words = gossip.event(run, event);
   const isBlock = ABOUT_BLOCK.includes(message === null ? kind : kindOf(run.trace, message));
   return isBlock ? { ...words, args: { ...words.args, block: blockText(run, about) } } : words;

@@ -4,7 +4,7 @@
 import { bisectLeft } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
 import { axis } from '../../store/controls.js';
-import { hasMoves } from '../../store/fault-schedule.js';
+import { MINER_ACTIONS } from '../../store/fault-schedule.js';
 import { attackerPower } from './controls.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -78,7 +78,7 @@ export function manyRuns(parsed) {
     blocksFor,
   );
   // Theory assumes that chance chooses the winners, and that attackers follow their strategy.
-  const hasTheory = !hasMoves(values.schedule);
+  const hasTheory = !parsed.schedule.some(({ kind }) => MINER_ACTIONS.includes(kind));
   if (!hasTheory) delete confirmations.note;
   const shared = { fixedSettings: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
   if (faulty.length === 0 && values.client === 'conflicting') {

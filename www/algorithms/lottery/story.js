@@ -54,10 +54,14 @@ export function speedAt(run, tick) {
  */
 function minersText(run) {
   const { header } = run.trace;
-  const { ids, share, isRelay, chosen } = minersOf(run);
+  const { ids, share, isRelay } = minersOf(run);
   const count = tFor(header, 'story-participants', { n: ids.length });
   const attackers = ids.filter((node) => run.index.faults.faulty(0, node));
-  const rule = t(chosen.size > 0 ? 'blocks-legend' : 'story-lottery');
+  const rule = t(
+    chainOf(run).blocks.some(({ winEvent }) => winEvent !== null)
+      ? 'blocks-legend'
+      : 'story-lottery',
+  );
   if (attackers.length === 0) return joinSentences(rule, count);
   const isPool = attackers.some((node) => isRelay(0, node));
   const kind = isPool ? 'pool' : attackers.length > 1 ? 'rivals' : 'attacker';
@@ -86,10 +90,9 @@ const neverPublishesText = ({ trace }) =>
  * @returns {Entry[]}
  */
 function chainEntries(run, chain) {
-  const { secrets, isSecret, isHeadStart } = minersOf(run);
-  const secret = chain.blocks.filter(({ position }) => secrets.has(position));
-  const kept = secret.filter(({ tick, position }) => isSecret(tick, position));
-  const open = chain.blocks.filter(({ position }) => !secrets.has(position));
+  const secret = chain.blocks.filter(({ secretUntil }) => secretUntil !== null);
+  const kept = secret.filter(({ tick, secretUntil }) => tick < Number(secretUntil));
+  const open = chain.blocks.filter(({ secretUntil }) => secretUntil === null);
   const name = nodePhraseFor(run.trace.header);
   /** @type {(block: Block, id: string) => Entry} */
   const mined = ({ tick, position, miner }, id) => ({
@@ -100,7 +103,7 @@ function chainEntries(run, chain) {
   return [
     ...kept
       .slice(0, 1)
-      .map((one) => mined(one, isHeadStart(one) ? 'story-block.given' : 'story-block.secret')),
+      .map((one) => mined(one, one.isHeadStart ? 'story-block.given' : 'story-block.secret')),
     ...open.slice(0, 1).map((one) => mined(one, 'story-block')),
     ...forkEntries(run, chain, open),
     ...switchEntries(run, ({ node }) => !run.trace.header.faulty.includes(node)),
@@ -143,8 +146,8 @@ function forkEntries(run, chain, open) {
  * @returns {Entry[]}
  */
 function publicationEntries(run, chain, secret) {
-  const { secrets, publicTip } = minersOf(run);
-  const byTick = groupBy(secret, ({ position }) => secrets.get(position) ?? Infinity);
+  const { publicTip } = minersOf(run);
+  const byTick = groupBy(secret, ({ secretUntil }) => Number(secretUntil));
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick, blocks }) => blocks[0].tick < tick && tick < Infinity)
     .sort(earlierFirst);
@@ -295,10 +298,9 @@ function settlementEntries(run) {
  * @returns {string | false} false while the public chain is empty
  */
 export function attackersShareText(run, chain, tick) {
-  const { publicTip, isOfAttacker } = minersOf(run);
-  const tip = publicTip(tick);
+  const tip = minersOf(run).publicTip(tick);
   const blocks = chain.blocks.filter(({ position }) => chain.isAncestorOrSelf(position, tip));
-  const count = blocks.filter(isOfAttacker).length;
+  const count = blocks.filter((block) => block.isByAttacker).length;
   return blocks.length > 0 && t('blocks-share', { count, all: blocks.length });
 }
 
@@ -330,8 +332,7 @@ function chainsText(run) {
 
   const isAgreed = run.report.verdict.same_chain === 'held';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
-  const { secrets, isSecret } = minersOf(run);
-  const count = [...secrets.keys()].filter((position) => isSecret(ticks, position)).length;
+  const count = chain.blocks.filter(({ secretUntil }) => secretUntil === Infinity).length;
   const share = byzantine.length > 0 && !ledger && attackersShareText(run, chain, ticks);
   const entries = ledger?.entries(ticks) ?? [];
   const diverted = entries.filter((entry) => entry.isDiverted).length;

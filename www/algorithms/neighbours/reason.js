@@ -20,7 +20,7 @@ import { lastTurn, notesOn, timesOf } from './turns.js';
  * @param {number} id a message
  * @returns {Vote}
  */
-export const voteIn = ({ trace: { messages } }, id) => ({
+const voteIn = ({ trace: { messages } }, id) => ({
   from: messages.from[id],
   value: messages.value[id],
 });

@@ -149,7 +149,7 @@ export function createChangeControl(store, client, { afterEdits }) {
     const requestedChanges = parsed && computeChanges(parsed);
     if (!requestedChanges) return null;
     const lies = KEYS_THAT_RESET_LIES.some((key) => key in requestedChanges)
-      ? withoutLies(parsed.scenario)
+      ? withoutLies(parsed)
       : {};
     const changes = {
       ...lies,

@@ -21,8 +21,9 @@ export const NAME_MAX = 32;
 
 /**
  * Groups votes by the value that they are for.
- * @param {Vote[]} votes
- * @returns {[number, Vote[]][]} the votes grouped by value, the largest group first
+ * @template {Pick<Vote, 'value'>} T
+ * @param {T[]} votes
+ * @returns {[number, T[]][]} the votes grouped by value, the largest group first
  */
 export const groupByValue = (votes) =>
   sort(

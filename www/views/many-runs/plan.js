@@ -97,11 +97,12 @@ const variedKeys = ({ key, tiedSettings, values }) => [
  * @param {ParsedScenario} parsed
  * @param {string[]} keys the keys that the sweep varies
  */
-function withoutSizeSettings(scenario, { n, faulty }, keys) {
+function withoutSizeSettings(scenario, parsed, keys) {
+  const { n, faulty } = parsed;
   const params = parseParams(scenario);
   const isRandom = params.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
   const isListed = isRandom && params.faulty !== 'random' && !keys.includes('t');
-  return withParams(withoutSize(withParams(scenario, withoutLies(scenario))), {
+  return withParams(withoutSize(withParams(scenario, withoutLies(parsed))), {
     schedule: null,
     t: faulty.length || null,
     faulty: isRandom && (faulty.length > 0 || keys.includes('t')) ? 'random' : null,

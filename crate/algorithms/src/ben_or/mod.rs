@@ -12,6 +12,7 @@
 
 mod node;
 mod params;
+mod trace_tables;
 
 pub use node::{BenOrNode, nodes};
 pub use params::{BenOrConfig, Coin, Variant};
@@ -83,11 +84,17 @@ impl Protocol for BenOr {
     }
 
     fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        let mut engine = Engine::new(scenario.setup(record), nodes(scenario));
+        let mut nodes = nodes(scenario);
+        if record == Record::Everything {
+            for node in &mut nodes {
+                node.log = Some(Box::default());
+            }
+        }
+        let mut engine = Engine::new(scenario.setup(record), nodes);
         if scenario.config::<BenOrConfig>().variant == Variant::Course {
             engine.end_when_all_decided(scenario.n);
         }
-        Box::new(EngineRun { engine, judge, report, columns: |_, _| Vec::new() })
+        Box::new(EngineRun { engine, judge, report, columns: trace_tables::columns })
     }
 
     fn theorem(&self) -> Option<Theorem> {

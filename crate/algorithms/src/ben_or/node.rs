@@ -5,6 +5,7 @@
 //! still running. This way no node waits forever, and the run ends once all have decided.
 
 use super::params::{BenOrConfig, Coin, Variant};
+use super::trace_tables::ProposalLog;
 use crate::neighbours::{Vote, VoteCounts};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Alphabet;
@@ -46,6 +47,9 @@ pub struct BenOrNode {
     /// Whether the node has stopped sending, because it has decided and no other node needs its
     /// messages.
     silent: bool,
+    /// The proposals that the node has counted, for the page. `None` unless the full trace is
+    /// recorded.
+    pub(super) log: Option<Box<ProposalLog>>,
 }
 
 /// The nodes of a scenario, by id.
@@ -66,6 +70,7 @@ pub fn nodes(scenario: &Scenario) -> Vec<BenOrNode> {
         heard: BTreeMap::new(),
         decided: None,
         silent: false,
+        log: None,
     };
     (0..scenario.n).map(node).collect()
 }
@@ -92,6 +97,11 @@ impl Node for BenOrNode {
     }
 
     fn receive(&mut self, from: NodeId, vote: Vote, cx: &mut Context<Vote>) {
+        if let Some(log) = &mut self.log
+            && from != self.me
+        {
+            log.add_message();
+        }
         let key = vote.key();
         let index = (key.round(), key.phase());
         if index < (self.round, self.phase) || self.is_out_of_rounds() {
@@ -104,6 +114,11 @@ impl Node for BenOrNode {
             return;
         }
         received.values.push(vote.value());
+        if let Some(log) = &mut self.log
+            && key.phase() == 2
+        {
+            log.add_proposal(key.round(), vote.value(), from == self.me);
+        }
         if std::mem::take(&mut self.silent) {
             self.send(self.value, cx);
         }

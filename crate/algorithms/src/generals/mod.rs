@@ -28,7 +28,7 @@ mod trace_tables;
 
 pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
 pub use general::{General, OralMessage, generals, rounds};
-pub use params::{OmConfig, Order, Rule, order};
+pub use params::{OmConfig, Order, Rule, SIGNED_DEPTH_MAX, SIGNED_GENERALS_MAX, order};
 pub use report::{GeneralsExtension, RuleOutcome};
 pub use report_tree::{Level, ReportTree, report_tree};
 pub use signed::{SignedExtension, SignedMessages};

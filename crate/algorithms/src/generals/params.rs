@@ -92,9 +92,9 @@ choice! {
 const ORAL_GENERALS_MAX: u64 = 1_000;
 /// The maximum number of generals in SM(m). That many send almost a million messages if each
 /// passes on both orders.
-const SIGNED_GENERALS_MAX: u64 = 700;
+pub const SIGNED_GENERALS_MAX: u64 = 700;
 /// The greatest m of SM(m): a path has room for the commander and this many lieutenants.
-const SIGNED_DEPTH_MAX: u64 = HOPS_MAX as u64 - 1;
+pub const SIGNED_DEPTH_MAX: u64 = HOPS_MAX as u64 - 1;
 
 /// The parameters of OM(m).
 #[rustfmt::skip]

@@ -45,6 +45,8 @@ pub(super) struct Miner {
     /// `secret_blocks`, it is filled only if the full trace is recorded.
     pub(super) tips: Vec<Tip>,
     pub(super) secret_blocks: Vec<BlockId>,
+    /// The block that a double spender gets for free when it starts.
+    pub(super) head_start: Option<BlockId>,
 }
 
 impl BlockProducer for Miner {
@@ -117,6 +119,7 @@ impl Miner {
             attack: Attack::default(),
             tips: Vec::new(),
             secret_blocks: Vec::new(),
+            head_start: None,
         };
         miner.choose_policy(0, !scenario.is_honest(me));
         miner

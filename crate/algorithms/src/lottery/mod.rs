@@ -107,7 +107,7 @@ impl Protocol for Lottery {
         engine.end_at_message_limit();
         let columns = |scenario: &Scenario, engine: &Engine| {
             let mut columns = gossip::trace_tables::columns(scenario, engine);
-            columns.extend(trace_tables::columns(engine));
+            columns.extend(trace_tables::columns(scenario, engine));
             columns
         };
         Box::new(EngineRun { engine, judge: properties::judge, report: report::report, columns })

@@ -1,20 +1,21 @@
 //! The tables that a lottery adds to an encoded trace: each miner's power, the block that it mines
-//! on, the secret blocks, and the merchant's sales. Each row is valid from its tick on. The row of
-//! a secret block refers to the message that published it.
+//! on, and the merchant's sales. Each of these rows is valid from its tick on. A lottery also adds
+//! columns to the table `blocks`, which say how each block was won and whether it was kept secret.
 
 use super::ending::Miners;
 use super::miner::Miner;
 use super::records::Tip;
-use crate::gossip::ledger::{self, BlockId};
+use crate::gossip::ledger::{self, BlockId, creator};
+use bivouac_protocol::Scenario;
 use bivouac_protocol::encode::{Cells, NamedColumn, column};
 use bivouac_sim::MILLION;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::sorting::collect_map;
-use bivouac_sim::trace::{NONE, Outcome, Trace};
+use bivouac_sim::trace::{EventKind, NONE, Outcome, Trace};
 use std::collections::BTreeMap;
 
 /// Builds the columns of the lottery's tables. Empty if the run has no miners.
-pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
+pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
     let miners: Vec<&Miner> = Miners { engine }.all().collect();
     let Some(lottery) = miners.first().map(|miner| &miner.lottery) else { return Vec::new() };
@@ -38,18 +39,64 @@ pub(crate) fn columns(engine: &Engine) -> Vec<NamedColumn<'static>> {
         ("sales", "paid", Cells::U8(column(sales, |sale| sale.is_paid.into()))),
         ("sales", "head", Cells::U32(column(sales, |sale| sale.head))),
     ];
-    columns.extend(secrets(&miners, trace));
+    columns.extend(origin_columns(scenario, &miners, trace));
+    columns.extend(secrecy_columns(&miners, trace));
     columns
 }
 
-/// The table of the blocks that were mined in secret.
-fn secrets(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 2] {
-    let blocks: Vec<BlockId> = miners.iter().flat_map(|it| &it.secret_blocks).copied().collect();
-    let published = publications(trace);
-    let message = |id: &BlockId| published.get(id).copied().unwrap_or(NONE);
+/// The columns of `blocks` that say how each block came about: whether its miner was an `attacker`
+/// at that moment, whether it is the `head_start` of a double spend, and the event `win` if the
+/// schedule chose the winner.
+fn origin_columns(
+    scenario: &Scenario,
+    miners: &[&Miner],
+    trace: &Trace,
+) -> [NamedColumn<'static>; 3] {
+    let events = trace.events();
+    let mut is_attacker: Vec<bool> = (0..scenario.n).map(|it| !scenario.is_honest(it)).collect();
+    let (mut attacker, mut head_start, mut win) = (Vec::new(), Vec::new(), Vec::new());
+    // The table has one row for each event `mine`, in the same order.
+    for (kind, event) in trace.events_of(&[EventKind::CORRUPT, EventKind::RESTORE, ledger::MINE]) {
+        let node = events.node[event] as usize;
+        if kind != ledger::MINE {
+            is_attacker[node] = kind == EventKind::CORRUPT;
+            continue;
+        }
+        attacker.push(is_attacker[node].into());
+        head_start.push((miners[node].head_start == Some(events.subject_id[event])).into());
+        let cause = events.cause[event];
+        let is_chosen = events.kind.get(cause as usize) == Some(&EventKind::WIN.0);
+        win.push(if is_chosen { cause } else { NONE });
+    }
     [
-        ("secrets", "message", Cells::U32(column(&blocks, message))),
-        ("secrets", "block", Cells::U32(blocks.into())),
+        ("blocks", "attacker", Cells::U8(attacker.into())),
+        ("blocks", "head_start", Cells::U8(head_start.into())),
+        ("blocks", "win", Cells::U32(win.into())),
+    ]
+}
+
+/// The columns of `blocks` that say whether each block was mined in `secret` and, if so, which
+/// message was its `publication`. That cell is empty for a block that stays secret.
+fn secrecy_columns(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 2] {
+    let first_messages = publications(trace);
+    let blocks = ledger::blocks(trace);
+    let mut secrets = BTreeMap::new();
+    for (tick, block) in &blocks {
+        let miner = miners[creator(block.id) as usize];
+        if miner.secret_blocks.binary_search(&block.id).is_ok() {
+            secrets.insert(block.id, first_messages.get(&block.id).copied().unwrap_or(NONE));
+        } else if let Some(&message) = secrets.get(&block.parent)
+            && (message == NONE || *tick <= trace.messages().queued.at(message as usize))
+        {
+            // An attacker that becomes honest keeps mining on its secret chain, so its new blocks
+            // are secret until that chain is published.
+            secrets.insert(block.id, message);
+        }
+    }
+    let cells = column(&blocks, |(_, block)| secrets.get(&block.id).copied());
+    [
+        ("blocks", "secret", Cells::U8(column(&cells, |it| it.is_some().into()))),
+        ("blocks", "publication", Cells::U32(column(&cells, |it| it.unwrap_or(NONE)))),
     ]
 }
 

@@ -27,6 +27,7 @@ mod voter;
 pub use params::{Stop, Update, VoteRule, VotingConfig};
 use report::MEASURES;
 pub use ties::Tie;
+pub(crate) use trace_tables::received_messages;
 pub use vote_counts::VoteCounts;
 pub use voter::{Vote, Voter, voters};
 

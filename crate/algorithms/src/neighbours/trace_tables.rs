@@ -16,10 +16,7 @@ use bivouac_sim::trace::{EventKind, NONE, Trace};
 /// `turns.ballots` gives.
 pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
-    let mut received = vec![Vec::new(); scenario.n as usize];
-    for (_, event) in trace.events_of(&[EventKind::ARRIVE]) {
-        received[trace.events().node[event] as usize].push(trace.events().message[event]);
-    }
+    let received = received_messages(scenario, trace);
     let mut turns = Vec::new();
     let mut starts = Vec::new();
     let mut messages = Vec::new();
@@ -36,6 +33,15 @@ pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
     columns.push(("turns", "ballots", Cells::U32(starts.into())));
     columns.push(("ballots", "message", Cells::U32(messages.into())));
     columns
+}
+
+/// For each node, the messages that it has received from other nodes, in the order of arrival.
+pub(crate) fn received_messages(scenario: &Scenario, trace: &Trace) -> Vec<Vec<u32>> {
+    let mut received = vec![Vec::new(); scenario.n as usize];
+    for (_, event) in trace.events_of(&[EventKind::ARRIVE]) {
+        received[trace.events().node[event] as usize].push(trace.events().message[event]);
+    }
+    received
 }
 
 /// Builds the columns of the table `turns`, which has one row for each time that a node counted its

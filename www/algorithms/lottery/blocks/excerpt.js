@@ -2,6 +2,7 @@
 
 import { max, range, sort } from 'd3-array';
 import { t } from '../../../i18n/index.js';
+import LIMITS from '../../../pkg/limits.json' with { type: 'json' };
 import { nodePhrase, timeText } from '../../../ui/names.js';
 import { chainOf } from '../chain.js';
 import { minersOf } from '../miners.js';
@@ -9,8 +10,8 @@ import { minersOf } from '../miners.js';
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Block } from '../chain.js' */
 
-/** The core computes no hashes above this height (`HEIGHT_MAX` in proof_of_work.rs). */
-export const HEIGHT_MAX = 1000;
+/** The core computes no hashes above this height. */
+export const HEIGHT_MAX = LIMITS.hashed_height;
 /** How many consecutive heights are shown, and how many blocks of each. */
 const HEIGHTS = 3;
 const RIVALS = 2;

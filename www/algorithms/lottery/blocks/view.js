@@ -12,7 +12,6 @@ import { dropDown, options } from '../../../ui/fields.js';
 import { defineView, onValue } from '../../../ui/view.js';
 import { noRunNote } from '../../../views/placeholder.js';
 import { chainOf } from '../chain.js';
-import { minersOf } from '../miners.js';
 import { BlockCopy, commandFor, NONCE_MAX } from './copy.js';
 import { excerptOf, HEIGHT_MAX, labelsOf, shortHash } from './excerpt.js';
 
@@ -172,7 +171,7 @@ export function blocksView(store, run, copy) {
 const changesUntil = (run, now) =>
   run &&
   chainOf(run).countMinedUntil(now) +
-    [...minersOf(run).secrets.values()].filter((tick) => tick <= now).length;
+    chainOf(run).blocks.filter(({ secretUntil }) => (secretUntil ?? Infinity) <= now).length;
 
 /**
  * The user's copy of each run, by its digest. The edits so survive another tab, another step of a

@@ -9,7 +9,6 @@ import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { GENESIS } from '../chain.js';
-import { minersOf } from '../miners.js';
 import { versionLetter } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
 import { shop } from './figures.js';
@@ -86,11 +85,11 @@ export function drawChip(pen, tree, position, box) {
  * @returns {string} `honest`, `stale`, `secret` or `attacker`, which is the suffix of the block's
  *   style names
  */
-function kindOf({ scene, chain, isStale, isSecret }, position) {
+function kindOf({ chain, isStale, isSecret }, position) {
   if (position === GENESIS) return 'honest';
   if (isStale(position)) return 'stale';
   if (isSecret(position)) return 'secret';
-  return minersOf(scene.run).isOfAttacker(chain.blocks[position]) ? 'attacker' : 'honest';
+  return chain.blocks[position].isByAttacker ? 'attacker' : 'honest';
 }
 
 /**

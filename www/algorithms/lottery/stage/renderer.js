@@ -88,12 +88,13 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
   const { chain, mined, teams, winner, purchase, isSecret, isStale } = placeTree(frame);
-  const { secrets, isMining } = minersOf(frame.run);
+  const { isMining } = minersOf(frame.run);
   // Nobody builds on the blocks of a chosen winner without power, so they may look stale at once.
-  const hasSecret = [...secrets.keys()].some((position) => {
-    const { tick, miner } = chain.blocks[position];
-    return isMining(tick, miner) || (tick <= frame.now && isSecret(position) && !isStale(position));
-  });
+  const hasSecret = chain.blocks.some(
+    ({ position, tick, miner, secretUntil }) =>
+      secretUntil !== null &&
+      (isMining(tick, miner) || (tick <= frame.now && isSecret(position) && !isStale(position))),
+  );
   const hasStar = form && winner !== undefined && (form === 'dots' || isMining(frame.now, winner));
   const hasStale =
     frame.run.report.measures.forks > 0 && mined.findLast(({ position }) => isStale(position));

@@ -43,14 +43,12 @@ const DEEP = 4;
  */
 export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = chainOf(run);
-  const { secrets } = minersOf(run);
   /** @type {number[]} */
   const lanes = [];
   const byHeight = groupBy(blocks, ({ height }) => height);
-  for (const { position, parent, height } of blocks) {
-    const secret = secrets.has(position);
+  for (const { position, parent, height, secretUntil } of blocks) {
     const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
-    lanes[position] = freeLane(lanes[parent] ?? 0, secret, taken);
+    lanes[position] = freeLane(lanes[parent] ?? 0, secretUntil !== null, taken);
   }
   const [lowest = 0, highest = 0] = extent([0, ...lanes]);
   return {
@@ -108,7 +106,7 @@ export function treeOf(scene) {
   const lanes = lanesOf(scene.run);
   const mined = chain.blocks.slice(0, chain.countMinedUntil(scene.now));
   const teams = teamsOf(scene);
-  const { isSecret, isHeadStart, chosen, publicTip } = minersOf(scene.run);
+  const { isSecret, publicTip } = minersOf(scene.run);
   const best = publicTip(scene.now);
   const tips = [...teams.map(({ tip }) => tip), best];
   const purchase = purchaseOf(scene);
@@ -121,9 +119,7 @@ export function treeOf(scene) {
     purchase,
     best,
     /** The miner that was chosen or drawn as the latest winner, if any. */
-    winner: mined.findLast(
-      (block) => chosen.has(block.id) || (block.tick > 0 && !isHeadStart(block)),
-    )?.miner,
+    winner: mined.findLast((block) => !block.isHeadStart)?.miner,
     /** The blocks that must stay visible, the most important first. */
     pinned: [tips[0], purchase?.block ?? best, ...tips, ...pinnedBlocks(scene, purchase), highest],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),

@@ -93,6 +93,7 @@ impl Miner {
         self.choose_policy(cx.now, self.policy != MinerPolicy::Publish);
         if self.policy == MinerPolicy::Private {
             self.extend_private_chain(Vec::new(), cx);
+            self.head_start = Some(self.attack.tip());
         }
     }
 
