@@ -6,7 +6,7 @@ import { indexTrace } from '../../www/trace/trace-index.js';
 import { decode } from '../../www/trace/decode.js';
 import { run } from '../page/support/core.js';
 import { openView } from './support/panel.js';
-import { camps } from '../../www/algorithms/generals/stage/renderer.js';
+import { campRenderer } from '../../www/algorithms/generals/stage/renderer.js';
 import { sceneAt } from '../page/support/stage.js';
 
 const SEVEN = 'v=2&alg=om&n=7&t=2&rule=flat';
@@ -38,7 +38,7 @@ async function staged(page) {
   const index = indexTrace(trace);
   const box = await page.locator('.stage-canvas').boundingBox();
   const { width = 0, height = 0 } = box ?? {};
-  const layout = camps.layOut(sceneAt({ trace, index }), { width, height });
+  const layout = campRenderer.layOut(sceneAt({ trace, index }), { width, height });
   const spot = (/** @type {number} */ id, /** @type {number} */ tick) => {
     const { from, to, departed, arrived } = trace.messages;
     const share = (tick - departed[id]) / Math.max(1, arrived[id] - departed[id]);

@@ -12,7 +12,7 @@ import { DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/mod
 import { reportTree, run as compute } from './support/core.js';
 import { eventAt } from '../../www/views/story/step.js';
 import { load, storyTexts } from './support/store.js';
-import { queriesOf } from '../../www/algorithms/gossip/queries.js';
+import { gossipQueries } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
@@ -104,7 +104,7 @@ const idOf = ({ client, counter }) => `${client}_${counter}`;
  */
 function compareTable(known, tick, core, items) {
   const model = tableModel(known, tick, DEFAULT_TABLE);
-  model.heads.forEach(({ payment, made }, column) => {
+  model.columnHeads.forEach(({ payment, made }, column) => {
     if (!made) return;
     const inputs = core.get(idOf(payment)) ?? new Array(items.nodeCount).fill(null);
     model.rows.forEach(({ node, cells }) => {
@@ -119,11 +119,15 @@ function compareTable(known, tick, core, items) {
     const falses = inputs
       .filter((one) => one === 'a' || one === 'b')
       .filter((one) => one !== record).length;
-    assert.equal(model.heads[column].falses, falses, `column of ${payment.counter} at ${tick}`);
+    assert.equal(
+      model.columnHeads[column].wrongCount,
+      falses,
+      `column of ${payment.counter} at ${tick}`,
+    );
   });
   for (const name of core.keys()) {
     assert.ok(
-      model.heads.some(({ payment, made }) => made && idOf(payment) === name),
+      model.columnHeads.some(({ payment, made }) => made && idOf(payment) === name),
       name,
     );
   }
@@ -132,7 +136,7 @@ function compareTable(known, tick, core, items) {
 NETWORKS.forEach((text, position) => {
   test(`what the table says of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
-    const items = queriesOf(known).payments;
+    const items = gossipQueries(known).payments;
     const until = known.trace.header.ticks;
     const roll = dice(position + 11);
     let settled = 0;

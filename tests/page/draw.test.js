@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { canvasPen } from '../../www/draw/canvas.js';
-import { banner, tents } from '../../www/algorithms/generals/stage/figures.js';
+import { drawBanner, drawTents } from '../../www/algorithms/generals/stage/figures.js';
 import { arrangeCamps } from '../../www/algorithms/generals/stage/layout.js';
 import '../../www/algorithms/generals/pen-styles.js';
 import { LIGHT, readPalette } from '../../www/draw/palette.js';
@@ -116,8 +116,8 @@ test('the palette takes the colours of the page, and defaults for missing ones',
 test('an SVG has presentation attributes, no style attribute, and its text as text', () => {
   const { pen, tree } = svgPen({ width: 100, height: 80 }, LIGHT);
   pen.group({ x: 50, y: 60, scale: 0.5, data: { node: 3 } }, () => {
-    tents(pen, 'tents');
-    banner(pen, 'r', 0.5);
+    drawTents(pen, 'tents');
+    drawBanner(pen, 'r', 0.5);
   });
   pen.text('<b> & "co"', 1, 2, 'name');
   const text = serialize(tree);

@@ -11,7 +11,7 @@ import { LONG } from './support/long.js';
 import { scenarios } from './support/scenarios.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
 import { parseParams, withParams } from '../../www/trace/scenario.js';
-import { queriesOf } from '../../www/algorithms/gossip/queries.js';
+import { gossipQueries } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { GeneralsExtension, RunReport } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
@@ -97,7 +97,7 @@ test('with 3m generals, traitors who say retreat break validity and never agreem
 test('p2psimpy’s network: 25 nodes, a client with five or six ties, 21 items in 5.2 s', () => {
   const trace = traceOf(scenarios().get('crash-gossip') ?? '');
   assert.deepEqual([trace.header.n, trace.header.clients], [26, 1]);
-  const { list } = queriesOf({ trace }).payments;
+  const { list } = gossipQueries({ trace }).payments;
   assert.deepEqual(
     list.map(({ tick }) => tick),
     Array.from({ length: 21 }, (_, i) => 1_000_000 + 200_000 * i),

@@ -51,12 +51,12 @@ import { literalOf, sentValue, valueCode } from '../trace/votes.js';
  * @param {Run} run
  * @param {number} message
  */
-export function scheduleNameOf({ trace, index }, message) {
+export function messageScheduleName({ trace, index }, message) {
   const { from, to } = trace.messages;
   let count = 0;
   for (let id = 0; id <= message; id++) {
-    const same = from[id] === from[message] && to[id] === to[message];
-    if (same && !index.faults.isExtra(id)) count += 1;
+    const isSameLink = from[id] === from[message] && to[id] === to[message];
+    if (isSameLink && !index.faults.isExtra(id)) count += 1;
   }
   return `${from[message]}-to-${to[message]}-msg-${count}`;
 }
@@ -66,9 +66,9 @@ export function scheduleNameOf({ trace, index }, message) {
  * @param {Fault} fault
  * @returns {string} the schedule entry for the fault, in the syntax of docs/scenarios.md
  */
-function entryOf({ run, now }, fault) {
+function formatEntry({ run, now }, fault) {
   if ('message' in fault) {
-    const entry = `${fault.kind}-${scheduleNameOf(run, fault.message)}`;
+    const entry = `${fault.kind}-${messageScheduleName(run, fault.message)}`;
     if (fault.kind === 'alter') {
       const name = String(fault.value);
       if (literalOf(name)) return `${entry}(value=${literalOf(name)})`;
@@ -109,7 +109,7 @@ export function withoutLies({ schedule, values }, node) {
  * and all lies of the nodes that are Byzantine now.
  * @param {RunMoment} moment
  */
-const keptEntries = ({ run, now }) =>
+const survivingEntries = ({ run, now }) =>
   entryTexts(
     (run.report.schedule ?? []).filter(
       ({ ms, lie }) =>
@@ -124,13 +124,13 @@ export const MINER_ACTIONS = ['win', 'publish'];
  * A fault that the user adds at the end of a run normally applies from the start. These kinds
  * instead apply at the end, and make the run continue.
  */
-const CONTINUING = ['heal', 'restart', 'request', ...MINER_ACTIONS];
+const CONTINUING_KINDS = ['heal', 'restart', 'request', ...MINER_ACTIONS];
 
 /**
  * Whether the playhead is at the end of the run.
  * @param {RunMoment} moment
  */
-export const isOver = ({ run, now }) => now >= run.trace.header.ticks;
+export const isAtEnd = ({ run, now }) => now >= run.trace.header.ticks;
 
 /**
  * Returns the tick at which a fault that the user adds takes effect. That is normally the playhead.
@@ -139,11 +139,11 @@ export const isOver = ({ run, now }) => now >= run.trace.header.ticks;
  * @param {RunMoment} moment
  * @param {FaultSubject} fault
  */
-export function tickFor(moment, fault) {
+export function effectiveTick(moment, fault) {
   const { run, now } = moment;
   if (fault.message !== undefined)
     return isInTransit(run, fault.message, now) ? now : run.trace.messages.queued[fault.message];
-  return isOver(moment) && !CONTINUING.includes(fault.kind) ? 0 : now;
+  return isAtEnd(moment) && !CONTINUING_KINDS.includes(fault.kind) ? 0 : now;
 }
 
 /**
@@ -152,7 +152,7 @@ export function tickFor(moment, fault) {
  * @returns {number}
  */
 const countDropped = (moment) =>
-  (moment.run.report.schedule?.length ?? 0) - keptEntries(moment).length;
+  (moment.run.report.schedule?.length ?? 0) - survivingEntries(moment).length;
 
 /**
  * Adds a fault at the playhead, and returns the edited scenario.
@@ -164,13 +164,14 @@ export function addFault(moment, fault) {
   const { run, scenario, now } = moment;
   const { from, to } = run.trace.messages;
   const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
-  const tick = tickFor(moment, fault);
+  const tick = effectiveTick(moment, fault);
   const latest = { ...moment, now: Math.max(now, tick) };
-  const schedule = [...keptEntries(latest), entryOf({ ...moment, now: tick }, fault)];
+  const schedule = [...survivingEntries(latest), formatEntry({ ...moment, now: tick }, fault)];
   // If the run ended at its time limit, double the limit so that the run can continue. A
   // lottery that is idle long before its limit keeps it, because more time would add random wins.
   const { limit } = run.report;
-  const isAtLimit = isOver(moment) && CONTINUING.includes(fault.kind) && limit?.code === 'until';
+  const isAtLimit =
+    isAtEnd(moment) && CONTINUING_KINDS.includes(fault.kind) && limit?.code === 'until';
   const needsTime = isAtLimit && (!MINER_ACTIONS.includes(fault.kind) || 2 * now > tickOf(limit));
   return {
     text: withParams(scenario, {
@@ -224,13 +225,13 @@ export function removeFault({ run, scenario }, entry) {
  */
 export function nextCommand({ run: { index }, now }) {
   const letters = 'xyzpqrst';
-  const sent = index.faults.all
+  const usedCommands = index.faults.all
     .filter((fault) => fault.kind === 'request' && fault.tick <= now)
     .map(({ event }) => index.faults.detail(event)?.payload.slice(1, -1));
   for (let i = 0; ; i++) {
-    const lap = Math.floor(i / letters.length);
-    const command = letters[i % letters.length] + (lap === 0 ? '' : lap + 1);
-    if (!sent.includes(command)) return command;
+    const suffixNumber = Math.floor(i / letters.length);
+    const command = letters[i % letters.length] + (suffixNumber === 0 ? '' : suffixNumber + 1);
+    if (!usedCommands.includes(command)) return command;
   }
 }
 
@@ -284,7 +285,7 @@ export function toggleFaulty({ run, scenario, parsed }, node) {
  * @param {RunMoment} moment
  * @param {number} node
  */
-export function turnNow(moment, node) {
+export function toggleFaultyFromNow(moment, node) {
   const kind = moment.run.index.faults.faulty(moment.now, node) ? 'restore' : 'corrupt';
   return addFault(moment, { kind, node });
 }
@@ -362,7 +363,7 @@ export function setLies({ run, scenario }, node, targets, value) {
  */
 export function faultyMessages({ trace, index, report }, node) {
   const { messages, hops } = trace;
-  const chosen = new Set(report.schedule?.map(({ lie }) => lie?.target));
+  const chosenTargets = new Set(report.schedule?.map(({ lie }) => lie?.target));
   const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
   const groups = new Map();
@@ -375,13 +376,13 @@ export function faultyMessages({ trace, index, report }, node) {
     const key = (hops.length > 0 ? path : [round, phase, node]).join('-');
     const isSilent = recordedOutcome(trace, id) === 'withheld';
     const says = isSilent ? 'x' : (sentValue(trace, id) ?? 'x');
-    const which =
+    const selector =
       hops.length > 0 && round > 2
         ? `via-${key}`
         : `round-${round}${hasPhases ? `-phase-${phase}` : ''}`;
-    const target = `${node}-to-${to}-${which}`;
+    const target = `${node}-to-${to}-${selector}`;
     /** @type {MessageGroup} */
-    const empty = {
+    const newGroup = {
       key,
       tick: messages.queued[id],
       kinds: new Set(),
@@ -390,10 +391,10 @@ export function faultyMessages({ trace, index, report }, node) {
       path,
       lines: [],
     };
-    const group = groups.get(key) ?? empty;
+    const group = groups.get(key) ?? newGroup;
     // Skip duplicated and injected messages, which have no name of their own in the schedule.
     if (!index.faults.isExtra(id))
-      group.lines.push({ target, to, says, isChosen: chosen.has(target) });
+      group.lines.push({ target, to, says, isChosen: chosenTargets.has(target) });
     if (programKindOf(trace, id)) group.kinds.add(programKindOf(trace, id));
     groups.set(key, group);
   }

@@ -10,10 +10,10 @@ import { capitalize, t, tFor } from '../i18n/index.js';
 import {
   addFault,
   isInTransit,
-  isOver,
+  isAtEnd,
   removeFault,
-  scheduleNameOf,
-  tickFor,
+  messageScheduleName,
+  effectiveTick,
 } from '../store/fault-schedule.js';
 import { currentMoment, outdatedEdit } from '../store/commands/edits.js';
 import { allowsNodeActions, stepShows } from '../store/lesson-state.js';
@@ -70,7 +70,7 @@ export const applyFault = ({ run, editRun, dispatch }, fault) =>
     // A queued edit may have changed the message ids, so check that the id still means the same
     // message.
     const scheduleNameIn = (/** @type {Run} */ someRun) =>
-      'message' in fault && scheduleNameOf(someRun, fault.message);
+      'message' in fault && messageScheduleName(someRun, fault.message);
     if (scheduleNameIn(run) === scheduleNameIn(moment.run)) return addFault(moment, fault);
     dispatch(outdatedEdit());
     return null;
@@ -104,7 +104,7 @@ export const withNote = (label, note) =>
  * @param {FaultSubject} fault
  */
 export function timeNote(moment, fault) {
-  const tick = tickFor(moment, fault);
+  const tick = effectiveTick(moment, fault);
   if (tick === 0) return 'start';
   return tick === moment.now ? 'now' : 'sent';
 }
@@ -276,7 +276,7 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
  */
 export function canTimeOut(menu, node) {
   const { trace, index } = menu.run;
-  const now = isOver(menu) ? 0 : menu.now;
+  const now = isAtEnd(menu) ? 0 : menu.now;
   if (index.faults.crashed(now, node) || !hasTimers(trace)) return false;
   return !hasStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
 }
@@ -289,7 +289,7 @@ export function canTimeOut(menu, node) {
 function timeoutButtons(menu) {
   /** @param {number} node */
   function button(node) {
-    const note = isOver(menu) ? 'over' : canTimeOut(menu, node) ? 'now' : 'no-timer';
+    const note = isAtEnd(menu) ? 'over' : canTimeOut(menu, node) ? 'now' : 'no-timer';
     return html`<button data-timeout=${node} ?disabled=${note !== 'now'}
       @click=${() => applyFault(menu, { kind: 'timeout', node })}
       >${withNote(capitalize(menu.name(node)), note)}</button>`;

@@ -36,7 +36,7 @@ function troubles(page) {
 test('a network plays, and an item and a node can be chosen', async ({ page }) => {
   const wrong = troubles(page);
   const { report, net } = realIndex(CRASHES);
-  const third = net.wave(net.list[2].id);
+  const third = net.spread(net.list[2].id);
   const tick = (third?.tick ?? 0) + 400_000;
   await page.goto(`./#${CRASHES}&at=${tick}us`);
   await expect(page.locator('[data-digest]').first()).toHaveAttribute('data-digest', report.digest);

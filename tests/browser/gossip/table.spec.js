@@ -7,7 +7,7 @@ import { expect, test } from '../support/test.js';
 import { decode } from '../../../www/trace/decode.js';
 import { run } from '../../page/support/core.js';
 import { openView } from '../support/panel.js';
-import { queriesOf } from '../../../www/algorithms/gossip/queries.js';
+import { gossipQueries } from '../../../www/algorithms/gossip/queries.js';
 
 const NAMES = Array.from({ length: 26 }, (_, i) => i + 1).join(',');
 const GOSSIP =
@@ -63,14 +63,14 @@ const summed = (page) =>
 function counted(text, tick) {
   const trace = decode(run(text).buffer);
   const { events, header } = trace;
-  const { payment } = queriesOf({ trace }).payments;
-  const falses = new Array(header.n - header.clients).fill(0);
+  const { payment } = gossipQueries({ trace }).payments;
+  const wrongCount = new Array(header.n - header.clients).fill(0);
   for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
     if (header.kinds[events.kind[event]] !== 'store') continue;
     const made = payment(events.about[event]);
-    if (made && events.value[event] !== made.record) falses[events.node[event]]++;
+    if (made && events.value[event] !== made.record) wrongCount[events.node[event]]++;
   }
-  return falses;
+  return wrongCount;
 }
 
 test('the table follows the moment, and its sums are those of the rows', async ({ page }) => {
@@ -78,15 +78,15 @@ test('the table follows the moment, and its sums are those of the rows', async (
   await expect.poll(() => summed(page)).toEqual(counted(GOSSIP, 0));
   for (const share of [0.45, 0.8]) {
     const tick = await seek(page, share);
-    const falses = counted(GOSSIP, tick);
-    expect(Math.max(...falses)).toBeGreaterThan(0);
-    await expect.poll(() => summed(page)).toEqual(falses);
+    const wrongCount = counted(GOSSIP, tick);
+    expect(Math.max(...wrongCount)).toBeGreaterThan(0);
+    await expect.poll(() => summed(page)).toEqual(wrongCount);
   }
   const cells = page.locator('tr[data-row-of="0"] td[data-truth]');
   await expect(cells).toHaveCount(21);
-  const falses = page.locator('tr[data-row-of="0"] td[data-truth="false"]');
-  await expect(falses).toHaveCount((await summed(page))[0]);
-  await expect(falses.first()).toHaveText(/^A\s+False$/);
+  const wrongCount = page.locator('tr[data-row-of="0"] td[data-truth="false"]');
+  await expect(wrongCount).toHaveCount((await summed(page))[0]);
+  await expect(wrongCount.first()).toHaveText(/^A\s+False$/);
 });
 
 test('a cell shows what a node holds, and a click on a node’s header selects it', async ({
@@ -113,7 +113,7 @@ test('the stores of nodes 3 and 17 stand side by side', async ({ page }) => {
   await page.locator('.track[aria-disabled=false]').press('End');
   await page.locator('[data-choice="stores"]').click();
   const trace = decode(run(GOSSIP).buffer);
-  const items = queriesOf({ trace }).payments;
+  const items = gossipQueries({ trace }).payments;
   const stores = [2, 16].map((node) =>
     Array.from(items.arrivals(trace.header.ticks, node), (row) =>
       String(items.positionAt(row) + 1),

@@ -3,8 +3,8 @@
 
 import * as graph from '../../../www/algorithms/generals/graph/view.js';
 import { resultLine } from '../../../www/algorithms/generals/inbox.js';
-import { inboxContent } from '../../../www/algorithms/generals/reports.js';
-import { treePicture } from '../../../www/algorithms/generals/tree.js';
+import { inboxContent } from '../../../www/algorithms/generals/inbox-view.js';
+import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { DEFAULT_TABLE } from '../../../www/algorithms/gossip/table/model.js';
 import { view as paymentTable } from '../../../www/algorithms/gossip/table/view.js';
 import * as votes from '../../../www/algorithms/neighbours/diagram.js';
@@ -244,7 +244,7 @@ function paymentTablesIn(store, run) {
       table: { ...DEFAULT_TABLE, stage },
       names: [],
       change() {},
-      confirms: true,
+      hasConfirmations: true,
     };
     const markup = markupOf(paymentTable(state, run));
     const [table] = markup.match(/<table class="cells">.*?<\/table>/s) ?? [''];

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { forecast } from '../../../www/algorithms/generals/counts.js';
+import { forecastTable } from '../../../www/algorithms/generals/received-counts.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { plainText } from '../../../www/ui/values.js';
 import { verdicts } from '../../../www/views/verdicts.js';
@@ -71,7 +71,7 @@ test('the sentence, the flags, the table and the badges have the result of OM(m)
       text,
     );
 
-    const rows = markupOf(forecast(preview.parsed)).split('<th scope="row">').slice(1, n);
+    const rows = markupOf(forecastTable(preview.parsed)).split('<th scope="row">').slice(1, n);
     for (const row of rows.filter((_, i) => !faulty.includes(i + 1)))
       assert.match(row, new RegExp(`>${decision.toUpperCase()}</b></td></tr>`), text);
 

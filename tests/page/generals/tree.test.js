@@ -6,11 +6,14 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
-import { countsAt, forecast } from '../../../www/algorithms/generals/counts.js';
+import {
+  receivedCountsTable,
+  forecastTable,
+} from '../../../www/algorithms/generals/received-counts.js';
 import { inboxTable, resultLine } from '../../../www/algorithms/generals/inbox.js';
-import { reasonOf } from '../../../www/algorithms/generals/reason.js';
-import { inboxContent } from '../../../www/algorithms/generals/reports.js';
-import { shownLevels, treePicture } from '../../../www/algorithms/generals/tree.js';
+import { explainDecision } from '../../../www/algorithms/generals/reason.js';
+import { inboxContent } from '../../../www/algorithms/generals/inbox-view.js';
+import { shownLevels, treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { shownNode } from '../../../www/views/details/parts.js';
 import { parse, reportTree } from '../support/core.js';
@@ -158,17 +161,17 @@ test('the inbox has a row for each other general, and says what is a lie or miss
 });
 
 test('the table of all generals has the counts, and the decisions of both rules', () => {
-  const words = wordsOf(countsAt(load(SEVEN), Infinity));
+  const words = wordsOf(receivedCountsTable(load(SEVEN), Infinity));
   assert.match(words, / 1 10 \/ 16 R A 2 10 \/ 16 R A /);
-  assert.match(wordsOf(countsAt(load(SEVEN), 0)), / 1 0 \/ 0 — — /);
+  assert.match(wordsOf(receivedCountsTable(load(SEVEN), 0)), / 1 0 \/ 0 — — /);
   const run = load(SEVEN);
   const first =
     run.trace.events.time[run.trace.events.kind.indexOf(run.trace.header.kinds.indexOf('decide'))];
-  assert.equal(wordsOf(countsAt(run, first)).match(/ [AR] [AR] /g)?.length, 1);
+  assert.equal(wordsOf(receivedCountsTable(run, first)).match(/ [AR] [AR] /g)?.length, 1);
 });
 
 test('a scenario that is too large to run has the same table', () => {
-  const words = wordsOf(forecast(parse('v=2&alg=om&n=15&t=10').parsed));
+  const words = wordsOf(forecastTable(parse('v=2&alg=om&n=15&t=10').parsed));
   assert.match(words, /No message was sent.* 1 16 \/ 1,359,245,470 R R /);
 });
 
@@ -186,7 +189,7 @@ test('from OM(3) on, Details and lessons call a branch a majority of majorities'
   ])) {
     const scene = { ...sceneOf(text, 1), followedNode: 1, storyNode: 2 };
     const context = /** @type {any} */ ({ run: scene.run, state: { now: scene.now } });
-    assert.match(reasonOf(context, 1), words);
+    assert.match(explainDecision(context, 1), words);
     assert.match(markupOf(inboxContent(scene, 1, scene.reportTree, ROOM.height)), words);
   }
 });

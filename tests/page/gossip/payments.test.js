@@ -13,7 +13,7 @@ import {
   tableModel,
 } from '../../../www/algorithms/gossip/table/model.js';
 import { runOf } from '../support/store.js';
-import { queriesOf } from '../../../www/algorithms/gossip/queries.js';
+import { gossipQueries } from '../../../www/algorithms/gossip/queries.js';
 
 /** @import { Payments } from '../../../www/algorithms/gossip/payments.js' */
 
@@ -123,7 +123,7 @@ const SMALL = {
 
 function small() {
   const trace = handMadeTrace('v=2&alg=gossip&n=3&network=p2psimpy', { ticks: 100 }, SMALL);
-  return queriesOf({ trace }).payments;
+  return gossipQueries({ trace }).payments;
 }
 
 test('an item has its versions, its hashes, and the one that the client recorded', () => {
@@ -141,8 +141,8 @@ test('an item has its versions, its hashes, and the one that the client recorded
   );
   assert.equal(two.versions[1].hash, 'ABCDEFGHIJKLMNOPQRST');
   assert.equal(one.versions[0].balance, -4);
-  assert.equal(items.madeBy(9), 0);
-  assert.equal(items.madeBy(19), 1);
+  assert.equal(items.countMadeUntil(9), 0);
+  assert.equal(items.countMadeUntil(19), 1);
 });
 
 test('what a node holds, since when and from whom, follows the moment', () => {
@@ -163,7 +163,7 @@ test('a balance follows from what a node holds', () => {
 });
 
 test('a run without items gives no items', () => {
-  const plain = queriesOf({ trace: decode(run('v=2&alg=om&n=4').buffer) });
+  const plain = gossipQueries({ trace: decode(run('v=2&alg=om&n=4').buffer) });
   assert.deepEqual(plain.payments.list, []);
 });
 
@@ -176,7 +176,7 @@ for (const text of [
     const { buffer, report } = run(text);
     const trace = decode(buffer);
     const { header, events } = trace;
-    const items = queriesOf({ trace }).payments;
+    const items = gossipQueries({ trace }).payments;
     const stored = header.kinds.indexOf('store');
     for (const share of [0.3, 0.5, 1]) {
       const tick = Math.floor(header.ticks * share);
@@ -187,7 +187,7 @@ for (const text of [
           held[item.position].set(events.node[event], event);
       }
       const table = tableModel(runOf(trace, report), tick, DEFAULT_TABLE);
-      let falses = 0;
+      let wrongCount = 0;
       for (let node = 0; node < items.nodeCount; node++) {
         let [wrong, spent] = [0, 0];
         for (const item of items.list) {
@@ -196,11 +196,12 @@ for (const text of [
           if (event !== undefined && events.value[event] !== item.record) wrong++;
           if (event !== undefined) spent += item.versions[events.value[event]]?.amount ?? 0;
         }
-        assert.equal(table.rows[node].falses, wrong);
+        assert.equal(table.rows[node].wrongCount, wrong);
         assert.equal(balanceAt(items, tick, node, 100), 100 - spent);
-        falses += wrong;
+        wrongCount += wrong;
       }
-      if (share === 1 && !text.includes('honest')) assert.ok(falses > 0, 'some cells are False');
+      if (share === 1 && !text.includes('honest'))
+        assert.ok(wrongCount > 0, 'some cells are False');
     }
   });
 }

@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { following, ITEM, realIndex, smallIndex } from '../support/network-run.js';
 import { hitTest } from '../../../www/views/stage/frame.js';
-import { contentOf } from '../../../www/algorithms/gossip/stage/nodes.js';
+import { discContent } from '../../../www/algorithms/gossip/stage/nodes.js';
 import { layOut } from '../../../www/views/stage/dots/layout.js';
 import { draw, sceneAt } from '../support/stage.js';
 
@@ -85,7 +85,7 @@ test('an offline node is struck through, and its label says so when it is select
 test('a node shows its version of the followed item, or the number of items it holds', () => {
   const run = smallIndex();
   const held = (/** @type {object} */ more) =>
-    [0, 1, 2, 3].map((id) => contentOf(sceneAt(run, more), id));
+    [0, 1, 2, 3].map((id) => discContent(sceneAt(run, more), id));
   assert.deepEqual(
     held({ now: 3000, ...following(ITEM) }).map(({ value }) => value),
     ['a', 'b', null, null],
@@ -93,7 +93,7 @@ test('a node shows its version of the followed item, or the number of items it h
   assert.deepEqual(held({ now: 3000 })[1], { value: 'b' }, 'the only payment is followed');
   const three = realIndex('v=2&alg=gossip&n=4&payments=3');
   const parts = [0, three.trace.header.ticks].map(
-    (tick) => contentOf(sceneAt(three, { now: tick }), 1).parts,
+    (tick) => discContent(sceneAt(three, { now: tick }), 1).parts,
   );
   assert.deepEqual(parts, [[], [['a', 3]]]);
 });

@@ -23,7 +23,7 @@ const rowAt = (run, tick) =>
 test('the sentence about the end has the numbers of the run', () => {
   const crashes = realIndex(CRASHES);
   const cells = crashes.net.list.reduce(
-    (sum, { id }) => sum + (crashes.net.wave(id)?.order.length ?? 0),
+    (sum, { id }) => sum + (crashes.net.spread(id)?.order.length ?? 0),
     0,
   );
   const all = 25 * crashes.net.list.length;

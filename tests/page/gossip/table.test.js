@@ -8,12 +8,12 @@ import {
   COLUMNS_MAX,
   compareStores,
   DEFAULT_TABLE,
-  storeOf,
+  storedPayments,
   tableModel,
 } from '../../../www/algorithms/gossip/table/model.js';
 import { parse, run as compute } from '../support/core.js';
 import { runOf } from '../support/store.js';
-import { queriesOf } from '../../../www/algorithms/gossip/queries.js';
+import { gossipQueries } from '../../../www/algorithms/gossip/queries.js';
 
 /** @import { TableSettings } from '../../../www/algorithms/gossip/table/model.js' */
 /** @import { Payments } from '../../../www/algorithms/gossip/payments.js' */
@@ -27,7 +27,7 @@ function open(text) {
   const { buffer, report } = compute(text);
   const trace = decode(buffer);
   const run = runOf(trace, report);
-  return { ...run, run, items: queriesOf(run).payments };
+  return { ...run, run, items: gossipQueries(run).payments };
 }
 
 /**
@@ -41,26 +41,29 @@ test('at every moment cells and sums agree with the rows', () => {
   for (const share of [0.4, 0.7, 1]) {
     const tick = Math.floor(trace.header.ticks * share);
     const model = tableModel(run, tick, settings());
-    const counted = { rows: 0, falses: 0, nones: 0 };
+    const counted = { rows: 0, wrongCount: 0, missingCount: 0 };
     for (const row of model.rows) {
-      const falses = row.cells.filter(({ truth }) => truth === 'false' || truth === 'tampered');
-      assert.equal(row.falses, falses.length);
-      assert.equal(row.nones, row.cells.filter(({ truth }) => truth === 'none').length);
-      counted.falses += falses.length;
-      counted.nones += row.nones;
+      const wrongCount = row.cells.filter(({ truth }) => truth === 'false' || truth === 'tampered');
+      assert.equal(row.wrongCount, wrongCount.length);
+      assert.equal(row.missingCount, row.cells.filter(({ truth }) => truth === 'none').length);
+      counted.wrongCount += wrongCount.length;
+      counted.missingCount += row.missingCount;
       row.cells.forEach(({ letter }, i) =>
         assert.equal(letter, { 0: 'a', 1: 'b' }[items.held(tick, row.node, i)?.value ?? 9] ?? null),
       );
     }
-    model.heads.forEach(({ falses, nones }, i) => {
+    model.columnHeads.forEach(({ wrongCount, missingCount }, i) => {
       const cells = model.rows.map(({ cells: all }) => all[i].truth);
-      assert.equal(falses, cells.filter((truth) => truth === 'false').length);
-      assert.equal(nones, cells.filter((truth) => truth === 'none').length);
+      assert.equal(wrongCount, cells.filter((truth) => truth === 'false').length);
+      assert.equal(missingCount, cells.filter((truth) => truth === 'none').length);
     });
-    assert.deepEqual([model.falses, model.nones], [counted.falses, counted.nones]);
-    assert.equal(model.cells, 11 * items.madeBy(tick));
+    assert.deepEqual(
+      [model.wrongCount, model.missingCount],
+      [counted.wrongCount, counted.missingCount],
+    );
+    assert.equal(model.cells, 11 * items.countMadeUntil(tick));
   }
-  assert.ok(tableModel(run, trace.header.ticks, settings()).falses > 0);
+  assert.ok(tableModel(run, trace.header.ticks, settings()).wrongCount > 0);
 });
 
 test('balances agree with the stores', () => {
@@ -81,7 +84,7 @@ test('a store is in the order of arrival, which is not always the order of the c
   const { items, trace } = open(BASE);
   const { events, header } = trace;
   const stores = Array.from({ length: items.nodeCount }, (_, node) => {
-    const store = storeOf(items, header.ticks, node, events.value, events.time);
+    const store = storedPayments(items, header.ticks, node, events.value, events.time);
     const stored = [...events.kind.keys()].filter(
       (event) => header.kinds[events.kind[event]] === 'store' && events.node[event] === node,
     );
@@ -100,7 +103,7 @@ test('two stores side by side: what is in both, in which version, at which place
     trace: { events, header },
   } = open(BASE);
   const [one, other] = [2, 9].map((node) =>
-    storeOf(items, header.ticks, node, events.value, events.time),
+    storedPayments(items, header.ticks, node, events.value, events.time),
   );
   const found = compareStores(one, other);
   const twins = one.filter(({ payment }) => other.some((entry) => entry.payment === payment));
@@ -126,9 +129,9 @@ test('a large table is shown in parts, and its sums cover all of it', () => {
   const tick = trace.header.ticks;
   const first = tableModel(run, tick, settings());
   const later = tableModel(run, tick, settings({ column: COLUMNS_MAX }));
-  assert.equal(first.heads.length, COLUMNS_MAX);
-  assert.equal(later.heads[0].payment.position, COLUMNS_MAX);
-  assert.equal(first.nones, later.nones);
+  assert.equal(first.columnHeads.length, COLUMNS_MAX);
+  assert.equal(later.columnHeads[0].payment.position, COLUMNS_MAX);
+  assert.equal(first.missingCount, later.missingCount);
   assert.equal(first.cells, 5 * items.list.length);
 });
 

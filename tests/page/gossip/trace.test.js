@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import {
-  carriedBy,
+  carriedVersions,
   isControlMessage,
-  paymentsIn,
+  paymentIds,
 } from '../../../www/algorithms/gossip/messages.js';
 import { kindOf } from '../../../www/trace/fields.js';
 import { ITEM, realIndex, smallIndex } from '../support/network-run.js';
@@ -25,7 +25,7 @@ test('a node is offline from its crash until it returns, and at the end if it ne
 test('listening has a direction and an end', () => {
   const { net } = smallIndex();
   assert.deepEqual(
-    [99, 100, 5600].map((tick) => net.links.ways(tick, 1, 2)),
+    [99, 100, 5600].map((tick) => net.links.directions(tick, 1, 2)),
     [0, 2, 1],
   );
 });
@@ -50,19 +50,19 @@ test('a message to an offline node is lost and never waits', () => {
 
 test('for each payment it is known who got it from whom', () => {
   const { net } = smallIndex();
-  const wave = net.wave(ITEM);
-  assert.ok(wave);
+  const spread = net.spread(ITEM);
+  assert.ok(spread);
   assert.deepEqual(
-    wave.order.map(({ node, value, from }) => [node, value, from]),
+    spread.order.map(({ node, value, from }) => [node, value, from]),
     [
       [0, 0, 4],
       [1, 1, 4],
       [2, 1, 1],
     ],
   );
-  assert.equal(wave.by[3], null);
-  assert.equal(wave.by[4]?.value, 1);
-  assert.equal(net.wave(7), null);
+  assert.equal(spread.receiptByNode[3], null);
+  assert.equal(spread.receiptByNode[4]?.value, 1);
+  assert.equal(net.spread(7), null);
 });
 
 test('what a node holds is counted by version, and a client holds what it made', () => {
@@ -74,8 +74,8 @@ test('what a node holds is counted by version, and a client holds what it made',
 
 test('every type of message belongs to a class, and its contents are known', () => {
   const { trace } = smallIndex();
-  assert.deepEqual(carriedBy(trace, 2), [{ payment: ITEM, value: 1 }]);
-  assert.deepEqual([carriedBy(trace, 4), paymentsIn(trace, 4)], [[], []]);
+  assert.deepEqual(carriedVersions(trace, 2), [{ payment: ITEM, value: 1 }]);
+  assert.deepEqual([carriedVersions(trace, 4), paymentIds(trace, 4)], [[], []]);
   assert.equal(kindOf(trace, 4), 'ping');
   assert.deepEqual(
     Array.from(trace.messages.kind, (_, id) => isControlMessage(trace, id)),
@@ -98,7 +98,9 @@ test('in a real run the inboxes and the payments of each node agree with the mes
       waiting.map((id) => [id, to[id]]),
     );
     for (let node = 0; node < net.nodeCount; node++) {
-      const held = net.list.filter(({ id }) => (net.wave(id)?.by[node]?.tick ?? Infinity) <= tick);
+      const held = net.list.filter(
+        ({ id }) => (net.spread(id)?.receiptByNode[node]?.tick ?? Infinity) <= tick,
+      );
       assert.equal(net.holds(tick, node).count, held.length);
     }
   }

@@ -9,7 +9,7 @@ import { changedLesson } from '../../../www/store/lesson-state.js';
 import { parseParams, sameRun, withoutMoment, withParams } from '../../../www/trace/scenario.js';
 import { parseTime } from '../../../www/trace/time.js';
 import { LIGHT } from '../../../www/draw/palette.js';
-import { treePicture } from '../../../www/algorithms/generals/tree.js';
+import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { svgOf } from '../support/pictures.js';
 import { ask, reportTree, run } from '../support/core.js';
 import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';

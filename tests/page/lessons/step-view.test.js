@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LIGHT } from '../../../www/draw/palette.js';
 import { serialize, svgPen } from '../../../www/draw/svg.js';
-import { treePicture } from '../../../www/algorithms/generals/tree.js';
+import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { readLesson } from '../../../www/lessons/check.js';
 import { worldScenario } from '../../../www/lessons/show.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
@@ -14,7 +14,7 @@ import { changedLesson, DEFAULT_SHOW } from '../../../www/store/lesson-state.js'
 import { parseParams, withoutMoment, withParams } from '../../../www/trace/scenario.js';
 import { NO_PROPOSAL } from '../../../www/trace/votes.js';
 import { resultLine } from '../../../www/algorithms/generals/inbox.js';
-import { arrowsOf } from '../../../www/algorithms/generals/stage/arrows.js';
+import { buildArrows } from '../../../www/algorithms/generals/stage/arrows.js';
 import { hasSameInbox } from '../../../www/algorithms/generals/worlds/parts.js';
 import { firstViolatedProperty } from '../../../www/views/worlds.js';
 import { ask, parse, reportTree } from '../support/core.js';
@@ -121,7 +121,7 @@ test('the arrows follow the report of the general that a remark is about', () =>
   });
   const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
   const layout = { route: (/** @type {number[]} */ ...ends) => ends.join('→') };
-  const arrows = arrowsOf(/** @type {any} */ ({ ...scene, layout }));
+  const arrows = buildArrows(/** @type {any} */ ({ ...scene, layout }));
   assert.equal(
     arrows
       .map(({ route, values }) => `${route} ${values}`)

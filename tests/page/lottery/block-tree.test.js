@@ -43,9 +43,9 @@ for (const [name, text] of Object.entries(RUNS)) {
       const tick = Math.round((ticks * i) / 12);
       const size = SIZES[i % SIZES.length];
       const frame = draw(sceneAt(run, { now: tick }), size);
-      const { blocks: shown, teams, grid } = placeTree(/** @type {any} */ (frame));
+      const { blocks: shown, tipGroups, grid } = placeTree(/** @type {any} */ (frame));
       assert.doesNotMatch(frame.text, /NaN|undefined/);
-      assert.ok(Math.abs(teams.reduce((sum, { share }) => sum + share, -1)) < 1e-9);
+      assert.ok(Math.abs(tipGroups.reduce((sum, { share }) => sum + share, -1)) < 1e-9);
       const boxes = [...shown.values()].map((at) =>
         boxAround(at, grid.block.width / 2, grid.block.height / 2),
       );

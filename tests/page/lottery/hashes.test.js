@@ -6,7 +6,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { test } from 'node:test';
 import { setImmediate } from 'node:timers/promises';
-import { BlockCopy, commandFor } from '../../../www/algorithms/lottery/blocks/copy.js';
+import { BlockCopy, commandFor } from '../../../www/algorithms/lottery/blocks/editable-copy.js';
 import { blocksView } from '../../../www/algorithms/lottery/blocks/view.js';
 import { chainOf } from '../../../www/algorithms/lottery/chain.js';
 import { availableFigures } from '../../../www/views/figures.js';

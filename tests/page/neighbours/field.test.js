@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nodesUnder } from '../../../www/algorithms/neighbours/dragging.js';
-import { field } from '../../../www/algorithms/neighbours/field/renderer.js';
+import { fieldRenderer } from '../../../www/algorithms/neighbours/field/renderer.js';
 import { setInputs } from '../../../www/store/fault-schedule.js';
 import { playbackScale } from '../../../www/trace/playback-speed.js';
 import { withParams } from '../../../www/trace/scenario.js';
@@ -35,8 +35,8 @@ function controlsOf(text) {
 
 test('the field and its panels are inside the stage, and do not cover each other', () => {
   for (const size of SIZES) {
-    const { square, shares, hearing } = field.layOut(sceneAt(load(GRID)), size);
-    const boxes = [square, shares, hearing];
+    const { square, shares, neighbourPanel } = fieldRenderer.layOut(sceneAt(load(GRID)), size);
+    const boxes = [square, shares, neighbourPanel];
     boxes.forEach((box, i) => {
       assert.ok(box.x + box.width <= size.width && box.y + box.height <= size.height);
       for (const { x, y } of boxes.slice(i + 1))
@@ -48,7 +48,7 @@ test('the field and its panels are inside the stage, and do not cover each other
 
 test('a stroke changes the starting values under it, and no others', () => {
   const run = load(GRID);
-  const layout = field.layOut(sceneAt(run), SIZES[0]);
+  const layout = fieldRenderer.layOut(sceneAt(run), SIZES[0]);
   const row = Array.from({ length: 11 }, (_, i) => 105 + i);
   const painted = nodesUnder(layout, layout.nodes[105], layout.nodes[115]);
   assert.deepEqual(painted, row);

@@ -2,7 +2,7 @@
  * A small network that can be checked by hand: peers 0 to 3 and the client 4. The client makes one
  * item twice; A goes to peer 0, B to peer 1; peer 2 has B from 1, and peer 3 is offline meanwhile.
  */
-import { queriesOf } from '../../../www/algorithms/gossip/queries.js';
+import { gossipQueries } from '../../../www/algorithms/gossip/queries.js';
 import { handMadeTrace } from './hand-made-trace.js';
 import { load, runOf } from './store.js';
 
@@ -117,7 +117,7 @@ function smallNetwork() {
 
 /** @param {Run} run */
 function withNetwork(run) {
-  const { network, payments } = queriesOf(run);
+  const { network, payments } = gossipQueries(run);
   return { ...run, net: { ...payments, ...network } };
 }
 

@@ -6,7 +6,7 @@ import * as graph from '../../../www/algorithms/generals/graph/view.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
 import * as spacetime from '../../../www/views/spacetime/view.js';
-import { treePicture } from '../../../www/algorithms/generals/tree.js';
+import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
 import { reportTree } from './core.js';
 import * as votes from '../../../www/algorithms/neighbours/diagram.js';

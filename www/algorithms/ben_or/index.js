@@ -5,10 +5,10 @@ import { t } from '../../i18n/index.js';
 import { axis, lossAxis, sizeControls } from '../../store/controls.js';
 import { choiceControl } from '../../ui/fields.js';
 import { messageRound } from '../../views/details/parts.js';
-import { strategyControl, withFewRounds } from '../neighbours/controls.js';
+import { strategyControl, withRoundLimit } from '../neighbours/controls.js';
 import neighbours, { describeVoter } from '../neighbours/index.js';
 import { faultyCounts, SIZES } from '../neighbours/many-runs.js';
-import { reasonOf } from './reason.js';
+import { explainValue } from './reason.js';
 
 const NODES_MAX = 25;
 /**
@@ -34,7 +34,7 @@ export default {
   speedAt: undefined,
   hasOwnRounds: true,
   controls: (parsed) =>
-    withFewRounds(parsed, [
+    withRoundLimit(parsed, [
       ...sizeControls(parsed, { nodesMax: NODES_MAX }),
       strategyControl(parsed),
       choiceControl(parsed, 'variant', ['byzantine', 'crash']),
@@ -51,9 +51,9 @@ export default {
     },
     runs: n > 16 ? 20 : 100,
   }),
-  describe: (scene, node) => describeVoter(scene, node, reasonOf),
+  describe: (scene, node) => describeVoter(scene, node, explainValue),
   details: {
-    node: ({ state, run }, node) => ({ reason: reasonOf(run, state.now, node) }),
+    node: ({ state, run }, node) => ({ reason: explainValue(run, state.now, node) }),
     message: messageRound,
   },
   // The messages of phase 2 are proposals.

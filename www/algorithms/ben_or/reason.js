@@ -17,15 +17,15 @@ import { groupByValue, lastEvent, liesText } from '../../views/details/reason.js
  * @param {number} tick
  * @param {number} node
  */
-export function reasonOf(run, tick, node) {
+export function explainValue(run, tick, node) {
   const { header, events, proposals } = run.trace;
   const decision = lastEvent(run, tick, node, ['decide']);
   const last = decision ?? lastEvent(run, tick, node, ['hold', 'toss']);
-  const open = decision === undefined && t('reason-undecided');
+  const undecidedText = decision === undefined && t('reason-undecided');
   if (last === undefined || events.round[last] === 0)
     return joinSentences(
       t('reason-input', { value: valueText(header, header.inputs[node]) }),
-      open,
+      undecidedText,
     );
   const round = events.round[last];
   // The table `proposals` lists what each node has counted, and is sorted by node.
@@ -45,6 +45,6 @@ export function reasonOf(run, tick, node) {
     t('reason-proposals', { round, proposals: parts.join('; ') }),
     t(`reason-proposals.${result}`, { value: valueText(header, events.value[last]) }),
     liesText(run, ids),
-    open,
+    undecidedText,
   );
 }

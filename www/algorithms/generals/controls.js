@@ -36,10 +36,10 @@ const MESSENGERS_MAX = 12;
  * @param {Army} army
  * @returns {Changes}
  */
-function changesFor({ n, traitors, m, parsed }) {
+function armyChanges({ n, traitors, m, parsed }) {
   const depth = Math.min(m, n - 2, DEPTH_MAX[parsed.algorithm]);
-  const who = faultyChanges(parsed, n, traitors);
-  return { n, ...who, m: depth === Math.min(traitors, n - 2) ? null : depth };
+  const faultySettings = faultyChanges(parsed, n, traitors);
+  return { n, ...faultySettings, m: depth === Math.min(traitors, n - 2) ? null : depth };
 }
 
 /**
@@ -62,7 +62,7 @@ function withTraitorCommander(army) {
   const others = army.parsed.faulty.filter((id) => id !== COMMANDER);
   const traitors = army.traitors || 1;
   const faulty = [COMMANDER, ...others].slice(0, traitors);
-  return { ...changesFor(withTraitors(army, traitors)), t: null, faulty };
+  return { ...armyChanges(withTraitors(army, traitors)), t: null, faulty };
 }
 
 /**
@@ -77,7 +77,7 @@ const armyControls = (army) => [
     value: String(army.n),
     positions: integerStrings(LOYAL_MIN + 1, GENERALS_MAX),
     change: (n) =>
-      changesFor({ ...withTraitors(army, Math.min(army.traitors, +n - LOYAL_MIN)), n: +n }),
+      armyChanges({ ...withTraitors(army, Math.min(army.traitors, +n - LOYAL_MIN)), n: +n }),
   },
   {
     name: 't',
@@ -85,7 +85,7 @@ const armyControls = (army) => [
     label: t('control-traitors'),
     value: String(army.traitors),
     positions: integerStrings(0, GENERALS_MAX - LOYAL_MIN),
-    change: (traitors) => changesFor(withTraitors(army, +traitors)),
+    change: (traitors) => armyChanges(withTraitors(army, +traitors)),
   },
 ];
 
@@ -99,7 +99,7 @@ const treasonControls = (army, { order, faulty }) => [
     ...strategyChoice(army.parsed),
     change: (strategy) => ({
       strategy,
-      ...(army.traitors === 0 && changesFor(withTraitors(army, 1))),
+      ...(army.traitors === 0 && armyChanges(withTraitors(army, 1))),
     }),
   },
   {

@@ -6,27 +6,27 @@ import { t } from '../../i18n/index.js';
 import { nodePhraseFor } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { fact, section } from '../../views/details/parts.js';
-import { countsAt } from './counts.js';
+import { receivedCountsTable } from './received-counts.js';
 import { isOral, isSigned } from './orders.js';
-import { reasonOf } from './reason.js';
-import * as reports from './reports.js';
+import { explainDecision } from './reason.js';
+import * as inboxView from './inbox-view.js';
 import { chainText, forgedSigner } from './signatures.js';
 
 /** @type {import('../../views/details/parts.js').Details} */
 export const details = {
-  view: reports.mount,
+  view: inboxView.mount,
 
   node(context, node) {
     const { state, run } = context;
     const queued = run.index.waiting(state.now, node).length;
     return {
-      reason: reasonOf(context, node),
+      reason: explainDecision(context, node),
       facts: [
         queued > 0 && fact(t('details-general.queue'), t('details-all-messages', { all: queued })),
       ],
       sections: isOral(run)
         ? html`<details class="part"><summary>${t('counts-title')}</summary>
-            ${countsAt(run, state.now)}</details>`
+            ${receivedCountsTable(run, state.now)}</details>`
         : null,
     };
   },

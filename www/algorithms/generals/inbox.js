@@ -1,5 +1,5 @@
 // Renders a general's inbox: a row for each message that it received, and the resulting vote
-// counts or set of orders. For OM(m) with m > 1, tree.js draws a tree instead.
+// counts or set of orders. For OM(m) with m > 1, report-tree.js draws a tree instead.
 
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';
@@ -11,7 +11,7 @@ import * as icons from '../../ui/icons.js';
 import { nodePhrase } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
 import { COMMANDER, hasRelays, isFlat, isSigned, messagesTo } from './orders.js';
-import { chainText, inboxAt, orderName, ordersAt, setText } from './signatures.js';
+import { chainText, inboxAt, orderName, ordersAt, orderSetText } from './signatures.js';
 import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -22,7 +22,7 @@ const GENERALS_MAX = 13;
 /**
  * Renders an order (attack or retreat) as a chip, or an empty chip if there is no value.
  * @param {string | null | undefined} value
- * @param {{ isWord?: boolean, remark?: string | false }} [how] `isWord` shows the word instead of
+ * @param {{ isWord?: boolean, remark?: string | false }} [chipOptions] `isWord` shows the word instead of
  *   the letter, and `remark` says why the order is false
  */
 export function valueChip(value, { isWord, remark } = {}) {
@@ -59,8 +59,8 @@ function oralRows(run, tick, node) {
       !vote || vote.isMissing ? -1 : (arrived.find((one) => messages.from[one] === from) ?? -1);
     const isMissing = vote?.isMissing ?? (isFlat(run) && run.index.decision(tick, node) !== null);
     const remark = t(run.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
-    const how = { isWord: true, remark: run.index.isFalse(id) && remark };
-    const chip = valueChip(header.values[vote?.value ?? -1], how);
+    const chipOptions = { isWord: true, remark: run.index.isFalse(id) && remark };
+    const chip = valueChip(header.values[vote?.value ?? -1], chipOptions);
     return { from, id, content: isMissing ? t('stage-missing.short') : chip };
   }
   return senders.filter((from) => from !== node).map(row);
@@ -117,7 +117,7 @@ export function resultLine(run, tick, node) {
   const votes = isSigned(run) ? null : tallyArguments(run, tick, node);
   const total = votes
     ? coloredText(t('inbox-votes', votes))
-    : setText(ordersAt(run.trace, tick, node));
+    : orderSetText(ordersAt(run.trace, tick, node));
   const decision = header.values[run.index.decision(tick, node) ?? -1];
   return html`<p class="inbox-total"><span>${total}</span>
     <span>${decision && votes?.isTie ? t('inbox-so.tie') : nothing}

@@ -1,19 +1,19 @@
 // The UI of the Byzantine generals, for OM(m), SM(m) and the Python program of the two generals
 // problem. stage/ draws the generals as army camps, graph/ draws the messages of each round, and
-// tree.js draws the relayed orders that one general received.
+// report-tree.js draws the relayed orders that one general received.
 
 import { t } from '../../i18n/index.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { resultWithoutRun } from './stage/result.js';
-import { camps } from './stage/renderer.js';
+import { campRenderer } from './stage/renderer.js';
 import { controls } from './controls.js';
 import { details } from './details.js';
 import { exam } from './exam.js';
 import * as graph from './graph/view.js';
 import { manyRuns } from './many-runs.js';
-import { COMMANDER, isOral, isSigned, orderHeld } from './orders.js';
-import * as reports from './reports.js';
-import { forgeriesAt, ordersAt, setText } from './signatures.js';
+import { COMMANDER, isOral, isSigned, heldOrder } from './orders.js';
+import * as inboxView from './inbox-view.js';
+import { forgeriesAt, ordersAt, orderSetText } from './signatures.js';
 import { event, roundOf, status, story } from './story.js';
 import { world } from './worlds/parts.js';
 import './pen-styles.js';
@@ -33,16 +33,16 @@ export default {
   ],
   manyRuns,
   controls,
-  renderer: () => camps,
+  renderer: () => campRenderer,
   describe(scene, node) {
     const { run, trace, now } = scene;
-    const texts = describeValues(scene, node, orderHeld(run, now, node));
+    const texts = describeValues(scene, node, heldOrder(run, now, node));
     if (!isSigned(run) || node === COMMANDER) return texts;
     // V replaces the numbers of messages, which do not matter in SM(m).
     const hasRejected = forgeriesAt(trace, now, node).length > 0;
     return [
       texts[0],
-      setText(ordersAt(trace, now, node)),
+      orderSetText(ordersAt(trace, now, node)),
       hasRejected && t('stage-forgery.rejected'),
     ];
   },
@@ -54,14 +54,14 @@ export default {
   diagram: () => graph.mount,
   figures: (run) => ({
     diagram: graph.figure,
-    ...(isOral(run) && run.trace.header.n > 1 && { tree: reports.figure }),
+    ...(isOral(run) && run.trace.header.n > 1 && { tree: inboxView.figure }),
   }),
   exam,
   resultWithoutRun,
   lesson: {
     sideView: ({ lesson, preview }) =>
       lesson?.show.follow !== null && ['om', 'sm'].includes(preview?.parsed?.algorithm ?? '')
-        ? reports.mount
+        ? inboxView.mount
         : null,
     world,
     // The armies march after the last event.

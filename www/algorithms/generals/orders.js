@@ -73,12 +73,13 @@ const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
  * @param {number} node
  * @returns {number | null}
  */
-export function orderHeld(run, tick, node) {
+export function heldOrder(run, tick, node) {
   const { header, events } = run.trace;
   const event = orderEvents(run.trace).get(node) ?? -1;
-  const received = events.time[event] <= tick ? readCell(events.value, event) : null;
-  const given = header.inputs[COMMANDER] ?? header.values.indexOf(reportOf(run).order ?? '');
-  return run.index.decision(tick, node) ?? (node === COMMANDER ? given : received);
+  const receivedOrder = events.time[event] <= tick ? readCell(events.value, event) : null;
+  const commanderOrder =
+    header.inputs[COMMANDER] ?? header.values.indexOf(reportOf(run).order ?? '');
+  return run.index.decision(tick, node) ?? (node === COMMANDER ? commanderOrder : receivedOrder);
 }
 
 /**
@@ -87,7 +88,7 @@ export function orderHeld(run, tick, node) {
  * @param {number} tick
  * @param {number} node
  */
-export const silencesOf = ({ trace, index }, tick, node) =>
+export const silenceEvents = ({ trace, index }, tick, node) =>
   [...index.nodeEvents(node, 0, tick)].filter((event) => eventKind(trace, event) === 'silence');
 
 /**

@@ -30,7 +30,7 @@ addStyles({
   'seal-broken': { fill: 'surface', stroke: 'gold', width: 1.2 },
   // The style for values in the legend.
   'legend-value': { fill: 'value', weight: 700, halo: 'paper' },
-  // Styles for the tree of the orders that were relayed to a general (tree.js).
+  // Styles for the tree of the orders that were relayed to a general (report-tree.js).
   branch: { stroke: 'ink-2', width: 1.2 },
   'branch-empty': { stroke: 'line-2', dash: [2, 3] },
   'empty-disc': { fill: 'surface', stroke: 'ink-2', width: 1.2, dash: [2, 3] },

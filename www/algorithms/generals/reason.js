@@ -12,11 +12,11 @@ import {
   isFlat,
   isSigned,
   messagesTo,
-  orderHeld,
+  heldOrder,
   reportOf,
-  silencesOf,
+  silenceEvents,
 } from './orders.js';
-import { additionsAt, chainText, ordersAt, setText } from './signatures.js';
+import { additionsAt, chainText, ordersAt, orderSetText } from './signatures.js';
 import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Header } from '../../pkg/types.js' */
@@ -53,18 +53,21 @@ function recursiveTexts({ trace, index }, tick, node) {
   const { header } = trace;
   const isDeep = Number(header.settings.m) > 1;
   const votes = votesOf(trace).list(tick, node);
-  const silent = votes.filter(({ isMissing }) => isMissing).map(({ from }) => from);
-  const given = votes.filter(({ isMissing }) => !isMissing);
-  const said = votesText(header, given, isDeep ? branchesText : nodesPhrase);
-  const missing = silencesOf({ trace, index }, tick, node).length - silent.length;
+  const silentSenders = votes.filter(({ isMissing }) => isMissing).map(({ from }) => from);
+  const receivedVotes = votes.filter(({ isMissing }) => !isMissing);
+  const receivedText = votesText(header, receivedVotes, isDeep ? branchesText : nodesPhrase);
+  const missingCount = silenceEvents({ trace, index }, tick, node).length - silentSenders.length;
   const text = joinSentences(
-    said && `${capitalize(said)}.`,
-    silent.length > 0 &&
-      t('reason-om.silent', { who: nodesPhrase(header, silent), count: silent.length }),
+    receivedText && `${capitalize(receivedText)}.`,
+    silentSenders.length > 0 &&
+      t('reason-om.silent', {
+        who: nodesPhrase(header, silentSenders),
+        count: silentSenders.length,
+      }),
   );
   const remark = joinSentences(
     isDeep && t('reason-om.branch', { m: Number(header.settings.m) }),
-    missing > 0 && t('story-vote.missing', { count: missing }),
+    missingCount > 0 && t('story-vote.missing', { count: missingCount }),
   );
   return { text, remark };
 }
@@ -110,7 +113,7 @@ function signedReason(run, tick, node) {
     t('reason-sm', {
       count,
       chains: formatList(chains),
-      set: setText(ordersAt(trace, tick, node)),
+      set: orderSetText(ordersAt(trace, tick, node)),
     }),
     t(decision === null ? 'reason-undecided' : 'reason-sm.decided', {
       count,
@@ -125,7 +128,7 @@ function signedReason(run, tick, node) {
  * @param {number} node
  * @returns {string}
  */
-export function reasonOf({ state, run }, node) {
+export function explainDecision({ state, run }, node) {
   if (!hasRelays(run)) return receiptReason(run, state.now, node);
   const { trace, index } = run;
   if (node === COMMANDER) {
@@ -135,7 +138,7 @@ export function reasonOf({ state, run }, node) {
   if (isSigned(run)) return signedReason(run, state.now, node);
   const tick = index.decidedAt(node);
   if (tick !== null && tick <= state.now) return decisionReason(run, tick, node);
-  const order = orderHeld(run, state.now, node);
+  const order = heldOrder(run, state.now, node);
   return joinSentences(
     order !== null && t('reason-om.order', { value: valueText(trace.header, order) }),
     t('reason-undecided'),

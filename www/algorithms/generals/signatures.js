@@ -17,8 +17,8 @@ import { sentValue } from '../../trace/votes.js';
  * The word for an order, or only its letter.
  * @param {string} value
  */
-export const orderName = (value, isWhole = true) =>
-  isWhole ? t(`value-${value}.inline`) : valueStyle(value).letter;
+export const orderName = (value, isSpelledOut = true) =>
+  isSpelledOut ? t(`value-${value}.inline`) : valueStyle(value).letter;
 
 /**
  * A message in the notation of the paper, such as `attack:0:2`, with markup for `coloredText`.
@@ -37,7 +37,7 @@ export const forgedSigner = (trace, id) =>
   /** @type {number | undefined} */ (new Map(fieldsOf(trace, id)).get('forged_signer'));
 
 /** The events in which a general rejects a forgery. Other rejected messages came too early. */
-export const forgeriesOf = memoizeWeak((/** @type {Trace} */ trace) =>
+export const forgeryEvents = memoizeWeak((/** @type {Trace} */ trace) =>
   eventsByKind(trace)
     .events('reject')
     .filter((event) => forgedSigner(trace, trace.events.message[event]) !== undefined),
@@ -60,22 +60,24 @@ export function shownFate({ trace, index }, id) {
 
 /**
  * Creates a query for those of some events that happen at one general, up to a tick.
- * @param {(trace: Trace) => Uint32Array} eventsOf
+ * @param {(trace: Trace) => Uint32Array} selectEvents
  * @returns {(trace: Trace, tick: number, node: number) => number[]}
  */
-function byGeneral(eventsOf) {
+function createEventQuery(selectEvents) {
   const groups = memoizeWeak((/** @type {Trace} */ trace) =>
-    groupBy(eventsOf(trace), (event) => trace.events.node[event]),
+    groupBy(selectEvents(trace), (event) => trace.events.node[event]),
   );
   return (trace, tick, node) =>
     (groups(trace).get(node) ?? []).filter((event) => trace.events.time[event] <= tick);
 }
 
 /** The events in which a lieutenant adds an order to V. Their causes are the arrivals. */
-export const additionsAt = byGeneral((trace) => eventsByKind(trace).events('add_order'));
+export const additionsAt = createEventQuery((trace) => eventsByKind(trace).events('add_order'));
 /** The events in which a message reaches a lieutenant, whether or not it counts. */
-export const inboxAt = byGeneral((trace) => eventsByKind(trace).events('arrive', 'late', 'reject'));
-export const forgeriesAt = byGeneral(forgeriesOf);
+export const inboxAt = createEventQuery((trace) =>
+  eventsByKind(trace).events('arrive', 'late', 'reject'),
+);
+export const forgeriesAt = createEventQuery(forgeryEvents);
 
 /**
  * A lieutenant's set V at a tick, such as `['a', 'r']`.
@@ -90,5 +92,5 @@ export const ordersAt = (trace, tick, node) =>
  * Writes a set of orders as `V = {attack, retreat}`, or else as `V = {A, R}`.
  * @param {string[]} orders
  */
-export const setText = (orders, isWhole = true) =>
-  `V = {${orders.map((value) => orderName(value, isWhole)).join(', ') || ' '}}`;
+export const orderSetText = (orders, isSpelledOut = true) =>
+  `V = {${orders.map((value) => orderName(value, isSpelledOut)).join(', ') || ' '}}`;

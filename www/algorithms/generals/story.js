@@ -24,8 +24,8 @@ import {
   participantsText,
   defineStory,
 } from '../../views/story/entries.js';
-import { COMMANDER, hasRelays, isFlat, isSigned, reportOf, silencesOf } from './orders.js';
-import { additionsAt, chainText, forgedSigner, forgeriesOf } from './signatures.js';
+import { COMMANDER, hasRelays, isFlat, isSigned, reportOf, silenceEvents } from './orders.js';
+import { additionsAt, chainText, forgedSigner, forgeryEvents } from './signatures.js';
 import { tallyArguments } from './votes.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
@@ -33,7 +33,7 @@ import { tallyArguments } from './votes.js';
 /** @import { Entry } from '../../views/story/entries.js' */
 
 /** A report through more generals than this is too long to be quoted in a headline. */
-const QUOTED_MAX = 2;
+const QUOTED_RELAYS_MAX = 2;
 
 export const story = defineStory((run) => ({
   start: joinSentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
@@ -74,7 +74,7 @@ export function roundOf(run, event) {
   const { header, events } = run.trace;
   if (!hasRelays(run)) return undefined;
   if (eventKind(run.trace, event) === 'decide') return Number(header.settings.m) + 1;
-  return readCell(events.message, event) === null || isOutOfStep(run, event)
+  return readCell(events.message, event) === null || isOutsideLockstep(run, event)
     ? undefined
     : events.round[event];
 }
@@ -84,7 +84,7 @@ export function roundOf(run, event) {
  * begins no round, and may be sent before its own.
  * @type {(run: Run, event: number) => boolean}
  */
-const isOutOfStep = ({ trace, index }, event) =>
+const isOutsideLockstep = ({ trace, index }, event) =>
   isLockstep(trace.header) && index.faults.isExtra(trace.events.message[event]);
 
 /**
@@ -93,10 +93,10 @@ const isOutOfStep = ({ trace, index }, event) =>
  */
 function relayEntries(run) {
   const { header, events, messages } = run.trace;
-  const regular = eventsByKind(run.trace)
+  const regularSends = eventsByKind(run.trace)
     .events('send', 'withhold')
-    .filter((event) => !isOutOfStep(run, event));
-  const sends = groupBy(regular, (one) => events.round[one]);
+    .filter((event) => !isOutsideLockstep(run, event));
+  const sends = groupBy(regularSends, (one) => events.round[one]);
   const falseRelays = run.index.lies.filter((id) => messages.round[id] > 1);
   return [
     ...orderEntries(run),
@@ -179,7 +179,7 @@ function voteText(run, event) {
     ...tallyArguments(run, events.time[event], node),
     value: valueText(header, events.value[event]),
   };
-  const silences = isFlat(run) ? [] : silencesOf(run, events.time[event], node);
+  const silences = isFlat(run) ? [] : silenceEvents(run, events.time[event], node);
   const count = silences.filter((one) => events.round[one] > 1).length;
   return joinSentences(
     t('story-vote', args),
@@ -209,7 +209,7 @@ function choiceText({ trace }, event) {
 const earlyRejections = (run) =>
   eventsByKind(run.trace)
     .events('reject')
-    .filter((event) => isOutOfStep(run, event) && !forgeriesOf(run.trace).includes(event));
+    .filter((event) => isOutsideLockstep(run, event) && !forgeryEvents(run.trace).includes(event));
 
 /**
  * What signatures do in a run of SM(m): the first rejected forgery, the first relayed lie that a
@@ -223,7 +223,7 @@ function signatureEntries(run) {
   const additions = eventsByKind(trace)
     .events('add_order')
     .filter((event) => !index.faults.byzantine(time[event], node[event]));
-  const firsts = Object.entries({
+  const firstEntries = Object.entries({
     collusion: additions.find((event) => round[event] > 1 && index.isLie(message[cause[event]])),
     proof: additions.find((event) => additionsAt(trace, Infinity, node[event])[1] === event),
   }).flatMap(([kind, event]) => {
@@ -235,7 +235,7 @@ function signatureEntries(run) {
     });
     return eventEntry(run, cause[event], text);
   });
-  return [...firstEventEntry(run, forgeriesOf(trace)), ...firsts];
+  return [...firstEventEntry(run, forgeryEvents(trace)), ...firstEntries];
 }
 
 /** @param {Run} run */
@@ -248,7 +248,7 @@ function endText(run) {
   const isCorrect = (/** @type {number} */ event) => !header.faulty.includes(events.node[event]);
   if (!isAgreed) return decidedText(run, generalsDecisions(run).filter(isCorrect));
   return t('story-generals.agreed', {
-    commander: hasRelays(run) ? commanderOf(run, loyal[0]) : 'none',
+    commander: hasRelays(run) ? classifyCommander(run, loyal[0]) : 'none',
     value: markedValue(header, loyal[0]),
     order: markedValue(header, reportOf(run).order ?? null),
   });
@@ -260,7 +260,7 @@ function endText(run) {
  * @param {Run} run
  * @param {string | null} decision the loyal lieutenants' decision
  */
-function commanderOf(run, decision) {
+function classifyCommander(run, decision) {
   const { byzantine, faulty } = run.trace.header;
   if (byzantine.includes(COMMANDER)) return 'traitor';
   if (run.index.faults.everFaulty(COMMANDER)) return 'turned';
@@ -298,7 +298,7 @@ export function event(run, { node, message, letter }) {
   );
   return {
     variants: [
-      sources.length > QUOTED_MAX && 'long',
+      sources.length > QUOTED_RELAYS_MAX && 'long',
       sources.length > 0 && 'relay',
       node === COMMANDER && 'commander',
     ],

@@ -6,9 +6,9 @@ import { t } from '../../i18n/index.js';
 import { kindOf } from '../../trace/fields.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { fact } from '../../views/details/parts.js';
-import { carriedBy, paymentsIn } from './messages.js';
+import { carriedVersions, paymentIds } from './messages.js';
 import { paymentName, versionLabel } from './names.js';
-import { queriesOf } from './queries.js';
+import { gossipQueries } from './queries.js';
 
 /** @import { Context } from '../../views/details/parts.js' */
 
@@ -22,11 +22,11 @@ const PAYMENTS_MAX = 12;
  */
 function paymentsFact({ run }, id) {
   const { trace } = run;
-  const versions = carriedBy(trace, id);
-  const ids = paymentsIn(trace, id);
+  const versions = carriedVersions(trace, id);
+  const ids = paymentIds(trace, id);
   if (ids.length === 0) return null;
   const names = ids.slice(0, PAYMENTS_MAX).map((one, i) => {
-    const payment = queriesOf(run).payments.payment(one);
+    const payment = gossipQueries(run).payments.payment(one);
     return html`${payment ? paymentName(payment) : one}
       ${versions[i] && versionLabel(versions[i].value)} `;
   });
@@ -38,28 +38,31 @@ function paymentsFact({ run }, id) {
  * The additions to a node's card in the tab "Details", for gossip and the lottery.
  * @param {Context} context
  * @param {number} node
- * @param {(context: Context, node: number) => string} reasonOf explains the node's state; not
+ * @param {(context: Context, node: number) => string} explainNode explains the node's state; not
  *   called for clients
  * @param {string | false} [role] the first part of the subtitle, such as "merchant"
  */
-export function nodeDetails(context, node, reasonOf, role) {
+export function nodeDetails(context, node, explainNode, role) {
   const { now } = context.state;
   const { trace, index } = context.run;
-  const { payments, network } = queriesOf(context.run);
+  const { payments, network } = gossipQueries(context.run);
   const { regions, region_of: regionOf } = trace.header;
   const region = regions[regionOf[node]];
-  const stored = { count: payments.holds(now, node).count, all: payments.madeBy(now) };
-  const unread = network.inboxes(now).get(node)?.length;
+  const storedCounts = {
+    count: payments.holds(now, node).count,
+    all: payments.countMadeUntil(now),
+  };
+  const unreadCount = network.inboxes(now).get(node)?.length;
   return {
-    reason: node < payments.nodeCount ? reasonOf(context, node) : '',
+    reason: node < payments.nodeCount ? explainNode(context, node) : '',
     subtitle: [role, index.faults.offline(now, node) && t('stage-offline')]
       .filter(Boolean)
       .join(' · '),
     facts: [
       region && fact(t('details-holder.region'), region),
       payments.list.length > 1 &&
-        fact(t('details-holder.payments'), t('details-holder.part', stored)),
-      unread && fact(t('details-holder.inbox'), unread),
+        fact(t('details-holder.payments'), t('details-holder.part', storedCounts)),
+      unreadCount && fact(t('details-holder.inbox'), unreadCount),
     ],
   };
 }
@@ -74,7 +77,7 @@ export function messageDetails(context, id, content = paymentsFact(context, id))
   const { trace } = context.run;
   const type = kindOf(trace, id);
   const hop = type === 'item' || type === 'block' ? trace.messages.round[id] : 0;
-  const isForged = carriedBy(trace, id).some(({ value }) => value === TAMPERED);
+  const isForged = carriedVersions(trace, id).some(({ value }) => value === TAMPERED);
   return {
     subtitle: t(`details-type-${type}`),
     facts: [content, hop > 0 && fact(t('details-content.hop'), hop)],

@@ -4,9 +4,9 @@ import { t } from '../../i18n/index.js';
 import { kindOf } from '../../trace/fields.js';
 import { timeText } from '../../ui/names.js';
 import { markedValue } from '../../ui/values.js';
-import { paymentsIn } from './messages.js';
+import { paymentIds } from './messages.js';
 import { paymentName } from './names.js';
-import { queriesOf } from './queries.js';
+import { gossipQueries } from './queries.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 
@@ -25,7 +25,7 @@ export function event(run, { kind, tick, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;
   const type = message === null ? '' : kindOf(trace, message);
-  const payment = queriesOf(run).payments.payment(about ?? -1);
+  const payment = gossipQueries(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
   const waited = message === null ? 0 : tick - messages.arrived[message];
@@ -38,7 +38,7 @@ export function event(run, { kind, tick, message, about, letter, held }) {
         payment: name,
         value: markedValue(header, version),
       }),
-      count: message === null ? 0 : paymentsIn(trace, message).length,
+      count: message === null ? 0 : paymentIds(trace, message).length,
       waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(waited),
       a: markedValue(header, 'a'),
       b: markedValue(header, 'b'),

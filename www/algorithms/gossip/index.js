@@ -6,10 +6,10 @@ import { controls } from './controls.js';
 import { messageDetails, nodeDetails } from './details.js';
 import { event } from './events.js';
 import { manyRuns } from './many-runs.js';
-import { queriesOf } from './queries.js';
-import { reasonOf } from './reason.js';
-import { contentOf } from './stage/nodes.js';
-import { network } from './stage/renderer.js';
+import { gossipQueries } from './queries.js';
+import { explainVersion } from './reason.js';
+import { discContent } from './stage/nodes.js';
+import { gossipRenderer } from './stage/renderer.js';
 import { decideButtons, status, story } from './story.js';
 import { paymentTable } from './table/view.js';
 import * as toolbar from './toolbar.js';
@@ -29,10 +29,10 @@ export default {
   ],
   manyRuns,
   controls,
-  renderer: () => network,
+  renderer: () => gossipRenderer,
   describe(scene, node) {
-    const { value } = contentOf(scene, node);
-    const { count } = queriesOf(scene).payments.holds(scene.now, node);
+    const { value } = discContent(scene, node);
+    const { count } = gossipQueries(scene).payments.holds(scene.now, node);
     return [value ? t('stage-node.holds', { value }) : t('event-payments', { count })];
   },
   story,
@@ -40,9 +40,9 @@ export default {
   nextSteps: decideButtons,
   event,
   details: {
-    node: (context, node) => nodeDetails(context, node, reasonOf),
+    node: (context, node) => nodeDetails(context, node, explainVersion),
     message: messageDetails,
   },
-  diagram: (run) => (queriesOf(run).payments.list.length > 0 ? table : null),
+  diagram: (run) => (gossipQueries(run).payments.list.length > 0 ? table : null),
   toolbar: toolbar.mount,
 };

@@ -8,7 +8,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
-/** @typedef {{payment: number, value: number}} Version */
+/** @typedef {{payment: number, value: number}} PaymentVersion */
 
 /**
  * Whether a message only requests or announces payments, or keeps a connection alive.
@@ -27,26 +27,26 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
  * Lists the payments that travel in a gossip message.
  * @param {Trace} trace
  * @param {number} id  a message
- * @returns {Version[]} the payment versions that the message carries; none if it only lists payment
+ * @returns {PaymentVersion[]} the payment versions that the message carries; none if it only lists payment
  *   ids
  */
-export function carriedBy(trace, id) {
+export function carriedVersions(trace, id) {
   const { messages } = trace;
   const type = kindOf(trace, id);
   if (type === 'item') {
     const payment = readCell(messages.about, id);
     return payment === null ? [] : [{ payment, value: messages.value[id] }];
   }
-  return type === 'response' ? listedIn(trace, id) : [];
+  return type === 'response' ? listedVersions(trace, id) : [];
 }
 
 /**
  * Returns the payment versions that a message lists, which the trace keeps in its table `contents`.
  * @param {Trace} trace
  * @param {number} id
- * @returns {Version[]}
+ * @returns {PaymentVersion[]}
  */
-const listedIn = ({ messages, contents }, id) =>
+const listedVersions = ({ messages, contents }, id) =>
   range(messages.count[id]).map((i) => {
     const at = messages.contents[id] + i;
     return { payment: contents.payment[at], value: contents.value[at] };
@@ -58,11 +58,11 @@ const listedIn = ({ messages, contents }, id) =>
  * @param {number} id
  * @returns {number[]}
  */
-export function paymentsIn(trace, id) {
+export function paymentIds(trace, id) {
   const { messages } = trace;
   const type = kindOf(trace, id);
   if (type === 'block' || type === 'block_request') return [];
-  const listed = listedIn(trace, id).map(({ payment }) => payment);
+  const listed = listedVersions(trace, id).map(({ payment }) => payment);
   const about = readCell(messages.about, id);
   return listed.length > 0 || about === null ? listed : [about];
 }

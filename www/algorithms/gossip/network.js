@@ -9,8 +9,8 @@ import { indexIntervals, bisectRightBy, groupBy } from '../../trace/binary-searc
 
 /**
  * @typedef {Object} Links
- * @property {boolean} recorded  whether the trace records who listens to whom
- * @property {(tick: number, one: number, two: number) => number} ways  0 if neither listens to the
+ * @property {boolean} isRecorded  whether the trace records who listens to whom
+ * @property {(tick: number, one: number, two: number) => number} directions  0 if neither listens to the
  *   other, 1 if one does, 2 if both do
  */
 /**
@@ -39,12 +39,15 @@ export function network(trace, kinds) {
   const { header } = trace;
   const faulty = new Set(header.faulty);
   const failures = kinds.events(...UNDELIVERED_KINDS);
-  const failedBy = (/** @type {number} */ tick) => bisectRightBy(failures, trace.events.time, tick);
+  const countFailuresUntil = (/** @type {number} */ tick) =>
+    bisectRightBy(failures, trace.events.time, tick);
   return {
     correct: range(header.n - header.clients).filter((id) => !faulty.has(id)),
-    links: linksOf(trace, kinds),
-    inboxes: inboxesOf(trace),
-    undelivered: (tick, span) => [...failures.subarray(failedBy(tick - span), failedBy(tick))],
+    links: buildLinks(trace, kinds),
+    inboxes: buildInboxQuery(trace),
+    undelivered: (tick, span) => [
+      ...failures.subarray(countFailuresUntil(tick - span), countFailuresUntil(tick)),
+    ],
   };
 }
 
@@ -53,7 +56,7 @@ export function network(trace, kinds) {
  * @param {EventsByKind} kinds
  * @returns {Links}
  */
-function linksOf({ header, events }, kinds) {
+function buildLinks({ header, events }, kinds) {
   const changes = kinds.events('link', 'unlink');
   const link = header.kinds.indexOf('link');
   const byPair = groupBy(changes, (event) => events.node[event] * header.n + events.peer[event]);
@@ -62,14 +65,15 @@ function linksOf({ header, events }, kinds) {
    * @param {number} node
    * @param {number} peer
    */
-  const listening = (tick, node, peer) => {
+  const isListening = (tick, node, peer) => {
     const pair = byPair.get(node * header.n + peer) ?? [];
     const count = bisectRightBy(pair, events.time, tick);
     return count > 0 && events.kind[pair[count - 1]] === link;
   };
   return {
-    recorded: changes.length > 0,
-    ways: (tick, one, two) => Number(listening(tick, one, two)) + Number(listening(tick, two, one)),
+    isRecorded: changes.length > 0,
+    directions: (tick, one, two) =>
+      Number(isListening(tick, one, two)) + Number(isListening(tick, two, one)),
   };
 }
 
@@ -79,7 +83,7 @@ function linksOf({ header, events }, kinds) {
  * @param {Trace} trace
  * @returns {Network['inboxes']}
  */
-function inboxesOf({ messages, header }) {
+function buildInboxQuery({ messages, header }) {
   const { arrived, handled, to, outcome } = messages;
   const delivered = header.outcomes.indexOf('delivered');
   const pending = Uint32Array.from(handled.keys())

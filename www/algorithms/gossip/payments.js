@@ -54,7 +54,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {number | null} from   null if the node made it itself
  */
 /**
- * @typedef {Payment & {by: (Receipt | null)[], order: Receipt[]}} Wave how a payment spread. `by`
+ * @typedef {Payment & {receiptByNode: (Receipt | null)[], order: Receipt[]}} Spread how a payment spread. `receiptByNode`
  *   has each node's receipt, indexed by node id; `order` lists the receipts chronologically,
  *   without clients
  */
@@ -62,12 +62,12 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @typedef {Object} Payments
  * @property {number} nodeCount the number of nodes without clients, which have the higher ids
  * @property {Payment[]} list    in the order of creation
- * @property {(tick: number) => number} madeBy  the number of payments made up to the tick
+ * @property {(tick: number) => number} countMadeUntil  the number of payments made up to the tick
  * @property {(id: number) => Payment | null} payment
  * @property {(tick: number, node: number, position: number) => Holding | null} held
  * @property {(tick: number, node: number, position: number) => Holding | null} settled the version
  *   of a payment that a miner's chain has confirmed at the tick, or null
- * @property {(id: number) => Wave | null} wave  how a payment spread
+ * @property {(id: number) => Spread | null} spread  how a payment spread
  * @property {(tick: number, node: number) => {count: number, values: number[]}} holds
  *   the number of payments that a node holds, in total and for each of `VERSIONS`
  * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
@@ -84,25 +84,25 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @param {EventsByKind} kinds
  * @returns {Payments}
  */
-export function paymentsOf(trace, kinds) {
+export function buildPaymentQueries(trace, kinds) {
   const { header, events } = trace;
   const nodeCount = header.n - header.clients;
   const list = range(trace.payments.length).map((position) => paymentAt(trace, position));
   const positions = new Map(list.map(({ id, position }) => [id, position]));
   const about = new Uint32Array(events.length);
-  const known = (/** @type {Uint32Array} */ some) =>
+  const aboutKnownPayments = (/** @type {Uint32Array} */ some) =>
     some.filter((event) => {
       const position = positions.get(events.about[event]);
       about[event] = position ?? 0;
       return position !== undefined;
     });
-  const stores = known(kinds.events('store'));
+  const stores = aboutKnownPayments(kinds.events('store'));
   const byNode = groupItems(stores, events.node, header.n);
-  const settling = known(kinds.events('confirm', 'reverse'));
+  const confirmationEvents = aboutKnownPayments(kinds.events('confirm', 'reverse'));
   const byPayment = groupItems(stores, about, list.length);
   const paymentOf = (/** @type {number} */ id) => list[positions.get(id) ?? -1] ?? null;
-  const wave = memoizeWeak((/** @type {Payment} */ payment) =>
-    waveOf(
+  const spread = memoizeWeak((/** @type {Payment} */ payment) =>
+    traceSpread(
       trace,
       payment,
       itemsUpTo(byPayment, payment.position, events.time, Infinity),
@@ -112,12 +112,17 @@ export function paymentsOf(trace, kinds) {
   return {
     nodeCount,
     list,
-    held: holder(trace, byNode, about, list.length),
-    settled: holder(trace, groupItems(settling, events.node, header.n), about, list.length),
-    madeBy: (tick) => bisectRight(trace.payments.tick, tick),
+    held: buildHoldingQuery(trace, byNode, about, list.length),
+    settled: buildHoldingQuery(
+      trace,
+      groupItems(confirmationEvents, events.node, header.n),
+      about,
+      list.length,
+    ),
+    countMadeUntil: (tick) => bisectRight(trace.payments.tick, tick),
     payment: paymentOf,
-    wave: (id) => paymentOf(id) && wave(paymentOf(id)),
-    holds: holdings(trace, byNode, list),
+    spread: (id) => paymentOf(id) && spread(paymentOf(id)),
+    holds: buildCountQuery(trace, byNode, list),
     arrivals: (tick, node) => itemsUpTo(byNode, node, events.time, tick),
     stored: (tick) => bisectRightBy(stores, events.time, tick),
     positionAt: (event) => about[event],
@@ -162,18 +167,18 @@ function paymentAt({ payments: table, hashes }, position) {
  * @param {number} count the number of payments
  * @returns {Payments['held']}
  */
-function holder({ header, events }, byNode, about, count) {
+function buildHoldingQuery({ header, events }, byNode, about, count) {
   const { node, time, value, peer } = events;
-  const within = groupItems(byNode.items, about, count);
-  return (tick, who, position) => {
-    const upToNode = itemsUpTo(within, position, node, who);
-    const from = bisectRightBy(upToNode, node, who - 1);
+  const eventsByPayment = groupItems(byNode.items, about, count);
+  return (tick, holderId, position) => {
+    const upToNode = itemsUpTo(eventsByPayment, position, node, holderId);
+    const from = bisectRightBy(upToNode, node, holderId - 1);
     const end = bisectRightBy(upToNode, time, tick, from);
     if (end === from) return null;
     const event = upToNode[end - 1];
     // A reversal takes the payment out of the node's chain again.
     if (header.kinds[events.kind[event]] === 'reverse') return null;
-    const sender = peer[event] === who ? null : readCell(peer, event);
+    const sender = peer[event] === holderId ? null : readCell(peer, event);
     return { value: value[event], since: time[event], from: sender, event };
   };
 }
@@ -184,7 +189,7 @@ function holder({ header, events }, byNode, about, count) {
  * @param {Payment[]} list
  * @returns {Payments['holds']}
  */
-function holdings({ events }, byNode, list) {
+function buildCountQuery({ events }, byNode, list) {
   const sums = VERSIONS.map((version) =>
     sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === version)),
   );
@@ -202,12 +207,12 @@ function holdings({ events }, byNode, list) {
  * @param {Payment} payment
  * @param {Uint32Array} stores the events in which a node stores the payment
  * @param {number} nodeCount
- * @returns {Wave}
+ * @returns {Spread}
  */
-function waveOf({ header, events }, payment, stores, nodeCount) {
+function traceSpread({ header, events }, payment, stores, nodeCount) {
   /** @type {(Receipt | null)[]} */
-  const by = new Array(header.n).fill(null);
-  by[payment.client] = {
+  const receiptByNode = new Array(header.n).fill(null);
+  receiptByNode[payment.client] = {
     node: payment.client,
     tick: payment.tick,
     value: payment.record,
@@ -218,11 +223,11 @@ function waveOf({ header, events }, payment, stores, nodeCount) {
   for (const event of stores) {
     const node = events.node[event];
     const peer = events.peer[event];
-    if (node !== payment.client && by[node] !== null) continue;
+    if (node !== payment.client && receiptByNode[node] !== null) continue;
     const from = peer < header.n && peer !== node ? peer : null;
     const receipt = { node, tick: events.time[event], value: events.value[event], from };
-    by[node] = receipt;
+    receiptByNode[node] = receipt;
     if (node < nodeCount) order.push(receipt);
   }
-  return { ...payment, by, order };
+  return { ...payment, receiptByNode, order };
 }

@@ -3,7 +3,7 @@
 import { t } from '../../i18n/index.js';
 import { nodePhrase, timeText } from '../../ui/names.js';
 import { paymentName, versionText } from './names.js';
-import { followedIn, queriesOf } from './queries.js';
+import { followedPayment, gossipQueries } from './queries.js';
 
 /**
  * Explains how a node got its version of the payment whose spread the stage shows. If the stage
@@ -11,19 +11,19 @@ import { followedIn, queriesOf } from './queries.js';
  * @param {import('../../views/details/parts.js').Context} context
  * @param {number} node
  */
-export function reasonOf({ run, state: { now: tick, stage } }, node) {
-  const followed = followedIn({ ...run, options: stage });
+export function explainVersion({ run, state: { now: tick, stage } }, node) {
+  const followed = followedPayment({ ...run, options: stage });
   const { header, events } = run.trace;
-  const { payments } = queriesOf(run);
+  const { payments } = gossipQueries(run);
   const latest = payments.arrivals(tick, node).at(-1);
-  const wave = followed ?? (latest === undefined ? null : payments.wave(events.about[latest]));
-  if (!wave) return t('reason-gossip.none');
-  const stored = wave.by[node];
-  if (!stored || stored.from === null || stored.tick > tick)
-    return t('reason-gossip.missing', { payment: paymentName(wave) });
+  const spread = followed ?? (latest === undefined ? null : payments.spread(events.about[latest]));
+  if (!spread) return t('reason-gossip.none');
+  const receipt = spread.receiptByNode[node];
+  if (!receipt || receipt.from === null || receipt.tick > tick)
+    return t('reason-gossip.missing', { payment: paymentName(spread) });
   return t('reason-gossip', {
-    version: versionText(wave, stored.value),
-    node: nodePhrase(header, stored.from),
-    time: timeText(stored.tick),
+    version: versionText(spread, receipt.value),
+    node: nodePhrase(header, receipt.from),
+    time: timeText(receipt.tick),
   });
 }

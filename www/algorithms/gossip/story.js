@@ -13,14 +13,14 @@ import { countsText } from '../../ui/values.js';
 import { silenceEntries } from '../../views/story/decisions.js';
 import { firstEventEntry, participantsText, defineStory } from '../../views/story/entries.js';
 import { paymentName } from './names.js';
-import { queriesOf } from './queries.js';
+import { gossipQueries } from './queries.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
 
 /** The events in which a node keeps a forged payment. */
-export const forgeriesIn = memoizeWeak((/** @type {Run['trace']} */ trace) =>
+export const storedForgeries = memoizeWeak((/** @type {Run['trace']} */ trace) =>
   eventsByKind(trace)
     .events('store')
     .filter((event) => trace.events.value[event] === TAMPERED),
@@ -35,7 +35,7 @@ export function paymentEntries(run) {
   const { events } = eventsByKind(run.trace);
   return [
     ...firstEventEntry(run, events('produce'), ['first-payment']),
-    ...firstEventEntry(run, forgeriesIn(run.trace), ['first-tampered']),
+    ...firstEventEntry(run, storedForgeries(run.trace), ['first-tampered']),
     ...firstEventEntry(run, events('reject')),
     ...undeliveredEntries(run),
   ];
@@ -48,8 +48,8 @@ export function paymentEntries(run) {
  */
 function undeliveredEntries(run) {
   const { header, events, messages } = run.trace;
-  const { list, wave } = queriesOf(run).payments;
-  const payment = list.find(({ id }) => wave(id)?.order.length === 0);
+  const { list, spread } = gossipQueries(run).payments;
+  const payment = list.find(({ id }) => spread(id)?.order.length === 0);
   if (!payment) return [];
   const failures = [
     ...eventsByKind(run.trace).events('lose', 'miss', 'refuse', 'reject', 'withhold', 'cut'),
@@ -76,7 +76,7 @@ export function status(run, tick) {
 
 /** @param {Run} run */
 function gossipEndText(run) {
-  const count = queriesOf(run).payments.list.length;
+  const count = gossipQueries(run).payments.list.length;
   if (count === 0) return t('story-gossip.none');
   const share = shareText(run, run.trace.header.ticks);
   return share && t('story-gossip.end', { count, share, agreed: run.report.measures.settled });
@@ -89,9 +89,9 @@ function gossipEndText(run) {
  * @returns {string} empty without a payment or a correct node
  */
 function shareText(run, tick) {
-  const { payments, network } = queriesOf(run);
+  const { payments, network } = gossipQueries(run);
   const held = sum(network.correct, (node) => payments.holds(tick, node).count);
-  const all = payments.madeBy(tick) * network.correct.length;
+  const all = payments.countMadeUntil(tick) * network.correct.length;
   return all > 0 ? formatPercent(held / all) : '';
 }
 
@@ -110,15 +110,15 @@ function firstLie(run) {
  * @returns {Entry[]}
  */
 function spreadEntries(run) {
-  const { payments } = queriesOf(run);
-  const wave = payments.wave(payments.list[0]?.id);
-  if (!wave || wave.order.length === 0) return [];
-  const { order } = wave;
+  const { payments } = gossipQueries(run);
+  const spread = payments.spread(payments.list[0]?.id);
+  if (!spread || spread.order.length === 0) return [];
+  const { order } = spread;
   const ticks = new Set([order[order.length >> 1].tick, order[order.length - 1].tick]);
   return Array.from(ticks, (tick) => {
     const values = order.filter((one) => one.tick <= tick).map(({ value }) => value);
     const text = t('story-spread', {
-      payment: paymentName(wave),
+      payment: paymentName(spread),
       count: values.length,
       n: payments.nodeCount,
       counts: countsText(run.trace.header, values),
@@ -134,8 +134,10 @@ function spreadEntries(run) {
  * @type {NonNullable<AlgorithmUi['nextSteps']>}
  */
 export function decideButtons({ report: { payments = [] } }, { stage }, commands) {
-  const contested = payments.filter(({ decide }) => Object.keys(decide).length > 0);
-  const payment = contested.find(({ subject }) => String(subject) === stage.follow) ?? contested[0];
+  const contestedPayments = payments.filter(({ decide }) => Object.keys(decide).length > 0);
+  const payment =
+    contestedPayments.find(({ subject }) => String(subject) === stage.follow) ??
+    contestedPayments[0];
   if (!payment) return null;
   const buttons = keySuffixes('narration-decide.').map((name) => {
     const text = payment.decide[name];

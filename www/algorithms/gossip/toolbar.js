@@ -5,13 +5,13 @@ import { t } from '../../i18n/index.js';
 import { dropDown, options } from '../../ui/fields.js';
 import { defineView } from '../../ui/view.js';
 import { paymentName } from './names.js';
-import { queriesOf } from './queries.js';
+import { gossipQueries } from './queries.js';
 
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }) => ({
   reads: ['stage', store.run],
   render({ stage }, run) {
-    const payments = run ? queriesOf(run).payments.list : [];
+    const payments = run ? gossipQueries(run).payments.list : [];
     if (payments.length <= 1) return nothing;
     const names = new Map(payments.map((payment) => [String(payment.id), paymentName(payment)]));
     const nameOf = (/** @type {string} */ id) => names.get(id) ?? t('stage-follow.all');

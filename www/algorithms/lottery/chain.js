@@ -28,12 +28,12 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  * @property {number | null} winEvent the event `win`, if the schedule chose the block's winner
  * @property {number | null} secretUntil if the block was mined in secret, the tick of its
  *   publication, or Infinity if it stays secret
- * @property {import('../gossip/messages.js').Version[]} payments
+ * @property {import('../gossip/messages.js').PaymentVersion[]} payments
  */
 /** @typedef {{block: number, value: number}} Placement  a block that contains a payment */
 /**
  * Where a payment is in a chain. `depth` is its number of confirmations: 1 if it is in the tip.
- * @typedef {{block: number, value: number, depth: number}} Depth
+ * @typedef {{block: number, value: number, depth: number}} ConfirmedPlacement
  */
 /**
  * A chain reorganisation: a node switched its tip from block `old` to block `head`, discarding
@@ -55,7 +55,7 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  *   several blocks share that height (3a, 3b)
  * @property {(payment: number) => Placement[]} placements the blocks that contain any version of a
  *   payment, in the order of mining
- * @property {(payment: number, head: number) => Depth | null} depthIn the block that contains a
+ * @property {(payment: number, head: number) => ConfirmedPlacement | null} depthIn the block that contains a
  *   payment in the chain ending in `head`, with its number of confirmations; null if that chain
  *   lacks the payment
  * @property {Reorganisation[]} reorganisations every switch of a node to another branch, in
@@ -73,8 +73,8 @@ export const chainOf = ({ trace }) => buildChain(trace);
 const buildChain = memoizeWeak((trace) => {
   const { header, tips } = trace;
 
-  const { blocks, positions } = growTree(trace);
-  const isAncestorOrSelf = ancestry(blocks);
+  const { blocks, positions } = readBlocks(trace);
+  const isAncestorOrSelf = buildAncestorTest(blocks);
   const rows = rowsByNode(tips, header.n);
   const headIn = (/** @type {number} */ row) => positions.get(tips.head[row]) ?? GENESIS;
   /** @type {Chain['tipRow']} */
@@ -82,14 +82,14 @@ const buildChain = memoizeWeak((trace) => {
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
 
   const ticks = blocks.map((block) => block.tick);
-  const letters = lettersOf(blocks);
+  const letters = assignLetters(blocks);
   const placements = groupBy(
     blocks.flatMap(({ position, payments }) =>
       payments.map((version) => ({ ...version, block: position })),
     ),
     ({ payment }) => payment,
   );
-  const paid = (/** @type {number} */ payment) => placements.get(payment) ?? [];
+  const placementsOf = (/** @type {number} */ payment) => placements.get(payment) ?? [];
   return {
     blocks,
     head: (tick, node) => headIn(tipRow(tick, node)),
@@ -99,10 +99,12 @@ const buildChain = memoizeWeak((trace) => {
     countMinedUntil: (tick) => bisectRight(ticks, tick),
     positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
     tipRow,
-    placements: paid,
+    placements: placementsOf,
     depthIn: (payment, end) => {
-      const found = paid(payment).find(({ block }) => isAncestorOrSelf(block, end));
-      return found ? { ...found, depth: heightOf(end) - heightOf(found.block) + 1 } : null;
+      const placement = placementsOf(payment).find(({ block }) => isAncestorOrSelf(block, end));
+      return placement
+        ? { ...placement, depth: heightOf(end) - heightOf(placement.block) + 1 }
+        : null;
     },
     reorganisations: Array.from(
       rows.items.filter((row) => tips.replaced[row] > 0),
@@ -122,30 +124,30 @@ const buildChain = memoizeWeak((trace) => {
  * @param {Trace} trace
  * @returns {{blocks: Block[], positions: Map<number, number>}}
  */
-function growTree({ blocks: table, block_payments: payments, messages }) {
+function readBlocks({ blocks: table, block_payments: payments, messages }) {
   const order = sort(
     range(table.length),
-    (entry) => table.tick[entry],
-    (entry) => table.height[entry],
+    (blockRow) => table.tick[blockRow],
+    (blockRow) => table.height[blockRow],
   );
-  const positions = new Map(order.map((entry, position) => [table.id[entry], position]));
-  const blocks = order.map((entry, position) => {
-    const from = table.payments[entry];
-    const parent = positions.get(table.parent[entry]) ?? GENESIS;
+  const positions = new Map(order.map((blockRow, position) => [table.id[blockRow], position]));
+  const blocks = order.map((blockRow, position) => {
+    const from = table.payments[blockRow];
+    const parent = positions.get(table.parent[blockRow]) ?? GENESIS;
     return {
       position,
-      id: table.id[entry],
+      id: table.id[blockRow],
       parent: parent < position ? parent : GENESIS,
-      height: table.height[entry],
-      miner: table.miner[entry],
-      tick: table.tick[entry],
-      isByAttacker: table.attacker[entry] === 1,
-      isHeadStart: table.head_start[entry] === 1,
-      winEvent: readCell(table.win, entry),
-      secretUntil: table.secret[entry]
-        ? (messages.queued[table.publication[entry]] ?? Infinity)
+      height: table.height[blockRow],
+      miner: table.miner[blockRow],
+      tick: table.tick[blockRow],
+      isByAttacker: table.attacker[blockRow] === 1,
+      isHeadStart: table.head_start[blockRow] === 1,
+      winEvent: readCell(table.win, blockRow),
+      secretUntil: table.secret[blockRow]
+        ? (messages.queued[table.publication[blockRow]] ?? Infinity)
         : null,
-      payments: range(from, from + table.count[entry]).map((row) => ({
+      payments: range(from, from + table.count[blockRow]).map((row) => ({
         payment: payments.payment[row],
         value: payments.value[row],
       })),
@@ -161,7 +163,7 @@ function growTree({ blocks: table, block_payments: payments, messages }) {
  * @param {Block[]} blocks
  * @returns {string[]} the letters by position. After z comes aa
  */
-function lettersOf(blocks) {
+function assignLetters(blocks) {
   /** @type {(index: number) => string} */
   const letterAt = (index) =>
     index < 0
@@ -170,12 +172,12 @@ function lettersOf(blocks) {
   /** @type {string[]} */
   const letters = [];
   for (const rivals of groupBy(blocks, (block) => block.height).values()) {
-    const taken = new Set(['']);
+    const usedLetters = new Set(['']);
     let next = 0;
     for (const { position, parent } of rivals) {
       let letter = letters[parent] ?? '';
-      while (taken.has(letter)) letter = letterAt(next++);
-      taken.add(letter);
+      while (usedLetters.has(letter)) letter = letterAt(next++);
+      usedLetters.add(letter);
       letters[position] = rivals.length > 1 ? letter : '';
     }
   }
@@ -189,7 +191,7 @@ function lettersOf(blocks) {
  * @param {Block[]} blocks
  * @returns {Chain['isAncestorOrSelf']}
  */
-function ancestry(blocks) {
+function buildAncestorTest(blocks) {
   /** @type {(position: number) => { start: number, size: number }} */
   const intervalOf = memoize(() => ({ start: 0, size: 1 }));
   // A parent comes before its children. So the first pass can place each interval within its

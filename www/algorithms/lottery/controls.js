@@ -31,10 +31,10 @@ const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
  * @returns {string}
  */
 export function attackerPower({ n, faulty, values }) {
-  const listed = splitList(values.power).map(Number);
-  if (listed.length === 1) return values.power;
-  const powerOf = (/** @type {number[]} */ miners) => sum(miners, (miner) => listed[miner] ?? 1);
-  return String(Number((powerOf(faulty) / powerOf(range(n))).toFixed(4)));
+  const powers = splitList(values.power).map(Number);
+  if (powers.length === 1) return values.power;
+  const totalPower = (/** @type {number[]} */ miners) => sum(miners, (miner) => powers[miner] ?? 1);
+  return String(Number((totalPower(faulty) / totalPower(range(n))).toFixed(4)));
 }
 
 /**
@@ -50,14 +50,14 @@ const listsPowers = ({ power }) => splitList(power).length > 1;
  * @param {ParsedScenario} parsed
  * @param {number} share
  */
-function powerWith({ faulty, values }, share) {
-  const listed = splitList(values.power).map(Number);
-  const attacker = sum(faulty, (miner) => listed[miner]);
-  const honest = sum(listed) - attacker;
+function rescalePowers({ faulty, values }, share) {
+  const powers = splitList(values.power).map(Number);
+  const attacker = sum(faulty, (miner) => powers[miner]);
+  const honest = sum(powers) - attacker;
   if (!listsPowers(values) || attacker === 0 || honest === 0) return share;
-  const factorOf = (/** @type {number} */ miner) =>
+  const scaleFactor = (/** @type {number} */ miner) =>
     faulty.includes(miner) ? share / attacker : (1 - share) / honest;
-  return listed.map((power, miner) => Number((100 * power * factorOf(miner)).toPrecision(5)));
+  return powers.map((power, miner) => Number((100 * power * scaleFactor(miner)).toPrecision(5)));
 }
 
 /**
@@ -105,7 +105,7 @@ export function controls(parsed) {
     value: attackerPower(parsed),
     positions: POWERS,
     textOf: percentText,
-    change: (share) => ({ power: powerWith(parsed, +share) }),
+    change: (share) => ({ power: rescalePowers(parsed, +share) }),
   };
   const blockTime = settingControl(parsed, 'block_time', {
     form: 'slider',

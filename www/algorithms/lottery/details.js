@@ -8,7 +8,7 @@ import { messageDetails, nodeDetails } from '../gossip/details.js';
 import * as gossip from '../gossip/events.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
-import { reasonOf } from './reason.js';
+import { explainChain } from './reason.js';
 
 /** @import { AlgorithmUi } from '../../store/algorithm-ui.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -43,11 +43,12 @@ function blockText(run, id) {
  * @param {Run} run
  * @param {number} node
  */
-export const merchantLabel = (run, node) => ledgerOf(run)?.shop === node && t('stage-merchant');
+export const merchantLabel = (run, node) => ledgerOf(run)?.merchant === node && t('stage-merchant');
 
 /** @type {AlgorithmUi['details']} */
 export const details = {
-  node: (context, node) => nodeDetails(context, node, reasonOf, merchantLabel(context.run, node)),
+  node: (context, node) =>
+    nodeDetails(context, node, explainChain, merchantLabel(context.run, node)),
   message(context, id) {
     const { run } = context;
     const type = kindOf(run.trace, id);
@@ -65,7 +66,9 @@ export function event(run, event) {
   const { id, kind, message } = event;
   const about =
     kind === 'win' ? chainOf(run).blocks.find(({ winEvent }) => winEvent === id)?.id : event.about;
-  const words = gossip.event(run, event);
+  const wording = gossip.event(run, event);
   const isBlock = ABOUT_BLOCK.includes(message === null ? kind : kindOf(run.trace, message));
-  return isBlock ? { ...words, args: { ...words.args, block: blockText(run, about) } } : words;
+  return isBlock
+    ? { ...wording, args: { ...wording.args, block: blockText(run, about) } }
+    : wording;
 }

@@ -3,7 +3,7 @@
 // toolbar are reused from algorithms/gossip.
 
 import { lazy } from '../../views/index.js';
-import { queriesOf } from '../gossip/queries.js';
+import { gossipQueries } from '../gossip/queries.js';
 import { paymentTable } from '../gossip/table/view.js';
 import * as toolbar from '../gossip/toolbar.js';
 import { controls } from './controls.js';
@@ -11,7 +11,7 @@ import { blockName, details, event, merchantLabel } from './details.js';
 import { manyRuns } from './many-runs.js';
 import { moves, winners } from './moves.js';
 import { describeMiner } from './stage/miners.js';
-import { lottery } from './stage/renderer.js';
+import { lotteryRenderer } from './stage/renderer.js';
 import { speedAt, status, story } from './story.js';
 import { exam, treeFigure } from './tree-figure.js';
 import './pen-styles.js';
@@ -28,7 +28,7 @@ const blocksFigure = async (scene, commands) =>
   (await import('./blocks/figure.js')).blocksFigure(scene, commands);
 
 /** @param {import('../../trace/run.js').Run} run */
-const hasPayments = (run) => queriesOf(run).payments.list.length > 0;
+const hasPayments = (run) => gossipQueries(run).payments.list.length > 0;
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
@@ -43,7 +43,7 @@ export default {
   ],
   manyRuns,
   controls,
-  renderer: () => lottery,
+  renderer: () => lotteryRenderer,
   describe: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
   moves,
   story,

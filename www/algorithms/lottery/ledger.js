@@ -5,7 +5,7 @@
 import { groupBy } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { VERSION } from '../gossip/payments.js';
-import { queriesOf } from '../gossip/queries.js';
+import { gossipQueries } from '../gossip/queries.js';
 import { chainOf } from './chain.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -27,12 +27,12 @@ import { chainOf } from './chain.js';
  * @property {Sale | null} shipped
  * @property {number} head the tip of the merchant's chain; if unpaid, of its last chain that
  *   contained the payment
- * @property {boolean} unpaid true if the goods were shipped, and the payment has since been removed
+ * @property {boolean} isUnpaid true if the goods were shipped, and the payment has since been removed
  *   from the merchant's chain
  */
 /**
  * @typedef {Object} Ledger
- * @property {number} shop the merchant's node id
+ * @property {number} merchant the merchant's node id
  * @property {number} confirmations how many confirmations the merchant waits for before shipping
  *   the goods
  * @property {Sale[]} sales  by time
@@ -48,11 +48,11 @@ export const ledgerOf = ({ trace }) => buildLedger(trace);
 
 /** @type {(trace: Trace) => Ledger | null} */
 const buildLedger = memoizeWeak((trace) => {
-  const { payments } = queriesOf({ trace });
+  const { payments } = gossipQueries({ trace });
   const chain = chainOf({ trace });
   const { header } = trace;
   if (header.payments?.merchant == null || !payments.list.length) return null;
-  const { merchant: shop, confirmations } = header.payments;
+  const { merchant, confirmations } = header.payments;
   const table = trace.sales;
   const sales = Array.from(table.tick, (tick, row) => ({
     tick,
@@ -63,21 +63,21 @@ const buildLedger = memoizeWeak((trace) => {
   const byPayment = groupBy(sales, ({ payment }) => payment);
   /** @type {(tick: number, payment: Payment) => Entry} */
   const entry = (tick, payment) => {
-    const head = chain.head(tick, shop);
-    const past = byPayment.get(payment.id)?.filter((sale) => sale.tick <= tick) ?? [];
-    const found = chain.depthIn(payment.id, head);
-    const last = past.at(-1);
-    const unpaid = last?.isPaid === false;
+    const head = chain.head(tick, merchant);
+    const pastSales = byPayment.get(payment.id)?.filter((sale) => sale.tick <= tick) ?? [];
+    const placement = chain.depthIn(payment.id, head);
+    const last = pastSales.at(-1);
+    const isUnpaid = last?.isPaid === false;
     return {
       payment,
-      isDiverted: !last && found?.value === VERSION.b,
-      depth: found?.depth ?? 0,
-      shipped: past[0] ?? null,
-      head: unpaid ? last.head : head,
-      unpaid,
+      isDiverted: !last && placement?.value === VERSION.b,
+      depth: placement?.depth ?? 0,
+      shipped: pastSales[0] ?? null,
+      head: isUnpaid ? last.head : head,
+      isUnpaid,
     };
   };
   const entries = (/** @type {number} */ tick) =>
-    payments.list.slice(0, payments.madeBy(tick)).map((payment) => entry(tick, payment));
-  return { shop, confirmations, sales, entries };
+    payments.list.slice(0, payments.countMadeUntil(tick)).map((payment) => entry(tick, payment));
+  return { merchant, confirmations, sales, entries };
 });

@@ -15,7 +15,7 @@ import { attackerPower } from './controls.js';
  * for, because the formulas for attacks assume long chains. With the usual 6 confirmations an
  * attacked run has 100 blocks, so a count of blocks is also a percentage.
  */
-const FURTHER_BLOCKS = { attacked: 94, honest: 14 };
+const EXTRA_BLOCKS = { attacked: 94, honest: 14 };
 /** The maximum number of decimal places for a fraction in a scenario. */
 const SHARE_DIGITS = 6;
 
@@ -27,19 +27,22 @@ const USUAL_CONFIRMATIONS = 6;
  * The sweep axis for the number of confirmations. It extends until Rosenfeld's formula puts the
  * risk of a double spend below 1 %.
  * @param {number} power the attacker's share of the mining power
- * @param {number | null | undefined} safe the fewest confirmations with a risk below 1 %, if there
+ * @param {number | null | undefined} safeCount the fewest confirmations with a risk below 1 %, if there
  *   is such a number
  * @param {(confirmations: number) => number} blocksFor
  * @returns {Axis}
  */
-function confirmationsAxis(power, safe, blocksFor) {
-  const wanted = Math.max(safe ?? Infinity, USUAL_CONFIRMATIONS);
-  const values = CONFIRMATIONS.slice(0, bisectLeft(CONFIRMATIONS, wanted) + 1);
+function confirmationsAxis(power, safeCount, blocksFor) {
+  const needed = Math.max(safeCount ?? Infinity, USUAL_CONFIRMATIONS);
+  const values = CONFIRMATIONS.slice(0, bisectLeft(CONFIRMATIONS, needed) + 1);
   const most = Math.max(...values);
-  const kind = safe ? 'safe' : power < 0.5 ? 'beyond' : 'never';
+  const kind = safeCount ? 'safe' : power < 0.5 ? 'beyond' : 'never';
   return axis('confirmations', values, {
     requiredChanges: { blocks: blocksFor(most) },
-    note: t(`runs-confirmations.${kind}`, { power: formatPercent(power), count: safe ?? most }),
+    note: t(`runs-confirmations.${kind}`, {
+      power: formatPercent(power),
+      count: safeCount ?? most,
+    }),
   });
 }
 
@@ -65,11 +68,11 @@ export function manyRuns(parsed) {
     'forks',
     'messages',
   ];
-  const further = faulty.length > 0 ? FURTHER_BLOCKS.attacked : FURTHER_BLOCKS.honest;
+  const extraBlocks = faulty.length > 0 ? EXTRA_BLOCKS.attacked : EXTRA_BLOCKS.honest;
   const blocksFor = (/** @type {number} */ confirmations) =>
     Math.max(
       given.includes('blocks') ? Number(values.blocks) : 0,
-      Math.max(Number(values.confirmations), confirmations) + further,
+      Math.max(Number(values.confirmations), confirmations) + extraBlocks,
     );
   const blocks = blocksFor(USUAL_CONFIRMATIONS);
   const confirmations = confirmationsAxis(
@@ -80,7 +83,7 @@ export function manyRuns(parsed) {
   // Theory assumes that chance chooses the winners, and that attackers follow their strategy.
   const hasTheory = !parsed.schedule.some(({ kind }) => MINER_ACTIONS.includes(kind));
   if (!hasTheory) delete confirmations.note;
-  const shared = { fixedSettings: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
+  const commonOptions = { fixedSettings: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
   if (faulty.length === 0 && values.client === 'conflicting') {
     const blockTime = axis('block_time', [100, 250, 500, 1000, 2000], {
       unit: 'ms',
@@ -91,7 +94,7 @@ export function manyRuns(parsed) {
       initialChoice,
       measures,
       axes: [blockTime, delay],
-      ...shared,
+      ...commonOptions,
     };
   }
   if (faulty.length === 0) {
@@ -101,7 +104,7 @@ export function manyRuns(parsed) {
       initialChoice,
       measures,
       axes: [delay],
-      ...shared,
+      ...commonOptions,
     };
   }
   const spendsTwice = values.strategy === 'private';
@@ -115,6 +118,6 @@ export function manyRuns(parsed) {
       spendsTwice || !hasTheory
         ? undefined
         : { label: t('runs-honest'), at: (share) => share * blocks },
-    ...shared,
+    ...commonOptions,
   };
 }

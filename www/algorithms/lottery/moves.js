@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../../i18n/index.js';
-import { addFault, isOver, removeFault } from '../../store/fault-schedule.js';
+import { addFault, isAtEnd, removeFault } from '../../store/fault-schedule.js';
 import { MS } from '../../trace/time.js';
 import { actionButton, faultSection } from '../../ui/fault-menus.js';
 import { ledgerOf } from './ledger.js';
@@ -16,7 +16,7 @@ import { isDoubleSpend } from './stage/blocks.js';
  * The double spender or selfish miner that has a secret chain at the playhead, if any.
  * @param {RunMoment} moment
  */
-function publisher({ run, now, parsed }) {
+function secretChainOwner({ run, now, parsed }) {
   const { ids, tip, isSecret, isRelay } = minersOf(run);
   const { faulty, crashed } = run.index.faults;
   if (!['private', 'selfish'].includes(parsed.values.strategy)) return undefined;
@@ -33,14 +33,14 @@ function publisher({ run, now, parsed }) {
  * @param {number} [node]
  */
 function addMove(moment, kind, node) {
-  const now = moment.now + (isOver(moment) ? MS : 0);
+  const now = moment.now + (isAtEnd(moment) ? MS : 0);
   return node === undefined ? null : addFault({ ...moment, now }, { kind, node });
 }
 
 /** @type {(node: number) => (moment: RunMoment) => EditedRun | null} */
 const win = (node) => (moment) => addMove(moment, 'win', node);
 /** @param {RunMoment} moment */
-const publish = (moment) => addMove(moment, 'publish', publisher(moment));
+const publish = (moment) => addMove(moment, 'publish', secretChainOwner(moment));
 /** @param {RunMoment} moment */
 const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?.text ?? '');
 
@@ -52,7 +52,7 @@ const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?
 export const moves = (menu, node) =>
   node < menu.parsed.n && [
     actionButton(menu, { kind: 'win' }, () => menu.editRun(win(node))),
-    publisher(menu) === node
+    secretChainOwner(menu) === node
       ? actionButton(menu, { kind: 'publish' }, () => menu.editRun(publish))
       : nothing,
   ];

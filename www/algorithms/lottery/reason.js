@@ -7,13 +7,13 @@ import { switchArguments } from './story.js';
 import { paymentName, versionText } from '../gossip/names.js';
 import { minersOf } from './miners.js';
 import { VERSION } from '../gossip/payments.js';
-import { chosenIn } from '../gossip/queries.js';
+import { selectedPayment } from '../gossip/queries.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Chain } from './chain.js' */
-/** @import { Wave } from '../gossip/payments.js' */
+/** @import { Spread } from '../gossip/payments.js' */
 
 /**
  * Describes a miner's chain, and its most recent reorganisation.
@@ -41,22 +41,22 @@ function chainReason(run, chain, tick, node) {
  * @param {Chain} chain
  * @param {number} tick
  * @param {number} node
- * @param {Wave | null} followed
+ * @param {Spread | null} followed
  */
 function paymentText(run, chain, tick, node, followed) {
   const ledger = ledgerOf(run);
   const entries = ledger?.entries(tick) ?? [];
-  const chosen = entries.find(({ payment, unpaid }) =>
-    followed ? payment.id === followed.id : unpaid,
+  const preferredEntry = entries.find(({ payment, isUnpaid }) =>
+    followed ? payment.id === followed.id : isUnpaid,
   );
-  const entry = chosen ?? entries[0];
+  const entry = preferredEntry ?? entries[0];
   if (!ledger || !entry) return '';
-  const { payment, shipped, unpaid } = entry;
-  const found = chain.depthIn(payment.id, chain.head(tick, node));
-  const placement = found
-    ? t('reason-payment', { version: versionText(payment, found.value), depth: found.depth })
+  const { payment, shipped, isUnpaid } = entry;
+  const inChain = chain.depthIn(payment.id, chain.head(tick, node));
+  const placement = inChain
+    ? t('reason-payment', { version: versionText(payment, inChain.value), depth: inChain.depth })
     : t('reason-payment.missing', { payment: paymentName(payment) });
-  if (node !== ledger.shop) return placement;
+  if (node !== ledger.merchant) return placement;
   if (!shipped) {
     const isUp = !run.index.faults.offline(tick, node);
     return joinSentences(
@@ -68,7 +68,7 @@ function paymentText(run, chain, tick, node, followed) {
   return joinSentences(
     placement,
     t('reason-merchant', { version, time: timeText(shipped.tick) }),
-    unpaid && t('reason-merchant.unpaid'),
+    isUnpaid && t('reason-merchant.unpaid'),
   );
 }
 
@@ -77,22 +77,22 @@ function paymentText(run, chain, tick, node, followed) {
  * @param {import('../../views/details/parts.js').Context} context
  * @param {number} node
  */
-export function reasonOf({ run, state: { now: tick, stage } }, node) {
+export function explainChain({ run, state: { now: tick, stage } }, node) {
   const chain = chainOf(run);
   // Give no explanation for a crashed miner: it may have changed its chain without a recorded
   // event.
   if (run.index.faults.crashed(tick, node)) return '';
   const { tip, isSecret, isMining, isRelay } = minersOf(run);
-  const own = tip(tick, node);
-  if (isSecret(tick, own)) return t('reason-chain.secret', { name: chain.nameOf(own) });
-  const isElsewhere = isMining(tick, node) && own !== chain.head(tick, node);
+  const miningTip = tip(tick, node);
+  if (isSecret(tick, miningTip)) return t('reason-chain.secret', { name: chain.nameOf(miningTip) });
+  const minesOffHead = isMining(tick, node) && miningTip !== chain.head(tick, node);
   const id = run.index.faults.faulty(tick, node)
     ? 'reason-chain.own-branch'
     : 'reason-chain.picked';
   return joinSentences(
     isRelay(tick, node) && t('reason-chain.relay'),
     chainReason(run, chain, tick, node),
-    isElsewhere && t(id, { name: chain.nameOf(own) }),
-    paymentText(run, chain, tick, node, chosenIn({ ...run, options: stage })),
+    minesOffHead && t(id, { name: chain.nameOf(miningTip) }),
+    paymentText(run, chain, tick, node, selectedPayment({ ...run, options: stage })),
   );
 }

@@ -12,7 +12,7 @@ import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
 import { minersOf } from './miners.js';
 import { paymentName, versionMarkup } from '../gossip/names.js';
-import { queriesOf } from '../gossip/queries.js';
+import { gossipQueries } from '../gossip/queries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
@@ -43,7 +43,7 @@ export const status = (run, tick) =>
  */
 export function speedAt(run, tick) {
   const [outcome, end] = story(run).slice(-2);
-  const isDecided = tick >= outcome.tick && queriesOf(run).payments.list.length > 0;
+  const isDecided = tick >= outcome.tick && gossipQueries(run).payments.list.length > 0;
   return isDecided && (end.tick - outcome.tick) / AFTERMATH_MS;
 }
 
@@ -90,9 +90,9 @@ const neverPublishesText = ({ trace }) =>
  * @returns {Entry[]}
  */
 function chainEntries(run, chain) {
-  const secret = chain.blocks.filter(({ secretUntil }) => secretUntil !== null);
-  const kept = secret.filter(({ tick, secretUntil }) => tick < Number(secretUntil));
-  const open = chain.blocks.filter(({ secretUntil }) => secretUntil === null);
+  const secretBlocks = chain.blocks.filter(({ secretUntil }) => secretUntil !== null);
+  const withheldBlocks = secretBlocks.filter(({ tick, secretUntil }) => tick < Number(secretUntil));
+  const publicBlocks = chain.blocks.filter(({ secretUntil }) => secretUntil === null);
   const name = nodePhraseFor(run.trace.header);
   /** @type {(block: Block, id: string) => Entry} */
   const mined = ({ tick, position, miner }, id) => ({
@@ -101,16 +101,16 @@ function chainEntries(run, chain) {
     names: ['first-block'],
   });
   return [
-    ...kept
+    ...withheldBlocks
       .slice(0, 1)
       .map((one) => mined(one, one.isHeadStart ? 'story-block.given' : 'story-block.secret')),
-    ...open.slice(0, 1).map((one) => mined(one, 'story-block')),
-    ...forkEntries(run, chain, open),
+    ...publicBlocks.slice(0, 1).map((one) => mined(one, 'story-block')),
+    ...forkEntries(run, chain, publicBlocks),
     ...switchEntries(run, ({ node }) => !run.trace.header.faulty.includes(node)),
     ...switchEntries(run, (change) => isLostRace(run, change)),
     ...merchantEntries(run, chain),
     // A double spender may publish in the tick of the shipment, and in response to it.
-    ...publicationEntries(run, chain, secret),
+    ...publicationEntries(run, chain, secretBlocks),
     ...settlementEntries(run),
   ];
 }
@@ -118,12 +118,12 @@ function chainEntries(run, chain) {
 /**
  * @param {Run} run
  * @param {Chain} chain
- * @param {Block[]} open the blocks that were never secret
+ * @param {Block[]} publicBlocks the blocks that were never secret
  * @returns {Entry[]}
  */
-function forkEntries(run, chain, open) {
+function forkEntries(run, chain, publicBlocks) {
   const name = nodePhraseFor(run.trace.header);
-  const siblings = [...groupBy(open, ({ parent }) => parent).values()];
+  const siblings = [...groupBy(publicBlocks, ({ parent }) => parent).values()];
   const forks = siblings
     .flatMap(([first, second]) => (second ? { ...second, first } : []))
     .sort(earlierFirst);
@@ -142,12 +142,12 @@ function forkEntries(run, chain, open) {
 /**
  * @param {Run} run
  * @param {Chain} chain
- * @param {Block[]} secret
+ * @param {Block[]} secretBlocks
  * @returns {Entry[]}
  */
-function publicationEntries(run, chain, secret) {
+function publicationEntries(run, chain, secretBlocks) {
   const { publicTip } = minersOf(run);
-  const byTick = groupBy(secret, ({ secretUntil }) => Number(secretUntil));
+  const byTick = groupBy(secretBlocks, ({ secretUntil }) => Number(secretUntil));
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick, blocks }) => blocks[0].tick < tick && tick < Infinity)
     .sort(earlierFirst);
@@ -205,19 +205,19 @@ const isLostRace = (run, { tick, node, old }) =>
  */
 function switchEntries(run, isWanted) {
   const { header } = run.trace;
-  const violated = new Set(run.report.violations.map(tickOf));
+  const violationTicks = new Set(run.report.violations.map(tickOf));
   const changes = chainOf(run).reorganisations.filter(isWanted);
-  const alike = groupBy(changes, ({ old, head }) => `${old} ${head}`);
-  const switches = Array.from(alike.values(), (all) => {
-    const told = all.find(({ tick }) => violated.has(tick)) ?? all[all.length - 1];
-    const nodes = all.filter(({ tick }) => tick <= told.tick).map(({ node }) => node);
-    return { ...told, nodes: [...new Set(nodes)] };
+  const byChainPair = groupBy(changes, ({ old, head }) => `${old} ${head}`);
+  const switches = Array.from(byChainPair.values(), (all) => {
+    const reported = all.find(({ tick }) => violationTicks.has(tick)) ?? all[all.length - 1];
+    const nodes = all.filter(({ tick }) => tick <= reported.tick).map(({ node }) => node);
+    return { ...reported, nodes: [...new Set(nodes)] };
   }).sort(earlierFirst);
   /**
    * @param {(typeof switches)[number]} change
    * @returns {Entry}
    */
-  const entryOf = (change) => ({
+  const switchEntry = (change) => ({
     tick: change.tick,
     text: t('story-switch', {
       ...switchArguments(run, change),
@@ -225,9 +225,12 @@ function switchEntries(run, isWanted) {
       count: change.nodes.length,
     }),
   });
-  const harmless = switches.filter(({ tick }) => !violated.has(tick));
-  const harmful = switches.filter(({ tick }) => violated.has(tick));
-  return [...firstAfterEachFault(run, harmless, REPORTED_MAX, entryOf), ...harmful.map(entryOf)];
+  const harmless = switches.filter(({ tick }) => !violationTicks.has(tick));
+  const harmful = switches.filter(({ tick }) => violationTicks.has(tick));
+  return [
+    ...firstAfterEachFault(run, harmless, REPORTED_MAX, switchEntry),
+    ...harmful.map(switchEntry),
+  ];
 }
 
 /**
@@ -238,21 +241,21 @@ function switchEntries(run, isWanted) {
  * @returns {Entry[]}
  */
 function merchantEntries(run, chain) {
-  const { payments } = queriesOf(run);
+  const { payments } = gossipQueries(run);
   const ledger = ledgerOf(run);
   if (!ledger?.sales.length) return [];
   const subject = (ledger.sales.find(({ isPaid }) => !isPaid) ?? ledger.sales[0]).payment;
   const [shipment, ...changes] = ledger.sales.filter(({ payment }) => payment === subject);
-  const found = chain.depthIn(subject, shipment.head);
-  if (!found) return [];
+  const match = chain.depthIn(subject, shipment.head);
+  if (!match) return [];
   const args = {
     payment: nameInStory(payments, subject),
-    merchant: nodePhrase(run.trace.header, ledger.shop),
-    confirmations: found.depth,
-    name: chain.nameOf(found.block),
+    merchant: nodePhrase(run.trace.header, ledger.merchant),
+    confirmations: match.depth,
+    name: chain.nameOf(match.block),
   };
   return [
-    { tick: chain.blocks[found.block].tick, text: t('story-payment.block', args) },
+    { tick: chain.blocks[match.block].tick, text: t('story-payment.block', args) },
     { tick: shipment.tick, text: t('story-payment.shipped', args), names: ['first-confirm'] },
     ...changes.map(({ tick, isPaid }) => ({
       tick,
@@ -267,8 +270,8 @@ function merchantEntries(run, chain) {
  * @param {number} id
  */
 function nameInStory({ list, payment }, id) {
-  const found = payment(id);
-  return found && list.length > 1 ? paymentName(found) : 'only';
+  const match = payment(id);
+  return match && list.length > 1 ? paymentName(match) : 'only';
 }
 
 /**
@@ -282,7 +285,7 @@ function settlementEntries(run) {
   const slowest = payments.find(({ settled }) => settled?.blocks === measures.settled_blocks);
   if (!slowest?.settled || run.trace.header.settings.client !== 'conflicting') return [];
   const text = t('story-payment.settled', {
-    payment: nameInStory(queriesOf(run).payments, slowest.subject),
+    payment: nameInStory(gossipQueries(run).payments, slowest.subject),
     version: versionMarkup(slowest.settled.version),
     count: slowest.settled.blocks,
     hasCrash: run.index.faults.hasCrash,
@@ -312,7 +315,7 @@ export function attackersShareText(run, chain, tick) {
 function chainsText(run) {
   const { ticks, byzantine } = run.trace.header;
   const { hasCrash } = run.index.faults;
-  const { network } = queriesOf(run);
+  const { network } = gossipQueries(run);
   const chain = chainOf(run);
   const ledger = ledgerOf(run);
   if (network.correct.length === 0) return t('story-chains.nobody', { hasCrash });
@@ -337,11 +340,12 @@ function chainsText(run) {
   const entries = ledger?.entries(ticks) ?? [];
   const diverted = entries.filter((entry) => entry.isDiverted).length;
   const shipped = entries.filter((entry) => entry.shipped);
-  const unpaid = shipped.filter((entry) => entry.unpaid).length;
+  const isUnpaid = shipped.filter((entry) => entry.isUnpaid).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return joinSentences(
     share && `${share}.`,
-    shipped.length > 0 && t('story-payment.end', { unpaid, shipped: shipped.length, wasUnpaid }),
+    shipped.length > 0 &&
+      t('story-payment.end', { unpaid: isUnpaid, shipped: shipped.length, wasUnpaid }),
     diverted > 0 && t('story-payment.diverted', { count: diverted }),
     t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
     count > 0 && joinSentences(t('story-chains.secret', { count }), neverPublishesText(run)),
@@ -356,9 +360,9 @@ function chainsText(run) {
  * @param {import('./ledger.js').Entry[]} entries the merchant's ledger at the end
  */
 function strandedText(run, entries) {
-  const { wave, nodeCount } = queriesOf(run).payments;
+  const { spread, nodeCount } = gossipQueries(run).payments;
   for (const { payment, depth, shipped } of entries) {
-    const nodes = wave(payment.id)?.order.map(({ node }) => node) ?? [];
+    const nodes = spread(payment.id)?.order.map(({ node }) => node) ?? [];
     if (depth > 0 || shipped || [0, nodeCount].includes(nodes.length)) continue;
     return t('story-payment.stranded', {
       payment: paymentName(payment),

@@ -54,13 +54,13 @@ const EDGES = { name: 'edges', edit: toggleEdges };
  * Renders a button for each value of a run.
  * @param {import('../../trace/run.js').Run} run
  * @param {string} label
- * @param {number} chosen the code of the selected value
+ * @param {number} selectedValue the code of the selected value
  * @param {(value: number) => void} choose
  */
-export function valueChoice({ trace }, label, chosen, choose) {
+export function valueChoice({ trace }, label, selectedValue, choose) {
   const names = valueNames(trace.header);
   const pick = (/** @type {string} */ name) => choose(names.indexOf(name));
-  return html`<span>${label}</span>${choiceButtons(label, names, names[chosen], letterLabel, pick)}`;
+  return html`<span>${label}</span>${choiceButtons(label, names, names[selectedValue], letterLabel, pick)}`;
 }
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi['actions']} */

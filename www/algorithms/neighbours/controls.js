@@ -21,10 +21,10 @@ const FIELD_GRAPHS = ['grid', 'ring'];
 const ROUNDS_MAX = 40;
 const VALUES_MAX = 8;
 /**
- * The settings for each position of `askedControl`.
+ * The settings for each position of `samplingControl`.
  * @type {Record<string, Record<string, string>>}
  */
-const ASKED = {
+const SAMPLING_PRESETS = {
   all: { own_vote: 'off' },
   'all-own': { own_vote: 'on' },
   voter: { sample: '1', own_vote: 'off' },
@@ -84,13 +84,13 @@ const graphControl = ({ n, values, faulty }) => ({
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-function askedControl({ values }) {
-  const positions = Object.keys(ASKED);
+function samplingControl({ values }) {
+  const positions = Object.keys(SAMPLING_PRESETS);
   // Three votes on two values cannot be tied.
-  const ignored = values.values === '2' && 'tie';
+  const ignoredKey = values.values === '2' && 'tie';
   const fits = (/** @type {string} */ name) =>
-    Object.entries({ sample: undefined, ...ASKED[name] }).every(
-      ([key, value]) => key === ignored || values[key] === value,
+    Object.entries({ sample: undefined, ...SAMPLING_PRESETS[name] }).every(
+      ([key, value]) => key === ignoredKey || values[key] === value,
     );
   return {
     name: 'asked',
@@ -100,7 +100,7 @@ function askedControl({ values }) {
     value: positions.find(fits) ?? 'other',
     positions,
     textOf: (name) => t(`control-asked.${name}`, values),
-    change: (name) => ({ sample: null, ...ASKED[name] }),
+    change: (name) => ({ sample: null, ...SAMPLING_PRESETS[name] }),
   };
 }
 
@@ -126,14 +126,14 @@ function controlsAmongNeighbours(parsed) {
     faultyMax: Math.max(n, NODES_MAX) - 1,
   });
   const squares = FIELD_GRAPHS.includes(values.graph) ? FIELD_SIDES.map((side) => side ** 2) : [];
-  const asked = askedControl(parsed);
+  const sampling = samplingControl(parsed);
   const all = [
     { ...nodes, positions: [...nodes.positions, ...squares.map(String)] },
     graphControl(parsed),
     valuesControl(parsed),
-    asked,
+    sampling,
     values.rule === 'plurality' &&
-      asked.value !== 'voter' && {
+      sampling.value !== 'voter' && {
         ...choiceControl(parsed, 'tie', ['first', 'own', 'random', 'lowest']),
         textOf: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
         label: t('control-tie'),
@@ -162,7 +162,7 @@ function controlsAmongNeighbours(parsed) {
  * @param {Control[]} controls
  * @returns {Control[]}
  */
-export function withFewRounds(parsed, controls) {
+export function withRoundLimit(parsed, controls) {
   const rounds = Math.min(Number(parsed.values.rounds), ROUNDS_MAX);
   return controls.map((control) => ({
     ...control,
@@ -177,7 +177,7 @@ export function withFewRounds(parsed, controls) {
 export const controls = (parsed) =>
   parsed.algorithm === 'neighbours'
     ? controlsAmongNeighbours(parsed)
-    : withFewRounds(parsed, [
+    : withRoundLimit(parsed, [
         ...sizeControls(parsed, { nodesMax: NODES_MAX }),
         strategyControl(parsed),
         valuesControl(parsed),

@@ -12,12 +12,12 @@ import { buildScene } from '../../views/stage/scene.js';
 import { stageFigure } from '../../views/stage/view.js';
 import { hasRoundTable } from './stage-choice.js';
 import {
-  COUNTS,
+  COUNTS_WIDTH,
   currentRound,
   drawTable,
   labelWidth,
   nodeInTable,
-  NOTE_LINE,
+  NOTE_LINE_HEIGHT,
   roundInTable,
 } from './table.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
@@ -54,10 +54,10 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   // Only small votes get a column that counts each round's values. For larger votes the stage
   // already shows these counts as a bar or chart.
   const hasCounts = hasRoundTable(run);
-  const free = Math.max(60, width - left - (hasCounts ? COUNTS + 6 : 14));
-  const stride = Math.ceil((n * COLUMN_MIN) / free);
+  const freeWidth = Math.max(60, width - left - (hasCounts ? COUNTS_WIDTH + 6 : 14));
+  const stride = Math.ceil((n * COLUMN_MIN) / freeWidth);
   const nodes = range(0, n, stride);
-  const cell = { width: Math.min(COLUMN_MAX, free / nodes.length), height: ROW_HEIGHT };
+  const cell = { width: Math.min(COLUMN_MAX, freeWidth / nodes.length), height: ROW_HEIGHT };
   const rows = Math.min(rounds + 1, rowsMax);
   return { nodes, rows, cell, left, top: TOP, width, hasCounts, showsLater: true };
 }
@@ -70,7 +70,7 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
  */
 export function picture(store, { width }) {
   const run = store.run();
-  return run && pictureOf(buildScene(run, store.state()), layOutDiagram(run, width));
+  return run && tablePicture(buildScene(run, store.state()), layOutDiagram(run, width));
 }
 
 /**
@@ -78,8 +78,8 @@ export function picture(store, { width }) {
  * @param {Table} table
  * @returns {Picture}
  */
-const pictureOf = (scene, table) => ({
-  size: { width: table.width, height: TOP + table.rows * ROW_HEIGHT + 2 * NOTE_LINE + 4 },
+const tablePicture = (scene, table) => ({
+  size: { width: table.width, height: TOP + table.rows * ROW_HEIGHT + 2 * NOTE_LINE_HEIGHT + 4 },
   draw: (pen) => drawTable(pen, scene, table),
 });
 
@@ -111,7 +111,7 @@ export function figure(scene) {
   const { run } = scene;
   const rows = Math.min(currentRound(scene) + 1, FIGURE_ROWS_MAX);
   const table = { ...layOutDiagram(run, FIGURE_SIZE.width, rows), showsLater: false };
-  return withLegend(pictureOf(scene, table), [{ text: noteText(run, FIGURE_SIZE.width) }]);
+  return withLegend(tablePicture(scene, table), [{ text: noteText(run, FIGURE_SIZE.width) }]);
 }
 
 export const mount = defineView(({ el, store, query }) => {

@@ -20,9 +20,9 @@ import { buildFrame, hitTest, layOut, nearest } from '../../views/stage/frame.js
 import { linkPath } from '../../views/stage/links.js';
 import { buildScene } from '../../views/stage/scene.js';
 import { nextInput, toggleEdges, valueChoice } from './actions.js';
-import { field } from './field/renderer.js';
+import { fieldRenderer } from './field/renderer.js';
 import { COLUMNS_MAX, hasRoundTable, isField } from './stage-choice.js';
-import { neighbours } from './stage/renderer.js';
+import { neighbourRenderer } from './stage/renderer.js';
 
 /** @import { Point, Size } from '../../draw/pen.js' */
 /** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
@@ -48,11 +48,11 @@ const DRAG_MIN = 10;
  */
 const BRUSH_RADIUS = 0.04;
 /** How close to a node a dragged edge must start or end, or to an edge a click must be, in px. */
-const REACH = 10;
+const HIT_DISTANCE = 10;
 
 /**
  * The nodes under a brush that moves in a straight line.
- * @param {ReturnType<typeof field.layOut>} layout
+ * @param {ReturnType<typeof fieldRenderer.layOut>} layout
  * @param {Point} from
  * @param {Point} to
  */
@@ -70,8 +70,8 @@ export function nodesUnder({ nodes, r, square }, from, to) {
  * @param {string} value
  * @returns {Drag}
  */
-function paint(scene, size, start, value) {
-  const layout = field.layOut(scene, size);
+function startPainting(scene, size, start, value) {
+  const layout = fieldRenderer.layOut(scene, size);
   const painted = new Set(/** @type {number[]} */ ([]));
   let last = start;
   return {
@@ -94,11 +94,11 @@ function paint(scene, size, start, value) {
  * @param {Point} start
  * @returns {Drag | null} null if the drag does not start on a node
  */
-function connect(scene, size, start) {
-  const { nodes, r } = neighbours.layOut(scene, size);
+function startConnecting(scene, size, start) {
+  const { nodes, r } = neighbourRenderer.layOut(scene, size);
   /** @param {Point} point */
   function nodeAt(point) {
-    return nearest(nodes.keys(), (id) => distanceBetween(nodes[id], point) / (r + REACH));
+    return nearest(nodes.keys(), (id) => distanceBetween(nodes[id], point) / (r + HIT_DISTANCE));
   }
   const from = nodeAt(start);
   if (from === null) return null;
@@ -127,7 +127,7 @@ function isEditable(state, run) {
  * @param {State} state
  * @param {Run | null} run
  */
-function toolOf(state, run) {
+function currentTool(state, run) {
   if (!run || !isEditable(state, run)) return null;
   if (isField(run)) return 'brush';
   return hasRoundTable(run) && !state.lesson ? 'edges' : null;
@@ -155,10 +155,10 @@ function handleClick(store, commands, event) {
     commands.editRun((moment) => nextInput(moment, target.id));
     return true;
   }
-  if (target || toolOf(state, run) !== 'edges') return false;
+  if (target || currentTool(state, run) !== 'edges') return false;
   const clickedEdge = nearest(
     run.trace.header.edges,
-    (ends) => distanceToPath(linkPath(frame.layout, ends), [at]) / REACH,
+    (ends) => distanceToPath(linkPath(frame.layout, ends), [at]) / HIT_DISTANCE,
   );
   if (!clickedEdge) return false;
   store.dispatch({ type: 'select', target: null });
@@ -186,7 +186,7 @@ function removeButton(run, commands, ends) {
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store, update, signal }, { commands }) => {
   /** The code of the value that the brush paints. */
-  let chosen = 0;
+  let brushValue = 0;
   /**
    * The current drag. It continues even while the previous drag's run is being computed.
    * @type {Drag & { start: Point } | null}
@@ -195,9 +195,9 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
   /** Whether the last press became a drag, so that its release is no click. */
   let hasMoved = false;
 
-  /** @param {StageOptions} [shown] */
-  function show(shown) {
-    store.dispatch({ type: 'stage', options: { layout: store.state().stage.layout, ...shown } });
+  /** @param {StageOptions} [preview] */
+  function show(preview) {
+    store.dispatch({ type: 'stage', options: { layout: store.state().stage.layout, ...preview } });
   }
 
   function cancel() {
@@ -213,14 +213,14 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
       hasMoved = false;
       const state = store.state();
       const run = store.run();
-      const tool = toolOf(state, run);
+      const tool = currentTool(state, run);
       if (!run || !tool || state.picked || event.button !== 0) return;
       const canvas = /** @type {HTMLElement} */ (event.target);
       const start = pointerPosition(canvas, event);
-      const value = valueNames(run.trace.header)[chosen] ?? 'a';
-      const begin = tool === 'brush' ? paint : connect;
-      const begun = begin(buildScene(run, state), measurePictureArea(canvas), start, value);
-      drag = begun && { ...begun, start };
+      const value = valueNames(run.trace.header)[brushValue] ?? 'a';
+      const begin = tool === 'brush' ? startPainting : startConnecting;
+      const newDrag = begin(buildScene(run, state), measurePictureArea(canvas), start, value);
+      drag = newDrag && { ...newDrag, start };
       canvas.setPointerCapture(event.pointerId);
       cancelOnEscape(cancel);
     },
@@ -257,19 +257,19 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
 
   /** @param {number} value */
   function choose(value) {
-    chosen = value;
+    brushValue = value;
     update();
   }
 
   return {
     reads: ['lesson', 'comparison', 'stage', store.run],
     render(state, run) {
-      const tool = toolOf(state, run);
+      const tool = currentTool(state, run);
       if (!run || !isEditable(state, run) || (state.lesson && !tool)) return nothing;
       if (state.stage.clickedEdge) return removeButton(run, commands, state.stage.clickedEdge);
       const hint = tool ? t('neighbours-drag') : t('neighbours-no-drag', { max: COLUMNS_MAX });
       if (tool !== 'brush') return html`<p class="stage-tools drag-hint">${hint}</p>`;
-      return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), chosen, choose)}</div>`;
+      return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), brushValue, choose)}</div>`;
     },
   };
 });

@@ -11,12 +11,12 @@ import { controls } from './controls.js';
 import * as diagram from './diagram.js';
 import * as dragging from './dragging.js';
 import { exam } from './exam.js';
-import { hearingText } from './field/hearing.js';
-import { field } from './field/renderer.js';
+import { neighbourStatesText } from './field/neighbour-panel.js';
+import { fieldRenderer } from './field/renderer.js';
 import { hasRoundTable, isField } from './stage-choice.js';
 import { manyRuns } from './many-runs.js';
-import { neighbours } from './stage/renderer.js';
-import { reasonOf } from './reason.js';
+import { neighbourRenderer } from './stage/renderer.js';
+import { explainValue } from './reason.js';
 import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
 import './pen-styles.js';
@@ -25,7 +25,7 @@ import './pen-styles.js';
  * Describes a node for screen readers: its value, and the reason for it.
  * @param {import('../../views/stage/scene.js').Scene} scene
  * @param {number} node
- * @param {typeof reasonOf} explain
+ * @param {typeof explainValue} explain
  */
 export const describeVoter = (scene, node, explain) => [
   describeValues(scene, node)[0],
@@ -60,15 +60,17 @@ export default {
   controls,
   guaranteesNothing: true,
   firstStrategy: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
-  renderer: (scene) => (isField(scene) ? field : hasRoundTable(scene) ? neighbours : dotsRenderer),
-  describe: (scene, node) => describeVoter(scene, node, isField(scene) ? hearingText : reasonOf),
+  renderer: (scene) =>
+    isField(scene) ? fieldRenderer : hasRoundTable(scene) ? neighbourRenderer : dotsRenderer,
+  describe: (scene, node) =>
+    describeVoter(scene, node, isField(scene) ? neighbourStatesText : explainValue),
   story,
   speedAt,
   status,
   event,
   details: {
     node: ({ state, run }, node) => ({
-      reason: reasonOf(run, state.now, node),
+      reason: explainValue(run, state.now, node),
       sections: note(!run.trace.header.has_messages && t('details-no-messages')),
     }),
     // Messages get no round subtitle: in a majority vote only an outside observer counts rounds.

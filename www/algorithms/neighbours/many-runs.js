@@ -19,7 +19,7 @@ const FAULTY_ROUNDS = { usual: 100, large: 1000 };
 /**
  * Votes with more nodes than this get a higher round limit, because regions take longer to grow.
  */
-const LARGE_FROM = 256;
+const SMALL_NODES_MAX = 256;
 /**
  * Liars can cause a round in which all nodes agree by luck, so agreement counts only if it lasts
  * this many rounds.
@@ -29,7 +29,7 @@ const LASTING_ROUNDS = 10;
  * Up to `nodesMax` nodes, the chance to win gets this many runs for each point. Its standard error
  * is then at most 1.6 %, so that a straight line looks straight.
  */
-const PRECISE = { runs: 1000, nodesMax: 36 };
+const PRECISE_SWEEP = { runs: 1000, nodesMax: 36 };
 /** The values of `n` in a sweep over the number of nodes. */
 export const SIZES = [4, 6, 8, 11, 16, 21];
 /** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
@@ -72,10 +72,10 @@ function shareAxis({ values, shares }) {
 export function manyRuns({ algorithm, n, given, values, faulty }) {
   const isObserved = values.stop === 'agreed';
   const stable = Math.max(Number(values.stable), LASTING_ROUNDS);
-  const ownRounds = given.includes('rounds') ? Number(values.rounds) : 0;
-  const rounds = n > LARGE_FROM ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
-  const withFaults = { rounds: Math.max(ownRounds, rounds), ...(isObserved && { stable }) };
-  const limits = faulty.length > 0 ? withFaults : { rounds: Math.max(ownRounds, 10 * rounds) };
+  const explicitRounds = given.includes('rounds') ? Number(values.rounds) : 0;
+  const rounds = n > SMALL_NODES_MAX ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
+  const withFaults = { rounds: Math.max(explicitRounds, rounds), ...(isObserved && { stable }) };
+  const limits = faulty.length > 0 ? withFaults : { rounds: Math.max(explicitRounds, 10 * rounds) };
   const winners = Array.from(LETTERS.slice(0, +values.values), (letter) => `winner=${letter}`);
   const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
   /** @type {(Axis | false)[]} */
@@ -113,7 +113,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
         question: t('runs-question-votes.sampled'),
         initialChoice: { show: 'winner=a', keys: ['shares'] },
         baseline: { label: t('runs-proportional'), at: (share) => share },
-        initialRuns: n <= PRECISE.nodesMax && PRECISE.runs,
+        initialRuns: n <= PRECISE_SWEEP.nodesMax && PRECISE_SWEEP.runs,
       }),
   };
 }

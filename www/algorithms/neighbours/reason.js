@@ -8,7 +8,7 @@ import { joinSentences } from '../../ui/events.js';
 import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { votesText } from '../../views/details/reason.js';
-import { lastTurn, notesOn, timesOf } from './turns.js';
+import { lastTurn, turnNotes, countDraws } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Vote } from '../../views/details/reason.js' */
@@ -20,7 +20,7 @@ import { lastTurn, notesOn, timesOf } from './turns.js';
  * @param {number} id a message
  * @returns {Vote}
  */
-const voteIn = ({ trace: { messages } }, id) => ({
+const messageAsVote = ({ trace: { messages } }, id) => ({
   from: messages.from[id],
   value: messages.value[id],
 });
@@ -31,7 +31,7 @@ const voteIn = ({ trace: { messages } }, id) => ({
  * @param {Turn} turn
  */
 function askedText({ trace: { header } }, { asked }) {
-  const counts = timesOf(asked);
+  const counts = countDraws(asked);
   if (counts.size === asked.length) return nodesPhrase(header, asked);
   const parts = groups(counts.keys(), (node) => counts.get(node)).map(([times, nodes]) =>
     t('reason-vote.times', { who: nodesPhrase(header, nodes), times }),
@@ -48,19 +48,19 @@ function askedText({ trace: { header } }, { asked }) {
 function countedText(run, node, turn) {
   const { header } = run.trace;
   const isSampled = turn.asked.length > 0;
-  const votes = turn.heard.map((id) => voteIn(run, id));
+  const votes = turn.heard.map((id) => messageAsVote(run, id));
   const args = { round: turn.round, isSampled, asked: askedText(run, turn), count: votes.length };
   if (!header.has_messages) return t('reason-vote.last-change', args);
-  const expected = isSampled ? [...new Set(turn.asked)] : neighboursOf(header, node);
-  const silent = expected.filter((id) => votes.every(({ from }) => from !== id));
+  const expectedVoters = isSampled ? [...new Set(turn.asked)] : neighboursOf(header, node);
+  const silentNeighbours = expectedVoters.filter((id) => votes.every(({ from }) => from !== id));
   return joinSentences(
     t(isSampled ? 'reason-vote.sampled' : 'reason-vote', {
       ...args,
       votes: votesText(header, votes),
     }),
     votes.length > 0 &&
-      silent.length > 0 &&
-      t('reason-vote.silent', { who: nodesPhrase(header, silent) }),
+      silentNeighbours.length > 0 &&
+      t('reason-vote.silent', { who: nodesPhrase(header, silentNeighbours) }),
   );
 }
 
@@ -71,19 +71,19 @@ function countedText(run, node, turn) {
  * @param {number} tick
  * @param {number} node
  */
-export function reasonOf(run, tick, node) {
+export function explainValue(run, tick, node) {
   const { header } = run.trace;
   const turn = lastTurn(run, tick, node);
-  const decided = run.index.decision(tick, node) !== null && t('reason-vote.decided');
+  const decidedText = run.index.decision(tick, node) !== null && t('reason-vote.decided');
   const input = valueText(header, header.inputs[node]);
-  if (!turn) return joinSentences(t('reason-vote.unchanged', { input }), decided);
+  if (!turn) return joinSentences(t('reason-vote.unchanged', { input }), decidedText);
   const { outcome, most: count, total: all, before, after } = turn;
   const [was, is] = [before, after].map((value) => valueText(header, value));
   return joinSentences(
     countedText(run, node, turn),
-    ...notesOn(run, turn),
+    ...turnNotes(run, turn),
     outcome === 'winner' && t('reason-rule', { rule: header.settings.rule, value: is, count, all }),
     t(before === after ? 'reason-vote.keeps' : 'reason-vote.changes', { was, is }),
-    decided,
+    decidedText,
   );
 }

@@ -6,7 +6,7 @@ import { baseSpeed, TRANSIT_MS, transitTicks } from '../../trace/playback-speed.
 import { valueChanges } from '../../trace/votes.js';
 
 /** Turns that change nothing play at least `speed` times as fast, and a series of them within `ms`. */
-const UNCHANGED = { speed: 3, ms: 2000 };
+const UNCHANGED_TURNS = { speed: 3, ms: 2000 };
 /** The playing time of the first round in a run whose trace has no messages. */
 const FIRST_ROUND_MS = 1500;
 
@@ -23,8 +23,8 @@ export function speedAt(run, tick) {
     return (votes.endOf(1) * votes.roundOf(tick + 1) ** (2 / 3)) / FIRST_ROUND_MS;
   const ticks = changeTicks(run);
   const next = bisectRight(ticks, tick);
-  const slow = Math.min(baseSpeed(trace), transitTicks(trace) / TRANSIT_MS);
-  if (ticks[next] - tick <= transitTicks(trace)) return slow;
-  const unchanged = (ticks[next] ?? trace.header.ticks) - (ticks[next - 1] ?? 0);
-  return Math.max(UNCHANGED.speed * slow, unchanged / UNCHANGED.ms);
+  const slowSpeed = Math.min(baseSpeed(trace), transitTicks(trace) / TRANSIT_MS);
+  if (ticks[next] - tick <= transitTicks(trace)) return slowSpeed;
+  const unchangedTicks = (ticks[next] ?? trace.header.ticks) - (ticks[next - 1] ?? 0);
+  return Math.max(UNCHANGED_TURNS.speed * slowSpeed, unchangedTicks / UNCHANGED_TURNS.ms);
 }

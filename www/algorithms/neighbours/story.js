@@ -15,8 +15,8 @@ import {
 } from '../../views/story/decisions.js';
 import { firstEventEntry, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
-import { deadlockText, lastVoteText, observerText, relapseText } from './outlook.js';
-import { roundsOver } from './turns.js';
+import { deadlockText, lastVoteText, observerText, undoneAgreementText } from './story-ending.js';
+import { countFinishedRounds } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from '../../views/story/entries.js' */
@@ -25,7 +25,7 @@ import { roundsOver } from './turns.js';
  * Among the rounds in which values change, the story reports the 1st, 2nd, 3rd, 10th and so on,
  * plus the last.
  */
-const REPORTED = [1, 2, 3, 10, 100, 1000];
+const REPORTED_CHANGES = [1, 2, 3, 10, 100, 1000];
 /** The counts of more values than this do not fit in a headline. */
 const VALUES_MAX = 3;
 
@@ -36,8 +36,8 @@ export const story = defineStory((run) => {
   const kinds = eventsByKind(run.trace);
   // True if the nodes decide by themselves. Otherwise the simulation, as an outside observer, ends
   // the vote once the nodes agree.
-  const decides = settings.stop !== 'agreed';
-  const names = ['first-unanimous', ...(decides ? [] : ['first-decision'])];
+  const nodesDecide = settings.stop !== 'agreed';
+  const names = ['first-unanimous', ...(nodesDecide ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
   const agreement = agreementText(run);
   const deadlock = deadlockText(run);
@@ -63,7 +63,7 @@ export const story = defineStory((run) => {
       ...decisionEntries(run, honestDecisions(run)),
     ],
     end: joinSentences(
-      agreement && joinSentences(relapseText(run), agreement),
+      agreement && joinSentences(undoneAgreementText(run), agreement),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
     failure: deadlock && t('story-deadlock', { rounds: Number(settings.rounds) }),
@@ -78,7 +78,7 @@ export const story = defineStory((run) => {
  * @param {number} tick
  * @param {number[]} nodes
  */
-function censusOf({ trace, index: { votes, faults } }, tick, nodes) {
+function valueCountArguments({ trace, index: { votes, faults } }, tick, nodes) {
   const values = nodes.map((node) => votes.held(tick, node));
   const counts = countsText(trace.header, values);
   return {
@@ -93,7 +93,7 @@ function censusOf({ trace, index: { votes, faults } }, tick, nodes) {
 export function status(run, tick) {
   const nodes = runningHonestNodes(run, tick);
   const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
-  const args = { ...censusOf(run, tick, nodes), decided };
+  const args = { ...valueCountArguments(run, tick, nodes), decided };
   if (nodes.length === 0) return '';
   if (args.size > VALUES_MAX) args.counts = t('story-values', args);
   return tFor(run.trace.header, 'story-votes', args);
@@ -107,18 +107,18 @@ export function status(run, tick) {
 function roundEntries(run) {
   const { endOf, roundOf, held } = run.index.votes;
   const { header, events } = run.trace;
-  const changing = [
+  const changingRounds = [
     ...new Set(valueChanges(run).map((event) => roundOf(events.time[event]))),
-  ].filter((round) => round > 0 && round <= roundsOver(run, Infinity));
-  return changing
-    .filter((_, i) => REPORTED.includes(i + 1) || i === changing.length - 1)
+  ].filter((round) => round > 0 && round <= countFinishedRounds(run, Infinity));
+  return changingRounds
+    .filter((_, i) => REPORTED_CHANGES.includes(i + 1) || i === changingRounds.length - 1)
     .flatMap((round) => {
       const tick = endOf(round);
       const nodes = runningHonestNodes(run, tick);
       // A node that crashes at tick 0 takes its starting value only when it restarts.
       const before = (/** @type {number} */ id) => held(endOf(round - 1), id) ?? header.inputs[id];
       const changed = nodes.filter((id) => held(tick, id) !== before(id)).length;
-      const text = t('story-round', { ...censusOf(run, tick, nodes), changed });
+      const text = t('story-round', { ...valueCountArguments(run, tick, nodes), changed });
       return changed > 0 ? { tick, text } : [];
     });
 }

@@ -14,7 +14,7 @@ import { nodeLabel } from '../../ui/names.js';
 import { countValues } from '../../ui/values.js';
 import { highlightStyle } from '../../views/stage/scene.js';
 import { hasLocalRounds } from './stage-choice.js';
-import { lastSaid, lastTurn, roundsOver } from './turns.js';
+import { lastSentValue, lastTurn, countFinishedRounds } from './turns.js';
 
 /** @import { Box, Pen, Size } from '../../draw/pen.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
@@ -36,27 +36,27 @@ import { lastSaid, lastTurn, roundsOver } from './turns.js';
  * The width, in px, of the column that says how many nodes hold the two most common values in each
  * round.
  */
-export const COUNTS = 90;
+export const COUNTS_WIDTH = 90;
 /** The height of a line of the note below the table, in px. */
-export const NOTE_LINE = 17;
+export const NOTE_LINE_HEIGHT = 17;
 /**
  * The room for the labels of the rows, in px.
  * @param {number} rounds
  */
 export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
 /** A column on the stage is at most `max` px wide. The counts must leave it `min` px. */
-const COLUMN = { min: 20, max: 56 };
+const COLUMN_WIDTH = { min: 20, max: 56 };
 const LATER_OPACITY = 0.25;
 /** The minimum stage height, in px, for placing the table below the network. */
-const TABLE_BELOW_FROM = 330;
+const TABLE_BELOW_HEIGHT_MIN = 330;
 /** The minimum stage width, in px, for placing the table beside the network. */
-const TABLE_BESIDE_FROM = 420;
+const TABLE_BESIDE_WIDTH_MIN = 420;
 /** The minimum stage height, in px, for rows of full height. */
-const HIGH_ROWS_FROM = 480;
+const HIGH_ROWS_HEIGHT_MIN = 480;
 /** Cells up to this width, in px, get a smaller gap. */
 const NARROW_CELL_MAX = 14;
 /** The minimum cell width, in px, for showing a letter. */
-const LETTER_FROM = 10;
+const LETTER_WIDTH_MIN = 10;
 
 /**
  * Lays out the table on the stage: under the network, or beside it if the stage is flat. `rest` is
@@ -73,23 +73,27 @@ export function layOutTable(scene, { width, height }) {
   // the network to below it when an added fault changes the number of rounds.
   const margins = labelWidth(0) + 20;
   const isBeside =
-    height < TABLE_BELOW_FROM && width >= TABLE_BESIDE_FROM && margins + 12 * n <= 0.56 * width;
-  const whole = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
-  const hasCounts = hasLocalRounds(scene) && whole - labelWidth(0) - COUNTS >= COLUMN.min * n;
-  const free = whole - label - (hasCounts ? COUNTS : 14);
+    height < TABLE_BELOW_HEIGHT_MIN &&
+    width >= TABLE_BESIDE_WIDTH_MIN &&
+    margins + 12 * n <= 0.56 * width;
+  const tableWidth = isBeside ? Math.min(0.56 * width, Math.max(270, margins + 42 * n)) : width;
+  const hasCounts =
+    hasLocalRounds(scene) && tableWidth - labelWidth(0) - COUNTS_WIDTH >= COLUMN_WIDTH.min * n;
+  const freeWidth = tableWidth - label - (hasCounts ? COUNTS_WIDTH : 14);
   const cell = {
-    width: clamp(free / n, 2, COLUMN.max),
-    height: height >= HIGH_ROWS_FROM ? 22 : 18,
+    width: clamp(freeWidth / n, 2, COLUMN_WIDTH.max),
+    height: height >= HIGH_ROWS_HEIGHT_MIN ? 22 : 18,
   };
-  const note = NOTE_LINE * (hasLocalRounds(scene) ? 2 : 1) + 2;
-  const most = Math.floor(((isBeside ? height - 36 : 0.27 * height) - note) / cell.height) - 1;
-  const rows = clamp(most, 3, 7);
-  const high = (rows + 1) * cell.height + note;
-  const left = width - whole + label + Math.max(0, free - n * cell.width - label) / 2;
-  const top = (isBeside ? (height + 20 - high) / 2 : height - high) + cell.height;
+  const note = NOTE_LINE_HEIGHT * (hasLocalRounds(scene) ? 2 : 1) + 2;
+  const fittingRows =
+    Math.floor(((isBeside ? height - 36 : 0.27 * height) - note) / cell.height) - 1;
+  const rows = clamp(fittingRows, 3, 7);
+  const tableHeight = (rows + 1) * cell.height + note;
+  const left = width - tableWidth + label + Math.max(0, freeWidth - n * cell.width - label) / 2;
+  const top = (isBeside ? (height + 20 - tableHeight) / 2 : height - tableHeight) + cell.height;
   const rest = {
-    width: isBeside ? width - whole : width,
-    height: isBeside ? height : height - high - 6,
+    width: isBeside ? width - tableWidth : width,
+    height: isBeside ? height : height - tableHeight - 6,
   };
   return { nodes: range(n), rows, cell, left, top, hasCounts, rest, width };
 }
@@ -99,10 +103,10 @@ export function layOutTable(scene, { width, height }) {
  * @param {number} node
  * @returns {number} the number of rounds that the node has finished
  */
-function roundOf({ run, index, now }, node) {
+function finishedRounds({ run, index, now }, node) {
   const hasDecided = hasLocalRounds(run) && index.decision(now, node) !== null;
-  const own = hasDecided ? index.votes.decidedIn(node) : lastTurn(run, now, node)?.round;
-  return Math.max(own ?? 0, roundsOver(run, now));
+  const ownRound = hasDecided ? index.votes.decidedIn(node) : lastTurn(run, now, node)?.round;
+  return Math.max(ownRound ?? 0, countFinishedRounds(run, now));
 }
 
 /**
@@ -112,7 +116,7 @@ function roundOf({ run, index, now }, node) {
  * @returns {number} the latest round that one of the nodes has finished
  */
 export const currentRound = (scene, nodes = range(scene.trace.header.n)) =>
-  Math.max(...nodes.map((node) => roundOf(scene, node)));
+  Math.max(...nodes.map((node) => finishedRounds(scene, node)));
 
 /** @param {Scene} scene */
 const atEnd = (scene) => ({ ...scene, now: scene.trace.header.ticks });
@@ -123,7 +127,7 @@ const atEnd = (scene) => ({ ...scene, now: scene.trace.header.ticks });
  * @param {Scene} scene
  * @param {Table} table
  */
-function roundsIn(scene, { nodes, rows, showsLater }) {
+function visibleRounds(scene, { nodes, rows, showsLater }) {
   if (!scene.hasAnswers) return { current: 0, rounds: range(rows) };
   const current = currentRound(scene, nodes);
   // Later rounds are shown a page at a time, so that a row stays where it was clicked.
@@ -153,23 +157,23 @@ export function nodeInTable({ nodes, rows, cell, left, top }, x, y) {
  * @returns {number | undefined}
  */
 export const roundInTable = (scene, table, y) =>
-  roundsIn(scene, table).rounds[Math.floor((y - table.top) / table.cell.height)];
+  visibleRounds(scene, table).rounds[Math.floor((y - table.top) / table.cell.height)];
 
 /**
  * Draws the table of nodes by rounds.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Table} table
- * @param {number} [marked] the node whose column is highlighted
+ * @param {number} [highlightedNode] the node whose column is highlighted
  */
-export function drawTable(pen, scene, table, marked) {
+export function drawTable(pen, scene, table, highlightedNode) {
   const { nodes, cell, left, top } = table;
-  const { current, rounds } = roundsIn(scene, table);
+  const { current, rounds } = visibleRounds(scene, table);
   const gap = cell.width > NARROW_CELL_MAX ? 1.5 : 0.5;
   const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
-  const finished = nodes.map((node) => roundOf(scene, node));
+  const finished = nodes.map((node) => finishedRounds(scene, node));
   // A limit can end the run within a round, which some nodes then never finish.
-  const finishedAtEnd = nodes.map((node) => roundOf(atEnd(scene), node));
+  const finishedAtEnd = nodes.map((node) => finishedRounds(atEnd(scene), node));
   const cells = rounds.flatMap((round, row) =>
     nodes.map((node, column) => {
       const box = {
@@ -183,23 +187,24 @@ export function drawTable(pen, scene, table, marked) {
       return { ...stateAfter(scene, node, round, tick), round, box, isOver, isLater };
     }),
   );
-  const over = cells.filter(({ isOver }) => isOver);
-  const later = cells.filter(({ isLater }) => isLater);
+  const finishedCells = cells.filter(({ isOver }) => isOver);
+  const laterCells = cells.filter(({ isLater }) => isLater);
   if (!scene.hasAnswers) for (const { box } of cells) addRect(pen, box).paint('label-plate');
-  drawCells(pen, scene, over);
-  if (table.showsLater) pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, later));
+  drawCells(pen, scene, finishedCells);
+  if (table.showsLater)
+    pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, laterCells));
   rounds.forEach((round, row) => {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
     const y = top + cell.height * (row + 0.5) + 4;
     pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
     const ofRound = cells.filter((one) => one.round === round);
-    const counted = ofRound.filter(({ isHonest }) => isHonest);
+    const honestCells = ofRound.filter(({ isHonest }) => isHonest);
     // Show the counts only once all nodes have finished the round. Partial counts could suggest a
     // false lead.
     if (table.hasCounts && ofRound.every(({ isOver }) => isOver))
-      drawCounts(pen, scene, counted, left + cell.width * nodes.length + 16, y);
+      drawCounts(pen, scene, honestCells, left + cell.width * nodes.length + 16, y);
   });
-  drawColumns(pen, scene, table, rounds.length, marked);
+  drawColumns(pen, scene, table, rounds.length, highlightedNode);
   (hasLocalRounds(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
 }
 
@@ -219,7 +224,7 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
   const isLiar = faults.byzantine(tick, node);
   return {
     value: decided ?? (hasLocalRounds(run) ? votes.heldAfter(round, node) : votes.held(tick, node)),
-    said: isLiar ? lastSaid(run, tick, node) : null,
+    sentValue: isLiar ? lastSentValue(run, tick, node) : null,
     hasDecided: decided !== null,
     isTossed: votes.toss(round, node) !== null,
     isCrashed,
@@ -235,8 +240,8 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
  * @param {Cell[]} cells
  */
 function drawCells(pen, scene, cells) {
-  for (const { value, said, hasDecided, isTossed, isCrashed, isHonest, box } of cells) {
-    const name = isHonest ? valueName(scene.trace.header, value) : said;
+  for (const { value, sentValue, hasDecided, isTossed, isCrashed, isHonest, box } of cells) {
+    const name = isHonest ? valueName(scene.trace.header, value) : sentValue;
     const { x, y } = centerOf(box);
     const r = Math.min(box.width, box.height) / 2;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
@@ -245,7 +250,7 @@ function drawCells(pen, scene, cells) {
     if (isHonest && hasDecided)
       addRect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => drawCross(pen, r / 2, 'crashed', { width: r / 5 }));
-    else if (name && box.width >= LETTER_FROM)
+    else if (name && box.width >= LETTER_WIDTH_MIN)
       pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'cell-text-faulty');
   }
 }
@@ -263,7 +268,7 @@ function drawCounts(pen, scene, cells, x, y) {
   const counts = sort(countValues(scene.trace.header, values), ({ count }) => -count);
   counts.slice(0, 2).forEach(({ letter, count }, i) => {
     const text = `${count}×${valueStyle(letter).letter}`;
-    pen.text(text, x + (i * (COUNTS - 12)) / 2, y, `share-text.${letter}`);
+    pen.text(text, x + (i * (COUNTS_WIDTH - 12)) / 2, y, `share-text.${letter}`);
   });
 }
 
@@ -272,9 +277,9 @@ function drawCounts(pen, scene, cells, x, y) {
  * @param {Scene} scene
  * @param {Table} table
  * @param {number} rows the number of filled rows
- * @param {number} [marked] the node whose column is highlighted
+ * @param {number} [highlightedNode] the node whose column is highlighted
  */
-function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
+function drawColumns(pen, scene, { nodes, cell, left, top }, rows, highlightedNode) {
   // A name that is too wide for its column is shortened, or else replaced by the node's id.
   const names = nodes.map((node) => {
     const name = shortenToFit(nodeLabel(scene.names, node), cell.width - 5, TEXT_MIN);
@@ -286,7 +291,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, marked) {
   nodes.forEach((node, column) => {
     const x = left + cell.width * column;
     if (column % stride === 0) pen.text(names[column], x + cell.width / 2, top - 5, 'axis-text');
-    const style = node === marked ? 'row-chosen' : highlightStyle(scene, 'node', node);
+    const style = node === highlightedNode ? 'row-chosen' : highlightStyle(scene, 'node', node);
     const box = { x, y: top - 18, width: cell.width, height: 19 + rows * cell.height };
     if (style) addRoundedRect(pen, box, Math.min(4, box.width / 4)).paint(style);
   });
@@ -310,7 +315,7 @@ function drawKey(pen, _, { rows, cell, left, top, width }) {
  * @returns {{id: string, since: number} | null} how the run ends (agreement, a fixed point or a
  *   cycle) and since which round; null before its end
  */
-function endingOf({ run, trace, index, now }) {
+function classifyEnding({ run, trace, index, now }) {
   if (now < trace.header.ticks || index.votes.correct.length === 0) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
   if (lost === 0 && run.report.verdict.convergence === 'held')
@@ -326,7 +331,7 @@ function endingOf({ run, trace, index, now }) {
  * @param {number[]} rounds the visible rounds
  */
 function drawEnding(pen, scene, { nodes, cell, left, top }, rounds) {
-  const ending = endingOf(scene);
+  const ending = classifyEnding(scene);
   if (!ending) return;
   const { id, since } = ending;
   const x = left + cell.width * nodes.length + 4;

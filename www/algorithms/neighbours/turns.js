@@ -45,7 +45,7 @@ const turnsByNode = memoizeWeak((/** @type {Trace} */ { turns, header }) =>
  * @param {Run} run
  * @param {number} tick
  */
-export function roundsOver({ index: { votes }, report: { limit } }, tick) {
+export function countFinishedRounds({ index: { votes }, report: { limit } }, tick) {
   const isCutShort = limit && limit.code !== 'rounds';
   return Math.min(votes.roundAt(tick), votes.rounds - (isCutShort ? 1 : 0));
 }
@@ -62,14 +62,14 @@ export function lastTurn({ trace, index }, tick, node) {
   const { turns, ballots, asked } = trace;
   const row = lastUpTo(turnsByNode(trace), node, turns.tick, tick);
   if (row === undefined) return null;
-  const own = ballots.message.subarray(turns.ballots[row], turns.ballots[row + 1]);
+  const messageIds = ballots.message.subarray(turns.ballots[row], turns.ballots[row + 1]);
   const first = turns.asked[row];
-  const drawn = [...asked.node.subarray(first, turns.asked[row + 1])];
+  const drawnNodes = [...asked.node.subarray(first, turns.asked[row + 1])];
   return {
     tick: turns.tick[row],
     round: index.votes.roundOf(turns.tick[row]) || 1,
-    asked: drawn.flatMap((node, i) => Array(asked.times[first + i]).fill(node)),
-    heard: [...own].filter((id) => id !== emptyCellValue(own)),
+    asked: drawnNodes.flatMap((node, i) => Array(asked.times[first + i]).fill(node)),
+    heard: [...messageIds].filter((id) => id !== emptyCellValue(messageIds)),
     before: turns.before[row],
     after: turns.after[row],
     outcome: OUTCOMES[turns.outcome[row]],
@@ -82,7 +82,7 @@ export function lastTurn({ trace, index }, tick, node) {
  * How often each neighbour was drawn, by its id.
  * @param {number[]} asked
  */
-export const timesOf = (asked) => rollup(asked, ({ length }) => length, Number);
+export const countDraws = (asked) => rollup(asked, ({ length }) => length, Number);
 
 /**
  * Why a counted vote differs from its sender's current value: `lie`, `altered`, `late` or
@@ -91,11 +91,11 @@ export const timesOf = (asked) => rollup(asked, ({ length }) => length, Number);
  * @param {Turn} turn
  * @param {number} id a message
  */
-export function flawOf({ trace: { messages }, index }, turn, id) {
+export function findFlaw({ trace: { messages }, index }, turn, id) {
   if (index.isFalse(id)) return index.isLie(id) ? 'lie' : 'altered';
   if (index.faults.appliedTo(id).some(({ kind }) => kind !== 'alter')) return 'late';
-  const present = index.votes.held(turn.tick - 1, messages.from[id]);
-  return messages.value[id] === present ? null : 'outdated';
+  const currentValue = index.votes.held(turn.tick - 1, messages.from[id]);
+  return messages.value[id] === currentValue ? null : 'outdated';
 }
 
 /**
@@ -104,10 +104,10 @@ export function flawOf({ trace: { messages }, index }, turn, id) {
  * @param {Run} run
  * @param {Turn} turn
  */
-export function notesOn(run, turn) {
+export function turnNotes(run, turn) {
   const { header, messages } = run.trace;
   const { tie, rule, own_vote } = header.settings;
-  const flaws = [...groupBy(turn.heard, (id) => flawOf(run, turn, id))].map(([flaw, ids]) => {
+  const flaws = [...groupBy(turn.heard, (id) => findFlaw(run, turn, id))].map(([flaw, ids]) => {
     const senders = ids.map((id) => messages.from[id]);
     const args = { who: nodesPhrase(header, senders), count: ids.length };
     return flaw && t(`neighbours-flaw.${flaw}`, args);
@@ -116,25 +116,29 @@ export function notesOn(run, turn) {
   // run use the recorded tick itself, because later counts are recorded with the tick of the last
   // event.
   const before = turn.tick < header.ticks ? turn.tick - 1 : turn.tick;
-  const down = turn.heard
+  const offlineSenders = turn.heard
     .map((id) => messages.from[id])
     .filter((node) => run.index.faults.offline(before, node));
   return [
     // The majority among all has no such setting, and always counts the own vote.
     own_vote !== 'off' && t('reason-vote.own', { value: valueText(header, turn.before) }),
     ...flaws,
-    down.length > 0 && t('neighbours-down', { who: nodesPhrase(header, down), count: down.length }),
+    offlineSenders.length > 0 &&
+      t('neighbours-down', {
+        who: nodesPhrase(header, offlineSenders),
+        count: offlineSenders.length,
+      }),
     turn.outcome === 'tie' && t(`neighbours-tie.${tie}`),
     turn.outcome === 'too-few' && t('neighbours-too-few', { rule }),
   ].flatMap((note) => note || []);
 }
 
 /** The messages of each sender, excluding duplicated and injected ones. */
-const sentBy = memoizeWeak((/** @type {Run} */ { trace, index }) => {
-  const own = eventsByKind(trace)
+const messagesBySender = memoizeWeak((/** @type {Run} */ { trace, index }) => {
+  const messageIds = eventsByKind(trace)
     .messages('send')
     .filter((id) => !index.faults.isExtra(id));
-  return groupItems(own, trace.messages.from, trace.header.n);
+  return groupItems(messageIds, trace.messages.from, trace.header.n);
 });
 
 /**
@@ -145,10 +149,10 @@ const sentBy = memoizeWeak((/** @type {Run} */ { trace, index }) => {
  * @param {number} node
  * @returns {string | null} the name of a value, or `MIXED`; null if it has been silent
  */
-export function lastSaid(run, tick, node) {
+export function lastSentValue(run, tick, node) {
   const { header, messages } = run.trace;
-  const ids = itemsUpTo(sentBy(run), node, messages.queued, tick);
+  const ids = itemsUpTo(messagesBySender(run), node, messages.queued, tick);
   const latest = ids.filter((id) => messages.queued[id] === messages.queued[ids[ids.length - 1]]);
-  const [said, ...others] = new Set(Array.from(latest, (id) => messages.value[id]));
-  return others.length > 0 ? MIXED : valueName(header, said);
+  const [value, ...others] = new Set(Array.from(latest, (id) => messages.value[id]));
+  return others.length > 0 ? MIXED : valueName(header, value);
 }

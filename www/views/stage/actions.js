@@ -9,11 +9,11 @@ import { currentMoment } from '../../store/commands/edits.js';
 import {
   addFault,
   heal,
-  isOver,
+  isAtEnd,
   nextCommand,
   toggleCrashed,
   toggleFaulty,
-  turnNow,
+  toggleFaultyFromNow,
 } from '../../store/fault-schedule.js';
 import { allowsNodeActions, stepShows } from '../../store/lesson-state.js';
 import { select } from '../../store/state.js';
@@ -80,9 +80,10 @@ const SPLIT = {
 function roleButton(menu, node) {
   /** @param {RunMoment} moment */
   const appliesNow = (moment) =>
-    moment.now > 0 && !isOver(moment) && !moment.run.index.faults.crashed(moment.now, node);
+    moment.now > 0 && !isAtEnd(moment) && !moment.run.index.faults.crashed(moment.now, node);
   /** @param {RunMoment} moment */
-  const toggleRole = (moment) => (appliesNow(moment) ? turnNow : toggleFaulty)(moment, node);
+  const toggleRole = (moment) =>
+    (appliesNow(moment) ? toggleFaultyFromNow : toggleFaulty)(moment, node);
   const { run, now, parsed } = menu;
   const isFaulty = appliesNow(menu)
     ? run.index.faults.faulty(now, node)

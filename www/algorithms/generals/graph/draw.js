@@ -19,10 +19,24 @@ import {
 import { highlightStyle } from '../../../views/stage/scene.js';
 import { isSigned } from '../orders.js';
 import { orderName, shownFate } from '../signatures.js';
-import { drawTag, tagBox, tagOf, trailStyle } from '../stage/arrows.js';
-import { hasVotes, LINE, MARGIN, NAMES, NODE_RADIUS, subtitleOf } from './layout.js';
-import { drawColumnName, drawFault, faultIn, letterOf, nameStyle, ORDERS } from './marks.js';
-import { chosenBundle, endedIn, graphOf, outcomeOf, shortName, summaryOf } from './rounds.js';
+import { drawTag, tagBox, messageTag, arrowStyle } from '../stage/arrows.js';
+import {
+  hasVotes,
+  LINE_HEIGHT,
+  MARGIN,
+  ROW_NAMES_WIDTH,
+  NODE_RADIUS,
+  roundSubtitle,
+} from './layout.js';
+import { drawColumnName, drawFault, faultIn, outcomeLetter, nameStyle, ORDERS } from './marks.js';
+import {
+  selectedBundle,
+  endedMessages,
+  executionGraph,
+  messageOutcome,
+  shortName,
+  summarizeBundle,
+} from './rounds.js';
 import { drawTable } from './table.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
@@ -33,7 +47,7 @@ import { drawTable } from './table.js';
 /** @typedef {Scene & { layout: GraphLayout }} Graph */
 
 /** The radius of the disc for a message on an arrow. */
-const DISC = 9;
+const DISC_RADIUS = 9;
 /**
  * Where along an arrow the discs that represent its messages may be placed, as fractions of the
  * arrow's length. The first position that is free is used.
@@ -42,9 +56,9 @@ const LABEL_POSITIONS = [0.3, 0.22, 0.4, 0.14, 0.5, 0.6, 0.7];
 /** If an arrow has no free position, its label moves up or down by this many px. */
 const LABEL_SHIFTS = [0, -10, 10, -20, 20];
 /** A tag has whole words if its panel has at least this many px for each general. */
-const WORDS_FROM = 96;
+const WORDS_WIDTH_MIN = 96;
 /** How close the pointer must be to an arrow to hit it, in px. */
-const REACH = 16;
+const HIT_DISTANCE = 16;
 
 /**
  * Draws the execution graph of a run of the generals: a panel with the messages of each round, a
@@ -53,7 +67,7 @@ const REACH = 16;
  * @param {Graph} graph
  */
 export function drawGraph(pen, graph) {
-  const { panels, size, head, isMatrix } = graph.layout;
+  const { panels, size, headingHeight, isMatrix } = graph.layout;
   // At the end, the table matters more than the last round.
   const { header } = graph.trace;
   const current = graph.now < header.ticks && lockstepRound(header, graph.now)?.round;
@@ -62,20 +76,20 @@ export function drawGraph(pen, graph) {
       if (hasNames) drawRowNames(pen, graph, round);
       if (!round) return drawTable(pen, graph, width);
       const { number } = round;
-      if (number === current) pen.rect(0, -head - 5, width, 3).paint('current-round');
+      if (number === current) pen.rect(0, -headingHeight - 5, width, 3).paint('current-round');
       pen.text(
         t('graph-round', { number }),
         0,
-        TEXT_MIN - head,
+        TEXT_MIN - headingHeight,
         number === current ? 'current-round' : 'heading',
       );
-      pen.text(subtitleOf(graph.run, round), 0, TEXT_MIN + LINE - head, 'note');
+      pen.text(roundSubtitle(graph.run, round), 0, TEXT_MIN + LINE_HEIGHT - headingHeight, 'note');
       (isMatrix ? drawMatrix : drawRing)(pen, graph, round);
     });
   }
   const legend = { width: size.width - 2 * MARGIN, height: LEGEND_HEIGHT };
   pen.group({ x: MARGIN, y: size.height - LEGEND_HEIGHT }, () =>
-    drawLegend(pen, legendOf(graph), legend),
+    drawLegend(pen, legendEntries(graph), legend),
   );
 }
 
@@ -104,21 +118,21 @@ function drawSelectable(pen, graph, node, box, draw) {
  */
 function drawRing(pen, graph, round) {
   const { nodes, route } = graph.layout;
-  const chosen = chosenBundle(graph);
+  const selected = selectedBundle(graph);
   for (const bundle of round.bundles) {
-    const ids = endedIn(graph, bundle);
+    const ids = endedMessages(graph, bundle);
     const path = route(bundle.from, bundle.to);
     const values = ids
-      .map((id) => outcomeOf(graph, id))
+      .map((id) => messageOutcome(graph, id))
       .map((one) => (one === 'lost' ? null : one));
-    if (bundle === chosen) drawArrow(pen, path, 'relay-path', { width: 12, tip: null });
+    if (bundle === selected) drawArrow(pen, path, 'relay-path', { width: 12, tip: null });
     const hasRejected = ids.some((id) => shownFate(graph, id) === 'rejected');
-    const style = trailStyle(values, ids.some(graph.index.isFalse), hasRejected);
+    const style = arrowStyle(values, ids.some(graph.index.isFalse), hasRejected);
     if (ids.length > 0) drawArrow(pen, path, style);
   }
-  const taken = nodes.map((node) => boxAround(node, NODE_RADIUS - 3));
+  const occupiedBoxes = nodes.map((node) => boxAround(node, NODE_RADIUS - 3));
   for (const bundle of round.bundles)
-    (isSigned(graph) ? drawChains : drawDiscs)(pen, graph, bundle, taken);
+    (isSigned(graph) ? drawChains : drawDiscs)(pen, graph, bundle, occupiedBoxes);
   nodes.forEach(({ x, y }, id) => {
     drawSelectable(pen, graph, id, boxAround({ x, y }, NODE_RADIUS + 3), () => {
       pen.ellipse(x, y, NODE_RADIUS).paint('node');
@@ -134,20 +148,20 @@ function drawRing(pen, graph, round) {
 }
 
 /**
- * Finds the centre for a label of an arrow, and adds the label to `taken`. If no place is free, it
+ * Finds the centre for a label of an arrow, and adds the label to `occupiedBoxes`. If no place is free, it
  * takes the one that is farthest from the other labels, so that it hides none of them.
  * @param {(share: number) => Point} at the points of the arrow
- * @param {Box[]} taken
+ * @param {Box[]} occupiedBoxes
  * @param {(center: Point) => Box} boxAt
  */
-function placeOnArrow(at, taken, boxAt) {
+function placeOnArrow(at, occupiedBoxes, boxAt) {
   const boxes = LABEL_SHIFTS.flatMap((shift) =>
     LABEL_POSITIONS.map(at).map(({ x, y }) => boxAt({ x, y: y + shift })),
   );
-  const room = (/** @type {Box} */ box) =>
-    min(taken, (other) => distanceBetween(centerOf(box), centerOf(other)));
-  const box = placeLabel(boxes, [...taken]) ?? boxes[maxIndex(boxes, room)];
-  taken.push(box);
+  const clearance = (/** @type {Box} */ box) =>
+    min(occupiedBoxes, (other) => distanceBetween(centerOf(box), centerOf(other)));
+  const box = placeLabel(boxes, [...occupiedBoxes]) ?? boxes[maxIndex(boxes, clearance)];
+  occupiedBoxes.push(box);
   return centerOf(box);
 }
 
@@ -155,23 +169,23 @@ function placeOnArrow(at, taken, boxAt) {
  * @param {Pen} pen
  * @param {Graph} graph
  * @param {Bundle} bundle
- * @param {Box[]} taken
+ * @param {Box[]} occupiedBoxes
  */
-function drawDiscs(pen, graph, bundle, taken) {
+function drawDiscs(pen, graph, bundle, occupiedBoxes) {
   const { at } = graph.layout.route(bundle.from, bundle.to);
   const { angle } = at(0);
-  const step = pointAround(ORIGIN, angle, 2 * DISC);
+  const step = pointAround(ORIGIN, angle, 2 * DISC_RADIUS);
   const half = (bundle.ids.length - 1) / 2;
-  const center = placeOnArrow(at, taken, (point) =>
-    boxAround(point, DISC + half * Math.abs(step.x), DISC + half * Math.abs(step.y)),
+  const center = placeOnArrow(at, occupiedBoxes, (point) =>
+    boxAround(point, DISC_RADIUS + half * Math.abs(step.x), DISC_RADIUS + half * Math.abs(step.y)),
   );
-  endedIn(graph, bundle).forEach((id, i) => {
-    const outcome = outcomeOf(graph, id);
-    const { x, y } = pointAround(center, angle, 2 * DISC * (i - half));
+  endedMessages(graph, bundle).forEach((id, i) => {
+    const outcome = messageOutcome(graph, id);
+    const { x, y } = pointAround(center, angle, 2 * DISC_RADIUS * (i - half));
     pen.group({ x, y, data: { message: id } }, () => {
-      pen.ellipse(0, 0, DISC).paint(`order-${outcome}`);
-      if (graph.index.isFalse(id)) pen.ellipse(0, 0, DISC + 1).paint('strike');
-      pen.text(letterOf(outcome), 0, 4.3, `letter-${outcome}`);
+      pen.ellipse(0, 0, DISC_RADIUS).paint(`order-${outcome}`);
+      if (graph.index.isFalse(id)) pen.ellipse(0, 0, DISC_RADIUS + 1).paint('strike');
+      pen.text(outcomeLetter(outcome), 0, 4.3, `letter-${outcome}`);
     });
   });
 }
@@ -180,13 +194,13 @@ function drawDiscs(pen, graph, bundle, taken) {
  * Draws the messages of SM(m) on their arrow, as tags with their chains of signers.
  * @type {typeof drawDiscs}
  */
-function drawChains(pen, graph, bundle, taken) {
+function drawChains(pen, graph, bundle, occupiedBoxes) {
   const { at } = graph.layout.route(bundle.from, bundle.to);
   for (const id of bundle.ids) {
-    const word = tagOf(graph, id, graph.layout.side >= WORDS_FROM * graph.trace.header.n);
-    const center = placeOnArrow(at, taken, (point) => tagBox(point, word, TEXT_MIN));
-    if (endedIn(graph, bundle).includes(id))
-      pen.group({ data: { message: id } }, () => drawTag(pen, center, word, TEXT_MIN));
+    const tag = messageTag(graph, id, graph.layout.side >= WORDS_WIDTH_MIN * graph.trace.header.n);
+    const center = placeOnArrow(at, occupiedBoxes, (point) => tagBox(point, tag, TEXT_MIN));
+    if (endedMessages(graph, bundle).includes(id))
+      pen.group({ data: { message: id } }, () => drawTag(pen, center, tag, TEXT_MIN));
   }
 }
 
@@ -198,9 +212,9 @@ function drawChains(pen, graph, bundle, taken) {
  * @param {Bundle} bundle
  * @returns {Box} relative to its panel
  */
-const squareOf = ({ run, layout: { side } }, { senders }, { from, to }) => ({
+const squareBox = ({ run, layout: { side } }, { senders }, { from, to }) => ({
   x: side * senders.indexOf(from) + 1,
-  y: side * graphOf(run).receivers.indexOf(to) + 1,
+  y: side * executionGraph(run).receivers.indexOf(to) + 1,
   width: side - 2,
   height: side - 2,
 });
@@ -210,7 +224,7 @@ const squareOf = ({ run, layout: { side } }, { senders }, { from, to }) => ({
  * @param {Pen} pen
  * @param {Box} square
  */
-function corner(pen, { x, y, width }, side = Math.max(7, 0.42 * width)) {
+function traceCorner(pen, { x, y, width }, side = Math.max(7, 0.42 * width)) {
   const right = x + width;
   return pen
     .move(right - side, y)
@@ -232,14 +246,15 @@ function drawMatrix(pen, graph, round) {
     const at = drawColumnName(pen, graph, { id, column }, round);
     // A general sends nothing to itself, so its square on the matrix's diagonal is free for the
     // symbol that marks it as crashed or a traitor.
-    const row = graphOf(graph.run).receivers.indexOf(id);
-    const free = row < 0 ? { x: at.x + LINE, y: at.y - 4 } : { x: at.x, y: side * (row + 0.5) };
+    const row = executionGraph(graph.run).receivers.indexOf(id);
+    const free =
+      row < 0 ? { x: at.x + LINE_HEIGHT, y: at.y - 4 } : { x: at.x, y: side * (row + 0.5) };
     drawFault(pen, faultIn(graph, id, round), free);
   });
   const squares = round.bundles.map((bundle) => ({
-    ...summaryOf(graph, bundle),
+    ...summarizeBundle(graph, bundle),
     bundle,
-    box: squareOf(graph, round, bundle),
+    box: squareBox(graph, round, bundle),
     filled: 0,
   }));
   for (const { box } of squares) addRect(pen, box);
@@ -253,15 +268,15 @@ function drawMatrix(pen, graph, round) {
     }
     pen.paint(`order-${outcome}`);
   }
-  for (const { box, hasFalse } of squares) if (hasFalse) corner(pen, box);
+  for (const { box, hasFalse } of squares) if (hasFalse) traceCorner(pen, box);
   pen.paint('lie-corner');
-  const chosen = chosenBundle(graph);
+  const selected = selectedBundle(graph);
   for (const { box, bundle, byOutcome } of squares) {
     const [only] = bundle.ids.length === 1 && !isStaggered ? byOutcome.keys() : [];
     const outcome = byOutcome.has('lost') ? 'lost' : only;
     const center = centerOf(box);
-    if (outcome) pen.text(letterOf(outcome), center.x, center.y + 5, `letter-${outcome}`);
-    if (bundle === chosen) addRect(pen, boxAround(center, side / 2 + 1)).paint('selected');
+    if (outcome) pen.text(outcomeLetter(outcome), center.x, center.y + 5, `letter-${outcome}`);
+    if (bundle === selected) addRect(pen, boxAround(center, side / 2 + 1)).paint('selected');
   }
 }
 
@@ -271,27 +286,31 @@ function drawMatrix(pen, graph, round) {
  * @param {Round | null} round
  */
 function drawRowNames(pen, graph, round) {
-  const x = -NAMES / 2;
+  const x = -ROW_NAMES_WIDTH / 2;
   if (round) pen.text(t('graph-from'), x, -4, 'axis-text');
-  graphOf(graph.run).receivers.forEach((id, row) => {
+  executionGraph(graph.run).receivers.forEach((id, row) => {
     const name = shortName(graph, id);
     const y = graph.layout.row * (row + 0.5) + 4;
-    drawSelectable(pen, graph, id, boxAround({ x, y: y - 4 }, NAMES / 2 - 1, DISC), () =>
-      pen.text(round ? t('graph-to', { name }) : name, x, y, nameStyle(graph, id, null)),
+    drawSelectable(
+      pen,
+      graph,
+      id,
+      boxAround({ x, y: y - 4 }, ROW_NAMES_WIDTH / 2 - 1, DISC_RADIUS),
+      () => pen.text(round ? t('graph-to', { name }) : name, x, y, nameStyle(graph, id, null)),
     );
   });
 }
 
 /** The ways in which the messages of a run fail, such as `lost` and `rejected`. */
-const failuresIn = memoizeWeak((/** @type {Graph['run']} */ run) => {
+const failedFates = memoizeWeak((/** @type {Graph['run']} */ run) => {
   const fates = new Set(Array.from(run.trace.messages.outcome, (_, id) => shownFate(run, id)));
   fates.delete('delivered');
   return fates;
 });
 
 /** @param {Graph} graph */
-function legendOf({ run, trace: { header }, index, layout }) {
-  const { length: count } = graphOf(run).generals;
+function legendEntries({ run, trace: { header }, index, layout }) {
+  const { length: count } = executionGraph(run).generals;
   const square = boxAround(ORIGIN, 7);
   /**
    * @param {string} text
@@ -300,13 +319,13 @@ function legendOf({ run, trace: { header }, index, layout }) {
   const symbol = (text, draw) => legendEntry(text, draw, { width: square.width });
   const sample = (/** @type {string} */ outcome) => (/** @type {Pen} */ pen) => {
     addRect(pen, square).paint(`order-${outcome}`);
-    pen.text(letterOf(outcome), 0, 4.3, `letter-${outcome}`);
+    pen.text(outcomeLetter(outcome), 0, 4.3, `letter-${outcome}`);
   };
   const lieText = tFor(header, falseMessageKey(index));
   const lie = layout.isMatrix
-    ? symbol(lieText, (pen) => corner(pen, square, square.width).paint('lie-corner'))
+    ? symbol(lieText, (pen) => traceCorner(pen, square, square.width).paint('lie-corner'))
     : legendEntry(lieText, lineSymbol('lie-strong', 10));
-  const fates = failuresIn(run);
+  const fates = failedFates(run);
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
     ...ORDERS.map((order) => symbol(orderName(order), sample(order))),
@@ -337,9 +356,9 @@ export function bundleAt(graph, point) {
   if (!panel?.round) return undefined;
   const { round } = panel;
   const inside = { x: point.x - panel.x, y: point.y - panel.y };
-  const drawn = round.bundles.filter((one) => endedIn(graph, one).length > 0);
+  const drawn = round.bundles.filter((one) => endedMessages(graph, one).length > 0);
   if (isMatrix)
-    return drawn.find((one) => overlaps(squareOf(graph, round, one), boxAround(inside, 1)));
+    return drawn.find((one) => overlaps(squareBox(graph, round, one), boxAround(inside, 1)));
   const distances = drawn.map(({ from, to }) => distanceToSegment(route(from, to), inside));
-  return drawn[distances.indexOf(Math.min(REACH, ...distances))];
+  return drawn[distances.indexOf(Math.min(HIT_DISTANCE, ...distances))];
 }

@@ -9,7 +9,7 @@ import { t } from '../../../i18n/index.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { cacheRoutes, straightRoute } from '../../../views/stage/route.js';
 import { COMMANDER, isFlat, isOral, isSigned } from '../orders.js';
-import { graphOf } from './rounds.js';
+import { executionGraph } from './rounds.js';
 
 /** @import { Box, Size } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -23,41 +23,41 @@ import { graphOf } from './rounds.js';
  */
 
 /** With more generals than this, a round is drawn as a matrix instead of a ring of arrows. */
-const ARROWS_MAX = 5;
+const RING_GENERALS_MAX = 5;
 export const MARGIN = 10;
 export const NODE_RADIUS = 16;
 /** The height of a line of text, in px. */
-export const LINE = 15;
+export const LINE_HEIGHT = 15;
 /** The width of the row names, in px. */
-export const NAMES = 40;
+export const ROW_NAMES_WIDTH = 40;
 /** The widths of the columns of the table, in px. */
-export const COLUMN = { heard: 44, decision: 78 };
+export const COLUMN_WIDTHS = { heard: 44, decision: 78 };
 const GAP = 10;
 /**
  * How far an arrow is offset sideways, in px, to leave room for the arrow in the opposite
  * direction.
  */
-const LANE = 7;
+const ARROW_OFFSET = 7;
 /**
  * The side of one square, in px, when a round is drawn as a matrix of senders by receivers. Squares
  * shrink below `usual` only if the diagram would otherwise be too wide.
  */
-const SQUARE = { most: 60, usual: 19, least: 12 };
+const SQUARE_SIDE = { most: 60, usual: 19, least: 12 };
 /**
  * When a round is drawn as a ring of generals, its panel must be at least this large, in px, so
  * that the discs of all messages fit. Indexed by the number of generals.
  */
-const GRAPH_SIDE = [0, 130, 130, 170, 215, 300];
-const GRAPH_SIDE_MAX = 380;
+const RING_SIDE_MIN = [0, 130, 130, 170, 215, 300];
+const RING_SIDE_MAX = 380;
 /** The tags of SM(m) need wider lanes than discs, and from three signers on a larger panel. */
-const CHAIN = { lane: 11, side: 100 };
+const SIGNED_SIZES = { lane: 11, side: 100 };
 /**
  * When the generals of a round are drawn on a ring, the ring's upper half has few arrows. Its
  * height is multiplied by this factor to save space.
  */
 const FLATTENING = 0.6;
 /** The height of a table row in px, when rounds are drawn as rings. */
-const TABLE_ROW = 28;
+const TABLE_ROW_HEIGHT = 28;
 
 /**
  * Whether the generals decide by recursive majority votes, rather than by counting their messages
@@ -72,10 +72,11 @@ export const hasVotes = (run) => isOral(run) && !isFlat(run);
  * @param {Run} run
  * @param {Round} round
  */
-export function subtitleOf(run, { number, bundles }) {
+export function roundSubtitle(run, { number, bundles }) {
   if (isSigned(run)) return t('graph-round.signed', { number });
   if (!isOral(run)) return t('stage-receipt', { number: number - 1 });
-  if (number <= 2 || run.trace.header.n <= ARROWS_MAX) return t('graph-round.says', { number });
+  if (number <= 2 || run.trace.header.n <= RING_GENERALS_MAX)
+    return t('graph-round.says', { number });
   const counts = bundles.map(({ ids }) => ids.length);
   return t('graph-round.count', {
     count: Math.max(0, ...counts),
@@ -89,43 +90,44 @@ export function subtitleOf(run, { number, bundles }) {
  * @param {number} side the side of a matrix square or of a ring panel, in px
  */
 function wrapPanels(run, width, side) {
-  const { rounds, receivers } = graphOf(run);
-  const isMatrix = run.trace.header.n > ARROWS_MAX;
-  const row = isMatrix ? side : TABLE_ROW;
+  const { rounds, receivers } = executionGraph(run);
+  const isMatrix = run.trace.header.n > RING_GENERALS_MAX;
+  const row = isMatrix ? side : TABLE_ROW_HEIGHT;
   /**
    * If the matrix's columns are narrow, the names of the senders above them alternate between two
    * lines so that they do not overlap.
    */
-  const isStaggered = isMatrix && side < SQUARE.usual;
-  const head = LINE * (2 + Number(isMatrix) + Number(isStaggered)) + 6;
-  const tableWidth = (hasVotes(run) ? row * receivers.length : 2 * COLUMN.heard) + COLUMN.decision;
+  const isStaggered = isMatrix && side < SQUARE_SIDE.usual;
+  const headingHeight = LINE_HEIGHT * (2 + Number(isMatrix) + Number(isStaggered)) + 6;
+  const tableWidth =
+    (hasVotes(run) ? row * receivers.length : 2 * COLUMN_WIDTHS.heard) + COLUMN_WIDTHS.decision;
   /** @param {Round | null} round */
-  function sizeOf(round) {
-    if (!round) return { width: tableWidth, height: row * receivers.length + LINE + 4 };
+  function panelSize(round) {
+    if (!round) return { width: tableWidth, height: row * receivers.length + LINE_HEIGHT + 4 };
     if (!isMatrix) return { width: side, height: (side * (1 + FLATTENING)) / 2 + NODE_RADIUS / 2 };
-    const least = textWidth(subtitleOf(run, round), TEXT_MIN);
+    const least = textWidth(roundSubtitle(run, round), TEXT_MIN);
     return { width: Math.max(side * round.senders.length, least), height: row * receivers.length };
   }
   /** @type {Panel[]} */
   const panels = [];
   let bottom = 0;
   for (const round of [...rounds, null]) {
-    const size = sizeOf(round);
+    const size = panelSize(round);
     const last = panels.at(-1);
     const needsNames = !isMatrix && !round;
-    const next = last ? last.x + last.width + GAP + (needsNames ? NAMES : 0) : Infinity;
+    const next = last ? last.x + last.width + GAP + (needsNames ? ROW_NAMES_WIDTH : 0) : Infinity;
     // When rounds are drawn as matrices, round 2 is always placed beside round 1, whose matrix has
     // only the commander's column.
     const fits = last && (next + size.width <= width - MARGIN || (isMatrix && round?.number === 2));
     const hasNames = needsNames || (isMatrix && !fits);
-    const x = fits ? next : MARGIN + (hasNames ? NAMES : 0);
-    const y = fits ? last.y : bottom + MARGIN + head;
+    const x = fits ? next : MARGIN + (hasNames ? ROW_NAMES_WIDTH : 0);
+    const y = fits ? last.y : bottom + MARGIN + headingHeight;
     panels.push({ x, y, ...size, round, hasNames });
     bottom = Math.max(bottom, y + size.height);
   }
   const right = Math.max(...panels.map((panel) => panel.x + panel.width));
   const size = { width: Math.max(width, right + MARGIN), height: bottom + LEGEND_HEIGHT + 4 };
-  return { size, panels, isMatrix, isStaggered, side, row, head };
+  return { size, panels, isMatrix, isStaggered, side, row, headingHeight };
 }
 
 /**
@@ -135,7 +137,7 @@ function wrapPanels(run, width, side) {
  * @param {number} side
  * @param {number} lane the sideways offset of an arrow, in px
  */
-function ring(n, side, lane) {
+function layOutRing(n, side, lane) {
   const radius = side / 2 - NODE_RADIUS - 4;
   const center = { x: side / 2, y: FLATTENING * radius + NODE_RADIUS + 2 };
   const nodes = onCircle(n).map(({ x, y }) => ({
@@ -156,16 +158,21 @@ function ring(n, side, lane) {
  */
 export function layOutGraph(run, room) {
   const { n } = run.trace.header;
-  const needed = GRAPH_SIDE[n] + (isSigned(run) && graphOf(run).rounds.length > 2 ? CHAIN.side : 0);
+  const ringSide =
+    RING_SIDE_MIN[n] +
+    (isSigned(run) && executionGraph(run).rounds.length > 2 ? SIGNED_SIZES.side : 0);
   const { most, usual, least } =
-    n > ARROWS_MAX
-      ? SQUARE
-      : { most: Math.max(needed, GRAPH_SIDE_MAX), usual: needed, least: needed };
+    n > RING_GENERALS_MAX
+      ? SQUARE_SIDE
+      : { most: Math.max(ringSide, RING_SIDE_MAX), usual: ringSide, least: ringSide };
   for (let side = most; ; side--) {
     const layout = wrapPanels(run, room.width, side);
     const { width, height } = layout.size;
     const fits = width <= room.width && (height <= room.height || side <= usual);
     if (fits || side === least)
-      return { ...layout, ...ring(n, side, isSigned(run) ? CHAIN.lane : LANE) };
+      return {
+        ...layout,
+        ...layOutRing(n, side, isSigned(run) ? SIGNED_SIZES.lane : ARROW_OFFSET),
+      };
   }
 }

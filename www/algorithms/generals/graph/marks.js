@@ -2,7 +2,7 @@
 
 import { drawCross, drawMask } from '../../../draw/figures.js';
 import { valueStyle } from '../../../draw/values.js';
-import { LINE } from './layout.js';
+import { LINE_HEIGHT } from './layout.js';
 import { shortName } from './rounds.js';
 
 /** @import { Pen, Point } from '../../../draw/pen.js' */
@@ -15,7 +15,7 @@ export const ORDERS = ['a', 'r'];
  * The letter of an order, or a cross for `lost`.
  * @param {string} outcome
  */
-export const letterOf = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
+export const outcomeLetter = (outcome) => (outcome === 'lost' ? '×' : valueStyle(outcome).letter);
 
 /**
  * Whether a general is crashed or a traitor.
@@ -59,7 +59,10 @@ export const nameStyle = (graph, id, round) =>
  */
 export function drawColumnName(pen, graph, { id, column }, round) {
   const { row, isStaggered } = graph.layout;
-  const at = { x: row * (column + 0.5), y: isStaggered && column % 2 === 1 ? -LINE - 2 : -4 };
+  const at = {
+    x: row * (column + 0.5),
+    y: isStaggered && column % 2 === 1 ? -LINE_HEIGHT - 2 : -4,
+  };
   pen.text(shortName(graph, id), at.x, at.y, nameStyle(graph, id, round));
   return at;
 }

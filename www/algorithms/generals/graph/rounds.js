@@ -27,23 +27,23 @@ const LETTERS_MAX = 2;
 
 /** @param {Run} run */
 function shownGenerals({ trace: { header } }) {
-  const wanted = union([COMMANDER], header.faulty.slice(0, GENERALS_MAX / 2), range(header.n));
-  return sort([...wanted].slice(0, GENERALS_MAX));
+  const byPriority = union([COMMANDER], header.faulty.slice(0, GENERALS_MAX / 2), range(header.n));
+  return sort([...byPriority].slice(0, GENERALS_MAX));
 }
 
 /**
  * Groups a run's messages by round, and within a round into bundles of the same sender and
  * receiver. The result is cached per run.
  */
-export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
+export const executionGraph = memoizeWeak((/** @type {Run} */ run) => {
   const { header, messages } = run.trace;
   const { from, to, round } = messages;
   const generals = shownGenerals(run);
-  const shown = new Set(generals);
+  const shownIds = new Set(generals);
   /** The tick at which each message arrives or is lost. */
   const ends = messages.arrived.map((tick) => Math.min(tick, header.ticks));
   const ids = range(messages.length)
-    .filter((id) => shown.has(from[id]) && shown.has(to[id]))
+    .filter((id) => shownIds.has(from[id]) && shownIds.has(to[id]))
     .sort((a, b) => ends[a] - ends[b]);
   const byPair = groupBy(ids, (id) => (round[id] * header.n + to[id]) * header.n + from[id]);
   /** @type {Bundle[]} */
@@ -54,19 +54,19 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
     ids: all,
   }));
   // In SM(m), most later rounds have no messages, and get no panel.
-  const planned = isOral(run) ? Number(header.settings.m) + 1 : 1;
+  const plannedRounds = isOral(run) ? Number(header.settings.m) + 1 : 1;
   const numbers = union(
-    range(1, planned + 1),
+    range(1, plannedRounds + 1),
     bundles.map((one) => one.round),
   );
   /** @type {Round[]} */
   const rounds = Array.from(numbers, (number) => {
     const own = bundles.filter((one) => one.round === number);
-    const isDue = (/** @type {number} */ id) => (id === COMMANDER) === (number === 1);
+    const isExpectedSender = (/** @type {number} */ id) => (id === COMMANDER) === (number === 1);
     return {
       number,
       bundles: own,
-      senders: generals.filter((id) => isDue(id) || own.some((one) => one.from === id)),
+      senders: generals.filter((id) => isExpectedSender(id) || own.some((one) => one.from === id)),
       end: ends[ids.findLast((id) => round[id] === number) ?? -1] ?? header.ticks,
     };
   });
@@ -83,8 +83,8 @@ export const graphOf = memoizeWeak((/** @type {Run} */ run) => {
  * @param {Bundle} bundle
  * @returns {number[]} the bundle's messages that have arrived or been lost up to the playhead
  */
-export const endedIn = ({ run, now }, { ids }) =>
-  ids.slice(0, bisectRightBy(ids, graphOf(run).ends, now));
+export const endedMessages = ({ run, now }, { ids }) =>
+  ids.slice(0, bisectRightBy(ids, executionGraph(run).ends, now));
 
 /**
  * Says how a message ended, which determines its colour and letter in the diagram of rounds.
@@ -92,19 +92,19 @@ export const endedIn = ({ run, now }, { ids }) =>
  * @param {number} id a message
  * @returns {string} the order in the message (`a` or `r`), or `lost` if it does not count
  */
-export function outcomeOf(run, id) {
+export function messageOutcome(run, id) {
   const { trace } = run;
   if (shownFate(run, id) !== 'delivered') return 'lost';
   return trace.header.values[trace.messages.value[id]] === 'a' ? 'a' : 'r';
 }
 
 /**
- * Caches the result of `summaryOf` for each bundle (the messages from one general to another in one
+ * Caches the result of `summarizeBundle` for each bundle (the messages from one general to another in one
  * round). A bundle can have hundreds of messages, and in most frames no further one arrives.
  */
 const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
-    byOutcome: groupBy(ids.slice(0, count), (id) => outcomeOf(run, id)),
+    byOutcome: groupBy(ids.slice(0, count), (id) => messageOutcome(run, id)),
     hasFalse: ids.slice(0, count).some(run.index.isFalse),
   })),
 );
@@ -115,17 +115,17 @@ const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
  * @param {Scene} scene
  * @param {Bundle} bundle
  */
-export const summaryOf = ({ run, now }, bundle) =>
-  summaries(bundle)(run, bisectRightBy(bundle.ids, graphOf(run).ends, now));
+export const summarizeBundle = ({ run, now }, bundle) =>
+  summaries(bundle)(run, bisectRightBy(bundle.ids, executionGraph(run).ends, now));
 
 /**
  * Finds the group of messages (one sender, receiver and round) that the diagram highlights.
  * @param {Scene} scene
  * @returns {Bundle | undefined} the bundle that contains the selected message
  */
-export const chosenBundle = ({ run, selection }) =>
+export const selectedBundle = ({ run, selection }) =>
   selection?.kind === 'message'
-    ? graphOf(run).bundles.find(({ ids }) => ids.includes(selection.id))
+    ? executionGraph(run).bundles.find(({ ids }) => ids.includes(selection.id))
     : undefined;
 
 /**
@@ -138,13 +138,13 @@ export const chosenBundle = ({ run, selection }) =>
 export function shortName({ names, trace }, id) {
   if (isSigned({ trace })) return String(id);
   // Skip the invisible characters that `isolateName` adds.
-  const starts = names.map((name) =>
+  const prefixes = names.map((name) =>
     name
       .match(/\P{Cf}/gu)
       ?.slice(0, LETTERS_MAX)
       .join(''),
   );
-  const own = starts[id];
-  if (own && starts.indexOf(own) === starts.lastIndexOf(own)) return own;
+  const own = prefixes[id];
+  if (own && prefixes.indexOf(own) === prefixes.lastIndexOf(own)) return own;
   return id === COMMANDER ? t('graph-commander') : String(id);
 }

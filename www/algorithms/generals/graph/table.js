@@ -7,11 +7,11 @@ import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
 import { formatNumber, t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { COMMANDER, isSigned } from '../orders.js';
-import { orderName, ordersAt, setText } from '../signatures.js';
+import { orderName, ordersAt, orderSetText } from '../signatures.js';
 import { votesOf } from '../votes.js';
-import { COLUMN, hasVotes, LINE } from './layout.js';
-import { drawColumnName, drawFault, faultIn, letterOf, ORDERS } from './marks.js';
-import { graphOf } from './rounds.js';
+import { COLUMN_WIDTHS, hasVotes, LINE_HEIGHT } from './layout.js';
+import { drawColumnName, drawFault, faultIn, outcomeLetter, ORDERS } from './marks.js';
+import { executionGraph } from './rounds.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Graph } from './draw.js' */
@@ -25,9 +25,9 @@ import { graphOf } from './rounds.js';
 export function drawTable(pen, graph, width) {
   const { run, trace, index, now, layout } = graph;
   (hasVotes(run) ? drawVotes : isSigned(run) ? drawSets : drawCounts)(pen, graph);
-  const x = width - COLUMN.decision / 2;
+  const x = width - COLUMN_WIDTHS.decision / 2;
   pen.text(t('graph-column.decision'), x, -4, 'graph-name');
-  graphOf(run).receivers.forEach((id, row) => {
+  executionGraph(run).receivers.forEach((id, row) => {
     const y = layout.row * (row + 0.5);
     const fault = faultIn(graph, id, null);
     const order = !fault && trace.header.values[index.decision(now, id) ?? -1];
@@ -38,7 +38,7 @@ export function drawTable(pen, graph, width) {
 
 /** The votes of a whole run, by row and column; undefined where a general never gets a vote. */
 const voteGrid = memoizeWeak((/** @type {Graph['run']} */ run) => {
-  const { receivers } = graphOf(run);
+  const { receivers } = executionGraph(run);
   return receivers.map((id) => {
     const votes = votesOf(run.trace).list(Infinity, id);
     return receivers.map((other) =>
@@ -55,10 +55,11 @@ const voteGrid = memoizeWeak((/** @type {Graph['run']} */ run) => {
  */
 function drawVotes(pen, graph) {
   const { run, trace, now, hasAnswers } = graph;
-  const { row: side, head, isMatrix, isStaggered } = graph.layout;
-  const { receivers } = graphOf(run);
-  pen.text(t('graph-column.votes'), 0, TEXT_MIN - head, 'heading');
-  if (isMatrix) pen.text(t('graph-column.majority'), 0, TEXT_MIN + LINE - head, 'note');
+  const { row: side, headingHeight, isMatrix, isStaggered } = graph.layout;
+  const { receivers } = executionGraph(run);
+  pen.text(t('graph-column.votes'), 0, TEXT_MIN - headingHeight, 'heading');
+  if (isMatrix)
+    pen.text(t('graph-column.majority'), 0, TEXT_MIN + LINE_HEIGHT - headingHeight, 'note');
   receivers.forEach((id, column) => drawColumnName(pen, graph, { id, column }, null));
   const squares = voteGrid(run).flatMap((votes, row) =>
     (faultIn(graph, receivers[row], null) ? [] : votes).map((vote, column) => ({
@@ -76,7 +77,7 @@ function drawVotes(pen, graph) {
   for (const one of ORDERS) paint(`order-${one}`, ({ order }) => order === one);
   paint('own-vote', ({ x, y }) => x === y);
   for (const { x, y, order } of squares)
-    if (order && !isStaggered) pen.text(letterOf(order), x, y + 4.3, `letter-${order}`);
+    if (order && !isStaggered) pen.text(outcomeLetter(order), x, y + 4.3, `letter-${order}`);
 }
 
 /**
@@ -86,11 +87,11 @@ function drawVotes(pen, graph) {
  */
 function drawSets(pen, graph) {
   const { run, trace, now, layout, hasAnswers } = graph;
-  pen.text(t('graph-column.orders'), COLUMN.heard, -4, 'graph-name');
-  graphOf(run).receivers.forEach((id, row) => {
+  pen.text(t('graph-column.orders'), COLUMN_WIDTHS.heard, -4, 'graph-name');
+  executionGraph(run).receivers.forEach((id, row) => {
     if (!hasAnswers || faultIn(graph, id, null)) return;
-    const text = setText(ordersAt(trace, now, id), false);
-    pen.text(text, COLUMN.heard, layout.row * (row + 0.5) + 4, 'graph-count');
+    const text = orderSetText(ordersAt(trace, now, id), false);
+    pen.text(text, COLUMN_WIDTHS.heard, layout.row * (row + 0.5) + 4, 'graph-count');
   });
 }
 
@@ -100,21 +101,21 @@ function drawSets(pen, graph) {
  * @param {Graph} graph
  */
 function drawCounts(pen, { run, trace, index, now, layout, hasAnswers }) {
-  const heard = graphOf(run).receivers.map((id) => index.heard(now, id));
+  const heard = executionGraph(run).receivers.map((id) => index.heard(now, id));
   const bottom = layout.row * heard.length;
-  pen.text(t('graph-column.heard'), COLUMN.heard, -LINE - 4, 'graph-name');
+  pen.text(t('graph-column.heard'), COLUMN_WIDTHS.heard, -LINE_HEIGHT - 4, 'graph-name');
   ORDERS.forEach((order, i) => {
-    const x = COLUMN.heard * (i + 0.5);
-    pen.text(letterOf(order), x, -4, `tag-text.${order}`);
+    const x = COLUMN_WIDTHS.heard * (i + 0.5);
+    pen.text(outcomeLetter(order), x, -4, `tag-text.${order}`);
     if (!hasAnswers) return;
     const counts = heard.map((all) => all[trace.header.values.indexOf(order)] ?? 0);
     counts.forEach((count, row) =>
       pen.text(formatNumber(count), x, layout.row * (row + 0.5) + 4, 'graph-count'),
     );
-    pen.text(formatNumber(sum(counts)), x, bottom + LINE, 'graph-count');
+    pen.text(formatNumber(sum(counts)), x, bottom + LINE_HEIGHT, 'graph-count');
   });
   pen
     .move(0, bottom)
-    .line(2 * COLUMN.heard, bottom)
+    .line(2 * COLUMN_WIDTHS.heard, bottom)
     .paint('route');
 }

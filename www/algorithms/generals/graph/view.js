@@ -20,7 +20,13 @@ import { isSigned } from '../orders.js';
 import { chainText, shownFate } from '../signatures.js';
 import { bundleAt, drawGraph } from './draw.js';
 import { layOutGraph } from './layout.js';
-import { chosenBundle, endedIn, graphOf, outcomeOf, shortName } from './rounds.js';
+import {
+  selectedBundle,
+  endedMessages,
+  executionGraph,
+  messageOutcome,
+  shortName,
+} from './rounds.js';
 import { FIGURE_SIZE } from '../../../ui/picture.js';
 
 /** @import { Size } from '../../../draw/pen.js' */
@@ -40,9 +46,9 @@ const layoutFor = memoizeLast(
 
 /**
  * @param {Store} store
- * @param {Size} room
+ * @param {Size} graphSpace
  */
-function graphIn(store, { width, height }) {
+function currentGraph(store, { width, height }) {
   const run = store.run();
   return run && { ...buildScene(run, store.state()), layout: layoutFor(run, width, height) };
 }
@@ -51,12 +57,12 @@ function graphIn(store, { width, height }) {
  * Returns the diagram of who sent what to whom in each round of the current run, as a picture; null
  * if there is no run.
  * @param {Store} store
- * @param {Size} room
+ * @param {Size} graphSpace
  * @returns {Picture | null}
  */
-export function picture(store, room) {
-  const graph = graphIn(store, room);
-  return graph && pictureOf(graph);
+export function picture(store, graphSpace) {
+  const graph = currentGraph(store, graphSpace);
+  return graph && graphPicture(graph);
 }
 
 /**
@@ -65,13 +71,13 @@ export function picture(store, room) {
  * @returns {Picture}
  */
 export const figure = (scene) =>
-  pictureOf({ ...scene, layout: layOutGraph(scene.run, FIGURE_SIZE) });
+  graphPicture({ ...scene, layout: layOutGraph(scene.run, FIGURE_SIZE) });
 
 /**
  * @param {import('./draw.js').Graph} graph
  * @returns {Picture}
  */
-const pictureOf = (graph) => ({ size: graph.layout.size, draw: (pen) => drawGraph(pen, graph) });
+const graphPicture = (graph) => ({ size: graph.layout.size, draw: (pen) => drawGraph(pen, graph) });
 
 /**
  * Renders one message, with its relay path and its value, for the list below the diagram of rounds.
@@ -83,7 +89,7 @@ export function messageItem(scene, id) {
   const stops = [...scene.index.path(id), messages.to[id]];
   const remark = t(scene.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
   const kind =
-    outcomeOf(scene, id) === 'lost' ? 'lost' : scene.index.isFalse(id) ? 'false' : 'honest';
+    messageOutcome(scene, id) === 'lost' ? 'lost' : scene.index.isFalse(id) ? 'false' : 'honest';
   const isRejected = shownFate(scene, id) === 'rejected';
   const text = t(`graph-message.${isRejected ? 'rejected' : kind}`, {
     path: stops.map((node) => shortName(scene, node)).join(' › '),
@@ -96,12 +102,12 @@ export function messageItem(scene, id) {
 
 /** @param {Scene | null} scene */
 function messageList(scene) {
-  const bundle = scene && chosenBundle(scene);
+  const bundle = scene && selectedBundle(scene);
   const title = bundle
     ? html`<b>${t('graph-round', { number: bundle.round })}: ${messageName(scene.trace, bundle.ids[0])}</b>`
     : t('graph-hint');
   return html`<p role="status">${title}</p>
-    <ul>${bundle ? endedIn(scene, bundle).map((id) => messageItem(scene, id)) : nothing}</ul>`;
+    <ul>${bundle ? endedMessages(scene, bundle).map((id) => messageItem(scene, id)) : nothing}</ul>`;
 }
 
 /**
@@ -111,18 +117,24 @@ function messageList(scene) {
  * @param {string} key an arrow key
  */
 function bundleAfter(scene, key) {
-  const drawn = graphOf(scene.run).bundles.filter((one) => endedIn(scene, one).length > 0);
-  if (['ArrowLeft', 'ArrowUp'].includes(key)) drawn.reverse();
-  const chosen = chosenBundle(scene);
-  const later = drawn.slice(drawn.findIndex((one) => one === chosen) + 1);
+  const drawnBundles = executionGraph(scene.run).bundles.filter(
+    (one) => endedMessages(scene, one).length > 0,
+  );
+  if (['ArrowLeft', 'ArrowUp'].includes(key)) drawnBundles.reverse();
+  const selected = selectedBundle(scene);
+  const laterBundles = drawnBundles.slice(drawnBundles.findIndex((one) => one === selected) + 1);
   const isVertical = ['ArrowUp', 'ArrowDown'].includes(key);
-  return later.find(({ from }) => isVertical && from === chosen?.from) ?? later[0] ?? chosen;
+  return (
+    laterBundles.find(({ from }) => isVertical && from === selected?.from) ??
+    laterBundles[0] ??
+    selected
+  );
 }
 
 export const mount = defineView((host) => {
   const { el, store, query } = host;
   trackHover(host);
-  function room() {
+  function graphSpace() {
     const { width, height, scale } = measurePictureArea(el);
     return { width, height: height - HINT_HEIGHT, scale };
   }
@@ -136,13 +148,13 @@ export const mount = defineView((host) => {
   /** @param {MouseEvent} event */
   function onClick(event) {
     if (eventTarget(event)) return selectClicked(store, event);
-    const graph = graphIn(store, room());
-    if (graph) select(bundleAt(graph, pointerPosition(query('svg'), event, room().scale)));
+    const graph = currentGraph(store, graphSpace());
+    if (graph) select(bundleAt(graph, pointerPosition(query('svg'), event, graphSpace().scale)));
   }
 
   /** @param {KeyboardEvent} event */
   function onKey(event) {
-    const graph = graphIn(store, room());
+    const graph = currentGraph(store, graphSpace());
     if (!graph || !event.key.startsWith('Arrow') || event.altKey) return;
     event.preventDefault();
     select(bundleAfter(graph, event.key));
@@ -156,9 +168,9 @@ export const mount = defineView((host) => {
         ><svg class="diagram" role="img" aria-label=${t('generals-view-diagram')}></svg></div>
       <div class="graph-messages small"
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
-        >${messageList(graphIn(store, room()))}</div>`,
+        >${messageList(currentGraph(store, graphSpace()))}</div>`,
     updated({ lesson, now }, previous) {
-      paint(query('svg'), picture(store, room()), room().scale);
+      paint(query('svg'), picture(store, graphSpace()), graphSpace().scale);
       // When a lesson's run ends, scroll down to the table of results, which may be out of view on
       // a small stage.
       const end = store.run()?.trace.header.ticks ?? Infinity;

@@ -5,9 +5,9 @@ import { textWidth } from '../../../draw/pen.js';
 import { angleBetween, distanceBetween, pointAround } from '../../../draw/points.js';
 import { boxAround, centerOf, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
-import { COMMANDER, orderHeld } from '../orders.js';
-import { ALL_MAX, arrowsOf, boxesAlong, tipBox } from './arrows.js';
-import { army } from './figures.js';
+import { COMMANDER, heldOrder } from '../orders.js';
+import { ALL_ARROWS_GENERALS_MAX, buildArrows, boxesAlong, tipBox } from './arrows.js';
+import { drawSoldiers } from './figures.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Camp, Ring } from './layout.js' */
@@ -18,9 +18,9 @@ import { army } from './figures.js';
 /** Armies are drawn only up to this many generals, because more would hide the city. */
 const GENERALS_MAX = 10;
 /** Many armies have room around the city only if the camps have at least this scale. */
-const ADVANCE_FROM = 0.8;
+const ADVANCE_SCALE_MIN = 0.8;
 /** The font size of an army's label, in px. */
-const LABEL = 13;
+const LABEL_SIZE = 13;
 /** The places at which an army may stand, relative to its camp, in px at scale 1. */
 const PLACES = cross(range(-154, 155, 14), range(-112, 127, 14), (x, y) => ({ x, y }));
 
@@ -36,21 +36,21 @@ export function placeArmies(frame, obstacles) {
   const { n, ticks, values, faulty } = trace.header;
   if (!frame.hasAnswers || now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
   const scale = Math.max(0.5, layout.scale);
-  const arrows = arrowsOf(frame).flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
+  const arrows = buildArrows(frame).flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
   for (const hasLabels of [true, false]) {
-    const taken = [...obstacles, ...arrows];
+    const occupiedBoxes = [...obstacles, ...arrows];
     const armies = layout.nodes.flatMap((camp) => {
-      const decided =
-        camp.id === COMMANDER ? orderHeld(frame.run, now, camp.id) : index.decision(now, camp.id);
-      if (decided === null || faulty.includes(camp.id)) return [];
-      const value = values[decided];
+      const order =
+        camp.id === COMMANDER ? heldOrder(frame.run, now, camp.id) : index.decision(now, camp.id);
+      if (order === null || faulty.includes(camp.id)) return [];
+      const value = values[order];
       const label = hasLabels ? t(`stage-army.${value}`) : '';
-      const rx = Math.max(27 * scale, textWidth(label, LABEL, 700) / 2) + 2;
-      const ry = 17 * scale + 3 + (hasLabels ? LABEL / 2 : 0);
-      const boxes = placesOf(camp, value, layout).map(({ x, y }) =>
+      const rx = Math.max(27 * scale, textWidth(label, LABEL_SIZE, 700) / 2) + 2;
+      const ry = 17 * scale + 3 + (hasLabels ? LABEL_SIZE / 2 : 0);
+      const boxes = candidatePlaces(camp, value, layout).map(({ x, y }) =>
         boxAround({ x, y: y - ry + 3 }, rx, ry),
       );
-      const box = placeLabel(boxes, taken, layout.size);
+      const box = placeLabel(boxes, occupiedBoxes, layout.size);
       return box && { ...box, camp, value, label, scale };
     });
     if (armies.every((one) => one !== undefined)) return armies;
@@ -65,9 +65,10 @@ export function placeArmies(frame, obstacles) {
  * @param {string} value
  * @param {Ring} layout
  */
-function placesOf(camp, value, { nodes, city, ring, scale }) {
+function candidatePlaces(camp, value, { nodes, city, ring, scale }) {
   // The arrows between four or five generals fill the ring.
-  const hasRoom = nodes.length <= 3 || (nodes.length > ALL_MAX && scale >= ADVANCE_FROM);
+  const hasRoom =
+    nodes.length <= 3 || (nodes.length > ALL_ARROWS_GENERALS_MAX && scale >= ADVANCE_SCALE_MIN);
   // Above the lowest camp is the inside of the ring, so its army stands opposite its tally.
   const aside = camp.y > ring.y + 0.99 * ring.ry ? { x: -90, y: 40 } : { x: 80, y: -40 };
   const outside = { x: camp.x + aside.x * camp.side * scale, y: camp.y + aside.y * scale };
@@ -90,7 +91,7 @@ export function drawArmy(pen, { camp, value, label, scale, ...box }, { city }) {
   const { x } = centerOf(box);
   const flip = value === 'a' ? x > city.x : x < city.x;
   pen.group({ data: { army: camp.id } }, () => {
-    pen.group({ x, y: box.y + box.height - 3, scale, flip }, () => army(pen, value));
-    if (label) pen.text(label, x, box.y + LABEL, `army-text.${value}`);
+    pen.group({ x, y: box.y + box.height - 3, scale, flip }, () => drawSoldiers(pen, value));
+    if (label) pen.text(label, x, box.y + LABEL_SIZE, `army-text.${value}`);
   });
 }

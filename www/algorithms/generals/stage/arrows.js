@@ -29,7 +29,7 @@ import { orderName, shownFate } from '../signatures.js';
  * @property {{ arrow: string }} data the sender and receiver, for a `data-arrow` attribute
  * @property {(string | null)[]} values the order in each message, in the order of sending; null for
  *   a message that did not arrive in time, or was rejected
- * @property {Word[][]} tags the long and the short form of each tag
+ * @property {Tag[][]} tags the long and the short form of each tag
  * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
  * @property {boolean} [hasRejected]
@@ -37,7 +37,7 @@ import { orderName, shownFate } from '../signatures.js';
  *   one general and the arrow is neither to that general nor from the commander
  */
 /**
- * @typedef {{ text: string, value: string | null }} Word the text of a tag, and the value that
+ * @typedef {{ text: string, value: string | null }} Tag the text of a tag, and the value that
  *   gives its colour
  */
 
@@ -45,16 +45,16 @@ import { orderName, shownFate } from '../signatures.js';
  * With more generals than this, the stage draws only the arrows to one general: the one whose
  * viewpoint a lesson shows, or the one that the user selected.
  */
-export const ALL_MAX = 5;
+export const ALL_ARROWS_GENERALS_MAX = 5;
 /** @type {Record<string, string>} the tags of failed messages that were not simply lost */
-const FAILURES = { late: 'stage-late', withheld: 'stage-missing.short' };
+const FAILURE_KEYS = { late: 'stage-late', withheld: 'stage-missing.short' };
 const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
 /**
  * When the generals' camps are drawn at a smaller scale than this, the label on an arrow shows only
  * the order's letter, because a whole word would hide the arrow.
  */
-const WORDS_FROM = 0.68;
+const WORDS_SCALE_MIN = 0.68;
 /**
  * Where along an arrow its label may be placed, as fractions of the arrow's length, the best first.
  * Positions near the sender are preferred, because the label of the opposite arrow is at the other
@@ -70,7 +70,7 @@ const LABEL_POSITIONS = [0.33, 0.45, 0.22, 0.58, 0.12, 0.7, 0, 0.82];
  * @param {number} id a message
  * @param {number} general
  */
-function isReportOf({ trace, index, followedNode }, id, general) {
+function carriesReport({ trace, index, followedNode }, id, general) {
   const [, first, ...relays] = index.path(id);
   const isPassedOn = relays.length === 1 && trace.messages.to[id] === followedNode;
   return first === general && (relays.length === 0 || isPassedOn);
@@ -85,7 +85,7 @@ function isReportOf({ trace, index, followedNode }, id, general) {
 export function isShown(scene, id) {
   const traced = tracedGeneral(scene);
   if (traced === null) return isMessageShown(scene, id);
-  return scene.trace.messages.from[id] === COMMANDER || isReportOf(scene, id, traced);
+  return scene.trace.messages.from[id] === COMMANDER || carriesReport(scene, id, traced);
 }
 
 /**
@@ -93,7 +93,7 @@ export function isShown(scene, id) {
  * @param {Frame} frame
  * @param {number[]} ids messages with the same sender and receiver
  */
-function wayOf(frame, ids) {
+function shortenRoute(frame, ids) {
   const route = routeOf(frame, frame.layout, ids[0]);
   const reach = Math.max(...ids.map((id) => reachedFraction(frame, id)));
   return reach < 1 ? straightRoute(route.from, route.at(reach), 0, route.to) : route;
@@ -103,7 +103,7 @@ function wayOf(frame, ids) {
  * @type {(frame: Frame) => Arrow[]} the arrows for the messages that have arrived or been lost;
  *   cached per frame
  */
-export const arrowsOf = memoizeWeak((frame) => {
+export const buildArrows = memoizeWeak((frame) => {
   const { trace, index, followedNode } = frame;
   const { n, values } = trace.header;
   const { from, to, arrived, value, length } = trace.messages;
@@ -111,20 +111,20 @@ export const arrowsOf = memoizeWeak((frame) => {
   const traced = tracedGeneral(frame);
   const isWanted = (/** @type {number} */ id) => {
     if (followedNode === null)
-      return n <= ALL_MAX || highlightStyle(frame, 'node', to[id]) === 'selected';
-    return traced === null ? isMessageShown(frame, id) : isReportOf(frame, id, traced);
+      return n <= ALL_ARROWS_GENERALS_MAX || highlightStyle(frame, 'node', to[id]) === 'selected';
+    return traced === null ? isMessageShown(frame, id) : carriesReport(frame, id, traced);
   };
   // In SM(m), it matters how an order has reached the others, too.
   const hasFaint = n > 2 && !isSigned(frame) && followedNode !== null && traced === null;
-  const over = range(length).filter(
+  const endedIds = range(length).filter(
     (id) => arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld' && isWanted(id),
   );
-  return Array.from(groupBy(over, (id) => from[id] * n + to[id]).values(), (ids) => ({
-    route: wayOf(frame, ids),
+  return Array.from(groupBy(endedIds, (id) => from[id] * n + to[id]).values(), (ids) => ({
+    route: shortenRoute(frame, ids),
     data: { arrow: `${from[ids[0]]}-${to[ids[0]]}` },
     values: ids.map((id) => (shownFate(frame, id) === 'delivered' ? values[value[id]] : null)),
     tags: (isSigned(frame) || ids.length === 1 ? ids : []).map((id) =>
-      [true, false].map((isWhole) => tagOf(frame, id, isWhole)),
+      [true, false].map((isSpelledOut) => messageTag(frame, id, isSpelledOut)),
     ),
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
@@ -138,8 +138,8 @@ export const arrowsOf = memoizeWeak((frame) => {
  * @param {Pen} pen
  * @param {Pick<Arrow, 'route' | 'values' | 'hasFalse' | 'hasRejected'>} arrow
  */
-export function drawTrail(pen, { route, values, hasFalse, hasRejected }) {
-  drawArrow(pen, route, trailStyle(values, hasFalse, hasRejected), {
+export function drawMessageArrow(pen, { route, values, hasFalse, hasRejected }) {
+  drawArrow(pen, route, arrowStyle(values, hasFalse, hasRejected), {
     tip: values.some(Boolean) ? 'head' : 'lost',
   });
 }
@@ -150,9 +150,9 @@ export function drawTrail(pen, { route, values, hasFalse, hasRejected }) {
  * @param {Arrow['values']} values
  * @param {boolean} hasFalse
  */
-export function trailStyle(values, hasFalse, hasRejected = false) {
+export function arrowStyle(values, hasFalse, hasRejected = false) {
   if (!values.some(Boolean) && !hasRejected) return 'silence';
-  return hasFalse ? 'lie-strong' : `trail.${hueOf(values)}`;
+  return hasFalse ? 'lie-strong' : `trail.${commonOrder(values)}`;
 }
 
 /**
@@ -160,7 +160,7 @@ export function trailStyle(values, hasFalse, hasRejected = false) {
  * @param {Arrow['values']} values
  * @returns {string} the common value of the messages that arrived, or `u` if they differ
  */
-export function hueOf(values) {
+export function commonOrder(values) {
   const [first, ...others] = values.filter((value) => value !== null);
   return first && others.every((value) => value === first) ? first : 'u';
 }
@@ -169,26 +169,27 @@ export function hueOf(values) {
  * The tag of a message that has ended: its order with any signers, or what became of it.
  * @param {Scene} scene
  * @param {number} id
- * @param {boolean} isWhole false for the short form
- * @returns {Word}
+ * @param {boolean} isSpelledOut false for the short form
+ * @returns {Tag}
  */
-export function tagOf(scene, id, isWhole) {
+export function messageTag(scene, id, isSpelledOut) {
   const { header, messages } = scene.trace;
   const fate = shownFate(scene, id);
   if (!['delivered', 'rejected'].includes(fate))
-    return { value: null, text: t(FAILURES[fate] ?? 'stage-lost') };
+    return { value: null, text: t(FAILURE_KEYS[fate] ?? 'stage-lost') };
   const value = header.values[messages.value[id]];
-  const text = [orderName(value, isWhole), ...(isSigned(scene) ? scene.index.path(id) : [])].join(
-    ':',
-  );
+  const text = [
+    orderName(value, isSpelledOut),
+    ...(isSigned(scene) ? scene.index.path(id) : []),
+  ].join(':');
   if (fate === 'delivered') return { value, text };
-  return { value: null, text: `${text} ${isWhole ? t('stage-rejected') : '×'}` };
+  return { value: null, text: `${text} ${isSpelledOut ? t('stage-rejected') : '×'}` };
 }
 
 /**
  * The box of a tag that is centred at a point.
  * @param {Point} at
- * @param {Word} word
+ * @param {Tag} tag
  * @param {number} size the font size
  * @returns {Box}
  */
@@ -199,12 +200,12 @@ export const tagBox = (at, { text }, size) =>
  * Draws a tag, a small rounded label, centred at a point.
  * @param {Pen} pen
  * @param {Point} at
- * @param {Word} word
+ * @param {Tag} tag
  * @param {number} size
  */
-export function drawTag(pen, at, word, size) {
-  const { text, value } = word;
-  addRoundedRect(pen, tagBox(at, word, size)).paint(`tag.${value ?? 'u'}`);
+export function drawTag(pen, at, tag, size) {
+  const { text, value } = tag;
+  addRoundedRect(pen, tagBox(at, tag, size)).paint(`tag.${value ?? 'u'}`);
   pen.text(text, at.x, at.y + 0.35 * size, value ? `tag-text.${value}` : 'tag-lost', { size });
 }
 
@@ -234,7 +235,7 @@ export const tipBox = ({ route }) => boxAround(route.to, 10);
  * @param {boolean} hasLetters true to use letters even where words would fit
  */
 export function placeTags(arrows, scale, obstacles, hasLetters) {
-  const taken = [...obstacles, ...arrows.map(tipBox)];
+  const occupiedBoxes = [...obstacles, ...arrows.map(tipBox)];
   const size = textSize(scale);
   const liesFirst = sort(arrows, ({ hasFalse }) => !hasFalse);
   return liesFirst.flatMap(({ route, tags, isFaint, data }) => {
@@ -244,11 +245,11 @@ export function placeTags(arrows, scale, obstacles, hasLetters) {
       .flatMap((other) => boxesAlong(other.route));
     return tags.flatMap((forms) => {
       const options = forms
-        .slice(hasLetters || scale < WORDS_FROM || tags.length > 1 ? 1 : 0)
-        .flatMap((word) => LABEL_POSITIONS.map((share) => ({ word, at: route.at(share) })))
-        .map(({ word, at }) => ({ ...tagBox(at, word, size), word, at, size, data }));
-      const offLines = placeLabel(options, [...taken, ...lines]);
-      return placeLabel(offLines ? [offLines] : options, taken) ?? [];
+        .slice(hasLetters || scale < WORDS_SCALE_MIN || tags.length > 1 ? 1 : 0)
+        .flatMap((tag) => LABEL_POSITIONS.map((share) => ({ tag, at: route.at(share) })))
+        .map(({ tag, at }) => ({ ...tagBox(at, tag, size), tag, at, size, data }));
+      const clearOfArrows = placeLabel(options, [...occupiedBoxes, ...lines]);
+      return placeLabel(clearOfArrows ? [clearOfArrows] : options, occupiedBoxes) ?? [];
     });
   });
 }
@@ -260,35 +261,38 @@ export function placeTags(arrows, scale, obstacles, hasLetters) {
  * @param {number} scale the scale of the camps
  * @param {number} width the width of the stage
  */
-export function receiptsOf(arrows, scale, width) {
+export function layOutReceipts(arrows, scale, width) {
   const size = textSize(scale);
   return arrows.flatMap(({ route, values, rounds }) => {
     const middle = route.at(0.5);
     const side = Math.sign(middle.x - route.from.x);
-    const way = route.from.y - middle.y;
-    const listed = Math.max(1, values.filter(Boolean).length);
-    const apart = Math.sign(way) * Math.max(0.9 * Math.abs(way), size * (listed + 1));
+    const curveHeight = route.from.y - middle.y;
+    const listedCount = Math.max(1, values.filter(Boolean).length);
+    const lostLabelOffset =
+      Math.sign(curveHeight) * Math.max(0.9 * Math.abs(curveHeight), size * (listedCount + 1));
     return values.map((value, i) => {
       const name = t('stage-receipt', { number: rounds[i] - 1 });
-      const word = { value, text: value === null ? t('stage-receipt.lost', { name }) : name };
-      const half = textWidth(word.text, size, 700) / 2 + size;
+      const tag = { value, text: value === null ? t('stage-receipt.lost', { name }) : name };
+      const half = textWidth(tag.text, size, 700) / 2 + size;
       const x = Math.max(half, Math.min(middle.x + side * half, width - half));
-      const y = middle.y + (i < listed ? 1.9 * size * (i - (listed - 1) / 2) : apart);
-      const lost = i < listed ? null : { from: route.from, to: { x: x - side * (half + 2), y } };
-      return { at: { x, y }, word, size, lost, ...tagBox({ x, y }, word, size) };
+      const y =
+        middle.y + (i < listedCount ? 1.9 * size * (i - (listedCount - 1) / 2) : lostLabelOffset);
+      const lost =
+        i < listedCount ? null : { from: route.from, to: { x: x - side * (half + 2), y } };
+      return { at: { x, y }, tag, size, lost, ...tagBox({ x, y }, tag, size) };
     });
   });
 }
 
 /**
  * Draws the labels that list the messages of the two generals problem, at the positions that
- * `receiptsOf` has computed.
+ * `layOutReceipts` has computed.
  * @param {Pen} pen
- * @param {ReturnType<typeof receiptsOf>} receipts
+ * @param {ReturnType<typeof layOutReceipts>} receipts
  */
 export function drawReceipts(pen, receipts) {
-  for (const { at, word, size, lost } of receipts) {
+  for (const { at, tag, size, lost } of receipts) {
     if (lost) drawArrow(pen, lost, 'silence', { tip: 'lost' });
-    drawTag(pen, at, word, size);
+    drawTag(pen, at, tag, size);
   }
 }

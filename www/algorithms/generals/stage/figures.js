@@ -18,7 +18,7 @@ const HORSE =
   'L -30.5 0 L -26 -9.5 C -22.5 -12 -21 -14 -20.5 -17 C -23 -14.5 -27 -13.5 -31 -13 L -39 -6.5 ' +
   'L -42.5 -8 L -35 -16.5 C -30 -18 -26.5 -20 -25 -24 C -31 -27 -36 -24 -42 -17 ' +
   'C -41 -26 -33 -33 -21 -27 Z';
-const MAN =
+const HORSEMAN =
   'M -6 -28 C -8 -36 -6 -44 -1 -49 C 3 -51 7 -49 8 -45 L 14 -38 L 13 -35.5 L 6 -40 ' +
   'C 6 -35 7 -31 9 -27 L 7 -17 L 3.5 -17 L 3 -26 Z ' +
   'M -3 -47 C -10 -44 -15 -38 -22 -37 C -17 -34 -10 -33 -5 -36 Z';
@@ -26,21 +26,21 @@ const SOLDIER =
   'M -3 -19 L 3 -19 L 6.5 -14 L 3 -13 L 3 -9 L 6 0 L 2.5 0 L 0 -6.5 L -3.5 0 L -7 0 L -3.5 -9 Z';
 
 /**
- * Draws a camp's tents: three for the form `tents`, and one for `tent`.
+ * Draws a camp's tents: three for the form `drawTents`, and one for `drawTent`.
  * @param {Pen} pen
  * @param {'tents' | 'tent'} form
  */
-export function tents(pen, form) {
+export function drawTents(pen, form) {
   pen.ellipse(0, 3, form === 'tents' ? 50 : 30, 9).paint('ground');
   if (form === 'tents') {
-    pen.group({ x: -26, y: 1, scale: 0.66 }, tent);
-    pen.group({ x: 26, y: 1, scale: 0.66, flip: true }, tent);
+    pen.group({ x: -26, y: 1, scale: 0.66 }, drawTent);
+    pen.group({ x: 26, y: 1, scale: 0.66, flip: true }, drawTent);
   }
-  pen.group({ y: 4 }, tent);
+  pen.group({ y: 4 }, drawTent);
 }
 
 /** @param {Pen} pen */
-function tent(pen) {
+function drawTent(pen) {
   pen.move(-25, 0).line(-31, 2).move(25, 0).line(31, 2).paint('rope');
   pen.shape(TENT).paint('canvas');
   pen.shape(TENT_SHADE).paint('ground');
@@ -55,7 +55,7 @@ function tent(pen) {
  * @param {string | null} value the value that the flag shows, if there is one
  * @param {number} scale the pen's current scale
  */
-export function banner(pen, value, scale) {
+export function drawBanner(pen, value, scale) {
   pen.move(0, -38).line(0, -82).paint('pole');
   if (value !== null) pen.group({ x: 0.8, y: -82 }, () => drawFlag(pen, value, scale));
   else pen.shape('M 0 -82 Q 4 -76 2 -70 Q 0 -66 1 -62').paint('furled');
@@ -66,8 +66,8 @@ export function banner(pen, value, scale) {
  * @param {Pen} pen
  * @param {string} style
  */
-export function rider(pen, style) {
-  pen.shape(HORSE).shape(MAN).ellipse(4, -54.5, 5.2).paint(style);
+export function drawRider(pen, style) {
+  pen.shape(HORSE).shape(HORSEMAN).ellipse(4, -54.5, 5.2).paint(style);
 }
 
 /**
@@ -75,7 +75,7 @@ export function rider(pen, style) {
  * @param {Pen} pen
  * @param {string} value the value whose colour they have
  */
-export function army(pen, value) {
+export function drawSoldiers(pen, value) {
   for (const x of [-18, -6, 6, 18]) {
     pen.group({ x }, () => {
       pen.move(3, -8).line(8, -33).paint('spear');
@@ -93,19 +93,19 @@ const GATE = 'M -11 0 L -11 -13 C -11 -24 11 -24 11 -13 L 11 0 Z';
  */
 export function city(pen) {
   pen.ellipse(0, 2, 104, 13).paint('ground');
-  tower(pen, -34, -30, 22, 40);
-  tower(pen, 34, -30, 22, 36);
-  roof(pen, -54, -30, 16, 22);
-  roof(pen, 55, -30, 15, 20);
+  drawTower(pen, -34, -30, 22, 40);
+  drawTower(pen, 34, -30, 22, 36);
+  drawRoof(pen, -54, -30, 16, 22);
+  drawRoof(pen, 55, -30, 15, 20);
   pen.rect(-16, -52, 32, 26).paint('wall');
   pen.shape(DOME).paint('wall');
   for (const x of [-9, 0, 9]) pen.move(x, -46).line(x, -36);
   pen.paint('hairline');
   pen.move(0, -80).line(0, -93).move(-4, -88.5).line(4, -88.5).paint('cross');
   pen.rect(-68, -30, 136, 30).paint('wall');
-  battlements(pen, -64, -30, 13, 10.6);
-  tower(pen, -80, 0, 26, 52);
-  tower(pen, 80, 0, 26, 52);
+  drawBattlements(pen, -64, -30, 13, 10.6);
+  drawTower(pen, -80, 0, 26, 52);
+  drawTower(pen, 80, 0, 26, 52);
   pen.shape(GATE).paint('gate');
 }
 
@@ -116,11 +116,11 @@ export function city(pen) {
  * @param {number} width
  * @param {number} height
  */
-function tower(pen, x, foot, width, height) {
+function drawTower(pen, x, foot, width, height) {
   pen.rect(x - width / 2, foot - height, width, height).paint('wall');
   const teeth = 3;
   const step = width / (teeth - 0.5);
-  battlements(pen, x - width / 2, foot - height, teeth, step);
+  drawBattlements(pen, x - width / 2, foot - height, teeth, step);
   pen
     .move(x, foot - height + 11)
     .line(x, foot - height + 19)
@@ -134,7 +134,7 @@ function tower(pen, x, foot, width, height) {
  * @param {number} teeth
  * @param {number} step
  */
-function battlements(pen, x, y, teeth, step) {
+function drawBattlements(pen, x, y, teeth, step) {
   for (let i = 0; i < teeth; i++) pen.rect(x + i * step, y - 6, step / 2, 6);
   pen.paint('wall');
 }
@@ -146,7 +146,7 @@ function battlements(pen, x, y, teeth, step) {
  * @param {number} width
  * @param {number} height
  */
-function roof(pen, x, foot, width, height) {
+function drawRoof(pen, x, foot, width, height) {
   const half = width / 2;
   const eaves = foot - height * 0.55;
   pen

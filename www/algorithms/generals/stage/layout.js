@@ -33,30 +33,30 @@ import { parameterizeByArcLength, cacheRoutes, curvedRoute } from '../../../view
 
 /**
  * The dimensions of a general's camp on the stage, in px at scale 1. `width` includes the vote
- * counts (the tally) beside the tents, and `half` is half the width without them. `over` and
- * `under` are the heights above and below the ground line. Routes aim at the height `middle`.
+ * counts (the tally) beside the tents, and `half` is half the width without them. `heightAbove` and
+ * `heightBelow` are the heights above and below the ground line. Routes aim at the height `middle`.
  */
 export const CAMP = Object.freeze({
   width: 168,
   half: 54,
-  over: 98,
-  under: 34,
+  heightAbove: 98,
+  heightBelow: 34,
   middle: 26,
 });
 /** Half the width of a tally with its numbers, in px at any scale. */
-const TALLY_HALF = 24;
-const CITY = { half: 92, over: 92, under: 28 };
+const TALLY_HALF_WIDTH = 24;
+const CITY = { half: 92, heightAbove: 92, heightBelow: 28 };
 /** The height of a written set V, and half its width in each form, in px. */
-const SET = { height: 16, words: 74, letters: 32 };
-const LARGEST = 1.2;
+const ORDER_SET_SIZE = { height: 16, words: 74, letters: 32 };
+const SCALE_MAX = 1.2;
 /** Up to this many generals, each rider of a camp starts at a place of its own. */
-const APART_MAX = 10;
+const SEPARATE_STARTS_MAX = 10;
 
 /**
  * The distance from the middle of a camp to the middle of its tally, in px.
  * @param {number} scale
  */
-export const tallyOffset = (scale) => CAMP.half * scale + Math.min(TALLY_HALF, 36 * scale);
+export const tallyOffset = (scale) => CAMP.half * scale + Math.min(TALLY_HALF_WIDTH, 36 * scale);
 
 /**
  * The distance from the foot of a camp to the baseline of its set V, in px.
@@ -72,16 +72,16 @@ export const setBaseline = (scale) => 22 * scale + 28;
  * @returns {Ring}
  */
 export function arrangeCamps(n, { width, height }, hasSets = false) {
-  const { ring, scale } = fit(n, width, hasSets ? height - SET.height : height);
-  const feet = spread(n, ring);
-  const gap = n > 1 ? distanceBetween(feet[1], feet[0]) : Infinity;
-  const hasRoom = hasSets && gap > CAMP.over * scale + setBaseline(scale);
-  const setForm = hasRoom && (gap > 3 * SET.words && scale > 0.7 ? 'words' : 'letters');
-  const nodes = feet.map((at, id) => campAt(at, id, ring, scale, setForm));
+  const { ring, scale } = fitRing(n, width, hasSets ? height - ORDER_SET_SIZE.height : height);
+  const campBases = spreadOnRing(n, ring);
+  const gap = n > 1 ? distanceBetween(campBases[1], campBases[0]) : Infinity;
+  const hasRoom = hasSets && gap > CAMP.heightAbove * scale + setBaseline(scale);
+  const setForm = hasRoom && (gap > 3 * ORDER_SET_SIZE.words && scale > 0.7 ? 'words' : 'letters');
+  const nodes = campBases.map((at, id) => campAt(at, id, ring, scale, setForm));
   const citySize = cityScale(ring, scale);
   const city = { x: ring.x, y: ring.y + 32 * citySize - CAMP.middle * scale, scale: citySize };
   const riderScale = clamp(scale, 0.55, 1);
-  const route = routesBetween(nodes, around(city), scale, riderScale);
+  const route = routesBetween(nodes, cityObstacle(city), scale, riderScale);
   const figure = scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'disc';
   return { ring, city, nodes, scale, figure, gap, riderScale, setForm, route };
 }
@@ -100,7 +100,9 @@ function campAt({ x, y }, id, ring, scale, setForm) {
   const name = boxAround({ x, y: y + 18 * scale + 6 }, Math.min(36, 70 * scale), 11);
   const tallyAt = { x: x + side * tallyOffset(scale), y: y - 5 - 20 * scale };
   const tally = boxAround(tallyAt, tallyOffset(scale) - CAMP.half * scale, 12 + 20 * scale);
-  const set = setForm ? [boxAround({ x, y: y + setBaseline(scale) - 4 }, SET[setForm], 8)] : [];
+  const set = setForm
+    ? [boxAround({ x, y: y + setBaseline(scale) - 4 }, ORDER_SET_SIZE[setForm], 8)]
+    : [];
   // The commander counts no votes, and its name is above its flag.
   return { id, x, y, side, boxes: id === 0 ? [tents] : [tents, name, tally, ...set] };
 }
@@ -127,12 +129,12 @@ function routesBetween(camps, city, scale, riderScale) {
   const route = cacheRoutes(camps, (from, to) => {
     // Shorter routes choose first, because they have less length to spare.
     const rank = (/** @type {Camp} */ camp) => distanceBetween(from, camp) + camp.id / 100;
-    const horses = (camps.length > APART_MAX ? [] : camps)
+    const horses = (camps.length > SEPARATE_STARTS_MAX ? [] : camps)
       .filter((other) => other !== from && other.id > 0 && rank(other) < rank(to))
       .map((other) => boxAround(route(from.id, other.id).from, 26 * riderScale));
     const start = endAt(from, 14 * riderScale, [...from.boxes, ...horses]);
     const end = endAt(to, 6, to.boxes);
-    return curvedRoute(start, end, city, scale * laneOf(from.id, to.id, camps.length));
+    return curvedRoute(start, end, city, scale * routeOffset(from.id, to.id, camps.length));
   });
   return route;
 }
@@ -145,7 +147,7 @@ function routesBetween(camps, city, scale, riderScale) {
  * @param {number} to
  * @param {number} n
  */
-function laneOf(from, to, n) {
+function routeOffset(from, to, n) {
   const steps = (to - from + n) % n;
   const outwards = Math.sign(n - 2 * steps);
   const isAdjacent = steps === 1 || steps === n - 1;
@@ -161,8 +163,8 @@ function laneOf(from, to, n) {
  * @param {number} height
  * @returns {{ring: Ellipse, scale: number}}
  */
-function fit(n, width, height) {
-  const limit = clamp(Math.min(width / 600, height / 500), 0.06, LARGEST);
+function fitRing(n, width, height) {
+  const limit = clamp(Math.min(width / 600, height / 500), 0.06, SCALE_MAX);
   let scale = limit;
   for (let i = 0; i < 8; i++) {
     const spacing = circumference(ringFor(scale, width, height)) / n;
@@ -178,14 +180,14 @@ function fit(n, width, height) {
  * @returns {Ellipse}
  */
 function ringFor(scale, width, height) {
-  const across = tallyOffset(scale) + TALLY_HALF + 4;
-  const over = Math.max(CAMP.over * scale, 20) + 19;
-  const under = Math.max(CAMP.under * scale, 24) + 6;
+  const across = tallyOffset(scale) + TALLY_HALF_WIDTH + 4;
+  const heightAbove = Math.max(CAMP.heightAbove * scale, 20) + 19;
+  const heightBelow = Math.max(CAMP.heightBelow * scale, 24) + 6;
   const rx = Math.max(20, width / 2 - across);
-  const ry = Math.max(20, (height - over - under) / 2);
+  const ry = Math.max(20, (height - heightAbove - heightBelow) / 2);
   return {
     x: width / 2,
-    y: over + ry,
+    y: heightAbove + ry,
     rx: Math.min(rx, ry * 2),
     ry: Math.min(ry, rx * 1.7),
   };
@@ -205,7 +207,11 @@ function circumference({ rx, ry }) {
  * @returns {number} the scale at which the city fits well inside the ring
  */
 function cityScale({ rx, ry }, camp) {
-  return clamp(Math.min((rx * 0.34) / CITY.half, (ry * 0.38) / CITY.over, camp * 1.5), 0.2, 1.05);
+  return clamp(
+    Math.min((rx * 0.34) / CITY.half, (ry * 0.38) / CITY.heightAbove, camp * 1.5),
+    0.2,
+    1.05,
+  );
 }
 
 /**
@@ -213,12 +219,12 @@ function cityScale({ rx, ry }, camp) {
  * @param {Ring['city']} city
  * @returns {Ellipse}
  */
-function around({ x, y, scale }) {
+function cityObstacle({ x, y, scale }) {
   return {
     x,
-    y: y - ((CITY.over - CITY.under) / 2) * scale,
+    y: y - ((CITY.heightAbove - CITY.heightBelow) / 2) * scale,
     rx: (CITY.half + 30) * scale,
-    ry: ((CITY.over + CITY.under) / 2 + 22) * scale,
+    ry: ((CITY.heightAbove + CITY.heightBelow) / 2 + 22) * scale,
   };
 }
 
@@ -229,7 +235,7 @@ function around({ x, y, scale }) {
  * @param {Ellipse} ring
  * @returns {Point[]}
  */
-function spread(n, { x, y, rx, ry }) {
+function spreadOnRing(n, { x, y, rx, ry }) {
   // On the ring, three camps would leave the bottom and the sides of the stage empty.
   if (n === 3)
     return [0, -1, 1].map((side) => ({ x: x + 0.95 * side * rx, y: y + (side ? 0.85 : -1) * ry }));

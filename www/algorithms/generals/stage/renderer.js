@@ -3,7 +3,7 @@
 import { range } from 'd3-array';
 import { FLAG_SCALE_MIN, drawCrown, drawShape, drawFlag, drawMask } from '../../../draw/figures.js';
 import { clamp } from '../../../trace/clamp.js';
-import { banner, city, rider, tents } from './figures.js';
+import { drawBanner, city, drawRider, drawTents } from './figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { shortenToFit, TEXT_MIN } from '../../../draw/text-layout.js';
 import { displayOrder, valueStyle } from '../../../draw/values.js';
@@ -26,26 +26,26 @@ import {
   hasTree,
   isOral,
   isSigned,
-  orderHeld,
+  heldOrder,
   roleName,
   tracedGeneral,
 } from '../orders.js';
-import { forgedSigner, forgeriesOf, orderName } from '../signatures.js';
+import { forgedSigner, forgeryEvents, orderName } from '../signatures.js';
 import { votesOf } from '../votes.js';
 import { drawArmy, placeArmies } from './armies.js';
 import {
-  ALL_MAX,
-  arrowsOf,
+  ALL_ARROWS_GENERALS_MAX,
+  buildArrows,
   drawReceipts,
   drawTag,
-  drawTrail,
+  drawMessageArrow,
   placeTags,
-  hueOf,
+  commonOrder,
   isShown,
-  receiptsOf,
+  layOutReceipts,
 } from './arrows.js';
 import { arrangeCamps, CAMP } from './layout.js';
-import { drawOrderSet, seal } from './seals.js';
+import { drawOrderSet, drawSeal } from './seals.js';
 import { drawQueue, drawScrolls, drawTally, votesPerBrick } from './tally.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
@@ -66,19 +66,19 @@ const HORSE_BOX = { x: -46, y: -62, width: 94, height: 66 };
  */
 const RIDER_AREA = 16_000;
 /** More riders than this would hide each other if they left together. Seven generals need 30. */
-const TOGETHER_MAX = 30;
+const SIMULTANEOUS_RIDERS_MAX = 30;
 /** The minimum city scale for showing its name, which would otherwise be wider than the city. */
-const CITY_NAME_FROM = 0.6;
+const CITY_NAME_SCALE_MIN = 0.6;
 /** On a narrower stage, in px, "Round 2 of 3" would run into the commander's name. */
-const ROUND_TOTAL_FROM = 310;
+const ROUND_TOTAL_WIDTH_MIN = 310;
 
 /** @type {Renderer<CampLayout>} */
-export const camps = {
+export const campRenderer = {
   isDetailed: true,
   layOut,
-  obstacles: (frame) => annotationsOf(frame).taken,
+  obstacles: (frame) => placeAnnotations(frame).occupiedBoxes,
   isShown,
-  messageBox: (_, { riderScale }, message) => scaled(message, riderScale, 52, 46, 6),
+  messageBox: (_, { riderScale }, message) => figureBox(message, riderScale, 52, 46, 6),
   drawBackground,
   drawNodes,
   drawMessage,
@@ -92,19 +92,19 @@ export const camps = {
  */
 function layOut(scene, size) {
   const { header } = scene.trace;
-  const arranged = arrangeCamps(header.n, size, isSigned(scene));
-  const { nodes, city, scale, figure } = arranged;
+  const arrangement = arrangeCamps(header.n, size, isSigned(scene));
+  const { nodes, city, scale, figure } = arrangement;
   // In lockstep, a whole round rides at once, so the riders of a larger army are smaller.
-  const riderScale = clamp(isLockstep(header) ? 4 / header.n : 1, 0.55, arranged.riderScale);
-  const names = layOutNames(scene, arranged);
+  const riderScale = clamp(isLockstep(header) ? 4 / header.n : 1, 0.55, arrangement.riderScale);
+  const names = layOutNames(scene, arrangement);
   return {
-    ...arranged,
+    ...arrangement,
     riderScale,
     size,
     names,
     /** What tags, armies and labels must not cover: the city, the camps and their names. */
     scenery: [
-      scaled(city, city.scale, 190, 94, city.scale >= CITY_NAME_FROM ? 22 / city.scale : 4),
+      figureBox(city, city.scale, 190, 94, city.scale >= CITY_NAME_SCALE_MIN ? 22 / city.scale : 4),
       ...nodes.flatMap(({ boxes }) => boxes),
       ...names.map(nameBox),
     ],
@@ -114,7 +114,7 @@ function layOut(scene, size) {
     nodesOnly: false,
     figuresMax: Math.min(
       (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
-      isLockstep(header) ? TOGETHER_MAX : Infinity,
+      isLockstep(header) ? SIMULTANEOUS_RIDERS_MAX : Infinity,
     ),
   };
 }
@@ -124,26 +124,26 @@ function layOut(scene, size) {
  * lieutenants show their ids instead. The commander's name goes above its camp, because all its
  * messengers leave downwards. In SM(m), every name has the id by which the general signs.
  * @param {Scene} scene
- * @param {Ring} arranged
+ * @param {Ring} arrangement
  */
-function layOutNames(scene, arranged) {
-  const { nodes, scale, gap } = arranged;
+function layOutNames(scene, arrangement) {
+  const { nodes, scale, gap } = arrangement;
   const size = clamp(13.5 * scale, TEXT_MIN, 14);
   const texts = nodes.map(({ id }) => {
     const width =
       id === COMMANDER
         ? gap * (isSigned(scene) ? 1.25 : 1)
         : Math.min(0.66 * gap, Math.max(128 * scale, 72));
-    const given = scene.names[id];
-    const suffix = isSigned(scene) && (given || id === COMMANDER) ? ` (${id})` : '';
+    const customName = scene.names[id];
+    const suffix = isSigned(scene) && (customName || id === COMMANDER) ? ` (${id})` : '';
     const room = width - textWidth(suffix, size, 700);
-    const text = (given ? shortenToFit(given, room, size, 600) : roleName(id)) + suffix;
+    const text = (customName ? shortenToFit(customName, room, size, 600) : roleName(id)) + suffix;
     return textWidth(text, size, 600) <= width ? text : null;
   });
   const areDistinct = new Set(texts).size === texts.length;
   const allFit = !texts.includes(null) && areDistinct;
   const below = Math.max(18 * scale, 4) + size + 2;
-  const above = -Math.max(CAMP.over * scale, 20) - 3;
+  const above = -Math.max(CAMP.heightAbove * scale, 20) - 3;
   return nodes.map(({ id, x, y }) => ({
     text: (allFit || id === COMMANDER ? texts[id] : null) ?? String(id),
     x,
@@ -154,7 +154,8 @@ function layOutNames(scene, arranged) {
 }
 
 /** @param {ReturnType<typeof layOutNames>[number]} name */
-const nameBox = ({ text, x, y, size }) => scaled({ x, y }, 1, textWidth(text, size, 600), size, 2);
+const nameBox = ({ text, x, y, size }) =>
+  figureBox({ x, y }, 1, textWidth(text, size, 600), size, 2);
 
 /**
  * The bounding box of a figure whose foot is at a point. The dimensions are given at scale 1.
@@ -165,7 +166,7 @@ const nameBox = ({ text, x, y, size }) => scaled({ x, y }, 1, textWidth(text, si
  * @param {number} below
  * @returns {Box}
  */
-function scaled({ x, y }, scale, width, above, below) {
+function figureBox({ x, y }, scale, width, above, below) {
   return {
     x: x - (width / 2) * scale,
     y: y - above * scale,
@@ -181,7 +182,7 @@ function scaled({ x, y }, scale, width, above, below) {
  */
 export function drawBackground(pen, { layout }) {
   pen.group(layout.city, () => pen.cached('city', CITY_BOX, city));
-  if (layout.city.scale >= CITY_NAME_FROM)
+  if (layout.city.scale >= CITY_NAME_SCALE_MIN)
     pen.text(t('stage-city'), layout.city.x, layout.city.y + 18, 'caption-middle');
 }
 
@@ -191,51 +192,53 @@ export function drawBackground(pen, { layout }) {
  */
 function drawNodes(pen, frame) {
   const { layout } = frame;
-  const arrows = arrowsOf(frame);
-  const { tags, receipts, armies } = annotationsOf(frame);
+  const arrows = buildArrows(frame);
+  const { tags, receipts, armies } = placeAnnotations(frame);
   drawEmptyRiders(pen, frame);
   for (const arrow of arrows)
-    pen.group({ opacity: arrow.isFaint ? 0.3 : 1, data: arrow.data }, () => drawTrail(pen, arrow));
+    pen.group({ opacity: arrow.isFaint ? 0.3 : 1, data: arrow.data }, () =>
+      drawMessageArrow(pen, arrow),
+    );
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
     if (layout.figure === 'disc') continue;
-    const counts = camp.id !== COMMANDER && !isByzantine(frame, camp.id);
-    if (counts && hasTallies(frame))
+    const isCounting = camp.id !== COMMANDER && !isByzantine(frame, camp.id);
+    if (isCounting && hasTallies(frame))
       pen.group({ data: { tally: camp.id } }, () => drawTally(pen, frame, layout, camp));
-    if (counts && hasSets(frame))
+    if (isCounting && hasSets(frame))
       pen.group({ data: { set: camp.id } }, () => drawOrderSet(pen, frame, layout, camp));
     pen.group({ data: { queue: camp.id } }, () => drawQueue(pen, frame, layout, camp));
   }
   for (const one of armies) drawArmy(pen, one, layout);
   drawReceipts(pen, receipts);
-  for (const { at, word, size, data } of tags)
-    pen.group({ data }, () => drawTag(pen, at, word, size));
+  for (const { at, tag, size, data } of tags)
+    pen.group({ data }, () => drawTag(pen, at, tag, size));
 }
 
 /** Places the labels of the arrows, and then the armies in the room that is left. */
-const annotationsOf = memoizeWeak((/** @type {CampFrame} */ frame) => {
+const placeAnnotations = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const { scale, size, scenery } = frame.layout;
-  const tags = tagsOf(frame);
-  const receipts = hasRelays(frame) ? [] : receiptsOf(arrowsOf(frame), scale, size.width);
-  const taken = [...scenery, ...tags, ...receipts];
-  const armies = placeArmies(frame, taken);
-  return { tags, receipts, armies, taken: [...taken, ...armies] };
+  const tags = placeArrowTags(frame);
+  const receipts = hasRelays(frame) ? [] : layOutReceipts(buildArrows(frame), scale, size.width);
+  const occupiedBoxes = [...scenery, ...tags, ...receipts];
+  const armies = placeArmies(frame, occupiedBoxes);
+  return { tags, receipts, armies, occupiedBoxes: [...occupiedBoxes, ...armies] };
 });
 
 /** @param {CampFrame} frame */
-function tagsOf(frame) {
+function placeArrowTags(frame) {
   const { layout, followedNode, trace } = frame;
   const isTraced = tracedGeneral(frame) !== null;
   // When a lesson shows one general's viewpoint, a panel lists the orders that this general
   // received. Omit the labels on the arrows if that panel shows the orders more clearly.
   const isInInbox = followedNode !== null && (hasTree(frame) || showsOnlyFollowedNode(frame));
   if (!hasRelays(frame) || (isInInbox && !isTraced)) return [];
-  const isCrowded = trace.header.n === ALL_MAX && followedNode === null;
+  const isCrowded = trace.header.n === ALL_ARROWS_GENERALS_MAX && followedNode === null;
   // On a small stage, the long tags of SM(m) have room only if they may cover the city.
   const obstacles = layout.scenery.slice(
-    isSigned(frame) && layout.city.scale < CITY_NAME_FROM ? 1 : 0,
+    isSigned(frame) && layout.city.scale < CITY_NAME_SCALE_MIN ? 1 : 0,
   );
-  return placeTags(arrowsOf(frame), layout.scale, obstacles, isTraced || isCrowded);
+  return placeTags(buildArrows(frame), layout.scale, obstacles, isTraced || isCrowded);
 }
 
 /**
@@ -261,16 +264,16 @@ const hasSets = (frame) => frame.hasAnswers && isSigned(frame) && frame.layout.f
 function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale } = frame.layout;
-  const traitor = isByzantine(frame, id);
+  const isTraitor = isByzantine(frame, id);
   // A traitor follows no rule, so it has no flag.
-  const hasFlag = !traitor && (frame.hasAnswers || id === COMMANDER);
+  const hasFlag = !isTraitor && (frame.hasAnswers || id === COMMANDER);
   const value = !hasFlag
     ? null
-    : (header.values[orderHeld(frame.run, frame.now, id) ?? -1] ?? null);
+    : (header.values[heldOrder(frame.run, frame.now, id) ?? -1] ?? null);
   const highlight = highlightStyle(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
-    drawCampFigure(pen, frame.layout, { id, value, traitor });
+    drawCampFigure(pen, frame.layout, { id, value, isTraitor });
   });
 }
 
@@ -278,21 +281,21 @@ function drawCamp(pen, frame, { id, x, y }) {
  * Draws a camp at the origin, at scale 1.
  * @param {Pen} pen
  * @param {Ring} layout
- * @param {{ id: number, value: string | null, traitor: boolean }} general
+ * @param {{ id: number, value: string | null, isTraitor: boolean }} general
  */
-export function drawCampFigure(pen, { scale, figure }, { id, value, traitor }) {
-  const commands = id === COMMANDER;
+export function drawCampFigure(pen, { scale, figure }, { id, value, isTraitor }) {
+  const isCommander = id === COMMANDER;
   if (figure === 'disc') {
-    drawDisc(pen, scale, value, traitor);
-    if (commands) pen.group({ y: -8 / scale, scale: 0.6 / scale }, drawCrown);
+    drawDisc(pen, scale, value, isTraitor);
+    if (isCommander) pen.group({ y: -8 / scale, scale: 0.6 / scale }, drawCrown);
     return;
   }
-  pen.cached(`camp ${figure} ${value} ${commands} ${traitor}`, CAMP_BOX, (pen) => {
-    if (traitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
-    tents(pen, figure);
-    banner(pen, value, scale);
-    if (commands) pen.group({ y: -85 }, drawCrown);
-    if (traitor) pen.group({ x: -17, y: -66 }, drawMask);
+  pen.cached(`camp ${figure} ${value} ${isCommander} ${isTraitor}`, CAMP_BOX, (pen) => {
+    if (isTraitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
+    drawTents(pen, figure);
+    drawBanner(pen, value, scale);
+    if (isCommander) pen.group({ y: -85 }, drawCrown);
+    if (isTraitor) pen.group({ x: -17, y: -66 }, drawMask);
   });
 }
 
@@ -301,12 +304,12 @@ export function drawCampFigure(pen, { scale, figure }, { id, value, traitor }) {
  * @param {Pen} pen
  * @param {number} scale
  * @param {string | null} value
- * @param {boolean} traitor
+ * @param {boolean} isTraitor
  */
-function drawDisc(pen, scale, value, traitor) {
+function drawDisc(pen, scale, value, isTraitor) {
   const r = Math.max(34, 3.2 / scale);
   const thin = { width: 1.1 / scale };
-  if (traitor) pen.ellipse(0, 0, r * 1.5).paint('byzantine-ring', thin);
+  if (isTraitor) pen.ellipse(0, 0, r * 1.5).paint('byzantine-ring', thin);
   pen.ellipse(0, 0, r).paint('mark', thin);
   if (value !== null) drawShape(pen, value, 0, 0, r * 0.86);
 }
@@ -327,7 +330,7 @@ function drawEmptyRiders(pen, frame) {
    */
   const draw = ({ x, y, angle }, scale, style) =>
     pen.group({ x, y: y + 8 * size, scale, flip: Math.cos(angle) < 0 }, () =>
-      pen.cached(`empty ${style}`, HORSE_BOX, (pen) => rider(pen, style)),
+      pen.cached(`empty ${style}`, HORSE_BOX, (pen) => drawRider(pen, style)),
     );
   for (const message of frame.withheld) draw(message, size, 'rider-ghost');
   if (frame.form !== 'figures' || frame.now >= trace.header.ticks) return;
@@ -357,8 +360,8 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
       .line(pole, top)
       .paint('ink-line');
     pen.group({ x, y: y + 10 * scale, scale, flip }, () => {
-      rider(pen, 'rider-rim');
-      rider(pen, isFalse ? 'rider-lie' : 'rider');
+      drawRider(pen, 'rider-rim');
+      drawRider(pen, isFalse ? 'rider-lie' : 'rider');
     });
     pen.group({ x: pole, y: top, scale: flagScale }, () => drawFlag(pen, value, flagScale));
   });
@@ -367,7 +370,7 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
   const forged = forgedSigner(frame.trace, id);
   frame.index.path(id).forEach((signer, i) => {
     const at = { x: pole + 32 * flagScale + 9 + 15 * i, y: top + 9 * flagScale };
-    pen.group(at, () => seal(pen, signer === forged));
+    pen.group(at, () => drawSeal(pen, signer === forged));
   });
 }
 
@@ -378,27 +381,27 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
  */
 function drawNames(pen, frame) {
   const { width } = frame.layout.size;
-  const round = roundText(frame.trace.header, frame.now, width < ROUND_TOTAL_FROM);
+  const round = roundText(frame.trace.header, frame.now, width < ROUND_TOTAL_WIDTH_MIN);
   const roundSize = clamp(width / 36, TEXT_MIN, 20);
   if (round) pen.text(round, roundSize, roundSize + 4, 'current-round', { size: roundSize });
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightStyle(frame, 'node', id)) return;
     // A generous box for the cached bitmap: it allows 1.5 times the font size per character.
-    const box = scaled({ x, y }, size, 1.5 * text.length + 1, 1.4, 0.8);
+    const box = figureBox({ x, y }, size, 1.5 * text.length + 1, 1.4, 0.8);
     const style = isByzantine(frame, id) ? 'name-traitor' : 'name';
     pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
   });
 }
 
 /** What occurs anywhere in a run, for the legend. */
-const symbolsIn = memoizeWeak((/** @type {Scene['run']} */ run) => {
+const usedSymbols = memoizeWeak((/** @type {Scene['run']} */ run) => {
   const { trace, index } = run;
   const { n, ticks, values } = trace.header;
   const { value, queued, departed } = trace.messages;
   /** @type {(id: number, order: number) => boolean} */
   const isAtCamp = (id, order) =>
     !index.faults.byzantine(ticks, id) &&
-    (orderHeld(run, ticks, id) === order ||
+    (heldOrder(run, ticks, id) === order ||
       (isOral(run) && votesOf(trace).tally(ticks, id)[order] > 0));
   const occurs = (/** @type {number} */ order) =>
     range(n).some((id) => isAtCamp(id, order)) ||
@@ -413,19 +416,20 @@ const symbolsIn = memoizeWeak((/** @type {Scene['run']} */ run) => {
 function legend(frame) {
   const { header } = frame.trace;
   const { figure, setForm } = frame.layout;
-  const { orders, hasQueues } = symbolsIn(frame.run);
+  const { orders, hasQueues } = usedSymbols(frame.run);
   const isRiding =
     hasQueues && frame.form === 'figures' && figure === 'tents' && frame.now < header.ticks;
   const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
   const returning = (/** @type {Pen} */ pen) =>
-    pen.group({ y: 6, scale: 0.34 }, () => rider(pen, 'rider-home'));
+    pen.group({ y: 6, scale: 0.34 }, () => drawRider(pen, 'rider-home'));
   const count = hasTallies(frame) ? votesPerBrick(frame) : 1;
   const bricks = count > 1 && t('stage-bricks', { count });
-  const isMixed = arrowsOf(frame).some(
-    ({ values, hasFalse }) => !hasFalse && values.some(Boolean) && hueOf(values) === 'u',
+  const isMixed = buildArrows(frame).some(
+    ({ values, hasFalse }) => !hasFalse && values.some(Boolean) && commonOrder(values) === 'u',
   );
   const traced = tracedGeneral(frame);
-  const ways = traced !== null && t('stage-ways', { name: nodeLabel(frame.names, traced) });
+  const tracedCaption =
+    traced !== null && t('stage-ways', { name: nodeLabel(frame.names, traced) });
   return {
     entries: [
       // Without answers, a missing entry would give away the decisions.
@@ -436,10 +440,10 @@ function legend(frame) {
         legendEntry(tFor(header, 'stage-byzantine'), maskSymbol, { width: 14 }),
       isSigned(frame) &&
         frame.messages.some(({ box }) => box) &&
-        legendEntry(t('stage-signature'), seal),
+        legendEntry(t('stage-signature'), drawSeal),
       hasSets(frame) &&
-        forgeriesOf(frame.trace).length > 0 &&
-        legendEntry(t('stage-forgery'), (pen) => seal(pen, true)),
+        forgeryEvents(frame.trace).length > 0 &&
+        legendEntry(t('stage-forgery'), (pen) => drawSeal(pen, true)),
       isMixed &&
         legendEntry(t('stage-mixed'), lineSymbol('trail.u', 10), { short: t('stage-mixed.short') }),
       isRiding && legendEntry(t('stage-queued'), scrolls, { width: 16, optional: true }),
@@ -447,9 +451,9 @@ function legend(frame) {
     ],
     captions: [
       figure !== 'disc' && bricks,
-      ways,
+      tracedCaption,
       hasSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
-      isSigned(frame) && arrowsOf(frame).length > 0 && t('stage-signature.chain'),
+      isSigned(frame) && buildArrows(frame).length > 0 && t('stage-signature.chain'),
     ],
   };
 }

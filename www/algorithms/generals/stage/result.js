@@ -11,12 +11,12 @@ import { drawBackground, drawCampFigure } from './renderer.js';
 export function resultWithoutRun(parsed) {
   const { n, faulty, order = null, result } = parsed;
   if (!result) return null;
-  const countOf = (/** @type {string} */ value) =>
+  const countDecisions = (/** @type {string} */ value) =>
     result.decisions.filter((decision) => decision === value).length;
   return {
     text: t('story-computed', {
-      a: countOf('a'),
-      r: countOf('r'),
+      a: countDecisions('a'),
+      r: countDecisions('r'),
       attack: markedValue(parsed, 'a'),
       retreat: markedValue(parsed, 'r'),
     }),
@@ -26,10 +26,10 @@ export function resultWithoutRun(parsed) {
         const layout = arrangeCamps(n, size);
         drawBackground(pen, { layout });
         for (const { id, x, y } of layout.nodes.toSorted((a, b) => a.y - b.y)) {
-          const traitor = faulty.includes(id);
-          const value = id === COMMANDER && !traitor ? order : result.decisions[id];
+          const isTraitor = faulty.includes(id);
+          const value = id === COMMANDER && !isTraitor ? order : result.decisions[id];
           pen.group({ x, y, scale: layout.scale }, () =>
-            drawCampFigure(pen, layout, { id, value, traitor }),
+            drawCampFigure(pen, layout, { id, value, isTraitor }),
           );
         }
       },

@@ -1,7 +1,7 @@
 // Draws what SM(m) adds to the stage: seals for signatures, and each lieutenant's set V.
 
 import { drawShape } from '../../../draw/figures.js';
-import { forgeriesAt, ordersAt, setText } from '../signatures.js';
+import { forgeriesAt, ordersAt, orderSetText } from '../signatures.js';
 import { textSize } from './arrows.js';
 import { setBaseline, tallyOffset } from './layout.js';
 
@@ -16,7 +16,7 @@ const CRACK = 'M 6 -8 L -1.5 -1.5 L 1.5 1.5 L -6 8';
  * Draws a seal at the pen's origin. That of a forged signature is broken.
  * @param {Pen} pen
  */
-export function seal(pen, isBroken = false) {
+export function drawSeal(pen, isBroken = false) {
   pen
     .ellipse(0, 0, 6)
     .ellipse(0, 0, 3)
@@ -38,8 +38,8 @@ export function drawOrderSet(pen, { trace, now }, { scale, setForm }, { id, x, y
   if (setForm) {
     const style = orders.length === 1 ? `army-text.${orders[0]}` : 'count-strong';
     const size = textSize(scale);
-    pen.text(setText(orders, setForm === 'words'), x, y + setBaseline(scale), style, { size });
+    pen.text(orderSetText(orders, setForm === 'words'), x, y + setBaseline(scale), style, { size });
   } else orders.forEach((value, i) => drawShape(pen, value, aside + 8 * i - 4, y, 3.5));
   if (forgeriesAt(trace, now, id).length > 0)
-    pen.group({ x: aside, y: y - 18, scale: 0.5 + scale }, () => seal(pen, true));
+    pen.group({ x: aside, y: y - 18, scale: 0.5 + scale }, () => drawSeal(pen, true));
 }

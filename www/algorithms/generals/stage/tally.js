@@ -15,9 +15,9 @@ import { votesOf } from '../votes.js';
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
 /** The most bricks in a column. More would not fit into the room that the layout leaves. */
-const BRICKS = 7;
+const BRICKS_MAX = 7;
 /** Numbers are written beside the camps only if these have at least this scale. */
-const NUMBERS_FROM = 0.5;
+const NUMBERS_SCALE_MIN = 0.5;
 /** Where the scrolls lie, relative to the foot of their camp, in px at scale 1. */
 const QUEUE_AT = { x: 46, y: -40 };
 /** The box around five scrolls, at scale 1. */
@@ -30,7 +30,7 @@ const BRICK = { width: 14, height: 4.4, gap: 1.3 };
  * @param {Scene} scene
  * @returns {number}  1, 2, 5, 10, 20, 50, ...
  */
-export const votesPerBrick = ({ trace }) => niceStep(votesOf(trace).most / BRICKS);
+export const votesPerBrick = ({ trace }) => niceStep(votesOf(trace).most / BRICKS_MAX);
 
 /**
  * Draws the votes that a general has counted, beside its camp: a column of bricks for each order,
@@ -45,7 +45,7 @@ export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
   const { tally, most } = votesOf(scene.trace);
   const counts = tally(scene.now, id);
   if (!counts.some(Boolean)) return;
-  const decided = scene.index.decision(scene.now, id) !== null;
+  const hasDecided = scene.index.decision(scene.now, id) !== null;
   const order = displayOrder(values);
   const step = (BRICK.width + 4) * scale;
   const middle = x + side * tallyOffset(scale);
@@ -63,11 +63,11 @@ export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
   });
   // If the numbers would touch the next camp, only a highlighted camp shows them.
   const room = 2 * (gap - CAMP.half * scale - tallyOffset(scale));
-  const fits = scale >= NUMBERS_FROM && textWidth(`${most} < ${most}`, TEXT_MIN, 700) <= room;
+  const fits = scale >= NUMBERS_SCALE_MIN && textWidth(`${most} < ${most}`, TEXT_MIN, 700) <= room;
   if (!fits && !highlightStyle(scene, 'node', id)) return;
   const [first, second] = order.map((value) => counts[value]);
-  const sign = !decided ? '·' : first > second ? '>' : first < second ? '<' : '=';
-  pen.text(`${first} ${sign} ${second}`, middle, foot + 20, decided ? 'count-strong' : 'count');
+  const sign = !hasDecided ? '·' : first > second ? '>' : first < second ? '<' : '=';
+  pen.text(`${first} ${sign} ${second}`, middle, foot + 20, hasDecided ? 'count-strong' : 'count');
 }
 
 /**
@@ -100,11 +100,11 @@ export function drawQueue(pen, scene, { scale }, camp) {
   if (count === 0) return;
   const x = camp.x + QUEUE_AT.x * scale;
   const y = camp.y + QUEUE_AT.y * scale;
-  const shown = Math.min(count, 5);
+  const shownCount = Math.min(count, 5);
   pen.group({ x, y, scale: Math.max(0.5, scale) }, () =>
-    pen.cached(`queue ${shown}`, QUEUE_BOX, (pen) => drawScrolls(pen, shown)),
+    pen.cached(`queue ${shownCount}`, QUEUE_BOX, (pen) => drawScrolls(pen, shownCount)),
   );
-  if (count > shown && (scale >= NUMBERS_FROM || highlightStyle(scene, 'node', camp.id)))
+  if (count > shownCount && (scale >= NUMBERS_SCALE_MIN || highlightStyle(scene, 'node', camp.id)))
     pen.text(String(count), x - 8 * scale, y + QUEUE_BOX.y * scale, 'count-start');
 }
 

@@ -9,8 +9,8 @@ import { literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { decisionText, inboxSummary, valueChip } from '../inbox.js';
-import { COMMANDER, hasRelays, isSigned, messagesTo, orderHeld, roleName } from '../orders.js';
-import { drawTriangle, firstMessage, orderOf } from './triangle.js';
+import { COMMANDER, hasRelays, isSigned, messagesTo, heldOrder, roleName } from '../orders.js';
+import { drawTriangle, firstMessage, valueAsOrder } from './triangle.js';
 
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { World, WorldParts } from '../../../views/worlds.js' */
@@ -34,17 +34,17 @@ export const world = {
   below(one) {
     const { run, tick, scene } = one;
     if (isTriangle(one))
-      return html`<div class="world-inboxes">${LIEUTENANTS.map((id) => inboxOf(one, id))}</div>`;
+      return html`<div class="world-inboxes">${LIEUTENANTS.map((id) => worldInbox(one, id))}</div>`;
     return scene.followedNode === null ? nothing : inboxSummary(run, tick, scene.followedNode);
   },
-  footer: (worlds, { follow }) => sameInboxes(worlds, follow),
+  footer: (worlds, { follow }) => sameInboxNotes(worlds, follow),
 };
 
 /**
  * @param {World} world
  * @param {number} node a lieutenant, or a group that acts as one
  */
-function inboxOf(world, node) {
+function worldInbox(world, node) {
   const { run, tick, groupSize } = world;
   if (run.index.faults.byzantine(tick, node * groupSize)) {
     return html`<div class="world-no-inbox"><span class="world-long">${t('worlds-no-rule')}</span></div>`;
@@ -53,7 +53,7 @@ function inboxOf(world, node) {
     <span class="world-long">${roleName(from)}</span>
     <span class="world-short" aria-hidden="true">${from === 0 ? icons.crown : from}</span>
     ${valueChip(firstMessage(world, from, node)?.value, { isWord: true })}</li>`;
-  const decision = orderOf(run, run.index.decision(tick, node * groupSize));
+  const decision = valueAsOrder(run, run.index.decision(tick, node * groupSize));
   return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(node) })}>
     <b class="world-long" aria-hidden="true">${t('inbox-title')}</b>
     <ul>${row(0)}${row(3 - node)}</ul>
@@ -69,7 +69,7 @@ function inboxOf(world, node) {
  * @param {number} node
  * @returns {Map<string, string>}
  */
-function receivedBy({ trace, index }, node) {
+function receivedMessages({ trace, index }, node) {
   const { header, messages } = trace;
   const ids = node < header.n ? messagesTo({ trace, index }, Infinity, node) : [];
   return new Map(
@@ -91,8 +91,8 @@ function receivedBy({ trace, index }, node) {
  */
 export function hasSameInbox(here, there, node, tick) {
   if ([here, there].some(({ trace }) => trace.header.faulty.includes(node))) return false;
-  const one = receivedBy(here, node);
-  const other = receivedBy(there, node);
+  const one = receivedMessages(here, node);
+  const other = receivedMessages(there, node);
   return (
     one.size > 0 &&
     one.size === other.size &&
@@ -108,12 +108,12 @@ export function hasSameInbox(here, there, node, tick) {
  * @param {World[]} worlds
  * @param {number} i the index of the first of the two worlds
  */
-function dutyText(worlds, i) {
+function mustObeyText(worlds, i) {
   const loyal = [i, i + 1].filter((k) => !worlds[k].run.trace.header.faulty.includes(0));
   if (loyal.length !== 1) return nothing;
   const [one] = loyal;
   const { run, tick, groupSize: count } = worlds[one];
-  const order = orderOf(run, orderHeld(run, tick, COMMANDER));
+  const order = valueAsOrder(run, heldOrder(run, tick, COMMANDER));
   const other = one === i ? i + 1 : i;
   const names = { count, one: one + 1, other: other + 1, order: order ?? '' };
   return html`<br>${t('worlds-same.must', names)}`;
@@ -126,7 +126,7 @@ function dutyText(worlds, i) {
  * @param {World[]} worlds
  * @param {number | null} follow
  */
-function sameInboxes(worlds, follow) {
+function sameInboxNotes(worlds, follow) {
   const hasInboxes = worlds.every(isTriangle);
   const nodes = hasInboxes ? LIEUTENANTS : follow === null ? [] : [follow];
   const kinds = worlds.map(({ run: { trace } }) => `${trace.header.n} ${trace.header.settings.m}`);
@@ -144,7 +144,7 @@ function sameInboxes(worlds, follow) {
       return html`<li ?data-column=${hasInboxes} .style=${columns}>
         <b>${t('worlds-same')}</b>
         <span class="world-long">${t(isSameRule ? 'worlds-same.why' : 'worlds-same.rule', names)}
-          ${hasInboxes && isSameRule ? dutyText(worlds, i) : nothing}</span></li>`;
+          ${hasInboxes && isSameRule ? mustObeyText(worlds, i) : nothing}</span></li>`;
     });
   });
   return html`<ul class="same-inboxes">${links}</ul>`;

@@ -6,13 +6,13 @@ import { drawCrown, drawShape, drawFlag, drawMask, addRoundedRect } from '../../
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import { transitProgress } from '../../../views/stage/messages.js';
 import { orderName } from '../signatures.js';
-import { banner, rider, tents } from '../stage/figures.js';
+import { drawBanner, drawRider, drawTents } from '../stage/figures.js';
 import { textWidth } from '../../../draw/pen.js';
 import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { finalOutcome } from '../../../trace/messages.js';
-import { orderHeld, roleName } from '../orders.js';
-import { drawTag, drawTrail, textSize } from '../stage/arrows.js';
+import { heldOrder, roleName } from '../orders.js';
+import { drawTag, drawMessageArrow, textSize } from '../stage/arrows.js';
 import { straightRoute } from '../../../views/stage/route.js';
 
 /** @import { Pen, Point, Size } from '../../../draw/pen.js' */
@@ -26,11 +26,11 @@ import { straightRoute } from '../../../views/stage/route.js';
  * When several generals act as one group, their tents move together during playback. They have
  * arrived after this fraction of the run.
  */
-const MERGE = 0.3;
+const MERGE_FRACTION = 0.3;
 /** The distance between the tents of a group, in px at scale 1. */
 const SPACING = 50;
 /** The minimum picture width, in px, for writing names and values as words. */
-const WORDS_FROM = 250;
+const WORDS_WIDTH_MIN = 250;
 /**
  * If the two lower groups of generals are closer than this to the middle of the picture, in px, the
  * arrows between them are drawn below the groups.
@@ -55,7 +55,7 @@ const SIDES = [
  * @param {Run} run
  * @param {number | null} value
  */
-export const orderOf = ({ trace }, value) => {
+export const valueAsOrder = ({ trace }, value) => {
   const name = trace.header.values[value ?? -1];
   return name === undefined ? null : name === 'a' ? 'a' : 'r';
 };
@@ -66,30 +66,43 @@ export const orderOf = ({ trace }, value) => {
  */
 function layOut({ run, tick, groupSize }, { width, height }) {
   const { n, ticks } = run.trace.header;
-  const wide = SPACING * (groupSize - 1);
-  const hasWords = width >= WORDS_FROM;
-  const scale = Math.min(1.15, width / ((hasWords ? 270 : 225) + 2.6 * wide), height / 290);
+  const groupSpread = SPACING * (groupSize - 1);
+  const hasWords = width >= WORDS_WIDTH_MIN;
+  const scale = Math.min(1.15, width / ((hasWords ? 270 : 225) + 2.6 * groupSpread), height / 290);
   const text = textSize(scale);
-  const side = Math.min(width / 2 - (wide / 2 + (wide ? 52 : 38)) * scale, 0.6 * height);
-  const half = (wide / 2 + 34) * scale;
+  const side = Math.min(
+    width / 2 - (groupSpread / 2 + (groupSpread ? 52 : 38)) * scale,
+    0.6 * height,
+  );
+  const half = (groupSpread / 2 + 34) * scale;
   // Between close groups there is no space for arrows, so they run under them.
   const isClose = groupSize > 1 && side - half < ARROW_ROOM_MIN;
   const names = groupSize > 1 ? text + 14 * scale + (isClose ? 62 : 10) : text + 18;
-  const drop = Math.min(height - names - 104 * scale, Math.max(2.2 * side, 170));
-  const top = (height - names - drop + 104 * scale) / 2;
-  const corners = [0, -1, 1].map((x) => ({ x: width / 2 + x * side, y: top + (x ? drop : 0) }));
-  const merged = groupSize === 1 ? 1 : Math.min(1, tick / Math.max(1, MERGE * ticks));
+  const triangleHeight = Math.min(height - names - 104 * scale, Math.max(2.2 * side, 170));
+  const top = (height - names - triangleHeight + 104 * scale) / 2;
+  const corners = [0, -1, 1].map((x) => ({
+    x: width / 2 + x * side,
+    y: top + (x ? triangleHeight : 0),
+  }));
+  const mergeProgress =
+    groupSize === 1 ? 1 : Math.min(1, tick / Math.max(1, MERGE_FRACTION * ticks));
   const nodes = Array.from({ length: n }, (_, id) => {
     const corner = Math.floor(id / groupSize);
     const angle = (2 * Math.PI * (id - (groupSize - 1) / 2)) / n;
-    const apart = {
-      x: width / 2 - (side + (wide / 2) * scale) * Math.sin(angle),
-      y: top + (drop * (Math.cos(Math.PI / n) - Math.cos(angle))) / (1 + Math.cos(Math.PI / n)),
+    const onRing = {
+      x: width / 2 - (side + (groupSpread / 2) * scale) * Math.sin(angle),
+      y:
+        top +
+        (triangleHeight * (Math.cos(Math.PI / n) - Math.cos(angle))) / (1 + Math.cos(Math.PI / n)),
     };
-    const offset = (corner === 0 ? -1 : 1) * (SPACING * (id % groupSize) - wide / 2) * scale;
-    return pointBetween(apart, { x: corners[corner].x + offset, y: corners[corner].y }, merged);
+    const offset = (corner === 0 ? -1 : 1) * (SPACING * (id % groupSize) - groupSpread / 2) * scale;
+    return pointBetween(
+      onRing,
+      { x: corners[corner].x + offset, y: corners[corner].y },
+      mergeProgress,
+    );
   });
-  return { scale, hasWords, text, corners, nodes, merged, half, isClose };
+  return { scale, hasWords, text, corners, nodes, mergeProgress, half, isClose };
 }
 
 /**
@@ -98,7 +111,7 @@ function layOut({ run, tick, groupSize }, { width, height }) {
  * @param {number} to like `from`, a corner of the triangle
  * @returns {Route}
  */
-function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
+function sideRoute({ corners, scale, text, half, groupSize, isClose }, from, to) {
   const a = corners[from];
   const b = corners[to];
   const sign = Math.sign(b.x - a.x);
@@ -129,10 +142,10 @@ function routeOf({ corners, scale, text, half, groupSize, isClose }, from, to) {
  */
 export function drawTriangle(pen, moment, size) {
   const triangle = { ...moment, ...layOut(moment, size) };
-  const { merged, nodes, groupSize, corners } = triangle;
-  if (merged === 1) for (const [from, to] of SIDES) drawSide(pen, triangle, from, to);
+  const { mergeProgress, nodes, groupSize, corners } = triangle;
+  if (mergeProgress === 1) for (const [from, to] of SIDES) drawSide(pen, triangle, from, to);
   if (groupSize > 1) {
-    pen.group({ opacity: merged ** 4 }, () =>
+    pen.group({ opacity: mergeProgress ** 4 }, () =>
       corners.forEach((_, i) => drawGroup(pen, triangle, i)),
     );
   }
@@ -154,8 +167,10 @@ export function firstMessage({ run, tick, groupSize }, from, to) {
   const id = messages.from.findIndex(
     (sender, i) => cornerOf(sender) === from && cornerOf(messages.to[i]) === to,
   );
-  const isThere = messages.arrived[id] <= tick && finalOutcome(run.trace, id) === 'delivered';
-  return isThere ? { value: orderOf(run, messages.value[id]), isLie: run.index.isLie(id) } : null;
+  const isDelivered = messages.arrived[id] <= tick && finalOutcome(run.trace, id) === 'delivered';
+  return isDelivered
+    ? { value: valueAsOrder(run, messages.value[id]), isLie: run.index.isLie(id) }
+    : null;
 }
 
 /**
@@ -170,10 +185,10 @@ function drawSide(pen, triangle, from, to) {
   const { text, hasWords, corners } = triangle;
   const other = from === 0 && firstMessage(triangle, 0, 3 - to);
   const differs = Boolean(other && other.value !== message.value);
-  const route = routeOf(triangle, from, to);
+  const route = sideRoute(triangle, from, to);
   const at = route.at(0.48);
   const { value } = message;
-  drawTrail(pen, { route, values: [value], hasFalse: message.isLie || differs });
+  drawMessageArrow(pen, { route, values: [value], hasFalse: message.isLie || differs });
   const length = distanceBetween(route.from, route.to);
   const label = value ? orderName(value, hasWords && length > SHORT_ARROW_MAX) : t('stage-lost');
   drawTag(pen, at, { value, text: label }, text);
@@ -211,20 +226,24 @@ function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corne
  * @param {Triangle} triangle
  * @param {number} id
  */
-function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, merged }, id) {
+function drawGeneral(
+  pen,
+  { run, tick, nodes, scale, text, hasWords, groupSize, mergeProgress },
+  id,
+) {
   const { x, y } = nodes[id];
   const isTraitor = run.index.faults.byzantine(tick, id);
-  const value = id === 0 ? orderHeld(run, tick, id) : run.index.decision(tick, id);
+  const value = id === 0 ? heldOrder(run, tick, id) : run.index.decision(tick, id);
   pen.group({ x, y, scale, data: { node: id } }, () => {
-    tents(pen, 'tent');
+    drawTents(pen, 'tent');
     if (isTraitor) pen.group({ y: -62, scale: 1.5 }, drawMask);
     // Of the generals that together act as the commander, only the real commander has a flag,
     // because that group just gives the order.
-    else if (id === 0 || id >= groupSize) banner(pen, orderOf(run, value), scale);
+    else if (id === 0 || id >= groupSize) drawBanner(pen, valueAsOrder(run, value), scale);
     if (id === 0) pen.group({ y: isTraitor ? -79 : -85 }, drawCrown);
   });
   // A merged group has one shared name, which `drawGroup` draws.
-  if (groupSize > 1 && merged === 1) return;
+  if (groupSize > 1 && mergeProgress === 1) return;
   const name = groupSize === 1 && (hasWords || id === 0) ? roleName(id) : String(id);
   pen.text(name, x, y + text + 9 * scale, isTraitor ? 'name-traitor' : 'name', { size: text });
 }
@@ -237,23 +256,23 @@ function drawGeneral(pen, { run, tick, nodes, scale, text, hasWords, groupSize, 
  * @param {number} id
  */
 function drawMessage(pen, triangle, id) {
-  const { run, tick, nodes, groupSize, scale, merged } = triangle;
+  const { run, tick, nodes, groupSize, scale, mergeProgress } = triangle;
   const { from, to, value } = run.trace.messages;
   const share = transitProgress({ trace: run.trace, now: tick }, id);
-  const order = orderOf(run, value[id]) ?? 'u';
+  const order = valueAsOrder(run, value[id]) ?? 'u';
   const [start, end] = [from[id], to[id]].map((node) => Math.floor(node / groupSize));
-  if (start === end && merged === 1) return;
+  if (start === end && mergeProgress === 1) return;
   if (groupSize > 1 || end === 0) {
     const { x, y } = pointBetween(nodes[from[id]], nodes[to[id]], share);
     drawShape(pen, order, x, y - 20 * scale, 4);
     return;
   }
-  const { x, y, angle } = routeOf(triangle, start, end).at(0.15 + 0.75 * share);
+  const { x, y, angle } = sideRoute(triangle, start, end).at(0.15 + 0.75 * share);
   const size = Math.max(0.3, 0.42 * scale);
   pen.group({ x, y: y + 24 * size, scale: size, data: { message: id } }, () => {
     pen.move(0, -34).line(0, -100).paint('ink-line', { width: 3 });
     const style = run.index.isLie(id) ? 'rider-lie' : 'rider';
-    pen.group({ flip: Math.cos(angle) < 0 }, () => rider(pen, style));
+    pen.group({ flip: Math.cos(angle) < 0 }, () => drawRider(pen, style));
     pen.group({ y: -100, scale: 1.7 }, () => drawFlag(pen, order, 1.7 * size));
   });
 }

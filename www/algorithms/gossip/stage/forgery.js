@@ -6,13 +6,13 @@ import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { sentValue, valueName } from '../../../trace/votes.js';
-import { followedIn } from '../queries.js';
+import { followedPayment } from '../queries.js';
 import { rejectedCopies } from './links.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
 
-const LINE = 18;
+const LINE_HEIGHT = 18;
 /** The distances from the middle of its arrow at which a label is tried, in px. */
 const GAPS = [4, 20, 40];
 
@@ -20,36 +20,44 @@ const GAPS = [4, 20, 40];
  * The labels for the first rejected forgery and for the genuine payment that it was made from.
  * @param {DotFrame} frame
  */
-function paymentsOf(frame) {
+function layOutForgeryLabels(frame) {
   const { trace, layout } = frame;
-  const followed = followedIn(frame);
+  const followed = followedPayment(frame);
   const { from, to } = trace.messages;
   const id = rejectedCopies(frame).find((one) => sentValue(trace, one) === 't');
   if (id === undefined) return [];
-  const got = followed?.by[from[id]];
-  if (!got || got.from === null) return [];
-  const real = valueName(trace.header, got.value) ?? 'u';
-  const { letter } = valueStyle(real);
+  const receipt = followed?.receiptByNode[from[id]];
+  if (!receipt || receipt.from === null) return [];
+  const genuineVersion = valueName(trace.header, receipt.value) ?? 'u';
+  const { letter } = valueStyle(genuineVersion);
   const signature = t('stage-payment.signature', { letter });
-  const taken = frame.renderer.obstacles(frame);
+  const occupiedBoxes = frame.renderer.obstacles(frame);
   return [
-    { route: layout.route(got.from, from[id]), name: real, text: t('stage-payment', { letter }) },
+    {
+      route: layout.route(receipt.from, from[id]),
+      name: genuineVersion,
+      text: t('stage-payment', { letter }),
+    },
     { route: layout.route(from[id], to[id]), name: 't', text: t('stage-payment.forged') },
   ].flatMap(({ route, name, text }) => {
     const width = Math.max(...[text, signature].map((line) => textWidth(line, TEXT_MIN, 700))) + 4;
     const lines = [
       { text, name },
-      { text: signature, name: real },
+      { text: signature, name: genuineVersion },
     ];
     const middle = route.at(0.5);
     const beside = boxesBeside(
       boxAround(middle, 0),
-      { width, height: 2 * LINE },
+      { width, height: 2 * LINE_HEIGHT },
       layout.size,
       GAPS,
     );
-    taken.push(boxAround(route.to, 7));
-    const box = placeLabel([boxAround(middle, width / 2, LINE), ...beside], taken, layout.size);
+    occupiedBoxes.push(boxAround(route.to, 7));
+    const box = placeLabel(
+      [boxAround(middle, width / 2, LINE_HEIGHT), ...beside],
+      occupiedBoxes,
+      layout.size,
+    );
     return box ? { lines, box } : [];
   });
 }
@@ -59,11 +67,11 @@ function paymentsOf(frame) {
  * @param {Pen} pen
  * @param {DotFrame} frame
  */
-export function drawPayments(pen, frame) {
-  for (const { lines, box } of paymentsOf(frame)) {
+export function drawForgeryLabels(pen, frame) {
+  for (const { lines, box } of layOutForgeryLabels(frame)) {
     lines.forEach(({ text, name }, i) => {
-      const y = box.y + i * LINE;
-      pen.rect(box.x, y, box.width, LINE).paint(`flag.${name}`);
+      const y = box.y + i * LINE_HEIGHT;
+      pen.rect(box.x, y, box.width, LINE_HEIGHT).paint(`flag.${name}`);
       pen.text(text, box.x + box.width / 2, y + 13, 'flag-text');
     });
   }

@@ -11,7 +11,7 @@ import { DARK_LINKS_MAX, linkStyle } from '../../../views/stage/links.js';
 import { addCrossbar } from '../../../views/stage/route.js';
 import { reachedFraction, routeOf } from '../../../views/stage/messages.js';
 import { isByzantine } from '../../../views/stage/scene.js';
-import { followedIn, queriesOf } from '../queries.js';
+import { followedPayment, gossipQueries } from '../queries.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
@@ -25,13 +25,13 @@ const UNDELIVERED_MS = 700;
  * @type {typeof linkStyle}
  */
 export function connectionStyle(scene, ends) {
-  const { links } = queriesOf(scene).network;
-  const ways = links.recorded ? links.ways(scene.now, ...ends) : 2;
-  const usual = linkStyle(scene, ends);
-  if (ways === 0 || usual === 'link-closed') return 'link-closed';
-  if (ways === 1) return 'link-one-way';
-  if (usual === 'link-related') return usual;
-  return followedIn(scene) && scene.trace.header.edges.length > DARK_LINKS_MAX
+  const { links } = gossipQueries(scene).network;
+  const directions = links.isRecorded ? links.directions(scene.now, ...ends) : 2;
+  const defaultStyle = linkStyle(scene, ends);
+  if (directions === 0 || defaultStyle === 'link-closed') return 'link-closed';
+  if (directions === 1) return 'link-one-way';
+  if (defaultStyle === 'link-related') return defaultStyle;
+  return followedPayment(scene) && scene.trace.header.edges.length > DARK_LINKS_MAX
     ? 'link-faint'
     : 'link';
 }
@@ -44,7 +44,7 @@ export function connectionStyle(scene, ends) {
  */
 export function drawSpread(pen, frame) {
   const { layout, trace, now } = frame;
-  const followed = followedIn(frame);
+  const followed = followedPayment(frame);
   if (!followed) return;
   const { header } = trace;
   const isSmall = followed.order.length <= ARROWS_MAX;
@@ -68,7 +68,7 @@ export function drawSpread(pen, frame) {
  */
 export function rejectedCopies(scene) {
   const { events, messages } = scene.trace;
-  const followed = followedIn(scene);
+  const followed = followedPayment(scene);
   if (!followed || followed.order.length > ARROWS_MAX) return [];
   return Array.from(eventsByKind(scene.trace).events('reject'))
     .filter((event) => events.time[event] <= scene.now)
@@ -85,7 +85,7 @@ export function drawUndelivered(pen, frame) {
   const { trace, layout, now } = frame;
   const { events, messages } = trace;
   const span = Math.max(1, Math.round(UNDELIVERED_MS * baseSpeed(trace)));
-  for (const event of queriesOf(frame).network.undelivered(now, span)) {
+  for (const event of gossipQueries(frame).network.undelivered(now, span)) {
     const id = events.message[event];
     const kind = eventKind(trace, event);
     if (id >= messages.length) continue;

@@ -15,14 +15,14 @@ import { highlightStyle } from '../../../views/stage/scene.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { paymentName, versionLetter } from '../names.js';
 import { VERSIONS } from '../payments.js';
-import { followedIn, queriesOf } from '../queries.js';
+import { followedPayment, gossipQueries } from '../queries.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { DotFrame } from '../../../views/stage/dots/layout.js' */
 /** @import { NodeLook } from '../../../views/stage/dots/nodes.js' */
 /** @import { Segment } from '../../../views/stage/dots/tally.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
-/** @import { Wave } from '../payments.js' */
+/** @import { Spread } from '../payments.js' */
 
 /**
  * When a node receives the payment that the stage shows, a ring spreads around it for this long, in
@@ -35,11 +35,11 @@ const SEGMENTS = 40;
 /**
  * A node's version of a payment.
  * @param {Scene} scene
- * @param {Wave} wave
+ * @param {Spread} spread
  * @param {number} id
  */
-function versionAt(scene, wave, id) {
-  const receipt = wave.by[id];
+function versionAt(scene, spread, id) {
+  const receipt = spread.receiptByNode[id];
   return versionLetter(receipt && receipt.tick <= scene.now ? receipt.value : null);
 }
 
@@ -50,7 +50,7 @@ function versionAt(scene, wave, id) {
  * @returns {[string, number][]}
  */
 function countVersions(scene, ids) {
-  const held = ids.map((id) => queriesOf(scene).payments.holds(scene.now, id).values);
+  const held = ids.map((id) => gossipQueries(scene).payments.holds(scene.now, id).values);
   return VERSIONS.flatMap((version, i) => {
     const count = sum(held, (counts) => counts[i]);
     return count > 0 ? [[versionLetter(version) ?? 'u', count]] : [];
@@ -63,43 +63,44 @@ function countVersions(scene, ids) {
  * @param {number} id
  * @returns {{value?: string | null, parts?: [string, number][]}}
  */
-export function contentOf(scene, id) {
-  const { payments } = queriesOf(scene);
-  const followed = followedIn(scene);
+export function discContent(scene, id) {
+  const { payments } = gossipQueries(scene);
+  const followed = followedPayment(scene);
   // Leave a client's disc empty, unless the stage shows a single payment that has only one version.
   if (id >= payments.nodeCount && followed?.versions.length !== 1) return {};
   if (followed) return { value: versionAt(scene, followed, id) };
   return { parts: countVersions(scene, [id]) };
 }
 
-const inboxesOf = memoizeWeak((/** @type {Scene} */ scene) =>
-  queriesOf(scene).network.inboxes(scene.now),
+const currentInboxes = memoizeWeak((/** @type {Scene} */ scene) =>
+  gossipQueries(scene).network.inboxes(scene.now),
 );
 
 /** @type {NodeLook} */
-export const look = {
+export const nodeLook = {
   disc(pen, frame, id) {
     const { r } = frame.layout;
-    const { payments } = queriesOf(frame);
-    const { value = null, parts } = contentOf(frame, id);
-    if (parts) drawPie(pen, r, parts, payments.madeBy(frame.now));
+    const { payments } = gossipQueries(frame);
+    const { value = null, parts } = discContent(frame, id);
+    if (parts) drawPie(pen, r, parts, payments.countMadeUntil(frame.now));
     else drawDisc(pen, r, value, id >= payments.nodeCount);
   },
 
   marks(pen, frame, id) {
     const { r } = frame.layout;
-    const followed = followedIn(frame);
-    if (followed) drawRipple(pen, frame, followed.by[id]);
-    const waiting = inboxesOf(frame).get(id);
+    const followed = followedPayment(frame);
+    if (followed) drawRipple(pen, frame, followed.receiptByNode[id]);
+    const waiting = currentInboxes(frame).get(id);
     if (waiting && (r >= LABEL_RADIUS_MIN || highlightStyle(frame, 'node', id)))
       drawInbox(pen, r, waiting.length);
   },
 
   square(scene, id) {
-    const { value, parts = [] } = contentOf(scene, id);
+    const { value, parts = [] } = discContent(scene, id);
     if (value) return `cell.${value}`;
     if (parts.length === 0) return 'mark';
-    const hasAll = sum(parts, ([, count]) => count) === queriesOf(scene).payments.madeBy(scene.now);
+    const hasAll =
+      sum(parts, ([, count]) => count) === gossipQueries(scene).payments.countMadeUntil(scene.now);
     return hasAll ? 'square-all' : 'square-some';
   },
 };
@@ -107,7 +108,7 @@ export const look = {
 /**
  * @param {Pen} pen
  * @param {DotFrame} frame
- * @param {Wave['by'][number]} receipt
+ * @param {Spread['receiptByNode'][number]} receipt
  */
 function drawRipple(pen, { trace, layout, now }, receipt) {
   if (!receipt || receipt.tick > now || now >= trace.header.ticks) return;
@@ -129,21 +130,21 @@ function drawRipple(pen, { trace, layout, now }, receipt) {
  */
 export function drawPie(pen, r, parts, total) {
   pen.ellipse(0, 0, r).paint('mark');
-  let drawn = 0;
+  let drawnCount = 0;
   for (const [value, count] of parts) {
     const steps = Math.ceil((SEGMENTS * count) / Math.max(1, total));
     pen.move(0, 0);
     for (let i = 0; i <= steps; i++) {
-      const angle = (2 * Math.PI * (drawn + (count * i) / steps)) / Math.max(1, total);
+      const angle = (2 * Math.PI * (drawnCount + (count * i) / steps)) / Math.max(1, total);
       pen.line(0.97 * r * Math.sin(angle), -0.97 * r * Math.cos(angle));
     }
     pen.close().paint(`cell.${value}`);
-    drawn += count;
+    drawnCount += count;
   }
   const size = Math.max(TEXT_MIN, r * 0.68);
   if (r < size) return;
   pen.ellipse(0, 0, 0.75 * size).paint('surface');
-  drawCenteredText(pen, String(drawn), ORIGIN, 'disc-count', size);
+  drawCenteredText(pen, String(drawnCount), ORIGIN, 'disc-count', size);
 }
 
 /**
@@ -165,9 +166,9 @@ function drawInbox(pen, r, count) {
  * @param {Scene} scene
  * @returns {{title: string, segments: Segment[]}}
  */
-export function tallyOf(scene) {
-  const { payments, network } = queriesOf(scene);
-  const followed = followedIn(scene);
+export function buildTally(scene) {
+  const { payments, network } = gossipQueries(scene);
+  const followed = followedPayment(scene);
   const nodes = network.correct;
   const count = nodes.length;
   if (followed) {
@@ -179,6 +180,9 @@ export function tallyOf(scene) {
     const versions = nodes.map((id) => versionAt(scene, followed, id));
     return { title, segments: toSegments(countValues(versions), count) };
   }
-  const segments = toSegments(countVersions(scene, nodes), count * payments.madeBy(scene.now));
+  const segments = toSegments(
+    countVersions(scene, nodes),
+    count * payments.countMadeUntil(scene.now),
+  );
   return { title: t('stage-count.payments', { count }), segments };
 }

@@ -11,12 +11,12 @@ import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
 import { drawTally } from '../../../views/stage/dots/tally.js';
 import { legendEntry } from '../../../views/stage/legend.js';
 import { drawLinks } from '../../../views/stage/links.js';
-import { carriedBy, hasControlMessages, isControlMessage, paymentsIn } from '../messages.js';
-import { followedIn } from '../queries.js';
-import { forgeriesIn } from '../story.js';
-import { drawPayments } from './forgery.js';
+import { carriedVersions, hasControlMessages, isControlMessage, paymentIds } from '../messages.js';
+import { followedPayment } from '../queries.js';
+import { storedForgeries } from '../story.js';
+import { drawForgeryLabels } from './forgery.js';
 import { connectionStyle, drawSpread, drawUndelivered } from './links.js';
-import { drawPie, look, tallyOf } from './nodes.js';
+import { drawPie, nodeLook, buildTally } from './nodes.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { DotFrame, DotLayout } from '../../../views/stage/dots/layout.js' */
@@ -26,12 +26,12 @@ import { drawPie, look, tallyOf } from './nodes.js';
 const PAYMENTS_MAX = 4;
 
 /** @type {Renderer<DotLayout>} */
-export const network = {
+export const gossipRenderer = {
   ...dotsRenderer,
   contentOf,
   messageBox(scene, layout, message) {
     if (message.content !== 'versions') return dotsRenderer.messageBox(scene, layout, message);
-    const { length } = carriedBy(scene.trace, message.id);
+    const { length } = carriedVersions(scene.trace, message.id);
     const box = boxAround(message, 4.5 + 4.5 * Math.min(PAYMENTS_MAX, length), 4.5);
     return length > PAYMENTS_MAX ? { ...box, width: box.width + 16 } : box;
   },
@@ -39,7 +39,7 @@ export const network = {
     drawLinks(pen, frame, connectionStyle);
     drawSpread(pen, frame);
   },
-  drawNodes: (pen, frame) => drawNodes(pen, frame, look),
+  drawNodes: (pen, frame) => drawNodes(pen, frame, nodeLook),
   drawMessage(pen, frame, message, box) {
     const { id, x, y, content } = message;
     if (content === 'value') return dotsRenderer.drawMessage(pen, frame, message, box);
@@ -48,9 +48,9 @@ export const network = {
   },
   drawForeground(pen, frame) {
     if (!frame.layout.nodesOnly) drawUndelivered(pen, frame);
-    drawPayments(pen, frame);
+    drawForgeryLabels(pen, frame);
     const { bar } = frame.layout.tally;
-    const { title, segments } = tallyOf(frame);
+    const { title, segments } = buildTally(frame);
     if (bar) drawTally(pen, bar, title, segments);
   },
   legend,
@@ -64,14 +64,14 @@ export const network = {
  */
 function contentOf(scene, id) {
   const { trace } = scene;
-  const followed = followedIn(scene);
-  const carried = carriedBy(trace, id);
-  const version = carried.find(({ payment }) => payment === followed?.id) ?? carried[0];
+  const followed = followedPayment(scene);
+  const versions = carriedVersions(trace, id);
+  const version = versions.find(({ payment }) => payment === followed?.id) ?? versions[0];
   const value = valueName(trace.header, version?.value ?? trace.messages.value[id]) ?? 'u';
   if (isControlMessage(trace, id)) return { content: 'other', value };
   if (followed)
-    return { content: paymentsIn(trace, id).includes(followed.id) ? 'value' : 'other', value };
-  return { content: carried.length === 1 ? 'value' : 'versions', value };
+    return { content: paymentIds(trace, id).includes(followed.id) ? 'value' : 'other', value };
+  return { content: versions.length === 1 ? 'value' : 'versions', value };
 }
 
 /**
@@ -80,15 +80,15 @@ function contentOf(scene, id) {
  * @param {number} id
  */
 function drawVersions(pen, { trace }, id) {
-  const carried = carriedBy(trace, id);
-  const shown = carried
+  const versions = carriedVersions(trace, id);
+  const shownLetters = versions
     .slice(0, PAYMENTS_MAX)
     .map(({ value }) => valueName(trace.header, value) ?? 'u');
-  const half = 4.5 * (shown.length - 1);
+  const half = 4.5 * (shownLetters.length - 1);
   pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('versions');
-  shown.forEach((value, i) => drawShape(pen, value, 9 * i - half, 0, 3.8));
-  if (carried.length > PAYMENTS_MAX)
-    pen.text(`+${carried.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
+  shownLetters.forEach((value, i) => drawShape(pen, value, 9 * i - half, 0, 3.8));
+  if (versions.length > PAYMENTS_MAX)
+    pen.text(`+${versions.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
 }
 
 /** @param {DotFrame} frame */
@@ -105,10 +105,10 @@ function legend(frame) {
     // The most important entries come first.
     entries: [
       ...dotsRenderer.legend(frame).entries,
-      forgeriesIn(trace).length > 0 &&
+      storedForgeries(trace).length > 0 &&
         legendEntry(t('stage-forged'), (pen) => drawDisc(pen, 9, 't')),
       hasClients &&
-        !followedIn(frame) &&
+        !followedPayment(frame) &&
         legendEntry(t('stage-pie'), (pen) => drawPie(pen, 8, Object.entries({ a: 1, b: 1 }), 3)),
       hasClients && legendEntry(t('stage-client'), (pen) => pen.rect(-7, -7, 14, 14).paint('mark')),
       hasControlMessages(trace) &&

@@ -4,7 +4,7 @@
 import { range, sum } from 'd3-array';
 import { VERSION } from '../payments.js';
 import { versionLetter } from '../names.js';
-import { queriesOf } from '../queries.js';
+import { gossipQueries } from '../queries.js';
 
 /** @import { Payment, Payments } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -47,25 +47,25 @@ export const ROWS_MAX = 120;
  * @property {Truth} truth
  * @property {string | null} letter the letter of the version
  * @property {number | null} number the balance, when the table shows balances
- * @property {boolean} short true if the balance is negative
+ * @property {boolean} isOverdrawn true if the balance is negative
  */
 /**
- * @typedef {{node: number, cells: Cell[], falses: number, nones: number, balance: number,
- *   byzantine: boolean}} Row a node's row. `falses` counts its wrong versions, and `nones` its
+ * @typedef {{node: number, cells: Cell[], wrongCount: number, missingCount: number, balance: number,
+ *   byzantine: boolean}} Row a node's row. `wrongCount` counts its wrong versions, and `missingCount` its
  *   missing payments
  */
 /**
- * @typedef {{payment: Payment, falses: number, nones: number, made: boolean, overdraft: boolean}}
- *   Head a payment's column. `falses` counts the nodes with a wrong version, and `nones` those
+ * @typedef {{payment: Payment, wrongCount: number, missingCount: number, made: boolean, hasOverdraft: boolean}}
+ *   ColumnHead a payment's column. `wrongCount` counts the nodes with a wrong version, and `missingCount` those
  *   without the payment
  */
 /**
  * @typedef {object} TableModel
- * @property {Head[]} heads the totals and the payment of each visible column
+ * @property {ColumnHead[]} columnHeads the totals and the payment of each visible column
  * @property {Row[]} rows the rows of the visible nodes
  * @property {Cell[]} record the client's own versions, for the visible columns
- * @property {number} falses
- * @property {number} nones
+ * @property {number} wrongCount
+ * @property {number} missingCount
  * @property {number} cells the number of cells in the whole table, counting only payments made so
  *   far
  * @property {{from: number, to: number, all: number}} columns
@@ -77,7 +77,7 @@ export const ROWS_MAX = 120;
  * @param {number} all
  * @param {number} most
  */
-const windowOf = (from, all, most) => ({ from, to: Math.min(all, from + most), all });
+const visibleRange = (from, all, most) => ({ from, to: Math.min(all, from + most), all });
 
 /**
  * Computes the visible part of the table at a tick, and the totals over the whole table.
@@ -87,35 +87,35 @@ const windowOf = (from, all, most) => ({ from, to: Math.min(all, from + most), a
  * @returns {TableModel}
  */
 export function tableModel(run, tick, settings) {
-  const { payments } = queriesOf(run);
-  const made = payments.madeBy(tick);
-  const columns = windowOf(settings.column, payments.list.length, COLUMNS_MAX);
-  const nodes = windowOf(settings.row, payments.nodeCount, ROWS_MAX);
+  const { payments } = gossipQueries(run);
+  const made = payments.countMadeUntil(tick);
+  const columns = visibleRange(settings.column, payments.list.length, COLUMNS_MAX);
+  const nodes = visibleRange(settings.row, payments.nodeCount, ROWS_MAX);
   const shown = payments.list.slice(columns.from, columns.to);
   const held = settings.stage === 'after' ? payments.settled : payments.held;
-  const { byNode, byPayment } = sumsOf(payments, held, tick, made);
+  const { byNode, byPayment } = countErrors(payments, held, tick, made);
   const balance = run.trace.header.payments?.balance ?? 0;
-  const scene = { list: payments.list, columns, made, show: settings.show, balance };
+  const context = { list: payments.list, columns, made, show: settings.show, balance };
 
   return {
     columns,
     nodes,
-    record: cellsOf(scene, (payment) => payment.record),
+    record: buildCells(context, (payment) => payment.record),
     rows: range(nodes.from, nodes.to).map((node) => ({
       node,
-      cells: cellsOf(scene, (payment) => held(tick, node, payment.position)?.value),
+      cells: buildCells(context, (payment) => held(tick, node, payment.position)?.value),
       byzantine: run.index.faults.byzantine(tick, node),
       ...byNode[node],
       balance: balanceAt(payments, tick, node, balance),
     })),
-    heads: shown.map((payment) => ({
+    columnHeads: shown.map((payment) => ({
       payment,
       made: payment.position < made,
       ...byPayment[payment.position],
-      overdraft: payment.versions.some(({ balance }) => balance < 0),
+      hasOverdraft: payment.versions.some(({ balance }) => balance < 0),
     })),
-    falses: sum(byNode, (row) => row.falses),
-    nones: sum(byNode, (row) => row.nones),
+    wrongCount: sum(byNode, (row) => row.wrongCount),
+    missingCount: sum(byNode, (row) => row.missingCount),
     cells: made * payments.nodeCount,
   };
 }
@@ -130,7 +130,7 @@ export function tableModel(run, tick, settings) {
 export const balanceAt = (payments, tick, node, start) =>
   start -
   sum(payments.list, (payment) =>
-    paid(payment, payments.held(tick, node, payment.position)?.value),
+    paidAmount(payment, payments.held(tick, node, payment.position)?.value),
   );
 
 /**
@@ -139,7 +139,7 @@ export const balanceAt = (payments, tick, node, start) =>
  * @param {Payment} payment
  * @param {number} [value]
  */
-const paid = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 0;
+const paidAmount = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 0;
 
 /**
  * Counts the wrong and the missing versions in each row and column of the whole table.
@@ -148,15 +148,15 @@ const paid = ({ versions }, value = VERSION.none) => versions[value]?.amount ?? 
  * @param {number} tick
  * @param {number} made
  */
-function sumsOf({ list, nodeCount }, held, tick, made) {
-  const zeros = () => ({ falses: 0, nones: 0 });
+function countErrors({ list, nodeCount }, held, tick, made) {
+  const zeros = () => ({ wrongCount: 0, missingCount: 0 });
   const byNode = range(nodeCount).map(zeros);
   const byPayment = list.map(zeros);
   for (const position of range(made)) {
     for (const node of byNode.keys()) {
-      const truth = truthOf(held(tick, node, position)?.value, list[position]);
+      const truth = compareWithClient(held(tick, node, position)?.value, list[position]);
       if (truth === 'true') continue;
-      const counter = truth === 'none' ? 'nones' : 'falses';
+      const counter = truth === 'none' ? 'missingCount' : 'wrongCount';
       byNode[node][counter]++;
       byPayment[position][counter]++;
     }
@@ -166,7 +166,7 @@ function sumsOf({ list, nodeCount }, held, tick, made) {
 
 /**
  * @typedef {{list: Payment[], columns: TableModel['columns'], made: number, balance: number, show:
- *   TableSettings['show']}} Scene
+ *   TableSettings['show']}} CellContext
  */
 
 /**
@@ -174,7 +174,7 @@ function sumsOf({ list, nodeCount }, held, tick, made) {
  * @param {Payment} payment
  * @returns {Truth}
  */
-function truthOf(value, payment) {
+function compareWithClient(value, payment) {
   if (value === VERSION.tampered) return 'tampered';
   if (value !== VERSION.a && value !== VERSION.b) return 'none';
   return value === payment.record ? 'true' : 'false';
@@ -183,18 +183,18 @@ function truthOf(value, payment) {
 /**
  * The visible cells of a row. A cell's balance is what remains after the row's payments up to that
  * column.
- * @param {Scene} scene
+ * @param {CellContext} context
  * @param {(payment: Payment) => number | undefined} versionOf
  * @returns {Cell[]}
  */
-function cellsOf({ list, columns, made, show, balance }, versionOf) {
+function buildCells({ list, columns, made, show, balance }, versionOf) {
   let left = balance;
   const cells = list.slice(0, columns.to).map((payment) => {
     const value = versionOf(payment);
-    left -= paid(payment, value);
-    const truth = payment.position < made ? truthOf(value, payment) : 'unmade';
+    left -= paidAmount(payment, value);
+    const truth = payment.position < made ? compareWithClient(value, payment) : 'unmade';
     const number = show === 'balances' && truth !== 'unmade' && value !== undefined ? left : null;
-    return { truth, letter: versionLetter(value), number, short: (number ?? 0) < 0 };
+    return { truth, letter: versionLetter(value), number, isOverdrawn: (number ?? 0) < 0 };
   });
   return cells.slice(columns.from);
 }
@@ -202,8 +202,8 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
 /** @typedef {{rank: number, payment: Payment, value: number, since: number}} Entry */
 /** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
 /**
- * @typedef {Entry & {differs: Difference, there?: number}} Marked a payment that one node has
- *   stored, and how it differs at the node being compared. `there` is its place in that other
+ * @typedef {Entry & {differs: Difference, otherRank?: number}} ComparedEntry a payment that one node has
+ *   stored, and how it differs at the node being compared. `otherRank` is its place in that other
  *   node's order of arrival
  */
 /**
@@ -211,7 +211,7 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  * have; of these, `versions` counts those held in different versions, and `places` those at
  * different places in the order of arrival. `missing` counts payments that only one node has.
  * @typedef {object} Stores
- * @property {[Marked?, Marked?][]} lines the entries of both stores, paired by rank
+ * @property {[ComparedEntry?, ComparedEntry?][]} lines the entries of both stores, paired by rank
  * @property {number} both
  * @property {number} versions
  * @property {number} places
@@ -227,7 +227,7 @@ function cellsOf({ list, columns, made, show, balance }, versionOf) {
  * @param {ArrayLike<number>} times the trace's column `events.time`
  * @returns {Entry[]}
  */
-export function storeOf(payments, tick, node, values, times) {
+export function storedPayments(payments, tick, node, values, times) {
   return Array.from(payments.arrivals(tick, node), (event, i) => ({
     rank: i + 1,
     payment: payments.list[payments.positionAt(event)],
@@ -239,12 +239,12 @@ export function storeOf(payments, tick, node, values, times) {
 /**
  * @param {Entry[]} store
  * @param {Entry[]} other
- * @returns {Marked[]}
+ * @returns {ComparedEntry[]}
  */
-function marked(store, other) {
-  const there = new Map(other.map((entry) => [entry.payment.id, entry]));
+function markDifferences(store, other) {
+  const otherRank = new Map(other.map((entry) => [entry.payment.id, entry]));
   return store.map((entry) => {
-    const match = there.get(entry.payment.id);
+    const match = otherRank.get(entry.payment.id);
     const differs = !match
       ? 'missing'
       : match.value !== entry.value
@@ -252,7 +252,7 @@ function marked(store, other) {
         : match.rank !== entry.rank
           ? 'place'
           : 'same';
-    return { ...entry, differs, there: match?.rank };
+    return { ...entry, differs, otherRank: match?.rank };
   });
 }
 
@@ -263,14 +263,14 @@ function marked(store, other) {
  * @returns {Stores}
  */
 export function compareStores(one, other) {
-  const left = marked(one, other);
-  const right = marked(other, one);
+  const left = markDifferences(one, other);
+  const right = markDifferences(other, one);
   const both = left.filter(({ differs }) => differs !== 'missing');
   return {
     lines: range(Math.max(left.length, right.length)).map((i) => [left[i], right[i]]),
     both: both.length,
     versions: both.filter(({ differs }) => differs === 'version').length,
-    places: both.filter(({ there, rank }) => there !== rank).length,
+    places: both.filter(({ otherRank, rank }) => otherRank !== rank).length,
     missing: left.length + right.length - 2 * both.length,
   };
 }
@@ -282,11 +282,11 @@ export function compareStores(one, other) {
  * @param {number} nodes
  * @returns {number[]}
  */
-export function storesShown({ table, names }, nodes) {
+export function comparedNodes({ table, names }, nodes) {
   if (table.stores) return table.stores;
-  const called = (/** @type {string} */ name, /** @type {number} */ otherwise) => {
+  const nodeNamed = (/** @type {string} */ name, /** @type {number} */ otherwise) => {
     const position = names.length > 0 ? names.indexOf(name) : Number(name);
     return position >= 0 && position < nodes ? position : otherwise;
   };
-  return [called('3', 0), called('17', nodes - 1)];
+  return [nodeNamed('3', 0), nodeNamed('17', nodes - 1)];
 }

@@ -8,7 +8,7 @@ import { classMap } from 'lit/directives/class-map.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js';
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
-import { queriesOf } from '../queries.js';
+import { gossipQueries } from '../queries.js';
 import { customNames, nodeLabel, nodePhrase, timeText } from '../../../ui/names.js';
 import { coloredText, shape } from '../../../ui/values.js';
 import { choiceButtons, dropDown, options } from '../../../ui/fields.js';
@@ -20,27 +20,27 @@ import {
   compareStores,
   DEFAULT_TABLE,
   ROWS_MAX,
-  storeOf,
-  storesShown,
+  storedPayments,
+  comparedNodes,
   tableModel,
 } from './model.js';
 
 /** @import { Store } from '../../../store/store.js' */
 /** @import { Payment, Payments } from '../payments.js' */
 /** @import { Run } from '../../../trace/run.js' */
-/** @import { Cell, Head, Marked, Row, TableModel, TableSettings } from './model.js' */
+/** @import { Cell, ColumnHead, ComparedEntry, Row, TableModel, TableSettings } from './model.js' */
 
 /**
  * @typedef {import('../../../store/state.js').State & { table: TableSettings, names: string[],
- *   confirms: boolean,
+ *   hasConfirmations: boolean,
  *   change: (settings: Partial<TableSettings>) => void }} State the page's state plus the table's
  *   local settings
  */
 
 /** @param {State} state */
-function controls({ table, change, confirms }) {
-  const key = confirms ? 'stage' : 'show';
-  const values = confirms ? ['before', 'after'] : ['versions', 'balances', 'stores'];
+function controls({ table, change, hasConfirmations }) {
+  const key = hasConfirmations ? 'stage' : 'show';
+  const values = hasConfirmations ? ['before', 'after'] : ['versions', 'balances', 'stores'];
   const nameOf = (/** @type {string} */ value) => t(`table-${key}.${value}`);
   return choiceButtons(t(`table-${key}-legend`), values, table[key], nameOf, (value) =>
     change({ [key]: value }),
@@ -52,7 +52,7 @@ function controls({ table, change, confirms }) {
  * @param {State} state
  * @param {TableModel} model
  */
-function pages({ change }, { columns, nodes }) {
+function pageButtons({ change }, { columns, nodes }) {
   const page = (
     /** @type {string} */ what,
     /** @type {'column' | 'row'} */ key,
@@ -76,13 +76,15 @@ function pages({ change }, { columns, nodes }) {
  * @param {TableModel} model
  * @returns {string[][]} for each entry: its CSS classes, its letter and its meaning
  */
-function keysOf({ record, rows, heads }) {
+function legendKeys({ record, rows, columnHeads }) {
   const recorded = record[0]?.letter ?? 'a';
   const other = recorded === 'b' ? 'a' : 'b';
   const truths = new Set(rows.flatMap(({ cells }) => cells.map(({ truth }) => truth)));
-  const two = truths.has('false') || heads.some(({ payment }) => payment.versions.length > 1);
+  const hasConflict =
+    truths.has('false') || columnHeads.some(({ payment }) => payment.versions.length > 1);
   const keys = [[`cell-true cell-${recorded}`, valueStyle(recorded).letter, t('table-true')]];
-  if (two) keys.push([`cell-false cell-${other}`, valueStyle(other).letter, t('table-false')]);
+  if (hasConflict)
+    keys.push([`cell-false cell-${other}`, valueStyle(other).letter, t('table-false')]);
   if (truths.has('tampered'))
     keys.push(['cell-tampered cell-t', valueStyle('t').letter, t('table-tampered')]);
   return [...keys, ['cell-none', '', t('table-empty-key')]];
@@ -99,11 +101,11 @@ function legend(run, model, { table }) {
     return html`<p class="small quiet">${t(`table-legend.${table.show}`)}</p>`;
   }
   return html`<p class="small quiet">${tFor(run.trace.header, 'table-versions', { stage: table.stage })}</p>
-    <p class="small table-legend">${keysOf(model).map(
+    <p class="small table-legend">${legendKeys(model).map(
       ([style, letter, text]) => html`
       <span class="cell ${style}" aria-hidden="true">${letter}</span> ${text}`,
     )}</p>
-    <p>${t('table-totals', { falses: model.falses, cells: model.cells, nones: model.nones })}</p>`;
+    <p>${t('table-totals', { falses: model.wrongCount, cells: model.cells, nones: model.missingCount })}</p>`;
 }
 
 /**
@@ -119,7 +121,7 @@ const isFollowed = ({ stage }, payment) => stage.follow === String(payment.id);
  * @param {Payment} payment
  */
 function cellSentence({ table, now }, run, payment) {
-  const { payments } = queriesOf(run);
+  const { payments } = gossipQueries(run);
   if (table.cell?.payment !== payment.id) return null;
   const { node } = table.cell;
   const who = capitalize(nodePhrase(run.trace.header, node));
@@ -162,9 +164,9 @@ function versionLine(payment, { value, amount, balance, hash }) {
  * @param {Run} run
  */
 function details(state, run) {
-  const { payments } = queriesOf(run);
+  const { payments } = gossipQueries(run);
   const payment = payments.payment(Number(state.stage.follow));
-  if (!payment || payment.position >= payments.madeBy(state.now)) return null;
+  if (!payment || payment.position >= payments.countMadeUntil(state.now)) return null;
   return html`<section class="part" data-detail aria-live="polite">
     <h3>${t('table-payment', { name: paymentName(payment), time: timeText(payment.tick) })}</h3>
     ${cellSentence(state, run, payment)}
@@ -182,16 +184,16 @@ function details(state, run) {
 export function view(state, run) {
   const model = tableModel(run, state.now, state.table);
   const title = tFor(run.trace.header, 'table-title');
-  const pair = state.table.show === 'stores' ? twoStores(state, run) : null;
+  const pair = state.table.show === 'stores' ? storeComparison(state, run) : null;
   return html`<div class="table-section">
     <h2>${title}</h2>
     ${controls(state)}
     ${pair ? [pair.controls, pair.notes] : legend(run, model, state)}
     <div class="grid-scroll" tabindex="0" role="region" aria-label=${title}>${
-      pair ? pair.body : grid(state, run, model)
+      pair ? pair.body : paymentGrid(state, run, model)
     }</div>
-    ${pair ? null : pages(state, model)}
-    ${state.confirms ? null : details(state, run)}
+    ${pair ? null : pageButtons(state, model)}
+    ${state.hasConfirmations ? null : details(state, run)}
     </div>`;
 }
 
@@ -201,15 +203,15 @@ export function view(state, run) {
  * a fault happens.
  * @param {{ now: number }} state
  * @param {Store} store
- * @param {boolean} confirms
+ * @param {boolean} hasConfirmations
  */
-function contentKey({ now }, store, confirms) {
+function contentKey({ now }, store, hasConfirmations) {
   const run = store.run();
   if (!run) return '';
-  const { payments } = queriesOf(run);
-  if (confirms) return bisectRight(run.trace.events.time, now);
+  const { payments } = gossipQueries(run);
+  if (hasConfirmations) return bisectRight(run.trace.events.time, now);
   const faults = run.index.faults.all.filter(({ tick }) => tick <= now);
-  return [payments.stored(now), payments.madeBy(now), faults.length].join();
+  return [payments.stored(now), payments.countMadeUntil(now), faults.length].join();
 }
 
 /**
@@ -223,14 +225,14 @@ function nodeAt({ target }) {
 
 /**
  * Creates the view of the payment table.
- * @param {boolean} confirms whether the algorithm confirms payments, as a chain of blocks does
+ * @param {boolean} hasConfirmations whether the algorithm confirms payments, as a chain of blocks does
  * @returns {import('../../../store/algorithm-ui.js').View}
  */
-export const paymentTable = (confirms) =>
+export const paymentTable = (hasConfirmations) =>
   defineView((host) => {
     const { store, update } = host;
     /** @type {TableSettings} */
-    const initial = { ...DEFAULT_TABLE, stage: confirms ? 'after' : 'before' };
+    const initial = { ...DEFAULT_TABLE, stage: hasConfirmations ? 'after' : 'before' };
     const input = host.keep({ table: initial, digest: '' });
     /** @type {State['change']} */
     function change(settings) {
@@ -262,7 +264,7 @@ export const paymentTable = (confirms) =>
         'selection',
         'hover',
         store.run,
-        (state) => contentKey(state, store, confirms),
+        (state) => contentKey(state, store, hasConfirmations),
       ],
       render(state, run) {
         if (!run) return null;
@@ -270,44 +272,50 @@ export const paymentTable = (confirms) =>
           input.table = { ...initial, show: input.table.show };
         input.digest = run.report.digest;
         const { table } = input;
-        const own = { ...state, table, change, confirms, names: customNames(run.trace.header) };
-        return html`<div @click=${onClick}>${view(own, run)}</div>`;
+        const viewState = {
+          ...state,
+          table,
+          change,
+          hasConfirmations,
+          names: customNames(run.trace.header),
+        };
+        return html`<div @click=${onClick}>${view(viewState, run)}</div>`;
       },
     };
   });
 
 /** @param {string} text */
-const unseen = (text) => html`<span class="unseen"> ${text}</span>`;
+const screenReaderText = (text) => html`<span class="unseen"> ${text}</span>`;
 
 /** @param {Cell} cell */
-function inside({ truth, letter, number, short }) {
+function cellContent({ truth, letter, number, isOverdrawn }) {
   if (truth === 'unmade') return null;
   if (number !== null)
-    return [formatAmount(number), short ? unseen(t('table-overdraft-mark')) : null];
-  if (letter === null) return unseen(t('table-empty'));
-  return [shape(letter), valueStyle(letter).letter, unseen(t(`table-${truth}`))];
+    return [formatAmount(number), isOverdrawn ? screenReaderText(t('table-overdraft-mark')) : null];
+  if (letter === null) return screenReaderText(t('table-empty'));
+  return [shape(letter), valueStyle(letter).letter, screenReaderText(t(`table-${truth}`))];
 }
 
 /**
  * @param {State} state
- * @param {Head} head
+ * @param {ColumnHead} head
  * @param {Cell} cell
  * @param {number | null} node
  */
-function cellOf(state, { payment }, cell, node) {
+function renderCell(state, { payment }, cell, node) {
   const { table } = state;
-  const numbers = table.show !== 'versions';
+  const showsNumbers = table.show !== 'versions';
   const isFocused = table.cell?.node === node && table.cell.payment === payment.id;
   const classes = classMap({
     [`cell-${cell.truth}`]: true,
-    [`cell-${cell.letter}`]: !numbers && cell.letter !== null,
-    'cell-number': numbers,
-    'cell-short': cell.short,
+    [`cell-${cell.letter}`]: !showsNumbers && cell.letter !== null,
+    'cell-number': showsNumbers,
+    'cell-short': cell.isOverdrawn,
     'cell-looked': isFocused,
     'cell-chosen': isFollowed(state, payment),
   });
   return html`<td class="cell ${classes}" data-truth=${cell.truth}
-    data-payment=${payment.id}>${inside(cell)}</td>`;
+    data-payment=${payment.id}>${cellContent(cell)}</td>`;
 }
 
 /**
@@ -316,32 +324,32 @@ function cellOf(state, { payment }, cell, node) {
  * @param {TableModel} model
  * @param {Row} row
  */
-function line(state, header, model, { node, cells, falses, byzantine, balance }) {
+function renderRow(state, header, model, { node, cells, wrongCount, byzantine, balance }) {
   const { selection, hover, names, table } = state;
-  const is = (/** @type {State['hover']} */ target) =>
+  const isThisNode = (/** @type {State['hover']} */ target) =>
     target?.kind === 'node' && target.id === node;
-  const classes = classMap({ 'row-chosen': is(selection), 'row-near': is(hover) });
-  const mark = html`<span class="faulty-mark">${icons.mask}</span>${unseen(tFor(header, 'stage-byzantine'))}`;
+  const classes = classMap({ 'row-chosen': isThisNode(selection), 'row-near': isThisNode(hover) });
+  const mark = html`<span class="faulty-mark">${icons.mask}</span>${screenReaderText(tFor(header, 'stage-byzantine'))}`;
   const balanceCell = html`<td class="sum ${classMap({ 'cell-short': balance < 0 })}"
     >${formatAmount(balance)}</td>`;
   return html`<tr data-row-of=${node} class=${classes}>
-    <th scope="row"><button class="plain" data-node=${node} aria-pressed=${is(selection)}
+    <th scope="row"><button class="plain" data-node=${node} aria-pressed=${isThisNode(selection)}
       >${nodeLabel(names, node)}${byzantine ? mark : null}</button></th>
-    <td class="sum" data-falses=${falses}>${falses}</td>
+    <td class="sum" data-falses=${wrongCount}>${wrongCount}</td>
     ${table.show === 'balances' ? balanceCell : null}
-    ${cells.map((cell, i) => cellOf(state, model.heads[i], cell, node))}</tr>`;
+    ${cells.map((cell, i) => renderCell(state, model.columnHeads[i], cell, node))}</tr>`;
 }
 
 /**
  * @param {State} state
- * @param {Head} head
+ * @param {ColumnHead} head
  */
-function columnHead(state, { payment, made, overdraft }) {
-  const chosen = isFollowed(state, payment);
-  const mark = html`<b class="wrong" aria-hidden="true">!</b>${unseen(t('table-overdraft-mark'))}`;
-  return html`<th scope="col" class=${classMap({ 'cell-chosen': chosen })}><button
-    class="plain ${classMap({ unmade: !made })}" data-payment=${payment.id} aria-pressed=${chosen}
-    >${paymentName(payment)}${overdraft && made ? mark : null}</button></th>`;
+function columnHead(state, { payment, made, hasOverdraft }) {
+  const isSelected = isFollowed(state, payment);
+  const mark = html`<b class="wrong" aria-hidden="true">!</b>${screenReaderText(t('table-overdraft-mark'))}`;
+  return html`<th scope="col" class=${classMap({ 'cell-chosen': isSelected })}><button
+    class="plain ${classMap({ unmade: !made })}" data-payment=${payment.id} aria-pressed=${isSelected}
+    >${paymentName(payment)}${hasOverdraft && made ? mark : null}</button></th>`;
 }
 
 /**
@@ -359,41 +367,41 @@ function shareBar(share) {
  * @param {Run} run
  * @param {TableModel} model
  */
-function grid(state, { trace: { header } }, model) {
-  const { heads, rows, record } = model;
+function paymentGrid(state, { trace: { header } }, model) {
+  const { columnHeads, rows, record } = model;
   const { show } = state.table;
   const titles = [tFor(header, 'table-node-head'), t('table-falses')];
   if (show === 'balances') titles.push(t('table-balance'));
   const gap = html`<td></td>${show === 'balances' ? html`<td></td>` : null}`;
-  const recorded = record.map((cell, i) => cellOf(state, heads[i], cell, null));
-  /** @type {(id: string, cell: (head: (typeof heads)[number]) => unknown) => unknown} */
+  const recorded = record.map((cell, i) => renderCell(state, columnHeads[i], cell, null));
+  /** @type {(id: string, cell: (head: (typeof columnHeads)[number]) => unknown) => unknown} */
   const summary = (id, cell) => html`<th scope="row">${t(id)}</th>${gap}
-    ${heads.map((head) => html`<td>${head.made ? cell(head) : null}</td>`)}`;
+    ${columnHeads.map((head) => html`<td>${head.made ? cell(head) : null}</td>`)}`;
   return html`<table class="cells">
     <caption class="unseen">${t(`table-show.${show}`)}</caption>
     <thead><tr>${titles.map(columnTitle)}
-      ${heads.map((head) => columnHead(state, head))}</tr></thead>
+      ${columnHeads.map((head) => columnHead(state, head))}</tr></thead>
     <tbody>
       <tr class="record"><th scope="row">${t('table-record')}</th>${gap}${recorded}</tr>
-      ${rows.map((row) => line(state, header, model, row))}</tbody>
+      ${rows.map((row) => renderRow(state, header, model, row))}</tbody>
     <tfoot>
-      <tr>${summary('table-sum-false', ({ falses }) => falses)}</tr>
-      <tr>${summary('table-sum-none', ({ nones }) => nones)}</tr>
-      <tr class="shares">${summary('table-share', ({ nones }) => shareBar(nones / model.nodes.all))}</tr>
+      <tr>${summary('table-sum-false', ({ wrongCount }) => wrongCount)}</tr>
+      <tr>${summary('table-sum-none', ({ missingCount }) => missingCount)}</tr>
+      <tr class="shares">${summary('table-share', ({ missingCount }) => shareBar(missingCount / model.nodes.all))}</tr>
     </tfoot></table>`;
 }
 
-/** @param {Marked} entry */
-function differenceOf({ differs, there }) {
+/** @param {ComparedEntry} entry */
+function differenceLabel({ differs, otherRank }) {
   if (differs === 'version') return html`<b class="differs">≠ ${t('table-other-version')}</b>`;
   if (differs === 'missing') return html`<b class="differs">∅ ${t('table-missing')}</b>`;
-  if (differs === 'place') return html`↕ ${t('table-elsewhere', { rank: there })}`;
+  if (differs === 'place') return html`↕ ${t('table-elsewhere', { rank: otherRank })}`;
   return html`<span class="quiet">= ${t('table-same')}</span>`;
 }
 
 /**
  * @param {State} state
- * @param {Marked} [entry]
+ * @param {ComparedEntry} [entry]
  */
 function entryCells(state, entry) {
   if (!entry) return html`<td></td><td></td><td></td><td></td>`;
@@ -403,7 +411,7 @@ function entryCells(state, entry) {
       >${paymentName(payment)}</button></td>
     <td class=${classes}>${versionLabel(value)}</td>
     <td class="small">${timeText(since)}</td>
-    <td class="small" data-differs=${differs}>${differenceOf(entry)}</td>`;
+    <td class="small" data-differs=${differs}>${differenceLabel(entry)}</td>`;
 }
 
 /**
@@ -412,7 +420,7 @@ function entryCells(state, entry) {
  * @param {0 | 1} side
  * @param {number[]} pair
  */
-function chooser({ names, change }, payments, side, pair) {
+function nodeChooser({ names, change }, payments, side, pair) {
   const set = (/** @type {string} */ node) => change({ stores: pair.with(side, +node) });
   const items = options(range(payments.nodeCount), pair[side], (node) => nodeLabel(names, node));
   return dropDown('store', t(side === 0 ? 'table-left' : 'table-right'), items, set);
@@ -422,26 +430,28 @@ function chooser({ names, change }, payments, side, pair) {
  * @param {State} state
  * @param {Run} run
  */
-function twoStores(state, run) {
-  const { payments } = queriesOf(run);
+function storeComparison(state, run) {
+  const { payments } = gossipQueries(run);
   const { events, header } = run.trace;
   const { now, names } = state;
-  const pair = storesShown(state, payments.nodeCount);
-  const [left, right] = pair.map((node) => storeOf(payments, now, node, events.value, events.time));
+  const pair = comparedNodes(state, payments.nodeCount);
+  const [left, right] = pair.map((node) =>
+    storedPayments(payments, now, node, events.value, events.time),
+  );
   const { lines, both, versions, places, missing } = compareStores(left, right);
   const [one, other] = pair.map((node) => nodeLabel(names, node));
-  const [mine, yours] = pair.map((node) =>
+  const [leftBalance, rightBalance] = pair.map((node) =>
     balanceAt(payments, now, node, header.payments?.balance ?? 0),
   );
   const titles = ['payment-head', 'version-head', 'since', 'marks'].map((key) => t(`table-${key}`));
   return {
-    controls: html`<p class="buttons pair-choice">${chooser(state, payments, 0, pair)}
-      ${chooser(state, payments, 1, pair)}</p>`,
+    controls: html`<p class="buttons pair-choice">${nodeChooser(state, payments, 0, pair)}
+      ${nodeChooser(state, payments, 1, pair)}</p>`,
     notes:
       lines.length === 0
         ? html`<p>${t('table-empty-stores')}</p>`
         : html`<p data-stores>${t('table-stores-sum', { both, versions, places, missing })}</p>
-      <p>${t('table-balances', { one, other, left: formatAmount(mine), right: formatAmount(yours), same: mine === yours })}</p>`,
+      <p>${t('table-balances', { one, other, left: formatAmount(leftBalance), right: formatAmount(rightBalance), same: leftBalance === rightBalance })}</p>`,
     body: html`<table class="cells pair">
     <caption class="unseen">${t('table-legend.stores')}</caption>
     <thead><tr><th scope="col" rowspan="2">#</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: one })}</th><th colspan="4" scope="colgroup">${t('table-store-of', { name: other })}</th></tr>

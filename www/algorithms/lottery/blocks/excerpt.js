@@ -11,10 +11,10 @@ import { minersOf } from '../miners.js';
 /** @import { Block } from '../chain.js' */
 
 /** The core computes no hashes above this height. */
-export const HEIGHT_MAX = LIMITS.hashed_height;
+export const HASHED_HEIGHT_MAX = LIMITS.hashed_height;
 /** How many consecutive heights are shown, and how many blocks of each. */
-const HEIGHTS = 3;
-const RIVALS = 2;
+const SHOWN_HEIGHTS = 3;
+const BLOCKS_PER_HEIGHT_MAX = 2;
 
 /**
  * The blocks around the selected one. Where a height has too many, the selected block's own chain
@@ -26,7 +26,7 @@ const RIVALS = 2;
  * @returns {{ mined: Block[], levels: Block[][], note: string }} all blocks so far, the shown
  *   blocks of each height, and the reason why blocks are missing, if there is one
  */
-export function excerptOf(run, now, around) {
+export function selectExcerpt(run, now, around) {
   const { blocks, countMinedUntil, nameOf, isAncestorOrSelf } = chainOf(run);
   const mined = blocks.slice(0, countMinedUntil(now));
   const selected = mined.find(({ position }) => nameOf(position) === around) ?? mined.at(-1);
@@ -42,12 +42,15 @@ export function excerptOf(run, now, around) {
       ({ position }) => isOffChain(position),
       ({ parent }) => isOffChain(parent),
     );
-    return sort(nearestFirst.slice(0, RIVALS), ({ position }) => nameOf(position));
+    return sort(nearestFirst.slice(0, BLOCKS_PER_HEIGHT_MAX), ({ position }) => nameOf(position));
   }
   const top = Number(max(mined, ({ height }) => height));
-  const last = Math.min(top, Math.max(selected.height + 1, HEIGHTS));
-  const heights = range(Math.max(1, last - HEIGHTS + 1), Math.min(last, HEIGHT_MAX) + 1);
-  const note = last > HEIGHT_MAX ? t('hashes-limit', { max: HEIGHT_MAX }) : '';
+  const last = Math.min(top, Math.max(selected.height + 1, SHOWN_HEIGHTS));
+  const heights = range(
+    Math.max(1, last - SHOWN_HEIGHTS + 1),
+    Math.min(last, HASHED_HEIGHT_MAX) + 1,
+  );
+  const note = last > HASHED_HEIGHT_MAX ? t('hashes-limit', { max: HASHED_HEIGHT_MAX }) : '';
   return { mined, levels: heights.map(levelAt), note };
 }
 
@@ -57,7 +60,7 @@ export function excerptOf(run, now, around) {
  * @param {number} now
  * @param {Block} block
  */
-export function labelsOf(run, now, { position, parent, height, miner, tick }) {
+export function blockLabels(run, now, { position, parent, height, miner, tick }) {
   const { nameOf } = chainOf(run);
   const isSecret = minersOf(run).isSecret(now, position);
   return {

@@ -5,7 +5,7 @@ import { addRoundedRect } from '../../../draw/figures.js';
 import { shortenToFit, TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { FIGURE_SIZE } from '../../../ui/picture.js';
-import { excerptOf, labelsOf, requestHashes, shortHash } from './excerpt.js';
+import { selectExcerpt, blockLabels, requestHashes, shortHash } from './excerpt.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { HashedBlock } from '../../../pkg/types.js' */
@@ -13,11 +13,11 @@ import { excerptOf, labelsOf, requestHashes, shortHash } from './excerpt.js';
 /** The size of a card, the gap between two cards and the height of a line of text, in px. */
 const CARD = { width: 224, height: 132 };
 const GAP = 36;
-const LINE = 20;
+const LINE_HEIGHT = 20;
 
 /**
  * @param {Pen} pen with its origin at the top left corner of the card
- * @param {ReturnType<typeof labelsOf>} labels
+ * @param {ReturnType<typeof blockLabels>} labels
  * @param {HashedBlock} hashed
  */
 function drawCard(pen, { title, origin, parent, isSecret }, { content, nonce, hash }) {
@@ -34,7 +34,7 @@ function drawCard(pen, { title, origin, parent, isSecret }, { content, nonce, ha
     pen.text(
       shortenToFit(line, CARD.width - 10, TEXT_MIN),
       8,
-      (i + 1) * LINE,
+      (i + 1) * LINE_HEIGHT,
       i ? 'note' : 'heading',
     ),
   );
@@ -42,12 +42,12 @@ function drawCard(pen, { title, origin, parent, isSecret }, { content, nonce, ha
 
 /** @type {import('../../../views/figures.js').Figure} */
 export async function blocksFigure({ run, now, options }, commands) {
-  const { levels, note } = excerptOf(run, now, options.around);
+  const { levels, note } = selectExcerpt(run, now, options.around);
   const cards = levels.flatMap((level, column) =>
     level.map((block, row) => ({
       ...block,
       x: 1 + column * (CARD.width + GAP),
-      y: 1 + row * (CARD.height + LINE),
+      y: 1 + row * (CARD.height + LINE_HEIGHT),
     })),
   );
   let answer;
@@ -60,14 +60,14 @@ export async function blocksFigure({ run, now, options }, commands) {
     size: FIGURE_SIZE,
     draw(pen) {
       cards.forEach((card, i) => {
-        pen.group(card, () => drawCard(pen, labelsOf(run, now, card), hashes[i]));
+        pen.group(card, () => drawCard(pen, blockLabels(run, now, card), hashes[i]));
         const parent = cards.find(({ position }) => position === card.parent);
         if (!parent) return;
         // The link runs from the parent's hash to the line of this card that repeats it.
-        pen.move(card.x - GAP, parent.y + 5.8 * LINE);
-        pen.line(card.x, card.y + 2.8 * LINE).paint('link-honest');
+        pen.move(card.x - GAP, parent.y + 5.8 * LINE_HEIGHT);
+        pen.line(card.x, card.y + 2.8 * LINE_HEIGHT).paint('link-honest');
       });
-      caption.forEach((line, i) => pen.text(line, 1, bottom + (i + 1.3) * LINE, 'note'));
+      caption.forEach((line, i) => pen.text(line, 1, bottom + (i + 1.3) * LINE_HEIGHT, 'note'));
     },
   };
 }

@@ -12,13 +12,13 @@ import { dropDown, options } from '../../../ui/fields.js';
 import { defineView, onValue } from '../../../ui/view.js';
 import { noRunNote } from '../../../views/placeholder.js';
 import { chainOf } from '../chain.js';
-import { BlockCopy, commandFor, NONCE_MAX } from './copy.js';
-import { excerptOf, HEIGHT_MAX, labelsOf, shortHash } from './excerpt.js';
+import { BlockCopy, commandFor, NONCE_MAX } from './editable-copy.js';
+import { selectExcerpt, HASHED_HEIGHT_MAX, blockLabels, shortHash } from './excerpt.js';
 
 /** @import { Store } from '../../../store/store.js' */
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Block } from '../chain.js' */
-/** @import { Flaw } from './copy.js' */
+/** @import { Flaw } from './editable-copy.js' */
 
 /** @typedef {{ store: Store, run: Run, copy: BlockCopy, flaws: Map<number, Flaw> }} Context */
 
@@ -62,26 +62,26 @@ function verification(store, { line, hash }) {
  * next to the card.
  * @param {Block[]} level the one or two blocks of a height
  * @param {number} lane the card's index in `level`
- * @param {Block[]} [before] the blocks of the previous height
+ * @param {Block[]} [previousLevel] the blocks of the previous height
  */
-function arrowOf(level, lane, before = []) {
-  const parentLane = before.findIndex(({ position }) => position === level[lane].parent);
+function arrowPosition(level, lane, previousLevel = []) {
+  const parentLane = previousLevel.findIndex(({ position }) => position === level[lane].parent);
   if (parentLane < 0) return 0;
-  if (level.length < before.length) return 25 + 50 * parentLane;
-  return before.length === 1 || parentLane === lane ? 50 : 0;
+  if (level.length < previousLevel.length) return 25 + 50 * parentLane;
+  return previousLevel.length === 1 || parentLane === lane ? 50 : 0;
 }
 
 /**
  * @param {Context} context
  * @param {Block} block
- * @param {number} arrow from `arrowOf`
+ * @param {number} arrow from `arrowPosition`
  */
 function card({ store, run, copy, flaws }, block, arrow) {
   const { position } = block;
   const draft = copy.get(position);
   if (!draft) return null;
   const { content, nonce, hashed, tries } = draft;
-  const { title, origin, parent, isSecret } = labelsOf(run, store.state().now, block);
+  const { title, origin, parent, isSecret } = blockLabels(run, store.state().now, block);
   const verdict = flaws.get(position) ?? 'valid';
   const name = chainOf(run).nameOf(block.parent);
   return html`<div class="block-card" role="group" aria-label=${title} data-validity=${verdict}
@@ -106,7 +106,7 @@ function card({ store, run, copy, flaws }, block, arrow) {
 function toolbar({ store, run, copy, flaws }, mined) {
   const { stage } = store.state();
   const names = mined
-    .filter(({ height }) => height <= HEIGHT_MAX)
+    .filter(({ height }) => height <= HASHED_HEIGHT_MAX)
     .map(({ position }) => chainOf(run).nameOf(position));
   const items = options(['', ...names], stage.around ?? '', (name) => name || t('hashes-newest'));
   /** @param {string} around */
@@ -146,14 +146,14 @@ function progress(copy, blocks) {
  */
 export function blocksView(store, run, copy) {
   const { now, stage, isOpening } = store.state();
-  const { mined, levels, note } = excerptOf(run, now, stage.around);
-  const context = { store, run, copy, flaws: copy.flawsOf(mined) };
+  const { mined, levels, note } = selectExcerpt(run, now, stage.around);
+  const context = { store, run, copy, flaws: copy.findFlaws(mined) };
   // While another run is opening, the worker may no longer have this one.
   if (!isOpening) copy.load(levels.flat());
   const cards = levels.map(
     (level, i) =>
       html`<div>${level.map((block, lane) =>
-        card(context, block, arrowOf(level, lane, levels[i - 1])),
+        card(context, block, arrowPosition(level, lane, levels[i - 1])),
       )}</div>`,
   );
   const isGrowing = mined.length < chainOf(run).blocks.length;
@@ -168,7 +168,7 @@ export function blocksView(store, run, copy) {
  * @param {Run | null} run
  * @param {number} now
  */
-const changesUntil = (run, now) =>
+const countChangesUntil = (run, now) =>
   run &&
   chainOf(run).countMinedUntil(now) +
     chainOf(run).blocks.filter(({ secretUntil }) => (secretUntil ?? Infinity) <= now).length;
@@ -188,7 +188,7 @@ export const mount = defineView(({ store, update, signal }, { commands }) => {
   const copyOf = memoize(() => new BlockCopy(commands, announce), copies);
   changes.addEventListener('change', update, { signal });
   return {
-    reads: ['stage', 'isOpening', store.run, ({ now }) => changesUntil(store.run(), now)],
+    reads: ['stage', 'isOpening', store.run, ({ now }) => countChangesUntil(store.run(), now)],
     render: (_, run) => (run ? blocksView(store, run, copyOf(run.report.digest)) : noRunNote()),
   };
 });

@@ -9,7 +9,7 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { sentValue } from '../../../trace/votes.js';
 import { drawDots } from '../../../views/stage/messages.js';
 import { chainOf, GENESIS } from '../chain.js';
-import { chipBox, drawChip, stylesOf } from './blocks.js';
+import { chipBox, drawChip, blockStyles } from './blocks.js';
 import { placeTree } from './layout.js';
 
 /** @import { Trace } from '../../../trace/decode.js' */
@@ -17,44 +17,45 @@ import { placeTree } from './layout.js';
 /** @import { LotteryFrame } from './layout.js' */
 
 /** The height of a travelling block, and the length of its arrow, in px. */
-const CHIP = 22;
-const ARROW = 23;
+const CHIP_HEIGHT = 22;
+const ARROW_LENGTH = 23;
 /** Half the side of a travelling block that is drawn without its name, in px. */
-const SPECK = 4.5;
+const UNLABELLED_HALF_SIDE = 4.5;
 
 /**
  * Returns the block that a message carries, as its index in the order of mining.
  * @param {Scene} scene
  * @param {number} id
  */
-const blockIn = (scene, id) => chainOf(scene).positionOf(scene.trace.messages.about[id]) ?? GENESIS;
+const carriedBlock = (scene, id) =>
+  chainOf(scene).positionOf(scene.trace.messages.about[id]) ?? GENESIS;
 
 /**
  * The messages that are the first to bring a block to a miner, or would be if they were not lost.
  */
-const newsOf = memoizeWeak((/** @type {Trace} */ trace) => {
+const firstDeliveries = memoizeWeak((/** @type {Trace} */ trace) => {
   const { from, to, about, arrived } = trace.messages;
   const { n } = trace.header;
   const ids = [...from.keys()].filter((id) => kindOf(trace, id) === 'block');
-  const known = new Set();
-  const news = new Set();
+  const knownBlocks = new Set();
+  const firstIds = new Set();
   for (const id of ids.sort((a, b) => arrived[a] - arrived[b])) {
-    known.add(about[id] * n + from[id]);
-    if (!known.has(about[id] * n + to[id])) news.add(id);
+    knownBlocks.add(about[id] * n + from[id]);
+    if (!knownBlocks.has(about[id] * n + to[id])) firstIds.add(id);
     if (['delivered', 'cut'].includes(recordedOutcome(trace, id)))
-      known.add(about[id] * n + to[id]);
+      knownBlocks.add(about[id] * n + to[id]);
   }
-  return news;
+  return firstIds;
 });
 
 /** @type {Pick<Renderer<LotteryFrame['layout']>, 'contentOf' | 'messageBox' | 'drawDots' | 'drawMessage'>} */
 export const blocksInTransit = {
   contentOf: ({ trace }, id) => ({
-    content: newsOf(trace).has(id) ? 'block' : 'other',
+    content: firstDeliveries(trace).has(id) ? 'block' : 'other',
     value: sentValue(trace, id) ?? 'u',
   }),
   messageBox: (scene, _, message) =>
-    chipBox(message, chainOf(scene).nameOf(blockIn(scene, message.id)), CHIP),
+    chipBox(message, chainOf(scene).nameOf(carriedBlock(scene, message.id)), CHIP_HEIGHT),
   drawDots(pen, frame) {
     drawDots(pen, {
       ...frame,
@@ -62,14 +63,21 @@ export const blocksInTransit = {
     });
     for (const { id, x, y, box, content } of frame.messages) {
       if (box || content === 'other') continue;
-      const { plate } = stylesOf(placeTree(frame), blockIn(frame, id));
-      pen.rect(x - SPECK, y - SPECK, 2 * SPECK, 2 * SPECK).paint(plate);
+      const { plate } = blockStyles(placeTree(frame), carriedBlock(frame, id));
+      pen
+        .rect(
+          x - UNLABELLED_HALF_SIDE,
+          y - UNLABELLED_HALF_SIDE,
+          2 * UNLABELLED_HALF_SIDE,
+          2 * UNLABELLED_HALF_SIDE,
+        )
+        .paint(plate);
     }
   },
   drawMessage(pen, frame, { id, x, y, angle, isHighlighted }, box) {
-    const to = pointAround({ x, y }, angle, ARROW);
-    if (isHighlighted) pen.ellipse(x, y, ARROW).paint('halo');
+    const to = pointAround({ x, y }, angle, ARROW_LENGTH);
+    if (isHighlighted) pen.ellipse(x, y, ARROW_LENGTH).paint('halo');
     drawArrow(pen, { from: { x, y }, to }, 'route-strong');
-    drawChip(pen, placeTree(frame), blockIn(frame, id), box);
+    drawChip(pen, placeTree(frame), carriedBlock(frame, id), box);
   },
 };

@@ -11,11 +11,11 @@ import { nodePhrase } from '../../../ui/names.js';
 import { GENESIS } from '../chain.js';
 import { versionLetter } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
-import { shop } from './figures.js';
+import { drawShop } from './figures.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Block } from '../chain.js' */
-/** @import { Placed } from './layout.js' */
+/** @import { PlacedTree } from './layout.js' */
 
 /**
  * The letters of the values whose colours are borrowed to tell miners and branches apart. A and B
@@ -23,14 +23,14 @@ import { shop } from './figures.js';
  */
 const HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
 /** The least height in px at which a block has a second line below its name. */
-const TWO_LINES_FROM = 30;
+const TWO_LINES_HEIGHT_MIN = 30;
 /** The distance between the symbols of two payments in a block, in px. */
-const SIGN = 11;
+const SYMBOL_SPACING = 11;
 
 /**
  * Returns the letter of the value whose colour is used to draw a miner. If there is an attacker,
  * all honest miners share one colour.
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {number} miner
  */
 export const minerHue = ({ scene }, miner) =>
@@ -39,12 +39,12 @@ export const minerHue = ({ scene }, miner) =>
 /**
  * The styles of a block. It has its miner's colour, or its branch's colour when miners are drawn as
  * dots.
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {number} position
  * @returns {{ plate: string, ink: string }} the styles of the block and of its texts
  */
-export function stylesOf(tree, position) {
-  const kind = kindOf(tree, position);
+export function blockStyles(tree, position) {
+  const kind = classifyBlock(tree, position);
   if (kind !== 'honest') return { plate: `block-${kind}`, ink: `title-${kind}` };
   if (position === GENESIS) return { plate: 'plate.u', ink: 'cell-text' };
   const branchHue = HUES.at(tree.lanes.of(position) % HUES.length);
@@ -67,12 +67,12 @@ export const chipBox = (at, name, height) =>
 /**
  * Draws a block as a chip with its name.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {number} position
  * @param {Box} box
  */
 export function drawChip(pen, tree, position, box) {
-  const { plate, ink } = stylesOf(tree, position);
+  const { plate, ink } = blockStyles(tree, position);
   addRoundedRect(pen, box, 4).paint(plate);
   const { x, y } = centerOf(box);
   pen.text(tree.chain.nameOf(position), x, y + 4.5, ink);
@@ -80,12 +80,12 @@ export function drawChip(pen, tree, position, box) {
 
 /**
  * Classifies a block, which determines how the block tree draws it.
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {number} position
  * @returns {string} `honest`, `stale`, `secret` or `attacker`, which is the suffix of the block's
  *   style names
  */
-function kindOf({ chain, isStale, isSecret }, position) {
+function classifyBlock({ chain, isStale, isSecret }, position) {
   if (position === GENESIS) return 'honest';
   if (isStale(position)) return 'stale';
   if (isSecret(position)) return 'secret';
@@ -98,7 +98,7 @@ function kindOf({ chain, isStale, isSecret }, position) {
  * @param {Point} to
  * @param {number} half half the width of a block
  */
-function connect(pen, from, to, half) {
+function traceLink(pen, from, to, half) {
   const start = from.x + half;
   const end = to.x - half;
   const middle = (start + end) / 2;
@@ -109,7 +109,7 @@ function connect(pen, from, to, half) {
  * Draws the block tree. Each block is linked to its nearest visible ancestor, and a number counts
  * any hidden blocks between them.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @returns {Box[]} the bounding boxes of the links and of their numbers
  */
 export function drawTree(pen, tree) {
@@ -122,14 +122,16 @@ export function drawTree(pen, tree) {
     const [earlier, from] = latestFirst.find(
       ([other]) => other !== position && chain.isAncestorOrSelf(other, position),
     ) ?? [null, { x: at.x - 1.5 * grid.pitch, y: at.y }];
-    const hidden = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS) - 1;
-    const isGap = hidden > 0 || earlier === null;
-    connect(pen, from, at, half).paint(isGap ? 'block-gap' : `link-${kindOf(tree, position)}`);
+    const skippedBlocks = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS) - 1;
+    const isGap = skippedBlocks > 0 || earlier === null;
+    traceLink(pen, from, at, half).paint(
+      isGap ? 'block-gap' : `link-${classifyBlock(tree, position)}`,
+    );
     const middle = pointBetween(from, at, 0.5);
     boxes.push(boxAround(middle, middle.x - from.x - half, Math.abs(middle.y - from.y)));
-    if (hidden === 0 || earlier === null) continue;
+    if (skippedBlocks === 0 || earlier === null) continue;
     const x = at.x - 0.75 * grid.pitch;
-    const more = t('blocks-more', { count: hidden });
+    const more = t('blocks-more', { count: skippedBlocks });
     pen.text(more, x, at.y - 6, 'count');
     boxes.push(boxAround({ x, y: at.y - 11 }, textWidth(more, TEXT_MIN) / 2, 5));
   }
@@ -150,20 +152,23 @@ export function drawTree(pen, tree) {
 
 /**
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {number} position
  * @param {Point} at
  */
 function drawBlock(pen, tree, position, at) {
   const { chain } = tree;
   const { width, height } = tree.grid.block;
-  const kind = kindOf(tree, position);
+  const kind = classifyBlock(tree, position);
   /** @type {Block | undefined} undefined for the genesis block */
   const block = chain.blocks[position];
-  const { plate, ink } = stylesOf(tree, position);
+  const { plate, ink } = blockStyles(tree, position);
   const name = chain.nameOf(position);
-  const subtitle = subtitlesOf(tree, block).find((text) => textWidth(text, TEXT_MIN) <= width);
-  const hasSecondLine = height >= TWO_LINES_FROM && Boolean(subtitle || block?.payments.length);
+  const subtitle = subtitleCandidates(tree, block).find(
+    (text) => textWidth(text, TEXT_MIN) <= width,
+  );
+  const hasSecondLine =
+    height >= TWO_LINES_HEIGHT_MIN && Boolean(subtitle || block?.payments.length);
   const size = clamp(Math.min(0.38 * height, (1.3 * width) / name.length), TEXT_MIN, 30);
   pen.group({ ...at, data: block ? { block: block.id, kind } : {} }, () => {
     addRoundedRect(pen, boxAround(ORIGIN, width / 2, height / 2), Math.min(6, height / 3)).paint(
@@ -179,14 +184,14 @@ function drawBlock(pen, tree, position, at) {
 }
 
 /**
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {Block} [block]
  * @returns {string[]} the candidate texts for a block's second line, from long to short
  */
-function subtitlesOf({ scene, grid }, block) {
+function subtitleCandidates({ scene, grid }, block) {
   if (!block) return [t('blocks-genesis')];
-  const given = scene.names[block.miner];
-  if (given) return [shortenToFit(given, grid.block.width, TEXT_MIN)];
+  const customName = scene.names[block.miner];
+  if (customName) return [shortenToFit(customName, grid.block.width, TEXT_MIN)];
   return [
     nodePhrase(scene.trace.header, block.miner),
     t('blocks-by', { name: String(block.miner) }),
@@ -204,17 +209,19 @@ export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === '
  * Draws the payments in a block. In a double spend it shows the payee; otherwise a symbol for each
  * payment's version.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {Block} block
  * @param {Box} box
  */
 function drawPayments(pen, { purchase, scene }, { payments }, box) {
   const middle = centerOf(box).y;
-  const watched = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
+  const followedPayment = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
   addRoundedRect(pen, box, 4).paint('surface');
-  if (watched && isDoubleSpend(scene) && payments.length === 1) {
+  if (followedPayment && isDoubleSpend(scene) && payments.length === 1) {
     const scale = Math.min(box.width, box.height) / 26;
-    return pen.group({ y: middle, scale }, () => drawPayee(pen, watched.value === VERSION.a));
+    return pen.group({ y: middle, scale }, () =>
+      drawPayee(pen, followedPayment.value === VERSION.a),
+    );
   }
   if (payments.length === 1) {
     const value = versionLetter(payments[0].value) ?? 'u';
@@ -223,17 +230,26 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
     const text = textWidth(long, TEXT_MIN, 700) <= box.width ? long : letter;
     return pen.text(text, 0, middle + 4, `value-text.${value}`);
   }
-  const fits = Math.max(1, Math.floor(box.width / SIGN));
-  const shown = payments.slice(0, payments.length > fits ? Math.max(0, fits - 2) : fits);
-  const left = payments.length - shown.length;
-  const x = (-SIGN * (left > 0 ? fits - 1 : shown.length - 1)) / 2;
+  const capacity = Math.max(1, Math.floor(box.width / SYMBOL_SPACING));
+  const shown = payments.slice(
+    0,
+    payments.length > capacity ? Math.max(0, capacity - 2) : capacity,
+  );
+  const hiddenCount = payments.length - shown.length;
+  const x = (-SYMBOL_SPACING * (hiddenCount > 0 ? capacity - 1 : shown.length - 1)) / 2;
   shown.forEach(({ payment, value }, i) => {
     const letter = versionLetter(value) ?? 'u';
-    if (payment === watched?.payment) pen.ellipse(x + SIGN * i, middle, 7).paint('confirmation');
-    drawShape(pen, letter, x + SIGN * i, middle, 4);
+    if (payment === followedPayment?.payment)
+      pen.ellipse(x + SYMBOL_SPACING * i, middle, 7).paint('confirmation');
+    drawShape(pen, letter, x + SYMBOL_SPACING * i, middle, 4);
   });
-  if (left > 0)
-    pen.text(t('blocks-more', { count: left }), x + SIGN * shown.length - 4, middle + 4, 'note');
+  if (hiddenCount > 0)
+    pen.text(
+      t('blocks-more', { count: hiddenCount }),
+      x + SYMBOL_SPACING * shown.length - 4,
+      middle + 4,
+      'note',
+    );
 }
 
 /**
@@ -242,6 +258,6 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
  * @param {boolean} isMerchant
  */
 export function drawPayee(pen, isMerchant) {
-  if (isMerchant) pen.group({ y: 10, scale: 0.42 }, shop);
+  if (isMerchant) pen.group({ y: 10, scale: 0.42 }, drawShop);
   else drawMask(pen);
 }

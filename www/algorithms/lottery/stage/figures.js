@@ -19,7 +19,7 @@ export const DIE_SIDE = 20;
  * @param {number | 'win'} face any non-negative integer selects one of the six faces; `win` draws a
  *   star
  */
-export function die(pen, face) {
+export function drawDie(pen, face) {
   addRoundedRect(pen, boxAround(ORIGIN, DIE_SIDE / 2), 4).paint(
     face === 'win' ? 'die-won' : 'scroll',
   );
@@ -33,7 +33,7 @@ export function die(pen, face) {
  * The merchant's shop.
  * @param {Pen} pen
  */
-export function shop(pen) {
+export function drawShop(pen) {
   pen.rect(-21, -30, 42, 30).paint('mark');
   pen.rect(-15, -19, 13, 10).paint('wall');
   pen.rect(5, -19, 10, 19).paint('gate');

@@ -9,36 +9,36 @@ import { baseSpeed } from '../../../trace/playback-speed.js';
 import { arrangeAsSquares } from '../../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
 import { ledgerOf } from '../ledger.js';
-import { fold, lanesOf, steadyTick, treeOf } from './tree.js';
+import { selectVisibleBlocks, assignLanes, steadyTick, buildTree } from './tree.js';
 
 /** @import { Point, Size } from '../../../draw/pen.js' */
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
 /** @import { Tree } from './tree.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} LotteryFrame */
-/** @typedef {ReturnType<typeof placeTree>} Placed */
+/** @typedef {ReturnType<typeof placeTree>} PlacedTree */
 /**
  * The arrangement of the miners. `panel` is the space below each miner of a row: three lines for
  * its name, dice and block.
  * @typedef {{ form: 'row' | 'dots', nodes: Point[], r: number,
- *   panel: { width: number, line: number } }} Miners
+ *   panel: { width: number, line: number } }} MinerLayout
  */
 
 /** With more miners than this, they are drawn as dots. */
-const MINERS_MAX = 8;
+const ROW_MINERS_MAX = 8;
 /** With more dots than this, they are arranged in a grid and their messages are not drawn. */
 const RING_DOTS_MAX = 40;
 /** From this width of the stage on, in px, the tree has more columns and longer labels. */
-const WIDE_FROM = 540;
+const WIDE_WIDTH_MIN = 540;
 /** The least height of the miners' strip, in px. */
 const STRIP_MIN = 104;
 /** The fraction of the stage's height that the miners get: normally, and with a merchant. */
-const SHARE = { usual: 0.38, merchant: 0.3 };
+const MINERS_HEIGHT_SHARE = { usual: 0.38, merchant: 0.3 };
 /**
  * Sizes in px: the height of a label line, and the long and short widths of a label after
  * a chain tip.
  */
-const NOTE = { line: 17, long: 110, short: 24 };
+const LABEL_SIZE = { line: 17, long: 110, short: 24 };
 const FIGURES_MAX = 60;
 /** How long the columns take to slide after a new block, in real milliseconds at speed 1x. */
 const SLIDE_MS = 300;
@@ -46,9 +46,9 @@ const SLIDE_MS = 300;
 /**
  * @param {number} count
  * @param {Size} area
- * @returns {Miners}
+ * @returns {MinerLayout}
  */
-function inRow(count, { width, height }) {
+function layOutMinerRow(count, { width, height }) {
   const pitch = (width - 12) / count;
   const line = clamp(height / 8, 17, 28);
   const r = Math.min(0.36 * pitch, clamp(height / 9, 12, 30));
@@ -60,9 +60,9 @@ function inRow(count, { width, height }) {
 /**
  * @param {number} count
  * @param {Size} area
- * @returns {Miners}
+ * @returns {MinerLayout}
  */
-function asDots(count, { width, height }) {
+function layOutMinerDots(count, { width, height }) {
   const common = { form: /** @type {const} */ ('dots'), panel: { width: 0, line: 0 } };
   if (count > RING_DOTS_MAX) {
     const { nodes, r } = arrangeAsSquares(count, {
@@ -89,7 +89,7 @@ function asDots(count, { width, height }) {
  * The route between two miners of a row is an arc above it. A longer arc is higher.
  * @param {Point} one
  * @param {Point} other
- * @param {Miners} miners
+ * @param {MinerLayout} miners
  */
 function arcRoute(one, other, { nodes, r }) {
   const y = one.y - r;
@@ -110,9 +110,13 @@ function arcRoute(one, other, { nodes, r }) {
 export function layOut(scene, size) {
   const { header } = scene.trace;
   const count = nonClientCount(header);
-  const wanted = size.height * (header.clients > 0 ? SHARE.merchant : SHARE.usual);
-  const height = Math.max(wanted, STRIP_MIN);
-  const miners = (count > MINERS_MAX ? asDots : inRow)(count, { ...size, height });
+  const preferredHeight =
+    size.height * (header.clients > 0 ? MINERS_HEIGHT_SHARE.merchant : MINERS_HEIGHT_SHARE.usual);
+  const height = Math.max(preferredHeight, STRIP_MIN);
+  const miners = (count > ROW_MINERS_MAX ? layOutMinerDots : layOutMinerRow)(count, {
+    ...size,
+    height,
+  });
   const { form, r } = miners;
   const top = size.height - height;
   // The client is not drawn. Its payments come in from beyond the right edge.
@@ -125,7 +129,7 @@ export function layOut(scene, size) {
     ...miners,
     size,
     nodes,
-    grid: gridOf(scene, { ...size, height: top }),
+    grid: layOutGrid(scene, { ...size, height: top }),
     outline: { rx: r, ry: r },
     route: cacheRoutes(nodes, (from, to) =>
       form === 'row' && from.y === to.y
@@ -144,30 +148,30 @@ export function layOut(scene, size) {
  * @param {Size} size the part of the stage above the miners
  * @param {number} columnsMax blocks shrink until a wide tree has this many columns
  */
-export function gridOf(scene, size, columnsMax = 8.5) {
+export function layOutGrid(scene, size, columnsMax = 8.5) {
   const { width, height } = size;
-  const { publicLanes, secret, byHeight } = lanesOf(scene.run);
-  const isWide = width >= WIDE_FROM;
+  const { publicLanes, secret, byHeight } = assignLanes(scene.run);
+  const isWide = width >= WIDE_WIDTH_MIN;
   const margin = isWide ? 20 : 10;
-  const length = width - 2 * margin - (isWide ? NOTE.long : NOTE.short);
+  const length = width - 2 * margin - (isWide ? LABEL_SIZE.long : LABEL_SIZE.short);
   // The distance between columns. A short chain gets larger blocks.
   const pitch = clamp(length / Math.min(byHeight.size + 1, isWide ? columnsMax : 6.5), 45, 130);
   const side = 0.78 * pitch;
   /** The height of the merchant's row. */
   const merchant = ledgerOf(scene) ? clamp(0.17 * height, 28, isWide ? 60 : 36) : 8;
-  const free = Math.max(20, height - merchant - (secret > 0 ? NOTE.line : 0));
+  const freeHeight = Math.max(20, height - merchant - (secret > 0 ? LABEL_SIZE.line : 0));
   const lanes = publicLanes + secret;
-  const row = Math.min(free / lanes, side + 4 * NOTE.line);
-  const top = merchant + (free - lanes * row) / 2;
+  const row = Math.min(freeHeight / lanes, side + 4 * LABEL_SIZE.line);
+  const top = merchant + (freeHeight - lanes * row) / 2;
   /** The room between two lanes, for labels. */
-  const between = Math.min(0.36 * row, 2 * NOTE.line);
+  const laneGap = Math.min(0.36 * row, 2 * LABEL_SIZE.line);
   /**
    * The y coordinate of a lane, the row in which one branch is drawn. If there are secret branches,
    * the public lanes are in reverse order, so that the main chain is next to the secret ones.
    * @param {number} lane
    */
   const y = (lane) => top + row * (0.5 + (secret > 0 ? publicLanes - 1 - lane : lane));
-  const block = { width: side, height: Math.min(row - between, Math.max(side, 64)) };
+  const block = { width: side, height: Math.min(row - laneGap, Math.max(side, 64)) };
   return { size, merchant, margin, pitch, block, y, capacity: Math.max(2, (length + 1) / pitch) };
 }
 
@@ -180,16 +184,16 @@ export function gridOf(scene, size, columnsMax = 8.5) {
  * @param {number} now
  */
 function foldAndSlide(scene, tree, capacity, now) {
-  const folded = fold(tree, capacity);
+  const folded = selectVisibleBlocks(tree, capacity);
   const { columns } = folded;
   const since = tree.mined.at(-1)?.tick ?? 0;
-  const left = 1 - (now - since) / (SLIDE_MS * baseSpeed(scene.trace));
-  if (scene.isPaused || left <= 0 || since === 0) return folded;
-  const before = fold(treeOf({ ...scene, now: since - 1 }), capacity).columns;
+  const slideLeft = 1 - (now - since) / (SLIDE_MS * baseSpeed(scene.trace));
+  if (scene.isPaused || slideLeft <= 0 || since === 0) return folded;
+  const before = selectVisibleBlocks(buildTree({ ...scene, now: since - 1 }), capacity).columns;
   let shift = 0;
   for (const [height, column] of columns) {
     shift = (before.get(height) ?? column + shift) - column;
-    columns.set(height, column + shift * left * left);
+    columns.set(height, column + shift * slideLeft * slideLeft);
   }
   return folded;
 }
@@ -197,7 +201,7 @@ function foldAndSlide(scene, tree, capacity, now) {
 /** The block tree of a frame, with the position of every visible block; cached per frame. */
 export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
   const scene = { ...frame, now: steadyTick(frame) };
-  const tree = treeOf(scene);
+  const tree = buildTree(scene);
   const { grid } = frame.layout;
   const { shown, columns } = foldAndSlide(scene, tree, grid.capacity, frame.now);
   const { block, pitch } = grid;

@@ -13,23 +13,23 @@ import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
 import { highlightStyle, isByzantine, nodeOpacity } from '../../../views/stage/scene.js';
 import { minersOf } from '../miners.js';
 import { ledgerOf } from '../ledger.js';
-import { chipBox, drawChip, drawPayee, minerHue, stylesOf } from './blocks.js';
-import { die, DIE_SIDE } from './figures.js';
+import { chipBox, drawChip, drawPayee, minerHue, blockStyles } from './blocks.js';
+import { drawDie, DIE_SIDE } from './figures.js';
 import { chainOf } from '../chain.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
-/** @import { LotteryFrame, Placed } from './layout.js' */
+/** @import { LotteryFrame, PlacedTree } from './layout.js' */
 
 /** The approximate total number of dice, shared among the miners by mining power. */
-const DICE = 10;
+const DICE_COUNT = 10;
 /** How long a throw of the dice lasts, in real milliseconds at speed 1x. */
 const THROW_MS = 300;
 
 /**
  * Draws all miners, with their panels unless they are dots. The newest winner has a star.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  */
 export function drawMiners(pen, tree) {
   const { scene, winner } = tree;
@@ -41,7 +41,7 @@ export function drawMiners(pen, tree) {
         if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
         drawDisc(pen, tree, node);
         if (form === 'dots' && node === winner)
-          pen.group({ x: r, y: -r / 2, scale: 0.7 }, () => die(pen, 'win'));
+          pen.group({ x: r, y: -r / 2, scale: 0.7 }, () => drawDie(pen, 'win'));
       });
       if (form !== 'dots') drawPanel(pen, tree, node, node === winner);
     });
@@ -52,7 +52,7 @@ export function drawMiners(pen, tree) {
  * Draws a miner's disc. When there are so many miners that they are drawn as dots, the disc has the
  * colour of the block that the miner is extending.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {number} node
  */
 function drawDisc(pen, tree, node) {
@@ -61,19 +61,19 @@ function drawDisc(pen, tree, node) {
   const isAttacker = isByzantine(scene, node);
   const { plate, ink } =
     form === 'dots'
-      ? stylesOf(tree, minersOf(scene.run).tip(scene.now, node))
+      ? blockStyles(tree, minersOf(scene.run).tip(scene.now, node))
       : minerStyles(tree, node);
   pen.ellipse(0, 0, r).paint(plate);
   if (isAttacker && form === 'dots') pen.group({ scale: r / 21 }, drawMask);
   else if (r >= LABEL_RADIUS_MIN)
     drawCenteredText(pen, String(node), ORIGIN, ink, Math.max(TEXT_MIN, 0.85 * r));
-  const isMerchant = ledgerOf(scene)?.shop === node;
+  const isMerchant = ledgerOf(scene)?.merchant === node;
   if (isMerchant || (isAttacker && form === 'row'))
     pen.group({ x: 0.8 * r, y: 0.7 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));
 }
 
 /**
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {number} node
  */
 function minerStyles(tree, node) {
@@ -94,7 +94,7 @@ export function panelBox({ nodes, r, panel: { width, line } }, node) {
 
 /**
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {number} node
  * @param {boolean} hasWon
  */
@@ -109,7 +109,7 @@ function drawPanel(pen, tree, node, hasWon) {
    * @param {number} row
    * @param {number} width
    */
-  const startOf = (row, width) => ({
+  const lineStart = (row, width) => ({
     x: panel.x + (panel.width - width) / 2,
     y: panel.y + line * (row + 0.5),
   });
@@ -117,24 +117,24 @@ function drawPanel(pen, tree, node, hasWon) {
   const size = Math.max(TEXT_MIN, Math.min(0.55 * line, panel.width / 10));
   const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
   const name = scene.names[node] || capitalize(nodePhrase(scene.trace.header, node));
-  const full = `${name} · ${percent}`;
+  const longTitle = `${name} · ${percent}`;
   // Where only one part fits, the disc shows the id in any case, and the dice show the power.
-  const short = scene.names[node] ? shortenToFit(name, panel.width, size, 700) : percent;
-  const title = textWidth(full, size, 700) <= panel.width ? full : short;
-  drawCenteredText(pen, title, startOf(0, 0), minerStyles(tree, node).ink, size);
+  const shortTitle = scene.names[node] ? shortenToFit(name, panel.width, size, 700) : percent;
+  const title = textWidth(longTitle, size, 700) <= panel.width ? longTitle : shortTitle;
+  drawCenteredText(pen, title, lineStart(0, 0), minerStyles(tree, node).ink, size);
   if (!isMining(now, node)) return;
 
-  const count = Math.max(1, Math.round(DICE * share(now, node)));
+  const count = Math.max(1, Math.round(DICE_COUNT * share(now, node)));
   const pitch = Math.min(line, panel.width / count);
-  pen.group({ ...startOf(1, count * pitch), data: { dice: count } }, () =>
+  pen.group({ ...lineStart(1, count * pitch), data: { dice: count } }, () =>
     drawDice(pen, scene, node, { count, pitch, hasWon }),
   );
 
   const block = tip(now, node);
   const chip = chipBox(ORIGIN, chain.nameOf(block), line - 2);
-  const words = textWidth(t('blocks-builds'), TEXT_MIN) + 2;
-  const indent = words + chip.width <= panel.width ? words : 0;
-  pen.group({ ...startOf(2, indent + chip.width), data: { builds: chain.nameOf(block) } }, () => {
+  const labelWidth = textWidth(t('blocks-builds'), TEXT_MIN) + 2;
+  const indent = labelWidth + chip.width <= panel.width ? labelWidth : 0;
+  pen.group({ ...lineStart(2, indent + chip.width), data: { builds: chain.nameOf(block) } }, () => {
     if (indent > 0) pen.text(t('blocks-builds'), 0, 4.5, 'note');
     drawChip(pen, tree, block, { ...chip, x: indent });
   });
@@ -150,10 +150,10 @@ function drawDice(pen, { trace, now }, node, { count, pitch, hasWon }) {
   const throws = Math.floor(now / (THROW_MS * baseSpeed(trace)));
   for (let i = 0; i < count; i++) {
     // The digits of a square root look random, and are the same in every browser.
-    const face = Math.floor(1e6 * Math.sqrt(0.5 + i + DICE * (node + DICE * throws)));
+    const face = Math.floor(1e6 * Math.sqrt(0.5 + i + DICE_COUNT * (node + DICE_COUNT * throws)));
     const isWin = hasWon && i === count - 1;
     const scale = ((isWin ? 0.9 : 0.82) * pitch) / DIE_SIDE;
-    pen.group({ x: pitch * (i + 0.5), scale }, () => die(pen, isWin ? 'win' : face));
+    pen.group({ x: pitch * (i + 0.5), scale }, () => drawDie(pen, isWin ? 'win' : face));
   }
 }
 

@@ -13,10 +13,10 @@ import { VERSION } from '../../gossip/payments.js';
 import { drawUndelivered } from '../../gossip/stage/links.js';
 import { drawPayee, drawTree, isDoubleSpend } from './blocks.js';
 import { blocksInTransit } from './blocks-in-transit.js';
-import { die } from './figures.js';
+import { drawDie } from './figures.js';
 import { layOut, placeTree } from './layout.js';
 import { drawMiners, panelBox } from './miners.js';
-import { drawConfirmation, drawNotes } from './notes.js';
+import { drawConfirmation, drawTreeLabels } from './tree-labels.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Renderer } from '../../../views/stage/scene.js' */
@@ -26,7 +26,7 @@ import { drawConfirmation, drawNotes } from './notes.js';
 const LINKS_MAX = 70;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
-export const lottery = {
+export const lotteryRenderer = {
   layOut,
   obstacles: ({ layout, run }) =>
     minersOf(run).ids.flatMap((id) => [
@@ -37,7 +37,7 @@ export const lottery = {
   ...blocksInTransit,
   drawBackground(pen, frame) {
     const links = drawTree(pen, placeTree(frame));
-    if (frame.hasAnswers) drawNotes(pen, placeTree(frame), links);
+    if (frame.hasAnswers) drawTreeLabels(pen, placeTree(frame), links);
   },
   drawLinks,
   drawNodes: (pen, frame) => drawMiners(pen, placeTree(frame)),
@@ -87,7 +87,7 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
  */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
-  const { chain, mined, teams, winner, purchase, isSecret, isStale } = placeTree(frame);
+  const { chain, mined, tipGroups, winner, purchase, isSecret, isStale } = placeTree(frame);
   const { isMining } = minersOf(frame.run);
   // Nobody builds on the blocks of a chosen winner without power, so they may look stale at once.
   const hasSecret = chain.blocks.some(
@@ -115,9 +115,9 @@ function legend(frame) {
   const entries = [
     form === 'dots'
       ? symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g'))
-      : form && teams.length > 0 && symbol('dice', (pen) => die(pen, 2), true),
+      : form && tipGroups.length > 0 && symbol('dice', (pen) => drawDie(pen, 2), true),
     hasSecret && symbol('secret', block('block-secret')),
-    hasStar && symbol('win', (pen) => die(pen, 'win')),
+    hasStar && symbol('win', (pen) => drawDie(pen, 'win')),
     isPaid(VERSION.b) && symbol('attacker', (pen) => drawPayee(pen, false)),
     isPaid(VERSION.a) && symbol('merchant', (pen) => drawPayee(pen, true)),
     frame.hasAnswers &&

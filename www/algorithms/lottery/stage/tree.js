@@ -10,7 +10,7 @@ import { ledgerOf } from '../ledger.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
-import { chosenIn } from '../../gossip/queries.js';
+import { selectedPayment } from '../../gossip/queries.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 
 /** @import { Chain } from '../chain.js' */
@@ -18,13 +18,13 @@ import { baseSpeed } from '../../../trace/playback-speed.js';
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
 
-/** @typedef {{tip: number, share: number}} Team the miners that extend the same block */
+/** @typedef {{tip: number, share: number}} TipGroup the miners that extend the same block */
 /**
  * The merchant's payment that the tree highlights. `block` contains its version A, and `end` is the
  * tip of the branch that confirms it.
  * @typedef {{entry: Entry, block: number | null, end: number}} Purchase
  */
-/** @typedef {ReturnType<typeof treeOf>} Tree */
+/** @typedef {ReturnType<typeof buildTree>} Tree */
 
 /**
  * During playback, a state of the block tree that would be visible for less than this many real
@@ -35,20 +35,20 @@ const FLICKER_MS = 50;
  * When the block tree is too long to show in full, it keeps showing the discarded tip of the latest
  * reorganisation that dropped at least this many blocks.
  */
-const DEEP = 4;
+const DEEP_REORGANISATION_MIN = 4;
 
 /**
  * Assigns each block to a horizontal lane. Public lanes are numbered 0, 1, 2, and secret lanes -1,
  * -2. A block stays in its parent's lane if that is free. Later blocks never change its lane.
  */
-export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
+export const assignLanes = memoizeLast((/** @type {Run} */ run) => {
   const { blocks } = chainOf(run);
   /** @type {number[]} */
   const lanes = [];
   const byHeight = groupBy(blocks, ({ height }) => height);
   for (const { position, parent, height, secretUntil } of blocks) {
-    const taken = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
-    lanes[position] = freeLane(lanes[parent] ?? 0, secretUntil !== null, taken);
+    const usedLanes = (byHeight.get(height) ?? []).map((other) => lanes[other.position]);
+    lanes[position] = freeLane(lanes[parent] ?? 0, secretUntil !== null, usedLanes);
   }
   const [lowest = 0, highest = 0] = extent([0, ...lanes]);
   return {
@@ -60,19 +60,19 @@ export const lanesOf = memoizeLast((/** @type {Run} */ run) => {
 });
 
 /**
- * @param {number} wanted
+ * @param {number} preferredLane
  * @param {boolean} secret
- * @param {number[]} taken
+ * @param {number[]} usedLanes
  */
-function freeLane(wanted, secret, taken) {
-  if (wanted < 0 === secret && !taken.includes(wanted)) return wanted;
+function freeLane(preferredLane, secret, usedLanes) {
+  if (preferredLane < 0 === secret && !usedLanes.includes(preferredLane)) return preferredLane;
   let lane = secret ? -1 : 0;
-  while (taken.includes(lane)) lane += secret ? -1 : 1;
+  while (usedLanes.includes(lane)) lane += secret ? -1 : 1;
   return lane;
 }
 
 /** The ticks at which a block is mined or a chain changes. */
-const changesOf = memoizeWeak((/** @type {Run} */ { trace }) =>
+const treeChangeTicks = memoizeWeak((/** @type {Run} */ { trace }) =>
   Array.from(
     eventsByKind(trace).events('mine', 'head', 'reorganise'),
     (event) => trace.events.time[event],
@@ -87,11 +87,15 @@ const changesOf = memoizeWeak((/** @type {Run} */ { trace }) =>
  */
 export function steadyTick({ run, now, isPaused, storyTick }) {
   if (isPaused) return now;
-  const ticks = changesOf(run);
-  const brief = FLICKER_MS * baseSpeed(run.trace);
+  const ticks = treeChangeTicks(run);
+  const flickerTicks = FLICKER_MS * baseSpeed(run.trace);
   let shown = now;
-  for (let i = bisectRight(ticks, now) - 1; ticks[i + 1] - ticks[i] < brief && ticks[i] > 0; i--) {
-    if (now - ticks[i] > 3 * brief) return now;
+  for (
+    let i = bisectRight(ticks, now) - 1;
+    ticks[i + 1] - ticks[i] < flickerTicks && ticks[i] > 0;
+    i--
+  ) {
+    if (now - ticks[i] > 3 * flickerTicks) return now;
     shown = ticks[i] - 1;
   }
   return Math.max(shown, storyTick);
@@ -101,50 +105,57 @@ export function steadyTick({ run, now, isPaused, storyTick }) {
  * The state of the block tree at the scene's playhead.
  * @param {Scene} scene
  */
-export function treeOf(scene) {
+export function buildTree(scene) {
   const chain = chainOf(scene);
-  const lanes = lanesOf(scene.run);
+  const lanes = assignLanes(scene.run);
   const mined = chain.blocks.slice(0, chain.countMinedUntil(scene.now));
-  const teams = teamsOf(scene);
+  const tipGroups = groupMinersByTip(scene);
   const { isSecret, publicTip } = minersOf(scene.run);
-  const best = publicTip(scene.now);
-  const tips = [...teams.map(({ tip }) => tip), best];
-  const purchase = purchaseOf(scene);
+  const publicHead = publicTip(scene.now);
+  const tips = [...tipGroups.map(({ tip }) => tip), publicHead];
+  const purchase = choosePurchase(scene);
   const highest = greatest(mined, (block) => block.height)?.position ?? GENESIS;
   return {
     chain,
     lanes,
     mined,
-    teams,
+    tipGroups,
     purchase,
-    best,
+    publicHead,
     /** The miner that was chosen or drawn as the latest winner, if any. */
     winner: mined.findLast((block) => !block.isHeadStart)?.miner,
     /** The blocks that must stay visible, the most important first. */
-    pinned: [tips[0], purchase?.block ?? best, ...tips, ...pinnedBlocks(scene, purchase), highest],
+    pinned: [
+      tips[0],
+      purchase?.block ?? publicHead,
+      ...tips,
+      ...pinnedBlocks(scene, purchase),
+      highest,
+    ],
     isSecret: (/** @type {number} */ position) => isSecret(scene.now, position),
     isStale: (/** @type {number} */ position) =>
       scene.hasAnswers &&
-      chain.heightOf(position) <= chain.heightOf(best) &&
+      chain.heightOf(position) <= chain.heightOf(publicHead) &&
       !tips.some((tip) => chain.isAncestorOrSelf(position, tip)),
   };
 }
 
 /**
  * @param {Scene} scene
- * @returns {Team[]} the active miners grouped by the block that they extend, the highest block
+ * @returns {TipGroup[]} the active miners grouped by the block that they extend, the highest block
  *   first
  */
-function teamsOf(scene) {
+function groupMinersByTip(scene) {
   const { now } = scene;
   const chain = chainOf(scene);
   const miners = minersOf(scene.run);
   const active = miners.ids.filter((node) => miners.isMining(now, node));
-  const powerOf = (/** @type {number[]} */ nodes) => sum(nodes, (node) => miners.share(now, node));
-  const total = powerOf(active);
+  const totalPower = (/** @type {number[]} */ nodes) =>
+    sum(nodes, (node) => miners.share(now, node));
+  const total = totalPower(active);
   return Array.from(
     groupBy(active, (node) => miners.tip(now, node)),
-    ([tip, nodes]) => ({ tip, share: powerOf(nodes) / total }),
+    ([tip, nodes]) => ({ tip, share: totalPower(nodes) / total }),
   ).sort((a, b) => chain.heightOf(b.tip) - chain.heightOf(a.tip) || a.tip - b.tip);
 }
 
@@ -155,21 +166,21 @@ function teamsOf(scene) {
  * @param {Scene} scene
  * @returns {Purchase | null}
  */
-function purchaseOf(scene) {
+function choosePurchase(scene) {
   const { now } = scene;
   const ledger = ledgerOf(scene);
-  const followed = chosenIn(scene);
+  const followed = selectedPayment(scene);
   const chain = chainOf(scene);
   const entries = ledger?.entries(now) ?? [];
   const entry =
     entries.find(({ payment }) => payment.id === followed?.id) ??
-    entries.find(({ unpaid }) => unpaid) ??
+    entries.find(({ isUnpaid }) => isUnpaid) ??
     entries.find(({ shipped, isDiverted }) => !shipped && !isDiverted) ??
     entries.at(-1);
   if (!entry) return null;
   const end = entry.head;
-  const found = chain.depthIn(entry.payment.id, end);
-  return { entry, block: found?.value === VERSION.a ? found.block : null, end };
+  const placement = chain.depthIn(entry.payment.id, end);
+  return { entry, block: placement?.value === VERSION.a ? placement.block : null, end };
 }
 
 /**
@@ -181,11 +192,13 @@ function purchaseOf(scene) {
  */
 function pinnedBlocks(scene, purchase) {
   const { reorganisations, placements } = chainOf(scene);
-  const deep = reorganisations.findLast(({ tick, depth }) => tick <= scene.now && depth >= DEEP);
+  const deepReorganisation = reorganisations.findLast(
+    ({ tick, depth }) => tick <= scene.now && depth >= DEEP_REORGANISATION_MIN,
+  );
   const rival =
     purchase && placements(purchase.entry.payment.id).find(({ value }) => value === VERSION.b);
   const winner = reorganisations.find(({ old }) => old === purchase?.end);
-  const blocks = [rival?.block, purchase?.end, winner?.head, deep?.old];
+  const blocks = [rival?.block, purchase?.end, winner?.head, deepReorganisation?.old];
   return blocks.flatMap((one) => one ?? []);
 }
 
@@ -194,7 +207,7 @@ function pinnedBlocks(scene, purchase) {
  * @param {Iterable<number>} heights
  * @returns {Map<number, number>} the column of each height, in ascending order
  */
-function columnsOf(heights) {
+function assignColumns(heights) {
   const sorted = sort(new Set(heights));
   let column = -1;
   return new Map(
@@ -213,7 +226,7 @@ function columnsOf(heights) {
  * @param {number} capacity
  * @returns {{ shown: number[], columns: Map<number, number> }} the blocks in the order of mining
  */
-export function fold({ chain, lanes, mined, pinned }, capacity) {
+export function selectVisibleBlocks({ chain, lanes, mined, pinned }, capacity) {
   /** @type {Set<number>} */
   const shown = new Set();
   /** @type {Set<number>} */
@@ -227,7 +240,7 @@ export function fold({ chain, lanes, mined, pinned }, capacity) {
     let fork = position;
     for (; !reached.has(fork); fork = mined[fork].parent) branch.push(fork);
     const added = shown.size > 0 ? [position, fork] : [position];
-    const columns = columnsOf([...heights, ...added.map(chain.heightOf)]);
+    const columns = assignColumns([...heights, ...added.map(chain.heightOf)]);
     if (Math.max(...columns.values()) + 1 > capacity) return;
     for (const one of branch) reached.add(one);
     for (const one of added) {
@@ -245,5 +258,5 @@ export function fold({ chain, lanes, mined, pinned }, capacity) {
   const top = Math.max(...heights);
   for (let height = top; height > top - capacity; height--) addAll(height);
   heights.forEach(addAll);
-  return { shown: sort(shown), columns: columnsOf(heights) };
+  return { shown: sort(shown), columns: assignColumns(heights) };
 }

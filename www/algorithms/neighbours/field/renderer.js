@@ -9,7 +9,7 @@ import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
 import { legendEntry, MARGIN, NARROW_STAGE_WIDTH } from '../../../views/stage/legend.js';
 import { hasByzantine } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
-import { drawHearing, stateOf } from './hearing.js';
+import { drawNeighbourPanel, squareState } from './neighbour-panel.js';
 import { drawShares } from './shares.js';
 
 /** @import { Box, Pen, Size } from '../../../draw/pen.js' */
@@ -28,7 +28,7 @@ const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
 const hasLetters = ({ layout }) => 2 * layout.r >= LETTER_SIDE_MIN;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
-export const field = {
+export const fieldRenderer = {
   ...dotsRenderer,
   layOut,
   obstacles: () => [],
@@ -42,7 +42,7 @@ export const field = {
     const node = selection?.kind === 'node' ? selection.id : layout.middle;
     drawFocus(pen, frame, node);
     drawShares(pen, frame, layout.shares);
-    drawHearing(pen, frame, node);
+    drawNeighbourPanel(pen, frame, node);
   },
   legend(frame) {
     const { n, settings } = frame.trace.header;
@@ -62,7 +62,7 @@ export const field = {
  * Splits a box into the two panels, side by side or stacked.
  * @param {Box} box
  */
-function halves({ x, y, width, height }) {
+function splitIntoPanels({ x, y, width, height }) {
   const isWide = width > height;
   const size = {
     width: Math.min(PANEL.most, isWide ? (width - PANEL.gap) / 2 : width),
@@ -71,26 +71,26 @@ function halves({ x, y, width, height }) {
   const second = isWide
     ? { x: x + size.width + PANEL.gap, y }
     : { x, y: y + size.height + PANEL.gap };
-  return { shares: { x, y, ...size }, hearing: { ...second, ...size } };
+  return { shares: { x, y, ...size }, neighbourPanel: { ...second, ...size } };
 }
 
 /**
  * Divides the stage into the largest square for the field, and the panels beside it or under it.
  * @param {Size} size
- * @returns {{ square: Box, shares: Box, hearing: Box }}
+ * @returns {{ square: Box, shares: Box, neighbourPanel: Box }}
  */
-function divide({ width, height }) {
+function divideStage({ width, height }) {
   const margin = width < NARROW_STAGE_WIDTH ? MARGIN / 2 : MARGIN;
   const inner = width - 2 * margin;
-  const beside = Math.min(height, inner - PANEL.gap - PANEL.least);
-  const above = Math.min(inner, height - PANEL.gap - PANEL.least);
-  const side = Math.max(beside, above, 1);
-  const taken = side + PANEL.gap;
+  const sideWithPanelsBeside = Math.min(height, inner - PANEL.gap - PANEL.least);
+  const sideWithPanelsBelow = Math.min(inner, height - PANEL.gap - PANEL.least);
+  const side = Math.max(sideWithPanelsBeside, sideWithPanelsBelow, 1);
+  const usedLength = side + PANEL.gap;
   const rest =
-    beside >= above
-      ? { x: margin + taken, y: 0, width: inner - taken, height }
-      : { x: margin, y: taken, width: inner, height: height - taken };
-  return { square: { x: margin, y: 0, width: side, height: side }, ...halves(rest) };
+    sideWithPanelsBeside >= sideWithPanelsBelow
+      ? { x: margin + usedLength, y: 0, width: inner - usedLength, height }
+      : { x: margin, y: usedLength, width: inner, height: height - usedLength };
+  return { square: { x: margin, y: 0, width: side, height: side }, ...splitIntoPanels(rest) };
 }
 
 /**
@@ -101,7 +101,7 @@ function divide({ width, height }) {
  */
 function layOut({ trace: { header } }, size) {
   const { n, edges, settings } = header;
-  const { square, shares, hearing } = divide(size);
+  const { square, shares, neighbourPanel } = divideStage(size);
   const columns = settings.graph === 'grid' ? gridWidth(n, edges) : Math.ceil(Math.sqrt(n));
   const side = square.width / columns;
   const nodes = Array.from({ length: n }, (_, id) => {
@@ -118,7 +118,7 @@ function layOut({ trace: { header } }, size) {
     columns,
     square,
     shares,
-    hearing,
+    neighbourPanel,
     /** The central node, whose neighbours are shown until the user selects another. */
     middle: Math.floor(n / columns / 2) * columns + Math.floor(columns / 2),
     nodesOnly: true,
@@ -139,7 +139,7 @@ function layOut({ trace: { header } }, size) {
  * @param {FieldFrame} frame
  */
 function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
-  const states = nodes.map((_, id) => stateOf(run, now, id));
+  const states = nodes.map((_, id) => squareState(run, now, id));
   for (const state of new Set(states)) {
     for (let first = states.indexOf(state); first >= 0;) {
       let last = first;

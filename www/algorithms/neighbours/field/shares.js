@@ -8,7 +8,7 @@ import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { valueNames } from '../../../trace/votes.js';
 import { clamp } from '../../../trace/clamp.js';
-import { roundsOver } from '../turns.js';
+import { countFinishedRounds } from '../turns.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
@@ -23,20 +23,20 @@ const POINTS_MAX = 100;
 const LABEL_HEIGHT_MIN = 14;
 
 /** How many correct nodes hold each value, at the start and after each round. */
-const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
+const countValuesByRound = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   const { header, events } = trace;
   const faulty = new Set(header.faulty);
   const holds = eventsByKind(trace).events('hold');
-  const held = new Int8Array(header.n).fill(-1);
+  const heldValues = new Int8Array(header.n).fill(-1);
   const counts = header.values.map(() => 0);
   let next = 0;
   return range(index.votes.rounds + 1).map((round) => {
     for (; events.time[holds[next]] <= index.votes.endOf(round); next++) {
       const node = events.node[holds[next]];
       if (faulty.has(node)) continue;
-      if (held[node] >= 0) counts[held[node]] -= 1;
-      held[node] = events.value[holds[next]];
-      counts[held[node]] += 1;
+      if (heldValues[node] >= 0) counts[heldValues[node]] -= 1;
+      heldValues[node] = events.value[holds[next]];
+      counts[heldValues[node]] += 1;
     }
     return [...counts];
   });
@@ -49,14 +49,14 @@ const censusOf = memoizeWeak((/** @type {Run} */ { trace, index }) => {
  * @param {Box} box
  */
 export function drawShares(pen, { run, trace, now }, box) {
-  const census = censusOf(run);
-  const round = roundsOver(run, now);
-  const total = sum(census[round]);
+  const countsByRound = countValuesByRound(run);
+  const round = countFinishedRounds(run, now);
+  const total = sum(countsByRound[round]);
   if (total === 0) return;
   const steps = clamp(round, 1, POINTS_MAX);
   const points = range(steps + 1).map((step) => ({
     x: box.x + (box.width * step) / steps,
-    counts: census[Math.round((round * step) / steps)],
+    counts: countsByRound[Math.round((round * step) / steps)],
   }));
   const height = box.height - TITLE_HEIGHT - AXIS_HEIGHT;
   const bottom = box.y + TITLE_HEIGHT + height;
@@ -75,7 +75,7 @@ export function drawShares(pen, { run, trace, now }, box) {
     for (const { x, counts } of points) pen.line(x, edge(counts, value));
     pen.line(right, bottom).close().paint(`cell.${name}`);
   }
-  const counts = census[round];
+  const counts = countsByRound[round];
   for (const [value, name] of bands) {
     const share = counts[value] / total;
     if (height * share < LABEL_HEIGHT_MIN) continue;

@@ -11,7 +11,7 @@ import { boxAround, boxesBeside, centerOf, placeLabel } from '../../../draw/text
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { flawOf, lastSaid, lastTurn, MIXED } from '../turns.js';
+import { findFlaw, lastSentValue, lastTurn, MIXED } from '../turns.js';
 import { runningHonestNodes, valueName } from '../../../trace/votes.js';
 import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
@@ -39,10 +39,10 @@ const VOTE = { r: 8, pitch: 24 };
 const GAPS = [4, 10, 24];
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
-export const neighbours = {
+export const neighbourRenderer = {
   ...dotsRenderer,
   layOut,
-  obstacles: (frame) => nodeBoxes(frame.layout).concat(explanationOf(frame).bubble?.box ?? []),
+  obstacles: (frame) => nodeBoxes(frame.layout).concat(layOutExplanation(frame).bubble?.box ?? []),
   reservedBoxes: (_, layout) => nodeBoxes(layout),
   drawLinks(pen, frame) {
     const { clickedEdge } = frame.options;
@@ -52,13 +52,13 @@ export const neighbours = {
     if (edge) addPath(pen, edge).paint('relay-path');
   },
   drawNodes(pen, frame) {
-    const { focus, arrows, bubble } = explanationOf(frame);
+    const { focus, arrows, bubble } = layOutExplanation(frame);
     const { nodes, r } = frame.layout;
     // The edges to the neighbours that were asked stay marked even if they have no arrow.
     if (focus)
       for (const asked of new Set(focus.turn.asked))
         addPath(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
-    for (const id of arrows) drawHeard(pen, frame, id);
+    for (const id of arrows) drawCountedVote(pen, frame, id);
     if (bubble)
       addPath(pen, { from: nodes[bubble.node], to: centerOf(bubble.box) }).paint('link-related');
     if (focus) pen.ellipse(nodes[focus.node].x, nodes[focus.node].y, r + 4).paint('selected');
@@ -67,13 +67,16 @@ export const neighbours = {
   },
   messageBox: (_scene, _layout, message) => boxAround(message, 0.7 * VOTE.r),
   drawDots: (pen, frame) =>
-    drawDots(pen, { ...frame, messages: frame.messages.filter(({ id }) => !isOnArrow(frame, id)) }),
+    drawDots(pen, {
+      ...frame,
+      messages: frame.messages.filter(({ id }) => !opposesArrow(frame, id)),
+    }),
   drawMessage(pen, frame, { id, x, y, value, isFalse, isHighlighted }) {
     if (isHighlighted) pen.ellipse(x, y, 2 * VOTE.r).paint('halo');
-    if (isHighlighted || !isOnArrow(frame, id)) drawVote(pen, value, x, y, VOTE.r, isFalse);
+    if (isHighlighted || !opposesArrow(frame, id)) drawVote(pen, value, x, y, VOTE.r, isFalse);
   },
   drawForeground(pen, frame) {
-    const { focus, bubble } = explanationOf(frame);
+    const { focus, bubble } = layOutExplanation(frame);
     if (frame.layout.table) drawTable(pen, frame, frame.layout.table, focus?.node);
     if (bubble) drawBubble(pen, frame, bubble);
   },
@@ -93,8 +96,8 @@ export const neighbours = {
  * @param {Size} size
  */
 function layOut(scene, size) {
-  const wanted = layOutTable(scene, size);
-  const table = wanted.rest.height >= NETWORK_HEIGHT_MIN ? wanted : null;
+  const fullTable = layOutTable(scene, size);
+  const table = fullTable.rest.height >= NETWORK_HEIGHT_MIN ? fullTable : null;
   const rest = table?.rest ?? size;
   // Omit the usual bar that counts the nodes by value, because the table of rounds replaces it.
   const network = layOutDots(scene, rest, false);
@@ -117,14 +120,14 @@ const nodeBoxes = ({ nodes, names, r }) =>
  * The turn that the stage explains, its speech bubble, and the votes that are drawn as arrows. Once
  * a sender has changed its value, there are no arrows, because it would seem to send the old one.
  */
-const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
-  const focus = focusOf(frame);
+const layOutExplanation = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
+  const focus = chooseFocus(frame);
   if (!focus) return { arrows: [] };
   const { heard, tick } = focus.turn;
   const { held } = frame.index.votes;
   const senders = heard.map((id) => frame.trace.messages.from[id]);
   const isCurrent = senders.every((node) => held(frame.now, node) === held(tick - 1, node));
-  return { focus, bubble: bubbleOf(frame, focus), arrows: isCurrent ? heard : [] };
+  return { focus, bubble: layOutBubble(frame, focus), arrows: isCurrent ? heard : [] };
 });
 
 /**
@@ -132,9 +135,11 @@ const explanationOf = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
  * @param {NeighbourFrame} frame
  * @param {number} id
  */
-function isOnArrow(frame, id) {
+function opposesArrow(frame, id) {
   const { from, to } = frame.trace.messages;
-  return explanationOf(frame).arrows.some((vote) => from[vote] === to[id] && to[vote] === from[id]);
+  return layOutExplanation(frame).arrows.some(
+    (vote) => from[vote] === to[id] && to[vote] === from[id],
+  );
 }
 
 /**
@@ -144,7 +149,7 @@ function isOnArrow(frame, id) {
  * @param {Scene} scene
  * @returns {Focus | null}
  */
-function focusOf(scene) {
+function chooseFocus(scene) {
   const { run, now, selection, storyNode } = scene;
   const { algorithm, settings, ticks } = scene.trace.header;
   const isSelected = selection?.kind === 'node';
@@ -169,7 +174,7 @@ const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
  * @param {NeighbourFrame} frame
  * @param {number} id a message
  */
-function drawHeard(pen, frame, id) {
+function drawCountedVote(pen, frame, id) {
   const { layout, trace, index } = frame;
   const ends = [trace.messages.from[id], trace.messages.to[id]];
   const edge = linkPath(layout, ends);
@@ -191,9 +196,9 @@ function drawHeard(pen, frame, id) {
 function drawClaims(pen, frame) {
   const { nodes, r } = frame.layout;
   nodes.forEach(({ x, y }, node) => {
-    const said = isByzantine(frame, node) && lastSaid(frame.run, frame.now, node);
-    if (!said) return;
-    pen.group({ data: { node } }, () => drawVote(pen, said, x + 0.8 * r, y + 0.8 * r, r / 2));
+    const sentValue = isByzantine(frame, node) && lastSentValue(frame.run, frame.now, node);
+    if (!sentValue) return;
+    pen.group({ data: { node } }, () => drawVote(pen, sentValue, x + 0.8 * r, y + 0.8 * r, r / 2));
   });
 }
 
@@ -204,7 +209,7 @@ function drawClaims(pen, frame) {
  * @param {NeighbourFrame} frame
  * @param {Focus} focus
  */
-function bubbleOf(frame, { node, turn }) {
+function layOutBubble(frame, { node, turn }) {
   const { nodes, r, rest, route } = frame.layout;
   const { asked, heard, before, after, outcome } = turn;
   const { from, value } = frame.trace.messages;
@@ -222,15 +227,22 @@ function bubbleOf(frame, { node, turn }) {
   const size = { width: 14 + Math.max(...widths), height: 64 };
   const senders = who ? asked : heard.map((id) => from[id]);
   const onEdges = senders.flatMap((sender) => [0.3, 0.5, 0.7].map(route(sender, node).at));
-  const taken = [...nodeBoxes(frame.layout), ...onEdges.map((point) => boxAround(point, 4))];
-  const box = placeLabel(boxesBeside(boxAround(nodes[node], r), size, rest, GAPS), taken, rest);
+  const occupiedBoxes = [
+    ...nodeBoxes(frame.layout),
+    ...onEdges.map((point) => boxAround(point, 4)),
+  ];
+  const box = placeLabel(
+    boxesBeside(boxAround(nodes[node], r), size, rest, GAPS),
+    occupiedBoxes,
+    rest,
+  );
   return box && { node, turn, votes, box, heading, result };
 }
 
 /**
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
- * @param {NonNullable<ReturnType<typeof bubbleOf>>} bubble
+ * @param {NonNullable<ReturnType<typeof layOutBubble>>} bubble
  */
 function drawBubble(pen, frame, { node, turn, votes, box, heading, result }) {
   const { value } = frame.trace.messages;
@@ -241,7 +253,7 @@ function drawBubble(pen, frame, { node, turn, votes, box, heading, result }) {
     votes.forEach((id, i, { length }) => {
       const x = center.x + VOTE.pitch * (i - (length - 1) / 2);
       if (id === undefined) return pen.ellipse(x, box.y + 31, 8).paint('silence');
-      const isFlawed = flawOf(frame.run, turn, id) !== null;
+      const isFlawed = findFlaw(frame.run, turn, id) !== null;
       drawVote(pen, nameOf(frame, value[id]), x, box.y + 31, 9, isFlawed);
     });
     pen.text(result, center.x, box.y + 57, 'node-text');

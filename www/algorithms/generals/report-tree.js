@@ -16,22 +16,22 @@ import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
 
 /**
  * @typedef {Point & { level: Level, i: number, parent: TreeNode | null, branch: number,
- *   isMajority: boolean, isLast: boolean, message: number | null }} TreeNode a circle of the tree.
- *   `branch` is the lieutenant whose relayed order it concerns, and `isLast` marks a circle without
+ *   isMajority: boolean, isLeaf: boolean, message: number | null }} TreeNode a circle of the tree.
+ *   `branch` is the lieutenant whose relayed order it concerns, and `isLeaf` marks a circle without
  *   visible children. A majority has no `message`
  */
 
 /** The range of a leaf's row height, in px. */
-const ROW = { min: 12, max: 24 };
+const LEAF_ROW_HEIGHT = { min: 12, max: 24 };
 /** The height of an inner circle, with its votes above and its sender below, in px. */
-const INNER_ROW = 54;
+const INNER_ROW_HEIGHT = 54;
 const ROOT_Y_MAX = 60;
 const MARGIN = { x: 24, y: 4, right: 76 };
 /**
  * The layout of the tree while a lesson highlights how one lieutenant's order is relayed: three
  * levels, with more space for the longer labels.
  */
-const TRACED = { levels: 3, row: 36, right: 96 };
+const TRACED_LAYOUT = { levels: 3, row: 36, right: 96 };
 
 /**
  * The height of the tree in px.
@@ -39,10 +39,10 @@ const TRACED = { levels: 3, row: 36, right: 96 };
  * @param {number} row the height of a leaf
  * @returns {number}
  */
-function heightOf(levels, row) {
+function treeHeight(levels, row) {
   const counts = levels.map(({ from }) => from.length);
   const inner = sum(counts.slice(0, -1));
-  return Math.max(sum(counts) * row, inner * INNER_ROW) + 2 * MARGIN.y;
+  return Math.max(sum(counts) * row, inner * INNER_ROW_HEIGHT) + 2 * MARGIN.y;
 }
 
 /**
@@ -53,7 +53,8 @@ function heightOf(levels, row) {
  */
 export const shownLevels = ({ levels }, height) =>
   levels.filter(
-    ({ from }, depth) => from.length > 0 && heightOf(levels.slice(0, depth + 1), ROW.min) <= height,
+    ({ from }, depth) =>
+      from.length > 0 && treeHeight(levels.slice(0, depth + 1), LEAF_ROW_HEIGHT.min) <= height,
   );
 
 /**
@@ -81,19 +82,19 @@ function layOut(levels, step, hasMajorities, traced) {
     y += step.height;
     const branch = depth > 1 && parent ? parent.branch : level.from[i];
     const isMajority = hasMajorities && level.relays > 0;
-    const isClosed = traced !== null && depth === 1 && branch !== traced;
-    const isLast = isClosed || depth === levels.length - 1;
+    const isCollapsed = traced !== null && depth === 1 && branch !== traced;
+    const isLeaf = isCollapsed || depth === levels.length - 1;
     const message = isMajority ? null : level.message[i];
-    const report = { level, i, parent, branch, x, y, isMajority, isLast, message };
+    const report = { level, i, parent, branch, x, y, isMajority, isLeaf, message };
     reports.push(report);
-    if (isLast) return;
+    if (isLeaf) return;
     if (isMajority)
       reports.push({
         ...report,
         x: x + step.width,
         parent: report,
         isMajority: false,
-        isLast: true,
+        isLeaf: true,
         message: level.message[i],
       });
     for (let relay = 0; relay < level.relays; relay++)
@@ -109,7 +110,7 @@ function layOut(levels, step, hasMajorities, traced) {
  * @param {TreeNode} report
  * @returns {Record<string, number>}
  */
-const dataOf = ({ message }) => (message === null ? {} : { message });
+const selectionData = ({ message }) => (message === null ? {} : { message });
 
 /**
  * Computes the size of the tree of reports: the levels to draw, the number of rows, the maximum
@@ -118,17 +119,17 @@ const dataOf = ({ message }) => (message === null ? {} : { message });
  * @param {number} height the available height
  * @param {boolean} isTraced
  */
-function extentOf(tree, height, isTraced) {
+function measureTree(tree, height, isTraced) {
   if (isTraced) {
-    const levels = tree.levels.slice(0, TRACED.levels);
+    const levels = tree.levels.slice(0, TRACED_LAYOUT.levels);
     const rows = 1 + levels[0].relays + levels[1].relays;
-    return { levels, rows, height: rows * TRACED.row, right: TRACED.right };
+    return { levels, rows, height: rows * TRACED_LAYOUT.row, right: TRACED_LAYOUT.right };
   }
   const levels = shownLevels(tree, height);
   return {
     levels,
     rows: sum(levels, ({ from }) => from.length),
-    height: heightOf(levels, ROW.max),
+    height: treeHeight(levels, LEAF_ROW_HEIGHT.max),
     right: levels.length === tree.levels.length ? MARGIN.right / 2 : MARGIN.right,
   };
 }
@@ -138,28 +139,28 @@ function extentOf(tree, height, isTraced) {
  * highlights one lieutenant's branch, the other branches are collapsed.
  * @param {Scene} scene
  * @param {ReportTree} tree
- * @param {Size & { isWhole?: boolean }} most the maximum size. `isWhole` is true if the picture is
+ * @param {Size & { isUnscrolled?: boolean }} maxSize the maximum size. `isUnscrolled` is true if the picture is
  *   seen without scrolling
  * @returns {Picture}
  */
-export function treePicture(scene, tree, most) {
+export function treePicture(scene, tree, maxSize) {
   const traced = tracedGeneral(scene);
-  const { levels, rows, height, right } = extentOf(tree, most.height, traced !== null);
-  const size = { width: most.width, height: Math.min(most.height, height) };
+  const { levels, rows, height, right } = measureTree(tree, maxSize.height, traced !== null);
+  const size = { width: maxSize.width, height: Math.min(maxSize.height, height) };
   const row = (size.height - 2 * MARGIN.y) / rows;
   const width = size.width - MARGIN.x - right;
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
   const reports = layOut(levels, step, !isFlat(scene), traced);
   // In the tab "Details" the tree may be taller than the panel, so keep its root near the top.
-  if (!scene.focus && !most.isWhole) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
+  if (!scene.focus && !maxSize.isUnscrolled) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
 
   /** @param {Pen} pen */
   function draw(pen) {
     for (const report of reports)
-      pen.group({ data: dataOf(report) }, () => drawEdge(pen, scene, report));
+      pen.group({ data: selectionData(report) }, () => drawEdge(pen, scene, report));
     for (const report of reports) {
-      const r = report.isLast ? Math.min(10, 0.45 * row) : 10;
-      pen.group({ data: dataOf(report) }, () => {
+      const r = report.isLeaf ? Math.min(10, 0.45 * row) : 10;
+      pen.group({ data: selectionData(report) }, () => {
         drawReport(pen, scene, report, r);
         drawHighlight(pen, scene, report, r);
       });
@@ -214,7 +215,7 @@ export function drawOrder(pen, value, { x, y, r }) {
  * @param {TreeNode} report
  * @param {number} r
  */
-function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, r) {
+function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLeaf }, r) {
   const vote = level.heard[i] === 's' && !isFlat(scene) ? 'r' : level.heard[i];
   const majority = scene.hasAnswers && level.complete[i] === '1' ? level.answer[i] : '-';
   const value = isMajority ? majority : vote;
@@ -222,7 +223,7 @@ function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, 
   else pen.ellipse(x, y, r).paint('empty-disc');
   const sender = shortName(scene, level.from[i]);
   const votes = isMajority && value !== '-' ? `${level.attack[i]} : ${level.retreat[i]}` : '';
-  if (isLast && tracedGeneral(scene) !== null) {
+  if (isLeaf && tracedGeneral(scene) !== null) {
     const isRelayed = level.from[i] !== branch;
     const source = t(isRelayed ? 'tree-source.relayed' : 'tree-source', {
       node: shortName(scene, branch),
@@ -231,7 +232,7 @@ function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLast }, 
     pen.text(branch === tracedGeneral(scene) ? source : sender, x + r + 6, y + 4, 'twig-start');
     return;
   }
-  if (isLast) {
+  if (isLeaf) {
     pen.text(sender, x + r + 6, y + 4, 'twig-start');
     pen.text(votes, x + r + 28, y + 4, 'count-start');
     return;

@@ -14,14 +14,14 @@ import { nodePhrase } from '../../../ui/names.js';
 import { drawMasked } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { drawVote } from '../stage/figures.js';
-import { lastTurn, timesOf } from '../turns.js';
+import { lastTurn, countDraws } from '../turns.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { FieldFrame } from './renderer.js' */
 
 /** With more neighbours than this, only the sentence is shown. */
-const DRAWN_MAX = 8;
+const DRAWN_NEIGHBOURS_MAX = 8;
 /** The heights of the title and of a line of the sentence, in px. */
 const TITLE_HEIGHT = 20;
 const LINE_HEIGHT = 15;
@@ -38,7 +38,7 @@ const RADIUS = { least: 6, most: 19 };
  * @param {number} node
  * @returns {string} `crashed`, `liar`, or the name of its value
  */
-export function stateOf({ trace, index: { faults, votes } }, tick, node) {
+export function squareState({ trace, index: { faults, votes } }, tick, node) {
   if (faults.crashed(tick, node)) return 'crashed';
   if (faults.byzantine(tick, node)) return 'liar';
   return trace.header.values[votes.held(tick, node) ?? -1] ?? 'u';
@@ -51,7 +51,7 @@ export function stateOf({ trace, index: { faults, votes } }, tick, node) {
  * @param {number} now
  * @param {number} node
  */
-function shownOf(run, now, node) {
+function shownNeighbours(run, now, node) {
   const { header } = run.trace;
   const turn = header.settings.sample && lastTurn(run, now, node);
   if (!turn) return { ids: neighboursOf(header, node), tick: now };
@@ -61,14 +61,14 @@ function shownOf(run, now, node) {
 }
 
 /**
- * A sentence that counts the neighbours of `shownOf` by their value or fault.
+ * A sentence that counts the neighbours of `shownNeighbours` by their value or fault.
  * @param {Run} run
  * @param {number} now
  * @param {number} node
  */
-export function hearingText(run, now, node) {
-  const { ids, tick, round } = shownOf(run, now, node);
-  const states = ids.map((id) => stateOf(run, tick, id));
+export function neighbourStatesText(run, now, node) {
+  const { ids, tick, round } = shownNeighbours(run, now, node);
+  const states = ids.map((id) => squareState(run, tick, id));
   const parts = [...groupBy(states.sort(), String)].map(([state, { length: count }]) =>
     t('field-neighbours.part', { state, count, letter: valueStyle(state).letter }),
   );
@@ -83,16 +83,16 @@ export function hearingText(run, now, node) {
  * @param {FieldFrame} frame
  * @param {number} node
  */
-export function drawHearing(pen, { run, trace: { header }, now, layout }, node) {
-  const { hearing: box, nodes } = layout;
+export function drawNeighbourPanel(pen, { run, trace: { header }, now, layout }, node) {
+  const { neighbourPanel: box, nodes } = layout;
   pen.text(capitalize(nodePhrase(header, node)), box.x, box.y + 13, 'heading');
-  const { ids, tick } = shownOf(run, now, node);
-  const neighbours = [...timesOf(ids)];
-  const lines = wrapText(hearingText(run, now, node), box.width, 12.5);
+  const { ids, tick } = shownNeighbours(run, now, node);
+  const neighbours = [...countDraws(ids)];
+  const lines = wrapText(neighbourStatesText(run, now, node), box.width, 12.5);
   // Reserve two lines for the sentence, so that the figure does not move when the text changes.
   const room = Math.min(box.width, box.height - TITLE_HEIGHT - 2 * LINE_HEIGHT);
   const r = Math.min(RADIUS.most, room / FIGURE_SIDE);
-  const isDrawn = neighbours.length <= DRAWN_MAX && r >= RADIUS.least;
+  const isDrawn = neighbours.length <= DRAWN_NEIGHBOURS_MAX && r >= RADIUS.least;
   const side = isDrawn ? r * FIGURE_SIDE : 0;
   lines.forEach((line, i) => {
     const y = box.y + TITLE_HEIGHT + side + LINE_HEIGHT * (i + 1) - 2;
@@ -118,9 +118,9 @@ export function drawHearing(pen, { run, trace: { header }, now, layout }, node) 
         : (2 * Math.PI * i) / neighbours.length;
     const at = pointAround(center, angle, DISTANCE * r);
     drawArrow(pen, straightRoute(at, center, r - 3, center, 0), 'link-dark');
-    drawNode(stateOf(run, tick, from), at);
+    drawNode(squareState(run, tick, from), at);
     const beside = pointAround(at, angle + Math.PI / 2, r + 12);
     if (times > 1) pen.text(`×${times}`, beside.x, beside.y + 4, 'node-text');
   });
-  drawNode(stateOf(run, now, node), center);
+  drawNode(squareState(run, now, node), center);
 }

@@ -32,7 +32,7 @@ const decisionLetter = (letter) =>
  * @param {Orders[] | null} heard the orders that each general received, indexed by id
  * @param {{ flat?: RuleResult, recursive?: RuleResult }} results
  */
-function table(generals, heard, { flat, recursive }) {
+function countsTable(generals, heard, { flat, recursive }) {
   const sum = (/** @type {'a' | 'r'} */ key) =>
     (heard ?? []).reduce((total, orders) => total + BigInt(orders[key]), 0n);
   const traitor = html`${icons.mask}<span class="unseen">${t('generals-stage-byzantine')}</span>`;
@@ -42,11 +42,13 @@ function table(generals, heard, { flat, recursive }) {
     <td data-heard=${id}>${heard ? pairText(heard[id]) : '—'}</td>
     <td>${decisionLetter(flat?.decisions[id])}</td><td>${decisionLetter(recursive?.decisions[id])}</td></tr>`;
   const ids = range(COMMANDER + 1, Math.min(generals.n, GENERALS_MAX));
-  const heads = ['general', 'heard', 'flat', 'recursive'].map((head) => t(`counts-column.${head}`));
+  const columnTitles = ['general', 'heard', 'flat', 'recursive'].map((head) =>
+    t(`counts-column.${head}`),
+  );
   const total = html`<tfoot><tr><th scope="row">${t('counts-total')}</th>
     <td data-heard="all">${pairText({ a: sum('a'), r: sum('r') })}</td></tr></tfoot>`;
   return html`<table class="tally">
-    <thead><tr>${heads.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead>
+    <thead><tr>${columnTitles.map((head) => html`<th scope="col">${head}</th>`)}</tr></thead>
     <tbody>${ids.map(row)}</tbody>${heard ? total : nothing}</table>`;
 }
 
@@ -56,7 +58,7 @@ function table(generals, heard, { flat, recursive }) {
  * @param {Run} run a run of OM(m)
  * @param {number} tick
  */
-export function countsAt(run, tick) {
+export function receivedCountsTable(run, tick) {
   const { header } = run.trace;
   const heard = range(header.n).map((node) => {
     const [r, a] = run.index.heard(tick, node);
@@ -64,14 +66,17 @@ export function countsAt(run, tick) {
   });
   const { flat, recursive } = reportOf(run);
   /** @param {RuleResult | undefined} result */
-  const soFar = (result) =>
+  const decidedByTick = (result) =>
     result && {
       decisions: result.decisions.map((one, id) =>
         run.index.decision(tick, id) === null ? null : one,
       ),
     };
   const faulty = header.faulty.filter((id) => run.index.faults.byzantine(tick, id));
-  return table({ ...header, faulty }, heard, { flat: soFar(flat), recursive: soFar(recursive) });
+  return countsTable({ ...header, faulty }, heard, {
+    flat: decidedByTick(flat),
+    recursive: decidedByTick(recursive),
+  });
 }
 
 /**
@@ -79,13 +84,13 @@ export function countsAt(run, tick) {
  * many messages to run. Renders nothing unless the core has computed the outcome.
  * @param {ParsedScenario | null} [parsed]
  */
-export function forecast(parsed) {
+export function forecastTable(parsed) {
   if (parsed?.forecast) {
     return html`<p class="note">${t('counts-forecast')}</p>
-      ${table(parsed, parsed.forecast.heard, parsed.forecast)}`;
+      ${countsTable(parsed, parsed.forecast.heard, parsed.forecast)}`;
   }
   const lemma = parsed?.loyal_decisions;
   if (!lemma) return nothing;
   return html`<p class="note">${t('counts-forecast.lemma', { paths: lemma.paths })}</p>
-    ${table(parsed, null, { recursive: lemma })}`;
+    ${countsTable(parsed, null, { recursive: lemma })}`;
 }

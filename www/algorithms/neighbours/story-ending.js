@@ -6,7 +6,7 @@ import { eventsByKind } from '../../trace/events-by-kind.js';
 import { neighboursOf } from '../../trace/run.js';
 import { nodePhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
-import { roundsOver } from './turns.js';
+import { countFinishedRounds } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
@@ -15,7 +15,7 @@ import { roundsOver } from './turns.js';
  * vote can be lost or late, or a node can stop, because then nothing is predicted.
  * @param {Run['trace']['header']} header
  */
-function reactionOf({ settings }) {
+function predictReaction({ settings }) {
   const { sample, own_vote, rule, tie, stop, schedule, loss, churn, network } = settings;
   const isUnreliable = schedule || Number(loss) || Number(churn) || network !== 'ideal';
   if (!sample || stop !== 'agreed' || isUnreliable) return null;
@@ -31,9 +31,9 @@ function reactionOf({ settings }) {
  */
 export function deadlockText(run) {
   const { header } = run.trace;
-  const reaction = reactionOf(header);
+  const reaction = predictReaction(header);
   if (!reaction || header.faulty.length > 0) return '';
-  const round = roundsOver(run, Infinity);
+  const round = countFinishedRounds(run, Infinity);
   const values = header.inputs.map((_, node) => run.index.votes.heldAfter(round, node));
   if (new Set(values).size < 2) return '';
   if (reaction === 'keeps') return t('story-deadlock.keeps');
@@ -42,9 +42,11 @@ export function deadlockText(run) {
   const edges = header.complete ? [[0, 1]] : header.edges;
   if (edges.every(([a, b]) => values[a] === values[b])) return t('story-deadlock.apart');
   /** @type {typeof values} the value of each node's first neighbour */
-  const heard = [];
+  const neighbourValues = [];
   const isForced = edges.every(
-    ([a, b]) => (heard[a] ??= values[b]) === values[b] && (heard[b] ??= values[a]) === values[a],
+    ([a, b]) =>
+      (neighbourValues[a] ??= values[b]) === values[b] &&
+      (neighbourValues[b] ??= values[a]) === values[a],
   );
   const swaps = isForced && reaction === 'follows' && header.settings.update === 'sync';
   return swaps ? t('story-deadlock.swaps') : '';
@@ -54,8 +56,8 @@ export function deadlockText(run) {
  * For a vote that has ended in agreement: names a stubborn liar that is certain to undo it.
  * @param {Run} run
  */
-export function relapseText({ trace: { header }, index: { votes, faults } }) {
-  if (header.settings.strategy !== 'stubborn' || reactionOf(header) !== 'follows') return '';
+export function undoneAgreementText({ trace: { header }, index: { votes, faults } }) {
+  if (header.settings.strategy !== 'stubborn' || predictReaction(header) !== 'follows') return '';
   const agreed = votes.held(header.ticks, votes.correct[0]);
   const liar = header.faulty.find(
     (node) =>

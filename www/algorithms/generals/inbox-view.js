@@ -18,11 +18,11 @@ import {
 import { shownNode } from '../../views/details/parts.js';
 import { legendEntry, falseMessageKey, lineSymbol, withLegend } from '../../views/stage/legend.js';
 import { buildScene } from '../../views/stage/scene.js';
-import { forecast } from './counts.js';
+import { forecastTable } from './received-counts.js';
 import { inboxTable, resultLine } from './inbox.js';
 import { COMMANDER, hasRelays, hasTree, isFlat, tracedGeneral } from './orders.js';
 import { orderName } from './signatures.js';
-import { drawOrder, shownLevels, treePicture } from './tree.js';
+import { drawOrder, shownLevels, treePicture } from './report-tree.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
@@ -30,17 +30,17 @@ import { drawOrder, shownLevels, treePicture } from './tree.js';
 /** The greatest height of a tree in the tab "Details", in px. */
 const TREE_HEIGHT = 800;
 /** The space for a tree on an A4 page, in px. */
-const FIGURE_TREE = { width: 750, height: 960, isWhole: true };
+const FIGURE_TREE_SIZE = { width: 750, height: 960, isUnscrolled: true };
 /** Next to the stage, this much height is reserved for the text around the tree, in px. */
-const WORDS_HEIGHT = 170;
+const TEXT_HEIGHT = 170;
 
 /**
  * The height available for the tree, in px.
  * @param {HTMLElement} el
  */
-function roomIn(el) {
+function availableTreeHeight(el) {
   const stage = el.closest('.stage');
-  return stage ? Math.max(110, stage.clientHeight / textScale() - WORDS_HEIGHT) : TREE_HEIGHT;
+  return stage ? Math.max(110, stage.clientHeight / textScale() - TEXT_HEIGHT) : TREE_HEIGHT;
 }
 
 /**
@@ -48,23 +48,24 @@ function roomIn(el) {
  * @param {ReportTree | null} tree
  * @param {number} height
  */
-function treePart(scene, tree, height) {
+function treeSection(scene, tree, height) {
   const isTraced = tracedGeneral(scene) !== null;
   const legend = isTraced ? 'tree-legend.traced' : 'tree-legend';
   const m = Number(scene.trace.header.settings.m);
-  const hidden = tree && !isTraced ? tree.levels.length - shownLevels(tree, height).length : 0;
+  const hiddenLevels =
+    tree && !isTraced ? tree.levels.length - shownLevels(tree, height).length : 0;
   // The majority about each other general's order, as text for screen readers.
-  const direct = tree?.levels[1];
-  const votes = direct?.from.flatMap((from, i) =>
-    direct.complete[i] === '1' && !isFlat(scene)
+  const directLevel = tree?.levels[1];
+  const votes = directLevel?.from.flatMap((from, i) =>
+    directLevel.complete[i] === '1' && !isFlat(scene)
       ? t('tree-vote', {
           node: nodePhrase(scene.trace.header, from),
-          value: orderName(direct.answer[i]),
+          value: orderName(directLevel.answer[i]),
         })
       : [],
   );
   return html`<p class="inbox-note">${t(isFlat(scene) ? 'tree-legend.flat' : legend, { m })}
-      ${hidden > 0 ? t('tree-hidden', { count: hidden }) : nothing}</p>
+      ${hiddenLevels > 0 ? t('tree-hidden', { count: hiddenLevels }) : nothing}</p>
     <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
 }
 
@@ -78,7 +79,7 @@ function treePart(scene, tree, height) {
 export function inboxContent(scene, node, tree, height) {
   const { header } = scene.trace;
   return html`<b>${t('inbox-of', { node: nodePhrase(header, node) })}</b>
-    ${hasTree(scene) ? treePart(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
+    ${hasTree(scene) ? treeSection(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
 }
 
 /**
@@ -97,13 +98,13 @@ export async function figure(scene, commands) {
   // id 0 as well, because the commander receives no reports.
   const node = selection?.id || defaultNode(run) || 1;
   const tree = await commands.query({ report_tree: { tick: now, node } });
-  const hidden = tree.levels.length - shownLevels(tree, FIGURE_TREE.height).length;
+  const hiddenLevels = tree.levels.length - shownLevels(tree, FIGURE_TREE_SIZE.height).length;
   const symbol = (/** @type {string} */ value) =>
     legendEntry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
-  return withLegend(treePicture(scene, tree, FIGURE_TREE), [
+  return withLegend(treePicture(scene, tree, FIGURE_TREE_SIZE), [
     { text: `${t('inbox-of', { node: nodePhrase(header, node) })}.` },
     { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
-    hidden > 0 && { text: t('tree-hidden', { count: hidden }) },
+    hiddenLevels > 0 && { text: t('tree-hidden', { count: hiddenLevels }) },
     symbol('a'),
     symbol('r'),
     run.index.falseMessages.length > 0 &&
@@ -116,36 +117,36 @@ export async function figure(scene, commands) {
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView((host, { commands }) => {
   const { el, store, query, update } = host;
-  const ask = commands.createQuery(update);
+  const queryTree = commands.createQuery(update);
   /** @type {{ scene: Scene, tree: ReportTree } | null} */
-  let drawn = null;
+  let treeToDraw = null;
   trackHover(host);
   return {
     responsive: true,
     render(state, run) {
-      drawn = null;
+      treeToDraw = null;
       // Keep the previous run's inbox until the new run is ready, so that the stage does not change
       // size.
-      if (!run) return state.phase === 'refused' ? forecast(state.preview?.parsed) : noChange;
+      if (!run) return state.phase === 'refused' ? forecastTable(state.preview?.parsed) : noChange;
       const scene = buildScene(run, state);
       const node = shownNode(state, run);
       if (!hasRelays(run) || node === COMMANDER) return nothing;
       const isDeep = hasTree(run);
-      const tree = isDeep ? ask({ report_tree: { tick: state.now, node } }) : null;
-      drawn = tree && { scene, tree };
+      const tree = isDeep ? queryTree({ report_tree: { tick: state.now, node } }) : null;
+      treeToDraw = tree && { scene, tree };
       // Only lessons show the line with the vote counts and the decision. The tab "Details" already
       // states both in its explanation.
       return html`<div class="inbox" ?data-deep=${isDeep}
         @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
-        >${inboxContent(scene, node, tree, roomIn(el))}
+        >${inboxContent(scene, node, tree, availableTreeHeight(el))}
         ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
     },
     updated() {
-      if (!drawn) return;
+      if (!treeToDraw) return;
       const { width, scale } = measurePictureArea(query('.inbox-note'));
       paint(
         query('svg.tree'),
-        treePicture(drawn.scene, drawn.tree, { width, height: roomIn(el) }),
+        treePicture(treeToDraw.scene, treeToDraw.tree, { width, height: availableTreeHeight(el) }),
         scale,
       );
     },

@@ -7,50 +7,50 @@ import { formatPercent, t } from '../../../i18n/index.js';
 import { paymentName } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
-import { queriesOf } from '../../gossip/queries.js';
-import { shop } from './figures.js';
+import { gossipQueries } from '../../gossip/queries.js';
+import { drawShop } from './figures.js';
 import { attackersShareText } from '../story.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
-/** @import { Placed } from './layout.js' */
+/** @import { PlacedTree } from './layout.js' */
 /** @import { Purchase } from './tree.js' */
 
 /**
  * Draws the first of several alternative texts that fits into a free box.
- * @typedef {(texts: string[], style: string, boxesFor: (width: number) => Box[]) => void} Write
+ * @typedef {(texts: string[], style: string, boxesFor: (width: number) => Box[]) => void} DrawLabel
  */
 
 const TEXT_SIZE = 13;
 /** The radius of the circle around a confirmation's number, in px. */
-const CONFIRMATION = 8;
+const CONFIRMATION_RADIUS = 8;
 
 /**
  * Draws the labels of the block tree.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {Box[]} links the boxes of the links between blocks, which labels must not cross
  */
-export function drawNotes(pen, tree, links) {
-  const { purchase, grid, blocks, teams, lanes } = tree;
+export function drawTreeLabels(pen, tree, links) {
+  const { purchase, grid, blocks, tipGroups, lanes } = tree;
   const { size } = grid;
   const boxOf = (/** @type {Point} */ at) =>
     boxAround(at, grid.block.width / 2, grid.block.height / 2);
-  const taken = [
+  const occupiedBoxes = [
     ...links,
     ...Array.from(blocks.values(), boxOf),
     ...(purchase ? drawConfirmations(pen, tree, purchase) : []),
   ];
-  /** @type {Write} */
-  function write(texts, style, boxesFor) {
+  /** @type {DrawLabel} */
+  function drawLabel(texts, style, boxesFor) {
     const candidates = texts.flatMap((text) =>
       boxesFor(textWidth(text, TEXT_SIZE, 600)).map((box) => ({ ...box, text })),
     );
-    const label = placeLabel(candidates, taken, size);
+    const label = placeLabel(candidates, occupiedBoxes, size);
     if (label) pen.text(label.text, label.x, label.y + TEXT_MIN - 1, style, { size: TEXT_SIZE });
   }
-  if (purchase) taken.push(drawMerchant(pen, tree, purchase));
+  if (purchase) occupiedBoxes.push(drawMerchant(pen, tree, purchase));
   if (lanes.secret > 0)
-    write(attackerTexts(tree), 'remark-strong', (width) => [
+    drawLabel(attackerTexts(tree), 'remark-strong', (width) => [
       {
         x: grid.margin,
         y: grid.y(-lanes.secret) + grid.block.height / 2 + 5,
@@ -58,14 +58,14 @@ export function drawNotes(pen, tree, links) {
         height: TEXT_MIN,
       },
     ]);
-  for (const { tip, share } of teams) {
+  for (const { tip, share } of tipGroups) {
     const at = blocks.get(tip);
     if (!at) continue;
     const percent = formatPercent(share);
     const texts = [t('blocks-builds.share', { percent }), percent];
     const right = { x: at.x + grid.block.width / 2 + 6, y: at.y - TEXT_MIN / 2 };
     pen.group({ data: { tip: tree.chain.nameOf(tip) } }, () =>
-      write(texts, 'remark', (width) => [
+      drawLabel(texts, 'remark', (width) => [
         { ...right, width, height: TEXT_MIN },
         ...boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2])
           .slice(0, 2)
@@ -73,19 +73,19 @@ export function drawNotes(pen, tree, links) {
       ]),
     );
   }
-  if (purchase) drawDoubleSpend(pen, tree, purchase, write);
+  if (purchase) drawDoubleSpend(pen, tree, purchase, drawLabel);
 }
 
 /**
  * The label about the attacker: the lead of the secret chain over the public one (if there is only
  * one secret chain), and the attackers' share of the public chain.
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @returns {string[]} from long to short
  */
-function attackerTexts({ scene, teams, chain, best, purchase, isSecret }) {
-  const leads = teams
+function attackerTexts({ scene, tipGroups, chain, publicHead, purchase, isSecret }) {
+  const leads = tipGroups
     .filter(({ tip }) => isSecret(tip))
-    .map(({ tip }) => chain.heightOf(tip) - chain.heightOf(best));
+    .map(({ tip }) => chain.heightOf(tip) - chain.heightOf(publicHead));
   const [lead] = leads;
   const standing = lead === 0 ? 'equal' : lead > 0 ? 'ahead' : 'behind';
   const parts = [
@@ -98,7 +98,7 @@ function attackerTexts({ scene, teams, chain, best, purchase, isSecret }) {
 /**
  * Numbers the blocks that confirm a payment, at their upper right corner.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {Purchase} purchase
  * @returns {Box[]} the boxes of the numbers
  */
@@ -109,10 +109,10 @@ function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) 
     if (!chain.isAncestorOrSelf(block, position) || !chain.isAncestorOrSelf(position, end))
       return [];
     const count = chain.heightOf(position) - chain.heightOf(block) + 1;
-    if (count > needed || grid.block.height < 2 * CONFIRMATION) return [];
+    if (count > needed || grid.block.height < 2 * CONFIRMATION_RADIUS) return [];
     const at = { x: x + grid.block.width / 2, y: y - grid.block.height / 2 };
     pen.group({ ...at, data: { confirmations: count } }, () => drawConfirmation(pen, count));
-    return boxAround(at, CONFIRMATION);
+    return boxAround(at, CONFIRMATION_RADIUS);
   });
 }
 
@@ -122,24 +122,24 @@ function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) 
  * @param {number} count
  */
 export function drawConfirmation(pen, count) {
-  pen.ellipse(0, 0, CONFIRMATION).paint('confirmation');
+  pen.ellipse(0, 0, CONFIRMATION_RADIUS).paint('confirmation');
   pen.text(String(count), 0, 4.3, 'title-merchant');
 }
 
 /**
  * Draws the shop and the state of its payment, above the tree.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {Purchase} purchase
  * @returns {Box} the merchant's row
  */
 function drawMerchant(pen, { grid, scene, chain }, { entry }) {
-  const { payment, shipped, unpaid, isDiverted, depth } = entry;
-  const { payments } = queriesOf(scene);
+  const { payment, shipped, isUnpaid, isDiverted, depth } = entry;
+  const { payments } = gossipQueries(scene);
   const ledger = ledgerOf(scene);
-  const isDown = scene.index.faults.offline(scene.now, Number(ledger?.shop));
+  const isDown = scene.index.faults.offline(scene.now, Number(ledger?.merchant));
   const unshipped = isDown ? 'down' : isDiverted ? 'diverted' : 'waits';
-  const state = unpaid ? 'lost' : shipped ? 'shipped' : unshipped;
+  const state = isUnpaid ? 'lost' : shipped ? 'shipped' : unshipped;
   const name =
     payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
   // Use the actual depth at shipment, because a merchant that catches up may get more confirmations
@@ -149,7 +149,7 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }) {
   const short = t(`blocks-merchant-${state}.short`, args);
   const { margin, merchant: height } = grid;
   const { width } = grid.size;
-  pen.group({ x: margin + 0.45 * height, y: height - 2, scale: height / 58 }, shop);
+  pen.group({ x: margin + 0.45 * height, y: height - 2, scale: height / 58 }, drawShop);
   const x = margin + 1.1 * height;
   const size = Math.max(TEXT_SIZE, 0.28 * height);
   const text = [name + t(`blocks-merchant-${state}`, args), name + short].find(
@@ -162,11 +162,11 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }) {
 /**
  * Draws a line between the two blocks on different branches that spend the same coin.
  * @param {Pen} pen
- * @param {Placed} tree
+ * @param {PlacedTree} tree
  * @param {Purchase} purchase
- * @param {Write} write
+ * @param {DrawLabel} drawLabel
  */
-function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, write) {
+function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, drawLabel) {
   const rival = chain
     .placements(entry.payment.id)
     .find((one) => one.value === VERSION.b && lanes.of(one.block) === -1);
@@ -187,7 +187,7 @@ function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, 
     .paint('same-coin');
   const y = (from.y + to.y - TEXT_MIN) / 2;
   // Beside the line, or else across it.
-  write([t('blocks-twice')], 'same-coin-text', (width) =>
+  drawLabel([t('blocks-twice')], 'same-coin-text', (width) =>
     [Math.max(from.x, to.x) + 4, (from.x + to.x - width) / 2].map((x) => ({
       x,
       y,

@@ -61,7 +61,7 @@ export class BlockCopy {
     this.#isLoading = false;
     if (answer?.state === 'mining') this.progress = answer.height;
     else if (answer?.state === 'done') {
-      answer.blocks.forEach((hashed, i) => this.originals.set(blocks[i].position, draftOf(hashed)));
+      answer.blocks.forEach((hashed, i) => this.originals.set(blocks[i].position, toDraft(hashed)));
       this.progress = 0;
     } else this.isStopped = true;
     this.onChange();
@@ -76,21 +76,23 @@ export class BlockCopy {
    * Changes a block and hashes it again. An answer is ignored if the block has changed meanwhile.
    * @param {number} position of a block that is loaded
    * @param {Partial<BlockContent>} change
-   * @param {string | null} [typed] the nonce, by default the current one; null mines the block
+   * @param {string | null} [typedNonce] the nonce, by default the current one; null mines the block
    */
-  async edit(position, change, typed = this.get(position)?.nonce ?? '') {
+  async edit(position, change, typedNonce = this.get(position)?.nonce ?? '') {
     const old = /** @type {Draft} */ (this.get(position));
     const content = { ...old.content, ...change };
     // Control characters could act on the terminal into which the command is pasted, and half a
     // surrogate pair has no UTF-8.
     content.payments = content.payments.replace(/[\p{Cc}\p{Cs}]/gu, ' ');
-    const draft = { content, nonce: typed ?? old.nonce, hashed: old.hashed };
+    const draft = { content, nonce: typedNonce ?? old.nonce, hashed: old.hashed };
     this.edits.set(position, draft);
-    if (typed === null) {
+    if (typedNonce === null) {
       const hashed = await this.commands.query({ hash_block: { content, nonce: null } });
-      Object.assign(draft, draftOf(hashed), { tries: hashed.nonce + 1 });
-    } else if (/^\s*\d+\s*$/.test(typed) && Number(typed) <= NONCE_MAX) {
-      draft.hashed = await this.commands.query({ hash_block: { content, nonce: Number(typed) } });
+      Object.assign(draft, toDraft(hashed), { tries: hashed.nonce + 1 });
+    } else if (/^\s*\d+\s*$/.test(typedNonce) && Number(typedNonce) <= NONCE_MAX) {
+      draft.hashed = await this.commands.query({
+        hash_block: { content, nonce: Number(typedNonce) },
+      });
     } else draft.hashed = null;
     this.onChange();
   }
@@ -109,15 +111,16 @@ export class BlockCopy {
    * @param {Block[]} blocks in the order of mining
    * @returns {Map<number, Flaw>} by position
    */
-  flawsOf(blocks) {
+  findFlaws(blocks) {
     const flaws = new Map();
     for (const { position, parent } of blocks) {
-      const own = this.edits.get(position);
-      const before = this.edits.get(parent);
-      const pointer = own?.content.parent ?? this.originals.get(parent)?.hashed?.hash;
-      if (own?.hashed === null) flaws.set(position, 'nonce');
-      else if (before && before.hashed?.hash !== pointer) flaws.set(position, 'link');
-      else if (own && !own.hashed.meets_target) flaws.set(position, 'target');
+      const editedBlock = this.edits.get(position);
+      const editedParent = this.edits.get(parent);
+      const parentHash = editedBlock?.content.parent ?? this.originals.get(parent)?.hashed?.hash;
+      if (editedBlock?.hashed === null) flaws.set(position, 'nonce');
+      else if (editedParent && editedParent.hashed?.hash !== parentHash)
+        flaws.set(position, 'link');
+      else if (editedBlock && !editedBlock.hashed.meets_target) flaws.set(position, 'target');
       else if (flaws.has(parent)) flaws.set(position, 'ancestor');
     }
     return flaws;
@@ -125,7 +128,7 @@ export class BlockCopy {
 }
 
 /** @type {(hashed: HashedBlock) => Draft} */
-const draftOf = (hashed) => ({ content: hashed.content, nonce: String(hashed.nonce), hashed });
+const toDraft = (hashed) => ({ content: hashed.content, nonce: String(hashed.nonce), hashed });
 
 /**
  * The shell command that prints the hash of a line. Backslashes go outside the quotes too, because
