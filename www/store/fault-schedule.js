@@ -31,7 +31,7 @@ import { literalOf, sentValue, valueCode } from '../trace/votes.js';
  *   | { kind: 'drop', message: number }
  *   | { kind: 'delay' | 'duplicate' | 'alter', message: number, value: number | string }} Fault
  */
-/** @typedef {{ kind: Fault['kind'], message?: number }} FaultSubject decides when a fault applies */
+/** @typedef {{ kind: Fault['kind'], message?: number }} FaultSubject the parts of a fault that determine when it applies */
 /**
  * Describes the user's last edit, so that the page can narrate it. For an edit of a message, `node`
  * is the sender and `peer` is the receiver.

@@ -143,8 +143,8 @@ const ruleControl = ({ n, m }, { algorithm, values }) => ({
 });
 
 /**
- * Switches between OM(m) and SM(m). The army and its chosen lies stay. The depth is lowered only if
- * the other algorithm could not run with it at once.
+ * Switches between OM(m) and SM(m). The army and its chosen lies stay. The depth m is lowered only
+ * if the new algorithm does not allow it, or would be too slow with it.
  * @param {Army} army
  * @returns {Control}
  */

@@ -38,7 +38,7 @@ export default {
     const { run, trace, now } = scene;
     const texts = describeValues(scene, node, heldOrder(run, now, node));
     if (!isSigned(run) || node === COMMANDER) return texts;
-    // V replaces the numbers of messages, which do not matter in SM(m).
+    // Describe the set V instead of the message counts, because SM(m) decides by V alone.
     const hasRejected = forgeriesAt(trace, now, node).length > 0;
     return [
       texts[0],
@@ -64,7 +64,7 @@ export default {
         ? inboxView.mount
         : null,
     world,
-    // The armies march after the last event.
+    // The armies appear after the last event, so a lesson plays on a little to show them.
     extraPlayTime: 0.25,
   },
 };

@@ -44,8 +44,8 @@ export const forgeryEvents = memoizeWeak((/** @type {Trace} */ trace) =>
 );
 
 /**
- * How a picture shows the end of a message. In a figure without answers, whose index knows no false
- * messages, a forgery looks like any other message.
+ * The fate of a message as a picture shows it, such as `delivered` or `rejected`. An exam figure
+ * hides which messages are false, so there a rejected forgery is shown as delivered.
  * @param {Pick<Run, 'trace' | 'index'>} run
  * @param {number} id
  */
@@ -59,7 +59,7 @@ export function shownFate({ trace, index }, id) {
 }
 
 /**
- * Creates a query for those of some events that happen at one general, up to a tick.
+ * Creates a query that returns the selected events at one general, up to a tick.
  * @param {(trace: Trace) => Uint32Array} selectEvents
  * @returns {(trace: Trace, tick: number, node: number) => number[]}
  */

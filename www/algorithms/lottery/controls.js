@@ -123,7 +123,8 @@ export function controls(parsed) {
     { ...miners, positions: MINERS, label: t('control-miners') },
     attackerControl(parsed),
     ...(hasAttacker && parsed.values.draw !== 'normal' ? [power] : []),
-    // The row is full, and the delay alone can set the ratio of the two times, which is what matters.
+    // The row has no room for both of these controls. The block time can be left out, because only
+    // its ratio to the delay matters, and the delay has a control.
     hasAttacker && parsed.values.strategy === 'private' ? confirmations : blockTime,
     delayControl(parsed),
   ];

@@ -27,7 +27,8 @@ function secretChainOwner({ run, now, parsed }) {
 }
 
 /**
- * Adds a move. At the end of a run it comes a little later, so that each has its own moment.
+ * Adds a win or a publication to the schedule. At the end of a run it takes effect 1 ms later, so
+ * that consecutive moves get different ticks.
  * @param {RunMoment} moment
  * @param {'win' | 'publish'} kind
  * @param {number} [node]

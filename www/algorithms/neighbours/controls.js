@@ -80,13 +80,14 @@ const graphControl = ({ n, values, faulty }) => ({
 });
 
 /**
- * The control for whose votes a node counts. It describes a combination that has no name.
+ * The control for whose votes a node counts. If the settings match no preset, it shows a
+ * description of them instead.
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
 function samplingControl({ values }) {
   const positions = Object.keys(SAMPLING_PRESETS);
-  // Three votes on two values cannot be tied.
+  // With two values, `tie` need not match a preset, because its three votes cannot be tied.
   const ignoredKey = values.values === '2' && 'tie';
   const fits = (/** @type {string} */ name) =>
     Object.entries({ sample: undefined, ...SAMPLING_PRESETS[name] }).every(

@@ -34,7 +34,10 @@ const ROW_HEIGHT = 24;
 const TOP = 34;
 /** The number of rows that fill an A4 page. */
 const FIGURE_ROWS_MAX = 42;
-/** At this size the stage has rows for five rounds, however many the vote takes. */
+/**
+ * The size of an exam question's figure. It gives the table rows for five rounds, regardless of how
+ * many rounds the vote takes.
+ */
 const QUESTION_SIZE = { width: 750, height: 700 };
 /** If columns would be narrower than this many px, some nodes are left out. */
 const COLUMN_MIN = 4;

@@ -1,11 +1,14 @@
-// The playback speed of a vote: the time goes to the turns in which a node changes its value.
+// The playback speed of a vote: turns in which a node changes its value play slowly, and the others
+// quickly.
 
 import { bisectRight } from 'd3-array';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { baseSpeed, TRANSIT_MS, transitTicks } from '../../trace/playback-speed.js';
 import { valueChanges } from '../../trace/votes.js';
 
-/** Turns that change nothing play at least `speed` times as fast, and a series of them within `ms`. */
+/**
+ * Turns that change nothing play at least `speed` times as fast, and a series of them within `ms`.
+ */
 const UNCHANGED_TURNS = { speed: 3, ms: 2000 };
 /** The playing time of the first round in a run whose trace has no messages. */
 const FIRST_ROUND_MS = 1500;

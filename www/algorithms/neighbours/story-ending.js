@@ -25,8 +25,8 @@ function predictReaction({ settings }) {
 }
 
 /**
- * Explains why a sampled vote without faults can never reach agreement, if no draw matters any more.
- * The core looks for cycles only in votes without draws.
+ * Explains why a sampled vote without faults can never reach agreement, if no draw matters any
+ * more. The core looks for cycles only in votes without draws.
  * @param {Run} run
  */
 export function deadlockText(run) {
@@ -71,7 +71,8 @@ export function undoneAgreementText({ trace: { header }, index: { votes, faults 
 }
 
 /**
- * For a vote that has ended in agreement: says that the observer has stopped it despite faulty nodes.
+ * For a vote that has ended in agreement: says that the observer has stopped it despite faulty
+ * nodes.
  * @param {Run} run
  */
 export const observerText = ({ trace: { header }, report }) =>
@@ -81,7 +82,8 @@ export const observerText = ({ trace: { header }, report }) =>
   t('story-observer');
 
 /**
- * Says that old votes stay valid, in a run in which new ones may fail to come.
+ * Explains that a node keeps counting a neighbour's last vote. Only shown if crashes, lost messages
+ * or silent liars can keep new votes from arriving.
  * @param {Run} run
  */
 export const lastVoteText = ({ trace }) =>

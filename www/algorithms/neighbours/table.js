@@ -44,7 +44,10 @@ export const NOTE_LINE_HEIGHT = 17;
  * @param {number} rounds
  */
 export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
-/** A column on the stage is at most `max` px wide. The counts must leave it `min` px. */
+/**
+ * A column on the stage is at most `max` px wide. The value counts are omitted if they would make a
+ * column narrower than `min` px.
+ */
 const COLUMN_WIDTH = { min: 20, max: 56 };
 const LATER_OPACITY = 0.25;
 /** The minimum stage height, in px, for placing the table below the network. */

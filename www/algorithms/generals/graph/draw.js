@@ -68,7 +68,7 @@ const HIT_DISTANCE = 16;
  */
 export function drawGraph(pen, graph) {
   const { panels, size, headingHeight, isMatrix } = graph.layout;
-  // At the end, the table matters more than the last round.
+  // No round is highlighted once the run has ended, so that the table of results stands out.
   const { header } = graph.trace;
   const current = graph.now < header.ticks && lockstepRound(header, graph.now)?.round;
   for (const { x, y, width, round, hasNames } of panels) {
@@ -148,8 +148,8 @@ function drawRing(pen, graph, round) {
 }
 
 /**
- * Finds the centre for a label of an arrow, and adds the label to `occupiedBoxes`. If no place is free, it
- * takes the one that is farthest from the other labels, so that it hides none of them.
+ * Finds the centre for a label of an arrow, and adds the label to `occupiedBoxes`. If no place is
+ * free, it takes the one that is farthest from the other labels, so that it hides none of them.
  * @param {(share: number) => Point} at the points of the arrow
  * @param {Box[]} occupiedBoxes
  * @param {(center: Point) => Box} boxAt

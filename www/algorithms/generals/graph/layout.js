@@ -49,7 +49,10 @@ const SQUARE_SIDE = { most: 60, usual: 19, least: 12 };
  */
 const RING_SIDE_MIN = [0, 130, 130, 170, 215, 300];
 const RING_SIDE_MAX = 380;
-/** The tags of SM(m) need wider lanes than discs, and from three signers on a larger panel. */
+/**
+ * Sizes for SM(m), in px. Its tags need a larger arrow offset (`lane`) than discs do, and with
+ * three or more signers each panel grows by `side`.
+ */
 const SIGNED_SIZES = { lane: 11, side: 100 };
 /**
  * When the generals of a round are drawn on a ring, the ring's upper half has few arrows. Its

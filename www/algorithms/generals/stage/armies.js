@@ -66,10 +66,11 @@ export function placeArmies(frame, obstacles) {
  * @param {Ring} layout
  */
 function candidatePlaces(camp, value, { nodes, city, ring, scale }) {
-  // The arrows between four or five generals fill the ring.
+  // With four or five generals, the arrows fill the ring and leave no room for armies.
   const hasRoom =
     nodes.length <= 3 || (nodes.length > ALL_ARROWS_GENERALS_MAX && scale >= ADVANCE_SCALE_MIN);
-  // Above the lowest camp is the inside of the ring, so its army stands opposite its tally.
+  // An army normally stands above the vote counts of its camp. For the lowest camp that would be
+  // inside the ring, so its army stands on the other side of the camp.
   const aside = camp.y > ring.y + 0.99 * ring.ry ? { x: -90, y: 40 } : { x: 80, y: -40 };
   const outside = { x: camp.x + aside.x * camp.side * scale, y: camp.y + aside.y * scale };
   const goal =

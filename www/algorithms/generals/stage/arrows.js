@@ -114,7 +114,7 @@ export const buildArrows = memoizeWeak((frame) => {
       return n <= ALL_ARROWS_GENERALS_MAX || highlightStyle(frame, 'node', to[id]) === 'selected';
     return traced === null ? isMessageShown(frame, id) : carriesReport(frame, id, traced);
   };
-  // In SM(m), it matters how an order has reached the others, too.
+  // No arrow is dimmed in SM(m), because the messages to the other generals matter there too.
   const hasFaint = n > 2 && !isSigned(frame) && followedNode !== null && traced === null;
   const endedIds = range(length).filter(
     (id) => arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld' && isWanted(id),

@@ -127,7 +127,8 @@ function routesBetween(camps, city, scale, riderScale) {
   });
   /** @type {Ring['route']} */
   const route = cacheRoutes(camps, (from, to) => {
-    // Shorter routes choose first, because they have less length to spare.
+    // Shorter routes get their starting points first, because a route that has to avoid another
+    // rider starts later and becomes shorter still.
     const rank = (/** @type {Camp} */ camp) => distanceBetween(from, camp) + camp.id / 100;
     const horses = (camps.length > SEPARATE_STARTS_MAX ? [] : camps)
       .filter((other) => other !== from && other.id > 0 && rank(other) < rank(to))

@@ -265,7 +265,7 @@ function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale } = frame.layout;
   const isTraitor = isByzantine(frame, id);
-  // A traitor follows no rule, so it has no flag.
+  // A flag shows a general's order or decision. A traitor has none, because it obeys no order.
   const hasFlag = !isTraitor && (frame.hasAnswers || id === COMMANDER);
   const value = !hasFlag
     ? null
@@ -366,7 +366,8 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
     pen.group({ x: pole, y: top, scale: flagScale }, () => drawFlag(pen, value, flagScale));
   });
   if (!isSigned(frame)) return;
-  // The seals follow the flag, as the signers follow the order in `attack:0:2`.
+  // The seals are drawn to the right of the flag, just as the signers come after the order in
+  // `attack:0:2`.
   const forged = forgedSigner(frame.trace, id);
   frame.index.path(id).forEach((signer, i) => {
     const at = { x: pole + 32 * flagScale + 9 + 15 * i, y: top + 9 * flagScale };
@@ -393,7 +394,10 @@ function drawNames(pen, frame) {
   });
 }
 
-/** What occurs anywhere in a run, for the legend. */
+/**
+ * The orders that occur in a run, and whether any message waits in a queue. The legend explains
+ * only these.
+ */
 const usedSymbols = memoizeWeak((/** @type {Scene['run']} */ run) => {
   const { trace, index } = run;
   const { n, ticks, values } = trace.header;
@@ -432,7 +436,8 @@ function legend(frame) {
     traced !== null && t('stage-ways', { name: nodeLabel(frame.names, traced) });
   return {
     entries: [
-      // Without answers, a missing entry would give away the decisions.
+      // An exam figure lists both orders, because omitting an unused one would reveal the
+      // decisions.
       ...(frame.hasAnswers ? orders : displayOrder(header.values)).map((order) =>
         valueEntry(header.values[order]),
       ),

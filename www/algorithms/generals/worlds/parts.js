@@ -18,7 +18,8 @@ import { drawTriangle, firstMessage, valueAsOrder } from './triangle.js';
 const LIEUTENANTS = [1, 2];
 
 /**
- * The triangle has no signatures, so SM(m) keeps its ordinary stage.
+ * Whether a world is drawn as a triangle. That picture cannot show signatures, so SM(m) keeps its
+ * ordinary stage.
  * @param {World} world
  */
 const isTriangle = ({ run, groupSize }) => !isSigned(run) && run.trace.header.n === 3 * groupSize;

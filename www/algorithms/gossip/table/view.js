@@ -72,7 +72,8 @@ function pageButtons({ change }, { columns, nodes }) {
 }
 
 /**
- * The entries of the legend. Which version is the client's own differs from run to run.
+ * The entries of the legend. Their letters depend on the run, because the client's own version can
+ * be A or B.
  * @param {TableModel} model
  * @returns {string[][]} for each entry: its CSS classes, its letter and its meaning
  */

@@ -174,8 +174,8 @@ const countChangesUntil = (run, now) =>
     chainOf(run).blocks.filter(({ secretUntil }) => (secretUntil ?? Infinity) <= now).length;
 
 /**
- * The user's copy of each run, by its digest. The edits so survive another tab, another step of a
- * lesson, and a change that is undone.
+ * The user's copy of each run, by its digest. Keeping the copies here preserves the edits when the
+ * user switches tabs or lesson steps, or undoes a change to the scenario.
  * @type {Map<string, BlockCopy>}
  */
 const copies = new Map();

@@ -118,7 +118,8 @@ function drawPanel(pen, tree, node, hasWon) {
   const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
   const name = scene.names[node] || capitalize(nodePhrase(scene.trace.header, node));
   const longTitle = `${name} · ${percent}`;
-  // Where only one part fits, the disc shows the id in any case, and the dice show the power.
+  // If the title is too long, keep a custom name or else the percentage. Little is lost, because
+  // the disc shows the id and the dice show the power.
   const shortTitle = scene.names[node] ? shortenToFit(name, panel.width, size, 700) : percent;
   const title = textWidth(longTitle, size, 700) <= panel.width ? longTitle : shortTitle;
   drawCenteredText(pen, title, lineStart(0, 0), minerStyles(tree, node).ink, size);

@@ -81,15 +81,16 @@ function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
 }
 
 /**
- * The legend grows with the tree: a symbol is explained once a block has it. The figure of the
- * tree alone has no miners, and so its layout has no `form`.
+ * Builds the legend, which explains a symbol only once a block has it. The printable figure of the
+ * tree has no miners, so `form` is undefined in its layout.
  * @param {LotteryFrame} frame
  */
 function legend(frame) {
   const { form, nodesOnly } = frame.layout;
   const { chain, mined, tipGroups, winner, purchase, isSecret, isStale } = placeTree(frame);
   const { isMining } = minersOf(frame.run);
-  // Nobody builds on the blocks of a chosen winner without power, so they may look stale at once.
+  // The schedule can let a miner without power win. Nobody extends its secret blocks, so they may
+  // be drawn as stale from the start, and then need no legend entry for secret blocks.
   const hasSecret = chain.blocks.some(
     ({ position, tick, miner, secretUntil }) =>
       secretUntil !== null &&

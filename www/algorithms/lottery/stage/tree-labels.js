@@ -1,5 +1,5 @@
-// The labels of the block tree: how much power builds on each tip, how far the merchant's payment is
-// confirmed, and what the attacker has.
+// The labels of the block tree: how much power builds on each tip, how far the merchant's payment
+// is confirmed, and what the attacker has.
 
 import { textWidth } from '../../../draw/pen.js';
 import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
@@ -186,7 +186,7 @@ function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, 
     .line(to.x, to.y - half)
     .paint('same-coin');
   const y = (from.y + to.y - TEXT_MIN) / 2;
-  // Beside the line, or else across it.
+  // Put the label beside the line if there is room, and otherwise across it.
   drawLabel([t('blocks-twice')], 'same-coin-text', (width) =>
     [Math.max(from.x, to.x) + 4, (from.x + to.x - width) / 2].map((x) => ({
       x,

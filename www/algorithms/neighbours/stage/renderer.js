@@ -101,7 +101,8 @@ function layOut(scene, size) {
   const rest = table?.rest ?? size;
   // Omit the usual bar that counts the nodes by value, because the table of rounds replaces it.
   const network = layOutDots(scene, rest, false);
-  // Along an edge, a vote comes out from under its sender, and swerves to pass the opposite vote.
+  // A vote starts at the centre of its sender. Its route bends sideways, so that it does not
+  // overlap the vote that travels in the opposite direction.
   const alongEdge = cacheRoutes(network.nodes, (from, to) =>
     bentRoute(from, network.bendOf(from, to) ?? pointBeside(from, to, 2 * VOTE.r), to),
   );
@@ -117,8 +118,9 @@ const nodeBoxes = ({ nodes, names, r }) =>
   nodes.map((node) => boxAround(node, r + 3)).concat(names);
 
 /**
- * The turn that the stage explains, its speech bubble, and the votes that are drawn as arrows. Once
- * a sender has changed its value, there are no arrows, because it would seem to send the old one.
+ * The turn that the stage explains, its speech bubble, and the votes that are drawn as arrows. The
+ * arrows are omitted once a sender has changed its value, because they would suggest that it still
+ * sends the old value.
  */
 const layOutExplanation = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
   const focus = chooseFocus(frame);
@@ -178,7 +180,8 @@ function drawCountedVote(pen, frame, id) {
   const { layout, trace, index } = frame;
   const ends = [trace.messages.from[id], trace.messages.to[id]];
   const edge = linkPath(layout, ends);
-  // Near its end, a curve advances like a line that is twice as long as the way from its bend.
+  // The arrow must stop at the receiver's rim. At its end, a quadratic curve moves as fast as a
+  // straight line of twice the distance from its control point (`bend`) to that end.
   const length = (edge.bend ? 2 : 1) * distanceBetween(edge.bend ?? edge.from, edge.to);
   const share = 1 - (layout.r + 8) / (length || 1);
   const value = nameOf(frame, trace.messages.value[id]);
@@ -218,7 +221,8 @@ function layOutBubble(frame, { node, turn }) {
   const votes = who
     ? asked.map((sender) => heard.find((id) => from[id] === sender))
     : sort(heard, (id) => value[id]);
-  // At tick 0 no vote has arrived, and the first messages surround the node.
+  // There is no bubble at tick 0, because no vote has arrived, and it would cover the node's first
+  // messages.
   if (votes.length === 0 || frame.now === 0) return;
   const heading = t(who ? 'neighbours-asked' : 'neighbours-heard', { name, who });
   const is = valueStyle(nameOf(frame, after)).letter;
