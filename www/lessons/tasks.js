@@ -2,7 +2,7 @@
 // whether an answer is right.
 
 import { least } from 'd3-array';
-import { parseAmount, splitList, withParams, parseParams } from '../trace/scenario.js';
+import { parseAmount, withParams, parseParams } from '../trace/scenario.js';
 import { programIn } from '../programs/library.js';
 import { parseTime, formatScenarioTime } from '../trace/time.js';
 

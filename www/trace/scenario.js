@@ -10,6 +10,9 @@ import { parseTime, formatScenarioTime } from './time.js';
 
 /** @import { ParamRole } from '../pkg/types.js' */
 
+/** Limits that the core declares, such as the most generals of SM(m). */
+export { default as CORE_LIMITS } from '../pkg/limits.json' with { type: 'json' };
+
 /**
  * Changes to a scenario: the new value for each key. Null, undefined or an empty list removes the
  * key.

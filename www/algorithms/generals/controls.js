@@ -2,7 +2,6 @@
 // messages are signed, and the decision rule.
 
 import { t } from '../../i18n/index.js';
-import LIMITS from '../../pkg/limits.json' with { type: 'json' };
 import {
   delayControl,
   faultyChanges,
@@ -10,6 +9,7 @@ import {
   settingControl,
   integerStrings,
 } from '../../store/controls.js';
+import { CORE_LIMITS } from '../../trace/scenario.js';
 import { strategyChoice } from '../../ui/fields.js';
 import { COMMANDER } from './orders.js';
 
@@ -23,7 +23,7 @@ import { COMMANDER } from './orders.js';
  */
 const GENERALS_MAX = 13;
 /** @type {Record<string, number>} */
-const DEPTH_MAX = { om: 4, sm: LIMITS.signed_depth };
+const DEPTH_MAX = { om: 4, sm: CORE_LIMITS.signed_depth };
 /** At least this many generals stay loyal, so that agreement means something. */
 const LOYAL_MIN = 2;
 const MESSENGERS_MAX = 12;
@@ -154,7 +154,7 @@ const messagesControl = ({ n, m, parsed }) => ({
   label: t('control-messages'),
   value: parsed.algorithm,
   // A link to OM(m) can have more generals than the core allows in SM(m).
-  positions: n > LIMITS.signed_generals ? ['om'] : ['om', 'sm'],
+  positions: n > CORE_LIMITS.signed_generals ? ['om'] : ['om', 'sm'],
   textOf: (alg) => t(`control-messages.${alg}`),
   change(alg) {
     let depth = Math.min(m, DEPTH_MAX[alg]);

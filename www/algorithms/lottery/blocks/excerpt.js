@@ -2,7 +2,7 @@
 
 import { max, range, sort } from 'd3-array';
 import { t } from '../../../i18n/index.js';
-import LIMITS from '../../../pkg/limits.json' with { type: 'json' };
+import { CORE_LIMITS } from '../../../trace/scenario.js';
 import { nodePhrase, timeText } from '../../../ui/names.js';
 import { chainOf } from '../chain.js';
 import { minersOf } from '../miners.js';
@@ -11,7 +11,7 @@ import { minersOf } from '../miners.js';
 /** @import { Block } from '../chain.js' */
 
 /** The core computes no hashes above this height. */
-export const HASHED_HEIGHT_MAX = LIMITS.hashed_height;
+export const HASHED_HEIGHT_MAX = CORE_LIMITS.hashed_height;
 /** How many consecutive heights are shown, and how many blocks of each. */
 const SHOWN_HEIGHTS = 3;
 const BLOCKS_PER_HEIGHT_MAX = 2;
