@@ -8,6 +8,8 @@ import { range } from 'd3-array';
 import LIMITS from '../../www/pkg/limits.json' with { type: 'json' };
 import { eventKind, readCell } from '../../www/trace/decode.js';
 import { parse } from './support/core.js';
+import { lessonPage } from './support/lesson-page.js';
+import { lessonOf } from './support/lessons.js';
 import { load } from './support/store.js';
 
 test('a parsed schedule entry has its kind, its tick, and the node that changes sides or lies', () => {
@@ -86,4 +88,12 @@ test('the declared limits of SM(m) are the greatest settings that the core accep
   const accepts = (/** @type {string} */ settings) => parse(`v=2&alg=sm&${settings}`).ok;
   assert.deepEqual([`n=${n}`, `n=${n + 1}`].map(accepts), [true, false]);
   assert.deepEqual([`n=20&m=${m}`, `n=20&m=${m + 1}`].map(accepts), [true, false]);
+});
+
+test('a lesson pauses at the ticks of the entries in the solution of a task', async () => {
+  const lesson = lessonOf('paxos', 'en');
+  const page = lessonPage({ load: () => lesson });
+  const step = lesson.steps.findIndex(({ goal }) => goal?.solution.includes('timeout-2-at-8ms'));
+  await page.control.open('paxos', step);
+  assert.deepEqual(page.store.state().lesson?.solutionTicks, [0, 8000, 23_000]);
 });
