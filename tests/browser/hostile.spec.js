@@ -2,7 +2,7 @@
 // what is wrong, and the next valid link runs as usual.
 
 import { expect, test } from './support/test.js';
-import { errorText, noticeText } from '../../www/i18n/core.js';
+import { errorText, noticeText } from '../../www/i18n/core-texts.js';
 import { parse, run } from '../page/support/core.js';
 import { steps, walk } from './support/hostile-links.js';
 

@@ -2,7 +2,7 @@
 // events of a sequence are sent in one go, so there is not even a frame between them.
 
 import { expect, test } from './support/test.js';
-import { nextSeed } from '../../www/store/controls.js';
+import { nextSeedChanges } from '../../www/store/controls.js';
 import { setInputs, toggleCrashed } from '../../www/store/fault-schedule.js';
 import { pageWith, stepControl } from '../page/support/commands.js';
 import { chooser } from '../page/support/random.js';
@@ -69,7 +69,7 @@ const startWith = (value) => (/** @type {Model} */ model) =>
 const INPUTS = [
   [[MORE], (model) => stepControl(model, 'n', 1)],
   [['[data-control=n] [data-step=less]'], (model) => stepControl(model, 'n', -1)],
-  [['[data-action=another-run]'], (model) => model.changeControl(nextSeed)],
+  [['[data-action=another-run]'], (model) => model.changeControl(nextSeedChanges)],
   [['[data-choice=a]'], startWith('a')],
   [['[data-choice=b]'], startWith('b')],
   [['Control+z'], (model) => model.undo()],

@@ -79,7 +79,7 @@ test('a click on a messenger shows the path of its message', async ({ page }) =>
   const id = apart ?? riding[0];
   await page.locator('.stage-canvas').click({ position: spot(id, tick) });
   await expect(page.locator(`.card > header[data-message="${id}"]`)).toBeVisible();
-  const hops = [...index.path(id), trace.messages.to[id]];
+  const hops = [...index.relayPath(id), trace.messages.to[id]];
   const names = hops.map((node) => (node === 0 ? 'the commander' : `General ${node}`));
   await expect(page.locator('.relay-path li')).toHaveText(names);
 });
@@ -90,7 +90,7 @@ test('Details shows what a general has heard so far', async ({ page }) => {
   const { index } = await staged(page);
   const tick = await playhead(page);
   for (const node of [1, 4, 6]) {
-    const [retreat, attack] = index.heard(tick, node);
+    const [retreat, attack] = index.receivedCounts(tick, node);
     await expect(page.locator(`[data-heard="${node}"]`)).toHaveText(`${attack} / ${retreat}`);
     await page.locator('.node-choice').selectOption(`${node}`);
     await expect(page.locator('.reason')).toContainText(

@@ -49,13 +49,13 @@ for (const scenario of SCENARIOS) {
     const apart = momentOf(split.text);
     assert.ok(apart.run.index.faults.isCut(0, 1, 2));
     const healed = momentOf(addFault(apart, { kind: 'heal' }).text).run.index.faults;
-    assert.deepEqual([apart.now - 1, apart.now].map(healed.partitioned), [true, false]);
+    assert.deepEqual([apart.now - 1, apart.now].map(healed.isPartitioned), [true, false]);
 
     const crashed = momentOf(addFault(end, { kind: 'crash', node: 1 }).text);
     const restarted = momentOf(addFault(crashed, { kind: 'restart', node: 1 }).text);
     const { faults } = restarted.run.index;
     assert.deepEqual(
-      [0, crashed.now].map((tick) => faults.crashed(tick, 1)),
+      [0, crashed.now].map((tick) => faults.isCrashed(tick, 1)),
       [true, false],
     );
 
@@ -97,7 +97,7 @@ test('a message that has arrived can still be lost, from the moment when it was 
 
 test('a traitor from now on drops a later crash, and one from the start keeps it', () => {
   const end = momentOf('v=2&alg=om&n=7&t=1&schedule=crash-1-at-50ms');
-  assert.equal(toggleFaultyFromNow({ ...end, now: 1000 }, 2).dropped, 1);
+  assert.equal(toggleFaultyFromNow({ ...end, now: 1000 }, 2).droppedCount, 1);
   assert.equal(
     parseParams(toggleFaulty({ ...end, now: 1000 }, 2).text).schedule,
     'crash-1-at-50ms',
@@ -106,7 +106,7 @@ test('a traitor from now on drops a later crash, and one from the start keeps it
 
 test('painting in mid-run starts from what is shown', () => {
   const { run, scenario, now } = momentOf('v=2&alg=neighbours&n=1024&tie=random', 0.3);
-  const shown = run.trace.header.inputs.map((_, node) => run.index.votes.held(now, node));
+  const shown = run.trace.header.inputs.map((_, node) => run.index.votes.heldValue(now, node));
   const painted = load(setInputs(run, scenario, [5], 'b', now).text);
   assert.deepEqual(painted.trace.header.inputs, shown.with(5, 1));
   assert.notDeepEqual(shown, run.trace.header.inputs);

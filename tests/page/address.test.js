@@ -2,12 +2,18 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { isLocal, LINK_MAX, linkFragment, linkTo, readLink } from '../../www/store/address.js';
+import {
+  isLocalLink,
+  LINK_LENGTH_MAX,
+  linkFragment,
+  linkTo,
+  readLink,
+} from '../../www/store/address.js';
 import {
   encodeValue,
   splitList,
   parseParams,
-  sameRun,
+  isSameRunScenario,
   withParams,
 } from '../../www/trace/scenario.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
@@ -42,7 +48,7 @@ test('in a query the scenario may be escaped or not, among words about the page'
 });
 
 test('a link longer than the limit is refused, one as long as it is read', () => {
-  const fits = 'x'.repeat(LINK_MAX);
+  const fits = 'x'.repeat(LINK_LENGTH_MAX);
   assert.deepEqual(readLink(`${PAGE}#${fits}`), { text: fits, tooLong: false });
   assert.deepEqual(readLink(`${PAGE}#${fits}x`), { text: '', tooLong: true });
 });
@@ -51,7 +57,7 @@ test('the address has the run and its moment, but no moment at the start', () =>
   assert.equal(linkFragment({ ...READY, now: 17 }), `${TEXT}&at=0.017ms`);
   assert.equal(linkFragment(READY), TEXT);
   assert.equal(linkTo(`${PAGE}&s=old#x`, { ...READY, now: 17 }), `${PAGE}#${TEXT}&at=0.017ms`);
-  assert.equal(linkTo(PAGE, { ...READY, scenario: 'y'.repeat(LINK_MAX + 1) }), null);
+  assert.equal(linkTo(PAGE, { ...READY, scenario: 'y'.repeat(LINK_LENGTH_MAX + 1) }), null);
 });
 
 test('parameters are changed in place, added and removed, and escaped by the grammar', () => {
@@ -75,8 +81,8 @@ test('an entry of a schedule keeps its parentheses, and the commas in them', () 
 });
 
 test('title and moment do not change which run an address means', () => {
-  assert.ok(sameRun('v=2&alg=om&n=4&t=1&title=x', 'v=2&alg=om&t=1&n=4&at=0.003ms'));
-  assert.ok(!sameRun('v=2&alg=om&n=4', 'v=2&alg=om&n=5'));
+  assert.ok(isSameRunScenario('v=2&alg=om&n=4&t=1&title=x', 'v=2&alg=om&t=1&n=4&at=0.003ms'));
+  assert.ok(!isSameRunScenario('v=2&alg=om&n=4', 'v=2&alg=om&n=5'));
 });
 
 test('a link to a file or to a loopback address works only on this machine', () => {
@@ -87,5 +93,5 @@ test('a link to a file or to a loopback address works only on this machine', () 
     'http://[::1]/',
   ];
   const others = ['https://example.org/localhost', 'https://127.example.org/', 'http://10.0.0.2/'];
-  assert.deepEqual([...local, ...others].filter(isLocal), local);
+  assert.deepEqual([...local, ...others].filter(isLocalLink), local);
 });

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { helpTextAlgorithm } from '../../www/i18n/core.js';
-import { keySuffixes } from '../../www/i18n/index.js';
+import { helpKeyPrefix } from '../../www/i18n/core-texts.js';
+import { translationKeySuffixes } from '../../www/i18n/index.js';
 import * as steps from '../../www/views/how-it-works/step.js';
 import { loadUi } from '../../www/app/algorithms.js';
 import { describe } from './support/core.js';
@@ -54,19 +54,19 @@ test('each step of each page is lit in some shipped run, and no other', () => {
     const { time, length } = run.trace.events;
     for (let event = 0; event < length; event += Math.max(1, Math.floor(length / 400))) {
       const at = algorithmStepAt(run, time[event]);
-      if (at) lit.add(`${helpTextAlgorithm(run.trace.header.algorithm)} ${at}`);
+      if (at) lit.add(`${helpKeyPrefix(run.trace.header.algorithm)} ${at}`);
     }
     const end = algorithmStepAt(run, time[length - 1]);
-    if (end) lit.add(`${helpTextAlgorithm(run.trace.header.algorithm)} ${end}`);
+    if (end) lit.add(`${helpKeyPrefix(run.trace.header.algorithm)} ${end}`);
   }
-  const told = keySuffixes('about-').flatMap((algorithm) =>
-    keySuffixes(`about-${algorithm}.step-`).map((step) => `${algorithm} ${step}`),
+  const told = translationKeySuffixes('about-').flatMap((algorithm) =>
+    translationKeySuffixes(`about-${algorithm}.step-`).map((step) => `${algorithm} ${step}`),
   );
   assert.deepEqual([...lit].sort(), told.sort());
 });
 
 test('every built-in algorithm names its sources', async () => {
-  const builtIn = keySuffixes('core-algorithms.');
+  const builtIn = translationKeySuffixes('core-algorithms.');
   for (const { name, family } of describe().algorithms.filter(({ name }) => builtIn.includes(name)))
     assert.ok((await loadUi({ algorithm: name, family })).sources.length > 1, name);
 });

@@ -3,8 +3,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../www/draw/palette.js';
-import { axis, sizeControls } from '../../www/store/controls.js';
+import { LIGHT_PALETTE } from '../../www/draw/palette.js';
+import { settingAxis, sizeControls } from '../../www/store/controls.js';
 import { examObstacle, availableFigures } from '../../www/views/figures.js';
 import { algorithmPage } from '../../www/views/how-it-works/view.js';
 import { algorithmDiagram } from '../../www/views/index.js';
@@ -32,8 +32,8 @@ const MINIMAL = {
     question: 'How many rounds does it take?',
     initialChoice: { show: 'rounds', keys: ['n'] },
     measures: ['rounds'],
-    axes: [axis('n', [6, 8, 10])],
-    runs: 10,
+    axes: [settingAxis('n', [6, 8, 10])],
+    runsPerPoint: 10,
   }),
   sources: ['Ben-Or: Another Advantage of Free Choice.'],
 };
@@ -58,6 +58,6 @@ test('a UI with only the required members presents a run', async () => {
   const figures = availableFigures(run, state, page);
   assert.deepEqual(Object.keys(figures), ['stage', 'spacetime']);
   for (const figure of Object.values(figures))
-    assert.match(svgOf(await figure(true), LIGHT), /<text/);
+    assert.match(svgOf(await figure(true), LIGHT_PALETTE), /<text/);
   assert.match(String(examObstacle(run, state, 'stage')), /cannot be a fair question/);
 });

@@ -3,12 +3,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { syncHistory } from '../../www/app/browser-history.js';
-import { LINK_MAX } from '../../www/store/address.js';
+import { LINK_LENGTH_MAX } from '../../www/store/address.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
 
-/** @import { Entry } from '../../www/app/browser-history.js' */
+/** @import { HistoryEntry } from '../../www/app/browser-history.js' */
 /** @import { Opened } from '../../www/store/state.js' */
 
 const TEXT = 'v=2&alg=om&n=7&faulty=5,6&title=Six%20%26%20one';
@@ -35,7 +35,7 @@ function watched() {
     text: /** @type {string | null} */ (null),
     href: () => browser.address,
     setTimer: (/** @type {() => void} */ task) => timers.push(task),
-    write: (/** @type {Entry} */ { href, text, isNew }) => {
+    write: (/** @type {HistoryEntry} */ { href, text, isNew }) => {
       if (browser.refuse) throw new Error('too many calls');
       written.push(`${isNew ? 'new ' : ''}${href}`);
       browser.address = href;
@@ -127,7 +127,7 @@ test('while another scenario is read its address is not overwritten', () => {
 
 test('a scenario that is too long for an address is stored in the history entry', () => {
   const { store, browser, written } = watched();
-  const text = `v=2&n=4&names=${'x'.repeat(LINK_MAX)}`;
+  const text = `v=2&n=4&names=${'x'.repeat(LINK_LENGTH_MAX)}`;
   open(store, text, 'file');
   assert.deepEqual([browser.text, written.at(-1)], [text, `new ${PAGE}`]);
 });

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { createAnnouncer, READING_MS } from '../../www/ui/live-region.js';
+import { createAnnouncer, ANNOUNCEMENT_INTERVAL_MS } from '../../www/ui/live-region.js';
 import { play } from './support/player.js';
 
 test('with reduced motion, the picture changes only every 800 ms', () => {
@@ -33,7 +33,10 @@ test('while it plays, at most one sentence in a second and a half is read aloud'
   const timers = [];
   const announce = createAnnouncer(region, (task, ms) => timers.push([task, ms]));
   for (const text of ['one', 'two', 'three']) announce(text);
-  assert.deepEqual([region.textContent, timers.length, timers[0][1]], ['one', 1, READING_MS]);
+  assert.deepEqual(
+    [region.textContent, timers.length, timers[0][1]],
+    ['one', 1, ANNOUNCEMENT_INTERVAL_MS],
+  );
   timers[0][0]();
   assert.deepEqual([region.textContent, timers.length], ['three', 2]);
   timers[1][0]();

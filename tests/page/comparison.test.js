@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { setInputs, toggleCrashed, toggleFaulty } from '../../www/store/fault-schedule.js';
 import { linkFragment, withComparison } from '../../www/store/address.js';
-import { worldRuns } from '../../www/store/state.js';
+import { sideBySideRuns } from '../../www/store/state.js';
 import { comparisonCaption } from '../../www/views/comparison.js';
 import { storyList } from '../../www/views/story/list.js';
 import { displayedStory } from '../../www/views/story/displayed.js';
@@ -22,7 +22,7 @@ const FOUR = 'v=2&alg=om&n=4&t=1';
 const SHALLOW = 'v=2&alg=om&n=4&m=0&t=1';
 
 /** @param {Page} page */
-const digestsOf = ({ store }) => worldRuns(store.state()).map(({ report }) => report.digest);
+const digestsOf = ({ store }) => sideBySideRuns(store.state()).map(({ report }) => report.digest);
 /** @param {...string} scenarios */
 const digestsFor = (...scenarios) => scenarios.map((text) => run(text).report.digest);
 /** @param {Page} page */
@@ -46,7 +46,7 @@ test('the run before a change stands beside the run after it, on the longer time
   const page = await comparing();
   assert.deepEqual(digestsOf(page), digestsFor(FOUR, SHALLOW));
   assert.deepEqual(titlesOf(page), ['Rule: OM(1)', 'Rule: OM(0)']);
-  const [first, second] = worldRuns(page.store.state()).map(({ trace }) => trace.header.ticks);
+  const [first, second] = sideBySideRuns(page.store.state()).map(({ trace }) => trace.header.ticks);
   const { ticks, now, playing } = page.store.state();
   assert.ok(second < first);
   assert.deepEqual([ticks, now, playing], [first, 0, true]);
@@ -62,7 +62,7 @@ test('the Story of two runs has times, because their rounds differ', async () =>
   const { store } = page;
   const markup = markupOf(storyList(store, displayedStory(store.state(), store.run())));
   const labels = Array.from(markup.matchAll(/"story-time">(.*?)</g), ([, label]) => label);
-  const end = worldRuns(store.state())[0].trace.header.ticks;
+  const end = sideBySideRuns(store.state())[0].trace.header.ticks;
   assert.deepEqual(labels, ['0 ms', `${Math.round(end / 1000)} ms`]);
 });
 
@@ -188,9 +188,9 @@ for (const first of [
       const controls = () => {
         const { ui, preview } = page.store.state();
         const all = (preview?.parsed && ui?.controls(preview.parsed)) || [];
-        return all.map(({ name, label, value, textOf = String }) => [
+        return all.map(({ name, label, value, formatValue = String }) => [
           name,
-          `${label}: ${textOf(value)}`,
+          `${label}: ${formatValue(value)}`,
         ]);
       };
       const shown = [controls()];

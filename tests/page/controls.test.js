@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { after as afterAll, test } from 'node:test';
-import { nextSeed } from '../../www/store/controls.js';
+import { nextSeedChanges } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
@@ -41,13 +41,13 @@ async function pageWith(text, parts) {
      * @param {string} name
      * @param {string} position
      */
-    move: (name, position) => changeControl((of) => control(name, of).change(position)),
-    anotherRun: () => changeControl(nextSeed),
+    move: (name, position) => changeControl((of) => control(name, of).changesFor(position)),
+    anotherRun: () => changeControl(nextSeedChanges),
     /**
      * @param {string} name
      * @returns {string} what the control says
      */
-    shown: (name) => (control(name).textOf ?? String)(control(name).value).replace(/\s/g, ' '),
+    shown: (name) => (control(name).formatValue ?? String)(control(name).value).replace(/\s/g, ' '),
   };
 }
 
@@ -104,7 +104,7 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
     for (let step = 0; step < (LONG ? 100 : 4); step++) {
       const before = page.store.state().scenario;
       const control = pick(page.controls());
-      const position = pick(control.positions);
+      const position = pick(control.choices);
       await page.move(control.name, position);
       const { phase, notices, scenario } = page.store.state();
       const what = `${control.name}=${position} after ${before} gives ${scenario}`;
@@ -156,7 +156,7 @@ test('the attacker’s power is the chosen one, also with a long list of small p
   const powers = Array(75).fill(1);
   const page = await pageWith(`v=2&alg=lottery&n=75&t=1&blocks=1&power=${powers}`);
   const control = () => page.controls().find(({ name }) => name === 'power') ?? assert.fail();
-  for (const position of control().positions) {
+  for (const position of control().choices) {
     await page.move('power', position);
     assert.equal(control().value, position);
   }
@@ -168,7 +168,7 @@ for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or', 'lottery'])
     for (const strategy of strategiesOf(algorithm).filter((name) => name !== 'honest')) {
       const name = algorithm === 'lottery' ? 'attacker' : 'strategy';
       const control = page.controls().find((one) => one.name === name);
-      assert.ok(control?.positions.includes(strategy), strategy);
+      assert.ok(control?.choices.includes(strategy), strategy);
       await page.move(name, strategy);
       const { phase, notices, scenario } = page.store.state();
       assert.deepEqual(
@@ -204,7 +204,7 @@ test('signed messages are offered for exactly the armies that the core accepts',
   for (const n of [700, 701]) {
     const page = await pageWith(`v=2&alg=om&n=${n}`);
     const control = page.controls().find(({ name }) => name === 'alg');
-    assert.equal(control?.positions.includes('sm'), parse(`v=2&alg=sm&n=${n}`).ok);
+    assert.equal(control?.choices.includes('sm'), parse(`v=2&alg=sm&n=${n}`).ok);
   }
 });
 

@@ -16,7 +16,7 @@ import { gossipQueries } from '../../www/algorithms/gossip/queries.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
-/** @import { VoteHistory } from '../../www/trace/votes.js' */
+/** @import { VoteQueries } from '../../www/trace/votes.js' */
 
 const MOMENTS = 200;
 const GENERALS = [
@@ -62,7 +62,11 @@ GENERALS.forEach((text, position) => {
       const [retreat, attack] = ['r', 'a'].map(
         (value) => heard.filter((one) => one === value).length,
       );
-      assert.deepEqual(index.heard(tick, node), [retreat, attack], `node ${node} at ${tick}`);
+      assert.deepEqual(
+        index.receivedCounts(tick, node),
+        [retreat, attack],
+        `node ${node} at ${tick}`,
+      );
       const decided = index.decision(tick, node);
       const answer = text.includes('rule=flat') ? (attack > retreat ? 'a' : 'r') : levels[0].answer;
       if (decided !== null) assert.equal(trace.header.values[decided], answer);
@@ -153,17 +157,21 @@ NETWORKS.forEach((text, position) => {
 VOTES.forEach((text, position) => {
   test(`the sentences about a vote agree with what nodes hold in each round: ${text}`, () => {
     const known = load(text);
-    const votes = /** @type {VoteHistory} */ (known.index.votes);
+    const votes = /** @type {VoteQueries} */ (known.index.votes);
     const { header } = known.trace;
     const roll = dice(position + 21);
     /** @type {Map<number, (number | null)[]>} */
     const after = new Map();
     for (let i = 0; i < MOMENTS; i++) {
-      const round = 1 + roll(Math.min(votes.rounds, 25));
+      const round = 1 + roll(Math.min(votes.roundCount, 25));
       const held = after.get(round) ?? heldAfter(text, round, header.n);
       after.set(round, held);
       held.forEach((value, node) =>
-        assert.equal(votes.heldAfter(round, node), value, `peer ${node} after round ${round}`),
+        assert.equal(
+          votes.valueAfterRound(round, node),
+          value,
+          `peer ${node} after round ${round}`,
+        ),
       );
       const holdings = storyTexts(known)
         .map((one) => new RegExp(`In round ${round}, .*nodes held ([^.]*)`).exec(one)?.[1])
@@ -172,7 +180,7 @@ VOTES.forEach((text, position) => {
       assert.deepEqual(
         header.values.map((letter) => countIn(holdings, letter)),
         header.values.map(
-          (_, value) => votes.correct.filter((node) => held[node] === value).length,
+          (_, value) => votes.correctNodes.filter((node) => held[node] === value).length,
         ),
       );
     }

@@ -4,7 +4,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { CORNERS, valueStyle } from '../../www/draw/values.js';
+import { SHAPE_CORNERS, valueStyle } from '../../www/draw/values.js';
 import { load } from './support/store.js';
 import { hitTest } from '../../www/views/stage/frame.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -136,5 +136,5 @@ test('every value that can be voted about has a letter, a hue and a shape of its
   for (const part of /** @type {const} */ (['letter', 'token', 'shape'])) {
     assert.equal(new Set(looks.map((look) => look[part])).size, looks.length, part);
   }
-  for (const { shape } of looks) assert.ok(CORNERS[shape].length >= 3);
+  for (const { shape } of looks) assert.ok(SHAPE_CORNERS[shape].length >= 3);
 });

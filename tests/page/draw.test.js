@@ -7,8 +7,8 @@ import { canvasPen } from '../../www/draw/canvas.js';
 import { drawBanner, drawTents } from '../../www/algorithms/generals/stage/figures.js';
 import { arrangeCamps } from '../../www/algorithms/generals/stage/layout.js';
 import '../../www/algorithms/generals/pen-styles.js';
-import { LIGHT, readPalette } from '../../www/draw/palette.js';
-import { serialize, svgPen } from '../../www/draw/svg.js';
+import { LIGHT_PALETTE, readPalette } from '../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../www/draw/svg.js';
 import { resolveStyle } from '../../www/draw/styles.js';
 import { valueStyle, displayOrder } from '../../www/draw/values.js';
 
@@ -110,20 +110,20 @@ test('the palette takes the colours of the page, and defaults for missing ones',
   const palette = readPalette(style);
   assert.equal(readPalette(style), palette, 'what was drawn in the same colours stays cached');
   assert.equal(palette.ink, '#fff');
-  assert.equal(palette.paper, LIGHT.paper);
+  assert.equal(palette.paper, LIGHT_PALETTE.paper);
 });
 
 test('an SVG has presentation attributes, no style attribute, and its text as text', () => {
-  const { pen, tree } = svgPen({ width: 100, height: 80 }, LIGHT);
+  const { pen, tree } = svgPen({ width: 100, height: 80 }, LIGHT_PALETTE);
   pen.group({ x: 50, y: 60, scale: 0.5, data: { node: 3 } }, () => {
     drawTents(pen, 'tents');
     drawBanner(pen, 'r', 0.5);
   });
   pen.text('<b> & "co"', 1, 2, 'name');
-  const text = serialize(tree);
+  const text = serializeSvg(tree);
   assert.match(text, /^<svg xmlns="http:\/\/www.w3.org\/2000\/svg" viewBox="0 0 100 80"/);
   assert.match(text, /data-node="3"/);
-  assert.match(text, new RegExp(`fill="${LIGHT.retreat}"`));
+  assert.match(text, new RegExp(`fill="${LIGHT_PALETTE.retreat}"`));
   assert.match(text, /&lt;b&gt; &amp; &quot;co&quot;/);
   assert.doesNotMatch(text, / style=|NaN|undefined/);
 });
@@ -145,7 +145,10 @@ test('the canvas gets the same strokes as the SVG', () => {
       )
     )
   );
-  const pens = [canvasPen(context, LIGHT), svgPen({ width: 10, height: 10 }, LIGHT)];
+  const pens = [
+    canvasPen(context, LIGHT_PALETTE),
+    svgPen({ width: 10, height: 10 }, LIGHT_PALETTE),
+  ];
   for (const one of pens) {
     const pen = 'tree' in one ? one.pen : one;
     pen.move(1, 2).line(3, 4).curve(1, 2, 3, 4, 5, 6).bend(1, 2, 3, 4).close().paint('route');
@@ -159,5 +162,5 @@ test('the canvas gets the same strokes as the SVG', () => {
     'lineTo 1 2',
   ]);
   const [, svg] = pens;
-  assert.match('tree' in svg ? serialize(svg.tree) : '', /d="M1 2L3 4C1 2 3 4 5 6Q1 2 3 4Z"/);
+  assert.match('tree' in svg ? serializeSvg(svg.tree) : '', /d="M1 2L3 4C1 2 3 4 5 6Q1 2 3 4Z"/);
 });

@@ -2,17 +2,17 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nextSeed } from '../../www/store/controls.js';
+import { nextSeedChanges } from '../../www/store/controls.js';
 import {
   addFault,
-  heal,
+  healPartitions,
   removeFault,
   setInputs,
   toggleCrashed,
   toggleFaulty,
 } from '../../www/store/fault-schedule.js';
 import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
-import { newestScenario } from '../../www/store/history.js';
+import { currentStepScenario } from '../../www/store/history.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { applyFault, createMenuContext } from '../../www/ui/fault-menus.js';
 import { stoppedError } from '../../www/worker/supervised-worker.js';
@@ -37,16 +37,16 @@ const seek = ({ store, afterRun }, share) =>
 const INPUTS = {
   'more nodes': (page) => stepControl(page, 'n', 1),
   'fewer nodes': (page) => stepControl(page, 'n', -1),
-  'another run': (page) => page.changeControl(nextSeed),
+  'another run': (page) => page.changeControl(nextSeedChanges),
   settings: ({ afterEdits, store }) =>
     afterEdits((open) =>
-      open(withParams(newestScenario(store.state()), { delay: '7ms' }), { from: 'settings' }),
+      open(withParams(currentStepScenario(store.state()), { delay: '7ms' }), { from: 'settings' }),
     ),
   'crash or restart 1': (page) => page.editRun((moment) => toggleCrashed(moment, 1)),
   'turn 2': (page) => page.editRun((moment) => toggleFaulty(moment, 2)),
   'isolate 0': (page) =>
     page.editRun((moment) => addFault(moment, { kind: 'isolate', nodes: [0] })),
-  heal: (page) => page.editRun(heal),
+  heal: (page) => page.editRun(healPartitions),
   'remove a fault': (page) =>
     page.editRun((moment) => removeFault(moment, moment.run.report.schedule?.[0]?.text ?? '')),
   undo: (page) => page.undo(),
@@ -91,7 +91,15 @@ const lateClient = (pick) => ({
 function resultOf({ store }) {
   const { phase, scenario, now, playing, history } = store.state();
   const steps = history.steps.map(({ text }) => text);
-  return { phase, scenario, now, playing, steps, at: history.at, run: store.run()?.report.digest };
+  return {
+    phase,
+    scenario,
+    now,
+    playing,
+    steps,
+    at: history.currentIndex,
+    run: store.run()?.report.digest,
+  };
 }
 
 for (const [text, inputs] of /** @type {[string, Inputs][]} */ ([
@@ -157,7 +165,11 @@ test('no input takes back the choice of another algorithm, however slow the work
 
 test('the old run can be edited after the download for an example has failed', async () => {
   const client = { ...quickClient };
-  const page = await pageWith('v=2&alg=om&n=4', { client, wait: settle, whenOffline: settle });
+  const page = await pageWith('v=2&alg=om&n=4', {
+    client,
+    wait: settle,
+    whenDownloadFailed: settle,
+  });
   client.parse = (/** @type {string} */ text) =>
     text.includes('raft') ? never() : quickClient.parse(text);
   page.openRun('v=2&alg=raft&n=3');

@@ -138,7 +138,7 @@ test('each example of the three algorithms has a predicate, which is true of its
   assert.deepEqual(examples.map(({ name }) => name).sort(), Object.keys(PREDICATES).sort());
   const untrue = examples.filter(({ name, text }) => !PREDICATES[name](recordOf(text)));
   assert.deepEqual(
-    untrue.map(({ text, sentence }) => `${text}: ${sentence}`),
+    untrue.map(({ text, description }) => `${text}: ${description}`),
     [],
   );
 });

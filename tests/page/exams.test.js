@@ -51,18 +51,24 @@ const letterOf = (run, value) => run.trace.header.values[value ?? -1]?.toUpperCa
 function gradeGenerals({ name, run, question }) {
   const tree = name === 'tree' && solveTree(question);
   const orders = tree ? { [tree.node]: tree.order } : solveArmy(question);
-  for (const id of run.index.votes.correct.filter((one) => (tree ? one === tree.node : one > 0)))
+  for (const id of run.index.votes.correctNodes.filter((one) =>
+    tree ? one === tree.node : one > 0,
+  ))
     assert.equal(orders[id], letterOf(run, run.index.decision(Infinity, id)), `general ${id}`);
 }
 
 /** @param {Sheet} sheet */
 function gradeVote({ run, question }) {
-  const { correct, rounds, held, endOf } = run.index.votes;
+  const { correctNodes, roundCount, heldValue, roundEndTick } = run.index.votes;
   const rows = solveVote(question);
   assert.equal(rows.length, 6, 'the number of rows is no hint');
-  for (const [round, row] of rows.slice(0, rounds + 1).entries())
-    for (const id of correct)
-      assert.equal(row[id], letterOf(run, held(endOf(round), id)), `node ${id}, round ${round}`);
+  for (const [round, row] of rows.slice(0, roundCount + 1).entries())
+    for (const id of correctNodes)
+      assert.equal(
+        row[id],
+        letterOf(run, heldValue(roundEndTick(round), id)),
+        `node ${id}, round ${round}`,
+      );
 }
 
 /** @param {Sheet} sheet */

@@ -4,12 +4,12 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import sharp from 'sharp';
-import { LIGHT } from '../../www/draw/palette.js';
-import { serialize, svgPen } from '../../www/draw/svg.js';
+import { LIGHT_PALETTE } from '../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../www/draw/svg.js';
 import { toCsvChunks } from '../../www/trace/csv.js';
 import { emptyCellValue } from '../../www/trace/decode.js';
 import { valueName } from '../../www/trace/votes.js';
-import { fileName } from '../../www/platform/browser.js';
+import { toFileName } from '../../www/platform/browser.js';
 import { svgOf } from './support/pictures.js';
 import { load, storeAt, stagePicture } from './support/store.js';
 
@@ -54,7 +54,7 @@ test('the stage of every kind of run is plain SVG', () => {
   for (const text of [GENERALS, VOTE, SPREAD, MINED]) {
     const picture = stagePicture(storeAt(text), SIZE);
     assert.ok(picture, text);
-    const svg = svgOf(picture, LIGHT);
+    const svg = svgOf(picture, LIGHT_PALETTE);
     assert.match(svg, /^<svg [^>]*xmlns="http:\/\/www.w3.org\/2000\/svg"/, text);
     assert.doesNotMatch(svg, /NaN|undefined|Infinity|paint-order/, text);
     assert.ok(svg.length > 5000, text);
@@ -71,14 +71,14 @@ const drawnElsewhere = (input) => sharp(Buffer.from(input)).png().toBuffer();
 test('an exported picture opens in another program', async () => {
   const picture = stagePicture(storeAt(GENERALS), SIZE);
   assert.ok(picture);
-  const png = await drawnElsewhere(svgOf(picture, LIGHT));
+  const png = await drawnElsewhere(svgOf(picture, LIGHT_PALETTE));
   assert.deepEqual([png.readUInt32BE(16), png.readUInt32BE(20)], [900, picture.size.height]);
 });
 
 test('the outline of a text lies under its letters in programs without paint-order', () => {
-  const { pen, tree } = svgPen({ width: 99, height: 20 }, LIGHT);
+  const { pen, tree } = svgPen({ width: 99, height: 20 }, LIGHT_PALETTE);
   pen.text('General 3', 9, 9, 'name');
-  const texts = [...serialize(tree).matchAll(/<text ([^>]*)>General 3</g)];
+  const texts = [...serializeSvg(tree).matchAll(/<text ([^>]*)>General 3</g)];
   assert.deepEqual(
     texts.map(([, attributes]) => /stroke=/.test(attributes)),
     [true, false],
@@ -105,9 +105,9 @@ function readBack(pieces) {
 
 test('a file is named after its run, in plain letters', () => {
   assert.equal(
-    fileName('Seven generals, two traitors: every message counts'),
+    toFileName('Seven generals, two traitors: every message counts'),
     'seven-generals-two-traitors-every-message-counts',
   );
-  assert.equal(fileName('../..'), 'run');
-  assert.equal(fileName('Größe <b>'), 'gro-e-b');
+  assert.equal(toFileName('../..'), 'run');
+  assert.equal(toFileName('Größe <b>'), 'gro-e-b');
 });

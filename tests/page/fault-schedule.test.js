@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { bisectRight } from 'd3-array';
 import { parseParams } from '../../www/trace/scenario.js';
 import {
-  faultyMessages,
+  faultyMessageGroups,
   addFault,
   isInTransit,
   removeFault,
@@ -19,7 +19,7 @@ import { cycleLies } from '../../www/ui/lies.js';
 import { parse, run as compute } from './support/core.js';
 import { runOf } from './support/store.js';
 
-/** @typedef {import('../../www/store/fault-schedule.js').RunMoment} Now */
+/** @typedef {import('../../www/store/fault-schedule.js').RunAtPlayhead} Now */
 
 const SEVEN = 'v=2&alg=om&n=7&faulty=5&m=2&strategy=flip';
 const VOTES = 'v=2&alg=majority&n=7&t=2&values=3&strategy=same&rounds=6';
@@ -86,12 +86,12 @@ function opened(now, { text }) {
 test('a general becomes a traitor at the playhead, not earlier', () => {
   const now = at(SEVEN, 25000);
   const turned = opened(now, toggleFaultyFromNow(now, 3));
-  const { faulty } = turned.run.index.faults;
-  assert.deepEqual([faulty(0, 3), faulty(25000, 3), faulty(25000, 4)], [false, true, false]);
+  const { isFaulty } = turned.run.index.faults;
+  assert.deepEqual([isFaulty(0, 3), isFaulty(25000, 3), isFaulty(25000, 4)], [false, true, false]);
   assert.equal(turned.run.report.nodes[3].correct, false);
   assert.deepEqual(turned.run.trace.header.faulty, [3, 5]);
   const back = opened(turned, toggleFaultyFromNow(turned, 3));
-  assert.equal(back.run.index.faults.faulty(25000, 3), false);
+  assert.equal(back.run.index.faults.isFaulty(25000, 3), false);
   assert.equal(parseParams(back.scenario).schedule?.split(',').length, 2);
 });
 
@@ -149,25 +149,25 @@ test('a message is delayed by the given time, also repeatedly', () => {
 
 test('a crash and a cut work in a network, and a fork drops later faults', () => {
   const now = at(GOSSIP, 1200000);
-  const crashed = opened(now, addFault(now, { kind: 'crash', node: 2 }));
-  assert.equal(crashed.run.index.faults.offline(2000000, 2), true);
-  const cut = opened(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
+  const isCrashed = opened(now, addFault(now, { kind: 'crash', node: 2 }));
+  assert.equal(isCrashed.run.index.faults.isOffline(2000000, 2), true);
+  const cut = opened(isCrashed, addFault(isCrashed, { kind: 'cut', node: 4, peer: 1 }));
   assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, now: 600000 };
   const edited = addFault(earlier, { kind: 'crash', node: 5 });
   assert.equal(parseParams(edited.text).schedule?.split(',').length, 1);
-  assert.equal(edited.dropped, 2);
+  assert.equal(edited.droppedCount, 2);
 });
 
 test('the reader chooses what a traitor says, or that it is silent', () => {
   const now = at(SEVEN, 0);
-  const groups = faultyMessages(now.run, 5);
-  assert.deepEqual(groups[0].path, [0, 5]);
+  const partitionGroups = faultyMessageGroups(now.run, 5);
+  assert.deepEqual(partitionGroups[0].path, [0, 5]);
   assert.deepEqual(
-    groups[0].lines.map(({ says }) => says),
+    partitionGroups[0].messages.map(({ says }) => says),
     ['r', 'r', 'r', 'r', 'r'],
   );
-  const targets = groups[0].lines.map(({ target }) => target);
+  const targets = partitionGroups[0].messages.map(({ target }) => target);
   const first = at(setLies(now, 5, [targets[0]], 'a').text, 0);
   const edited = setLies(first, 5, [targets[1]], 'x');
   assert.equal(
@@ -175,7 +175,7 @@ test('the reader chooses what a traitor says, or that it is silent', () => {
     'alter-5-to-1-round-2-says-a,drop-5-to-2-round-2',
   );
   const told = at(edited.text, 0);
-  const heard = faultyMessages(told.run, 5)[0].lines;
+  const heard = faultyMessageGroups(told.run, 5)[0].messages;
   assert.deepEqual(
     heard.map(({ says }) => says),
     ['a', 'x', 'r', 'r', 'r'],
@@ -194,7 +194,7 @@ test('a toggle first says another value, then steps through every value and sile
     ['v=2&alg=neighbours&n=3&values=3&faulty=0&inputs=c,a,b&strategy=stubborn', 0, 'abcxa'],
   ])) {
     let now = at(text, 0);
-    const first = () => faultyMessages(now.run, node)[0].lines[0];
+    const first = () => faultyMessageGroups(now.run, node)[0].messages[0];
     const said = Array.from(expected, () => {
       now = at(cycleLies(now, node, [first().target])?.text ?? '', 0);
       return first().says;
@@ -205,17 +205,17 @@ test('a toggle first says another value, then steps through every value and sile
 
 test('from round 3 on a lie names its path, and it stays when a fault is added earlier', () => {
   const now = at(SEVEN, 0);
-  const group = faultyMessages(now.run, 5).find(({ path }) => path.join() === '0,1,5');
-  const told = at(setLies(now, 5, [group?.lines[0].target ?? ''], 'a').text, 1000);
+  const group = faultyMessageGroups(now.run, 5).find(({ path }) => path.join() === '0,1,5');
+  const told = at(setLies(now, 5, [group?.messages[0].target ?? ''], 'a').text, 1000);
   const { schedule } = parseParams(addFault(told, { kind: 'crash', node: 6 }).text);
   assert.equal(schedule, 'alter-5-to-2-via-0-1-5-says-a,crash-6-at-1ms');
 });
 
 test('the reader chooses lies by round', () => {
   const now = at(VOTES, 0);
-  const groups = faultyMessages(now.run, 6);
-  assert.equal(groups[0].lines.length, 6);
-  assert.equal(groups[0].lines[0].target, '6-to-0-round-1');
+  const partitionGroups = faultyMessageGroups(now.run, 6);
+  assert.equal(partitionGroups[0].messages.length, 6);
+  assert.equal(partitionGroups[0].messages[0].target, '6-to-0-round-1');
   assert.ok(parse(setLies(now, 6, ['6-to-0-round-1'], 'b').text).ok);
 });
 
@@ -237,12 +237,12 @@ test('a crash lasts until the restart, and a partition until it heals', () => {
     0,
   ).run;
   for (const tick of [9, 10, 19, 20]) {
-    const { crashed, isCut, groups } = index.faults;
+    const { isCrashed, isCut, partitionGroups } = index.faults;
     const now = [
-      crashed(tick, 2),
-      index.faults.offline(tick, 2),
+      isCrashed(tick, 2),
+      index.faults.isOffline(tick, 2),
       isCut(tick, 5, 1),
-      groups(tick).length === 2,
+      partitionGroups(tick).length === 2,
     ];
     assert.deepEqual(now, Array(4).fill(tick === 10 || tick === 19), `tick ${tick}`);
     assert.equal(isCut(tick, 0, 1), false);
@@ -283,5 +283,5 @@ test('a command reaches the program as it was typed, also after another change',
 
 test('a faulty node that crashes is shown as crashed', () => {
   const { trace, index } = at('v=2&alg=majority&n=5&t=1&strategy=crash&stable=6', 0).run;
-  assert.equal(index.faults.crashed(trace.header.ticks, 4), true);
+  assert.equal(index.faults.isCrashed(trace.header.ticks, 4), true);
 });

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { buildLink, readViewOptions, viewOptionsOf } from '../../www/store/address.js';
+import { buildLink, readViewOptions, toViewOptions } from '../../www/store/address.js';
 import { examObstacle, availableFigures } from '../../www/views/figures.js';
 import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';
@@ -168,7 +168,7 @@ test('the block tree has the blocks of the stage, and no miners', async () => {
 test('a link keeps the selected node', () => {
   const selection = { kind: /** @type {const} */ ('node'), id: 0 };
   const state = storeAt('v=2&alg=om&n=4', 1, { selection }).state();
-  const link = buildLink('https://example.org/?node=3', state.scenario, viewOptionsOf(state));
+  const link = buildLink('https://example.org/?node=3', state.scenario, toViewOptions(state));
   assert.deepEqual(readViewOptions(String(link)).selection, selection);
   assert.equal(readViewOptions('https://example.org/?node=x').selection, null);
 });

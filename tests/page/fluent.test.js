@@ -7,7 +7,7 @@ import { FluentResource } from '@fluent/bundle';
 import { parseAst } from 'vite';
 import { readCatalogPart } from '../../www/build/catalogs.js';
 import { LANGUAGES } from '../../www/i18n/catalogs.js';
-import { scenarioTitle } from '../../www/i18n/core.js';
+import { scenarioTitle } from '../../www/i18n/core-texts.js';
 import { hasTranslation, setLanguage, t } from '../../www/i18n/index.js';
 import { GLOSSARY_LINK } from '../../www/ui/glossary.js';
 import { nodesOf, sentencesOf } from './support/fluent.js';

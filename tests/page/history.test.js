@@ -2,8 +2,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { redoStep, undoStep, currentStep, withStep, NO_HISTORY } from '../../www/store/history.js';
-import { sameRun, withParams } from '../../www/trace/scenario.js';
+import {
+  nextHistoryStep,
+  previousHistoryStep,
+  currentStep,
+  withStep,
+  NO_HISTORY,
+} from '../../www/store/history.js';
+import { isSameRunScenario, withParams } from '../../www/trace/scenario.js';
 import { pageWith } from './support/commands.js';
 
 /** @import { FaultEdit } from '../../www/store/fault-schedule.js' */
@@ -14,10 +20,10 @@ const CRASH = { kind: 'crash', node: 1, tick: 5 };
 test('a new step takes the place of those that were undone', () => {
   const all = ['a', 'b', 'c'].reduce((history, text) => withStep(history, { text }), NO_HISTORY);
   const first = { ...all, at: 0 };
-  assert.deepEqual([undoStep(first), redoStep(first)?.text], [null, 'b']);
+  assert.deepEqual([previousHistoryStep(first), nextHistoryStep(first)?.text], [null, 'b']);
   const next = withStep(first, { text: 'd' });
   assert.deepEqual(
-    [undoStep(next)?.text, currentStep(next)?.text, redoStep(next)],
+    [previousHistoryStep(next)?.text, currentStep(next)?.text, nextHistoryStep(next)],
     ['a', 'd', null],
   );
 });
@@ -44,7 +50,7 @@ test('an edit of the faults keeps the playhead, and undo returns to where the us
   store.dispatch({ type: 'select', target: { kind: 'node', id: 1 } });
   await editRun(() => ({ text: `${CRASHED}&d=12345678`, edit: { ...CRASH, tick: 40 } }));
   const edited = store.state();
-  assert.ok(sameRun(edited.scenario, CRASHED) && !edited.scenario.includes('&d='));
+  assert.ok(isSameRunScenario(edited.scenario, CRASHED) && !edited.scenario.includes('&d='));
   assert.deepEqual(
     [edited.now, edited.selection, edited.playing],
     [40, { kind: 'node', id: 1 }, true],

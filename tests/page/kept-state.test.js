@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { isolateName } from '../../www/i18n/custom-name.js';
 import { plainText } from '../../www/ui/values.js';
-import { buildLink, viewOptionsOf, readViewOptions } from '../../www/store/address.js';
+import { buildLink, toViewOptions, readViewOptions } from '../../www/store/address.js';
 import { bugReportText } from '../../www/views/notices.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
@@ -50,7 +50,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
   const link = buildLink(
     'https://host.example/?theme=dark&s=x&view=events',
     LINK,
-    viewOptionsOf(state),
+    toViewOptions(state),
   );
   assert.equal(
     link,
@@ -67,7 +67,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
     stage: { layout: undefined, follow: undefined, around: undefined },
     selection: null,
   });
-  assert.deepEqual(viewOptionsOf(INITIAL_STATE), {});
+  assert.deepEqual(toViewOptions(INITIAL_STATE), {});
 });
 
 test('a name written from the right does not turn its sentence, and its braces are text', () => {

@@ -5,15 +5,15 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { readdirSync } from 'node:fs';
 import { test } from 'node:test';
-import { helpTextAlgorithm } from '../../www/i18n/core.js';
-import { errorText, noticeText } from '../../www/i18n/core.js';
+import { helpKeyPrefix } from '../../www/i18n/core-texts.js';
+import { errorText, noticeText } from '../../www/i18n/core-texts.js';
 import {
   formatNumber,
   formatPercent,
   formatShortPercent,
   hasTranslation,
   setLanguage,
-  keySuffixes,
+  translationKeySuffixes,
   t,
 } from '../../www/i18n/index.js';
 import { preferredLanguage } from '../../www/i18n/preference.js';
@@ -136,13 +136,12 @@ test('every parameter has a help text, and every help text belongs to a paramete
       .filter(({ algorithms }) => algorithms.length === 0 || algorithms.includes(name))
       .map(
         ({ key }) =>
-          [`${helpTextAlgorithm(name)}-help.${key}`, `core-help.${key}`].find(hasTranslation) ??
-          key,
+          [`${helpKeyPrefix(name)}-help.${key}`, `core-help.${key}`].find(hasTranslation) ?? key,
       ),
   );
-  const owners = ['core', ...keySuffixes('core-algorithms.')];
+  const owners = ['core', ...translationKeySuffixes('core-algorithms.')];
   const defined = owners.flatMap((owner) =>
-    keySuffixes(`${owner}-help.`).map((key) => `${owner}-help.${key}`),
+    translationKeySuffixes(`${owner}-help.`).map((key) => `${owner}-help.${key}`),
   );
   assert.deepEqual([...new Set(used)].sort(), defined.sort());
 });
@@ -151,7 +150,7 @@ test('there is a translation for every code of the core, which uses only its fie
   const sentences = sentencesOf('en');
   for (const [section, codes] of Object.entries(CODES)) {
     const fields = new Map(codes);
-    assert.deepEqual(keySuffixes(`core-${section}.`).sort(), [...fields.keys()].sort());
+    assert.deepEqual(translationKeySuffixes(`core-${section}.`).sort(), [...fields.keys()].sort());
     for (const [code, known] of fields) {
       const id = `core-${section}.${code}`;
       for (const name of sentences.get(id)?.variables ?? []) {
@@ -163,9 +162,9 @@ test('there is a translation for every code of the core, which uses only its fie
 
 test('there is a translation for every reason of a violation, and for every end of a run', () => {
   const reasons = wordsOf('ViolationReason', 'Violation').map(([word]) => word);
-  assert.deepEqual(keySuffixes('core-violation.'), [...reasons, 'state']);
+  assert.deepEqual(translationKeySuffixes('core-violation.'), [...reasons, 'state']);
   assert.deepEqual(
-    keySuffixes('core-end.'),
+    translationKeySuffixes('core-end.'),
     codesOf('RunEnd').map(([code]) => code),
   );
 });
@@ -191,7 +190,7 @@ test('every error and warning of the core has a sentence', () => {
 test('every example has a title and says what to look for', () => {
   const files = readdirSync(new URL('../../crate/core/examples/', import.meta.url));
   const names = EXAMPLES.map(({ name }) => name);
-  assert.deepEqual(names, keySuffixes('example-'), 'each title has a scenario');
+  assert.deepEqual(names, translationKeySuffixes('example-'), 'each title has a scenario');
   for (const file of files.filter((name) => name.endsWith('.bivouac'))) {
     const name = file.replace('.bivouac', '');
     const { scenario = '' } = goldens().find((golden) => golden.name === name) ?? {};

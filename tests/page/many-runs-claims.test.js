@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
-import { keysWithRole, withParams } from '../../www/trace/scenario.js';
-import { settingLabel } from '../../www/ui/fields.js';
+import { paramKeysWithRole, withParams } from '../../www/trace/scenario.js';
+import { settingLabel } from '../../www/ui/setting-fields.js';
 import { axisScale } from '../../www/views/many-runs/chart.js';
 import { planSweep, cellPositions } from '../../www/views/many-runs/plan.js';
 import { statisticValue, settingsText } from '../../www/views/many-runs/texts.js';
@@ -82,7 +82,7 @@ function assertNamesOverrides(plan, page, cell) {
   const text = settingsText(plan);
   assert.equal(text.includes('Each run repeats'), Boolean(cell.values.schedule), text);
   const axes = plan.axes.flatMap(({ key, tiedSettings }) => (tiedSettings ? [key, 'n', 't'] : key));
-  const ignored = [...axes, ...keysWithRole('seed', 'label', 'text')];
+  const ignored = [...axes, ...paramKeysWithRole('seed', 'label', 'text')];
   for (const key of new Set([...page.given, ...cell.given])) {
     if (ignored.includes(key) || page.values[key] === cell.values[key]) continue;
     const isPlacement = key === 'faulty' && text.includes(t('runs-placement.random'));

@@ -271,7 +271,7 @@ test('every formula agrees with the runs, over the whole range of the controls a
   const attack = 'v=2&alg=lottery&n=2&t=1';
   const { parsed } = parse(`${attack}&strategy=private`);
   const positions = (/** @type {string} */ name) =>
-    controls(parsed).find((control) => control.name === name)?.positions ?? assert.fail(name);
+    controls(parsed).find((control) => control.name === name)?.choices ?? assert.fail(name);
   const depths = LONG ? positions('confirmations') : ['1', '24'];
   const strategies = [
     ...parsed.strategies,

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../www/draw/palette.js';
+import { LIGHT_PALETTE } from '../../www/draw/palette.js';
 import { svgPen } from '../../www/draw/svg.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
@@ -16,7 +16,7 @@ import { gossipQueries } from '../../www/algorithms/gossip/queries.js';
 /** @import { GeneralsExtension, RunReport } from '../../www/pkg/types.js' */
 /** @import { Tree } from '../../www/draw/svg.js' */
 /** @import { Run } from '../../www/trace/run.js' */
-/** @import { VoteHistory } from '../../www/trace/votes.js' */
+/** @import { VoteQueries } from '../../www/trace/votes.js' */
 /** @import { Payments } from '../../www/algorithms/gossip/payments.js' */
 
 /** @param {string} text */
@@ -194,8 +194,8 @@ test('after the first decision of random agreement, all decide within a round', 
     for (let seed = 0; seed < (LONG ? 25 : 5); seed++) {
       const { buffer, report } = run(`v=2&alg=ben-or&n=25&t=4&${mode}&seed=${seed}`);
       const trace = decode(buffer);
-      const votes = /** @type {VoteHistory} */ (indexTrace(trace).votes);
-      const decided = votes.correct.map((node) => votes.decidedIn(node) ?? Infinity);
+      const votes = /** @type {VoteQueries} */ (indexTrace(trace).votes);
+      const decided = votes.correctNodes.map((node) => votes.decisionRound(node) ?? Infinity);
       assert.ok(Math.max(...decided) - Math.min(...decided) <= 1, `${mode}, seed ${seed}`);
       assert.ok(report.rounds >= Math.max(...decided));
     }
@@ -237,7 +237,7 @@ test('a decided node has a badge on the stage, and the run ends when all have de
   for (const share of [0, 0.4, 0.6, 0.7, 1]) {
     const store = storeAt(scenarios().get('benor-b') ?? '', share);
     const { index } = /** @type {Run} */ (store.run());
-    const { pen, tree } = svgPen({ width: 900, height: 600 }, LIGHT);
+    const { pen, tree } = svgPen({ width: 900, height: 600 }, LIGHT_PALETTE);
     stagePicture(store, { width: 900, height: 600 })?.draw(pen);
     const ticked = within(tree).filter(
       ({ attributes, children }) =>
@@ -246,10 +246,10 @@ test('a decided node has a badge on the stage, and the run ends when all have de
           (child) =>
             typeof child !== 'string' &&
             child.attributes.fill === 'none' &&
-            child.attributes.stroke === LIGHT.paper,
+            child.attributes.stroke === LIGHT_PALETTE.paper,
         ),
     );
-    const decided = index.votes.correct.filter(
+    const decided = index.votes.correctNodes.filter(
       (node) => index.decision(store.state().now, node) !== null,
     );
     assert.deepEqual(

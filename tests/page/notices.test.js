@@ -11,7 +11,7 @@ import {
 import { stoppedError } from '../../www/worker/supervised-worker.js';
 import { parse, run } from './support/core.js';
 
-/** @import { SourceName } from '../../www/store/sources.js' */
+/** @import { SourceName } from '../../www/store/scenario-sources.js' */
 
 const TEXT = 'v=2&alg=om&n=4';
 

@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { loadUi } from '../../www/app/algorithms.js';
 import { scenarioToShare } from '../../www/store/share-link.js';
-import { createOpenRun } from '../../www/store/commands/open-run.js';
+import { createRunCommands } from '../../www/store/commands/open-run.js';
 import { reduce } from '../../www/store/reducer.js';
 import { shareFragment } from '../../www/store/share-link.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
@@ -30,7 +30,7 @@ function page() {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   return {
     store,
-    ...createOpenRun(store, engine, LOADERS),
+    ...createRunCommands(store, engine, LOADERS),
   };
 }
 
@@ -171,7 +171,7 @@ test('a link that a chat changed opens with a notice, and is the shared run', as
 test('the old run goes while a slow one is computed, also if that reports no progress', async () => {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   const client = { ...engine };
-  const { openRun } = createOpenRun(store, client, LOADERS, { wait: async () => {} });
+  const { openRun } = createRunCommands(store, client, LOADERS, { wait: async () => {} });
   await openRun(TEXT);
   client.run = () => new Promise(() => {});
   openRun('v=2&alg=om&n=5', { from: 'controls' });

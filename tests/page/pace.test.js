@@ -26,7 +26,7 @@ const GENERALS = 'v=2&alg=om&n=4&t=1';
 
 /** @param {string} scenario */
 async function open(scenario, isReduced = false) {
-  const page = await pageWith(scenario, { reducesMotion: () => isReduced });
+  const page = await pageWith(scenario, { prefersReducedMotion: () => isReduced });
   const { store } = page;
   const nextFrame = startClock(store, isReduced);
   /** @returns {Promise<Frame[]>} the frames until playback stops */
@@ -92,18 +92,18 @@ for (const scene of SCENES) {
     const { ui, preview } = (await open(scene)).store.state();
     const controls = preview?.parsed && ui ? ui.controls(preview.parsed) : [];
     assert.ok(controls.length > 3);
-    const changes = controls.flatMap(({ positions, value, change }) => {
-      const others = positions.filter((position) => position !== value);
-      return others.length > 0 ? [change(others[Math.max(0, positions.indexOf(value) - 1)])] : [];
+    const changes = controls.flatMap(({ choices, value, changesFor }) => {
+      const others = choices.filter((position) => position !== value);
+      return others.length > 0 ? [changesFor(others[Math.max(0, choices.indexOf(value) - 1)])] : [];
     });
-    for (const change of [...changes, { seed: 99 }]) {
+    for (const changesFor of [...changes, { seed: 99 }]) {
       for (const [now, seconds] of [
         [1, 25],
         [Infinity, 3],
       ]) {
         const page = await open(scene);
         page.store.dispatch({ type: 'seek', now });
-        await page.changeControl(() => change);
+        await page.changeControl(() => changesFor);
         assertPace(await page.watch(), page.store.state(), seconds);
       }
     }

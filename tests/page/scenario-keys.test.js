@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
-import { allowedText, settingHelp } from '../../www/i18n/core.js';
+import { allowedText, settingHelp } from '../../www/i18n/core-texts.js';
 import { describe, parse } from './support/core.js';
 
 /**

@@ -3,9 +3,9 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../www/draw/palette.js';
-import { serialize, svgPen } from '../../www/draw/svg.js';
-import { TIME_SCALES, timeScaleOf } from '../../www/trace/time-scale.js';
+import { LIGHT_PALETTE } from '../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../www/draw/svg.js';
+import { TIME_SCALES, cachedTimeScale } from '../../www/trace/time-scale.js';
 import { messageLine, visibleMessages, pointOn } from '../../www/views/spacetime/arrows.js';
 import { drawSpacetime, hitTest, nodePoint } from '../../www/views/spacetime/draw.js';
 import { layOutSpacetime, zoomToFit } from '../../www/views/spacetime/layout.js';
@@ -46,9 +46,9 @@ const whole = ({ run }, timeScaleKind, size = SIZE, zoom = zoomToFit(run, size, 
  * @param {Parameters<typeof drawSpacetime>[2]} layout
  */
 function draw(scene, layout) {
-  const { pen, tree } = svgPen(layout.size, LIGHT);
+  const { pen, tree } = svgPen(layout.size, LIGHT_PALETTE);
   drawSpacetime(pen, scene, layout);
-  return serialize(tree);
+  return serializeSvg(tree);
 }
 
 test('later moments are never above earlier ones, and a height leads back to its moment', () => {
@@ -56,7 +56,7 @@ test('later moments are never above earlier ones, and a height leads back to its
     const scene = sceneOf(text);
     const { ticks } = scene.trace.header;
     for (const timeScaleKind of TIME_SCALES) {
-      const scale = timeScaleOf(scene, timeScaleKind);
+      const scale = cachedTimeScale(scene, timeScaleKind);
       let before = -1;
       for (let i = 0; i <= 200; i++) {
         const tick = (ticks * i) / 200;
@@ -78,7 +78,7 @@ test('later moments are never above earlier ones, and a height leads back to its
 test('by events every tick with a row is one step', () => {
   const scene = sceneOf(SEVEN);
   const ticks = [...new Set(scene.trace.events.time)];
-  const { position } = timeScaleOf(scene, 'events');
+  const { position } = cachedTimeScale(scene, 'events');
   assert.deepEqual(
     ticks.map(position),
     ticks.map((_, i) => i),
@@ -154,7 +154,7 @@ test('a message that is on its way at the end is not crossed out', () => {
   const scene = sceneOf('v=2&alg=paxos&n=5');
   const { header, messages } = scene.trace;
   assert.ok(messages.outcome.includes(header.outcomes.indexOf('cut')));
-  assert.ok(!draw(scene, whole(scene, 'time')).includes(LIGHT.violated));
+  assert.ok(!draw(scene, whole(scene, 'time')).includes(LIGHT_PALETTE.violated));
 });
 
 test('lies, silence and loss are marked', () => {

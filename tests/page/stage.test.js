@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../www/draw/palette.js';
+import { LIGHT_PALETTE } from '../../www/draw/palette.js';
 import { votesPerBrick } from '../../www/algorithms/generals/stage/tally.js';
 import { selectionAfter } from '../../www/views/stage/view.js';
 import { load } from './support/store.js';
@@ -80,7 +80,7 @@ test('at a messenger its message is found, and at a camp its node', () => {
 test('traitors and their lies are marked', () => {
   const scene = sceneOf(SEVEN);
   const lying = { ...scene, now: scene.trace.messages.departed[scene.index.lies[0]] };
-  assert.ok(draw(lying).text.includes(LIGHT.violated));
+  assert.ok(draw(lying).text.includes(LIGHT_PALETTE.violated));
   assert.ok(describeNode(lying, 5).includes('traitor'));
 });
 

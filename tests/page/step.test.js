@@ -3,7 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { reduce } from '../../www/store/reducer.js';
-import { kindOf } from '../../www/trace/fields.js';
+import { messageKind } from '../../www/trace/fields.js';
 import { entryHeadline } from '../../www/views/story/headline.js';
 import { stepAction } from '../../www/views/story/step.js';
 import { play } from './support/player.js';
@@ -58,7 +58,7 @@ test('a network plays from its first payment, not from its first ping', () => {
     const { trace } = load(text);
     const { now } = play(text, { ms: 1000 }).state();
     const types = Array.from(trace.messages.queued, (queued, id) =>
-      queued <= now ? kindOf(trace, id) : 'hello',
+      queued <= now ? messageKind(trace, id) : 'hello',
     );
     assert.ok(
       types.some((type) => !GREETINGS.includes(type)),

@@ -7,7 +7,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { programIn } from '../../www/programs/library.js';
 import { deflateRawSync } from 'node:zlib';
-import { LINK_MAX } from '../../www/store/address.js';
+import { LINK_LENGTH_MAX } from '../../www/store/address.js';
 import { withParams } from '../../www/trace/scenario.js';
 import { shareFragment } from '../../www/store/share-link.js';
 import { parse, run } from './support/core.js';
@@ -120,8 +120,11 @@ test('a link that unpacks to a huge text is refused, and so is one packed twice'
   const pack = (/** @type {string} */ text) => deflateRawSync(text).toString('base64url');
   const ofLength = (/** @type {number} */ length) =>
     parse(`v=2&z=${pack('alg=om&n=4&x_a='.padEnd(length, 'a'))}`).errors;
-  assert.deepEqual(ofLength(LINK_MAX), []);
-  assert.deepEqual(ofLength(LINK_MAX + 1)[0].allowed, { type: 'bytes', max: LINK_MAX });
+  assert.deepEqual(ofLength(LINK_LENGTH_MAX), []);
+  assert.deepEqual(ofLength(LINK_LENGTH_MAX + 1)[0].allowed, {
+    type: 'bytes',
+    max: LINK_LENGTH_MAX,
+  });
   const nested = parse(`v=2&z=${pack(`z=${pack('alg=om&n=4')}`)}`);
   assert.equal(nested.errors[0].code, 'E_ZIP');
   assert.equal(nested.errors[0].allowed.type, 'unpacked_keys');

@@ -74,10 +74,10 @@ test('a message is in flight from its departure until just before its arrival', 
 test('a message waits at the camp until its messenger leaves', () => {
   const { index } = small();
   assert.deepEqual(
-    [0, 19, 20].map((tick) => index.waiting(tick, 0).length),
+    [0, 19, 20].map((tick) => index.queuedAtSender(tick, 0).length),
     [1, 1, 0],
   );
-  assert.deepEqual([...index.waiting(5, 0)], [1]);
+  assert.deepEqual([...index.queuedAtSender(5, 0)], [1]);
 });
 
 test('a shared messenger takes as long for the way back as for the way there', () => {
@@ -88,7 +88,7 @@ test('a shared messenger takes as long for the way back as for the way there', (
 test('what was heard and decided is known for every tick', () => {
   const { index } = small();
   assert.deepEqual(
-    [9, 10, 50].map((tick) => index.heard(tick, 1)),
+    [9, 10, 50].map((tick) => index.receivedCounts(tick, 1)),
     [
       [0, 0],
       [0, 1],
@@ -99,7 +99,7 @@ test('what was heard and decided is known for every tick', () => {
     [59, 60].map((tick) => index.decision(tick, 1)),
     [null, R],
   );
-  assert.deepEqual([1, 2].map(index.decidedAt), [60, null]);
+  assert.deepEqual([1, 2].map(index.decisionTick), [60, null]);
 });
 
 test('steps go to ticks with a row and stop at both ends', () => {
@@ -116,8 +116,8 @@ test('lies, silence and paths are found', () => {
     [39, 40, 44, 45].map((tick) => [...index.withheld(tick, 5)]),
     [[], [4], [4], []],
   );
-  assert.deepEqual(index.path(3), [0, 2]);
-  assert.deepEqual(index.counts(30), { departed: 4, arrived: 3 });
+  assert.deepEqual(index.relayPath(3), [0, 2]);
+  assert.deepEqual(index.messageCounts(30), { departed: 4, arrived: 3 });
 });
 
 test('a truncated buffer is refused', () => {
@@ -183,12 +183,12 @@ for (const text of RUNS) {
       assert.deepEqual(sorted(index.inFlight(tick)), slow.inFlight(tick), `in flight at ${tick}`);
       for (let node = 0; node < trace.header.n; node++) {
         assert.deepEqual(
-          index.heard(tick, node),
+          index.receivedCounts(tick, node),
           slow.heard(tick, node),
           `heard by ${node} at ${tick}`,
         );
         assert.deepEqual(
-          sorted(index.waiting(tick, node)),
+          sorted(index.queuedAtSender(tick, node)),
           slow.waiting(tick, node),
           `waiting at ${node} at ${tick}`,
         );
@@ -213,7 +213,7 @@ test('at the end the index has the counts of the report', () => {
   const { report, buffer } = run('v=2&alg=om&n=9&t=3&order=attack&rule=flat&tie=first');
   const trace = decode(buffer);
   const index = indexTrace(trace);
-  assert.deepEqual(index.heard(trace.header.ticks, 1), [219, 41]);
-  assert.deepEqual(index.heard(trace.header.ticks, 8), [174, 86]);
-  assert.equal(index.counts(trace.header.ticks).departed, report.messages.sent);
+  assert.deepEqual(index.receivedCounts(trace.header.ticks, 1), [219, 41]);
+  assert.deepEqual(index.receivedCounts(trace.header.ticks, 8), [174, 86]);
+  assert.equal(index.messageCounts(trace.header.ticks).departed, report.messages.sent);
 });

@@ -29,7 +29,7 @@ test('a draw that ignores the power shows equal shares, and says so', () => {
 test('the control for liars places them at random', () => {
   const controls = neighbours.controls(parse('v=2&alg=neighbours&n=25').parsed);
   const liars = controls.find((/** @type {any} */ { name }) => name === 't');
-  assert.equal(liars?.change('3').faulty, 'random');
+  assert.equal(liars?.changesFor('3').faulty, 'random');
 });
 
 test('the example of two versions tells how many blocks it took', () => {

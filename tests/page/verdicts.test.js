@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { keySuffixes } from '../../www/i18n/index.js';
+import { translationKeySuffixes } from '../../www/i18n/index.js';
 import { programIn } from '../../www/programs/library.js';
 import { badges, verdicts } from '../../www/views/verdicts.js';
 import { parse } from './support/core.js';
@@ -123,7 +123,9 @@ test('Raft has a badge for each of its invariants, and a new invariant gets one'
 });
 
 test('every definition of a property has its sentence', () => {
-  const problems = keySuffixes('check-model-problem.').map((it) => `alg=program&problem=${it}`);
+  const problems = translationKeySuffixes('check-model-problem.').map(
+    (it) => `alg=program&problem=${it}`,
+  );
   const builtIn = [
     'om',
     'ben-or',
@@ -136,7 +138,7 @@ test('every definition of a property has its sentence', () => {
   const definitions = [...problems, ...others.map((it) => `alg=${it}`)].flatMap((text) =>
     parse(`v=2&${text}&n=4`).parsed.properties.map((/** @type {any} */ it) => it.definition),
   );
-  assert.deepEqual(new Set(definitions), new Set(keySuffixes('property-')));
+  assert.deepEqual(new Set(definitions), new Set(translationKeySuffixes('property-')));
 });
 
 test('before a run its properties are open', () => {
@@ -213,7 +215,7 @@ test('in a vote the timeline names the round of the slowest node', () => {
         ),
       ),
     );
-    assert.equal(index.roundBands().find(({ to }) => tick < to)?.round, round);
+    assert.equal(index.roundSpans().find(({ to }) => tick < to)?.round, round);
   }
 });
 
@@ -222,5 +224,5 @@ test('Raft has terms, so the page names no round', () => {
   const { moments, narration, index } = open(program(source, 'n=5'));
   for (const tick of moments.slice(1))
     assert.doesNotMatch(JSON.stringify(narration(tick)), /round/i);
-  assert.deepEqual(index.roundBands(), []);
+  assert.deepEqual(index.roundSpans(), []);
 });

@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { readViewOptions, viewOptionsOf } from '../../www/store/address.js';
+import { readViewOptions, toViewOptions } from '../../www/store/address.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { activeView, algorithmDiagram, TABS, VIEWS, viewTitle } from '../../www/views/index.js';
 import { describe } from './support/core.js';
@@ -36,7 +36,7 @@ test('Diagram has the algorithm’s picture where there is something to show', (
 test('a link opens the view that it names, and Share writes the same name', () => {
   for (const name of ['diagram', 'blocks', 'spacetime', 'events', 'many-runs', 'code']) {
     const state = stateOf(`view=${name}`);
-    assert.deepEqual([activeView(state), viewOptionsOf(state)], [name, { view: name }]);
+    assert.deepEqual([activeView(state), toViewOptions(state)], [name, { view: name }]);
   }
 });
 

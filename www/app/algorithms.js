@@ -6,7 +6,7 @@ import { withRetry } from '../platform/loading.js';
 
 /** @import { AlgorithmUi } from '../store/algorithm-ui.js' */
 
-const neighbours = () => import('../algorithms/neighbours/index.js');
+const loadNeighboursUi = () => import('../algorithms/neighbours/index.js');
 
 /**
  * The loader of each UI, by algorithm name. An algorithm that is not listed is looked up by the
@@ -14,10 +14,10 @@ const neighbours = () => import('../algorithms/neighbours/index.js');
  * Python programs.
  * @type {Record<string, () => Promise<{ default: AlgorithmUi }>>}
  */
-export const UIS = {
+export const UI_LOADERS = {
   generals: () => import('../algorithms/generals/index.js'),
-  neighbours,
-  majority: neighbours,
+  neighbours: loadNeighboursUi,
+  majority: loadNeighboursUi,
   lottery: () => import('../algorithms/lottery/index.js'),
   gossip: () => import('../algorithms/gossip/index.js'),
   'ben-or': () => import('../algorithms/ben_or/index.js'),
@@ -30,4 +30,4 @@ export const UIS = {
  * @type {import('../store/commands/open-run.js').LoadUi}
  */
 export const loadUi = async ({ algorithm, family }) =>
-  (await withRetry(UIS[algorithm] ?? UIS[family])).default;
+  (await withRetry(UI_LOADERS[algorithm] ?? UI_LOADERS[family])).default;

@@ -12,10 +12,10 @@
 
 /**
  * Creates the frame scheduler.
- * @param {(callback: (now: number) => void) => unknown} request such as requestAnimationFrame
+ * @param {(callback: (now: number) => void) => unknown} requestFrame such as requestAnimationFrame
  * @returns {Scheduler}
  */
-export function createScheduler(request) {
+export function createScheduler(requestFrame) {
   /** @type {Set<(now: number) => void>} */
   let updates = new Set();
   /** @type {Set<() => void>} */
@@ -23,7 +23,7 @@ export function createScheduler(request) {
   let isScheduled = false;
 
   /** @param {number} now */
-  function run(now) {
+  function runFrame(now) {
     isScheduled = false;
     const dueUpdates = updates;
     updates = new Set();
@@ -40,7 +40,7 @@ export function createScheduler(request) {
   function schedule() {
     if (isScheduled) return;
     isScheduled = true;
-    request(run);
+    requestFrame(runFrame);
   }
 
   return {

@@ -4,7 +4,7 @@
 
 import { t } from '../i18n/index.js';
 import { withParams } from '../trace/scenario.js';
-import { asPng, asSvg } from '../ui/picture.js';
+import { rasterizeToCanvas, toSvgDocument } from '../ui/picture.js';
 import { plainText } from '../ui/values.js';
 import { examObstacle, availableFigures } from '../views/figures.js';
 import { currentHeadline } from '../views/story/headline.js';
@@ -23,7 +23,7 @@ export function createAutomation(store, commands) {
    * @param {string} scenario
    * @param {string | null} at a time or a named moment, as in a link; null is the end
    */
-  async function open(scenario, at) {
+  async function openPaused(scenario, at) {
     await commands.openRun(withParams(scenario, { at }), { from: 'link', confirmed: true });
     const run = store.run();
     const { notices, phase } = store.state();
@@ -43,14 +43,14 @@ export function createAutomation(store, commands) {
      * @returns {Promise<string>} the same SVG that the dialog "Share" saves
      */
     async figure({ scenario, at, view, node, answers }) {
-      const run = await open(scenario, at);
+      const run = await openPaused(scenario, at);
       store.dispatch({ type: 'select', target: node === null ? null : { kind: 'node', id: node } });
       const figures = availableFigures(run, store.state(), commands);
       const allowed = Object.keys(figures).join(', ');
       if (!Object.hasOwn(figures, view)) throw new Error(t('export-no-figure', { view, allowed }));
-      const obstacle = !answers && examObstacle(run, store.state(), view);
-      if (obstacle) throw new Error(obstacle);
-      return asSvg(await figures[view](answers), answers ? scenario : '');
+      const examRefusal = !answers && examObstacle(run, store.state(), view);
+      if (examRefusal) throw new Error(examRefusal);
+      return toSvgDocument(await figures[view](answers), answers ? scenario : '');
     },
 
     /**
@@ -58,7 +58,7 @@ export function createAutomation(store, commands) {
      * @param {string} svg
      * @returns {Promise<string | undefined>} a data URL
      */
-    png: async (svg) => (await asPng(svg))?.toDataURL(),
+    png: async (svg) => (await rasterizeToCanvas(svg))?.toDataURL(),
 
     /**
      * Opens a run with the playhead where an animation begins. Returns `start` and `end`, which may
@@ -66,9 +66,9 @@ export function createAutomation(store, commands) {
      * @param {{ scenario: string, start: string, end: string | null }} request
      */
     async prepare({ scenario, start, end }) {
-      await open(scenario, end);
+      await openPaused(scenario, end);
       const { now } = store.state();
-      await open(scenario, start);
+      await openPaused(scenario, start);
       return { start: store.state().now, end: now };
     },
 

@@ -2,13 +2,13 @@
 // Back goes to the scenario that was open before.
 
 import { parseLessonAddress, buildLink, linkFragment, readLink } from '../store/address.js';
-import { SOURCES } from '../store/sources.js';
+import { SOURCES } from '../store/scenario-sources.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { State } from '../store/state.js' */
 
 /**
- * @typedef {object} Entry an entry of the browser's history
+ * @typedef {object} HistoryEntry an entry of the browser's history
  * @property {string} href
  * @property {string | null} text the scenario, if it is too long for the URL
  * @property {boolean} isNew true to push a new entry, false to replace the current one
@@ -16,7 +16,7 @@ import { SOURCES } from '../store/sources.js';
 /**
  * @typedef {object} Browser
  * @property {() => string} href the page's address
- * @property {(entry: Entry) => void} write
+ * @property {(entry: HistoryEntry) => void} write
  * @property {(task: () => void, ms: number) => unknown} setTimer
  */
 
@@ -52,7 +52,7 @@ const isLessonMissingFromUrl = ({ lesson }, href) =>
  * @param {State} state
  * @param {State} before
  */
-const isLessonStep = ({ lesson, opened }, before) =>
+const hasUserChangedLesson = ({ lesson, opened }, before) =>
   opened === before.opened &&
   (lesson?.name !== before.lesson?.name || lesson?.step !== before.lesson?.step);
 
@@ -70,7 +70,7 @@ const isOpeningLink = ({ phase, opened }) => phase === 'running' && opened?.from
  * @returns {() => void} updates the URL immediately
  */
 export function syncHistory(store, { href, write, setTimer }) {
-  let isWaiting = false;
+  let isUpdateScheduled = false;
   /** The value of `state.opened` when the displayed scenario was parsed. */
   let { opened } = store.state();
   /** The scenario that was last written to the URL. */
@@ -98,7 +98,7 @@ export function syncHistory(store, { href, write, setTimer }) {
   }
 
   /** Updates the URL, unless another scenario is being opened. */
-  function update() {
+  function updateUrl() {
     const state = store.state();
     if (state.scenario && state.opened === opened && !isOpeningLink(state)) writeEntry(state);
   }
@@ -109,14 +109,14 @@ export function syncHistory(store, { href, write, setTimer }) {
    * @param {number} postponementsLeft how many more times the update may be postponed
    */
   function scheduleUpdate(tick, postponementsLeft) {
-    isWaiting = true;
+    isUpdateScheduled = true;
     setTimer(() => {
       const state = store.state();
       const isMoving = state.now !== tick && state.scenario === writtenScenario;
       if (isMoving && postponementsLeft > 0)
         return scheduleUpdate(state.now, postponementsLeft - 1);
-      isWaiting = false;
-      update();
+      isUpdateScheduled = false;
+      updateUrl();
     }, WRITE_DELAY_MS);
   }
 
@@ -126,7 +126,7 @@ export function syncHistory(store, { href, write, setTimer }) {
    * @param {State} state
    * @param {State} before
    */
-  function onLesson(state, before) {
+  function onLessonChange(state, before) {
     const isNew = isLessonMissingFromUrl(state, href()) && before.scenario !== '';
     if (isNew && !before.lesson) writeEntry(before);
     writeEntry(state, isNew);
@@ -136,7 +136,7 @@ export function syncHistory(store, { href, write, setTimer }) {
    * @param {State} state
    * @param {State} before
    */
-  function onParsed(state, before) {
+  function onScenarioParsed(state, before) {
     const from = state.opened?.from ?? 'link';
     const isEdit = SOURCES[from].isEdit ?? false;
     const isNew = from !== 'link' && !state.lesson && !(isEdit && isEntryFromEdit);
@@ -149,8 +149,8 @@ export function syncHistory(store, { href, write, setTimer }) {
   }
 
   store.subscribe((state, before) => {
-    if (isLessonStep(state, before)) onLesson(state, before);
-    if (state.scenario !== before.scenario) onParsed(state, before);
+    if (hasUserChangedLesson(state, before)) onLessonChange(state, before);
+    if (state.scenario !== before.scenario) onScenarioParsed(state, before);
     else if (state.preview !== before.preview) ({ opened } = state);
     else if (
       state.now === before.now &&
@@ -158,7 +158,7 @@ export function syncHistory(store, { href, write, setTimer }) {
       state.lesson === before.lesson
     )
       return;
-    if (!isWaiting && state.scenario) scheduleUpdate(state.now, POSTPONEMENTS_MAX);
+    if (!isUpdateScheduled && state.scenario) scheduleUpdate(state.now, POSTPONEMENTS_MAX);
   });
-  return update;
+  return updateUrl;
 }

@@ -2,7 +2,7 @@
 // page, an overlay is shown and announced to screen readers.
 
 import { t } from '../i18n/index.js';
-import { showNotice } from '../store/state.js';
+import { noticeAction } from '../store/state.js';
 import { openFile } from '../ui/open-file.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -34,7 +34,7 @@ export function mount(el, store, { commands, announce }) {
     store.dispatch({ type: 'dialog', dialog: null });
     const [file, ...others] = event.dataTransfer?.files ?? [];
     if (file && others.length === 0) openFile(file, store, commands);
-    else store.dispatch(showNotice('E_FILE', t('file-only-one')));
+    else store.dispatch(noticeAction('E_FILE', t('file-only-one')));
   }
   /**
    * Hides the overlay when the drag leaves the window. `dragleave` also fires between elements of

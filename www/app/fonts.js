@@ -5,7 +5,7 @@ import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff
 import serifItalic from '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-italic.woff2';
 import serif from '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2';
 
-const FACES = [
+const FONT_FACES = [
   { family: 'Inter', style: 'normal', url: inter },
   { family: 'Source Serif 4', style: 'normal', url: serif },
   { family: 'Source Serif 4', style: 'italic', url: serifItalic },
@@ -16,7 +16,7 @@ const FACES = [
  * with a theme change, this redraws the views and discards their cached bitmaps.
  */
 export async function loadFonts() {
-  const loading = FACES.map(async ({ family, style, url }) =>
+  const loading = FONT_FACES.map(async ({ family, style, url }) =>
     new FontFace(family, `url("${url}")`, { style, weight: '200 900' }).load(),
   );
   for (const result of await Promise.allSettled(loading)) {

@@ -5,10 +5,10 @@
 import { LANGUAGES } from '../i18n/catalogs.js';
 import { t } from '../i18n/index.js';
 import { supportedLanguage } from '../i18n/preference.js';
-import { isFramed, reducesMotion } from '../platform/browser.js';
+import { isFramed, prefersReducedMotion } from '../platform/browser.js';
 import { truncate } from '../trace/fields.js';
 import { VIEW_NAMES } from '../views/index.js';
-import { turnPage } from './keyboard.js';
+import { handleClickerKey } from './keyboard.js';
 import { THEMES } from './theme.js';
 
 /** @import { Lessons } from './lessons.js' */
@@ -29,7 +29,7 @@ const FRAME_PARAMETERS = {
  */
 export const FRAME_CHOICES = { ...FRAME_PARAMETERS, view: VIEW_NAMES };
 /** An invalid value is truncated to this many characters in its error message. */
-const QUOTED_VALUE_MAX = 40;
+const QUOTED_VALUE_LENGTH_MAX = 40;
 
 /**
  * A notice for each parameter whose value is not allowed.
@@ -46,7 +46,7 @@ export function parameterNotices(query) {
     const text = query.get(key);
     if (text === null || values.includes(text)) return [];
     if (key === 'lang' && supportedLanguage(text)) return [];
-    const got = truncate(text, QUOTED_VALUE_MAX);
+    const got = truncate(text, QUOTED_VALUE_LENGTH_MAX);
     const message = t('frame-bad-value', { key, got, allowed: values.join(', ') });
     return { code: 'PARAMETER', key, message };
   });
@@ -58,7 +58,7 @@ export function parameterNotices(query) {
  * @param {Store} store
  * @param {URLSearchParams} query
  */
-function showNotices(store, query) {
+function showParameterNotices(store, query) {
   const unsubscribe = store.subscribe((state) => {
     if (!state.preview && state.phase !== 'failed') return;
     unsubscribe();
@@ -92,22 +92,22 @@ export function withoutFrameParameters(href) {
 export function playWhileVisible(store, createObserver, el) {
   let isVisible = false;
   let shouldResume = true;
-  const play = () => {
+  const resumeIfVisible = () => {
     if (!isVisible || !shouldResume || store.state().phase !== 'ready') return;
     shouldResume = false;
     store.dispatch({ type: 'play', on: true });
   };
-  store.subscribe(play);
+  store.subscribe(resumeIfVisible);
   createObserver((entries) => {
     isVisible = (entries.at(-1)?.intersectionRatio ?? 0) >= 0.5;
-    if (isVisible) return play();
+    if (isVisible) return resumeIfVisible();
     shouldResume ||= store.state().playing;
     store.dispatch({ type: 'play', on: false });
   }).observe(el);
 }
 
 /** @type {Map<unknown, 1 | -1>} */
-const CLICKER_KEYS = new Map([
+const DIRECTION_BY_CLICKER_KEY = new Map([
   ['PageDown', 1],
   ['PageUp', -1],
 ]);
@@ -136,10 +136,10 @@ function connectToSlideDeck(store, commands, lessons, waitsForClicker) {
   });
   window.addEventListener('message', ({ source, data }) => {
     if (source !== window.parent) return;
-    const direction = CLICKER_KEYS.get(data);
+    const direction = DIRECTION_BY_CLICKER_KEY.get(data);
     if (!direction && data !== 'slide:start' && data !== 'slide:stop') return;
     document.documentElement.dataset.inDeck = '';
-    if (direction) return turnPage(store, commands, lessons, direction);
+    if (direction) return handleClickerKey(store, commands, lessons, direction);
     const isShown = data === 'slide:start';
     isPlayPending = isShown && !waitsForClicker && store.state().phase !== 'ready';
     if (isShown && waitsForClicker) window.focus();
@@ -187,19 +187,19 @@ function submitFormsByScript() {
  * @param {URLSearchParams} query
  */
 export function applyFrameParameters(store, commands, lessons, query) {
-  showNotices(store, query);
+  showParameterNotices(store, query);
   const controls = query.get('controls');
   const hasFewControls = controls === 'basic' || controls === 'none';
   if (hasFewControls) {
     const view = query.get('view') ?? 'stage';
     Object.assign(document.documentElement.dataset, { few: '', controls, view });
   }
-  if (query.get('autoplay') === 'on' && !reducesMotion()) {
-    const run = /** @type {Element} */ (document.querySelector('.run-column'));
+  if (query.get('autoplay') === 'on' && !prefersReducedMotion()) {
+    const runColumn = /** @type {Element} */ (document.querySelector('.run-column'));
     playWhileVisible(
       store,
       (onVisibilityChange) => new IntersectionObserver(onVisibilityChange, { threshold: 0.5 }),
-      run,
+      runColumn,
     );
   }
   if (!isFramed()) return;

@@ -2,7 +2,7 @@
 // overflow menu, and Share.
 
 import { html, nothing } from 'lit';
-import { algorithmTitle } from '../i18n/core.js';
+import { algorithmTitle } from '../i18n/core-texts.js';
 import { language, t } from '../i18n/index.js';
 import { hasAddress, isFramed } from '../platform/browser.js';
 import { EXAMPLES } from '../store/examples.js';
@@ -10,7 +10,7 @@ import { linkTo } from '../store/address.js';
 import { groupBy } from '../trace/binary-search.js';
 import { baseAlgorithm } from '../trace/scenario.js';
 import { button } from '../ui/buttons.js';
-import { dropDown, options } from '../ui/fields.js';
+import { dropDown, selectOptions } from '../ui/setting-fields.js';
 import { guideLink } from '../ui/guide-link.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
@@ -35,12 +35,12 @@ import { LANGUAGES } from '../i18n/catalogs.js';
 /** The algorithms that have their own button in the header. The others are in a menu. */
 const MAIN_ALGORITHMS = ['om', 'neighbours', 'lottery'];
 /** The groups in the menu of further algorithms. Algorithms without a group are listed last. */
-const GROUPS = {
+const ALGORITHM_GROUPS = {
   replication: ['raft', 'paxos', 'pbft', 'abd'],
   liars: ['sm', 'dolev-strong', 'eig', 'phase-king', 'consistency', 'reliable-broadcast'],
   crashes: ['floodset', 'ben-or', 'two-generals', 'two-phase-commit', 'three-phase-commit'],
 };
-const ORDERED_ALGORITHMS = [...MAIN_ALGORITHMS, ...Object.values(GROUPS).flat()];
+const ORDERED_ALGORITHMS = [...MAIN_ALGORITHMS, ...Object.values(ALGORITHM_GROUPS).flat()];
 /**
  * These algorithms are left out of the header's menu, because the user reaches them through the
  * button "Write your own".
@@ -64,11 +64,11 @@ export const DEFAULT_SCENARIO = OPENING_EXAMPLES[0].text;
  * @param {Example} example
  * @returns {string}
  */
-const groupOf = ({ algorithm }) =>
-  Object.entries(GROUPS).find(([, names]) => names.includes(algorithm))?.[0] ?? 'rest';
+const algorithmGroup = ({ algorithm }) =>
+  Object.entries(ALGORITHM_GROUPS).find(([, names]) => names.includes(algorithm))?.[0] ?? 'rest';
 
 /** @param {number} px the least width of the window, at the usual font size */
-const hasWidth = (px) => matchMedia(`(min-width: ${px / 16}em)`).matches;
+const isWindowAtLeast = (px) => matchMedia(`(min-width: ${px / 16}em)`).matches;
 
 /**
  * @param {string} current the name of an algorithm
@@ -83,17 +83,20 @@ function algorithmNav(current, { openRun }) {
    * changes.
    * @param {Example} example
    */
-  const choice = ({ algorithm, text }) => html`<button class="ghost" data-algorithm=${algorithm}
+  const algorithmButton = ({
+    algorithm,
+    text,
+  }) => html`<button class="ghost" data-algorithm=${algorithm}
     aria-current=${isShown(algorithm)} @click=${() => isShown(algorithm) || openRun(text)}
     >${MAIN_ALGORITHMS.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
   const others = OPENING_EXAMPLES.filter((example) => !isMain(example));
-  const label = html`${hasWidth(700) ? t(hasWidth(941) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
-  const groups = [...groupBy(others, groupOf)].map(
+  const label = html`${isWindowAtLeast(700) ? t(isWindowAtLeast(941) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
+  const groups = [...groupBy(others, algorithmGroup)].map(
     ([name, examples]) =>
-      html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(choice)}`,
+      html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(algorithmButton)}`,
   );
   const isCurrent = others.some(({ algorithm }) => algorithm === base);
-  return html`<nav aria-label=${t('header-algorithm')}>${OPENING_EXAMPLES.filter(isMain).map(choice)}
+  return html`<nav aria-label=${t('header-algorithm')}>${OPENING_EXAMPLES.filter(isMain).map(algorithmButton)}
     ${menu({ id: 'algorithms', label, name: t('header-others'), isCurrent }, groups)}</nav>`;
 }
 
@@ -101,8 +104,8 @@ function algorithmNav(current, { openRun }) {
  * @param {Store} store
  * @param {Services['chooseLanguage']} chooseLanguage
  */
-function preferences({ state, dispatch }, chooseLanguage) {
-  const themes = options(THEMES, state().theme, (name) => t(`header-theme.${name}`));
+function preferenceDropDowns({ state, dispatch }, chooseLanguage) {
+  const themes = selectOptions(THEMES, state().theme, (name) => t(`header-theme.${name}`));
   const languages = Object.entries(LANGUAGES).map(
     ([tag, name]) =>
       html`<option value=${tag} lang=${tag} .selected=${tag === language}>${name}</option>`,
@@ -133,7 +136,7 @@ function fullPageLink(state, href, label) {
  * @param {Store} store
  * @param {Services} services
  */
-function tools(state, store, { commands, chooseLanguage, href }) {
+function headerTools(state, store, { commands, chooseLanguage, href }) {
   /** @param {DialogName} dialog */
   const dialogButton = (dialog, className = 'ghost', isCurrent = false) =>
     html`<button class=${className} data-action=${dialog} aria-current=${isCurrent}
@@ -151,14 +154,14 @@ function tools(state, store, { commands, chooseLanguage, href }) {
       width: 700,
       button: button('own-program', t('header-open.ownProgram'), writeProgram, 'ghost'),
     },
-    { width: 500, button: dialogButton('share', hasWidth(500) ? 'primary' : 'ghost') },
+    { width: 500, button: dialogButton('share', isWindowAtLeast(500) ? 'primary' : 'ghost') },
   ];
   const buttonsFor = (/** @type {boolean} */ inRow) =>
-    buttons.map((item) => (hasWidth(item.width) === inRow ? item.button : nothing));
+    buttons.map((item) => (isWindowAtLeast(item.width) === inRow ? item.button : nothing));
   const menuItems = html`${buttonsFor(false)}${fullPageLink(state, href(), t('header-frame-open'))}
     ${dialogButton('glossary')}${dialogButton('help')}
     ${guideLink('index', t('header-open.guides'))}
-    ${dialogButton('drafts')}${fileInput(store, commands)}${preferences(store, chooseLanguage)}`;
+    ${dialogButton('drafts')}${fileInput(store, commands)}${preferenceDropDowns(store, chooseLanguage)}`;
   return html`<div class="header-tools">${buttonsFor(true)}
     ${menu({ id: 'more', label: icons.dots, name: t('header-more') }, menuItems)}</div>`;
 }
@@ -168,21 +171,21 @@ function tools(state, store, { commands, chooseLanguage, href }) {
  * full page contains the playhead, so the header must be re-rendered when it moves.
  * @param {State} state
  */
-const linkedTick = (state) => isFramed() && state.now;
+const tickInFullPageLink = (state) => isFramed() && state.now;
 
 /** @type {Mount<Services>} */
 export const mount = defineView(({ store }, services) => ({
   responsive: true,
-  reads: ['preview', runTitle, 'theme', 'lesson', linkedTick],
+  reads: ['preview', runTitle, 'theme', 'lesson', tickInFullPageLink],
   render(state) {
     const { algorithm = '', title = null } = (!state.lesson && state.preview?.parsed) || {};
     // Whether the title adds anything to what the header and the controls already show.
-    const isInformative =
+    const titleAddsInformation =
       title !== null || (algorithm !== '' && !MAIN_ALGORITHMS.includes(baseAlgorithm(algorithm)));
     return html`<span class="brand">${icons.logo}<span class="brand-name">Bivouac</span></span>
       ${algorithmNav(algorithm, services.commands)}
-      <h1 class="run-title" ?data-news=${isInformative}><bdi>${runTitle(state) || 'Bivouac'}</bdi></h1>
-      ${tools(state, store, services)}`;
+      <h1 class="run-title" ?data-news=${titleAddsInformation}><bdi>${runTitle(state) || 'Bivouac'}</bdi></h1>
+      ${headerTools(state, store, services)}`;
   },
 }));
 
@@ -192,7 +195,7 @@ export const mount = defineView(({ store }, services) => ({
  * @type {Mount<Services>}
  */
 export const frameLink = defineView((_, { href }) => ({
-  reads: ['preview', 'lesson', linkedTick],
+  reads: ['preview', 'lesson', tickInFullPageLink],
   render: (state) =>
     fullPageLink(
       state,

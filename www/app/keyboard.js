@@ -39,7 +39,7 @@ const SHORTCUT_NAMES = /** @type {Shortcut[]} */ (Object.keys(SHORTCUTS));
  * The shortcuts that are disabled when the URL parameter `controls` hides parts of an embedded
  * page, because the tabs and buttons that they stand for are hidden.
  */
-const NEED_ALL_CONTROLS = ['tab', 'undo', 'redo', 'settings', 'share', 'help'];
+const FULL_CONTROLS_SHORTCUTS = ['tab', 'undo', 'redo', 'settings', 'share', 'help'];
 /** The shortcuts of a presenter, which work even while a control has the focus. */
 const PRESENTER_SHORTCUTS = ['forward', 'back', 'skip', 'blank', 'fullscreen'];
 
@@ -68,7 +68,7 @@ export function goToStop(store, direction) {
  * @param {Lessons} lessons
  * @param {1 | -1} direction
  */
-export function turnPage(store, commands, lessons, direction) {
+export function handleClickerKey(store, commands, lessons, direction) {
   function turnSlide() {
     if ('inDeck' in document.documentElement.dataset)
       window.parent.postMessage(JSON.stringify({ method: direction === 1 ? 'next' : 'prev' }), '*');
@@ -107,8 +107,8 @@ function shortcutHandlers(store, commands, lessons) {
     play: queuedDispatch(() => ({ type: 'play', on: !store.state().playing })),
     next: queuedDispatch(() => stepAction(store, 1)),
     previous: queuedDispatch(() => stepAction(store, -1)),
-    forward: () => turnPage(store, commands, lessons, 1),
-    back: () => turnPage(store, commands, lessons, -1),
+    forward: () => handleClickerKey(store, commands, lessons, 1),
+    back: () => handleClickerKey(store, commands, lessons, -1),
     skip: queuedDispatch(() => ({ type: 'seek', now: Infinity, ...nextStop(store, 1) })),
     blank: () => document.body.classList.toggle('blank'),
     fullscreen: toggleFullscreen,
@@ -140,14 +140,14 @@ function isScrollable(target) {
 }
 
 /** Text fields, open lists and dialogs. `:is` lets a browser skip `:open` if it lacks that. */
-const TAKES_ALL_KEYS = `input:not([type=range], [type=checkbox], [type=number]), textarea,
+const KEY_CONSUMER_SELECTOR = `input:not([type=range], [type=checkbox], [type=number]), textarea,
   [contenteditable=true], :is(select:open), dialog[open]`;
 
 /**
  * Whether the page shows a lesson, is on a slide, or fills the screen.
  * @param {Store} store
  */
-const isPresented = (store) =>
+const isPresenting = (store) =>
   store.state().lesson ||
   'inDeck' in document.documentElement.dataset ||
   document.fullscreenElement ||
@@ -160,20 +160,20 @@ const isPresented = (store) =>
  * @param {Shortcut} shortcut what the key would do otherwise
  * @param {Store} store
  */
-function isNeededByFocus(event, shortcut, store) {
+function isHandledByFocusedElement(event, shortcut, store) {
   const { key } = event;
   const [target] = event.composedPath();
   if (event.altKey || event.defaultPrevented) return true;
   if (!(target instanceof Element)) return false;
   // Ctrl+Z must work even while the control that was just changed still has the focus.
   if (target.closest('#controls') && keyChord(event).startsWith('Ctrl+')) return false;
-  if (target.closest(TAKES_ALL_KEYS)) return true;
+  if (target.closest(KEY_CONSUMER_SELECTOR)) return true;
   if (target.matches('input, select')) return !PRESENTER_SHORTCUTS.includes(shortcut);
   if (key.startsWith('Page')) {
     // A focused diagram plays its run, and scrolls only at either end of it.
     const playsRun =
       target.matches('[role=application]') && nextStop(store, shortcut === 'forward' ? 1 : -1);
-    return !playsRun && !target.matches('button') && !isPresented(store) && isScrollable(target);
+    return !playsRun && !target.matches('button') && !isPresenting(store) && isScrollable(target);
   }
   const pressesButton = key === ' ' && target.closest('button, a, summary');
   const movesTab = key.startsWith('Arrow') && target.closest('[role=tablist]');
@@ -214,8 +214,8 @@ export function installShortcuts(store, commands, lessons) {
     const { dataset } = document.documentElement;
     const key = keyChord(event);
     const shortcut = SHORTCUT_NAMES.find((name) => SHORTCUTS[name].includes(key));
-    if (!shortcut || ('few' in dataset && NEED_ALL_CONTROLS.includes(shortcut))) return;
-    if (isNeededByFocus(event, shortcut, store)) return;
+    if (!shortcut || ('few' in dataset && FULL_CONTROLS_SHORTCUTS.includes(shortcut))) return;
+    if (isHandledByFocusedElement(event, shortcut, store)) return;
     event.preventDefault();
     if (shortcut !== 'blank') document.body.classList.remove('blank');
     shortcutHandlers(store, commands, lessons)[shortcut](key);

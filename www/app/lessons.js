@@ -18,10 +18,10 @@ const FIRST_LESSON = 'three-generals';
  * @returns {string | null} the name of the lesson that the user left open, or of the first lesson
  *   on a first visit; null if the user closed the lesson
  */
-export const currentLesson = (documents) =>
+export const lessonToResume = (documents) =>
   (documents.read('visit', 'last') ?? { open: FIRST_LESSON }).open;
 
-const loadFiles = () =>
+const loadLessonModules = () =>
   withRetry(() =>
     Promise.all([
       import('../lessons/index.js'),
@@ -52,7 +52,7 @@ export function createLessons(el, store, services) {
   /** @type {ReturnType<typeof import('../lessons/index.js').startLessons> | undefined} */
   let lessons;
   async function load() {
-    const [{ startLessons }] = await loadFiles();
+    const [{ startLessons }] = await loadLessonModules();
     return (lessons ??= startLessons(el, store, services));
   }
 
@@ -63,6 +63,6 @@ export function createLessons(el, store, services) {
     openFile: async (/** @type {string} */ text) => (await load()).openFile(text),
     list: async () => (await load()).list(),
     advance: (/** @type {1 | -1} */ by) => lessons?.advance(by) ?? false,
-    current: () => currentLesson(services.documents),
+    lessonToResume: () => lessonToResume(services.documents),
   };
 }

@@ -14,15 +14,15 @@ import { createScheduler } from './animation-frame.js';
 import { createCommands } from '../store/commands/index.js';
 import { createDocuments } from '../platform/documents.js';
 import { runTitle } from '../ui/names.js';
-import { byId, isFramed, reducesMotion, setTimer, sleep } from '../platform/browser.js';
+import { byId, isFramed, prefersReducedMotion, setTimer, sleep } from '../platform/browser.js';
 import { withRetry } from '../platform/loading.js';
 import { createAnnouncer } from '../ui/live-region.js';
-import { allowTranslation } from '../ui/view.js';
+import { tolerateBrowserTranslation } from '../ui/view.js';
 import { startPlayer } from './player.js';
 import { reduce } from '../store/reducer.js';
 import { INITIAL_STATE } from '../store/state.js';
 import { createStore } from '../store/store.js';
-import { applyTheme } from './theme.js';
+import { syncTheme } from './theme.js';
 import { formatNumber, loadTranslations, t } from '../i18n/index.js';
 import * as findFailure from '../views/find-failure.js';
 import * as controls from '../views/controls.js';
@@ -52,7 +52,7 @@ import * as timeline from '../views/timeline.js';
  */
 
 /** The parts of the page, by the id of their element, in the order in which they are mounted. */
-const PARTS = {
+const MOUNT_BY_ELEMENT_ID = {
   header: header.mount,
   controls: controls.mount,
   actions: actions.mount,
@@ -90,10 +90,10 @@ function syncWindowTitle(store) {
 }
 
 /**
- * @param {import('../store/commands/index.js').ProgramDependencies} parts
+ * @param {import('../store/commands/index.js').ProgramDependencies} dependencies
  * @param {Documents} documents
  */
-async function loadPrograms(parts, documents) {
+async function loadPrograms(dependencies, documents) {
   const [{ startPrograms }] = await withRetry(() =>
     Promise.all([
       import('../programs/services.js'),
@@ -101,7 +101,7 @@ async function loadPrograms(parts, documents) {
       loadTranslations('programs'),
     ]),
   );
-  return startPrograms(parts, documents, byId('unsaved'));
+  return startPrograms(dependencies, documents, byId('unsaved'));
 }
 
 /**
@@ -120,8 +120,8 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
     window.addEventListener(type, scheduler.flush, { capture: true });
   const notice = { code: 'QUIET', message: t('notice-stalled') };
   client.onStall = (stalled) => store.dispatch({ type: stalled ? 'notice' : 'dismiss', notice });
-  applyTheme(store);
-  allowTranslation();
+  syncTheme(store);
+  tolerateBrowserTranslation();
   // While a lesson is open, download the full WebAssembly module in the background, because the
   // small one cannot answer the lesson's questions.
   store.subscribe(({ lesson, phase }, before) => {
@@ -134,14 +134,14 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
   const commands = createCommands({
     store,
     client,
-    otherClient: new Client(fullCore, smallCore),
+    sideBySideClient: new Client(fullCore, smallCore),
     pool: new Pool({ ...fullCore, loadCore }, workerCountFor(navigator)),
-    loadPrograms: (parts) => loadPrograms(parts, documents),
+    loadPrograms: (dependencies) => loadPrograms(dependencies, documents),
     loadUi,
-    reducesMotion,
+    prefersReducedMotion,
     openLesson: (text) => lessons.openFile(text),
   });
-  startPlayer(store, scheduler, reducesMotion);
+  startPlayer(store, scheduler, prefersReducedMotion);
   syncWindowTitle(store);
   const lessons = createLessons(byId('lesson'), store, {
     commands,
@@ -161,7 +161,8 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
     const announce = createAnnouncer(byId('live-region'), setTimer);
     const services = { commands, lessons, announce, href, chooseLanguage };
     keys.installShortcuts(store, commands, lessons);
-    for (const [id, mountPart] of Object.entries(PARTS)) mountPart(byId(id), store, services);
+    for (const [id, mountPart] of Object.entries(MOUNT_BY_ELEMENT_ID))
+      mountPart(byId(id), store, services);
     dialogs.mount(/** @type {HTMLDialogElement} */ (byId('dialog')), store, services);
     await firstRun;
     // Render now: an off-screen iframe gets no animation frames, but may still be printed.
@@ -173,7 +174,7 @@ export function createPage({ engine, initialState, href, chooseLanguage }) {
 /**
  * Whether this browser has WebAssembly and workers. If not, this also shows a message that says so.
  */
-export function isSupported() {
+export function checkBrowserSupport() {
   const hasFeatures = typeof WebAssembly === 'object' && typeof Worker === 'function';
   if (!hasFeatures) byId('needs').hidden = false;
   return hasFeatures;

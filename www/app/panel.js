@@ -20,7 +20,7 @@ export function scrollToPanel() {
  * Moves from tab to tab with the arrow keys.
  * @param {KeyboardEvent} event
  */
-function moveFocus(event) {
+function moveTabFocus(event) {
   const step = { ArrowRight: 1, ArrowLeft: -1 }[event.key] ?? 0;
   if (step === 0) return;
   event.stopPropagation();
@@ -37,16 +37,16 @@ function moveFocus(event) {
  */
 function tabList(store, active) {
   /** @param {string} view */
-  function open(view) {
+  function openTab(view) {
     store.dispatch({ type: 'view', view });
     // On a small screen, the content of the tab is below the fold.
     document.getElementById('panel')?.scrollIntoView({ block: 'nearest' });
   }
-  return html`<div class="tabs" role="tablist" aria-label=${t('panel-tabs')} @keydown=${moveFocus}>
+  return html`<div class="tabs" role="tablist" aria-label=${t('panel-tabs')} @keydown=${moveTabFocus}>
     ${TABS.map(
       (tab) => html`<button role="tab" id="tab-${tab}" aria-controls="tab-panel"
         aria-selected=${tab === active} tabindex=${tab === active ? 0 : -1}
-        @click=${() => open(tab)}>${t(`tab-${tab}`)}</button>`,
+        @click=${() => openTab(tab)}>${t(`tab-${tab}`)}</button>`,
     )}</div>`;
 }
 
@@ -54,7 +54,7 @@ function tabList(store, active) {
  * @param {Store} store
  * @param {string} active
  */
-function diagramChoice(store, active) {
+function diagramButtons(store, active) {
   if (VIEWS[active].tab !== 'diagram') return nothing;
   const algorithmViews = algorithmDiagram(store) ? ['diagram'] : [];
   const names = [...algorithmViews, ...(store.run()?.ui.blocks ? ['blocks'] : []), 'spacetime'];
@@ -79,7 +79,7 @@ function toggleEnlarged({ currentTarget }) {
 }
 
 /** @type {View} */
-const content = switchView((state) => VIEWS[activeView(state)].mount);
+const mountActiveView = switchView((state) => VIEWS[activeView(state)].mount);
 
 /** @type {View} */
 export const mount = defineView(({ store }, services) => {
@@ -97,14 +97,14 @@ export const mount = defineView(({ store }, services) => {
       const { tab } = VIEWS[active];
       return html`${tabList(store, tab)}
         <div id="tab-panel" class="tab-panel" role="tabpanel" aria-labelledby="tab-${tab}">
-          ${diagramChoice(store, active)}${body}</div>`;
+          ${diagramButtons(store, active)}${body}</div>`;
     },
     updated(state, previous) {
       body.className = `panel-body panel-${activeView(state)}`;
       body.ariaLabel = viewTitle(state, activeView(state));
       if (previous && state.view !== previous.view) body.scrollTo(0, 0);
       // Views measure themselves, so the body must be in the page first.
-      unmount ??= content(body, store, services);
+      unmount ??= mountActiveView(body, store, services);
     },
     dispose: () => unmount?.(),
   };

@@ -3,7 +3,7 @@
 //
 // The player also times the headline. Playback waits only for the remarks of a lesson.
 
-import { HEADLINE_MS, playbackScale } from '../trace/playback-speed.js';
+import { HEADLINE_DURATION_MS, playbackScale } from '../trace/playback-speed.js';
 import { isReplaying, longestRun } from '../store/state.js';
 import { plainText } from '../ui/values.js';
 import { entryHeadline, statusSince } from '../views/story/headline.js';
@@ -19,13 +19,13 @@ import { shownEntry, displayedStory } from '../views/story/displayed.js';
  * The most real time that one frame can count for, so that the playhead does not jump after a pause
  * such as a hidden tab.
  */
-const GAP_MAX_MS = 250;
+const FRAME_MS_MAX = 250;
 /** With reduced motion, the playhead moves in discrete steps at this interval. */
-const STEP_MS = 800;
+const REDUCED_MOTION_STEP_MS = 800;
 /** The time to read one character of a remark at speed 1x. */
-const CHARACTER_MS = 45;
+const READING_MS_PER_CHARACTER = 45;
 /** The playing time of a quick replay. */
-const REPLAY_MS = 2500;
+const FAST_FORWARD_MS = 2500;
 
 /**
  * What the headline shows during playback.
@@ -41,7 +41,7 @@ const REPLAY_MS = 2500;
  * @param {State} state
  * @param {Entry} [entry]
  */
-const pausesFor = ({ lesson }, entry) =>
+const shouldPauseFor = ({ lesson }, entry) =>
   entry?.isRemark && Object.keys(lesson?.settings ?? {}).length === 0;
 
 /**
@@ -57,24 +57,27 @@ function nextHeadlineState(headlineState, state, run) {
   const isNew =
     entry?.tick !== headlineState.entry?.tick || entry?.text !== headlineState.entry?.text;
   if (isNew && entry?.isRemark) {
-    const ms = Math.max(CHARACTER_MS * plainText(entry.text).length, HEADLINE_MS);
+    const ms = Math.max(
+      READING_MS_PER_CHARACTER * plainText(entry.text).length,
+      HEADLINE_DURATION_MS,
+    );
     return { entry, remainingMs: ms / state.speed };
   }
   if (headlineState.remainingMs > 0 && !headlineState.status) return headlineState;
   const status = statusSince(headlineState.entry, state, run);
   if (status === headlineState.status && (headlineState.remainingMs > 0 || !isNew))
     return headlineState;
-  return { entry, status: isNew ? undefined : status, remainingMs: HEADLINE_MS };
+  return { entry, status: isNew ? undefined : status, remainingMs: HEADLINE_DURATION_MS };
 }
 
 /**
  * Starts the loop that advances the playhead during playback.
  * @param {Store} store
  * @param {Pick<Scheduler, 'update'>} scheduler
- * @param {() => boolean} reducedMotion true where motion is to be reduced
+ * @param {() => boolean} isMotionReduced true where motion is to be reduced
  * @returns {() => void} unsubscribes from the store
  */
-export function startPlayer(store, scheduler, reducedMotion) {
+export function startPlayer(store, scheduler, isMotionReduced) {
   /** The timestamp of the last frame that moved the playhead; 0 when playback has just started. */
   let lastFrameTime = 0;
   /** The playhead, not rounded to a tick. */
@@ -93,17 +96,17 @@ export function startPlayer(store, scheduler, reducedMotion) {
     const entriesAhead = displayedStory(state, run).filter(({ tick }) => tick > exactTick);
     if (
       headlineState.remainingMs > 0 &&
-      pausesFor(state, headlineState.entry) &&
+      shouldPauseFor(state, headlineState.entry) &&
       entriesAhead.length > 0
     )
       return;
     const scale = playbackScale(run, state.ticks);
-    const speed = Math.max(state.speed, isReplaying(state) ? scale.length / REPLAY_MS : 0);
+    const speed = Math.max(state.speed, isReplaying(state) ? scale.length / FAST_FORWARD_MS : 0);
     const playedTick = scale.tickAt(scale.position(exactTick) + ms * speed);
-    const targetTick = reducedMotion()
+    const targetTick = isMotionReduced()
       ? (run.index.nextTick(Math.ceil(playedTick) - 1) ?? state.ticks)
       : playedTick;
-    const remark = entriesAhead.find((entry) => pausesFor(state, entry));
+    const remark = entriesAhead.find((entry) => shouldPauseFor(state, entry));
     exactTick = Math.min(targetTick, remark?.tick ?? Infinity);
     headlineState = nextHeadlineState(
       headlineState,
@@ -127,9 +130,13 @@ export function startPlayer(store, scheduler, reducedMotion) {
     if (lastFrameTime === 0 || Math.abs(exactTick - state.now) > 1) exactTick = state.now;
     lastFrameTime ||= now;
     const elapsedMs = now - lastFrameTime;
-    if (elapsedMs >= (reducedMotion() ? STEP_MS : 1)) {
+    if (elapsedMs >= (isMotionReduced() ? REDUCED_MOTION_STEP_MS : 1)) {
       lastFrameTime = now;
-      advance(state, run, reducedMotion() ? STEP_MS : Math.min(elapsedMs, GAP_MAX_MS));
+      advance(
+        state,
+        run,
+        isMotionReduced() ? REDUCED_MOTION_STEP_MS : Math.min(elapsedMs, FRAME_MS_MAX),
+      );
     }
     scheduler.update(update);
   }

@@ -6,16 +6,16 @@ import { syncHistory } from './browser-history.js';
 import {
   buildLink,
   parseAssignmentAddress,
-  LINK_MAX,
+  LINK_LENGTH_MAX,
   linkFragment,
   readLink,
   parseLessonAddress,
-  viewOptionsOf,
+  toViewOptions,
   readViewOptions,
 } from '../store/address.js';
 import { loadFonts } from './fonts.js';
 import { applyFrameParameters, withoutFrameParameters } from './frame.js';
-import { isSupported, createPage } from './page.js';
+import { checkBrowserSupport, createPage } from './page.js';
 import { scrollToPanel } from './panel.js';
 import { pageAddress as href, isFramed, setTimer } from '../platform/browser.js';
 import { DEFAULT_SCENARIO } from './header.js';
@@ -43,7 +43,7 @@ const afterNextFrame = (task) =>
   isFramed() ? task() : requestAnimationFrame(() => setTimer(task, 0));
 
 /** Scrolls to an assignment's task. This is deferred because the page may not be mounted yet. */
-const showTask = () => void setTimer(scrollToPanel, 0);
+const scrollToAssignment = () => void setTimer(scrollToPanel, 0);
 
 /**
  * Opens the scenario, lesson or assignment of the browser's current history entry. If the URL names
@@ -51,18 +51,19 @@ const showTask = () => void setTimer(scrollToPanel, 0);
  * @param {Commands} commands
  * @param {Lessons} lessons
  */
-async function openAddress({ openRun, programs }, lessons) {
+async function openCurrentAddress({ openRun, programs }, lessons) {
   const { text, tooLong } = readLink(href());
   const fragment =
     typeof history.state === 'string' ? history.state : isElementId(text) ? '' : text;
   const lesson = parseLessonAddress(fragment);
   if (lesson) return lessons.openAddress(lesson);
   const assignment = parseAssignmentAddress(fragment);
-  if (assignment) return (await programs()).openAssignment(assignment, 'link').then(showTask);
-  const name = fragment || tooLong ? null : lessons.current();
-  if (name) return lessons.openAddress({ name });
+  if (assignment)
+    return (await programs()).openAssignment(assignment, 'link').then(scrollToAssignment);
+  const lessonName = fragment || tooLong ? null : lessons.lessonToResume();
+  if (lessonName) return lessons.openAddress({ name: lessonName });
   const notice = tooLong
-    ? { code: 'E_LONG', message: t('notice-link-too-long', { max: LINK_MAX }) }
+    ? { code: 'E_LONG', message: t('notice-link-too-long', { max: LINK_LENGTH_MAX }) }
     : null;
   return openRun(fragment || DEFAULT_SCENARIO, { from: 'link', notice });
 }
@@ -73,7 +74,7 @@ async function openAddress({ openRun, programs }, lessons) {
  * @param {URLSearchParams} query the query parameters of the page's URL
  */
 export function startSite(engine, query) {
-  if (!isSupported()) return;
+  if (!checkBrowserSupport()) return;
   /**
    * Returns the URL of what the page shows now, including the open tab and the selected node.
    * @returns {string}
@@ -81,7 +82,7 @@ export function startSite(engine, query) {
   function currentAddress() {
     const state = store.state();
     return (
-      (state.scenario && buildLink(href(), linkFragment(state), viewOptionsOf(state))) || href()
+      (state.scenario && buildLink(href(), linkFragment(state), toViewOptions(state))) || href()
     );
   }
   const { store, commands, lessons, mount } = createPage({
@@ -100,13 +101,13 @@ export function startSite(engine, query) {
         write: ({ href: next, text, isNew }) =>
           isNew ? history.pushState(text, '', next) : history.replaceState(text, '', next),
       });
-  const firstRun = openAddress(commands, lessons);
-  const automate = () =>
+  const firstRun = openCurrentAddress(commands, lessons);
+  const loadAutomation = () =>
     firstRun
       .then(() => import('./automation.js'))
       .then(({ createAutomation }) => createAutomation(store, commands));
   // The Python package calls `window.automate()` to make figures (see automation.js).
-  Object.assign(window, { automate });
+  Object.assign(window, { automate: loadAutomation });
   // Load the fonts after the first frame, so that they do not delay it.
   Promise.allSettled([firstRun, mount(firstRun)]).then(() => afterNextFrame(loadFonts));
   window.addEventListener('popstate', () => {
@@ -114,6 +115,6 @@ export function startSite(engine, query) {
     store.dispatch({ type: 'dialog', dialog: null });
     // A fragment that is an element id is an ordinary anchor, so restore the scenario's URL.
     if (isElementId(text)) writeAddress?.();
-    else if (!text || text !== linkFragment(store.state())) openAddress(commands, lessons);
+    else if (!text || text !== linkFragment(store.state())) openCurrentAddress(commands, lessons);
   });
 }

@@ -29,7 +29,7 @@ export const initialTheme = (query) =>
  * Shows the theme of the state, and stores each change for the next visit.
  * @param {Store} store
  */
-export function applyTheme(store) {
+export function syncTheme(store) {
   const root = document.documentElement;
   const apply = () => (root.dataset.theme = store.state().theme);
   apply();

@@ -2,9 +2,9 @@
 
 import { pairs, ticks } from 'd3-array';
 import { clamp } from '../trace/clamp.js';
-import { drawCross, addShape } from './figures.js';
+import { drawCross, addShape } from './glyphs.js';
 import { angleBetween, pointAround, pointBetween } from './points.js';
-import { filledStyle, resolveStyle } from './styles.js';
+import { deriveFillStyle, resolveStyle } from './styles.js';
 
 /** @import { Pen, Point } from './pen.js' */
 /** @import { Shape } from './values.js' */
@@ -18,7 +18,7 @@ import { filledStyle, resolveStyle } from './styles.js';
  * The arrowhead: its base length in px, the extra length per px of line width, and its half angle
  * in radians.
  */
-const HEAD = { length: 6, growth: 2, angle: 0.4 };
+const ARROWHEAD = { length: 6, growth: 2, angle: 0.4 };
 
 /**
  * Appends a line or curve to the pen's current path.
@@ -46,16 +46,16 @@ export function drawArrow(pen, path, style, { width, tip = 'head', r = 5 } = {})
   addPath(pen, path).paint(style, { width });
   if (tip === null) return;
   if (tip === 'lost') return pen.group(to, () => drawCross(pen, r, 'undelivered'));
-  if (tip !== 'head') return addShape(pen, tip, to.x, to.y, r).paint(filledStyle(style));
+  if (tip !== 'head') return addShape(pen, tip, to.x, to.y, r).paint(deriveFillStyle(style));
   const angle = angleBetween(bend, to);
   const lineWidth = width ?? resolveStyle(style).width ?? 1;
-  const length = HEAD.length + HEAD.growth * lineWidth;
+  const length = ARROWHEAD.length + ARROWHEAD.growth * lineWidth;
   // Move the tip forward, so that the head covers the line's round cap.
   const { x, y } = pointAround(to, angle, lineWidth);
   pen.move(x, y);
-  for (const side of [angle + HEAD.angle, angle - HEAD.angle])
+  for (const side of [angle + ARROWHEAD.angle, angle - ARROWHEAD.angle])
     pen.line(x - length * Math.cos(side), y - length * Math.sin(side));
-  pen.close().paint(filledStyle(style));
+  pen.close().paint(deriveFillStyle(style));
 }
 
 /**
@@ -79,7 +79,7 @@ export function distanceToSegment({ from, to }, point) {
  * @param {number} fraction the parameter of the curve at which the part ends, from 0 to 1
  * @returns {Path}
  */
-export function firstPart({ from, to, bend = pointBetween(from, to, 0.5) }, fraction) {
+export function pathPrefix({ from, to, bend = pointBetween(from, to, 0.5) }, fraction) {
   const firstBend = pointBetween(from, bend, fraction);
   return {
     from,
@@ -95,9 +95,11 @@ export function firstPart({ from, to, bend = pointBetween(from, to, 0.5) }, frac
  * @param {Point[]} points
  */
 export function distanceToPath(path, points) {
-  const corners = ticks(0, 1, path.bend ? 10 : 1).map((fraction) => firstPart(path, fraction).to);
+  const polylinePoints = ticks(0, 1, path.bend ? 10 : 1).map(
+    (fraction) => pathPrefix(path, fraction).to,
+  );
   let minDistance = Infinity;
-  for (const [from, to] of pairs(corners))
+  for (const [from, to] of pairs(polylinePoints))
     for (const point of points)
       minDistance = Math.min(minDistance, distanceToSegment({ from, to }, point));
   return minDistance;

@@ -70,7 +70,7 @@ export function canvasPen(context, palette) {
       currentFont = outerFont;
     },
     cached: (key, box, body) => {
-      if (!drawCached(context, palette, { key, box }, body)) body(pen);
+      if (!tryDrawCached(context, palette, { key, box }, body)) body(pen);
     },
   };
   return pen;
@@ -138,8 +138,8 @@ function drawText(context, palette, style, { text, x, y }) {
 /**
  * The limits of the bitmap cache: 24 MB of pixels, and a number of canvases that browsers can hold.
  */
-const PIXELS_MAX = 6_000_000;
-const BITMAPS_MAX = 600;
+const CACHED_PIXELS_MAX = 6_000_000;
+const CACHED_BITMAPS_MAX = 600;
 /**
  * A cached bitmap is drawn for one of this many sub-pixel offsets per axis. Positions are thus
  * rounded to half a pixel, and a moving figure needs only a few bitmaps.
@@ -160,7 +160,7 @@ const cacheFor = memoizeWeak(() => ({ bitmaps: new Map(), pixels: 0 }));
  * @param {(pen: Pen) => void} draw
  * @returns {boolean}  false if no bitmap is possible; then nothing was drawn
  */
-function drawCached(context, palette, { key, box }, draw) {
+function tryDrawCached(context, palette, { key, box }, draw) {
   const ownerDocument = context.canvas?.ownerDocument;
   const matrix = context.getTransform?.();
   // A pen never rotates, so the matrix only scales, mirrors and moves.
@@ -174,9 +174,9 @@ function drawCached(context, palette, { key, box }, draw) {
   // bitmap.
   const x = Math.round((exactLeft - left) * SUBPIXEL_STEPS);
   const y = Math.round((exactTop - top) * SUBPIXEL_STEPS);
-  const name = `${key} ${Math.round(4096 * a)} ${x} ${y}`;
+  const bitmapKey = `${key} ${Math.round(4096 * a)} ${x} ${y}`;
   const cache = cacheFor(palette);
-  let bitmap = cache.bitmaps.get(name);
+  let bitmap = cache.bitmaps.get(bitmapKey);
   if (!bitmap) {
     bitmap = ownerDocument.createElement('canvas');
     bitmap.width = Math.ceil(box.width * Math.abs(a)) + 2;
@@ -192,7 +192,7 @@ function drawCached(context, palette, { key, box }, draw) {
       f - exactTop + y / SUBPIXEL_STEPS,
     );
     draw(canvasPen(bitmapContext, palette));
-    addToCache(cache, name, bitmap);
+    addToCache(cache, bitmapKey, bitmap);
   }
   context.setTransform(1, 0, 0, 1, 0, 0);
   context.drawImage(bitmap, left, top);
@@ -203,15 +203,15 @@ function drawCached(context, palette, { key, box }, draw) {
 /**
  * Adds a bitmap to the cache. A full cache is simply cleared, since bitmaps are cheap to recreate.
  * @param {BitmapCache} cache
- * @param {string} name
+ * @param {string} bitmapKey
  * @param {HTMLCanvasElement} bitmap
  */
-function addToCache(cache, name, bitmap) {
+function addToCache(cache, bitmapKey, bitmap) {
   const size = bitmap.width * bitmap.height;
-  if (cache.pixels + size > PIXELS_MAX || cache.bitmaps.size >= BITMAPS_MAX) {
+  if (cache.pixels + size > CACHED_PIXELS_MAX || cache.bitmaps.size >= CACHED_BITMAPS_MAX) {
     cache.bitmaps.clear();
     cache.pixels = 0;
   }
-  cache.bitmaps.set(name, bitmap);
+  cache.bitmaps.set(bitmapKey, bitmap);
   cache.pixels += size;
 }

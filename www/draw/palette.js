@@ -7,7 +7,7 @@
  * The light theme's tokens, which are also the fallback for tokens that the page does not define.
  * @type {Palette}
  */
-export const LIGHT = Object.freeze({
+export const LIGHT_PALETTE = Object.freeze({
   paper: '#faf7f1',
   surface: '#fffdf9',
   sunken: '#f2ece1',
@@ -38,8 +38,8 @@ export const LIGHT = Object.freeze({
  * page's.
  * @type {Palette}
  */
-export const PAPER = Object.freeze({
-  ...LIGHT,
+export const PRINT_PALETTE = Object.freeze({
+  ...LIGHT_PALETTE,
   paper: '#ffffff',
   surface: '#ffffff',
   attack: '#d9730d',
@@ -49,7 +49,7 @@ export const PAPER = Object.freeze({
 });
 
 /** @type {Palette} */
-let lastPalette = LIGHT;
+let lastPalette = LIGHT_PALETTE;
 
 /**
  * Reads the current palette from CSS custom properties.
@@ -58,7 +58,7 @@ let lastPalette = LIGHT;
  */
 export function readPalette(style) {
   const palette = Object.fromEntries(
-    Object.entries(LIGHT).map(([token, value]) => [
+    Object.entries(LIGHT_PALETTE).map(([token, value]) => [
       token,
       style.getPropertyValue(`--${token}`).trim() || value,
     ]),

@@ -44,15 +44,15 @@ import { memoize } from '../trace/memoize.js';
  */
 
 /** Character widths in the font Inter, as fractions of the font size, slightly overestimated. */
-const WIDTHS = { narrow: 0.33, usual: 0.61, capital: 0.71, wide: 0.98 };
+const CHARACTER_WIDTHS = { narrow: 0.33, usual: 0.61, capital: 0.71, wide: 0.98 };
 /** The width of bold text, relative to regular text. */
-const BOLD_FACTOR = 1.07;
+const BOLD_WIDTH_FACTOR = 1.07;
 
 /** The width of a character, as a fraction of the font size. */
 const characterWidth = memoize((/** @type {string} */ character) => {
-  if (/[\sfijlrtI.,:;!'’·()[\]]/.test(character)) return WIDTHS.narrow;
-  if (/[mwMW%…\u2e80-\u{10ffff}]/u.test(character)) return WIDTHS.wide;
-  return /\p{Lu}/u.test(character) ? WIDTHS.capital : WIDTHS.usual;
+  if (/[\sfijlrtI.,:;!'’·()[\]]/.test(character)) return CHARACTER_WIDTHS.narrow;
+  if (/[mwMW%…\u2e80-\u{10ffff}]/u.test(character)) return CHARACTER_WIDTHS.wide;
+  return /\p{Lu}/u.test(character) ? CHARACTER_WIDTHS.capital : CHARACTER_WIDTHS.usual;
 });
 
 /**
@@ -63,8 +63,8 @@ const characterWidth = memoize((/** @type {string} */ character) => {
  * @param {number} [weight]
  * @returns {number}
  */
-export function textWidth(text, size, weight = 400) {
+export function estimateTextWidth(text, size, weight = 400) {
   let width = 0;
   for (const character of text) width += characterWidth(character);
-  return width * size * (weight > 500 ? BOLD_FACTOR : 1);
+  return width * size * (weight > 500 ? BOLD_WIDTH_FACTOR : 1);
 }

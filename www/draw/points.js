@@ -55,7 +55,7 @@ export const pointBeside = (from, to, distance) =>
  * @param {number} n
  * @returns {Point[]}
  */
-export const onCircle = (n) =>
+export const pointsOnUnitCircle = (n) =>
   Array.from({ length: n }, (_, i) => {
     const angle = (2 * Math.PI * i) / n;
     return { x: Math.sin(angle), y: -Math.cos(angle) };

@@ -194,7 +194,7 @@ export const resolveStyle = memoize((name) => {
  * @param {string} name
  * @returns {string} the name of the derived style
  */
-export function filledStyle(name) {
+export function deriveFillStyle(name) {
   const filledName = `filled ${name}`;
   const { stroke, opacity } = resolveStyle(name);
   if (!resolvedStyles.has(filledName)) resolvedStyles.set(filledName, { fill: stroke, opacity });

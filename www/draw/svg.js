@@ -1,5 +1,5 @@
 // A pen that makes SVG, as a plain tree of elements with presentation attributes. `patchElement`
-// updates an element of the page to match a tree; `serialize` writes the tree as text for an
+// updates an element of the page to match a tree; `serializeSvg` writes the tree as text for an
 // export.
 
 import { resolveStyle } from './styles.js';
@@ -41,29 +41,29 @@ export function svgPen({ width, height }, palette) {
   let parent = tree;
   let path = '';
   /** @type {(verb: string, ...at: number[]) => Pen} */
-  const add = (verb, ...at) => {
+  const addCommand = (verb, ...at) => {
     path += verb + at.map(formatCoordinate).join(' ');
     return pen;
   };
   /** @type {Pen} */
   const pen = {
-    move: (x, y) => add('M', x, y),
-    line: (x, y) => add('L', x, y),
-    curve: (x1, y1, x2, y2, x, y) => add('C', x1, y1, x2, y2, x, y),
-    bend: (x1, y1, x, y) => add('Q', x1, y1, x, y),
+    move: (x, y) => addCommand('M', x, y),
+    line: (x, y) => addCommand('L', x, y),
+    curve: (x1, y1, x2, y2, x, y) => addCommand('C', x1, y1, x2, y2, x, y),
+    bend: (x1, y1, x, y) => addCommand('Q', x1, y1, x, y),
     ellipse: (x, y, rx, ry = rx) => {
-      add('M', x + rx, y);
-      add('A', rx, ry, 0, 1, 1, x - rx, y);
-      return add('A', rx, ry, 0, 1, 1, x + rx, y);
+      addCommand('M', x + rx, y);
+      addCommand('A', rx, ry, 0, 1, 1, x - rx, y);
+      return addCommand('A', rx, ry, 0, 1, 1, x + rx, y);
     },
     rect: (x, y, w, h) => {
-      add('M', x, y);
-      add('L', x + w, y);
-      add('L', x + w, y + h);
-      add('L', x, y + h);
-      return add('Z');
+      addCommand('M', x, y);
+      addCommand('L', x + w, y);
+      addCommand('L', x + w, y + h);
+      addCommand('L', x, y + h);
+      return addCommand('Z');
     },
-    close: () => add('Z'),
+    close: () => addCommand('Z'),
     shape: (outline) => {
       path += outline.replace(/\s*([MLCQZ])\s*/g, '$1');
       return pen;
@@ -207,14 +207,14 @@ function patchChild(element, child, existingChild) {
 }
 
 /** @type {Record<string, string>} */
-const ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
+const XML_ESCAPES = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };
 
 /**
  * Escapes text for use as content or as an attribute value in XML or HTML.
  * @param {string} text
  * @returns {string}
  */
-export const escapeXml = (text) => text.replace(/[&<>"]/g, (character) => ESCAPES[character]);
+export const escapeXml = (text) => text.replace(/[&<>"]/g, (character) => XML_ESCAPES[character]);
 
 /**
  * Serializes outlined text as two elements: the outline, and the letters on top. Many SVG programs
@@ -239,7 +239,8 @@ function serializeOutlinedText({ tag, attributes, children }) {
     'aria-hidden': 'true',
   };
   return (
-    serialize(svgElement(tag, outline, children)) + serialize(svgElement(tag, letters, children))
+    serializeSvg(svgElement(tag, outline, children)) +
+    serializeSvg(svgElement(tag, letters, children))
   );
 }
 
@@ -248,12 +249,12 @@ function serializeOutlinedText({ tag, attributes, children }) {
  * @param {Tree | string} tree
  * @returns {string}
  */
-export function serialize(tree) {
+export function serializeSvg(tree) {
   if (typeof tree === 'string') return escapeXml(tree);
   if ('paint-order' in tree.attributes) return serializeOutlinedText(tree);
   const attributes = Object.entries(tree.attributes)
     .map(([key, value]) => ` ${key}="${escapeXml(value)}"`)
     .join('');
-  const content = tree.children.map(serialize).join('');
+  const content = tree.children.map(serializeSvg).join('');
   return `<${tree.tag}${attributes}>${content}</${tree.tag}>`;
 }

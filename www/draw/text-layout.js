@@ -1,16 +1,16 @@
 // Lays out text in a picture: breaks or shortens long lines, and keeps labels apart.
 
 import { clamp } from '../trace/clamp.js';
-import { textWidth } from './pen.js';
+import { estimateTextWidth } from './pen.js';
 
 /** @import { Box, Size } from './pen.js' */
 
 /** The minimum font size in pictures, in px. Text that does not fit is shortened or omitted. */
-export const TEXT_MIN = 12;
+export const FONT_SIZE_MIN = 12;
 
 /**
  * The box around a centre, with half-width `rx` and half-height `ry`.
- * @param {import('./pen.js').Point} center
+ * @param {import('./pen.js').Point} centeredX
  * @param {number} rx
  * @returns {Box}
  */
@@ -41,14 +41,14 @@ export function wrapText(text, width, size, separator = ' ') {
   const lines = [first];
   for (const part of parts) {
     const extendedLine = `${lines[lines.length - 1]}${separator}${part}`;
-    if (textWidth(extendedLine, size) <= width) lines[lines.length - 1] = extendedLine;
+    if (estimateTextWidth(extendedLine, size) <= width) lines[lines.length - 1] = extendedLine;
     else lines.push(part);
   }
   return lines;
 }
 
 /** Shortening keeps at least this many characters, even if they do not fit. */
-const KEPT_MIN = 4;
+const SHORTENED_LENGTH_MIN = 4;
 
 /**
  * Shortens a text to fit a width in px. It cuts out the middle, because names often differ only at
@@ -60,12 +60,12 @@ const KEPT_MIN = 4;
  */
 export function shortenToFit(text, width, size, weight = 400) {
   const characters = [...text];
-  const maxCharacters = Math.floor(width / textWidth('i', size, weight));
-  let keptCount = Math.max(KEPT_MIN, Math.min(characters.length - 1, maxCharacters));
+  const maxCharacters = Math.floor(width / estimateTextWidth('i', size, weight));
+  let keptCount = Math.max(SHORTENED_LENGTH_MIN, Math.min(characters.length - 1, maxCharacters));
   let shortened = text;
   while (
-    textWidth(shortened, size, weight) > width &&
-    keptCount >= KEPT_MIN &&
+    estimateTextWidth(shortened, size, weight) > width &&
+    keptCount >= SHORTENED_LENGTH_MIN &&
     keptCount < characters.length
   ) {
     const start = characters.slice(0, Math.ceil(keptCount / 2)).join('');
@@ -110,14 +110,14 @@ const isInside = ({ x, y, width, height }, picture) =>
  * @returns {Box[]}
  */
 export function boxesBeside(anchor, { width, height }, picture, gaps) {
-  const center = clamp(anchor.x + (anchor.width - width) / 2, 0, picture.width - width);
-  const middle = clamp(anchor.y + (anchor.height - height) / 2, 0, picture.height - height);
+  const centeredX = clamp(anchor.x + (anchor.width - width) / 2, 0, picture.width - width);
+  const centeredY = clamp(anchor.y + (anchor.height - height) / 2, 0, picture.height - height);
   return gaps.flatMap((gap) => {
-    const sides = [anchor.x + anchor.width + gap, anchor.x - width - gap];
-    const rows = [anchor.y + anchor.height + gap, anchor.y - height - gap];
+    const sideXs = [anchor.x + anchor.width + gap, anchor.x - width - gap];
+    const rowYs = [anchor.y + anchor.height + gap, anchor.y - height - gap];
     return [
-      ...rows.map((y) => ({ x: center, y, width, height })),
-      ...[middle, ...rows].flatMap((y) => sides.map((x) => ({ x, y, width, height }))),
+      ...rowYs.map((y) => ({ x: centeredX, y, width, height })),
+      ...[centeredY, ...rowYs].flatMap((y) => sideXs.map((x) => ({ x, y, width, height }))),
     ];
   });
 }
@@ -126,4 +126,4 @@ export function boxesBeside(anchor, { width, height }, picture, gaps) {
  * The centre of a box.
  * @param {Box} box
  */
-export const centerOf = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });
+export const boxCenter = ({ x, y, width, height }) => ({ x: x + width / 2, y: y + height / 2 });

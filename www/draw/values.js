@@ -4,9 +4,15 @@
 // h.
 
 import { range, sort } from 'd3-array';
-import { truncate, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
+import {
+  truncate,
+  readMessageFields,
+  fieldsText,
+  programMessageKind,
+  valueFieldText,
+} from '../trace/fields.js';
 import { literalOf, valueName } from '../trace/votes.js';
-import { TEXT_MIN } from './text-layout.js';
+import { FONT_SIZE_MIN } from './text-layout.js';
 import { isolateName } from '../i18n/custom-name.js';
 
 /**
@@ -19,7 +25,7 @@ import { isolateName } from '../i18n/custom-name.js';
  * The corners of each shape, for a radius of 1.
  * @type {Record<Shape, [number, number][]>}
  */
-export const CORNERS = {
+export const SHAPE_CORNERS = {
   up: [
     [-1, 0.8],
     [1, 0.8],
@@ -98,7 +104,7 @@ const VALUE_STYLES = {
 };
 
 /** Python literals are truncated to this many characters in pictures. */
-const LITERAL_MAX = 14;
+const LITERAL_LENGTH_MAX = 14;
 
 /**
  * The letter, colour token and shape of a value. For a Python literal, `letter` is the literal.
@@ -106,7 +112,7 @@ const LITERAL_MAX = 14;
  * @param {number} [maxLength] the maximum length of a literal
  * @returns {ValueStyle}
  */
-export function valueStyle(value, maxLength = LITERAL_MAX) {
+export function valueStyle(value, maxLength = LITERAL_LENGTH_MAX) {
   const style = VALUE_STYLES[value[0]] ?? {
     letter: value.toUpperCase(),
     token: 'ink-2',
@@ -122,10 +128,10 @@ export function valueStyle(value, maxLength = LITERAL_MAX) {
  * @param {number} width
  * @param {number} size the maximum font size
  */
-export function fittedValue(value, width, size) {
+export function fitValueText(value, width, size) {
   const { length } = literalOf(value);
   // A character is about 0.6 times as wide as the font is high.
-  const fontSize = Math.max(TEXT_MIN, Math.min(size, width / (0.6 * length)));
+  const fontSize = Math.max(FONT_SIZE_MIN, Math.min(size, width / (0.6 * length)));
   const { letter } = valueStyle(value, Math.max(1, Math.round(width / (0.6 * fontSize))));
   return { text: letter, size: fontSize };
 }
@@ -136,11 +142,11 @@ export function fittedValue(value, width, size) {
  * @param {number | string} count
  * @param {string} [label]
  */
-export const countedValue = (value, count, label = valueStyle(value).letter) =>
+export const valueCountText = (value, count, label = valueStyle(value).letter) =>
   `${label} ×${count}`;
 
 /** Message kinds are truncated to this many characters in pictures. */
-export const KIND_MAX = 24;
+export const KIND_LENGTH_MAX = 24;
 
 /**
  * The label of a message in a picture: the kind that a program gave it, the letter of its value, or
@@ -150,17 +156,18 @@ export const KIND_MAX = 24;
  * @returns {string}
  */
 export function messageLabel(trace, id, value = trace.messages.value[id]) {
-  const kind = programKindOf(trace, id);
-  const data = valueFieldOf(trace, id);
-  const isData = data && value === trace.messages.value[id];
-  const name = isData ? `u:${data}` : (valueName(trace.header, value) ?? 'u');
-  const fields = !kind && name === 'u' && trace.header.program && fieldsText(fieldsOf(trace, id));
-  if (fields) return isolateName(truncate(fields, KIND_MAX));
-  return `${truncate(kind, KIND_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
+  const kind = programMessageKind(trace, id);
+  const valueField = valueFieldText(trace, id);
+  const showsValueField = valueField && value === trace.messages.value[id];
+  const name = showsValueField ? `u:${valueField}` : (valueName(trace.header, value) ?? 'u');
+  const fields =
+    !kind && name === 'u' && trace.header.program && fieldsText(readMessageFields(trace, id));
+  if (fields) return isolateName(truncate(fields, KIND_LENGTH_MAX));
+  return `${truncate(kind, KIND_LENGTH_MAX)} ${kind && name === 'u' ? '' : valueStyle(name).letter}`.trim();
 }
 
 /** @type {Record<string, number>} attack is shown first, then retreat, then all other values */
-const RANKS = { a: 0, r: 1 };
+const DISPLAY_RANKS = { a: 0, r: 1 };
 
 /**
  * The order in which to display a run's values.
@@ -168,5 +175,5 @@ const RANKS = { a: 0, r: 1 };
  * @returns {number[]} indices into `values`, in the order of display
  */
 export function displayOrder(values) {
-  return sort(values.keys(), (i) => RANKS[values[i]] ?? Infinity);
+  return sort(values.keys(), (i) => DISPLAY_RANKS[values[i]] ?? Infinity);
 }

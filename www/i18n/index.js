@@ -43,7 +43,7 @@ function createBundle(tag, resource) {
   return bundle;
 }
 
-const english = createBundle('en', ENGLISH);
+const englishBundle = createBundle('en', ENGLISH);
 /** @param {FluentResource} resource */
 const translationIds = ({ body }) =>
   body.flatMap(({ id, attributes }) => [
@@ -53,7 +53,7 @@ const translationIds = ({ body }) =>
 
 let englishIds = translationIds(ENGLISH);
 /** The bundles in lookup order: the user's language, then English. */
-let bundles = [english];
+let bundles = [englishBundle];
 /** The tag of the user's language, such as `de`. */
 export let language = 'en';
 
@@ -63,7 +63,7 @@ export let language = 'en';
  * @param {typeof loadCatalog} [load]
  */
 export async function setLanguage(tag, load = loadCatalog) {
-  bundles = tag === 'en' ? [english] : [createBundle(tag, await load(tag)), english];
+  bundles = tag === 'en' ? [englishBundle] : [createBundle(tag, await load(tag)), englishBundle];
   language = tag;
 }
 
@@ -80,7 +80,8 @@ export async function loadTranslations(part) {
   const loading = bundles.map(async (bundle) => {
     const resource = await loadCatalog(bundle.locales[0], part);
     bundle.addResource(resource, { allowOverrides: true });
-    if (bundle === english) englishIds = [...new Set([...englishIds, ...translationIds(resource)])];
+    if (bundle === englishBundle)
+      englishIds = [...new Set([...englishIds, ...translationIds(resource)])];
   });
   await Promise.all(loading);
   loadedParts.add(part);
@@ -130,31 +131,31 @@ export const t = (id, args) => format(bundles, id, args);
  * @param {{ family: string, algorithm?: string }} subject a scenario, or the header of a run
  * @param {string} id
  */
-export const specificKey = ({ algorithm, family }, id) =>
+export const mostSpecificKey = ({ algorithm, family }, id) =>
   [`${algorithm}-${id}`, `${family}-${id}`].find(hasTranslation) ?? id;
 
 /**
  * Returns a UI text like `t`, but prefers a wording that is specific to the algorithm of `subject`,
- * such as "traitor" for the generals. See `specificKey`.
+ * such as "traitor" for the generals. See `mostSpecificKey`.
  * @param {{ family: string }} subject
  * @param {string} id
  * @param {Arguments} [args]
  */
-export const tFor = (subject, id, args) => t(specificKey(subject, id), args);
+export const tFor = (subject, id, args) => t(mostSpecificKey(subject, id), args);
 
 /**
  * Returns a UI text in English. This is for text that becomes part of a scenario, which must not
  * depend on the user's language.
  * @param {string} id
  */
-export const inEnglish = (id) => format([english], id);
+export const inEnglish = (id) => format([englishBundle], id);
 
 /**
  * Lists the keys of the English UI texts that start with a prefix, in file order and without the
  * prefix. For example, `term-` gives the names of all glossary terms.
  * @param {string} prefix
  */
-export const keySuffixes = (prefix) =>
+export const translationKeySuffixes = (prefix) =>
   englishIds
     .filter((id) => id.startsWith(prefix))
     .map((id) => id.slice(prefix.length))

@@ -20,13 +20,13 @@ export function supportedLanguage(tag) {
 
 /**
  * The tag of the language in which to show the page; English if no preference is supported.
- * @param {Window} scope
+ * @param {Window} browserWindow
  * @param {URLSearchParams} query
  * @returns {string}
  */
-export function preferredLanguage(scope, query) {
-  const storedTag = tryOrNull(() => scope.localStorage.getItem(STORAGE_KEY));
-  const tags = [query.get('lang'), storedTag, ...(scope.navigator.languages ?? [])];
+export function preferredLanguage(browserWindow, query) {
+  const storedTag = tryOrNull(() => browserWindow.localStorage.getItem(STORAGE_KEY));
+  const tags = [query.get('lang'), storedTag, ...(browserWindow.navigator.languages ?? [])];
   return tags.map(supportedLanguage).find(Boolean) ?? 'en';
 }
 

@@ -3,9 +3,9 @@
 // solution but not already at the start.
 
 import { t } from '../i18n/index.js';
-import { typeset } from '../markdown/parse.js';
-import { isEditable, withoutMoment, parseParams, withParams } from '../trace/scenario.js';
-import { errorText, noticeText, requestErrorText } from '../i18n/core.js';
+import { typesetFormulas } from '../markdown/parse.js';
+import { isEditable, splitNamedMoment, parseParams, withParams } from '../trace/scenario.js';
+import { errorText, noticeText, requestErrorText } from '../i18n/core-texts.js';
 import { LessonError, parseLesson } from './parse.js';
 import { worldScenario } from './show.js';
 import {
@@ -79,7 +79,7 @@ export async function checkRuns({ steps }, { preview }) {
   /** @type {ReportProblem} */
   const report = (line, ...texts) => problems.push(...texts.map((problem) => ({ line, problem })));
   for (const [line, scenario] of runs) {
-    const result = await preview(withoutMoment(scenario).plain);
+    const result = await preview(splitNamedMoment(scenario).plain);
     const { errors, parsed } = result;
     report(line, ...errorTexts(result));
     // A step in which the user chooses lies needs an even smaller run, because each message of a
@@ -90,7 +90,7 @@ export async function checkRuns({ steps }, { preview }) {
     if (errors.length === 0 && isLarge) report(line, t('lesson-problem-large-run'));
   }
   for (const step of steps) {
-    const scenario = withoutMoment(await toPlainScenario(step.scenario, preview)).plain;
+    const scenario = splitNamedMoment(await toPlainScenario(step.scenario, preview)).plain;
     for (const check of [checkShow, checkRemarks, checkSettings])
       if (problems.length === 0) await check({ ...step, scenario }, preview, report);
   }
@@ -172,7 +172,7 @@ async function checkSettings({ scenario, goal }, preview, report) {
  */
 async function toPlainScenario(scenario, preview) {
   if (!parseParams(scenario).c && isEditable(scenario)) return scenario;
-  const { plain, moment } = withoutMoment(scenario);
+  const { plain, moment } = splitNamedMoment(scenario);
   const { parsed } = await preview(plain);
   return withParams(parsed?.scenario ?? plain, { c: null, ...(moment && { at: moment }) });
 }
@@ -187,7 +187,7 @@ async function toPlainScenario(scenario, preview) {
 export async function readLesson(text, core) {
   try {
     const lesson = parseLesson(text);
-    const problems = [...(await typeset(lesson)), ...(await checkRuns(lesson, core))];
+    const problems = [...(await typesetFormulas(lesson)), ...(await checkRuns(lesson, core))];
     if (problems.length > 0) return { lesson: null, problems };
     for (const step of lesson.steps)
       step.scenario = await toPlainScenario(step.scenario, core.preview);
@@ -243,7 +243,7 @@ export async function checkAnswers({ steps }, core) {
   /** @type {Problem[]} */
   const problems = [];
   for (const { question, goal, scenario: text } of steps) {
-    const scenario = withoutMoment(text).plain;
+    const scenario = splitNamedMoment(text).plain;
     const task = question ?? goal;
     if (!task || question?.authorAnswer) continue;
     const check =

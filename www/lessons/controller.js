@@ -6,18 +6,24 @@
 // own, and only chooses among the page's ordinary views (`Show` in store/lesson-state.js).
 
 import { maxIndex } from 'd3-array';
-import { splitList, parseParams, sameRun, withoutMoment, withParams } from '../trace/scenario.js';
+import {
+  splitList,
+  parseParams,
+  isSameRunScenario,
+  splitNamedMoment,
+  withParams,
+} from '../trace/scenario.js';
 import { pack } from '../platform/packed-text.js';
-import { typeset } from '../markdown/parse.js';
-import { stepShows } from '../store/lesson-state.js';
+import { typesetFormulas } from '../markdown/parse.js';
+import { stepShowsPart } from '../store/lesson-state.js';
 import { fnv1a } from '../store/share-link.js';
-import { showNotice } from '../store/state.js';
+import { noticeAction } from '../store/state.js';
 import { firstViolatedProperty } from '../views/worlds.js';
 import { checkAnswers, readLesson } from './check.js';
 import { worldScenario } from './show.js';
 import { findCorrectAnswer, withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
-import { requestErrorText } from '../i18n/core.js';
+import { requestErrorText } from '../i18n/core-texts.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -28,7 +34,7 @@ import { requestErrorText } from '../i18n/core.js';
 /** @import { Progress } from './progress.js' */
 
 /**
- * @typedef {{ commands: Commands, progress: Progress, reducesMotion: () => boolean, loadLesson:
+ * @typedef {{ commands: Commands, progress: Progress, prefersReducedMotion: () => boolean, loadLesson:
  *   (name: string) => Promise<Lesson> }} Services
  */
 /** @typedef {ReturnType<typeof createOpener>} Opener */
@@ -42,7 +48,7 @@ import { requestErrorText } from '../i18n/core.js';
 const remarksFor = ({ scenario, remarks }, shownScenarios) =>
   remarks.filter((remark) =>
     shownScenarios.some((text) =>
-      sameRun(withoutMoment(text).plain, worldScenario(scenario, remark)),
+      isSameRunScenario(splitNamedMoment(text).plain, worldScenario(scenario, remark)),
     ),
   );
 
@@ -66,14 +72,14 @@ async function openStepRun(store, commands, step, scenario, play) {
   const runs = await commands.computeRuns(scenarios).catch(requestErrorText);
   if (store.state().lesson?.settings !== settings) return false;
   if (typeof runs === 'string') {
-    store.dispatch(showNotice('E_LESSON', runs));
+    store.dispatch(noticeAction('E_LESSON', runs));
     return false;
   }
   store.dispatch({ type: 'seek', now: 0 });
   const remarks = remarksFor(step, [withSettings(step.scenario, settings ?? {}), ...scenarios]);
   store.dispatch({ type: 'lesson', change: { runs, remarks } });
   const longest = scenarios[maxIndex(runs, ({ trace }) => trace.header.ticks)];
-  const { moment } = withoutMoment(step.scenario);
+  const { moment } = splitNamedMoment(step.scenario);
   return commands.openRun(moment && !play ? withParams(longest, { at: moment }) : longest, {
     from: 'lesson',
     play,
@@ -124,7 +130,7 @@ async function resumeStep(store, commands, step, { lesson, opened, now, playing 
  * @param {Store} store
  * @param {Services} services
  */
-export function createOpener(store, { commands, loadLesson, progress, reducesMotion }) {
+export function createOpener(store, { commands, loadLesson, progress, prefersReducedMotion }) {
   /** @type {Lesson | null} the open lesson; null if its text has errors */
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
@@ -171,12 +177,12 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
     const lastState = lastStates.get(key);
     if (lastState && hasInput(lastState))
       return resumeStep(store, commands, lesson.steps[index], lastState);
-    const shouldPlay = !(question ?? goal ?? trial) && !reducesMotion();
+    const shouldPlay = !(question ?? goal ?? trial) && !prefersReducedMotion();
     await openStepRun(store, commands, lesson.steps[index], scenario, shouldPlay);
     if (!goal || show.parts.includes('winners')) return;
     // Playback pauses for the user wherever the author's solution has an entry in its schedule.
     const text = withSettings(scenario, parseParams(goal.solution));
-    const solved = await commands.query({ parse: { text, file: true } }).catch(() => null);
+    const solved = await commands.queryOnce({ parse: { text, file: true } }).catch(() => null);
     const solutionTicks = solved?.parsed?.schedule.map(({ tick }) => tick);
     if (solutionTicks && store.state().lesson?.show === show)
       store.dispatch({ type: 'lesson', change: { solutionTicks } });
@@ -189,7 +195,7 @@ export function createOpener(store, { commands, loadLesson, progress, reducesMot
    */
   async function open(name, at) {
     const loadedLesson = await loadLesson(name);
-    await typeset(loadedLesson);
+    await typesetFormulas(loadedLesson);
     lesson = loadedLesson;
     await go(at, {
       name,
@@ -269,7 +275,7 @@ const hasSkipped = ({ now, ticks }, from) => now !== from && now >= ticks;
 function withAttempt(attempts, { schedule }) {
   const value = splitList(schedule).sort().join();
   const isNew = value !== '' && attempts.every((attempt) => attempt.value !== value);
-  return isNew ? [...attempts, { value, fails: [] }] : attempts;
+  return isNew ? [...attempts, { value, failedByRun: [] }] : attempts;
 }
 
 /**
@@ -328,7 +334,7 @@ export function createLessonController(store, { commands, progress, opener, name
    */
   async function answer(guess) {
     const { question } = step();
-    const scenario = withoutMoment(step().scenario).plain;
+    const scenario = splitNamedMoment(step().scenario).plain;
     if (!question || state().phase !== 'asking') return;
     update({ guess, phase: 'playing', problem: '' });
     const stateBefore = state();
@@ -360,7 +366,7 @@ export function createLessonController(store, { commands, progress, opener, name
     const settings = { ...state().settings, ...changes };
     update({ settings, problem: '', phase: 'checking' });
     const stateBefore = state();
-    const changedScenario = withSettings(withoutMoment(scenario).plain, settings);
+    const changedScenario = withSettings(splitNamedMoment(scenario).plain, settings);
     const result = await ask(goal.want, changedScenario).catch(requestErrorText);
     if (hasMovedOn(stateBefore)) return;
     // The core can reject the change, for example if the user's line of code has an error.
@@ -403,7 +409,7 @@ export function createLessonController(store, { commands, progress, opener, name
     const stateBefore = state();
     if (!(await showRun(scenario, true)) || hasMovedOn(stateBefore)) return;
     const fails = state().runs.map((run) => firstViolatedProperty(run, Infinity) !== null);
-    const attempts = [...others, { value, fails }];
+    const attempts = [...others, { value, failedByRun: fails }];
     const isLast = state().phase === 'trying' && attempts.length === trial?.choices.length;
     update(isLast ? { attempts, phase: 'playing', answer: 'yes' } : { attempts });
   }
@@ -449,7 +455,7 @@ export function createLessonController(store, { commands, progress, opener, name
     watch: (scenario) => showRun(scenario, true),
     /** Plays the step's run again, without the faults that the user has added. */
     playAgain: () =>
-      stepShows(store.state(), 'winners')
+      stepShowsPart(store.state(), 'winners')
         ? opener.go(state().step)
         : showRun(step().scenario, true),
     attempt,

@@ -2,7 +2,7 @@
 // app/lessons.js loads this module lazily.
 
 import { t } from '../i18n/index.js';
-import { byId, reducesMotion } from '../platform/browser.js';
+import { byId, prefersReducedMotion } from '../platform/browser.js';
 import { unpack } from '../platform/packed-text.js';
 import { advance } from './clicker.js';
 import { createLessonController, createOpener } from './controller.js';
@@ -32,7 +32,7 @@ const TEXT_BYTES_MAX = 1024 * 1024;
  */
 export function startLessons(el, store, { commands, documents, firstRun }) {
   const progress = createProgress(documents);
-  const opener = createOpener(store, { commands, progress, loadLesson, reducesMotion });
+  const opener = createOpener(store, { commands, progress, loadLesson, prefersReducedMotion });
   const control = createLessonController(store, {
     commands,
     progress,

@@ -4,10 +4,10 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { nodeHeading } from '../ui/names.js';
-import { lieEntry, faultyMessages } from '../store/fault-schedule.js';
+import { lieEntry, faultyMessageGroups } from '../store/fault-schedule.js';
 import { lieToggles, roundHeading, groupSubject } from '../ui/lies.js';
 import { splitList } from '../trace/scenario.js';
-import { valueCode } from '../trace/votes.js';
+import { scheduleValueCode } from '../trace/votes.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
@@ -39,7 +39,7 @@ export function createLieButtons(store, control) {
   function toggleLie({ trace: { header } }, { target, says, isChosen }) {
     const lies = splitList(store.state().lesson?.settings.schedule);
     const possible = [says, 'x', ...header.values].map((value) =>
-      lieEntry(target, valueCode(header, value)),
+      lieEntry(target, scheduleValueCode(header, value)),
     );
     const others = lies.filter((lie) => !possible.includes(lie));
     const falseValue = isChosen ? says : (header.values.find((value) => value !== says) ?? says);
@@ -63,7 +63,7 @@ export function createLieButtons(store, control) {
     const run = lastRun;
     const lies = splitList(state.lesson.settings.schedule);
     const groups = run.trace.header.faulty
-      .flatMap((node) => faultyMessages(run, node))
+      .flatMap((node) => faultyMessageGroups(run, node))
       .filter(({ tick }) => tick <= until);
     return html`<div class="lies">${groups.map((group) => messages(run, group))}</div>
       <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}</p>`;

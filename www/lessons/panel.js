@@ -8,11 +8,11 @@ import { formatNumber, t } from '../i18n/index.js';
 import { button, iconButton, linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { programIn } from '../programs/library.js';
-import { errorText } from '../i18n/core.js';
-import { renderMarkdown, problemList } from '../markdown/draw.js';
-import { nextActionTick, stepShows } from '../store/lesson-state.js';
+import { errorText } from '../i18n/core-texts.js';
+import { renderMarkdown, problemList } from '../markdown/render.js';
+import { nextActionTick, stepShowsPart } from '../store/lesson-state.js';
 import { lessonButtons } from '../ui/fault-menus.js';
-import { defineView, onSubmit, onValue, switchView } from '../ui/view.js';
+import { defineView, withSubmittedValue, withInputValue, switchView } from '../ui/view.js';
 import { VIEWS } from '../views/index.js';
 import { splitAtMissingLine, isCorrectAnswer, MISSING_LINE, NUMBER_PATTERN } from './tasks.js';
 import { createLieButtons } from './lies.js';
@@ -43,7 +43,7 @@ function programPart({ scenario, goal }, lesson, control) {
   const program = programIn(scenario);
   if (!program) return nothing;
   if (!goal?.settings.some(({ key }) => key === MISSING_LINE)) {
-    if (!stepShows({ lesson }, 'program')) return nothing;
+    if (!stepShowsPart({ lesson }, 'program')) return nothing;
     const listing = html`<div class="lesson-program">${code(program)}</div>`;
     return program.split('\n').length <= EXPANDED_LINES_MAX
       ? listing
@@ -51,8 +51,10 @@ function programPart({ scenario, goal }, lesson, control) {
   }
   const [before, indent, after] = splitAtMissingLine(program);
   const line = settings[MISSING_LINE] ?? control.progress.read(name).lines[step] ?? '';
-  const onTyped = onValue((text) => control.progress.saveLine(name, step, text));
-  const submit = onSubmit(MISSING_LINE, (text) => control.change({ [MISSING_LINE]: text }));
+  const onTyped = withInputValue((text) => control.progress.saveLine(name, step, text));
+  const submit = withSubmittedValue(MISSING_LINE, (text) =>
+    control.change({ [MISSING_LINE]: text }),
+  );
   return keyed(
     `${name} ${step}`,
     html`<form class="lesson-program" @submit=${submit}>${code(before)}
@@ -81,7 +83,7 @@ function lessonHeader({ step }, title, steps, control) {
     <p class="kicker">${title}</p>
     <p class="lesson-position" role="img" aria-label=${position}>${marks}</p>
     ${iconButton('close-lesson', icons.close, t('lesson-close'), control.close, {
-      look: 'plain tool',
+      className: 'plain tool',
     })}</header>`;
 }
 
@@ -108,13 +110,13 @@ function guessButton({ value, label }, { guess, phase, answer }, control) {
  * @param {LessonController} control
  */
 function numberField({ name, step, guess, phase }, control) {
-  const submit = onSubmit('number', (text) => control.answer(text.trim()));
+  const submit = withSubmittedValue('number', (text) => control.answer(text.trim()));
   return keyed(
     `${name} ${step}`,
     html`<form class="number-answer" @submit=${submit}>
     <input class="field" name="number" required pattern=${NUMBER_PATTERN} autocomplete="off"
       aria-labelledby="lesson-question" title=${t('lesson-number.hint')} .value=${guess ?? ''}
-      ?readonly=${phase !== 'asking'} @input=${onValue(control.typeGuess)}>
+      ?readonly=${phase !== 'asking'} @input=${withInputValue(control.typeGuess)}>
     <button class="primary" data-action="answer-number" ?disabled=${phase !== 'asking'}
       >${t('lesson-number.send')}</button></form>`,
   );
@@ -258,7 +260,7 @@ function goalPart(goal, store, lesson, control, tools) {
   const hasSettings = Object.keys(lesson.settings).length > 0;
   const hasTried = hasSettings || hasActed(store.state());
   // The user chooses several winners in a row, so one choice is not reported as a failed attempt.
-  const isMidGame = stepShows({ lesson }, 'winners') && !hasSettings;
+  const isMidGame = stepShowsPart({ lesson }, 'winners') && !hasSettings;
   const valueOf = (/** @type {string} */ key) =>
     lesson.settings[key] ?? decodeValue(preview?.parsed?.values[key] ?? '');
   return html`<div class="lesson-question">${renderMarkdown(goal.text)}</div>
@@ -287,7 +289,9 @@ function trialPart({ text, choices: all, successText }, store, lesson, control) 
   const row = (/** @type {Choice} */ choice) => {
     const { value, label } = choice;
     const isKnown = value !== guess || hasEnded(store.state());
-    const fails = isKnown ? attempts.find((attempt) => attempt.value === value)?.fails : undefined;
+    const fails = isKnown
+      ? attempts.find((attempt) => attempt.value === value)?.failedByRun
+      : undefined;
     const results = show.worlds.map((_, world) => {
       if (!fails) return html`<td></td>`;
       return fails[world]
@@ -360,7 +364,9 @@ function runsPart([runs], { opened }, { watch }) {
 
 /** The chart of "Many runs", for a step that shows it. */
 const mountChart = switchView((state) =>
-  stepShows(state, 'chart') && state.lesson?.phase !== 'asking' ? VIEWS['many-runs'].mount : null,
+  stepShowsPart(state, 'chart') && state.lesson?.phase !== 'asking'
+    ? VIEWS['many-runs'].mount
+    : null,
 );
 
 /** @type {Mount<LessonController>} */
@@ -388,7 +394,7 @@ export const mount = defineView(({ el, store }, control) => {
     const step = text.steps[lesson.step];
     const { heading, text: body, question, goal, trial } = step;
     const program = goal?.against ? lies(state, goal) : programPart(step, lesson, control);
-    const hasButtons = stepShows(state, 'timeouts') || stepShows(state, 'winners');
+    const hasButtons = stepShowsPart(state, 'timeouts') || stepShowsPart(state, 'winners');
     const tools = [hasButtons ? actions : nothing, program];
     const failure = store.run()?.report.output?.error;
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');
@@ -398,7 +404,7 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal ? nothing : tools}
       ${question && questionPart(question, lesson, control, store)}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
-      ${stepShows(state, 'chart') ? chart : runsPart(lesson.runSets, state, control)}
+      ${stepShowsPart(state, 'chart') ? chart : runsPart(lesson.runSets, state, control)}
       ${trial && trialPart(trial, store, lesson, control)}
       ${lessonFooter(lesson, text.steps.length, control, store)}</div>`;
   };

@@ -3,9 +3,9 @@
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
-import { lineOf, readMarkdown } from '../markdown/parse.js';
-import { readSource, truncateForQuote } from '../markdown/source.js';
-import { ACTING_PARTS, DEFAULT_SHOW } from '../store/lesson-state.js';
+import { sourceLine, parseMarkdown } from '../markdown/parse.js';
+import { preprocessSource, truncateForQuote } from '../markdown/source.js';
+import { NODE_ACTION_PARTS, DEFAULT_SHOW } from '../store/lesson-state.js';
 import { parseRemark, timeAttribute, withDirective } from './show.js';
 import { parseNumber, expandRange } from './tasks.js';
 
@@ -101,11 +101,11 @@ const STEPS_MAX = 99;
  * @throws {LessonError} with all errors that were found
  */
 export function parseLesson(text) {
-  const { markdown, scenarios, pictures, problems } = readSource(text);
+  const { markdown, scenarios, pictures, problems } = preprocessSource(text);
   if (problems.length > 0) throw new LessonError(problems);
   const report = (/** @type {Positioned} */ node, /** @type {string} */ problem) =>
-    problems.push({ line: lineOf(node), problem });
-  const { tree, formulas } = readMarkdown(markdown, pictures, report);
+    problems.push({ line: sourceLine(node), problem });
+  const { tree, formulas } = parseMarkdown(markdown, pictures, report);
   /** @type {Lesson} */
   const lesson = { title: '', summary: '', steps: [], formulas };
   for (const node of tree.children) {
@@ -138,7 +138,7 @@ export function parseLesson(text) {
  */
 const emptyStep = (node, previousStep) => ({
   heading: toString(node),
-  line: lineOf(node),
+  line: sourceLine(node),
   text: [],
   scenario: previousStep?.scenario ?? '',
   runLine: previousStep?.runLine ?? 1,
@@ -167,7 +167,7 @@ function addToStep(step, node, report) {
     report(node, t('lesson-problem-both'));
   } else if (node.name === 'run') {
     step.scenario = requiredAttribute(node, 'scenario', report);
-    step.runLine = lineOf(node);
+    step.runLine = sourceLine(node);
     if (step.show.line < step.line) step.show = DEFAULT_SHOW;
   } else if (directive === '::show' || directive === '::world') {
     step.show = withDirective(step, node, report);
@@ -216,7 +216,7 @@ function parseQuestion(node, report) {
   }
   const { text, successText: explanation } = splitAtRule(node);
   const tolerance = Math.abs(numberAttribute(node, 'tolerance', report));
-  const question = { ask: '', authorAnswer: '', tolerance, line: lineOf(node), explanation };
+  const question = { ask: '', authorAnswer: '', tolerance, line: sourceLine(node), explanation };
   if (
     'answer' in attributes ||
     ('ask' in attributes && 'tolerance' in attributes && !choiceList(node))
@@ -285,14 +285,14 @@ function parseMarkedChoices(node, report) {
  */
 function parseGoal(node, show, report) {
   const settings = parseSettings(parseChoices(node, report));
-  if (settings.length === 0 && !show.parts.some((part) => ACTING_PARTS.includes(part)))
+  if (settings.length === 0 && !show.parts.some((part) => NODE_ACTION_PARTS.includes(part)))
     report(node, t('lesson-problem-settings'));
   const { text, successText } = splitAtRule(node);
   if (text.length === node.children.length) report(node, t('lesson-problem-reached'));
   return {
     want: requiredAttribute(node, 'want', report),
     solution: requiredAttribute(node, 'solution', report),
-    line: lineOf(node),
+    line: sourceLine(node),
     text: textBeforeList(node),
     settings,
     successText,
@@ -315,7 +315,7 @@ function parseLiesGoal(node, report) {
     want: `${against} is violated`,
     solution: tries > 0 ? '' : requiredAttribute(node, 'solution', report),
     settings: [],
-    line: lineOf(node),
+    line: sourceLine(node),
     until,
     tries,
   };

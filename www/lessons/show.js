@@ -3,9 +3,9 @@
 
 import { toString } from 'mdast-util-to-string';
 import { t } from '../i18n/index.js';
-import { lineOf } from '../markdown/parse.js';
+import { sourceLine } from '../markdown/parse.js';
 import { DEFAULT_SHOW, STEP_PARTS } from '../store/lesson-state.js';
-import { parseParams, withoutMoment, withParams } from '../trace/scenario.js';
+import { parseParams, splitNamedMoment, withParams } from '../trace/scenario.js';
 import { VIEW_NAMES } from '../views/index.js';
 import { withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
@@ -93,7 +93,7 @@ export function parseRemark(node, report) {
     changes: attributes.with ?? '',
     from: timeAttribute(node, 'from', report),
     until: timeAttribute(node, 'until', report),
-    line: lineOf(node),
+    line: sourceLine(node),
   };
 }
 
@@ -106,7 +106,7 @@ export function parseRemark(node, report) {
  * @returns {Show}
  */
 export function withDirective(step, node, report) {
-  const line = lineOf(node);
+  const line = sourceLine(node);
   const show = step.show.line > step.line ? step.show : { ...DEFAULT_SHOW, parts: [], line };
   const { attributes, oneOf, number } = readAttributes(node, report);
   if (node.name === 'show') {
@@ -136,6 +136,6 @@ export function withDirective(step, node, report) {
  */
 export function worldScenario(scenario, { changes }, settings = {}) {
   const entries = Object.entries(parseParams(changes)).map(([key, value]) => [key, value || null]);
-  const changedScenario = withSettings(withoutMoment(scenario).plain, settings);
+  const changedScenario = withSettings(splitNamedMoment(scenario).plain, settings);
   return withParams(changedScenario, Object.fromEntries(entries));
 }

@@ -3,7 +3,7 @@
 
 import { nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { choiceButtons } from '../ui/fields.js';
+import { choiceButtons } from '../ui/setting-fields.js';
 import { defineView, switchView } from '../ui/view.js';
 import { VIEWS, viewTitle } from '../views/index.js';
 import { firstViolatedProperty } from '../views/worlds.js';

@@ -16,7 +16,7 @@ import { truncateForQuote } from './source.js';
  */
 
 /** @type {Record<string, number>} */
-const LIMITS = { characters: 1000, depth: 8 };
+const FORMULA_LIMITS = { characters: 1000, depth: 8 };
 const FORBIDDEN_COMMANDS = [
   // Refuse macro definitions, because a few of them can expand to gigabytes.
   /\\(?:[egx]?def|let|futurelet|(?:new|renew|provide)command)(?![a-z])/i,
@@ -31,7 +31,7 @@ const FORBIDDEN_COMMANDS = [
  * The largest length in a formula, in em and in pt.
  * @type {[number, number]}
  */
-const SIZE_MAX = [10, 100];
+const TEX_LENGTH_MAX = [10, 100];
 
 /**
  * @param {string} tex
@@ -76,11 +76,11 @@ export function typesetFormula(formula) {
   if (command) return asProblems(t('lesson-problem-formula.command', { command }));
   const size = { characters: value.length, depth: braceDepth(value) };
   for (const [unit, got] of Object.entries(size)) {
-    if (got > LIMITS[unit])
-      return asProblems(t(`lesson-problem-formula.${unit}`, { got, most: LIMITS[unit] }));
+    if (got > FORMULA_LIMITS[unit])
+      return asProblems(t(`lesson-problem-formula.${unit}`, { got, most: FORMULA_LIMITS[unit] }));
   }
   try {
-    const options = { displayMode: isDisplayed, throwOnError: true, maxSize: SIZE_MAX };
+    const options = { displayMode: isDisplayed, throwOnError: true, maxSize: TEX_LENGTH_MAX };
     const [mathml] = toPlainData(temml.__renderToMathMLTree(value, { ...options, wrap: 'tex' }));
     formula.mathml = /** @type {MathElement} */ (mathml);
     return [];

@@ -22,7 +22,7 @@ import { withRetry } from '../platform/loading.js';
  * @property {string} value in TeX
  * @property {boolean} isDisplayed true for a display formula (`$$…$$`), which has its own line
  * @property {number} line
- * @property {import('./formulas.js').MathElement} [mathml] the formula as MathML; set by `typeset`
+ * @property {import('./formulas.js').MathElement} [mathml] the formula as MathML; set by `typesetFormulas`
  */
 /** @typedef {{ position?: import('unist').Position }} Positioned */
 /** @typedef {(node: Positioned, problem: string) => void} ReportProblem */
@@ -37,7 +37,7 @@ const DISABLED_SYNTAX = {
 };
 
 const LINK_URL = /^(?:https?:\/\/|mailto:)\S/i;
-const PICTURE_URL = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
+const IMAGE_URL = /^data:image\/(?:png|jpeg|gif|webp|svg\+xml);base64,[a-z\d+/]+=*$/i;
 /**
  * Matches a directive that shows a word in the colour of a value, such as `:a[attack]`. Anything
  * else that parses as a text directive, such as the `:1` in 3:1, stays plain text.
@@ -51,7 +51,7 @@ const STEP_DIRECTIVES = ['run', 'show', 'world', 'remark'];
  * The source line on which a Markdown node begins.
  * @param {Positioned} node
  */
-export const lineOf = ({ position }) => position?.start.line ?? 1;
+export const sourceLine = ({ position }) => position?.start.line ?? 1;
 
 /**
  * @param {Nodes} node
@@ -68,11 +68,11 @@ const definitionsIn = (node) =>
  * Parses Markdown into a syntax tree, with the URLs of links and images resolved and validated, and
  * with each formula as a `Formula`.
  * @param {string} markdown
- * @param {Map<string, string>} pictures the data URLs that `readSource` replaced with placeholders
+ * @param {Map<string, string>} pictures the data URLs that `preprocessSource` replaced with placeholders
  * @param {ReportProblem} report
  * @returns {{ tree: Root, formulas: Formula[] }}
  */
-export function readMarkdown(markdown, pictures, report) {
+export function parseMarkdown(markdown, pictures, report) {
   const tree = fromMarkdown(markdown, {
     extensions: [directive(), gfmTable(), math(), DISABLED_SYNTAX],
     mdastExtensions: [directiveFromMarkdown(), gfmTableFromMarkdown(), mathFromMarkdown()],
@@ -99,7 +99,7 @@ export function readMarkdown(markdown, pictures, report) {
     if (node.type === 'inlineMath' && SPACED_DOLLARS.test(source)) return asText;
     if (node.type === 'inlineMath' || node.type === 'math') {
       const isDisplayed = source.startsWith('$$');
-      formulas.push({ type: 'formula', value: node.value, isDisplayed, line: lineOf(node) });
+      formulas.push({ type: 'formula', value: node.value, isDisplayed, line: sourceLine(node) });
       return /** @type {Formula} */ (formulas.at(-1));
     }
     if (node.type === 'leafDirective' && parent !== tree && STEP_DIRECTIVES.includes(node.name))
@@ -109,7 +109,7 @@ export function readMarkdown(markdown, pictures, report) {
     if (!target || !('url' in target)) return node;
     const url = pictures.get(target.url) ?? target.url;
     const type = 'alt' in node ? 'image' : 'link';
-    if (!(type === 'image' ? PICTURE_URL : LINK_URL).test(url))
+    if (!(type === 'image' ? IMAGE_URL : LINK_URL).test(url))
       report(target, t(`lesson-problem-address.${type}`, { got: truncateForQuote(url) }));
     return { ...node, type, url };
   }
@@ -127,7 +127,7 @@ export function readMarkdown(markdown, pictures, report) {
  * @param {{ formulas: Formula[] }} text
  * @returns {Promise<Problem[]>} the mistakes in the formulas
  */
-export async function typeset({ formulas }) {
+export async function typesetFormulas({ formulas }) {
   if (formulas.length === 0) return [];
   const { typesetFormula } = await withRetry(() => import('./formulas.js'));
   return formulas.flatMap(typesetFormula);

@@ -8,17 +8,18 @@ import { truncate } from '../trace/fields.js';
 /** @import { Problem } from '../store/lesson-state.js' */
 
 /** The maximum length of a lesson, including its scenarios and images, in characters. */
-const LESSON_MAX = 750_000;
+const LESSON_LENGTH_MAX = 750_000;
 /** The limits for the Markdown itself, after long scenarios and images are taken out. */
-const TEXT_MAX = { characters: 32 * 1024, lines: 2000, items: 1000, markup: 3000 };
-const PARAGRAPH_MAX = { characters: 5000, lines: 100, items: 100, markup: 200 };
+const TEXT_LIMITS = { characters: 32 * 1024, lines: 2000, items: 1000, markup: 3000 };
+const PARAGRAPH_LIMITS = { characters: 5000, lines: 100, items: 100, markup: 200 };
 /** The last column in which a list or quote marker may end, which limits the nesting depth. */
 const LIST_COLUMN_MAX = 12;
-const QUOTED_MAX = 60;
+const QUOTED_LENGTH_MAX = 60;
 
-const LONG_RUN = /^\s*::run\{scenario="([^"]{200}[^"]*)"\}\s*$/;
+const LONG_RUN_DIRECTIVE = /^\s*::run\{scenario="([^"]{200}[^"]*)"\}\s*$/;
 /** Matches a long data URL of an image, in `![…](…)` or in a definition `[…]: …`. */
-const LONG_PICTURE = /(\]\(|\]: *)(data:image\/[a-z+]{3,7};base64,)([a-z\d+/=]{100}[a-z\d+/=]*)/gi;
+const LONG_IMAGE_URL =
+  /(\]\(|\]: *)(data:image\/[a-z+]{3,7};base64,)([a-z\d+/=]{100}[a-z\d+/=]*)/gi;
 
 /**
  * @param {string} line
@@ -31,7 +32,7 @@ const listMarkers = (line) => /^(?:[ \t]*(?:>|(?:[-+*]|\d+[.)])(?![^ \t])))*/.ex
  * @param {string} text
  * @returns {string}
  */
-export const truncateForQuote = (text) => truncate(text, QUOTED_MAX);
+export const truncateForQuote = (text) => truncate(text, QUOTED_LENGTH_MAX);
 
 /** @param {string} text */
 const splitLines = (text) => text.replace(/^\uFEFF/, '').split(/\r\n?|\n/);
@@ -74,7 +75,7 @@ function checkParagraphs(lines) {
   let start = 0;
   return [...lines, ''].flatMap((content, index) => {
     if (/[^ \t]/.test(content)) return [];
-    const problems = checkSize(lines.slice(start, index), PARAGRAPH_MAX, 'paragraph', start + 1);
+    const problems = checkSize(lines.slice(start, index), PARAGRAPH_LIMITS, 'paragraph', start + 1);
     start = index + 1;
     return problems;
   });
@@ -84,7 +85,7 @@ function checkParagraphs(lines) {
  * @param {{ line: number, fence: string }} openDirective the start of a `:::` directive that never
  *   ends
  */
-const notClosed = ({ line, fence }) => ({
+const notClosedProblem = ({ line, fence }) => ({
   line,
   problem: t('lesson-problem-not-closed', { fence }),
 });
@@ -112,13 +113,13 @@ function checkNesting(lines) {
     } else if (openDirective && closesDirective(content, openDirective.fence)) {
       openDirective = null;
     } else if (fence && !closesDirective(content, fence)) {
-      if (openDirective) problems.push(notClosed(openDirective));
+      if (openDirective) problems.push(notClosedProblem(openDirective));
       openDirective = { line, fence };
     } else if (!fence && /^\s*:::/.test(content.slice(markers.length))) {
       problems.push({ line, problem: t('lesson-problem-indented') });
     }
   }
-  return openDirective ? [...problems, notClosed(openDirective)] : problems;
+  return openDirective ? [...problems, notClosedProblem(openDirective)] : problems;
 }
 
 /**
@@ -128,28 +129,31 @@ function checkNesting(lines) {
  * @returns {{ markdown: string, scenarios: Map<number, string>, pictures: Map<string, string>,
  *   problems: Problem[] }} `scenarios` is keyed by line number, and `pictures` by placeholder
  */
-export function readSource(text) {
+export function preprocessSource(text) {
   const scenarios = new Map();
   const pictures = new Map();
   /** @type {(all: string, before: string, type: string, data: string) => string} */
-  const shorten = (_, before, type, data) => {
+  const replaceWithPlaceholder = (_, before, type, data) => {
     const placeholder = `${type}…${pictures.size}`;
     pictures.set(placeholder, type + data);
     return before + placeholder;
   };
-  if (text.length > LESSON_MAX) {
-    const problem = t('lesson-problem-long', { got: text.length, most: LESSON_MAX });
+  if (text.length > LESSON_LENGTH_MAX) {
+    const problem = t('lesson-problem-long', { got: text.length, most: LESSON_LENGTH_MAX });
     return { markdown: '', scenarios, pictures, problems: [{ line: 1, problem }] };
   }
   const lines = splitLines(text).map((content, index) => {
-    const [, scenario] = LONG_RUN.exec(content) ?? [];
+    const [, scenario] = LONG_RUN_DIRECTIVE.exec(content) ?? [];
     // Remove the space that Pandoc and Quarto allow after `:::`, because the parser does not accept
     // it.
-    if (!scenario) return content.replace(/^(:{3,})[ \t]+/, '$1').replace(LONG_PICTURE, shorten);
+    if (!scenario)
+      return content
+        .replace(/^(:{3,})[ \t]+/, '$1')
+        .replace(LONG_IMAGE_URL, replaceWithPlaceholder);
     scenarios.set(index + 1, scenario.replaceAll('&amp;', '&'));
     return content.replace(scenario, '…');
   });
-  const sizeProblems = checkSize(lines, TEXT_MAX, 'text', 1);
+  const sizeProblems = checkSize(lines, TEXT_LIMITS, 'text', 1);
   return {
     markdown: lines.join('\n'),
     scenarios,

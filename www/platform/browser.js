@@ -42,7 +42,7 @@ export const hasAddress = () => location.protocol !== 'about:';
 const LEADING_PARAMETERS =
   /^#((?:(?:controls|autoplay|slide|view|layout|follow|around|node|theme|lang)=[^&]*(?:&|$))+)(.*)/s;
 /** Matches the tracking parameters that mail and chat tools append to links. */
-const TRACKING = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
+const TRACKING_PARAMETERS = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
 
 /**
  * Normalizes a URL: moves page parameters from the start of the fragment to the query, and removes
@@ -52,7 +52,7 @@ const TRACKING = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
  */
 export function normalizeAddress(href) {
   const [start] = href.split(/#|(?=[?&]s=)/, 1);
-  const withoutTracking = start + href.slice(start.length).replace(TRACKING, '');
+  const withoutTracking = start + href.slice(start.length).replace(TRACKING_PARAMETERS, '');
   const [page] = withoutTracking.split('#', 1);
   const [, parameters, text] = LEADING_PARAMETERS.exec(withoutTracking.slice(page.length)) ?? [];
   if (!parameters) return withoutTracking;
@@ -67,7 +67,7 @@ export const pageAddress = () =>
   normalizeAddress(hasAddress() ? location.href : `about:srcdoc${window.name}`);
 
 /** Whether this is embed.html, the single-file build that contains the core. */
-export const isOneFile = () => document.querySelector('script.core') !== null;
+export const isSingleFileBuild = () => document.querySelector('script.core') !== null;
 
 /**
  * Copies text to the clipboard.
@@ -84,7 +84,7 @@ export async function copyText(text) {
 }
 
 /** How long a download's Blob URL stays valid. */
-const REVOKE_MS = 60_000;
+const BLOB_URL_LIFETIME_MS = 60_000;
 
 /**
  * Saves a file on the user's device.
@@ -96,7 +96,7 @@ export function download(name, blob) {
   link.href = URL.createObjectURL(blob);
   link.download = name;
   link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), REVOKE_MS);
+  setTimeout(() => URL.revokeObjectURL(link.href), BLOB_URL_LIFETIME_MS);
 }
 
 /**
@@ -105,7 +105,7 @@ export function download(name, blob) {
  * @param {string} title
  * @returns {string}
  */
-export function fileName(title) {
+export function toFileName(title) {
   const slug = title
     .normalize('NFKD')
     .toLowerCase()
@@ -114,4 +114,4 @@ export function fileName(title) {
 }
 
 /** Whether the user has asked the system for reduced motion. */
-export const reducesMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;
+export const prefersReducedMotion = () => matchMedia('(prefers-reduced-motion: reduce)').matches;

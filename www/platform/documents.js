@@ -6,36 +6,39 @@
 
 import { tryOrNull } from './browser.js';
 
-/** @typedef {'python' | 'answers' | 'visit'} Kind */
+/**
+ * @typedef {'python' | 'answers' | 'visit'} DocumentKind part of the storage key: a saved program,
+ *   the answers given in a lesson, or (`visit`) which lesson the user left open
+ */
 /** @typedef {ReturnType<typeof createDocuments>} Documents */
 /**
- * @typedef {Pick<Window, 'localStorage' | 'addEventListener'>} Scope the needed part of `window`.
+ * @typedef {Pick<Window, 'localStorage' | 'addEventListener'>} StorageWindow the needed part of `window`.
  *   Accessing `localStorage` throws where storage is blocked
  */
 
-const PREFIX = 'bivouac/';
+const KEY_PREFIX = 'bivouac/';
 
 /**
- * @param {Kind} kind
+ * @param {DocumentKind} kind
  * @param {string} id
  */
-const keyOf = (kind, id) => `${PREFIX}${kind}/${id}`;
+const storageKey = (kind, id) => `${KEY_PREFIX}${kind}/${id}`;
 
 /**
- * @param {Kind} kind
+ * @param {DocumentKind} kind
  * @param {string[]} keys
  * @returns {string[]}
  */
-const idsIn = (kind, keys) =>
+const idsOfKind = (kind, keys) =>
   keys
-    .filter((key) => key.startsWith(keyOf(kind, '')))
-    .map((key) => key.slice(keyOf(kind, '').length));
+    .filter((key) => key.startsWith(storageKey(kind, '')))
+    .map((key) => key.slice(storageKey(kind, '').length));
 
 /**
  * Creates the storage for the user's work, such as saved programs and progress in lessons.
- * @param {Scope | null} scope null keeps all documents in memory
+ * @param {StorageWindow | null} storageWindow null keeps all documents in memory
  */
-export function createDocuments(scope) {
+export function createDocuments(storageWindow) {
   /**
    * The records that the browser refused to store, by key. `replaces` is the key to remove once the
    * record is stored.
@@ -44,7 +47,7 @@ export function createDocuments(scope) {
   const unsaved = new Map();
   /** @type {Set<() => void>} */
   const listeners = new Set();
-  const storage = () => /** @type {Scope} */ (scope).localStorage;
+  const storage = () => /** @type {StorageWindow} */ (storageWindow).localStorage;
   const notify = () => {
     for (const listener of listeners) listener();
   };
@@ -61,57 +64,59 @@ export function createDocuments(scope) {
     notify();
   }
 
-  scope?.addEventListener('storage', notify);
+  storageWindow?.addEventListener('storage', notify);
   return {
     /**
      * Reads a stored document.
-     * @param {Kind} kind
+     * @param {DocumentKind} kind
      * @param {string} id
      * @returns {any} null if it is missing or damaged
      */
     read: (kind, id) =>
       tryOrNull(() =>
         JSON.parse(
-          unsaved.get(keyOf(kind, id))?.json ?? storage().getItem(keyOf(kind, id)) ?? 'null',
+          unsaved.get(storageKey(kind, id))?.json ??
+            storage().getItem(storageKey(kind, id)) ??
+            'null',
         ),
       ),
     /**
-     * @param {Kind} kind
+     * @param {DocumentKind} kind
      * @param {string} id
      * @param {unknown} value
      * @param {string} [replacedId] a record to remove, but only after the new one has been stored
      */
     write(kind, id, value, replacedId = id) {
-      const oldKey = keyOf(kind, replacedId);
+      const oldKey = storageKey(kind, replacedId);
       const replaces = unsaved.get(oldKey)?.replaces ?? oldKey;
       unsaved.delete(oldKey);
-      unsaved.set(keyOf(kind, id), { json: JSON.stringify(value), replaces });
+      unsaved.set(storageKey(kind, id), { json: JSON.stringify(value), replaces });
       flush();
     },
     /**
-     * @param {Kind} kind
+     * @param {DocumentKind} kind
      * @param {string} id
      */
     remove(kind, id) {
-      const key = keyOf(kind, id);
+      const key = storageKey(kind, id);
       tryOrNull(() => storage().removeItem(unsaved.get(key)?.replaces ?? key));
       unsaved.delete(key);
       flush();
     },
     /**
-     * @param {Kind} kind
+     * @param {DocumentKind} kind
      * @returns {string[]}
      */
     ids(kind) {
       const replacedKeys = [...unsaved.values()].map(({ replaces }) => replaces);
       const storedKeys = tryOrNull(() => Object.keys(storage())) ?? [];
-      return idsIn(kind, [
+      return idsOfKind(kind, [
         ...storedKeys.filter((key) => !replacedKeys.includes(key)),
         ...unsaved.keys(),
       ]);
     },
-    /** @param {Kind} kind */
-    unsavedIds: (kind) => idsIn(kind, [...unsaved.keys()]),
+    /** @param {DocumentKind} kind */
+    unsavedIds: (kind) => idsOfKind(kind, [...unsaved.keys()]),
     /** @param {() => void} listener is called after each change, also by another tab */
     subscribe(listener) {
       listeners.add(listener);

@@ -6,15 +6,15 @@
  * The element that shows the state of downloads. It is undefined in tests under Node, which have no
  * document.
  */
-const element = globalThis.document?.getElementById('loading');
+const loadingIndicator = globalThis.document?.getElementById('loading');
 
 /**
  * Thrown when the server answers with something other than the requested file. The message is the
  * file's URL.
  */
-export class MissingFile extends TypeError {}
+export class MissingFileError extends TypeError {}
 
-let activeCount = 0;
+let activeDownloadCount = 0;
 /**
  * One callback for each failed download; calling it retries the download.
  * @type {((value?: unknown) => void)[]}
@@ -22,8 +22,8 @@ let activeCount = 0;
 const pendingRetries = [];
 
 function showState() {
-  const state = pendingRetries.length > 0 ? 'failed' : activeCount > 0 ? 'active' : 'idle';
-  element?.setAttribute('data-state', state);
+  const state = pendingRetries.length > 0 ? 'failed' : activeDownloadCount > 0 ? 'active' : 'idle';
+  loadingIndicator?.setAttribute('data-state', state);
 }
 
 /**
@@ -31,20 +31,20 @@ function showState() {
  * @param {string} [detail] the name of the missing file, or of the CSP directive that blocked it
  */
 function showCause(cause, detail = '') {
-  element?.setAttribute('data-cause', cause);
-  element?.querySelector('code')?.replaceChildren(detail);
+  loadingIndicator?.setAttribute('data-cause', cause);
+  loadingIndicator?.querySelector('code')?.replaceChildren(detail);
 }
 
 /**
  * Refetches scripts that arrived with a wrong content type, bypassing the cache. Otherwise a cached
  * error page in place of a script would survive even a reload.
  */
-function refreshScripts() {
-  const suspects = performance.getEntriesByType('resource').filter((entry) => {
+function refetchMistypedScripts() {
+  const mistypedScripts = performance.getEntriesByType('resource').filter((entry) => {
     const type = Reflect.get(entry, 'contentType') ?? '';
     return entry.name.endsWith('.js') && !type.includes('javascript');
   });
-  const addresses = [...new Set(suspects.map(({ name }) => name))];
+  const addresses = [...new Set(mistypedScripts.map(({ name }) => name))];
   return Promise.allSettled(
     addresses.map(async (address) => (await fetch(address, { cache: 'reload' })).blob()),
   );
@@ -54,11 +54,11 @@ async function retryAll() {
   if (pendingRetries.length === 0) return;
   const retries = pendingRetries.splice(0);
   showCause('network');
-  await refreshScripts();
+  await refetchMistypedScripts();
   for (const retry of retries) retry();
 }
 
-element?.querySelector('button')?.addEventListener('click', retryAll);
+loadingIndicator?.querySelector('button')?.addEventListener('click', retryAll);
 globalThis.addEventListener?.('online', retryAll);
 // Listen for CSP violations, because `fetch` reports a blocked request as a network failure.
 globalThis.addEventListener?.('securitypolicyviolation', (event) => {
@@ -71,7 +71,7 @@ globalThis.addEventListener?.('securitypolicyviolation', (event) => {
  * @param {number | null} fraction from 0 to 1; null if it is not known
  */
 export function showProgress(fraction) {
-  const bar = element?.querySelector('progress:last-of-type');
+  const bar = loadingIndicator?.querySelector('progress:last-of-type');
   if (fraction === null) bar?.removeAttribute('value');
   else bar?.setAttribute('value', String(fraction));
 }
@@ -84,19 +84,19 @@ export function showProgress(fraction) {
  * @returns {Promise<T>} rejects only for errors other than a failed download
  */
 export async function withRetry(load) {
-  activeCount += 1;
+  activeDownloadCount += 1;
   showState();
   try {
     return await load();
   } catch (cause) {
     // `fetch` and `import()` report a failed download as a TypeError.
-    if (!element || !(cause instanceof TypeError)) throw cause;
+    if (!loadingIndicator || !(cause instanceof TypeError)) throw cause;
     console.warn(cause);
-    if (cause instanceof MissingFile) showCause('missing', cause.message.split('/').at(-1));
+    if (cause instanceof MissingFileError) showCause('missing', cause.message.split('/').at(-1));
     for (const notify of failureListeners.splice(0)) notify();
     return new Promise((retry) => pendingRetries.push(retry)).then(() => withRetry(load));
   } finally {
-    activeCount -= 1;
+    activeDownloadCount -= 1;
     showState();
   }
 }

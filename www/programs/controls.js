@@ -22,9 +22,9 @@ const CLIENTS_MAX = 8;
 /** @param {ParsedScenario} parsed */
 const clientsControl = (parsed) =>
   settingControl(parsed, 'clients', {
-    form: 'stepper',
+    widget: 'stepper',
     label: t('param-clients'),
-    positions: integerStrings(1, CLIENTS_MAX),
+    choices: integerStrings(1, CLIENTS_MAX),
   });
 
 /**

@@ -1,7 +1,7 @@
 // The `AlgorithmUi` for runs of Python programs, both ours and the user's. The editor, the checker,
 // assignments and saved programs are reached through services.js.
 
-import { commandsUpTo, commandText, isClient } from '../trace/clients.js';
+import { commandsUpTo, commandText, isClient } from '../trace/client-commands.js';
 import { timeText } from '../ui/names.js';
 import { fact, messageRound } from '../views/details/parts.js';
 import { programReason } from '../views/details/reason.js';
@@ -30,7 +30,7 @@ export default {
   manyRuns,
   controls,
   renderer: ({ trace }) => (trace.header.n <= CARDS_MAX ? cardsRenderer : dotsRenderer),
-  describe: (scene, node) =>
+  describeNode: (scene, node) =>
     isClient(scene.trace.header, node)
       ? commandsUpTo(scene.run, node, scene.now).map((command) => commandText(command, scene.now))
       : [...describeCard(scene, node), ...describeValues(scene, node)],
@@ -42,7 +42,7 @@ export default {
     node: ({ state: { now }, run }, node) => {
       const { header } = run.trace;
       const facts = commandsUpTo(run, node, now).map((command) =>
-        fact(timeText(command.requested), commandText(command, now)),
+        fact(timeText(command.requestedAt), commandText(command, now)),
       );
       // Runs with clients or a replicated log have no values or decisions to explain, so they only
       // list commands.

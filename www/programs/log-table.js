@@ -4,8 +4,8 @@
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { nonClientCount } from '../trace/clients.js';
-import { hasStates } from '../trace/node-state.js';
+import { nonClientCount } from '../trace/client-commands.js';
+import { hasRecordedStates } from '../trace/node-state.js';
 import * as icons from '../ui/icons.js';
 import { nodeHeading } from '../ui/names.js';
 import { defineView } from '../ui/view.js';
@@ -48,9 +48,9 @@ export function logTable(state, { trace, index }) {
   const row = (node) => html`<tr><th scope="row">${nodeHeading(state, node)}
     ${cards[node].isLeader ? icons.crown : nothing}</th>
     ${indexes.map((at) => cell(node, at))}</tr>`;
-  const parts = index.faults.groups(state.now);
+  const parts = index.faults.partitionGroups(state.now);
   const groups = parts.length > 1 ? parts.toSorted(([a], [b]) => a - b) : [range(cards.length)];
-  const note = t(hasStates(trace, state.now) ? 'logs.key' : 'details-state.truncated');
+  const note = t(hasRecordedStates(trace, state.now) ? 'logs.key' : 'details-state.truncated');
   return html`<section class="replicated-logs"><h2>${t('logs')}</h2>
     <div tabindex="0"><table><thead><tr><th scope="col">${t('logs.index')}</th>
       ${indexes.map((at) => html`<th scope="col">${at}</th>`)}</tr></thead>

@@ -2,7 +2,7 @@
 // nodes are needed to tolerate how many faulty ones.
 
 import { t } from '../i18n/index.js';
-import { axis, lossAxis } from '../store/controls.js';
+import { settingAxis, lossAxis } from '../store/controls.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { ManyRuns } from '../store/algorithm-ui.js' */
@@ -31,17 +31,17 @@ export function manyRuns({ properties, values, given }) {
       : { show: 'messages', keys: ['n'] },
     measures: ['rounds', 'messages'],
     axes: [
-      axis('n', [3, 4, 5, 6, 7]),
-      axis('t', [0, 1, 2], {
+      settingAxis('n', [3, 4, 5, 6, 7]),
+      settingAxis('t', [0, 1, 2], {
         requiredChanges: { faulty: 'random', strategy },
       }),
       lossAxis(),
-      axis('delay', [1, 10, 50, 100, 200], { unit: 'ms' }),
+      settingAxis('delay', [1, 10, 50, 100, 200], { unit: 'ms' }),
     ],
     // If the program implements a replicated log, the sweep must send it requests, or the log stays
     // empty, and must set a deadline, or a late commit would not count as a violation.
     fixedSettings:
       values.problem === 'log' ? { requests: 'on', deadline: values.deadline ?? '4s' } : {},
-    runs: 20,
+    runsPerPoint: 20,
   };
 }

@@ -4,7 +4,7 @@
 import { range, sort, union } from 'd3-array';
 import { messageLabel, valueStyle } from '../draw/values.js';
 import { t } from '../i18n/index.js';
-import { truncate, programKindOf } from '../trace/fields.js';
+import { truncate, programMessageKind } from '../trace/fields.js';
 import { memoize, memoizeWeak } from '../trace/memoize.js';
 import { changesUpTo, fieldHistory } from '../trace/node-state.js';
 import { buildCard, messageContent, cardFormat } from './cards/content.js';
@@ -34,7 +34,7 @@ const nodeHistories = memoizeWeak((/** @type {Run} */ { trace, index }) =>
       .filter(({ kind }) => kind === 'field')
       .map(({ tick }) => tick);
     const events = Array.from(
-      index.nodeEvents(node, 0, trace.header.ticks),
+      index.stateEvents(node, 0, trace.header.ticks),
       (event) => trace.events.time[event],
     );
     return {
@@ -113,7 +113,7 @@ function noteAt({ trace, index }, node, tick) {
   const card = buildCard({ trace, index, now: tick }, node);
   const roles =
     card.hasSpecialRole && card.role !== before.role ? [{ text: card.role, value: 'u' }] : [];
-  const isByzantine = index.faults.byzantine(tick, node);
+  const isByzantine = index.faults.isByzantine(tick, node);
   const lines = isByzantine ? [] : changedLines(card, before, tick, trace.header.clients > 0);
   const captions = [...roles, ...lines];
   return {
@@ -138,7 +138,7 @@ function keyLabel({ trace, index }, id, tick) {
   const { from, to, departed, arrived } = trace.messages;
   const { proven, epoch } = messageOf(trace, id);
   if (proven)
-    return `${programKindOf(trace, id)} ${t('stage-proof', { value: valueStyle(proven).letter })}`;
+    return `${programMessageKind(trace, id)} ${t('stage-proof', { value: valueStyle(proven).letter })}`;
   const name = cardFormat(trace).epochName;
   if (epoch === null || !name || arrived[id] > tick) return null;
   const sent = index.inFlightDuring(0, arrived[id]).filter((other) => from[other] === to[id]);
@@ -156,7 +156,7 @@ export const spacetime = {
     return ticks.filter((tick) => from <= tick && tick <= until).map(noteAt);
   },
   isLeader: ({ trace, index }, now, node) =>
-    !index.faults.crashed(now, node) && buildCard({ trace, index, now }, node).isLeader,
+    !index.faults.isCrashed(now, node) && buildCard({ trace, index, now }, node).isLeader,
   formatOf({ trace }) {
     const { epochName, tallies } = cardFormat(trace);
     const quorum = Number(fieldHistory(trace).get('quorum')?.[0].json);

@@ -2,7 +2,7 @@
 
 import { bisectRight } from 'd3-array';
 import { memoizeWeak } from '../trace/memoize.js';
-import { fieldHistory, hasStates } from '../trace/node-state.js';
+import { fieldHistory, hasRecordedStates } from '../trace/node-state.js';
 import { baseSpeed, transitTicks } from '../trace/playback-speed.js';
 
 /**
@@ -22,7 +22,7 @@ const changeTicks = memoizeWeak((/** @type {import('../trace/run.js').Run} */ { 
 /** @type {import('../store/algorithm-ui.js').SpeedAt} */
 export function speedAt(run, tick) {
   const { trace } = run;
-  if (!trace.header.program?.wake || !hasStates(trace, tick)) return false;
+  if (!trace.header.program?.wake || !hasRecordedStates(trace, tick)) return false;
   const ticks = changeTicks(run);
   const delay = transitTicks(trace);
   const next = ticks[bisectRight(ticks, tick - QUIET_PERIOD.after * delay)] ?? Infinity;

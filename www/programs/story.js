@@ -5,8 +5,8 @@
 import { range } from 'd3-array';
 import { t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
-import { commandHistory, nonClientCount } from '../trace/clients.js';
-import { truncate, shortText } from '../trace/fields.js';
+import { commandHistory, nonClientCount } from '../trace/client-commands.js';
+import { truncate, compactDataText } from '../trace/fields.js';
 import { fieldHistory } from '../trace/node-state.js';
 import { earlierFirst } from '../trace/time.js';
 import { joinSentences } from '../ui/events.js';
@@ -25,7 +25,7 @@ import { buildCard, cardFormat } from './cards/content.js';
 import { committedCount, isReplicatedLog } from './cards/logs.js';
 
 /** @import { Run } from '../trace/run.js' */
-/** @import { Command } from '../trace/clients.js' */
+/** @import { Command } from '../trace/client-commands.js' */
 /** @import { Data } from '../trace/fields.js' */
 /** @import { Entry } from '../views/story/entries.js' */
 
@@ -59,7 +59,7 @@ export const story = defineStory((run) => ({
 /** @param {Run} run */
 function endText(run) {
   const history = commandHistory(run);
-  const count = history.filter(({ answered }) => answered < Infinity).length;
+  const count = history.filter(({ answeredAt }) => answeredAt < Infinity).length;
   if (history.length > 0) return t('story-command.end', { count, all: history.length });
   if (isReplicatedLog(run.trace)) return logText(run);
   return agreementText(run) || decidedText(run, honestDecisions(run));
@@ -128,7 +128,9 @@ function epochText({ trace, index }, now, node) {
 function roleEntries(run) {
   const { trace } = run;
   const { epochName = '', usualRole } = cardFormat(trace);
-  const roles = fieldChanges(run, 'role').filter(({ value }) => shortText(value) !== usualRole);
+  const roles = fieldChanges(run, 'role').filter(
+    ({ value }) => compactDataText(value) !== usualRole,
+  );
   const roleChangeKeys = new Set(roles.map(({ tick, node }) => `${tick} ${node}`));
   const epochs = newMaxima(run, epochName).filter(
     (change) => !roleChangeKeys.has(`${change.tick} ${change.node}`),
@@ -142,12 +144,12 @@ function roleEntries(run) {
     ({ tick, node, value }) => {
       const text = t(id, {
         node: nodePhrase(trace.header, node),
-        role: truncate(shortText(value), TEXT_MAX),
+        role: truncate(compactDataText(value), TEXT_MAX),
         epoch: epochText(run, tick, node),
       });
       return { tick, text };
     };
-  const byRole = groupBy(roles, ({ value }) => shortText(value));
+  const byRole = groupBy(roles, ({ value }) => compactDataText(value));
   return [
     ...firstAfterEachFault(run, epochs, CHANGES_MAX, entryBuilder('story-state.epoch')),
     ...[...byRole.values()].flatMap((changes) =>
@@ -185,7 +187,7 @@ function commandEntries(run) {
    * @returns {(command: Command) => Entry}
    */
   const entryAt = (moment) => (command) => ({
-    tick: command[moment],
+    tick: command[`${moment}At`],
     node: command.client,
     text: t(`story-command.${moment}`, {
       client: name(command.client),
@@ -195,10 +197,10 @@ function commandEntries(run) {
     }),
   });
   const answers = (/** @type {Command[]} */ commands) =>
-    commands.filter(({ answered }) => answered < Infinity).map(entryAt('answered'));
+    commands.filter(({ answeredAt }) => answeredAt < Infinity).map(entryAt('answered'));
   const history = commandHistory(run);
   const violatingCommands = history
-    .filter(({ violated }) => violated < Infinity)
+    .filter(({ violatedAt }) => violatedAt < Infinity)
     .slice(-COMMANDS_MAX);
   if (violatingCommands.length > 0)
     return [...violatingCommands.map(entryAt('requested')), ...answers(violatingCommands)];
@@ -215,7 +217,7 @@ function logText(run) {
   const { trace, index } = run;
   const tick = trace.header.ticks;
   const n = nonClientCount(trace.header);
-  const runningNodes = range(n).filter((id) => !index.faults.crashed(tick, id));
+  const runningNodes = range(n).filter((id) => !index.faults.isCrashed(tick, id));
   const leaders = runningNodes
     .filter((id) => buildCard({ trace, index, now: tick }, id).isLeader)
     .slice(0, LEADERS_MAX)

@@ -2,7 +2,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { choiceButtons } from '../ui/fields.js';
+import { choiceButtons } from '../ui/setting-fields.js';
 import { defineView } from '../ui/view.js';
 
 /** @type {import('../store/algorithm-ui.js').View} */

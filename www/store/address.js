@@ -4,14 +4,20 @@
 // - a step of a built-in lesson: `#lesson=three-generals.2`
 // - the compressed text of a custom lesson, and its step: `#lesson-text=7Vdt….2`
 
-import { atTick, decodeValue, parseParams, withoutParams, withParams } from '../trace/scenario.js';
+import {
+  withStartTick,
+  decodeValue,
+  parseParams,
+  withoutParams,
+  withParams,
+} from '../trace/scenario.js';
 import { INITIAL_STATE } from './state.js';
 
 /** @import { State } from './state.js' */
 /** @import { LessonState } from './lesson-state.js' */
 
 /** The maximum length of a link's fragment, in characters. The core accepts no longer text. */
-export const LINK_MAX = 1024 * 1024;
+export const LINK_LENGTH_MAX = 1024 * 1024;
 
 /** @typedef {{ text: string, tooLong: boolean }} LinkText */
 
@@ -22,8 +28,8 @@ export const LINK_MAX = 1024 * 1024;
  */
 export function readLink(href) {
   const [address] = href.split('#', 1);
-  const text = href.slice(address.length + 1) || queryText(address);
-  return text.length <= LINK_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
+  const text = href.slice(address.length + 1) || scenarioInQuery(address);
+  return text.length <= LINK_LENGTH_MAX ? { text, tooLong: false } : { text: '', tooLong: true };
 }
 
 /**
@@ -32,17 +38,17 @@ export function readLink(href) {
  */
 const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow', 'around', 'node']);
 /** Keys of the query that do not belong to a scenario. */
-const PAGE_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
+const PAGE_QUERY_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
 
 /**
  * Some tools remove the fragment of a link, so `?s=` can contain a scenario too: escaped as one
  * value, or unescaped with its other pairs after it.
  * @param {string} address
  */
-function queryText(address) {
+function scenarioInQuery(address) {
   const rest = /[?&]s=(.*)/s.exec(address)?.[1] ?? '';
   const [value] = rest.split('&', 1);
-  const text = withoutParams(rest, PAGE_KEYS);
+  const text = withoutParams(rest, PAGE_QUERY_KEYS);
   return /%26/i.test(value) || text === value ? decodeValue(value) : text;
 }
 
@@ -57,7 +63,7 @@ export function linkFragment(state) {
   if (lesson) return lessonAddress(lesson);
   if (!scenario) return '';
   const tick = phase === 'ready' ? state.now : (preview?.parsed?.at ?? 0);
-  return withComparison(atTick(scenario, tick), state.comparison?.scenario);
+  return withComparison(withStartTick(scenario, tick), state.comparison?.scenario);
 }
 
 /**
@@ -92,21 +98,21 @@ export function linkTo(href, state) {
  * @param {string} href the page's own address
  * @param {string} text
  * @param {ViewOptions} [options] view options, if the link should contain them
- * @returns {string | null} null if `text` is longer than `LINK_MAX`
+ * @returns {string | null} null if `text` is longer than `LINK_LENGTH_MAX`
  */
 export function buildLink(href, text, options = {}) {
   const address = new URL(href);
   for (const key of ['s', ...VIEW_OPTIONS]) address.searchParams.delete(key);
   for (const [key, value] of Object.entries(options)) address.searchParams.set(key, value);
   address.hash = '';
-  return text.length <= LINK_MAX ? `${address.href.replace(/#$/, '')}#${text}` : null;
+  return text.length <= LINK_LENGTH_MAX ? `${address.href.replace(/#$/, '')}#${text}` : null;
 }
 
 /**
  * Whether a link works only on this machine, because it is a `file:` URL or has a loopback address.
  * @param {string} link
  */
-export function isLocal(link) {
+export function isLocalLink(link) {
   const { protocol, hostname } = new URL(link);
   return (
     protocol === 'file:' ||
@@ -162,7 +168,7 @@ export const parseAssignmentAddress = (text) => /^assignment=([^&]+)$/.exec(text
  * @param {State} state
  * @returns {ViewOptions}
  */
-export function viewOptionsOf({ view, selection, stage: { layout, follow, around } }) {
+export function toViewOptions({ view, selection, stage: { layout, follow, around } }) {
   return {
     ...(view !== INITIAL_STATE.view && { view }),
     ...(layout && { layout }),

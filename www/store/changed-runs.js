@@ -10,7 +10,7 @@ import { parseParams } from '../trace/scenario.js';
  * Above this number of nodes, version 3 no longer simulates the messages of a vote among
  * neighbours, whereas version 2 did.
  */
-const SIMULATED_MAX = 256;
+const SIMULATED_NODES_MAX = 256;
 
 /**
  * Whether a link may be older than version 3.0. Such a link has no digest, and has either `v=1` or
@@ -18,7 +18,7 @@ const SIMULATED_MAX = 256;
  * @param {string} text
  * @param {ParsedScenario} parsed
  */
-export function mayBeOld(text, { digest }) {
+export function mayPredateVersion3(text, { digest }) {
   const { v, c } = parseParams(text);
   return !digest && (v === '1' || c !== undefined);
 }
@@ -28,8 +28,8 @@ export function mayBeOld(text, { digest }) {
  * @param {ParsedScenario} parsed
  * @param {RunReport} report
  */
-export function mayHaveChanged({ algorithm, n, values }, { limit }) {
+export function runMayHaveChangedSinceVersion2({ algorithm, n, values }, { limit }) {
   if (['lottery', 'consistency'].includes(algorithm) || values.requests === 'on') return true;
   if (algorithm !== 'majority' && algorithm !== 'neighbours') return false;
-  return n > SIMULATED_MAX || values.tie === 'random' || Boolean(limit || values.schedule);
+  return n > SIMULATED_NODES_MAX || values.tie === 'random' || Boolean(limit || values.schedule);
 }

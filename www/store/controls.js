@@ -15,22 +15,22 @@ import { MS, SECOND } from '../trace/time.js';
  * @typedef {object} Control
  * @property {string} name
  * @property {string} [key] the scenario key that the control shows, if it differs from `name`
- * @property {'stepper' | 'select' | 'slider'} form
+ * @property {'stepper' | 'select' | 'slider'} widget
  * @property {string} label
  * @property {boolean} [isMain] true if the control matters most in this run. A phone shows two
  *   controls: the main ones, or else the first
  * @property {string} value the scenario's current value. A link can set a value that is not among
- *   `positions`
- * @property {string[]} positions the values that the user can choose, in order
- * @property {(value: string) => string} [textOf] formats a value for display; a stepper shows the
+ *   `choices`
+ * @property {string[]} choices the values that the user can choose, in order
+ * @property {(value: string) => string} [formatValue] formats a value for display; a stepper shows the
  *   plain number
- * @property {(position: string) => Changes} change the changes to the scenario for a position,
+ * @property {(choice: string) => Changes} changesFor the changes to the scenario for a choice,
  *   including adjustments of settings that would conflict with it
  */
 
 const NODES_MIN = 3;
-const LOSSES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
-const DELAYS = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '500ms'];
+const LOSS_CHOICES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
+const DELAY_CHOICES = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '500ms'];
 /**
  * The value that the delay control shows when there is no single delay, because delays depend on
  * the nodes' geographic regions.
@@ -38,7 +38,7 @@ const DELAYS = ['1ms', '2ms', '5ms', '10ms', '20ms', '50ms', '100ms', '250ms', '
 const BY_REGION = 'regions';
 
 /**
- * Lists a range of integers as strings, for example as the positions of a control.
+ * Lists a range of integers as strings, for example as the choices of a control.
  * @param {number} first
  * @param {number} last
  * @returns {string[]} the integers from `first` to `last` inclusive
@@ -66,13 +66,13 @@ export const percentText = (fraction) => formatPercent(parseAmount(fraction));
  * A control that sets one key of the scenario and nothing else.
  * @param {ParsedScenario} parsed
  * @param {string} key
- * @param {Omit<Control, 'name' | 'value' | 'change'>} presentation
+ * @param {Omit<Control, 'name' | 'value' | 'changesFor'>} presentation
  * @returns {Control}
  */
 export const settingControl = ({ values }, key, presentation) => ({
   name: key,
   value: values[key],
-  change: (position) => ({ [key]: position }),
+  changesFor: (choice) => ({ [key]: choice }),
   ...presentation,
 });
 
@@ -84,7 +84,7 @@ export const settingControl = ({ values }, key, presentation) => ({
  * @param {number} count
  * @returns {Changes}
  */
-export function faultyChanges({ faulty, given, values }, n, count) {
+export function changesForFaultyCount({ faulty, given, values }, n, count) {
   if (count === 0 && faulty.length === 0) return {};
   if (!given.includes('faulty') || count === 0) return { t: count, faulty: null };
   if (values.faulty === 'random') return { t: count };
@@ -103,24 +103,24 @@ export function faultyChanges({ faulty, given, values }, n, count) {
 export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1 }) => [
   {
     name: 'n',
-    form: 'stepper',
+    widget: 'stepper',
     label: t('control-nodes'),
     value: String(parsed.n),
-    positions: integerStrings(NODES_MIN, nodesMax),
-    change: (nodes) => ({
+    choices: integerStrings(NODES_MIN, nodesMax),
+    changesFor: (nodes) => ({
       n: nodes,
-      ...faultyChanges(parsed, +nodes, Math.min(parsed.faulty.length, +nodes - 1)),
+      ...changesForFaultyCount(parsed, +nodes, Math.min(parsed.faulty.length, +nodes - 1)),
     }),
   },
   {
     name: 't',
-    form: 'stepper',
+    widget: 'stepper',
     label: t('control-faulty'),
     value: String(parsed.faulty.length),
-    positions: integerStrings(0, faultyMax),
-    change: (count) => {
+    choices: integerStrings(0, faultyMax),
+    changesFor: (count) => {
       const n = Math.max(parsed.n, +count + 1);
-      return { n, ...faultyChanges(parsed, n, +count) };
+      return { n, ...changesForFaultyCount(parsed, n, +count) };
     },
   },
 ];
@@ -131,10 +131,10 @@ export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1 }) => 
  */
 export const lossControl = (parsed) =>
   settingControl(parsed, 'loss', {
-    form: 'slider',
+    widget: 'slider',
     label: t('control-loss'),
-    positions: LOSSES,
-    textOf: percentText,
+    choices: LOSS_CHOICES,
+    formatValue: percentText,
   });
 
 /**
@@ -144,12 +144,12 @@ export const lossControl = (parsed) =>
  */
 export const delayControl = ({ values }) => ({
   name: 'delay',
-  form: 'slider',
+  widget: 'slider',
   label: t('control-delay'),
   value: values.latency || values.network !== 'ideal' ? BY_REGION : values.delay,
-  positions: DELAYS,
-  textOf: (delay) => (delay === BY_REGION ? t('control-delay.regions') : durationText(delay)),
-  change: (delay) => ({ delay, network: null, latency: null, regions: null }),
+  choices: DELAY_CHOICES,
+  formatValue: (delay) => (delay === BY_REGION ? t('control-delay.regions') : durationText(delay)),
+  changesFor: (delay) => ({ delay, network: null, latency: null, regions: null }),
 });
 
 /**
@@ -157,7 +157,7 @@ export const delayControl = ({ values }) => ({
  * @param {ParsedScenario} parsed
  * @returns {Changes}
  */
-export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
+export const nextSeedChanges = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
 
 /**
  * Describes a setting that the tab "Many runs" can vary along a chart axis. The axis is labelled
@@ -167,7 +167,7 @@ export const nextSeed = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) });
  * @param {Partial<Axis>} [overrides]
  * @returns {Axis}
  */
-export const axis = (key, values, overrides) => ({
+export const settingAxis = (key, values, overrides) => ({
   key,
   values,
   ...overrides,
@@ -179,4 +179,4 @@ export const axis = (key, values, overrides) => ({
  * lost.
  */
 export const lossAxis = (values = [0, 0.1, 0.2, 0.3, 0.4]) =>
-  axis('loss', values, { unit: 'share' });
+  settingAxis('loss', values, { unit: 'share' });

@@ -1,6 +1,6 @@
 // Selectors that relate a counterexample found by the checker to the displayed scenario.
 
-import { sameRun } from '../trace/scenario.js';
+import { isSameRunScenario } from '../trace/scenario.js';
 
 /** @import { State } from './state.js' */
 
@@ -11,10 +11,10 @@ import { sameRun } from '../trace/scenario.js';
  * @param {State} state
  * @returns {string}
  */
-export const baseScenario = (
+export const scenarioBeforeCheck = (
   { scenario: shownScenario, check: { opened } },
   scenario = shownScenario,
-) => (opened && sameRun(opened.scenario, scenario) ? opened.base : scenario);
+) => (opened && isSameRunScenario(opened.scenario, scenario) ? opened.base : scenario);
 
 /**
  * Checks whether the user is looking at the violating run that the checker found.
@@ -23,4 +23,4 @@ export const baseScenario = (
  *   a comparison
  */
 export const showsCounterexample = ({ scenario, comparison, check: { report } }) =>
-  !comparison && !!report?.scenario && sameRun(report.scenario, scenario);
+  !comparison && !!report?.scenario && isSameRunScenario(report.scenario, scenario);

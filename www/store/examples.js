@@ -3,10 +3,10 @@
 // the key `example-<name>`, and the order of those keys in the English file is the order of the
 // list.
 
-import { inEnglish, keySuffixes, t } from '../i18n/index.js';
+import { inEnglish, translationKeySuffixes, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
 import { memoizeLast } from '../trace/memoize.js';
-import { sameRun, withParams } from '../trace/scenario.js';
+import { isSameRunScenario, withParams } from '../trace/scenario.js';
 
 /**
  * @typedef {object} Example
@@ -15,7 +15,7 @@ import { sameRun, withParams } from '../trace/scenario.js';
  * @property {string} family the group to which the core assigns the algorithm, such as `generals`
  *   or `programs`; used to choose the algorithm's UI
  * @property {string} title
- * @property {string} sentence a sentence that says what to look for in the run
+ * @property {string} description a sentence that says what to look for in the run
  * @property {string} text the scenario
  */
 
@@ -23,11 +23,11 @@ import { sameRun, withParams } from '../trace/scenario.js';
  * All examples, with their translated titles.
  * @type {Example[]}
  */
-export const EXAMPLES = keySuffixes('example-').flatMap((name) =>
+export const EXAMPLES = translationKeySuffixes('example-').flatMap((name) =>
   SCENARIOS.filter((scenario) => scenario.name === name).map((scenario) => ({
     ...scenario,
     title: t(`example-${name}`),
-    sentence: t(`example-${name}.text`),
+    description: t(`example-${name}.text`),
     text: withParams(scenario.text, { title: inEnglish(`example-${name}`) }),
   })),
 );
@@ -37,5 +37,5 @@ export const EXAMPLES = keySuffixes('example-').flatMap((name) =>
  *   a scenario
  */
 export const findExample = memoizeLast((scenario) =>
-  EXAMPLES.find(({ text }) => sameRun(text, scenario)),
+  EXAMPLES.find(({ text }) => isSameRunScenario(text, scenario)),
 );

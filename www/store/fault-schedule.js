@@ -9,16 +9,16 @@
 
 import { sort } from 'd3-array';
 import { recordedOutcome } from '../trace/decode.js';
-import { programKindOf } from '../trace/fields.js';
+import { programMessageKind } from '../trace/fields.js';
 import { splitList, withParams } from '../trace/scenario.js';
 import { tickOf, formatScenarioTime } from '../trace/time.js';
-import { literalOf, sentValue, valueCode } from '../trace/votes.js';
+import { literalOf, sentValue, scheduleValueCode } from '../trace/votes.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Changes } from '../trace/scenario.js' */
 
-/** @typedef {{ run: Run, scenario: string, parsed: ParsedScenario, now: number }} RunMoment */
+/** @typedef {{ run: Run, scenario: string, parsed: ParsedScenario, now: number }} RunAtPlayhead */
 /**
  * A fault to add to the schedule. `message` is a message id in the trace. `value` is a delay in
  * ticks, the name of a new value, or the command of a request, depending on `kind`.
@@ -31,7 +31,7 @@ import { literalOf, sentValue, valueCode } from '../trace/votes.js';
  *   | { kind: 'drop', message: number }
  *   | { kind: 'delay' | 'duplicate' | 'alter', message: number, value: number | string }} Fault
  */
-/** @typedef {{ kind: Fault['kind'], message?: number }} FaultSubject the parts of a fault that determine when it applies */
+/** @typedef {{ kind: Fault['kind'], message?: number }} FaultTiming the parts of a fault that determine when it applies */
 /**
  * Describes the user's last edit, so that the page can narrate it. For an edit of a message, `node`
  * is the sender and `peer` is the receiver.
@@ -40,9 +40,9 @@ import { literalOf, sentValue, valueCode } from '../trace/votes.js';
  *   nodes?: number[], count?: number }} FaultEdit
  */
 /**
- * The result of an edit. `text` is the new scenario, and `dropped` is the number of later schedule
+ * The result of an edit. `text` is the new scenario, and `droppedCount` is the number of later schedule
  * entries that the edit removed.
- * @typedef {{ text: string, edit: FaultEdit, dropped?: number }} EditedRun
+ * @typedef {{ text: string, edit: FaultEdit, droppedCount?: number }} EditedRun
  */
 
 /**
@@ -56,13 +56,13 @@ export function messageScheduleName({ trace, index }, message) {
   let count = 0;
   for (let id = 0; id <= message; id++) {
     const isSameLink = from[id] === from[message] && to[id] === to[message];
-    if (isSameLink && !index.faults.isExtra(id)) count += 1;
+    if (isSameLink && !index.faults.isDuplicateOrInjected(id)) count += 1;
   }
   return `${from[message]}-to-${to[message]}-msg-${count}`;
 }
 
 /**
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @param {Fault} fault
  * @returns {string} the schedule entry for the fault, in the syntax of docs/scenarios.md
  */
@@ -72,7 +72,7 @@ function formatEntry({ run, now }, fault) {
     if (fault.kind === 'alter') {
       const name = String(fault.value);
       if (literalOf(name)) return `${entry}(value=${literalOf(name)})`;
-      return `${entry}-says-${valueCode(run.trace.header, name)}`;
+      return `${entry}-says-${scheduleValueCode(run.trace.header, name)}`;
     }
     return 'value' in fault ? `${entry}-by-${formatScenarioTime(Number(fault.value))}` : entry;
   }
@@ -95,25 +95,28 @@ const entryTexts = (entries) => entries.map(({ text }) => text);
  * @param {number} [node] removes only the lies of this node
  * @returns {Changes} empty if the schedule has no such lie
  */
-export function withoutLies({ schedule, values }, node) {
-  const rest = schedule.filter(({ lie }) => !lie || (node !== undefined && lie.from !== node));
-  if (rest.length === schedule.length) return {};
+export function changesRemovingLies({ schedule, values }, node) {
+  const remainingEntries = schedule.filter(
+    ({ lie }) => !lie || (node !== undefined && lie.from !== node),
+  );
+  if (remainingEntries.length === schedule.length) return {};
   return {
-    schedule: entryTexts(rest),
-    ...(values.strategy === 'honest' && !rest.some(({ lie }) => lie) && { strategy: null }),
+    schedule: entryTexts(remainingEntries),
+    ...(values.strategy === 'honest' &&
+      !remainingEntries.some(({ lie }) => lie) && { strategy: null }),
   };
 }
 
 /**
  * The schedule entries that survive an edit at the playhead: those that have already taken effect,
  * and all lies of the nodes that are Byzantine now.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  */
 const survivingEntries = ({ run, now }) =>
   entryTexts(
     (run.report.schedule ?? []).filter(
       ({ ms, lie }) =>
-        (ms !== null && tickOf({ ms }) <= now) || run.index.faults.faulty(now, lie?.from ?? -1),
+        (ms !== null && tickOf({ ms }) <= now) || run.index.faults.isFaulty(now, lie?.from ?? -1),
     ),
   );
 
@@ -124,11 +127,11 @@ export const MINER_ACTIONS = ['win', 'publish'];
  * A fault that the user adds at the end of a run normally applies from the start. These kinds
  * instead apply at the end, and make the run continue.
  */
-const CONTINUING_KINDS = ['heal', 'restart', 'request', ...MINER_ACTIONS];
+const RUN_EXTENDING_KINDS = ['heal', 'restart', 'request', ...MINER_ACTIONS];
 
 /**
  * Whether the playhead is at the end of the run.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  */
 export const isAtEnd = ({ run, now }) => now >= run.trace.header.ticks;
 
@@ -136,19 +139,19 @@ export const isAtEnd = ({ run, now }) => now >= run.trace.header.ticks;
  * Returns the tick at which a fault that the user adds takes effect. That is normally the playhead.
  * For a message that is not in transit, it is the tick at which the message is sent; at the end of
  * the run, it is 0 for most kinds of fault.
- * @param {RunMoment} moment
- * @param {FaultSubject} fault
+ * @param {RunAtPlayhead} moment
+ * @param {FaultTiming} fault
  */
 export function effectiveTick(moment, fault) {
   const { run, now } = moment;
   if (fault.message !== undefined)
     return isInTransit(run, fault.message, now) ? now : run.trace.messages.queued[fault.message];
-  return isAtEnd(moment) && !CONTINUING_KINDS.includes(fault.kind) ? 0 : now;
+  return isAtEnd(moment) && !RUN_EXTENDING_KINDS.includes(fault.kind) ? 0 : now;
 }
 
 /**
  * How many later schedule entries an edit at the playhead discards.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @returns {number}
  */
 const countDropped = (moment) =>
@@ -156,14 +159,15 @@ const countDropped = (moment) =>
 
 /**
  * Adds a fault at the playhead, and returns the edited scenario.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @param {Fault} fault
  * @returns {EditedRun}
  */
 export function addFault(moment, fault) {
   const { run, scenario, now } = moment;
   const { from, to } = run.trace.messages;
-  const ends = 'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
+  const senderAndReceiver =
+    'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
   const tick = effectiveTick(moment, fault);
   const latest = { ...moment, now: Math.max(now, tick) };
   const schedule = [...survivingEntries(latest), formatEntry({ ...moment, now: tick }, fault)];
@@ -171,39 +175,40 @@ export function addFault(moment, fault) {
   // lottery that is idle long before its limit keeps it, because more time would add random wins.
   const { limit } = run.report;
   const isAtLimit =
-    isAtEnd(moment) && CONTINUING_KINDS.includes(fault.kind) && limit?.code === 'until';
-  const needsTime = isAtLimit && (!MINER_ACTIONS.includes(fault.kind) || 2 * now > tickOf(limit));
+    isAtEnd(moment) && RUN_EXTENDING_KINDS.includes(fault.kind) && limit?.code === 'until';
+  const needsLongerLimit =
+    isAtLimit && (!MINER_ACTIONS.includes(fault.kind) || 2 * now > tickOf(limit));
   return {
     text: withParams(scenario, {
       schedule,
-      ...(needsTime && { until: formatScenarioTime(2 * tickOf(limit)) }),
+      ...(needsLongerLimit && { until: formatScenarioTime(2 * tickOf(limit)) }),
     }),
-    edit: { ...fault, ...ends, tick },
-    dropped: countDropped(latest),
+    edit: { ...fault, ...senderAndReceiver, tick },
+    droppedCount: countDropped(latest),
   };
 }
 
 /**
  * Crashes a node that is up, and restarts one that has crashed.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @param {number} node
  */
 export function toggleCrashed(moment, node) {
-  const kind = moment.run.index.faults.crashed(moment.now, node) ? 'restart' : 'crash';
+  const kind = moment.run.index.faults.isCrashed(moment.now, node) ? 'restart' : 'crash';
   return addFault(moment, { kind, node });
 }
 
 /**
  * Ends all partitions and cuts at the playhead.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @returns {EditedRun | null} null if the network is not partitioned
  */
-export const heal = (moment) =>
-  moment.run.index.faults.partitioned(moment.now) ? addFault(moment, { kind: 'heal' }) : null;
+export const healPartitions = (moment) =>
+  moment.run.index.faults.isPartitioned(moment.now) ? addFault(moment, { kind: 'heal' }) : null;
 
 /**
  * Removes an entry from the fault schedule.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @param {string} entry the entry's text, as in the run's report
  * @returns {EditedRun | null} null if the schedule does not have the entry
  */
@@ -220,10 +225,10 @@ export function removeFault({ run, scenario }, entry) {
  * Returns an unused name for the command in the next client request: x, y, z, p, q, r, s, t, then
  * x2 and so on. The letters from a on are avoided, because they name the values that nodes start
  * with and decide.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @returns {string}
  */
-export function nextCommand({ run: { index }, now }) {
+export function unusedCommandName({ run: { index }, now }) {
   const letters = 'xyzpqrst';
   const usedCommands = index.faults.all
     .filter((fault) => fault.kind === 'request' && fault.tick <= now)
@@ -250,7 +255,7 @@ export function isInTransit({ trace }, message, tick) {
 /**
  * Toggles whether a node is faulty for the whole run. Making a node honest also removes its lies.
  * The number of faults that the algorithm tolerates (`m` or `f`) does not change.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @param {number} node
  * @returns {EditedRun}
  */
@@ -260,8 +265,8 @@ export function toggleFaulty({ run, scenario, parsed }, node) {
   const faulty = wasFaulty ? others : sort([...others, node]);
   const schedule = parsed.schedule.filter((entry) => entry.changes_side !== node);
   const { m, f, power } = parsed.values;
-  const first = others.length === 0 && run.ui.firstStrategy?.(parsed);
-  const strategy = first && { strategy: wasFaulty ? null : first };
+  const firstStrategy = others.length === 0 && run.ui.strategyForFirstFaulty?.(parsed);
+  const strategy = firstStrategy && { strategy: wasFaulty ? null : firstStrategy };
   // If `power` is a single number, it is the combined mining power of the faulty nodes, so remove
   // it when no faulty node is left.
   const isPowerUnused = faulty.length === 0 && splitList(power).length === 1;
@@ -272,7 +277,7 @@ export function toggleFaulty({ run, scenario, parsed }, node) {
       faulty,
       t: null,
       schedule: entryTexts(schedule),
-      ...withoutLies({ ...parsed, schedule }, node),
+      ...changesRemovingLies({ ...parsed, schedule }, node),
       ...strategy,
       ...(isPowerUnused && { power: null }),
     }),
@@ -282,11 +287,11 @@ export function toggleFaulty({ run, scenario, parsed }, node) {
 
 /**
  * Toggles a node between faulty and honest, from the playhead on.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @param {number} node
  */
 export function toggleFaultyFromNow(moment, node) {
-  const kind = moment.run.index.faults.faulty(moment.now, node) ? 'restore' : 'corrupt';
+  const kind = moment.run.index.faults.isFaulty(moment.now, node) ? 'restore' : 'corrupt';
   return addFault(moment, { kind, node });
 }
 
@@ -300,7 +305,8 @@ export function toggleFaultyFromNow(moment, node) {
  * @returns {EditedRun}
  */
 export function setInputs({ trace: { header }, index }, scenario, nodes, value, tick = 0) {
-  const held = (/** @type {number} */ node) => (tick > 0 ? index.votes.held(tick, node) : null);
+  const held = (/** @type {number} */ node) =>
+    tick > 0 ? index.votes.heldValue(tick, node) : null;
   const inputs = header.inputs.map((input, node) => header.values[held(node) ?? input]);
   for (const node of nodes) inputs[node] = value;
   return {
@@ -320,7 +326,7 @@ export const lieEntry = (target, code) =>
 
 /**
  * Sets what a Byzantine node says in some of its messages.
- * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
+ * @param {Pick<RunAtPlayhead, 'run' | 'scenario'>} moment
  * @param {number} node
  * @param {string[]} targets the names of those messages in the schedule
  * @param {string} value the name of the value that the node says, or `x` if it stays silent
@@ -330,7 +336,9 @@ export function setLies({ run, scenario }, node, targets, value) {
   const others = (run.report.schedule ?? []).filter(
     ({ lie }) => !targets.includes(lie?.target ?? ''),
   );
-  const lies = targets.map((target) => lieEntry(target, valueCode(run.trace.header, value)));
+  const lies = targets.map((target) =>
+    lieEntry(target, scheduleValueCode(run.trace.header, value)),
+  );
   return {
     text: withParams(scenario, { schedule: [...entryTexts(others), ...lies] }),
     edit: { kind: 'say', node, tick: 0 },
@@ -352,7 +360,7 @@ export function setLies({ run, scenario }, node, targets, value) {
  * @property {number} phase
  * @property {number[]} path the nodes that have relayed these messages, from the origin to the
  *   sender
- * @property {FaultyMessage[]} lines
+ * @property {FaultyMessage[]} messages
  */
 
 /**
@@ -361,15 +369,15 @@ export function setLies({ run, scenario }, node, targets, value) {
  * @param {number} node
  * @returns {MessageGroup[]} by round, then in the order of sending
  */
-export function faultyMessages({ trace, index, report }, node) {
+export function faultyMessageGroups({ trace, index, report }, node) {
   const { messages, hops } = trace;
   const chosenTargets = new Set(report.schedule?.map(({ lie }) => lie?.target));
   const hasPhases = messages.phase.some((phase) => phase > 1);
   /** @type {Map<string, MessageGroup>} */
   const groups = new Map();
   for (let id = 0; id < messages.length; id++) {
-    if (messages.from[id] !== node || !index.faults.faulty(messages.queued[id], node)) continue;
-    const path = index.path(id);
+    if (messages.from[id] !== node || !index.faults.isFaulty(messages.queued[id], node)) continue;
+    const path = index.relayPath(id);
     const round = messages.round[id];
     const phase = messages.phase[id];
     const to = messages.to[id];
@@ -389,13 +397,13 @@ export function faultyMessages({ trace, index, report }, node) {
       round,
       phase,
       path,
-      lines: [],
+      messages: [],
     };
     const group = groups.get(key) ?? newGroup;
     // Skip duplicated and injected messages, which have no name of their own in the schedule.
-    if (!index.faults.isExtra(id))
-      group.lines.push({ target, to, says, isChosen: chosenTargets.has(target) });
-    if (programKindOf(trace, id)) group.kinds.add(programKindOf(trace, id));
+    if (!index.faults.isDuplicateOrInjected(id))
+      group.messages.push({ target, to, says, isChosen: chosenTargets.has(target) });
+    if (programMessageKind(trace, id)) group.kinds.add(programMessageKind(trace, id));
     groups.set(key, group);
   }
   return sort(

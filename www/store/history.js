@@ -12,13 +12,13 @@ import { baseAlgorithm, parseParams, withoutParams } from '../trace/scenario.js'
  *   shown, this is the tick at which the run would have started
  * @property {FaultEdit | null} edit the fault edit that produced this step; null for any other
  *   change
- * @property {boolean} isMadeHere true if the user produced the scenario by editing, rather than by
+ * @property {boolean} isUserAuthored true if the user produced the scenario by editing, rather than by
  *   opening a link, file or example
  */
-/** @typedef {{ steps: Step[], at: number }} History `at` is the index of the current step */
+/** @typedef {{ steps: Step[], currentIndex: number }} History `currentIndex` is the index of the current step */
 
 /** @type {History} */
-export const NO_HISTORY = Object.freeze({ steps: [], at: -1 });
+export const NO_HISTORY = Object.freeze({ steps: [], currentIndex: -1 });
 
 const STEPS_MAX = 60;
 
@@ -27,28 +27,28 @@ const STEPS_MAX = 60;
  * @param {History} history
  * @returns {Step | null}
  */
-export const currentStep = ({ steps, at }) => steps[at] ?? null;
+export const currentStep = ({ steps, currentIndex }) => steps[currentIndex] ?? null;
 
 /**
  * Returns the scenario of the current step in the undo history.
  * @param {{ history: History }} state
  * @returns {string} the scenario with all edits so far. The stage may still show an earlier run
  */
-export const newestScenario = ({ history }) => currentStep(history)?.text ?? '';
+export const currentStepScenario = ({ history }) => currentStep(history)?.text ?? '';
 
 /**
  * The step that Undo would return to, or null.
  * @param {History} history
  * @returns {Step | null}
  */
-export const undoStep = ({ steps, at }) => steps[at - 1] ?? null;
+export const previousHistoryStep = ({ steps, currentIndex }) => steps[currentIndex - 1] ?? null;
 
 /**
  * The step that Redo would go to, or null.
  * @param {History} history
  * @returns {Step | null}
  */
-export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
+export const nextHistoryStep = ({ steps, currentIndex }) => steps[currentIndex + 1] ?? null;
 
 /**
  * Returns the step of the undo history whose run the button "Compare" shows next to the current
@@ -58,12 +58,12 @@ export const redoStep = ({ steps, at }) => steps[at + 1] ?? null;
  *   it ran another algorithm
  */
 export function comparableStep(history) {
-  const before = undoStep(history);
+  const before = previousHistoryStep(history);
   const after = currentStep(history);
   const [algorithmBefore, algorithmAfter] = [before, after].map((step) =>
     baseAlgorithm(parseParams(step?.text ?? '').alg),
   );
-  return after?.isMadeHere && algorithmBefore === algorithmAfter ? before : null;
+  return after?.isUserAuthored && algorithmBefore === algorithmAfter ? before : null;
 }
 
 /**
@@ -74,10 +74,10 @@ export function comparableStep(history) {
  * @param {string} text
  * @returns {string}
  */
-export function withoutStaleLabels({ steps }, text) {
+export function withoutStaleDigestAndTitle({ steps }, text) {
   const { title } = parseParams(text);
   const isUserTitle =
-    steps.find((step) => parseParams(step.text).title === title)?.isMadeHere ?? true;
+    steps.find((step) => parseParams(step.text).title === title)?.isUserAuthored ?? true;
   return withoutParams(text, isUserTitle ? ['d'] : ['d', 'title']);
 }
 
@@ -89,19 +89,19 @@ export function withoutStaleLabels({ steps }, text) {
 export function withPlayhead(history, tick) {
   const step = currentStep(history);
   if (step === null || step.tick === tick) return history;
-  return { ...history, steps: history.steps.with(history.at, { ...step, tick }) };
+  return { ...history, steps: history.steps.with(history.currentIndex, { ...step, tick }) };
 }
 
 /**
  * Adds a scenario that was opened, and makes it the current step. Steps that were undone are
  * dropped.
  * @param {History} history
- * @param {{ text: string, edit?: FaultEdit | null, isMadeHere?: boolean }} opened
+ * @param {{ text: string, edit?: FaultEdit | null, isUserAuthored?: boolean }} opened
  * @returns {History}
  */
-export function withStep(history, { text, edit = null, isMadeHere = false }) {
+export function withStep(history, { text, edit = null, isUserAuthored = false }) {
   if (currentStep(history)?.text === text) return history;
-  const newStep = { text, tick: 0, edit, isMadeHere };
-  const steps = [...history.steps.slice(0, history.at + 1), newStep].slice(-STEPS_MAX);
-  return { steps, at: steps.length - 1 };
+  const newStep = { text, tick: 0, edit, isUserAuthored };
+  const steps = [...history.steps.slice(0, history.currentIndex + 1), newStep].slice(-STEPS_MAX);
+  return { steps, currentIndex: steps.length - 1 };
 }

@@ -106,7 +106,7 @@ export const DEFAULT_SHOW = {
  */
 
 /**
- * @typedef {{ value: string, fails: boolean[] }} Attempt a choice that the user tried, and for each
+ * @typedef {{ value: string, failedByRun: boolean[] }} Attempt a choice that the user tried, and for each
  *   side-by-side run whether it failed
  */
 
@@ -135,13 +135,14 @@ const INITIAL_LESSON = Object.freeze({
  * @param {Pick<State, 'lesson'>} state
  * @param {string} part one of `STEP_PARTS`
  */
-export const stepShows = ({ lesson }, part) => (lesson?.show ?? DEFAULT_SHOW).parts.includes(part);
+export const stepShowsPart = ({ lesson }, part) =>
+  (lesson?.show ?? DEFAULT_SHOW).parts.includes(part);
 
 /**
  * The entries of `STEP_PARTS` with which a lesson step lets the user act on nodes: `actions` allows
  * every action, `timeouts` only firing a node's timer early, and `winners` only a lottery's moves.
  */
-export const ACTING_PARTS = ['actions', 'timeouts', 'winners'];
+export const NODE_ACTION_PARTS = ['actions', 'timeouts', 'winners'];
 
 /**
  * Whether the lesson step currently lets the user act on nodes. Any question must be answered
@@ -149,7 +150,7 @@ export const ACTING_PARTS = ['actions', 'timeouts', 'winners'];
  * @param {Pick<State, 'lesson'>} state
  */
 export const allowsNodeActions = ({ lesson }) =>
-  lesson?.phase !== 'asking' && ACTING_PARTS.some((part) => stepShows({ lesson }, part));
+  lesson?.phase !== 'asking' && NODE_ACTION_PARTS.some((part) => stepShowsPart({ lesson }, part));
 
 /**
  * The tick at which playback pauses for the user to act, which is the tick of the next action in
@@ -217,7 +218,7 @@ export const showsOnlyFollowedNode = ({ followedNode: node, trace }) =>
  * @param {Partial<LessonState>} change
  * @returns {LessonState}
  */
-export const changedLesson = (lesson, change) => ({ ...INITIAL_LESSON, ...lesson, ...change });
+export const withLessonChange = (lesson, change) => ({ ...INITIAL_LESSON, ...lesson, ...change });
 
 /** The actions that could reveal the answer to a lesson's question. */
 const REVEALING_ACTIONS = ['play', 'seek', 'tick', 'select'];

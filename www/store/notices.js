@@ -1,16 +1,16 @@
 // The notices that the page shows when it opens a scenario: what is wrong with the text, whether
 // the run is the one that was shared, and why a run failed. All functions here are pure.
 
-import { errorText, missedText, noticeText } from '../i18n/core.js';
+import { errorText, unappliedFaultText, noticeText } from '../i18n/core-texts.js';
 import { hasTranslation, t } from '../i18n/index.js';
 import { decodeValue } from '../trace/scenario.js';
 import { EngineError } from '../worker/supervised-worker.js';
-import { mayBeOld, mayHaveChanged } from './changed-runs.js';
-import { SOURCES } from './sources.js';
+import { mayPredateVersion3, runMayHaveChangedSinceVersion2 } from './changed-runs.js';
+import { SOURCES } from './scenario-sources.js';
 import { isScenarioError } from './state.js';
 
 /** @import { Preview, RunReport } from '../pkg/types.js' */
-/** @import { Request } from './commands/open-run.js' */
+/** @import { RunRequest } from './commands/open-run.js' */
 /** @import { Notice } from './state.js' */
 
 /** @returns {Notice} */
@@ -22,7 +22,7 @@ const mismatchNotice = () => ({ code: 'MISMATCH', message: t('notice-not-shared'
  * @param {string} key
  * @param {Preview['parsed']} parsed
  */
-function fallbackText(key, parsed) {
+function fallbackSentences(key, parsed) {
   if (!parsed || !/^[a-z]\w*$/.test(key) || ['v', 'c', 'z', 'scenario', 'py'].includes(key))
     return [];
   if (!Object.hasOwn(parsed.values, key)) return [t('notice-ignored')];
@@ -32,7 +32,7 @@ function fallbackText(key, parsed) {
 /**
  * The parser's errors and warnings. If they may change the run of a link or a file, they are
  * preceded by a warning that this is not the run that was shared.
- * @param {Pick<Request, 'from' | 'notice'>} request
+ * @param {Pick<RunRequest, 'from' | 'notice'>} request
  * @param {Preview} preview
  * @returns {Notice[]}
  */
@@ -41,7 +41,7 @@ export function noticesAfterParsing(request, preview) {
   const errorNotices = errors.filter(isScenarioError).map((error) => ({
     code: error.code,
     key: error.key,
-    message: [errorText(error), ...fallbackText(error.key, parsed)].join(' '),
+    message: [errorText(error), ...fallbackSentences(error.key, parsed)].join(' '),
   }));
   const warnings = notices.map((notice) => ({
     code: notice.code,
@@ -61,7 +61,7 @@ export function noticesAfterParsing(request, preview) {
 /**
  * The notices to show after a run: its digest differs from the link's, the link is so old that the
  * run may have changed, or a scheduled fault had no effect.
- * @param {Pick<Request, 'text' | 'from' | 'isEdited'>} request
+ * @param {Pick<RunRequest, 'text' | 'from' | 'isEdited'>} request
  * @param {Preview} preview
  * @param {RunReport} report
  * @returns {Notice[]}
@@ -75,13 +75,17 @@ export function noticesAfterRun({ text, from, isEdited }, { parsed }, report) {
     const message = t('notice-other-digest', { expected, digest });
     notices.push(mismatchNotice(), { code: 'E_DIGEST', message });
   }
-  const isOld = parsed && !isEdited && mayBeOld(text, parsed);
-  if (isOld && mayHaveChanged(parsed, report))
+  const isOld = parsed && !isEdited && mayPredateVersion3(text, parsed);
+  if (isOld && runMayHaveChangedSinceVersion2(parsed, report))
     notices.push({ code: 'CHANGED', message: t('notice-changed-run') });
   const ineffectiveEntry = schedule.find(({ missed }) => missed !== null);
   // After changing a control, users do not expect every earlier fault to apply, so do not warn.
   if (ineffectiveEntry && from !== 'controls')
-    notices.push({ code: 'E_MISSED', key: 'schedule', message: missedText(ineffectiveEntry) });
+    notices.push({
+      code: 'E_MISSED',
+      key: 'schedule',
+      message: unappliedFaultText(ineffectiveEntry),
+    });
   return notices;
 }
 

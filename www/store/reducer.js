@@ -2,10 +2,10 @@
 // worker.
 
 import { currentStep, withPlayhead, withStep } from './history.js';
-import { SOURCES } from './sources.js';
-import { clampTick, isReplaying, NO_RUN, sameTarget } from './state.js';
+import { SOURCES } from './scenario-sources.js';
+import { clampTick, isReplaying, RUN_STATE_DEFAULTS, isSameTarget } from './state.js';
 import {
-  changedLesson,
+  withLessonChange,
   allowsNodeActions,
   isBlockedByLesson,
   nextActionTick,
@@ -20,7 +20,7 @@ import {
  * @param {State} state
  * @param {import('../pkg/types.js').Preview} next
  */
-function keptSelection({ opened, selection, picked, preview }, next) {
+function carriedOverSelection({ opened, selection, picked, preview }, next) {
   // The first run keeps the selection that was read from the URL.
   if (!preview) return { selection };
   if (!opened || !selection || !SOURCES[opened.from].keptSelectionKinds?.includes(selection.kind))
@@ -36,7 +36,7 @@ function keptSelection({ opened, selection, picked, preview }, next) {
  * which has no tabs, or while the user is looking at a program's code.
  * @param {State} state
  */
-const opensDetails = ({ lesson, view, preview }) =>
+const selectionOpensDetails = ({ lesson, view, preview }) =>
   !lesson && !(view === 'code' && preview?.parsed?.has_program);
 
 /**
@@ -67,22 +67,22 @@ const REDUCERS = {
       comparison: compare ? { scenario: compare, runs: [] } : keptComparison,
       isOpening: true,
       playing: false,
-      history: step === undefined ? history : { ...history, at: step },
+      history: step === undefined ? history : { ...history, currentIndex: step },
     };
   },
   record: ({ history, opened }, { scenario: text, at }) => {
     if (!text || !opened) return {};
-    const step = { text, edit: opened.edit, isMadeHere: SOURCES[opened.from].isMadeHere };
+    const step = { text, edit: opened.edit, isUserAuthored: SOURCES[opened.from].isUserAuthored };
     return { history: withPlayhead(withStep(history, step), at) };
   },
   parsed: (state, { preview, ui = null, comparison = null, scenario, notices }) => ({
-    ...NO_RUN,
+    ...RUN_STATE_DEFAULTS,
     ui,
     comparison,
     preview,
     scenario,
     notices,
-    ...keptSelection(state, preview),
+    ...carriedOverSelection(state, preview),
     edit: currentStep(state.history)?.edit ?? null,
     // `stage.follow` is the id of the payment that the stage shows, which is valid only in one run.
     // Reset it for a new run, except for the page's first run, where it comes from the URL.
@@ -105,7 +105,7 @@ const REDUCERS = {
       picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,
       ...initialTimeline(state, action),
       playing: state.opened?.play === true && action.at < Infinity,
-      stop: state.opened?.isReplay ? { now: action.ticks, isQuick: true } : null,
+      stop: state.opened?.isReplay ? { now: action.ticks, isFastForward: true } : null,
     };
   },
   failed: (state, { notice }) => ({
@@ -117,8 +117,8 @@ const REDUCERS = {
   descriptionLoaded: (_, { description }) => ({ description }),
   tick: (state, action) => {
     const now = clampTick(state, action.now);
-    const pause = nextActionTick(state);
-    const stop = now > pause ? { now: pause } : (state.stop ?? { now: state.ticks });
+    const pauseTick = nextActionTick(state);
+    const stop = now > pauseTick ? { now: pauseTick } : (state.stop ?? { now: state.ticks });
     if (now < stop.now) return { now, entry: null, headline: action.headline ?? null };
     return { now: stop.now, entry: stop.entry ?? null, headline: null, playing: false };
   },
@@ -135,10 +135,10 @@ const REDUCERS = {
   },
   speed: (_, { speed }) => ({ speed }),
   select: (state, { target, isOnStage }) => ({
-    selection: sameTarget(state.selection, target) ? state.selection : target,
+    selection: isSameTarget(state.selection, target) ? state.selection : target,
     picked: target && state.picked,
     stage: state.stage.clickedEdge ? { ...state.stage, clickedEdge: undefined } : state.stage,
-    view: target && isOnStage && opensDetails(state) ? 'details' : state.view,
+    view: target && isOnStage && selectionOpensDetails(state) ? 'details' : state.view,
   }),
   pick: ({ picked }, { node }) => {
     if (node === null) return { picked: null };
@@ -148,13 +148,13 @@ const REDUCERS = {
       : [...others, node];
     return { picked: [...new Set([first, ...toggledNodes])], playing: false };
   },
-  hover: (state, { target }) => (sameTarget(state.hover, target) ? {} : { hover: target }),
+  hover: (state, { target }) => (isSameTarget(state.hover, target) ? {} : { hover: target }),
   stage: (_, { options }) => ({ stage: options }),
   view: (_, { view }) => ({ view }),
   theme: (_, { theme }) => ({ theme }),
   dialog: (_, { dialog }) => ({ dialog, playing: false }),
   check: (state, { change }) => ({ check: { ...state.check, ...change } }),
-  lesson: (state, { change }) => ({ lesson: change && changedLesson(state.lesson, change) }),
+  lesson: (state, { change }) => ({ lesson: change && withLessonChange(state.lesson, change) }),
   programsLoaded: (_, { programs }) => ({ programs }),
   editProgram: (state, { change }) => ({ program: { ...state.program, ...change } }),
   notice: (state, { notice }) => ({

@@ -4,9 +4,9 @@
 import { pack } from '../platform/packed-text.js';
 import { memoizeLast } from '../trace/memoize.js';
 import {
-  atTick,
+  withStartTick,
   decodeValue,
-  keysWithRole,
+  paramKeysWithRole,
   scenarioWith,
   withoutParams,
   withParams,
@@ -42,12 +42,12 @@ export const checksum = (text) => (fnv1a(decodeValue(text)) & 0xffff).toString(1
  * @param {Pick<State, 'scenario' | 'now'>} state
  */
 export function shareFragment({ scenario, now }) {
-  const rest = withoutParams(atTick(scenario, now), keysWithRole('text'));
-  const plain = `${scenarioWith({ c: checksum(rest) })}&${rest}`;
+  const settingsText = withoutParams(withStartTick(scenario, now), paramKeysWithRole('text'));
+  const plain = `${scenarioWith({ c: checksum(settingsText) })}&${settingsText}`;
   if (plain.length <= UNPACKED_LENGTH_MAX) return plain;
   // The checksum comes last here, because base64url may end in punctuation, which chat tools strip
   // from links.
-  const packed = scenarioWith({ z: packCached(rest), c: checksum(rest) });
+  const packed = scenarioWith({ z: packCached(settingsText), c: checksum(settingsText) });
   return packed.length <= PACKED_RATIO_MAX * plain.length ? packed : plain;
 }
 

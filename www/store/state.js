@@ -25,8 +25,8 @@ import { clamp } from '../trace/clamp.js';
  *   hovered. `block` is the name of the block through which the user points at its miner
  */
 /**
- * @typedef {{ now: number, entry?: number, isQuick?: boolean }} Stop where playback should pause: a
- *   tick, and optionally the index of a story entry at that tick. `isQuick` fast-forwards to it
+ * @typedef {{ now: number, entry?: number, isFastForward?: boolean }} Stop where playback should pause: a
+ *   tick, and optionally the index of a story entry at that tick. `isFastForward` fast-forwards to it
  */
 /**
  * @typedef {{ text: string, failure?: string }} Headline the sentence above the stage; a failure is
@@ -59,7 +59,7 @@ import { clamp } from '../trace/clamp.js';
  * The scenario that was opened last. Its run may not be shown yet.
  * @typedef {object} Opened
  * @property {string} text the scenario before parsing
- * @property {import('./sources.js').SourceName} from
+ * @property {import('./scenario-sources.js').SourceName} from
  * @property {number | null} at the tick at which the playhead starts; null to use the scenario's
  *   own `at`
  * @property {boolean} play true if playback starts as soon as the run is ready
@@ -73,7 +73,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {FaultEdit | null} [edit]
  * @property {number} [step] for undo and redo, the index of the step in the undo history to go to
  * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
- * @property {boolean} [reducesMotion] true if the user has asked the operating system for less
+ * @property {boolean} [prefersReducedMotion] true if the user has asked the operating system for less
  *   animation
  */
 
@@ -104,7 +104,7 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} Check
  * @property {string} text the scenario that is checked
  * @property {boolean} isBusy
- * @property {number | null} done the completed fraction of the work, if known
+ * @property {number | null} progress the completed fraction of the work, if known
  * @property {string} message the current activity, or why the check ended early
  * @property {CheckReport | null} report
  * @property {(Grade | null)[]} grades one for each case of an assignment; null until the case is
@@ -193,7 +193,7 @@ export const SPEEDS = Object.freeze([0.25, 1, 4]);
 export const NO_CHECK = Object.freeze({
   text: '',
   isBusy: false,
-  done: null,
+  progress: null,
   report: null,
   grades: [],
   opened: null,
@@ -201,7 +201,7 @@ export const NO_CHECK = Object.freeze({
 });
 
 /** The parts of the state that are reset for each new run. */
-export const NO_RUN = Object.freeze({
+export const RUN_STATE_DEFAULTS = Object.freeze({
   now: 0,
   ticks: 0,
   entry: null,
@@ -216,7 +216,7 @@ export const NO_RUN = Object.freeze({
 
 /** @type {State} */
 export const INITIAL_STATE = Object.freeze({
-  ...NO_RUN,
+  ...RUN_STATE_DEFAULTS,
   phase: 'starting',
   opened: null,
   isOpening: false,
@@ -240,7 +240,7 @@ export const INITIAL_STATE = Object.freeze({
 });
 
 /** @type {readonly import('../trace/run.js').Run[]} */
-const NO_WORLDS = [];
+const NO_RUNS = [];
 
 /**
  * Returns the runs that are shown side by side, in a lesson step or because the user compares two
@@ -248,8 +248,8 @@ const NO_WORLDS = [];
  * @param {State} state
  * @returns
  */
-export const worldRuns = ({ lesson, comparison }) =>
-  lesson?.runs ?? (comparison?.runs.length === 2 ? comparison.runs : NO_WORLDS);
+export const sideBySideRuns = ({ lesson, comparison }) =>
+  lesson?.runs ?? (comparison?.runs.length === 2 ? comparison.runs : NO_RUNS);
 
 /**
  * The longest of the displayed runs, which determines the playback speed.
@@ -257,7 +257,7 @@ export const worldRuns = ({ lesson, comparison }) =>
  * @returns
  */
 export const longestRun = (store) =>
-  worldRuns(store.state()).reduce(
+  sideBySideRuns(store.state()).reduce(
     (longest, run) => (run.trace.header.ticks > (longest?.trace.header.ticks ?? 0) ? run : longest),
     store.run(),
   );
@@ -266,14 +266,14 @@ export const longestRun = (store) =>
  * Whether a changed run is being fast-forwarded to its end.
  * @param {State} state
  */
-export const isReplaying = ({ playing, stop }) => playing && stop?.isQuick === true;
+export const isReplaying = ({ playing, stop }) => playing && stop?.isFastForward === true;
 
 /**
  * The Python source of the current scenario; empty if it has no program.
  * @param {{ preview: Preview | null }} state
  * @returns {string}
  */
-export const programOf = ({ preview }) =>
+export const programSource = ({ preview }) =>
   preview?.parsed?.has_program ? decodeValue(preview.parsed.values.py ?? '') : '';
 
 /**
@@ -291,7 +291,7 @@ export const usableSettings = ({ phase, preview }) =>
  * @param {string} message
  * @returns {Action}
  */
-export const showNotice = (code, message) => ({
+export const noticeAction = (code, message) => ({
   type: 'notice',
   notice: { code, message },
 });
@@ -301,7 +301,7 @@ export const showNotice = (code, message) => ({
  * @param {Target | null} a
  * @param {Target | null} b
  */
-export const sameTarget = (a, b) => a?.kind === b?.kind && a?.id === b?.id;
+export const isSameTarget = (a, b) => a?.kind === b?.kind && a?.id === b?.id;
 
 /**
  * Rounds a tick, and clamps it to the range of the run.
@@ -331,4 +331,4 @@ export const programError = (preview) => preview?.errors.find(({ key }) => key =
  * @param {number} id
  * @returns {Action}
  */
-export const select = (kind, id) => ({ type: 'select', target: { kind, id } });
+export const selectAction = (kind, id) => ({ type: 'select', target: { kind, id } });

@@ -98,7 +98,7 @@ export function lastUpTo({ start, items }, group, key, limit) {
  * @param {(item: number) => number} weight
  * @returns {(limit: number, group: number) => number} the sum over `itemsUpTo`
  */
-export function sumsUpTo({ start, items }, key, weight) {
+export function indexPrefixSums({ start, items }, key, weight) {
   const sums = new Float64Array(items.length + 1);
   for (let i = 0; i < items.length; i++) sums[i + 1] = sums[i] + weight(items[i]);
   return (limit, group) =>
@@ -123,11 +123,11 @@ export function groupBy(items, keyOf) {
   return groups;
 }
 
-const BLOCK_SIZE = 128;
+const INTERVALS_PER_BLOCK = 128;
 
 /**
  * Builds an index for finding the intervals [from, to) that contain a tick. Each block of
- * `BLOCK_SIZE` intervals stores its latest end, so a search can skip blocks whose intervals have
+ * `INTERVALS_PER_BLOCK` intervals stores its latest end, so a search can skip blocks whose intervals have
  * all ended.
  * @param {Numbers} ids   sorted by their start
  * @param {Numbers} from the start of each interval, indexed by id
@@ -136,19 +136,20 @@ const BLOCK_SIZE = 128;
  *   or any moment from the tick to `until`, sorted by their start
  */
 export function indexIntervals(ids, from, to) {
-  const latestEnds = new Float64Array(Math.ceil(ids.length / BLOCK_SIZE));
+  const latestEnds = new Float64Array(Math.ceil(ids.length / INTERVALS_PER_BLOCK));
   for (let i = 0, block = 0; i < ids.length; i++) {
-    if (i > 0 && i % BLOCK_SIZE === 0) block++;
+    if (i > 0 && i % INTERVALS_PER_BLOCK === 0) block++;
     if (to[ids[i]] > latestEnds[block]) latestEnds[block] = to[ids[i]];
   }
   return (tick, until = tick) => {
     /** @type {number[]} */
     const matches = [];
     const startedCount = bisectRightBy(ids, from, until);
-    for (let block = 0; block * BLOCK_SIZE < startedCount; block++) {
+    for (let block = 0; block * INTERVALS_PER_BLOCK < startedCount; block++) {
       if (latestEnds[block] <= tick) continue;
-      const stop = Math.min(startedCount, (block + 1) * BLOCK_SIZE);
-      for (let i = block * BLOCK_SIZE; i < stop; i++) if (to[ids[i]] > tick) matches.push(ids[i]);
+      const stop = Math.min(startedCount, (block + 1) * INTERVALS_PER_BLOCK);
+      for (let i = block * INTERVALS_PER_BLOCK; i < stop; i++)
+        if (to[ids[i]] > tick) matches.push(ids[i]);
     }
     return matches;
   };

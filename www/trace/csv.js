@@ -2,7 +2,7 @@
 // the text in pieces, because a run can have millions of events.
 
 import { readCell, readString } from './decode.js';
-import { kindOf } from './fields.js';
+import { messageKind } from './fields.js';
 import { reportedValue } from './votes.js';
 
 /** @import { Column, Trace } from './decode.js' */
@@ -24,7 +24,7 @@ export function* toCsvChunks(trace) {
   /** @type {CellReader[]} */
   const cellReaders = [
     ...columns.map(([key, column]) => createCellReader(trace, key, column)),
-    (event) => escapeCell(kindOf(trace, events.message[event])),
+    (event) => escapeCell(messageKind(trace, events.message[event])),
     (event) => escapeCell(readString(fields, bytes, events.message[event])),
   ];
   yield `row,${columns.map(([key]) => key).join(',')},message_kind,fields\n`;

@@ -30,8 +30,8 @@ import TABLES from '../pkg/tables.json' with { type: 'json' };
  */
 
 /** The buffer begins with a magic word of eight bytes, and the length of the header as a u32. */
-const LENGTH_START = 8;
-const HEADER_START = 12;
+const HEADER_LENGTH_OFFSET = 8;
+const HEADER_OFFSET = 12;
 const ARRAY_TYPES = {
   u8: Uint8Array,
   u16: Uint16Array,
@@ -61,7 +61,7 @@ export function readCell(column, index) {
   return value === undefined || value === emptyCellValue(column) ? null : value;
 }
 
-const UTF8 = new TextDecoder();
+const UTF8_DECODER = new TextDecoder();
 
 /**
  * Reads the string with index `at` from a pair of tables for strings.
@@ -71,7 +71,7 @@ const UTF8 = new TextDecoder();
  * @returns {string} empty if the index is out of range
  */
 export function readString({ length, start, end }, { byte }, at) {
-  return at < length ? UTF8.decode(byte.subarray(start[at], end[at])) : '';
+  return at < length ? UTF8_DECODER.decode(byte.subarray(start[at], end[at])) : '';
 }
 
 /**
@@ -81,10 +81,10 @@ export function readString({ length, start, end }, { byte }, at) {
  * @throws {RangeError} if the buffer is truncated
  */
 export function decode(buffer) {
-  const size = new DataView(buffer).getUint32(LENGTH_START, true);
+  const size = new DataView(buffer).getUint32(HEADER_LENGTH_OFFSET, true);
   /** @type {Header} */
-  const header = JSON.parse(UTF8.decode(new Uint8Array(buffer, HEADER_START, size)));
-  const start = Math.ceil((HEADER_START + size) / 8) * 8;
+  const header = JSON.parse(UTF8_DECODER.decode(new Uint8Array(buffer, HEADER_OFFSET, size)));
+  const start = Math.ceil((HEADER_OFFSET + size) / 8) * 8;
   const tables = Object.entries(TABLES).map(([name, declaredColumns]) => {
     const { length = 0, columns = {} } = header.tables[name] ?? {};
     /** @param {string} key */

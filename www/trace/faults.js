@@ -18,22 +18,22 @@ import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
  * @property {AppliedFault[]} all all faults, in chronological order
  * @property {(event: number) => { side: number[], payload: string } | undefined} detail additional
  *   data of a fault event: the nodes on one side of a partition, or the payload of a request
- * @property {(tick: number, node: number) => boolean} faulty
- * @property {(tick: number, node: number) => boolean} byzantine whether the node is faulty and does
+ * @property {(tick: number, node: number) => boolean} isFaulty
+ * @property {(tick: number, node: number) => boolean} isByzantine whether the node is faulty and does
  *   more than crash
  * @property {boolean} hasCrash  whether any node of the run crashes
- * @property {(node: number) => boolean} everFaulty
- * @property {(tick: number, node: number) => boolean} crashed whether the node has crashed and not
+ * @property {(node: number) => boolean} isEverFaulty
+ * @property {(tick: number, node: number) => boolean} isCrashed whether the node has crashed and not
  *   restarted
- * @property {(tick: number, node: number) => boolean} offline whether the node is crashed or
+ * @property {(tick: number, node: number) => boolean} isOffline whether the node is crashed or
  *   temporarily offline
  * @property {(tick: number) => [number, number][]} cutLinks the individually cut links, apart from
  *   those between the groups of a partition
- * @property {(tick: number) => boolean} partitioned  whether a partition or a cut is in force
+ * @property {(tick: number) => boolean} isPartitioned  whether a partition or a cut is in force
  * @property {(tick: number, one: number, two: number) => boolean} isCut
- * @property {(tick: number) => number[][]} groups the groups into which partitions divide the
+ * @property {(tick: number) => number[][]} partitionGroups the groups into which partitions divide the
  *   nodes, the largest first
- * @property {(message: number) => boolean} isExtra whether the message is a duplicate or was
+ * @property {(message: number) => boolean} isDuplicateOrInjected whether the message is a duplicate or was
  *   injected
  * @property {(message: number) => AppliedFault[]} appliedTo the faults that were applied to a
  *   message
@@ -93,8 +93,8 @@ export function indexFaults(trace, kinds) {
   const lastCrash = indexLastEvent('crash', 'restart');
   const lastOutage = indexLastEvent('offline', 'online');
   const initiallyByzantine = new Set(header.byzantine);
-  /** @type {Faults['faulty']} */
-  const faulty = (tick, node) => {
+  /** @type {Faults['isFaulty']} */
+  const isFaulty = (tick, node) => {
     const last = lastCorruption(tick, node);
     return last ? last === 'corrupt' : initiallyByzantine.has(node);
   };
@@ -107,19 +107,19 @@ export function indexFaults(trace, kinds) {
     header.settings.strategy === 'crash'
       ? new Set(messages.from.filter((_, id) => isLie(id)))
       : null;
-  /** @type {Faults['crashed']} */
-  const crashed = (tick, node) => lastCrash(tick, node) === 'crash';
+  /** @type {Faults['isCrashed']} */
+  const isCrashed = (tick, node) => lastCrash(tick, node) === 'crash';
   return {
     all,
     detail: (event) => details.get(event),
-    faulty,
-    byzantine: (tick, node) => faulty(tick, node) && (liars?.has(node) ?? true),
-    everFaulty: (node) => initiallyByzantine.has(node) || lastCorruption(Infinity, node) !== null,
+    isFaulty,
+    isByzantine: (tick, node) => isFaulty(tick, node) && (liars?.has(node) ?? true),
+    isEverFaulty: (node) => initiallyByzantine.has(node) || lastCorruption(Infinity, node) !== null,
     hasCrash: kinds.events('crash').length > 0,
-    crashed,
-    offline: (tick, node) => lastOutage(tick, node) === 'offline' || crashed(tick, node),
+    isCrashed,
+    isOffline: (tick, node) => lastOutage(tick, node) === 'offline' || isCrashed(tick, node),
     ...indexCuts(trace, all),
-    isExtra: (message) => extraMessages.has(message),
+    isDuplicateOrInjected: (message) => extraMessages.has(message),
     appliedTo: (message) => all.filter((fault) => fault.message === message),
   };
 }
@@ -127,7 +127,7 @@ export function indexFaults(trace, kinds) {
 /**
  * @param {Trace} trace
  * @param {AppliedFault[]} all
- * @returns {Pick<Faults, 'partitioned' | 'isCut' | 'groups' | 'cutLinks'>}
+ * @returns {Pick<Faults, 'isPartitioned' | 'isCut' | 'partitionGroups' | 'cutLinks'>}
  */
 function indexCuts({ header: { n }, groups: table }, all) {
   const rows = rowsByNode(table, n);
@@ -155,8 +155,8 @@ function indexCuts({ header: { n }, groups: table }, all) {
       ({ node, peer }) => node === Math.min(one, other) && peer === Math.max(one, other),
     );
   }
-  /** @type {Faults['groups']} */
-  function groups(tick) {
+  /** @type {Faults['partitionGroups']} */
+  function partitionGroups(tick) {
     const byGroup = groupBy(Array(n).keys(), (node) => groupOf(tick, node));
     byGroup.delete(null);
     return [...byGroup.values()].sort((a, b) => b.length - a.length);
@@ -167,5 +167,5 @@ function indexCuts({ header: { n }, groups: table }, all) {
       peer === null || areApart(tick, node, peer) ? [] : [[node, peer]],
     );
   }
-  return { partitioned: (tick) => activeCuts(tick).length > 0, isCut, groups, cutLinks };
+  return { isPartitioned: (tick) => activeCuts(tick).length > 0, isCut, partitionGroups, cutLinks };
 }

@@ -19,7 +19,7 @@ import { readString } from './decode.js';
  * @param {number} id a message
  * @returns {string}
  */
-export function kindOf({ header, messages }, id) {
+export function messageKind({ header, messages }, id) {
   return header.message_kinds[messages.kind[id]]?.name ?? '';
 }
 
@@ -28,7 +28,8 @@ export function kindOf({ header, messages }, id) {
  * each kind of message is instead assigned a class, such as `control`.
  * @param {Pick<Trace, 'header'>} trace
  */
-export const hasValues = ({ header }) => header.message_kinds.every((kind) => !kind.class);
+export const messagesCarryValues = ({ header }) =>
+  header.message_kinds.every((kind) => !kind.class);
 
 /**
  * Returns the kind that a Python program gave to a message, such as `vote`. The kinds of built-in
@@ -37,7 +38,7 @@ export const hasValues = ({ header }) => header.message_kinds.every((kind) => !k
  * @param {number} id
  * @returns {string} empty if there is none
  */
-export function programKindOf({ header, messages }, id) {
+export function programMessageKind({ header, messages }, id) {
   const kind = header.program ? header.message_kinds[messages.kind[id]] : null;
   return kind && !kind.class ? kind.name : '';
 }
@@ -48,11 +49,11 @@ export function programKindOf({ header, messages }, id) {
  * @param {number} id a message
  * @returns {Field[]} the message's fields, except for its kind
  */
-export function fieldsOf(trace, id) {
+export function readMessageFields(trace, id) {
   const fields = Object.entries(
     JSON.parse(readString(trace.fields, trace.fields_utf8, id) || '{}'),
   );
-  return fields.filter(([name, data]) => name !== 'kind' || data !== kindOf(trace, id));
+  return fields.filter(([name, data]) => name !== 'kind' || data !== messageKind(trace, id));
 }
 
 /**
@@ -62,10 +63,10 @@ export function fieldsOf(trace, id) {
  * @param {number | null} id
  * @returns {string} empty if there is no such field
  */
-export function valueFieldOf(trace, id) {
+export function valueFieldText(trace, id) {
   if (id === null || !trace.header.program) return '';
-  const field = fieldsOf(trace, id).find(([name]) => name === 'value');
-  return field ? shortText(field[1]) : '';
+  const field = readMessageFields(trace, id).find(([name]) => name === 'value');
+  return field ? compactDataText(field[1]) : '';
 }
 
 /**
@@ -103,7 +104,7 @@ export function dataText(data) {
  * its name.
  * @param {Data} data
  */
-export function shortText(data) {
+export function compactDataText(data) {
   if (typeof data === 'string') return data;
   const text = dataText(data);
   return /^<?\w+\.([A-Za-z_]\w*)(: .*>)?$/.exec(text)?.[1] ?? text.replace(/'|(?<=,) /g, '');

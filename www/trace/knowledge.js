@@ -2,22 +2,22 @@
 // and sorted by time, with prefix sums, so each query is a binary search.
 
 import { readCell } from './decode.js';
-import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from './binary-search.js';
+import { bisectRightBy, groupItems, itemsUpTo, indexPrefixSums } from './binary-search.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { EventsByKind } from './events-by-kind.js' */
 
 /**
  * @typedef {Object} Knowledge
- * @property {(tick: number, node: number) => number[]} heard how many messages with each value a
+ * @property {(tick: number, node: number) => number[]} receivedCounts how many messages with each value a
  *   node has received up to the tick, indexed like `header.values`
  * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
  *   received something up to the tick, in order
  * @property {(tick: number, node: number) => number | null} decision the value that a node has
  *   decided by the tick, as an index into `header.values`; null before its decision
- * @property {(node: number) => number | null} decidedAt the tick at which a node decides; null if
+ * @property {(node: number) => number | null} decisionTick the tick at which a node decides; null if
  *   it never does
- * @property {(node: number, from: number, until: number) => Uint32Array} nodeEvents  the events
+ * @property {(node: number, from: number, until: number) => Uint32Array} stateEvents  the events
  *   with from <= time <= until in which a node takes a value, tosses a coin, decides, misses a
  *   message or mines a block
  */
@@ -33,7 +33,7 @@ export function indexKnowledge(trace, kinds) {
   const { header, events } = trace;
   const arrivalsByNode = groupItems(kinds.events('arrive'), events.node, header.n);
   const totals = header.values.map((_, value) =>
-    sumsUpTo(arrivalsByNode, events.time, (event) => Number(events.value[event] === value)),
+    indexPrefixSums(arrivalsByNode, events.time, (event) => Number(events.value[event] === value)),
   );
   const stateEventsByNode = groupItems(
     kinds.events('hold', 'toss', 'decide', 'silence', 'mine'),
@@ -45,22 +45,22 @@ export function indexKnowledge(trace, kinds) {
     .filter((event) => readCell(events.value, event) !== null);
   /** The last event in which each node decides. */
   const decisions = new Map(Array.from(decideEvents, (event) => [events.node[event], event]));
-  /** @type {Knowledge['heard']} */
-  const heard = (tick, node) => totals.map((total) => total(tick, node));
+  /** @type {Knowledge['receivedCounts']} */
+  const receivedCounts = (tick, node) => totals.map((total) => total(tick, node));
   /** @type {Knowledge['decision']} */
   const decision = (tick, node) => {
     const event = decisions.get(node);
     return event !== undefined && events.time[event] <= tick ? events.value[event] : null;
   };
   return {
-    heard,
+    receivedCounts,
     arrivals: (tick, node) => itemsUpTo(arrivalsByNode, node, events.time, tick),
-    nodeEvents: (node, from, until) => {
+    stateEvents: (node, from, until) => {
       const past = itemsUpTo(stateEventsByNode, node, events.time, until);
       return past.subarray(bisectRightBy(past, events.time, from - 0.5));
     },
     decision,
-    decidedAt: (node) => {
+    decisionTick: (node) => {
       const event = decisions.get(node);
       return event === undefined ? null : events.time[event];
     },

@@ -7,7 +7,7 @@
 import { bisectRight } from 'd3-array';
 import { emptyCellValue, recordedOutcome } from './decode.js';
 import { eventsByKind } from './events-by-kind.js';
-import { hasValues } from './fields.js';
+import { messagesCarryValues } from './fields.js';
 import { memoizeWeak } from './memoize.js';
 import { indexIntervals, bisectRightBy, groupItems } from './binary-search.js';
 
@@ -16,7 +16,7 @@ import { indexIntervals, bisectRightBy, groupItems } from './binary-search.js';
 /** @import { Faults } from './faults.js' */
 
 /**
- * @typedef {Object} InTransit
+ * @typedef {Object} TransitQueries
  * @property {boolean} hasWithheld whether any node withholds a message
  * @property {(tick: number) => number[]} inFlight the ids of the messages in transit at the tick,
  *   in order of departure
@@ -24,12 +24,12 @@ import { indexIntervals, bisectRightBy, groupItems } from './binary-search.js';
  *   moment of a period, by departure
  * @property {(tick: number) => number[]} returning if each node has a single messenger, the ids of
  *   the delivered messages whose messenger is still on the way back; otherwise empty
- * @property {(tick: number, node: number) => Uint32Array} waiting if each
+ * @property {(tick: number, node: number) => Uint32Array} queuedAtSender if each
  *   node has a single messenger, the messages that are queued at a node until that messenger
  *   returns, the next one first
  * @property {(tick: number, span: number) => Uint32Array} withheld  messages that a faulty node did
  *   not send in (tick - span, tick]
- * @property {(tick: number) => {departed: number, arrived: number}} counts  how many messages
+ * @property {(tick: number) => {departed: number, arrived: number}} messageCounts  how many messages
  *   departed and were delivered up to the tick
  */
 
@@ -38,7 +38,7 @@ import { indexIntervals, bisectRightBy, groupItems } from './binary-search.js';
  * @param {Trace} trace
  * @param {EventsByKind} kinds
  * @param {Faults} faults
- * @returns {InTransit & Provenance}
+ * @returns {TransitQueries & Provenance}
  */
 export function indexMessages(trace, kinds, faults) {
   const { header, messages } = trace;
@@ -61,7 +61,7 @@ export function indexMessages(trace, kinds, faults) {
         bisectRightBy(withheldIds, queued, tick),
       ),
     hasWithheld: withheldIds.length > 0,
-    counts: (tick) => ({
+    messageCounts: (tick) => ({
       departed: bisectRightBy(departures, departed, tick),
       arrived: bisectRightBy(deliveredIds, arrived, tick),
     }),
@@ -74,7 +74,7 @@ export function indexMessages(trace, kinds, faults) {
  * @param {number} n
  * @param {Uint32Array} sent the ids of all messages, in the order of sending
  * @param {Trace['messages']} messages
- * @returns {Pick<InTransit, 'waiting' | 'returning'>}
+ * @returns {Pick<TransitQueries, 'queuedAtSender' | 'returning'>}
  */
 function indexQueues(n, sent, { from, queued, departed, arrived }) {
   const { start, items } = groupItems(sent, from, n);
@@ -87,7 +87,7 @@ function indexQueues(n, sent, { from, queued, departed, arrived }) {
   const queueHead = (/** @type {number} */ tick, /** @type {number} */ node) =>
     bisectRight(leaveTicks, tick, start[node], start[node + 1]);
   return {
-    waiting: (tick, node) => {
+    queuedAtSender: (tick, node) => {
       const first = queueHead(tick, node);
       const queueEnd = bisectRightBy(items, queued, tick, start[node], start[node + 1]);
       return items.subarray(first, queueEnd);
@@ -116,15 +116,15 @@ function isReturning(tick, departed, arrived, noDeparture) {
 
 /**
  * @typedef {Object} Provenance
- * @property {(id: number) => boolean} isFalse whether a message differs from what an honest sender
+ * @property {(id: number) => boolean} carriesFalseValue whether a message differs from what an honest sender
  *   would have sent: it is a lie, or a fault has altered or injected it
  * @property {(id: number) => boolean} isLie whether a message differs from the value that its
  *   sender held, and the sender was faulty at the time
- * @property {Uint32Array} falseMessages the ids of the messages for which `isFalse` holds, in order
+ * @property {Uint32Array} falseMessages the ids of the messages for which `carriesFalseValue` holds, in order
  *   of departure
  * @property {Uint32Array} lies the ids of the messages for which `isLie` holds, in order of
  *   departure
- * @property {(id: number) => number[]} path the nodes that relayed a message, from its origin to
+ * @property {(id: number) => number[]} relayPath the nodes that relayed a message, from its origin to
  *   its sender; only the sender if the algorithm has no relay paths
  * @property {(id: number) => number[]} signers the nodes that signed a message, in order
  */
@@ -141,31 +141,31 @@ function indexProvenance({ header, messages, hops, signatures }, departures, inj
   const withheldOutcome = header.outcomes.indexOf('withheld');
   // A message that carries a block has no value, so altering its value has no effect.
   const canDiffer = (/** @type {number} */ id) =>
-    hasValues({ header }) || held[id] !== emptyCellValue(held);
+    messagesCarryValues({ header }) || held[id] !== emptyCellValue(held);
   const differs = (/** @type {number} */ id) =>
     outcome[id] !== withheldOutcome && value[id] !== held[id] && canDiffer(id);
-  const isFalse = (/** @type {number} */ id) => differs(id) || injected.has(id);
+  const carriesFalseValue = (/** @type {number} */ id) => differs(id) || injected.has(id);
   // Within a tick, a node turns faulty or honest after all other events. Only at tick 0 may that
   // come first, depending on the order of the schedule.
   function hadFaultySender(/** @type {number} */ id) {
-    if (queued[id] > 0) return faults.faulty(queued[id] - 1, from[id]);
+    if (queued[id] > 0) return faults.isFaulty(queued[id] - 1, from[id]);
     const first = faults.all.find(
       ({ kind, node, message }) =>
         message === id || (node === from[id] && ['corrupt', 'restore'].includes(kind)),
     );
-    return faults.faulty(first?.message === id ? -1 : 0, from[id]);
+    return faults.isFaulty(first?.message === id ? -1 : 0, from[id]);
   }
   // A message is a lie if it differs from the honest one and either its sender was faulty or no
   // fault altered it in transit.
   const isLie = (/** @type {number} */ id) =>
     differs(id) && (hadFaultySender(id) || faults.appliedTo(id).length === 0);
-  const falseMessages = departures.filter(isFalse);
+  const falseMessages = departures.filter(carriesFalseValue);
   return {
-    isFalse,
+    carriesFalseValue,
     isLie,
     falseMessages,
     lies: falseMessages.filter(isLie),
-    path: (id) =>
+    relayPath: (id) =>
       hops.length > 0 ? Array.from(hops.node.subarray(path[id], path[id] + round[id])) : [from[id]],
     signers: (id) =>
       outcome[id] === withheldOutcome
@@ -186,12 +186,12 @@ function indexProvenance({ header, messages, hops, signatures }, departures, inj
  */
 export const lateArrivals = memoizeWeak((/** @type {Trace} */ trace) => {
   const { node, round, message } = trace.events;
-  const keyOf = (/** @type {number} */ event) => round[event] * trace.header.n + node[event];
+  const roundNodeKey = (/** @type {number} */ event) => round[event] * trace.header.n + node[event];
   const silences = new Map(
-    Array.from(eventsByKind(trace).events('silence'), (event) => [keyOf(event), event]),
+    Array.from(eventsByKind(trace).events('silence'), (event) => [roundNodeKey(event), event]),
   );
   const arrivals = silences.size > 0 ? eventsByKind(trace).events('arrive') : [];
-  const late = arrivals.filter((event) => event > (silences.get(keyOf(event)) ?? Infinity));
+  const late = arrivals.filter((event) => event > (silences.get(roundNodeKey(event)) ?? Infinity));
   return new Map(
     [...late, ...eventsByKind(trace).events('late')].map((event) => [message[event], event]),
   );

@@ -52,7 +52,7 @@ export const hasTimers = memoizeWeak((/** @type {Trace} */ { header, changes }) 
  * @param {Trace} trace
  * @param {number} tick
  */
-const queryLimit = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : tick);
+const effectiveQueryTick = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALUE : tick);
 
 /**
  * Whether node states are available at a tick. The core stops recording them in very long runs.
@@ -60,8 +60,8 @@ const queryLimit = ({ header }, tick) => (tick >= header.ticks ? Number.MAX_VALU
  * @param {number} tick
  * @returns {boolean}
  */
-export const hasStates = (trace, tick) =>
-  queryLimit(trace, tick) < (trace.header.changes_truncated ?? Infinity);
+export const hasRecordedStates = (trace, tick) =>
+  effectiveQueryTick(trace, tick) < (trace.header.changes_truncated ?? Infinity);
 
 /**
  * The fields and pending timers of a node at a tick.
@@ -72,9 +72,9 @@ export const hasStates = (trace, tick) =>
  *   recorded
  */
 export function stateAt(trace, tick, node) {
-  if (!hasStates(trace, tick)) return null;
+  if (!hasRecordedStates(trace, tick)) return null;
   const { all, byNode, last } = changeIndex(trace);
-  const past = itemsUpTo(byNode, node, trace.changes.time, queryLimit(trace, tick));
+  const past = itemsUpTo(byNode, node, trace.changes.time, effectiveQueryTick(trace, tick));
   const end = past.at(-1);
   if (end === undefined) return null;
   const cached = last.get(node);

@@ -4,7 +4,7 @@
 import { bisectRight, cumsum, pairs, range, rollup, sort, sum } from 'd3-array';
 import { eventsByKind } from './events-by-kind.js';
 import { memoizeLast, memoizeWeak } from './memoize.js';
-import { linearScale, timeScaleOf } from './time-scale.js';
+import { linearScale, cachedTimeScale } from './time-scale.js';
 import { parseTime } from './time.js';
 import { valueChanges } from './votes.js';
 
@@ -12,21 +12,21 @@ import { valueChanges } from './votes.js';
 /** @import { Run } from './run.js' */
 
 /** How long a message normally takes to cross the screen. All times here are real time. */
-export const TRANSIT_MS = 1200;
+export const TRANSIT_PLAY_MS = 1200;
 /** Playback is never so slow that a message takes longer than this. */
-const LONG_TRANSIT_MS = 3600;
+const TRANSIT_PLAY_MS_MAX = 3600;
 /** The playing time of a run at its base speed, before any part of it is fast-forwarded. */
-const BASE_MS = { min: 8000, max: 90_000 };
+const BASE_DURATION_MS = { min: 8000, max: 90_000 };
 /** The longest playing time of a run, unless it is a program with timers. */
 const TOTAL_MS_MAX = 24_000;
 /** How long a headline stays. Playback slows down to keep the Story's entries this far apart. */
-export const HEADLINE_MS = 2000;
+export const HEADLINE_DURATION_MS = 2000;
 /** The longest wait for the next event while no message is in flight. */
-const IDLE_MS = 700;
+const IDLE_WAIT_MS_MAX = 700;
 /** The longest wait for the next event of a program with timers while messages are in flight. */
-const WAITING_MS = 2500;
+const BUSY_WAIT_MS_MAX = 2500;
 /** How many messages and events of a large run are examined. */
-const SAMPLE = { messages: 2000, events: 10_000 };
+const SAMPLE_SIZES = { messages: 2000, events: 10_000 };
 /** Three flashes, which WCAG 2.3.1 allows in one second, are six changes of colour. */
 const COLOUR_CHANGES_MAX = 6;
 
@@ -51,7 +51,7 @@ export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
   if (delay && header.program?.wake && header.regions.length === 0) return delay;
   const start = playbackStart(trace);
   let longest = 1;
-  let samplesLeft = SAMPLE.messages;
+  let samplesLeft = SAMPLE_SIZES.messages;
   for (let id = 0; id < messages.length && samplesLeft > 0; id++) {
     if (messages.departed[id] < start) continue;
     samplesLeft -= 1;
@@ -68,10 +68,13 @@ export const transitTicks = memoizeWeak((/** @type {Trace} */ trace) => {
 export const baseSpeed = memoizeWeak((/** @type {Trace} */ trace) => {
   const transit = transitTicks(trace);
   // A fault can change the length of a program with timers, but should not change its speed.
-  if (trace.header.program?.wake) return transit / TRANSIT_MS;
+  if (trace.header.program?.wake) return transit / TRANSIT_PLAY_MS;
   const span = Math.max(1, trace.header.ticks - playbackStart(trace));
-  const preferredSpeed = Math.max(transit / TRANSIT_MS, span / BASE_MS.max);
-  return Math.min(preferredSpeed, Math.max(span / BASE_MS.min, transit / LONG_TRANSIT_MS));
+  const preferredSpeed = Math.max(transit / TRANSIT_PLAY_MS, span / BASE_DURATION_MS.max);
+  return Math.min(
+    preferredSpeed,
+    Math.max(span / BASE_DURATION_MS.min, transit / TRANSIT_PLAY_MS_MAX),
+  );
 });
 
 /**
@@ -84,9 +87,10 @@ function playingTime(run, [from, to], steps) {
   const { trace, index, ui } = run;
   const middle = Math.floor((from + to) / 2);
   const ms = (to - from) / baseSpeed(trace);
-  const isWait = ms > steps * IDLE_MS && trace.header.has_messages && to <= trace.header.ticks;
-  const busyWaitMax = trace.header.program?.wake ? WAITING_MS : Infinity;
-  const waitMax = isWait && index.inFlight(middle).length === 0 ? IDLE_MS : busyWaitMax;
+  const isWait =
+    ms > steps * IDLE_WAIT_MS_MAX && trace.header.has_messages && to <= trace.header.ticks;
+  const busyWaitMax = trace.header.program?.wake ? BUSY_WAIT_MS_MAX : Infinity;
+  const waitMax = isWait && index.inFlight(middle).length === 0 ? IDLE_WAIT_MS_MAX : busyWaitMax;
   const speed = ui.speedAt?.(run, middle) || baseSpeed(trace);
   return (Math.min(ms, steps * waitMax) * baseSpeed(trace)) / speed;
 }
@@ -107,8 +111,8 @@ function scaleToMaxTotal(times) {
  */
 export const playbackScale = memoizeLast((run, end) => {
   const { trace } = run;
-  const events = timeScaleOf(run, 'events');
-  const steps = Math.ceil(events.length / SAMPLE.events);
+  const events = cachedTimeScale(run, 'events');
+  const steps = Math.ceil(events.length / SAMPLE_SIZES.events);
   const storyTicks = [...run.ui.story(run).map(({ tick }) => tick), Math.max(end, 1)];
   const all = new Set([...range(0, events.length, steps).map(events.tickAt), ...storyTicks]);
   const ticks = sort(all).filter((tick) => tick >= playbackStart(trace));
@@ -116,11 +120,11 @@ export const playbackScale = memoizeLast((run, end) => {
   const baseTimes = periods.map((period) => playingTime(run, period, steps));
   // The user intervenes in a program with timers while it runs, which needs a steady speed.
   if (trace.header.program?.wake) return linearScale(ticks, cumsum([0, ...baseTimes]));
-  const slowestSpeed = transitTicks(trace) / LONG_TRANSIT_MS;
+  const slowestSpeed = transitTicks(trace) / TRANSIT_PLAY_MS_MAX;
   const readableTimes = scaleToMaxTotal(baseTimes).map((ms, i) => {
     const [from, to] = periods[i];
     const next = bisectRight(storyTicks, from);
-    const readableSpeed = (storyTicks[next] - storyTicks[next - 1]) / HEADLINE_MS;
+    const readableSpeed = (storyTicks[next] - storyTicks[next - 1]) / HEADLINE_DURATION_MS;
     return Math.max(ms, (to - from) / Math.max(readableSpeed, slowestSpeed));
   });
   return linearScale(ticks, cumsum([0, ...scaleToMaxTotal(readableTimes)]));

@@ -16,7 +16,7 @@ import { range } from 'd3-array';
  * @param {number} node
  * @returns {number[]} the ids of the node's neighbours, ascending
  */
-export function neighboursOf({ complete, edges, n }, node) {
+export function listNeighbours({ complete, edges, n }, node) {
   if (complete) return range(n).filter((other) => other !== node);
   const incidentEdges = edges.filter((edge) => edge.includes(node));
   return incidentEdges.map(([one, other]) => (one === node ? other : one));
@@ -39,7 +39,7 @@ export function defaultNode({ trace: { header }, index }, preferred = []) {
  * @param {import('../pkg/types.js').Header} header
  * @returns {number[][]}
  */
-export function edgesOf({ n, complete, edges }) {
+export function listEdges({ n, complete, edges }) {
   if (!complete) return edges;
   return range(n).flatMap((a) => range(a + 1, n).map((b) => [a, b]));
 }
@@ -48,4 +48,4 @@ export function edgesOf({ n, complete, edges }) {
  * The last tick of the longest of several runs.
  * @param {readonly Run[]} runs
  */
-export const lastTickOf = (runs) => Math.max(...runs.map(({ trace }) => trace.header.ticks));
+export const maxEndTick = (runs) => Math.max(...runs.map(({ trace }) => trace.header.ticks));

@@ -25,7 +25,7 @@ export { default as CORE_LIMITS } from '../pkg/limits.json' with { type: 'json' 
  * @param {...ParamRole} roles
  * @returns {string[]} the scenario keys whose parameter has one of these roles
  */
-export const keysWithRole = (...roles) =>
+export const paramKeysWithRole = (...roles) =>
   PARAMS.filter(({ role }) => roles.some((wantedRole) => wantedRole === role)).map(
     ({ key }) => key,
   );
@@ -115,15 +115,15 @@ export const parseAmount = (value) =>
 export function withParams(text, changes) {
   const pending = new Map(Object.entries(changes));
   /** @param {string} key */
-  function take(key) {
+  function takePair(key) {
     const items = [pending.get(key) ?? []].flat();
     pending.delete(key);
     return items.length === 0 ? [] : `${key}=${encodeValue(items.join(','), key)}`;
   }
   const pairs = splitPairs(text).flatMap((pair) =>
-    Object.hasOwn(changes, keyOf(pair)) ? take(keyOf(pair)) : pair,
+    Object.hasOwn(changes, keyOf(pair)) ? takePair(keyOf(pair)) : pair,
   );
-  return [...pairs, ...[...pending.keys()].flatMap(take)].join('&');
+  return [...pairs, ...[...pending.keys()].flatMap(takePair)].join('&');
 }
 
 /**
@@ -147,7 +147,7 @@ export const scenarioWith = (params) => withParams('v=2', params);
  * @param {number} tick
  * @returns {string} the scenario with its initial playhead (`at`) set to the tick
  */
-export const atTick = (text, tick) =>
+export const withStartTick = (text, tick) =>
   withParams(text, { at: tick > 0 ? formatScenarioTime(tick) : null });
 
 /**
@@ -156,7 +156,7 @@ export const atTick = (text, tick) =>
  * @param {string} text
  * @returns {{ plain: string, moment: string | null }} the text for the core, and the name
  */
-export function withoutMoment(text) {
+export function splitNamedMoment(text) {
   const { at = '' } = parseParams(text);
   if (!/^[a-z]+(-[a-z]+)+$/.test(at)) return { plain: text, moment: null };
   return { plain: withoutParams(text, ['at', 'c']), moment: at };
@@ -168,7 +168,7 @@ export function withoutMoment(text) {
  *   and labels such as the title
  */
 const runKey = (text) =>
-  splitPairs(withoutParams(text.trim(), keysWithRole('text', 'label')))
+  splitPairs(withoutParams(text.trim(), paramKeysWithRole('text', 'label')))
     .sort()
     .join('&');
 
@@ -177,7 +177,7 @@ const runKey = (text) =>
  * @param {string} one
  * @param {string} other
  */
-export const sameRun = (one, other) => runKey(one) === runKey(other);
+export const isSameRunScenario = (one, other) => runKey(one) === runKey(other);
 
 /**
  * Abbreviates a scenario for bug reports and other displays.
@@ -186,7 +186,7 @@ export const sameRun = (one, other) => runKey(one) === runKey(other);
  */
 export function withCodeElided(text) {
   const elideCode = (/** @type {string} */ pair) =>
-    keysWithRole('code').includes(keyOf(pair)) ? `${keyOf(pair)}=…` : pair;
+    paramKeysWithRole('code').includes(keyOf(pair)) ? `${keyOf(pair)}=…` : pair;
   return text.split('&').map(elideCode).join('&');
 }
 
@@ -201,7 +201,7 @@ const SIZE_DEPENDENT_TYPES = ['count', 'ids_or_random', 'edges', 'values', 'lite
  * @param {string} text
  * @returns {string}
  */
-export function withoutSize(text) {
+export function withoutSizeDependentParams(text) {
   const params = parseParams(text);
   const sizeDependentParams = PARAMS.filter(
     ({ key, type, formula = '', overriddenBy }) =>

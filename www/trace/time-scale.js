@@ -25,7 +25,7 @@ export const TIME_SCALES = Object.freeze(['events', 'rounds', 'time']);
  * On the time axis that gives one step to each round, the periods before the first round and after
  * the last each get this fraction of a step.
  */
-const MARGIN = 0.12;
+const OUTSIDE_ROUNDS_STEP = 0.12;
 
 /** @type {(trace: Trace) => Partial<Record<TimeScaleKind, TimeScale>>} */
 const scaleCache = memoizeWeak(() => ({}));
@@ -36,7 +36,7 @@ const scaleCache = memoizeWeak(() => ({}));
  * @param {TimeScaleKind} kind
  * @returns {TimeScale} cached per run and kind
  */
-export const timeScaleOf = ({ trace, index }, kind) =>
+export const cachedTimeScale = ({ trace, index }, kind) =>
   (scaleCache(trace)[kind] ??= buildScale(trace, index, kind));
 
 /**
@@ -47,7 +47,7 @@ export const timeScaleOf = ({ trace, index }, kind) =>
  */
 function buildScale(trace, index, kind) {
   const { ticks } = trace.header;
-  if (kind === 'rounds') return roundScale(index.roundBands(), ticks);
+  if (kind === 'rounds') return roundScale(index.roundSpans(), ticks);
   const end = Math.max(ticks, 1);
   const eventTicks =
     kind === 'events'
@@ -60,20 +60,20 @@ function buildScale(trace, index, kind) {
 
 /**
  * A scale on which each round has the same height.
- * @param {import('./timeline.js').Band[]} bands
+ * @param {import('./timeline.js').Band[]} spans
  * @param {number} ticks
  */
-function roundScale(bands, ticks) {
+function roundScale(spans, ticks) {
   const times = [0];
   const positions = [0];
-  const add = (/** @type {number} */ tick, /** @type {number} */ step) => {
+  const addPoint = (/** @type {number} */ tick, /** @type {number} */ step) => {
     if (tick <= times[times.length - 1]) return;
     times.push(tick);
     positions.push(positions[positions.length - 1] + step);
   };
-  bands.forEach(({ from }, i) => add(from, i === 0 ? MARGIN : 1));
-  add(Math.max(...bands.map(({ to }) => to)), 1);
-  add(ticks, MARGIN);
+  spans.forEach(({ from }, i) => addPoint(from, i === 0 ? OUTSIDE_ROUNDS_STEP : 1));
+  addPoint(Math.max(...spans.map(({ to }) => to)), 1);
+  addPoint(ticks, OUTSIDE_ROUNDS_STEP);
   return times.length > 1 ? linearScale(times, positions) : linearScale([0, 1], [0, 1]);
 }
 

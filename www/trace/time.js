@@ -7,7 +7,7 @@ export const MS = 1000;
 export const SECOND = 1000 * MS;
 
 /** @type {Record<string, number>} */
-const UNITS = { us: 1, ms: MS, s: SECOND, min: 60 * SECOND };
+const TICKS_PER_UNIT = { us: 1, ms: MS, s: SECOND, min: 60 * SECOND };
 
 /**
  * Converts the time of an item in a report from milliseconds to ticks.
@@ -23,7 +23,7 @@ export const tickOf = ({ ms }) => Math.round(ms * MS);
  */
 export function parseTime(text = '') {
   const match = /^(\d{1,15}(?:\.\d+)?) *(us|ms|s|min)$/.exec(text);
-  return match && Math.round(Number(match[1]) * UNITS[match[2]]);
+  return match && Math.round(Number(match[1]) * TICKS_PER_UNIT[match[2]]);
 }
 
 /**

@@ -12,7 +12,7 @@ import { tickOf } from './time.js';
  * @typedef {Object} Timeline
  * @property {(tick: number) => number | null} nextTick      the next tick with an event
  * @property {(tick: number) => number | null} previousTick the previous tick with an event
- * @property {() => Band[]} roundBands  the rounds, if there are any
+ * @property {() => Band[]} roundSpans  the rounds, if there are any
  * @property {(tick: number, property: string, subject?: number | null) => VerdictAtTick} verdict
  *   the verdict on a property as of the tick. `subject` restricts it to one item, such as a
  *   payment; without it, the verdict is about the whole run
@@ -22,7 +22,7 @@ import { tickOf } from './time.js';
  */
 
 /** @type {VerdictAtTick} */
-const OPEN = { verdict: 'open' };
+const OPEN_VERDICT = { verdict: 'open' };
 
 /**
  * Returns true if the playhead `tick` has reached the time of an item in the run's report. A time
@@ -40,15 +40,15 @@ export const isReached = ({ ticks }, moment, tick) => Math.min(tickOf(moment), t
  * @returns {Timeline}
  */
 export function indexTimeline({ header, events }) {
-  const bands = header.round_spans.filter(({ earliest, to }) => earliest < to);
+  const spans = header.round_spans.filter(({ earliest, to }) => earliest < to);
   const verdicts = groupBy(header.verdicts, ({ property, subject }) => `${property} ${subject}`);
   return {
     nextTick: (tick) => events.time[bisectRight(events.time, tick)] ?? null,
     previousTick: (tick) => events.time[bisectRight(events.time, tick - 1) - 1] ?? null,
-    roundBands: () => bands,
+    roundSpans: () => spans,
     verdict: (tick, property, subject = null) =>
       verdicts
         .get(`${property} ${subject}`)
-        ?.findLast((event) => Math.min(event.tick, header.ticks) <= tick) ?? OPEN,
+        ?.findLast((event) => Math.min(event.tick, header.ticks) <= tick) ?? OPEN_VERDICT,
   };
 }

@@ -7,17 +7,17 @@ import { indexKnowledge } from './knowledge.js';
 import { indexMessages } from './messages.js';
 import { eventsByKind } from './events-by-kind.js';
 import { indexTimeline } from './timeline.js';
-import { voteHistory } from './votes.js';
+import { indexVotes } from './votes.js';
 
 /** @import { Trace } from './decode.js' */
 /** @import { Faults } from './faults.js' */
-/** @import { InTransit, Provenance } from './messages.js' */
+/** @import { TransitQueries, Provenance } from './messages.js' */
 /** @import { Knowledge } from './knowledge.js' */
 /** @import { Timeline } from './timeline.js' */
-/** @import { VoteHistory } from './votes.js' */
+/** @import { VoteQueries } from './votes.js' */
 
 /**
- * @typedef {InTransit & Knowledge & Timeline & Provenance & {votes: VoteHistory, faults: Faults}}
+ * @typedef {TransitQueries & Knowledge & Timeline & Provenance & {votes: VoteQueries, faults: Faults}}
  *   Index
  */
 
@@ -66,9 +66,9 @@ function* indexingSteps(trace) {
   const faults = indexFaults(trace, kinds);
   const messages = indexMessages(trace, kinds, faults);
   yield;
-  const votes = voteHistory(trace, kinds);
+  const votes = indexVotes(trace, kinds);
   yield;
-  const nodes = indexKnowledge(trace, kinds);
+  const knowledge = indexKnowledge(trace, kinds);
   yield;
-  return { ...messages, ...nodes, ...indexTimeline(trace), votes, faults };
+  return { ...messages, ...knowledge, ...indexTimeline(trace), votes, faults };
 }

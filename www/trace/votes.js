@@ -4,7 +4,7 @@
 import { bisectRight, range, rollup } from 'd3-array';
 import { groupItems, lastUpTo } from './binary-search.js';
 import { clamp } from './clamp.js';
-import { nonClientCount } from './clients.js';
+import { nonClientCount } from './client-commands.js';
 import { eventsByKind } from './events-by-kind.js';
 import { memoizeWeak } from './memoize.js';
 
@@ -12,24 +12,24 @@ import { memoizeWeak } from './memoize.js';
 /** @import { EventsByKind } from './events-by-kind.js' */
 
 /**
- * @typedef {Object} VoteHistory
- * @property {number[]} correct         the nodes that never lie, and are not crashed at the end
+ * @typedef {Object} VoteQueries
+ * @property {number[]} correctNodes         the nodes that never lie, and are not crashed at the end
  * @property {number[]} deciders the correct nodes that have to decide: all but the sender of a
  *   broadcast
- * @property {number} rounds          the number of rounds
+ * @property {number} roundCount          the number of rounds
  * @property {boolean} hasRounds false if the algorithm has no rounds; the whole run then counts as
  *   one round
- * @property {(round: number) => number} endOf  the tick at which a round ends, 0 for round 0
- * @property {(tick: number) => number} roundAt    the number of rounds that are over at the tick
- * @property {(tick: number) => number} roundOf    the round to which a tick belongs, 0 for tick 0
- * @property {(tick: number, node: number) => number | null} held the value that a node holds at the
+ * @property {(round: number) => number} roundEndTick  the tick at which a round ends, 0 for round 0
+ * @property {(tick: number) => number} completedRounds    the number of rounds that are over at the tick
+ * @property {(tick: number) => number} roundContaining    the round to which a tick belongs, 0 for tick 0
+ * @property {(tick: number, node: number) => number | null} heldValue the value that a node holds at the
  *   tick, as an index into `header.values`
- * @property {(round: number, node: number) => number | null} heldAfter the value of a node after a
+ * @property {(round: number, node: number) => number | null} valueAfterRound the value of a node after a
  *   round; round 0 gives the initial value
- * @property {(round: number, node: number) => number | null} toss the result of a node's coin toss
+ * @property {(round: number, node: number) => number | null} coinToss the result of a node's coin toss
  *   in a round; null if it tossed none
- * @property {(node: number) => number | null} decidedIn  the round in which a node decided
- * @property {number} phases          the number of phases in a round: 2 if there are proposals,
+ * @property {(node: number) => number | null} decisionRound  the round in which a node decided
+ * @property {number} phasesPerRound          the number of phases in a round: 2 if there are proposals,
  *   else 1
  */
 
@@ -57,7 +57,7 @@ export function reportedValue({ values }, value) {
 }
 
 /** The letters that name the values in a scenario. */
-export const LETTERS = 'abcdefgh';
+export const VALUE_LETTERS = 'abcdefgh';
 
 /**
  * The name by which views refer to a value. It is normally a letter. For a Python literal it is the
@@ -69,7 +69,7 @@ export const LETTERS = 'abcdefgh';
 export function valueName(header, value) {
   const text = reportedValue(header, value);
   if (value === null || text === null || /^[a-z]$/.test(text)) return text;
-  return `${LETTERS[value % LETTERS.length]}:${text}`;
+  return `${VALUE_LETTERS[value % VALUE_LETTERS.length]}:${text}`;
 }
 
 /**
@@ -93,22 +93,22 @@ export const literalOf = (name) => name.slice(2);
  * @param {import('../pkg/types.js').Header} header
  * @param {string} name
  */
-export function valueCode(header, name) {
+export function scheduleValueCode(header, name) {
   const index = header.program ? valueNames(header).indexOf(name) : -1;
-  return index < 0 ? name : (LETTERS[index] ?? `v${index + 1}`);
+  return index < 0 ? name : (VALUE_LETTERS[index] ?? `v${index + 1}`);
 }
 
 /**
  * Builds the vote queries of a run's index.
  * @param {Trace} trace
  * @param {EventsByKind} kinds
- * @returns {VoteHistory}
+ * @returns {VoteQueries}
  */
-export function voteHistory(trace, kinds) {
+export function indexVotes(trace, kinds) {
   const { header, events } = trace;
   const faulty = new Set(header.faulty);
   const hasSender = header.settings.problem === 'generals';
-  const correct = range(header.n).filter((id) => !faulty.has(id));
+  const correctNodes = range(header.n).filter((id) => !faulty.has(id));
   const sender = hasSender ? 0 : null;
   const hasRounds = header.round_spans.length > 0;
   const ends = [0, ...(hasRounds ? header.round_spans.map(({ to }) => to) : [header.ticks])];
@@ -128,26 +128,26 @@ export function voteHistory(trace, kinds) {
   };
   const { phase } = trace.messages;
   // The phases of a Python program's messages can mean anything, so they are not read as proposals.
-  const phases = !header.program && phase.includes(2) ? 2 : 1;
+  const phasesPerRound = !header.program && phase.includes(2) ? 2 : 1;
   const decisionRounds = rollup(
     kinds.events('decide'),
     ([first]) => rounds[first],
     (event) => events.node[event],
   );
   return {
-    correct,
-    phases,
+    correctNodes,
+    phasesPerRound,
     hasRounds,
-    rounds: ends.length - 1,
-    deciders: correct.filter((id) => id !== sender),
-    endOf: (round) => ends[clamp(round, 0, ends.length - 1)],
-    roundAt: (tick) => bisectRight(ends, tick) - 1,
+    roundCount: ends.length - 1,
+    deciders: correctNodes.filter((id) => id !== sender),
+    roundEndTick: (round) => ends[clamp(round, 0, ends.length - 1)],
+    completedRounds: (tick) => bisectRight(ends, tick) - 1,
     // The tick at which a round ends still belongs to it.
-    roundOf: (tick) => Math.min(bisectRight(ends, tick - 1), ends.length - 1),
-    held: (tick, node) => valueUpTo(events.time, tick, node),
-    heldAfter: (round, node) => valueUpTo(rounds, round, node),
-    toss: indexByRound(kinds.events('toss'), events, header.n),
-    decidedIn: (node) => decisionRounds.get(node) ?? null,
+    roundContaining: (tick) => Math.min(bisectRight(ends, tick - 1), ends.length - 1),
+    heldValue: (tick, node) => valueUpTo(events.time, tick, node),
+    valueAfterRound: (round, node) => valueUpTo(rounds, round, node),
+    coinToss: indexByRound(kinds.events('toss'), events, header.n),
+    decisionRound: (node) => decisionRounds.get(node) ?? null,
   };
 }
 
@@ -158,7 +158,7 @@ export function voteHistory(trace, kinds) {
  */
 export const runningHonestNodes = ({ trace, index: { faults } }, tick) =>
   range(nonClientCount(trace.header)).filter(
-    (node) => !faults.byzantine(tick, node) && !faults.crashed(tick, node),
+    (node) => !faults.isByzantine(tick, node) && !faults.isCrashed(tick, node),
   );
 
 /**
@@ -194,7 +194,9 @@ function indexByRound(rows, table, n) {
 export const valueChanges = memoizeWeak((/** @type {import('./run.js').Run} */ { trace, index }) =>
   eventsByKind(trace)
     .events('hold')
-    .filter((event) => !index.faults.byzantine(trace.events.time[event], trace.events.node[event])),
+    .filter(
+      (event) => !index.faults.isByzantine(trace.events.time[event], trace.events.node[event]),
+    ),
 );
 
 /**

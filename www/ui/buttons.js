@@ -25,9 +25,15 @@ export const linkButton = (action, label, onClick) => button(action, label, onCl
  * @param {unknown} icon
  * @param {string} label
  * @param {(event: Event) => unknown} onClick
- * @param {{ look?: string, disabled?: boolean, keys?: string }} [options] `keys` is the keyboard
+ * @param {{ className?: string, disabled?: boolean, keys?: string }} [options] `keys` is the keyboard
  *   shortcut to announce to screen readers
  */
-export const iconButton = (action, icon, label, onClick, { look = 'tool', disabled, keys } = {}) =>
-  html`<button type="button" class=${look} data-action=${action} aria-label=${label} title=${label}
+export const iconButton = (
+  action,
+  icon,
+  label,
+  onClick,
+  { className = 'tool', disabled, keys } = {},
+) =>
+  html`<button type="button" class=${className} data-action=${action} aria-label=${label} title=${label}
     aria-keyshortcuts=${keys ?? nothing} ?disabled=${disabled} @click=${onClick}>${icon}</button>`;

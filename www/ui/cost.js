@@ -2,9 +2,9 @@
 // conditions (such as n >= 3f + 1) hold.
 
 import { html } from 'lit';
-import { errorText } from '../i18n/core.js';
+import { errorText } from '../i18n/core-texts.js';
 import { isScenarioError } from '../store/state.js';
-import { settingLabel } from './fields.js';
+import { settingLabel } from './setting-fields.js';
 import * as icons from './icons.js';
 import { formatNumber, t } from '../i18n/index.js';
 import { MS } from '../trace/time.js';
@@ -13,7 +13,7 @@ import { MS } from '../trace/time.js';
 
 /**
  * For each precondition of an algorithm, as the core names it, the end of the key of its UI text
- * (`condition-<suffix>`).
+ * (`conditionItem-<suffix>`).
  * @type {Record<string, string>}
  */
 const CONDITION_SUFFIXES = {
@@ -39,10 +39,10 @@ const countArgs = (count) => ({ count: formatCount(count), single: count === '1'
 
 /**
  * Renders one of an algorithm's conditions, of the form `left >= right`, and whether it holds.
- * @param {Condition} condition
+ * @param {Condition} conditionItem
  * @param {string} algorithm
  */
-function condition({ name, left, right, holds }, algorithm) {
+function conditionItem({ name, left, right, holds }, algorithm) {
   const [leftMs, rightMs] = [left, right].map((ticks) => Math.round(ticks / MS));
   const args = {
     left,
@@ -60,7 +60,7 @@ function condition({ name, left, right, holds }, algorithm) {
 /**
  * Renders how many faulty nodes a Python program is written for. There is no verdict, because the
  * page cannot know whether the program really tolerates them.
- * @param {Condition} condition
+ * @param {Condition} conditionItem
  */
 const programCondition = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;
@@ -70,7 +70,7 @@ const programCondition = ({ left, right }) =>
  * @param {ParsedScenario} parsed
  */
 export const conditionList = ({ algorithm, conditions, has_program }) =>
-  html`<ul class="conditions">${conditions.map((item) => (has_program ? programCondition(item) : condition(item, algorithm)))}</ul>`;
+  html`<ul class="conditions">${conditions.map((item) => (has_program ? programCondition(item) : conditionItem(item, algorithm)))}</ul>`;
 
 /**
  * A sentence that says how many messages a run sends, exactly or as an estimate.
@@ -102,7 +102,7 @@ export function refusalText(preview) {
 export function costCard(parsed, change) {
   const { cost } = parsed;
   if (cost.band !== 'ask' && cost.band !== 'refuse') return null;
-  const offers = cost.nearest.map(
+  const cheaperButtons = cost.nearest.map(
     ({ key, value, messages }) => html`<button type="button" data-nearest=${key}
       @click=${() => change({ [key]: String(value) })}>${t('cost-offer', {
         setting: settingLabel(parsed, key),
@@ -112,5 +112,5 @@ export function costCard(parsed, change) {
   );
   return html`<p><b>${messageCountText(cost)}</b>
       ${t(cost.band === 'ask' ? 'cost-slow' : 'cost-too-many')}</p>
-    ${offers.length > 0 ? html`<p class="buttons">${t('cost-offers')}${offers}</p>` : null}`;
+    ${cheaperButtons.length > 0 ? html`<p class="buttons">${t('cost-offers')}${cheaperButtons}</p>` : null}`;
 }

@@ -3,16 +3,22 @@
 // attribute).
 
 import { bisectRight } from 'd3-array';
-import { errorText } from '../i18n/core.js';
-import { capitalize, hasTranslation, specificKey, t } from '../i18n/index.js';
+import { errorText } from '../i18n/core-texts.js';
+import { capitalize, hasTranslation, mostSpecificKey, t } from '../i18n/index.js';
 import { groupBy } from '../trace/binary-search.js';
 import { eventKind, readCell } from '../trace/decode.js';
-import { truncate, fieldsOf, fieldsText, programKindOf, valueFieldOf } from '../trace/fields.js';
+import {
+  truncate,
+  readMessageFields,
+  fieldsText,
+  programMessageKind,
+  valueFieldText,
+} from '../trace/fields.js';
 import { memoizeWeak } from '../trace/memoize.js';
 import { finalOutcome } from '../trace/messages.js';
 import { sentValue, valueName } from '../trace/votes.js';
 import { nodePhraseFor, nodePhrase, nodesPhrase, timeText } from './names.js';
-import { markedValue } from './values.js';
+import { valueMarkup } from './values.js';
 import { tickOf } from '../trace/time.js';
 
 /** @import { Run } from '../trace/run.js' */
@@ -20,7 +26,7 @@ import { tickOf } from '../trace/time.js';
 /** @typedef {ReturnType<typeof readEvent>} RunEvent */
 /**
  * What an algorithm's UI adds to the description of an event.
- * @typedef {object} EventWords
+ * @typedef {object} EventWording
  * @property {(string | false)[]} [variants] the names of the variants (Fluent attributes) of the
  *   event's UI text that apply, the most specific first
  * @property {Arguments} [args] additional arguments for the event's UI text
@@ -29,7 +35,7 @@ import { tickOf } from '../trace/time.js';
  */
 
 /** A message's fields are truncated to this many characters in a description. */
-const FIELDS_MAX = 200;
+const FIELDS_LENGTH_MAX = 200;
 
 /**
  * Reads one event of the trace into an object. `letter` is the name of the value that is sent or
@@ -65,7 +71,7 @@ export function readEvent({ trace, index }, event) {
  * @param {number} message
  */
 const shortFieldsText = (trace, message) =>
-  truncate(fieldsText(fieldsOf(trace, message)), FIELDS_MAX);
+  truncate(fieldsText(readMessageFields(trace, message)), FIELDS_LENGTH_MAX);
 
 /**
  * The name of a program's message in a description: its kind, or its fields if it has neither a
@@ -74,8 +80,8 @@ const shortFieldsText = (trace, message) =>
  * @param {number} message
  */
 function programMessageName(trace, message) {
-  const kind = programKindOf(trace, message);
-  if (kind || !trace.header.program || valueFieldOf(trace, message)) return kind;
+  const kind = programMessageKind(trace, message);
+  if (kind || !trace.header.program || valueFieldText(trace, message)) return kind;
   const letter = sentValue(trace, message) ?? 'u';
   return letter === 'u' ? shortFieldsText(trace, message) : '';
 }
@@ -83,16 +89,16 @@ function programMessageName(trace, message) {
 /**
  * @param {Run} run
  * @param {RunEvent} event
- * @param {EventWords} [algorithmWords]
+ * @param {EventWording} [algorithmWording]
  * @returns {string[]} the names of the variants (Fluent attributes) of the event's UI text that
  *   apply, the most specific first
  */
-function applicableVariants({ trace, index }, { id, node, peer, message }, algorithmWords) {
+function applicableVariants({ trace, index }, { id, node, peer, message }, algorithmWording) {
   return [
     index.faults.detail(id)?.payload && 'payload',
     message !== null && programMessageName(trace, message) && 'named',
-    message !== null && index.faults.isExtra(message) && 'extra',
-    ...(algorithmWords?.variants ?? []),
+    message !== null && index.faults.isDuplicateOrInjected(message) && 'extra',
+    ...(algorithmWording?.variants ?? []),
     trace.events.round[id] === 0 && 'start',
     index.votes.hasRounds && 'round',
     (peer === null || peer === node) && 'alone',
@@ -123,8 +129,8 @@ function translationArguments(run, event) {
   const { id, kind, node, peer, message, held } = event;
   const name = nodePhraseFor(trace.header);
   const letter = kind === 'withhold' ? held : event.letter;
-  const data = ['send', 'depart', 'arrive'].includes(kind) && valueFieldOf(trace, message);
-  const value = markedValue(trace.header, data ? `${letter?.[0] ?? 'u'}:${data}` : letter);
+  const data = ['send', 'depart', 'arrive'].includes(kind) && valueFieldText(trace, message);
+  const value = valueMarkup(trace.header, data ? `${letter?.[0] ?? 'u'}:${data}` : letter);
   const detail = index.faults.detail(id);
   return {
     node: name(node),
@@ -133,9 +139,9 @@ function translationArguments(run, event) {
     kind: message === null ? '' : programMessageName(trace, message),
     letter: letter ?? 'u',
     value,
-    held: markedValue(trace.header, held),
+    held: valueMarkup(trace.header, held),
     changed: letter !== held,
-    round: (kind === 'decide' && index.votes.decidedIn(node)) || trace.events.round[id],
+    round: (kind === 'decide' && index.votes.decisionRound(node)) || trace.events.round[id],
     side: detail && nodesPhrase(trace.header, detail.side),
     payload: detail?.payload,
   };
@@ -148,13 +154,13 @@ function translationArguments(run, event) {
  */
 export function eventText(run, at) {
   const event = readEvent(run, at);
-  const algorithmWords = run.ui.event?.(run, event);
-  const variants = applicableVariants(run, event, algorithmWords);
+  const algorithmWording = run.ui.eventWording?.(run, event);
+  const variants = applicableVariants(run, event, algorithmWording);
   /** @type {Arguments} */
-  const args = { ...translationArguments(run, event), ...algorithmWords?.args };
+  const args = { ...translationArguments(run, event), ...algorithmWording?.args };
   /** @param {string} name */
   function format(name) {
-    const id = specificKey(run.trace.header, name);
+    const id = mostSpecificKey(run.trace.header, name);
     return t(variants.map((variant) => `${id}.${variant}`).find(hasTranslation) ?? id, args);
   }
   args.content = args.kind ? format('event-content') : args.value;
@@ -163,7 +169,7 @@ export function eventText(run, at) {
   const { kind, message, lie } = event;
   const sentence = format(`event-${kind}`);
   if (message === null || !['send', 'depart', 'arrive'].includes(kind)) return sentence;
-  const fields = algorithmWords?.hasFields ? '' : shortFieldsText(run.trace, message);
+  const fields = algorithmWording?.hasFields ? '' : shortFieldsText(run.trace, message);
   return joinSentences(
     sentence,
     lie && t('event-lie', args),
@@ -198,7 +204,7 @@ const printedByEvent = memoizeWeak((/** @type {Run} */ { trace: { events }, repo
  * @param {Run} run
  * @param {number} event
  */
-export function eventWithOutput(run, event) {
+export function eventTextWithOutput(run, event) {
   const name = nodePhraseFor(run.trace.header);
   const printed = printedByEvent(run).get(event) ?? [];
   return joinSentences(
@@ -212,7 +218,7 @@ export function eventWithOutput(run, event) {
  * @param {Run} run
  * @returns {string} empty without an error
  */
-export function failureText({ report, trace }) {
+export function programFailureText({ report, trace }) {
   const failure = report.output?.error;
   if (!failure) return '';
   const node = capitalize(nodePhrase(trace.header, failure.node));

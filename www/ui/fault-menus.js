@@ -5,7 +5,7 @@
 import { range, sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { missedText } from '../i18n/core.js';
+import { unappliedFaultText } from '../i18n/core-texts.js';
 import { capitalize, t, tFor } from '../i18n/index.js';
 import {
   addFault,
@@ -15,23 +15,23 @@ import {
   messageScheduleName,
   effectiveTick,
 } from '../store/fault-schedule.js';
-import { currentMoment, outdatedEdit } from '../store/commands/edits.js';
-import { allowsNodeActions, stepShows } from '../store/lesson-state.js';
-import { select } from '../store/state.js';
-import { isClient, nonClientCount } from '../trace/clients.js';
+import { currentRunAtPlayhead, outdatedEditAction } from '../store/commands/edits.js';
+import { allowsNodeActions, stepShowsPart } from '../store/lesson-state.js';
+import { selectAction } from '../store/state.js';
+import { isClient, nonClientCount } from '../trace/client-commands.js';
 import { recordedOutcome } from '../trace/decode.js';
-import { kindOf, programKindOf } from '../trace/fields.js';
-import { hasStates, hasTimers, stateAt } from '../trace/node-state.js';
+import { messageKind, programMessageKind } from '../trace/fields.js';
+import { hasRecordedStates, hasTimers, stateAt } from '../trace/node-state.js';
 import { literalOf, sentValue, valueNames } from '../trace/votes.js';
 import { nodePhraseFor, nodesPhrase } from './names.js';
-import { letterLabel, markedValue, plainText } from './values.js';
+import { letterLabel, valueMarkup, plainText } from './values.js';
 import { eventText } from './events.js';
-import { defineView, onSubmit, onValue } from './view.js';
+import { defineView, withSubmittedValue, withInputValue } from './view.js';
 import { MS, tickOf } from '../trace/time.js';
 import { linkButton } from './buttons.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
-/** @import { Fault, FaultEdit, FaultSubject, RunMoment } from '../store/fault-schedule.js' */
+/** @import { Fault, FaultEdit, FaultTiming, RunAtPlayhead } from '../store/fault-schedule.js' */
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Mount } from './view.js' */
@@ -40,12 +40,12 @@ import { linkButton } from './buttons.js';
  * What the buttons that add faults need in order to be rendered. The `run` and `now` here are for
  * display only. An edit gets up-to-date ones from `editRun`, because other edits may be queued
  * before it.
- * @typedef {RunMoment & Pick<Store, 'dispatch'> & Pick<Commands, 'editRun'> & { name: (node:
+ * @typedef {RunAtPlayhead & Pick<Store, 'dispatch'> & Pick<Commands, 'editRun'> & { name: (node:
  *   number) => string }} Menu
  */
 
 /** How many messages in transit a node's menu shows. */
-const IN_TRANSIT_MAX = 8;
+const LISTED_MESSAGES_MAX = 8;
 
 /**
  * Creates the context for a fault menu. Returns null if there is no run.
@@ -54,7 +54,7 @@ const IN_TRANSIT_MAX = 8;
  * @returns {Menu | null}
  */
 export function createMenuContext(store, { editRun }) {
-  const moment = currentMoment(store);
+  const moment = currentRunAtPlayhead(store);
   if (!moment) return null;
   const name = nodePhraseFor(moment.run.trace.header);
   return { ...moment, dispatch: store.dispatch, editRun, name };
@@ -72,7 +72,7 @@ export const applyFault = ({ run, editRun, dispatch }, fault) =>
     const scheduleNameIn = (/** @type {Run} */ someRun) =>
       'message' in fault && messageScheduleName(someRun, fault.message);
     if (scheduleNameIn(run) === scheduleNameIn(moment.run)) return addFault(moment, fault);
-    dispatch(outdatedEdit());
+    dispatch(outdatedEditAction());
     return null;
   });
 
@@ -100,10 +100,10 @@ export const withNote = (label, note) =>
 
 /**
  * The note for `withNote` that says when a fault would apply.
- * @param {RunMoment} moment
- * @param {FaultSubject} fault
+ * @param {RunAtPlayhead} moment
+ * @param {FaultTiming} fault
  */
-export function timeNote(moment, fault) {
+export function timingNoteKey(moment, fault) {
   const tick = effectiveTick(moment, fault);
   if (tick === 0) return 'start';
   return tick === moment.now ? 'now' : 'sent';
@@ -112,12 +112,12 @@ export function timeNote(moment, fault) {
 /**
  * Renders the button for a fault that `apply` adds.
  * @param {Menu} menu
- * @param {FaultSubject} fault
+ * @param {FaultTiming} fault
  * @param {() => unknown} apply
  */
 export const actionButton = (menu, fault, apply) => html`<button data-fault=${fault.kind}
   title=${t(`fault-tooltip.${fault.kind}`)} @click=${apply}
-  >${withNote(t(`fault-action.${fault.kind}`), timeNote(menu, fault))}</button>`;
+  >${withNote(t(`fault-action.${fault.kind}`), timingNoteKey(menu, fault))}</button>`;
 
 /**
  * Renders a button that adds a fault.
@@ -142,16 +142,16 @@ const typedValues = new Map();
  */
 function faultForm(menu, field, faultWith) {
   const fault = faultWith('');
-  const submit = onSubmit('value', (value) => applyFault(menu, faultWith(value)));
-  const remember = onValue((value) => typedValues.set(fault.kind, value));
+  const submit = withSubmittedValue('value', (value) => applyFault(menu, faultWith(value)));
+  const remember = withInputValue((value) => typedValues.set(fault.kind, value));
   return html`<form class="fault-form" @submit=${submit} @input=${remember}>
     ${field}<button data-fault=${fault.kind}
-      >${withNote(t(`fault-add.${fault.kind}`), timeNote(menu, fault))}</button></form>`;
+      >${withNote(t(`fault-add.${fault.kind}`), timingNoteKey(menu, fault))}</button></form>`;
 }
 
 /**
  * Lists the values that the user can make a message say.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @returns {string[]} the names of the values that a message can have
  */
 export const sendableValues = ({ run, parsed }) => [
@@ -166,15 +166,15 @@ export const sendableValues = ({ run, parsed }) => [
  * @param {string} value the name of the value that the node says, or `x` if it stays silent
  * @returns {string} text with value markup, to be rendered with `coloredText`
  */
-export const choiceText = (header, value) =>
-  value === 'u' ? t('fault-no-proposal') : markedValue(header, value === 'x' ? null : value);
+export const sendableValueText = (header, value) =>
+  value === 'u' ? t('fault-no-proposal') : valueMarkup(header, value === 'x' ? null : value);
 
 /**
  * Describes an edit of the faults in one sentence.
  * @param {FaultEdit} edit
  * @param {Run} run
  */
-export function editText(
+export function faultEditText(
   { kind, node = 0, peer = 0, nodes = [node], count = nodes.length, value },
   run,
 ) {
@@ -186,7 +186,7 @@ export function editText(
     count,
     value:
       kind === 'alter' || kind === 'input'
-        ? plainText(choiceText(run.trace.header, String(value)))
+        ? plainText(sendableValueText(run.trace.header, String(value)))
         : value,
     ms: Number(value) / MS,
   });
@@ -218,7 +218,7 @@ function cutForm(menu, node) {
  * their commands.
  * @param {Run} run
  */
-export const takesRequests = ({ trace: { header } }) =>
+export const acceptsFreeTextRequests = ({ trace: { header } }) =>
   Boolean(header.program?.request) && header.clients === 0;
 
 /**
@@ -226,7 +226,7 @@ export const takesRequests = ({ trace: { header } }) =>
  * @param {number} node
  */
 function requestForm(menu, node) {
-  if (!takesRequests(menu.run)) return nothing;
+  if (!acceptsFreeTextRequests(menu.run)) return nothing;
   const field = html`<label for="request-command">${t('fault-label.request')}</label>
     <input id="request-command" name="value" class="field" required maxlength="40" size="8"
       .value=${typedValues.get('request') ?? ''}>`;
@@ -240,10 +240,10 @@ function requestForm(menu, node) {
  */
 function messageContent({ trace }, id) {
   const value = sentValue(trace, id);
-  const kind = programKindOf(trace, id);
+  const kind = programMessageKind(trace, id);
   if (kind) return html`<code>${kind}</code> ${value === 'u' ? nothing : letterLabel(value)}`;
   if (value !== null) return letterLabel(value);
-  return html`<code>${kindOf(trace, id)}</code>`;
+  return html`<code>${messageKind(trace, id)}</code>`;
 }
 
 /**
@@ -253,13 +253,13 @@ function messageContent({ trace }, id) {
  */
 function messagesInTransit({ run, now, name, dispatch }, node) {
   const { from, to } = run.trace.messages;
-  const all = [...run.index.inFlight(now), ...run.index.waiting(now, node)];
+  const all = [...run.index.inFlight(now), ...run.index.queuedAtSender(now, node)];
   const ids = all.filter((id) => from[id] === node || to[id] === node);
   if (ids.length === 0) return nothing;
-  const chips = ids.slice(0, IN_TRANSIT_MAX).map((id) => {
+  const chips = ids.slice(0, LISTED_MESSAGES_MAX).map((id) => {
     const [direction, peer] = from[id] === node ? ['to', to[id]] : ['from', from[id]];
     return html`<li><button class="chip" data-under-way=${id}
-      @click=${() => dispatch(select('message', id))}>
+      @click=${() => dispatch(selectAction('message', id))}>
       ${messageContent(run, id)} <span>${t(`fault-direction.${direction}`, { node: name(peer) })}</span>
     </button></li>`;
   });
@@ -277,8 +277,8 @@ function messagesInTransit({ run, now, name, dispatch }, node) {
 export function canTimeOut(menu, node) {
   const { trace, index } = menu.run;
   const now = isAtEnd(menu) ? 0 : menu.now;
-  if (index.faults.crashed(now, node) || !hasTimers(trace)) return false;
-  return !hasStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
+  if (index.faults.isCrashed(now, node) || !hasTimers(trace)) return false;
+  return !hasRecordedStates(trace, now) || Boolean(stateAt(trace, now, node)?.timers.length);
 }
 
 /**
@@ -308,11 +308,12 @@ function timeoutButtons(menu) {
 export function nodeFaultMenu(store, run, node, commands) {
   const menu = createMenuContext(store, commands);
   const { header } = run.trace;
-  if (!menu || !header.has_messages || run.index.faults.crashed(menu.now, node)) return nothing;
+  if (!menu || !header.has_messages || run.index.faults.isCrashed(menu.now, node)) return nothing;
   // The clients of a program never fail. Only their messages can.
   if (header.program && isClient(header, node)) return messagesInTransit(menu, node);
   // For a Python program, the timeout button is already among the main actions on the stage.
-  const hasTimer = !header.program && !run.ui.moves?.(menu, node) && canTimeOut(menu, node);
+  const hasTimer =
+    !header.program && !run.ui.nodeMoveButtons?.(menu, node) && canTimeOut(menu, node);
   const body = html`${requestForm(menu, node)}${messagesInTransit(menu, node)}
     <details class="more-faults"><summary>${t('fault-more')}</summary>
       ${hasTimer ? faultButton(menu, { kind: 'timeout', node }) : nothing}${cutForm(menu, node)}</details>`;
@@ -327,8 +328,8 @@ export const lessonButtons = defineView(({ store }, commands) => ({
   reads: ['lesson', 'now', store.run],
   render(state) {
     const menu = allowsNodeActions(state) && createMenuContext(store, commands);
-    if (menu && stepShows(state, 'winners')) return menu.run.ui.lesson?.winners?.(menu);
-    return menu && stepShows(state, 'timeouts') ? timeoutButtons(menu) : nothing;
+    if (menu && stepShowsPart(state, 'winners')) return menu.run.ui.lesson?.winnerButtons?.(menu);
+    return menu && stepShowsPart(state, 'timeouts') ? timeoutButtons(menu) : nothing;
   },
 }));
 
@@ -338,8 +339,8 @@ export const lessonButtons = defineView(({ store }, commands) => ({
  * @param {Run} run
  * @param {number} message
  */
-export const isChangeable = (run, message) =>
-  !run.index.faults.isExtra(message) &&
+export const canApplyFaultTo = (run, message) =>
+  !run.index.faults.isDuplicateOrInjected(message) &&
   recordedOutcome(run.trace, message) !== 'lost' &&
   isInTransit(run, message, run.trace.messages.queued[message]);
 
@@ -366,7 +367,7 @@ function alterForm(menu, message) {
  */
 function messageActions(menu, message) {
   const { run } = menu;
-  if (!isChangeable(run, message)) return nothing;
+  if (!canApplyFaultTo(run, message)) return nothing;
   const { queued, departed, arrived } = run.trace.messages;
   const sentAt = Math.max(queued[message], departed[message]);
   /**
@@ -399,7 +400,7 @@ export function messageFaultMenu(store, run, message, commands) {
   const appliedNotes = [...kinds].map(
     (kind) => html`<p class="small" data-applied=${kind}>${t(`fault-applied.${kind}`)}</p>`,
   );
-  if (kinds.size === 0 && !isChangeable(run, message)) return nothing;
+  if (kinds.size === 0 && !canApplyFaultTo(run, message)) return nothing;
   return faultSection('message', t('fault-title'), [appliedNotes, messageActions(menu, message)]);
 }
 
@@ -429,7 +430,7 @@ export function faultList(store, run, commands) {
   function renderEffect(entry) {
     const { ms, missed } = entry;
     if (ms === null)
-      return html`<span class="lie" data-missed=${missed ?? ''}>${missedText(entry)}</span>`;
+      return html`<span class="lie" data-missed=${missed ?? ''}>${unappliedFaultText(entry)}</span>`;
     const seek = () => store.dispatch({ type: 'seek', now: tickOf({ ms }) });
     return linkButton('seek', faultText(run, entry), seek);
   }

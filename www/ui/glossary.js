@@ -2,7 +2,7 @@
 
 import { html } from 'lit';
 import { classMap } from 'lit/directives/class-map.js';
-import { keySuffixes, t } from '../i18n/index.js';
+import { translationKeySuffixes, t } from '../i18n/index.js';
 import { replaceMarkup } from './values.js';
 
 /** @import { Store } from '../store/store.js' */
@@ -30,7 +30,7 @@ export const withGlossaryLinks = (sentence, store) =>
  */
 export function glossary(store) {
   const requestedId = store.state().dialog;
-  const entries = keySuffixes('term-').map((key) => {
+  const entries = translationKeySuffixes('term-').map((key) => {
     const id = `term-${key}`;
     return html`<div id=${id} class="term-entry ${classMap({ 'term-asked': id === requestedId })}"
       tabindex=${id === requestedId ? 0 : -1}><dt>${t(id)}</dt>

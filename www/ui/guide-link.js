@@ -1,7 +1,7 @@
 // Links to the guides, which are files beside the page.
 
 import { html, nothing } from 'lit';
-import { isOneFile } from '../platform/browser.js';
+import { isSingleFileBuild } from '../platform/browser.js';
 
 /**
  * Renders a link to a guide. Renders nothing in embed.html, which is distributed without the
@@ -10,6 +10,6 @@ import { isOneFile } from '../platform/browser.js';
  * @param {string} label
  */
 export const guideLink = (name, label) =>
-  isOneFile()
+  isSingleFileBuild()
     ? nothing
     : html`<a href="./docs/${name}.html" target="_blank" rel="noopener">${label}</a>`;

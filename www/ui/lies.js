@@ -5,17 +5,17 @@
 import { sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../i18n/index.js';
-import { faultyMessages, setLies } from '../store/fault-schedule.js';
+import { faultyMessageGroups, setLies } from '../store/fault-schedule.js';
 import { groupBy } from '../trace/binary-search.js';
-import { hasValues } from '../trace/fields.js';
+import { messagesCarryValues } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
-import { choiceText, faultSection, sendableValues } from './fault-menus.js';
-import { options } from './fields.js';
+import { sendableValueText, faultSection, sendableValues } from './fault-menus.js';
+import { selectOptions } from './setting-fields.js';
 import { nodePhraseFor } from './names.js';
 import { coloredText, valueLabel } from './values.js';
-import { onValue } from './view.js';
+import { withInputValue } from './view.js';
 
-/** @import { FaultyMessage, MessageGroup, RunMoment } from '../store/fault-schedule.js' */
+/** @import { FaultyMessage, MessageGroup, RunAtPlayhead } from '../store/fault-schedule.js' */
 /** @import { Run } from '../trace/run.js' */
 /** @import { Menu } from './fault-menus.js' */
 
@@ -34,7 +34,10 @@ const ROUND_MESSAGES_MAX = 30;
  * @param {MessageGroup} group
  */
 export const roundHeading = ({ index }, { round, phase }) =>
-  t(index.votes.phases > 1 ? 'fault-subject.phase' : 'fault-subject.round', { round, phase });
+  t(index.votes.phasesPerRound > 1 ? 'fault-subject.phase' : 'fault-subject.round', {
+    round,
+    phase,
+  });
 
 /**
  * Says what a group of a faulty node's messages is about: their kinds if a Python program sent
@@ -56,17 +59,18 @@ export function groupSubject({ trace: { header, hops } }, { path, kinds }) {
  * have it.
  * @param {Run} run
  * @param {string} label
- * @param {FaultyMessage[]} lines
- * @param {(lines: FaultyMessage[]) => void} toggle
+ * @param {FaultyMessage[]} messages
+ * @param {(messages: FaultyMessage[]) => void} toggle
  */
-function lieButton({ trace: { header } }, label, lines, toggle) {
-  const [{ says, target }] = lines;
-  const isChosen = lines.every((line) => line.isChosen);
+function lieButton({ trace: { header } }, label, messages, toggle) {
+  const [{ says, target }] = messages;
+  const isChosen = messages.every((line) => line.isChosen);
   const index = header.values.indexOf(says);
-  const value = index < 0 ? coloredText(choiceText(header, says)) : valueLabel(header, index);
-  return html`<li><button class="answer" data-lie=${lines.length > 1 ? 'all' : target}
-    ?data-chosen=${isChosen} @click=${() => toggle(lines)}
-    ><span>${label}</span> ${lines.every((line) => line.says === says) ? value : '…'}</button></li>`;
+  const value =
+    index < 0 ? coloredText(sendableValueText(header, says)) : valueLabel(header, index);
+  return html`<li><button class="answer" data-lie=${messages.length > 1 ? 'all' : target}
+    ?data-chosen=${isChosen} @click=${() => toggle(messages)}
+    ><span>${label}</span> ${messages.every((line) => line.says === says) ? value : '…'}</button></li>`;
 }
 
 /**
@@ -74,11 +78,11 @@ function lieButton({ trace: { header } }, label, lines, toggle) {
  * @param {Run} run
  * @param {string} legend
  * @param {MessageGroup} group
- * @param {(lines: FaultyMessage[]) => void} toggle
+ * @param {(messages: FaultyMessage[]) => void} toggle
  */
-export function lieToggles(run, legend, { lines }, toggle) {
+export function lieToggles(run, legend, { messages }, toggle) {
   const name = nodePhraseFor(run.trace.header);
-  const buttons = lines.map((line) => lieButton(run, capitalize(name(line.to)), [line], toggle));
+  const buttons = messages.map((line) => lieButton(run, capitalize(name(line.to)), [line], toggle));
   return html`<fieldset class="lie-form"><legend>${legend}</legend>
     <ul class="answers">${buttons}</ul></fieldset>`;
 }
@@ -87,38 +91,39 @@ export function lieToggles(run, legend, { lines }, toggle) {
  * Returns the edit that changes some messages of a faulty node to the next possible value, cycling
  * through all values and then silence. Silence is skipped on the first click, while a message still
  * follows the node's strategy.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @param {number} node
  * @param {string[]} targets the names of the messages in the schedule
  */
 export function cycleLies(moment, node, targets) {
-  const all = faultyMessages(moment.run, node).flatMap(({ lines }) => lines);
-  const lines = all.filter(({ target }) => targets.includes(target));
-  if (lines.length === 0) return null;
-  const isChosen = lines.every((line) => line.isChosen);
+  const all = faultyMessageGroups(moment.run, node).flatMap(({ messages }) => messages);
+  const messages = all.filter(({ target }) => targets.includes(target));
+  if (messages.length === 0) return null;
+  const isChosen = messages.every((line) => line.isChosen);
   const choices = [...sendableValues(moment), ...(isChosen ? ['x'] : [])];
-  const next = choices[(choices.indexOf(lines[0].says) + 1) % choices.length];
+  const next = choices[(choices.indexOf(messages[0].says) + 1) % choices.length];
   return setLies(moment, node, targets, next);
 }
 
 /**
  * Splits a faulty node's messages into sections for display: one per round, or several if a round
- * has very many messages. `needsChoice` is true if there are so many that only one section is shown
+ * has very many messages. `showsOneAtATime` is true if there are so many that only one section is shown
  * at a time.
  */
 const splitIntoSections = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node) => {
-  const rounds = groupBy(faultyMessages(run, node), (group) => roundHeading(run, group));
-  const parts = [...rounds].flatMap(([title, groups]) => {
-    const lines = groups.flatMap((group) => group.lines);
-    if (lines.length <= ROUND_MESSAGES_MAX || groups.length === 1) return { title, groups, lines };
+  const rounds = groupBy(faultyMessageGroups(run, node), (group) => roundHeading(run, group));
+  const sections = [...rounds].flatMap(([title, groups]) => {
+    const messages = groups.flatMap((group) => group.messages);
+    if (messages.length <= ROUND_MESSAGES_MAX || groups.length === 1)
+      return { title, groups, messages };
     return groups.map((group) => ({
       title: `${title} · ${groupSubject(run, group)}`,
       groups: [group],
-      lines: group.lines,
+      messages: group.messages,
     }));
   });
-  const count = sum(parts, ({ lines }) => lines.length);
-  return { parts, needsChoice: parts.length > 1 && count > UNSPLIT_MESSAGES_MAX };
+  const count = sum(sections, ({ messages }) => messages.length);
+  return { sections, showsOneAtATime: sections.length > 1 && count > UNSPLIT_MESSAGES_MAX };
 });
 
 /**
@@ -129,29 +134,29 @@ const splitIntoSections = memoizeLast((/** @type {Run} */ run, /** @type {number
  *   that is shown, and a callback to change it
  */
 export function liesSection({ run, editRun }, node, sectionChoice) {
-  const { parts, needsChoice } = splitIntoSections(run, node);
-  if (parts.length === 0 || !hasValues(run.trace)) return nothing;
-  /** @param {FaultyMessage[]} lines */
-  const toggle = (lines) =>
+  const { sections, showsOneAtATime } = splitIntoSections(run, node);
+  if (sections.length === 0 || !messagesCarryValues(run.trace)) return nothing;
+  /** @param {FaultyMessage[]} messages */
+  const toggle = (messages) =>
     editRun((moment) =>
       cycleLies(
         moment,
         node,
-        lines.map(({ target }) => target),
+        messages.map(({ target }) => target),
       ),
     );
-  const current = parts.find(({ title }) => title === sectionChoice.title) ?? parts[0];
+  const current = sections.find(({ title }) => title === sectionChoice.title) ?? sections[0];
   const choice = html`<select class="field" aria-label=${t('fault-lies.round')}
-    @change=${onValue(sectionChoice.pick)}
-    >${options(
-      parts.map(({ title }) => title),
+    @change=${withInputValue(sectionChoice.pick)}
+    >${selectOptions(
+      sections.map(({ title }) => title),
       current.title,
       String,
     )}</select>`;
-  const renderedSections = (needsChoice ? [current] : parts).map(
-    ({ title, groups, lines }) => html`<ul class="answers lie-round">
-        <li>${needsChoice ? choice : html`<b>${title}</b>`}</li>
-        ${lines.length > 1 ? lieButton(run, t('fault-to-all'), lines, toggle) : nothing}</ul>
+  const renderedSections = (showsOneAtATime ? [current] : sections).map(
+    ({ title, groups, messages }) => html`<ul class="answers lie-round">
+        <li>${showsOneAtATime ? choice : html`<b>${title}</b>`}</li>
+        ${messages.length > 1 ? lieButton(run, t('fault-to-all'), messages, toggle) : nothing}</ul>
       ${groups.map((group) => lieToggles(run, groupSubject(run, group), group, toggle))}`,
   );
   return faultSection('lies', t('fault-lies'), renderedSections);

@@ -2,7 +2,7 @@
 // they come too fast, only the latest is spoken.
 
 /** The minimum interval between two announcements, so that each can be read out. */
-export const READING_MS = 1500;
+export const ANNOUNCEMENT_INTERVAL_MS = 1500;
 
 /**
  * Creates the function that announces a text to screen readers.
@@ -23,7 +23,7 @@ export function createAnnouncer(region, setTimer) {
     setTimer(() => {
       isWaiting = false;
       announce();
-    }, READING_MS);
+    }, ANNOUNCEMENT_INTERVAL_MS);
   }
   return (text) => {
     latestText = text;

@@ -4,7 +4,7 @@
 import { html } from 'lit';
 
 /** The least distance from the edge of the window, and from the button, in px. */
-const GAP = 6;
+const MENU_GAP_PX = 6;
 
 /**
  * Positions a menu below its button, just before the menu opens.
@@ -15,8 +15,8 @@ function positionMenu({ target }) {
   const { left, bottom } = /** @type {Element} */ (
     list.previousElementSibling
   ).getBoundingClientRect();
-  list.style.setProperty('--x', `${Math.max(left, GAP)}px`);
-  list.style.setProperty('--y', `${bottom + GAP}px`);
+  list.style.setProperty('--x', `${Math.max(left, MENU_GAP_PX)}px`);
+  list.style.setProperty('--y', `${bottom + MENU_GAP_PX}px`);
 }
 
 /** @param {Event} event */

@@ -2,17 +2,17 @@
 
 import { sort } from 'd3-array';
 import { isolateName } from '../i18n/custom-name.js';
-import { algorithmTitle, scenarioTitle } from '../i18n/core.js';
+import { algorithmTitle, scenarioTitle } from '../i18n/core-texts.js';
 import {
   capitalize,
   formatList,
   formatNumber,
   hasTranslation,
-  specificKey,
+  mostSpecificKey,
   t,
   tFor,
 } from '../i18n/index.js';
-import { isClient } from '../trace/clients.js';
+import { isClient } from '../trace/client-commands.js';
 import { lockstepRound } from '../trace/lockstep.js';
 import { memoizeWeak } from '../trace/memoize.js';
 import { MS, SECOND } from '../trace/time.js';
@@ -34,7 +34,7 @@ export const customNames = memoizeWeak((/** @type {{ names: string[] }} */ { nam
  */
 export function nodePhrase(header, node) {
   const customName = customNames(header)[node];
-  const id = specificKey(header, 'node-name');
+  const id = mostSpecificKey(header, 'node-name');
   if (node === 0 && !customName && hasTranslation(`${id}.first`)) return t(`${id}.first`);
   return t(isClient(header, node) ? 'node-client' : id, { name: customName || String(node) });
 }
@@ -67,7 +67,7 @@ export function nodesPhrase(header, nodes) {
   if (nodes.length > LISTED_NODES_MAX)
     return tFor(header, 'node-list.many', { count: nodes.length });
   const [first, ...others] = sort(nodes);
-  if (first === 0 && hasTranslation(`${specificKey(header, 'node-name')}.first`))
+  if (first === 0 && hasTranslation(`${mostSpecificKey(header, 'node-name')}.first`))
     return formatList([nodePhrase(header, first), nodesPhrase(header, others)]);
   const list = formatList([first, ...others].map((node) => nodeLabel(customNames(header), node)));
   return tFor(header, 'node-list', { list });
@@ -115,7 +115,7 @@ export function messageName({ header, messages }, id) {
 }
 
 /** Times from this tick on are written in seconds instead of milliseconds. */
-const SECONDS_FROM = 10 * SECOND;
+const FORMAT_AS_SECONDS_FROM_TICK = 10 * SECOND;
 
 /**
  * Formats a tick as a localized time in milliseconds or seconds.
@@ -123,7 +123,7 @@ const SECONDS_FROM = 10 * SECOND;
  * @returns {string}
  */
 export function timeText(tick) {
-  if (tick >= SECONDS_FROM) {
+  if (tick >= FORMAT_AS_SECONDS_FROM_TICK) {
     const seconds = formatNumber(tick / SECOND, { maximumFractionDigits: 2 });
     return t('name-seconds', { seconds });
   }

@@ -2,14 +2,14 @@
 
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
-import { showNotice } from '../store/state.js';
+import { noticeAction } from '../store/state.js';
 /** @import { Commands, OpenedFile } from '../store/commands/index.js' */
 /** @import { Store } from '../store/store.js' */
 
 /** The maximum size of a file to open, in bytes. */
-export const FILE_MAX = 1024 * 1024;
+export const FILE_BYTES_MAX = 1024 * 1024;
 /** An edge list may be larger. */
-const EDGE_LIST_MAX = 10_000_000;
+const EDGE_LIST_BYTES_MAX = 10_000_000;
 
 /**
  * @param {string} name
@@ -35,11 +35,11 @@ function detectKind(name, text) {
  */
 export async function readFile(file) {
   const { name } = file;
-  const start = file.slice(0, EDGE_LIST_MAX);
+  const start = file.slice(0, EDGE_LIST_BYTES_MAX);
   // `text()` already strips a byte order mark.
   const text = (await start.text().catch(() => '')).replace(/\r\n?/g, '\n');
   const kind = detectKind(name, text.trim());
-  const max = kind === 'edges' ? EDGE_LIST_MAX : FILE_MAX;
+  const max = kind === 'edges' ? EDGE_LIST_BYTES_MAX : FILE_BYTES_MAX;
   if (file.size > max) throw new Error(t('file-too-long', { name, max }));
   if (!text.trim() || text.includes('\0')) throw new Error(t('file-unreadable', { name }));
   return { kind, text: kind === 'scenario' ? text.trim().replace(/^#/, '') : text };
@@ -54,7 +54,7 @@ export async function readFile(file) {
 export const openFile = (file, store, commands) =>
   readFile(file)
     .then(commands.openFile)
-    .catch(({ message }) => store.dispatch(showNotice('E_FILE', message)));
+    .catch(({ message }) => store.dispatch(noticeAction('E_FILE', message)));
 
 /**
  * The button that opens a file.

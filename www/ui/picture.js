@@ -1,7 +1,7 @@
 // Exports a picture as a printable figure: cropped, on a white background, as SVG or PNG.
 
-import { PAPER } from '../draw/palette.js';
-import { svgElement, serialize, patchElement, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
+import { PRINT_PALETTE } from '../draw/palette.js';
+import { svgElement, serializeSvg, patchElement, SVG_NAMESPACE, svgPen } from '../draw/svg.js';
 
 /** @import { Box, Size, Pen } from '../draw/pen.js' */
 /** @import { Tree } from '../draw/svg.js' */
@@ -32,7 +32,9 @@ const PNG_SCALE = 3;
 function croppedBox(tree, { width, height }) {
   const svg = document.createElementNS(SVG_NAMESPACE, 'svg');
   patchElement(svg, tree);
-  for (const background of svg.querySelectorAll(`path[fill="${PAPER.paper}"]:not([stroke])`))
+  for (const background of svg.querySelectorAll(
+    `path[fill="${PRINT_PALETTE.paper}"]:not([stroke])`,
+  ))
     background.remove();
   document.body.append(svg);
   const bounds = svg.getBBox();
@@ -50,18 +52,18 @@ function croppedBox(tree, { width, height }) {
  * @param {string} link the link to the run, which is stored in the SVG's metadata
  * @returns {string}
  */
-export function asSvg({ size, draw, chart }, link) {
-  const drawing = svgPen(size, PAPER);
+export function toSvgDocument({ size, draw, chart }, link) {
+  const drawing = svgPen(size, PRINT_PALETTE);
   draw(drawing.pen);
   if (chart) drawing.tree.children.push(chart);
   const box = croppedBox(drawing.tree, size);
-  const { pen, tree } = svgPen(box, PAPER);
+  const { pen, tree } = svgPen(box, PRINT_PALETTE);
   pen.rect(0, 0, box.width, box.height).paint('paper');
   tree.children.unshift(svgElement('metadata', {}, [link]));
   tree.children.push(
     svgElement('g', { transform: `translate(${-box.x} ${-box.y})` }, drawing.tree.children),
   );
-  return serialize(tree);
+  return serializeSvg(tree);
 }
 
 /**
@@ -69,7 +71,7 @@ export function asSvg({ size, draw, chart }, link) {
  * returns noise.
  * @param {CanvasRenderingContext2D} context
  */
-function isReadable(context) {
+function isCanvasReadable(context) {
   const colours = [
     [16, 32, 48],
     [240, 224, 208],
@@ -85,10 +87,10 @@ function isReadable(context) {
 
 /**
  * Rasterizes an SVG figure.
- * @param {string} svg from `asSvg`
+ * @param {string} svg from `toSvgDocument`
  * @returns {Promise<HTMLCanvasElement | null>} null if the browser does not allow reading a canvas
  */
-export async function asPng(svg) {
+export async function rasterizeToCanvas(svg) {
   const image = new Image();
   // Use a data URL, because in a sandbox an image from a Blob would make the canvas unreadable.
   image.src = `data:image/svg+xml,${encodeURIComponent(svg)}`;
@@ -97,7 +99,7 @@ export async function asPng(svg) {
   canvas.width = image.naturalWidth * PNG_SCALE;
   canvas.height = image.naturalHeight * PNG_SCALE;
   const context = canvas.getContext('2d');
-  if (!context || !isReadable(context)) return null;
+  if (!context || !isCanvasReadable(context)) return null;
   context.drawImage(image, 0, 0, canvas.width, canvas.height);
   return canvas;
 }

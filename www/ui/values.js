@@ -4,26 +4,26 @@
 
 import { rollup } from 'd3-array';
 import { html } from 'lit';
-import { CORNERS, countedValue, valueStyle } from '../draw/values.js';
+import { SHAPE_CORNERS, valueCountText, valueStyle } from '../draw/values.js';
 import { capitalize, formatNumber, hasTranslation, t } from '../i18n/index.js';
 import { literalOf, valueName, valueNames } from '../trace/votes.js';
 
 /** @import { Header } from '../pkg/types.js' */
 
 /**
- * In a sentence, a Python literal is truncated to `LITERAL_MAX` characters, and a list of counts
- * such as "A ×3 · B ×2" names at most `COUNTS_MAX` values.
+ * In a sentence, a Python literal is truncated to `LITERAL_LENGTH_MAX` characters, and a list of counts
+ * such as "A ×3 · B ×2" names at most `LISTED_COUNTS_MAX` values.
  */
-const LITERAL_MAX = 24;
-const COUNTS_MAX = 10;
+const LITERAL_LENGTH_MAX = 24;
+const LISTED_COUNTS_MAX = 10;
 
 /**
  * @param {string} letter
  * @returns {string} the value's shape as an SVG path in a 10 × 10 box
  */
-function outline(letter) {
+function shapePath(letter) {
   const at = (/** @type {number} */ part) => (5 + 4.5 * part).toFixed(1);
-  const corners = CORNERS[valueStyle(letter).shape].map(([x, y]) => `${at(x)} ${at(y)}`);
+  const corners = SHAPE_CORNERS[valueStyle(letter).shape].map(([x, y]) => `${at(x)} ${at(y)}`);
   return `M${corners.join('L')}z`;
 }
 
@@ -31,9 +31,9 @@ function outline(letter) {
  * Renders the shape of a value as an inline icon.
  * @param {string} letter
  */
-export function shape(letter) {
+export function shapeIcon(letter) {
   return html`<svg class="shape" viewBox="0 0 10 10" aria-hidden="true"><path
-    d=${outline(letter)} /></svg>`;
+    d=${shapePath(letter)} /></svg>`;
 }
 
 /**
@@ -54,9 +54,9 @@ export function letterLabel(letter) {
   const literal = literalOf(letter);
   if (literal) {
     return html`<b class="value value-${letter[0]} literal" title=${literal}
-      >${valueStyle(letter, LITERAL_MAX).letter}</b>`;
+      >${valueStyle(letter, LITERAL_LENGTH_MAX).letter}</b>`;
   }
-  return html`<b class="value value-${letter}">${shape(letter)} ${valueStyle(letter).letter}</b>`;
+  return html`<b class="value value-${letter}">${shapeIcon(letter)} ${valueStyle(letter).letter}</b>`;
 }
 
 /**
@@ -65,12 +65,12 @@ export function letterLabel(letter) {
  * @param {{ family: string }} subject
  * @param {string | null} letter
  */
-export function markedValue(subject, letter) {
+export function valueMarkup(subject, letter) {
   if (letter === null) return t('value-none');
   // Braces in a literal would break the markup, so replace them with two Unicode noncharacters. No
   // value contains those, because Python escapes them.
   const name = letter.replaceAll('{', '\ufffe').replaceAll('}', '\uffff');
-  return `{${letter[0]}:${valueWord(subject, letter) || valueStyle(name, LITERAL_MAX).letter}}`;
+  return `{${letter[0]}:${valueWord(subject, letter) || valueStyle(name, LITERAL_LENGTH_MAX).letter}}`;
 }
 
 /**
@@ -79,7 +79,7 @@ export function markedValue(subject, letter) {
  * @param {Header} header
  * @param {number | null} value
  */
-export const valueText = (header, value) => markedValue(header, valueName(header, value));
+export const valueText = (header, value) => valueMarkup(header, valueName(header, value));
 
 /**
  * Renders a value as the trace stores it (a number): its coloured shape, with the algorithm's word
@@ -91,7 +91,7 @@ export function valueLabel(header, value) {
   const letter = valueName(header, value);
   const word = letter && valueWord(header, letter);
   if (!word) return letterLabel(letter);
-  return html`<b class="value value-${letter}">${shape(letter)} ${capitalize(word)}</b>`;
+  return html`<b class="value value-${letter}">${shapeIcon(letter)} ${capitalize(word)}</b>`;
 }
 
 /**
@@ -117,9 +117,9 @@ export function countValues(header, values) {
  */
 export function countsText(header, values) {
   const counts = countValues(header, values).map(({ letter, count }) =>
-    countedValue(letter, formatNumber(count), markedValue(header, letter)),
+    valueCountText(letter, formatNumber(count), valueMarkup(header, letter)),
   );
-  if (counts.length > COUNTS_MAX) counts.splice(COUNTS_MAX, Infinity, '…');
+  if (counts.length > LISTED_COUNTS_MAX) counts.splice(LISTED_COUNTS_MAX, Infinity, '…');
   return counts.join(' · ') || t('value-none');
 }
 
@@ -132,7 +132,7 @@ const VALUE_MARKUP = /\{([a-hrtu])(?::([^{}]*))?\}/;
  * The text that a match of `VALUE_MARKUP` stands for.
  * @param {RegExpExecArray} match
  */
-const markedText = ([markup, letter, label]) =>
+const markupLabel = ([markup, letter, label]) =>
   label?.replaceAll('\ufffe', '{').replaceAll('\uffff', '}') ??
   ('ar'.includes(letter) ? t(`value-${letter}`) : markup);
 
@@ -162,7 +162,7 @@ export const coloredText = (sentence) =>
   replaceMarkup(
     sentence,
     VALUE_MARKUP,
-    (match) => html`<b class="value value-${match[1]}">${markedText(match)}</b>`,
+    (match) => html`<b class="value value-${match[1]}">${markupLabel(match)}</b>`,
   );
 
 /**
@@ -181,4 +181,4 @@ export function withKeyAsCode(sentence, key) {
  * @param {string} sentence
  * @returns {string}
  */
-export const plainText = (sentence) => replaceMarkup(sentence, VALUE_MARKUP, markedText).join('');
+export const plainText = (sentence) => replaceMarkup(sentence, VALUE_MARKUP, markupLabel).join('');

@@ -9,7 +9,7 @@ import { render } from 'lit';
 import { canvasPen } from '../draw/canvas.js';
 import { readPalette } from '../draw/palette.js';
 import { patchElement, svgPen } from '../draw/svg.js';
-import { sameTarget } from '../store/state.js';
+import { isSameTarget } from '../store/state.js';
 import { memoize } from '../trace/memoize.js';
 
 /** @import { Size } from '../draw/pen.js' */
@@ -46,7 +46,7 @@ const GROUP_SELECTOR = '[role=group][tabindex]';
  * @property {(selector: string) => HTMLElement} query finds an element of the rendered template
  * @property {() => void} update renders the view immediately; call it after changing the view's
  *   local state
- * @property {<T extends object>(initial: T) => T} keep returns an object for what the user has typed
+ * @property {<T extends object>(initial: T) => T} persistentState returns an object for what the user has typed
  *   or chosen. It is `initial` at first, and the same object when the view returns to this element
  * @property {AbortSignal} signal is aborted when the view is removed
  */
@@ -64,7 +64,7 @@ const mountedViews = new WeakMap();
  * @param {Element} el
  * @returns {View['figure']} the `figure` callback of the view that is mounted in the element
  */
-export const figureIn = (el) => mountedViews.get(el)?.figure;
+export const mountedFigureCallback = (el) => mountedViews.get(el)?.figure;
 
 /**
  * Defines a view, and returns the function that mounts it.
@@ -75,16 +75,16 @@ export const figureIn = (el) => mountedViews.get(el)?.figure;
  */
 export function defineView(create) {
   /** @type {WeakMap<Element, any>} */
-  const keptStates = new WeakMap();
+  const persistentStates = new WeakMap();
   return (el, store, services) => {
     const controller = new AbortController();
     const { signal } = controller;
     /** @type {Host['query']} */
     const query = (selector) => /** @type {HTMLElement} */ (el.querySelector(selector));
-    /** @type {Host['keep']} */
-    const keep = (initial) => memoize(() => initial, keptStates)(el);
+    /** @type {Host['persistentState']} */
+    const persistentState = (initial) => memoize(() => initial, persistentStates)(el);
     const view = create(
-      { el, store, query, update, keep, signal },
+      { el, store, query, update, persistentState, signal },
       /** @type {Services} */ (services),
     );
     /** @type {{ state: State, inputs: unknown[] } | null} */
@@ -97,7 +97,7 @@ export function defineView(create) {
       lastRender = { state, inputs: readInputs(view, state) };
       // If the browser has auto-translated the text (leaving `font` elements), it may have moved
       // words between text nodes, so render from scratch.
-      if (el.querySelector('font') && !isInUse(el)) render(null, el);
+      if (el.querySelector('font') && !hasFocusOrScroll(el)) render(null, el);
       const focusedElement = document.activeElement;
       const groups = [focusedElement?.closest(GROUP_SELECTOR), el.closest(GROUP_SELECTOR)];
       render(view.render(state, store.run()), el);
@@ -165,7 +165,7 @@ const readInputs = ({ reads }, state) =>
  * Whether recreating the element's content would lose the user's focus or scroll position.
  * @param {Element} el
  */
-const isInUse = (el) =>
+const hasFocusOrScroll = (el) =>
   el.contains(document.activeElement) ||
   [...el.querySelectorAll('*')].some((child) => child.scrollTop > 0 || child.scrollLeft > 0);
 
@@ -174,7 +174,7 @@ const isInUse = (el) =>
  * `font` elements, but Lit updates text by setting `data`. So this gives `font` elements a `data`
  * setter that turns them back into text.
  */
-export function allowTranslation() {
+export function tolerateBrowserTranslation() {
   Object.defineProperty(Object.getPrototypeOf(document.createElement('font')), 'data', {
     configurable: true,
     set(text) {
@@ -263,7 +263,7 @@ export function paintCanvas(canvas, { size, draw }, scale = measurePictureArea(c
  * @param {Pick<Event, 'target'>} event
  * @returns {Target | null}
  */
-export function eventTarget({ target }) {
+export function targetOfEvent({ target }) {
   for (const kind of /** @type {const} */ (['node', 'message'])) {
     const id = /** @type {Element} */ (target)
       .closest(`[data-${kind}]`)
@@ -279,9 +279,9 @@ export function eventTarget({ target }) {
  * @param {Event} event
  */
 export function selectClicked(store, event) {
-  const clickedTarget = eventTarget(event);
+  const clickedTarget = targetOfEvent(event);
   if (!clickedTarget) return;
-  const isSelected = sameTarget(store.state().selection, clickedTarget);
+  const isSelected = isSameTarget(store.state().selection, clickedTarget);
   const isButton = /** @type {Element} */ (event.target).closest('button') !== null;
   store.dispatch({ type: 'select', target: isSelected && isButton ? null : clickedTarget });
 }
@@ -291,7 +291,7 @@ export function selectClicked(store, event) {
  * @param {Host} host
  * @param {(event: PointerEvent) => Target | null} [hitTest]
  */
-export function trackHover({ el, store, signal }, hitTest = eventTarget) {
+export function trackHover({ el, store, signal }, hitTest = targetOfEvent) {
   /** @param {Target | null} target */
   const hover = (target) => {
     el.classList.toggle('points', target !== null);
@@ -313,7 +313,7 @@ export const isHovered = (el) => el.matches(':hover') && !matchMedia('(pointer: 
  * @param {(value: string) => unknown} use
  * @returns {(event: Event) => unknown}
  */
-export const onValue = (use) => (event) =>
+export const withInputValue = (use) => (event) =>
   use(/** @type {HTMLInputElement} */ (event.target).value);
 
 /**
@@ -331,17 +331,17 @@ function pixelRatio({ devicePixelRatio, document }) {
 /**
  * Calls a function when the resolution changes: the window moved to another screen, or the page was
  * zoomed.
- * @param {Window} view
+ * @param {Window} browserWindow
  * @param {() => void} onChange
  * @param {AbortSignal} [signal] ends the watching
  */
-export function watchPixelRatio(view, onChange, signal) {
+export function watchPixelRatio(browserWindow, onChange, signal) {
   const onResolutionChange = () => {
-    watchPixelRatio(view, onChange, signal);
+    watchPixelRatio(browserWindow, onChange, signal);
     onChange();
   };
-  view
-    .matchMedia(`(resolution: ${view.devicePixelRatio}dppx)`)
+  browserWindow
+    .matchMedia(`(resolution: ${browserWindow.devicePixelRatio}dppx)`)
     .addEventListener('change', onResolutionChange, { once: true, signal });
 }
 
@@ -371,7 +371,7 @@ function watchAppearance(el, onChange, signal) {
  * @param {(value: string) => void} use gets the text of that field
  * @returns {(event: SubmitEvent) => void}
  */
-export const onSubmit = (name, use) => (event) => {
+export const withSubmittedValue = (name, use) => (event) => {
   event.preventDefault();
   use(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get(name)));
 };

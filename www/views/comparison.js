@@ -3,15 +3,15 @@
 // captions, and views/worlds.js draws them.
 
 import { capitalize, t } from '../i18n/index.js';
-import { worldRuns } from '../store/state.js';
-import { edgesOf } from '../trace/run.js';
+import { sideBySideRuns } from '../store/state.js';
+import { listEdges } from '../trace/run.js';
 import { truncate } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
-import { decodeValue, keysWithRole } from '../trace/scenario.js';
+import { decodeValue, paramKeysWithRole } from '../trace/scenario.js';
 import { faultText } from '../ui/fault-menus.js';
-import { settingLabel, optionLabel } from '../ui/fields.js';
+import { settingLabel, optionLabel } from '../ui/setting-fields.js';
 import { nodesPhrase, nodePhrase, timeText } from '../ui/names.js';
-import { markedValue, plainText } from '../ui/values.js';
+import { valueMarkup, plainText } from '../ui/values.js';
 import { firstSentence } from './story/headline.js';
 import { badges, summaryBadge } from './verdicts.js';
 
@@ -39,13 +39,13 @@ const COMPLETE_GRAPH_NODES_MAX = 100;
  * @type {Record<string, (side: Side) => string[]>}
  */
 const LIST_ITEMS = {
-  edges: ({ run }) => edgesOf(run.trace.header).map((ends) => ends.join('–')),
+  edges: ({ run }) => listEdges(run.trace.header).map((ends) => ends.join('–')),
   inputs({ run }) {
     const { header } = run.trace;
     return header.inputs.map((value, node) =>
       t('comparison-input', {
         node: nodePhrase(header, node),
-        value: plainText(markedValue(header, header.values[value])),
+        value: plainText(valueMarkup(header, header.values[value])),
       }),
     );
   },
@@ -92,7 +92,8 @@ function settingText(key, side, other) {
   return t('comparison-setting', {
     fact: control?.label ?? settingLabel(parsed, key),
     value:
-      control?.textOf?.(value) ?? truncate(optionLabel(parsed, key, decodeValue(value)), VALUE_MAX),
+      control?.formatValue?.(value) ??
+      truncate(optionLabel(parsed, key, decodeValue(value)), VALUE_MAX),
   });
 }
 
@@ -106,9 +107,9 @@ function differingKeys(one, other) {
   // Skip redundant keys: an explicit edge list covers the other graph settings, and the list of
   // faulty nodes covers their number.
   const redundantKeys = explicitKeys.includes('edges')
-    ? keysWithRole('graph').filter((key) => key !== 'edges')
+    ? paramKeysWithRole('graph').filter((key) => key !== 'edges')
     : [];
-  const skippedKeys = [...keysWithRole('text', 'label'), ...redundantKeys, 't', 'faulty'];
+  const skippedKeys = [...paramKeysWithRole('text', 'label'), ...redundantKeys, 't', 'faulty'];
   const keys = explicitKeys.filter(
     (key) => !skippedKeys.includes(key) && one.values[key] !== other.values[key],
   );
@@ -141,7 +142,7 @@ const comparisonTitles = memoizeLast(
  */
 export function comparisonCaption(state, side) {
   const { comparison, preview, now } = state;
-  const runs = worldRuns(state);
+  const runs = sideBySideRuns(state);
   const run = runs[side];
   const settings = /** @type {ParsedScenario[]} */ ([comparison?.parsed, preview?.parsed]);
   const { ticks } = run.trace.header;

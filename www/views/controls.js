@@ -6,17 +6,17 @@ import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { t } from '../i18n/index.js';
-import { outdatedEdit } from '../store/commands/edits.js';
-import { nextSeed } from '../store/controls.js';
+import { outdatedEditAction } from '../store/commands/edits.js';
+import { nextSeedChanges } from '../store/controls.js';
 import { findExample, EXAMPLES } from '../store/examples.js';
-import { showNotice, usableSettings } from '../store/state.js';
+import { noticeAction, usableSettings } from '../store/state.js';
 import { parseAmount, baseAlgorithm } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
 import { button } from '../ui/buttons.js';
-import { options } from '../ui/fields.js';
+import { selectOptions } from '../ui/setting-fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
-import { cancelOnEscape, defineView, onValue } from '../ui/view.js';
+import { cancelOnEscape, defineView, withInputValue } from '../ui/view.js';
 
 /** @import { ComputeChanges } from '../store/commands/controls.js' */
 /** @import { Commands } from '../store/commands/index.js' */
@@ -32,20 +32,20 @@ import { cancelOnEscape, defineView, onValue } from '../ui/view.js';
 
 /** @type {Record<'less' | 'more', Choice>} */
 const STEPS = {
-  less: ({ positions, value }) => positions.findLast((position) => +position < +value),
-  more: ({ positions, value }) => positions.find((position) => +position > +value),
+  less: ({ choices, value }) => choices.findLast((position) => +position < +value),
+  more: ({ choices, value }) => choices.find((position) => +position > +value),
 };
 
 /**
  * Renders a number field with minus and plus buttons, which step through the values in
- * `control.positions`. The user may also type a number between two of these. A number that is out
+ * `control.choices`. The user may also type a number between two of these. A number that is out
  * of range is clamped, and a notice says so.
  * @type {Form}
  */
 function stepper(control, move) {
-  const { name, label, value, positions } = control;
-  const min = Number(positions[0]);
-  const max = Number(positions.at(-1));
+  const { name, label, value, choices } = control;
+  const min = Number(choices[0]);
+  const max = Number(choices.at(-1));
   /**
    * Renders the minus or plus button. It uses `aria-disabled`, because a disabled button would lose
    * the focus.
@@ -71,21 +71,21 @@ function stepper(control, move) {
 }
 
 /** @type {Form} */
-function select({ name, value, positions, textOf = String }, move) {
-  const all = positions.includes(value) ? positions : [...positions, value];
-  const choose = onValue((position) => move(() => position));
+function select({ name, value, choices, formatValue = String }, move) {
+  const all = choices.includes(value) ? choices : [...choices, value];
+  const choose = withInputValue((position) => move(() => position));
   return html`<select id="control-${name}" class="field" @change=${choose}
-    >${options(all, value, textOf)}</select>`;
+    >${selectOptions(all, value, formatValue)}</select>`;
 }
 
 /**
- * Renders a slider that steps through the values in `positions`. If the current value lies between
+ * Renders a slider that steps through the values in `choices`. If the current value lies between
  * two of them, the knob is at the lower one.
  * @type {Form}
  */
-function slider({ name, value, positions, textOf = String }, move) {
-  const index = positions.findLastIndex((position) => parseAmount(position) <= parseAmount(value));
-  const choose = onValue((position) => move(() => positions[Number(position)]));
+function slider({ name, value, choices, formatValue = String }, move) {
+  const index = choices.findLastIndex((position) => parseAmount(position) <= parseAmount(value));
+  const choose = withInputValue((position) => move(() => choices[Number(position)]));
   /** @param {{ target: HTMLInputElement }} event */
   const beginDrag = ({ target }) =>
     cancelOnEscape(() => {
@@ -95,9 +95,9 @@ function slider({ name, value, positions, textOf = String }, move) {
       move(() => value);
     });
   return html`<span class="slider"><input id="control-${name}" type="range"
-      max=${positions.length - 1} .value=${live(String(Math.max(index, 0)))}
-      aria-valuetext=${textOf(value)} @input=${choose} @pointerdown=${beginDrag}>
-    <b aria-hidden="true">${textOf(value)}</b></span>`;
+      max=${choices.length - 1} .value=${live(String(Math.max(index, 0)))}
+      aria-valuetext=${formatValue(value)} @input=${choose} @pointerdown=${beginDrag}>
+    <b aria-hidden="true">${formatValue(value)}</b></span>`;
 }
 
 const FORMS = { stepper, select, slider };
@@ -182,27 +182,27 @@ export const mount = defineView(({ store, update }, { commands }) => {
         baseAlgorithm(parsed.algorithm) === baseAlgorithm(preview?.parsed?.algorithm);
       const controls = isSameAlgorithm ? ui?.controls(parsed) : [];
       const control = controls?.find(({ name }) => name === shownControl.name);
-      if (!control) store.dispatch(outdatedEdit());
+      if (!control) store.dispatch(outdatedEditAction());
       const position = control && choice(control);
-      return control && position ? control.change(position) : null;
+      return control && position ? control.changesFor(position) : null;
     });
-    if (notice) store.dispatch(showNotice('REPAIRED', notice));
+    if (notice) store.dispatch(noticeAction('REPAIRED', notice));
   }
 
   /** @param {Control} control */
   function labelledControl(control) {
-    const { name, label, form } = control;
+    const { name, label, widget } = control;
     const shownControl = { ...control, value: pendingValues.get(name) ?? control.value };
     return html`<div class="control" data-control=${name} data-column=${phoneControls.indexOf(name) + 1}>
       <label for="control-${name}">${label}</label>
-      ${FORMS[form](shownControl, (choice, notice) => move(shownControl, choice, notice))}</div>`;
+      ${FORMS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice))}</div>`;
   }
 
   /** @param {string} seed */
   const anotherRunButton = (seed) => html`<div class="control">
     <span id="seed">${t('control-seed', { seed })}</span>
     <button class="field" data-action="another-run" aria-describedby="seed"
-      @click=${() => change(nextSeed)}
+      @click=${() => change(nextSeedChanges)}
       >${icons.dice}${t('control-another-run')}</button></div>`;
 
   const openSettings = () => store.dispatch({ type: 'dialog', dialog: 'settings' });

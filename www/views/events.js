@@ -6,10 +6,10 @@ import { classMap } from 'lit/directives/class-map.js';
 import { html } from 'lit';
 import { t } from '../i18n/index.js';
 import { iconButton } from '../ui/buttons.js';
-import { coloredText, plainText, shape } from '../ui/values.js';
-import { readEvent, eventWithOutput } from '../ui/events.js';
+import { coloredText, plainText, shapeIcon } from '../ui/values.js';
+import { readEvent, eventTextWithOutput } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
-import { defineView, isHovered, onValue, textScale } from '../ui/view.js';
+import { defineView, isHovered, withInputValue, textScale } from '../ui/view.js';
 import { noRunNote } from './placeholder.js';
 import { timeText } from '../ui/names.js';
 
@@ -60,7 +60,7 @@ export function findEvent(run, query, { from, step, limit = SEARCHED_MAX }) {
   const count = needle === '' ? 0 : Math.min(length, limit);
   for (let i = 0; i < count; i++) {
     const event = (((from + step * i) % length) + length) % length;
-    const sentence = plainText(eventWithOutput(run, event));
+    const sentence = plainText(eventTextWithOutput(run, event));
     if (sentence.toLowerCase().includes(needle)) return { event, searched: i + 1 };
   }
   return { event: null, searched: count };
@@ -105,7 +105,7 @@ function searchBar(store, search, onChange) {
   const { event: id, searched } = search;
   const isComplete = searched >= (store.run()?.trace.events.length ?? 0);
   const failure = t(isComplete ? 'events-find.none' : 'events-find.unfinished', { searched });
-  const edit = onValue((query) => onChange({ query, event: null, searched: 0 }));
+  const edit = withInputValue((query) => onChange({ query, event: null, searched: 0 }));
   const find = (/** @type {1 | -1} */ step) => (/** @type {Event} */ event) => {
     event.preventDefault();
     onChange(continueSearch(store, search, step));
@@ -143,17 +143,19 @@ function eventRow(store, run, event, match) {
     <button class="event ${classMap(classes)}" aria-current=${event === current}
       @pointerenter=${() => hover(message)} @pointerleave=${() => hover(null)}
       @click=${() => store.dispatch({ type: 'seek', now: tick })}>
-      <span class="event-sign value-${letter?.[0]}">${letter && shape(letter)}</span>
+      <span class="event-sign value-${letter?.[0]}">${letter && shapeIcon(letter)}</span>
       <span class="event-dated">
         <span class="event-when">${timeText(tick)}</span>
-        <span class="event-text">${coloredText(eventWithOutput(run, event))}</span>
+        <span class="event-text">${coloredText(eventTextWithOutput(run, event))}</span>
       </span>
     </button>
   </li>`;
 }
 
-export const mount = defineView(({ el, store, query, update, keep }) => {
-  const input = keep({ search: /** @type {Search} */ ({ query: '', event: null, searched: 0 }) });
+export const mount = defineView(({ el, store, query, update, persistentState }) => {
+  const input = persistentState({
+    search: /** @type {Search} */ ({ query: '', event: null, searched: 0 }),
+  });
   let viewport = 0;
   const rowHeight = () => ROW_PX * textScale();
   function measure() {

@@ -7,7 +7,7 @@
 
 import { wrapText } from '../draw/text-layout.js';
 import { t } from '../i18n/index.js';
-import { worldRuns } from '../store/state.js';
+import { sideBySideRuns } from '../store/state.js';
 import { FIGURE_SIZE } from '../ui/picture.js';
 import { comparisonCaption } from './comparison.js';
 import { spacetimeFigure } from './spacetime/figure.js';
@@ -44,7 +44,7 @@ function withoutAnswers(scene) {
   const index = {
     ...scene.index,
     decision: () => null,
-    decidedAt: () => null,
+    decisionTick: () => null,
     inFlight: () => [],
     isFalse: () => false,
     falseMessages: noIds,
@@ -81,7 +81,7 @@ export const examObstacle = (run, state, name) =>
 function comparisonFigure(state) {
   const { width } = FIGURE_SIZE;
   let height = 0;
-  const sides = worldRuns(state).map((run, i) => {
+  const sides = sideBySideRuns(state).map((run, i) => {
     const { name, title, label } = comparisonCaption(state, i);
     const heading = [name, title, label].filter(Boolean).join(' · ');
     const lines = wrapText(heading, width - 2 * MARGIN, 14);
@@ -121,7 +121,7 @@ export function availableFigures(run, state, commands) {
     ...run.ui.figures?.(run),
   };
   if (run.trace.header.has_messages) figures.spacetime = spacetimeFigure;
-  if (worldRuns(state).length > 0) figures.comparison = () => comparisonFigure(state);
+  if (sideBySideRuns(state).length > 0) figures.comparison = () => comparisonFigure(state);
   const scene = figureScene(run, state);
   /** @param {Figure} figure */
   const question = async (figure) =>

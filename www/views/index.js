@@ -3,7 +3,7 @@
 
 import { loadTranslations, tFor } from '../i18n/index.js';
 import { withRetry } from '../platform/loading.js';
-import { programOf } from '../store/state.js';
+import { programSource } from '../store/state.js';
 import { switchView } from '../ui/view.js';
 import * as story from './story/list.js';
 
@@ -80,7 +80,7 @@ export const VIEWS = {
   spacetime: { tab: 'diagram', mount: spacetime },
   events: { tab: 'story', mount: lazy(() => import('./events.js')) },
   'many-runs': { tab: 'many-runs', mount: lazy(() => import('./many-runs/view.js')) },
-  code: { tab: 'code', mount: switchView((state) => (programOf(state) ? editor : howItWorks)) },
+  code: { tab: 'code', mount: switchView((state) => (programSource(state) ? editor : howItWorks)) },
 };
 
 /** The valid values of the URL parameter `view`. */

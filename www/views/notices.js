@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { copyText } from '../platform/browser.js';
-import { showNotice } from '../store/state.js';
+import { noticeAction } from '../store/state.js';
 import { withCodeElided } from '../trace/scenario.js';
 import { linkButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
@@ -51,16 +51,16 @@ export function bugReportText({ scenario, opened, description }, notice, agent) 
  * @param {Store} store
  * @param {Commands} commands
  */
-function remedy(notice, store, { stopEngine, waitForEngine }) {
+function remedy(notice, store, { stopEngine, keepWaitingForEngine }) {
   if (notice.snippet) return html`<pre>${notice.snippet}</pre>`;
   if (notice.code === 'QUIET') {
     return html`${linkButton('halt', t('notice-stop'), stopEngine)}
-      ${linkButton('wait', t('notice-keep-waiting'), waitForEngine)}`;
+      ${linkButton('wait', t('notice-keep-waiting'), keepWaitingForEngine)}`;
   }
   if (!REPORTABLE_CODES.includes(notice.code)) return nothing;
   const text = bugReportText(store.state(), notice, navigator.userAgent);
   const copy = async () => {
-    if (await copyText(text)) store.dispatch(showNotice('COPIED', t('notice-report-copied')));
+    if (await copyText(text)) store.dispatch(noticeAction('COPIED', t('notice-report-copied')));
   };
   return html`<details class="report"><summary>${t('notice-report')}</summary>
     <pre>${text}</pre>${linkButton('copy-report', t('notice-copy-report'), copy)}</details>`;

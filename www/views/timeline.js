@@ -2,9 +2,9 @@
 // buttons to play, to step and to go to the end.
 
 import { html, svg } from 'lit';
-import { options } from '../ui/fields.js';
+import { selectOptions } from '../ui/setting-fields.js';
 import { iconButton } from '../ui/buttons.js';
-import { cancelOnEscape, defineView, onValue } from '../ui/view.js';
+import { cancelOnEscape, defineView, withInputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { roundText } from '../ui/names.js';
 import { SPEEDS } from '../store/state.js';
@@ -114,9 +114,9 @@ function controls(state, store, move) {
     });
   const action = state.playing ? 'pause' : 'play';
   const toggle = () => move(() => ({ type: 'play', on: !store.state().playing }));
-  const look = 'tool tool-play';
+  const className = 'tool tool-play';
   return html`<div class="tools">${step('previous', icons.stepBack, -1)}
-    ${iconButton('play', icons[action], t(`timeline-${action}`), toggle, { look, disabled })}
+    ${iconButton('play', icons[action], t(`timeline-${action}`), toggle, { className, disabled })}
     ${step('next', icons.stepForward, 1)}</div>`;
 }
 
@@ -137,10 +137,14 @@ export const mount = defineView(({ store }, { commands }) => {
 export const speed = defineView(({ store }, { commands }) => ({
   reads: ['speed', 'phase'],
   render(state) {
-    const choose = onValue((speed) => store.dispatch({ type: 'speed', speed: Number(speed) }));
-    const speeds = options(SPEEDS, state.speed, (speed) => t('timeline-speed.option', { speed }));
+    const choose = withInputValue((speed) =>
+      store.dispatch({ type: 'speed', speed: Number(speed) }),
+    );
+    const speeds = selectOptions(SPEEDS, state.speed, (speed) =>
+      t('timeline-speed.option', { speed }),
+    );
     const toEnd = () => commands.afterRun(() => store.dispatch({ type: 'seek', now: Infinity }));
-    const buttonOptions = { look: 'tool tool-end', disabled: state.phase !== 'ready' };
+    const buttonOptions = { className: 'tool tool-end', disabled: state.phase !== 'ready' };
     return html`${iconButton('end', icons.toEnd, t('timeline-end'), toEnd, buttonOptions)}
       <select aria-label=${t('timeline-speed')} @change=${choose}>${speeds}</select>`;
   },

@@ -3,7 +3,12 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import { comparableStep, currentStep, redoStep, undoStep } from '../store/history.js';
+import {
+  comparableStep,
+  currentStep,
+  nextHistoryStep,
+  previousHistoryStep,
+} from '../store/history.js';
 import { iconButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
@@ -19,7 +24,7 @@ export const mount = defineView((_, { commands }) => ({
       @click=${commands.toggleComparison}>${t('comparison-toggle')}</button>`;
     // Show the undo and redo buttons only once the user has edited a scenario. Opening a scenario
     // can be undone too, but only with the keyboard shortcut.
-    const hasChanges = currentStep(history)?.isMadeHere || redoStep(history);
+    const hasChanges = currentStep(history)?.isUserAuthored || nextHistoryStep(history);
     /** @type {(action: 'undo' | 'redo', step: unknown, keys: string) => unknown} */
     const historyButton = (action, step, keys) =>
       iconButton(action, icons[action], t(`history-${action}`), commands[action], {
@@ -27,8 +32,8 @@ export const mount = defineView((_, { commands }) => ({
         keys,
       });
     const historyButtons = [
-      historyButton('undo', undoStep(history), 'Control+Z'),
-      historyButton('redo', redoStep(history), 'Control+Shift+Z'),
+      historyButton('undo', previousHistoryStep(history), 'Control+Z'),
+      historyButton('redo', nextHistoryStep(history), 'Control+Shift+Z'),
     ];
     return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? historyButtons : nothing}`;
   },

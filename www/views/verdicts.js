@@ -1,14 +1,14 @@
 // The badges that show each property's verdict at the playhead.
 
 import { html, nothing } from 'lit';
-import { propertyTitle, violationText, withEndReason } from '../i18n/core.js';
-import { textWidth } from '../draw/pen.js';
-import { hasTranslation, specificKey, t } from '../i18n/index.js';
+import { propertyTitle, violationText, withEndReason } from '../i18n/core-texts.js';
+import { estimateTextWidth } from '../draw/pen.js';
+import { hasTranslation, mostSpecificKey, t } from '../i18n/index.js';
 import { isReached } from '../trace/timeline.js';
 import { TAMPERED } from '../trace/votes.js';
 import { customNames, nodePhraseFor } from '../ui/names.js';
 import { plainText, valueText } from '../ui/values.js';
-import { failureText, joinSentences } from '../ui/events.js';
+import { programFailureText, joinSentences } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView, textScale } from '../ui/view.js';
 import { resultWithoutRun } from './placeholder.js';
@@ -33,7 +33,7 @@ export function reasonText(header, violation) {
     const index = text === 't' && !header.program ? TAMPERED : header.values.indexOf(text);
     return index < 0 ? text : valueText(header, index);
   });
-  const specificId = specificKey(header, `violation.${violation.reason}`);
+  const specificId = mostSpecificKey(header, `violation.${violation.reason}`);
   if (!hasTranslation(specificId))
     return violationText({ ...violation, values }, customNames(header));
   const names = violation.nodes.map(nodePhraseFor(header));
@@ -50,7 +50,7 @@ export function reasonText(header, violation) {
  * @returns {string | false}
  */
 export function neutralLabel(header, { reason }) {
-  const id = specificKey(header, `neutral.${reason}`);
+  const id = mostSpecificKey(header, `neutral.${reason}`);
   return header.faulty.length === 0 && hasTranslation(id) && t(id);
 }
 
@@ -118,7 +118,7 @@ export function summaryBadge(all) {
 export function badges(run, tick) {
   const { header } = run.trace;
   const { output, property_error: error } = run.report;
-  const relevance = run.ui.relevance?.(run) ?? {};
+  const relevance = run.ui.propertyRelevance?.(run) ?? {};
   const relevantProperties = header.properties.filter(({ name }) => relevance[name] !== 'none');
   const all = relevantProperties.map((property) => {
     const { verdict, violation } = run.index.verdict(tick, property.name);
@@ -138,7 +138,8 @@ export function badges(run, tick) {
    */
   const addError = (name, help) =>
     all.push({ name, verdict: 'violated', label: verdictLabel(header, name, 'violated'), help });
-  if (output?.error && isReached(header, output.error, tick)) addError('error', failureText(run));
+  if (output?.error && isReached(header, output.error, tick))
+    addError('error', programFailureText(run));
   if (error && isReached(header, error, tick)) addError('property_error', violationText(error));
   return all;
 }
@@ -168,7 +169,7 @@ function shownBadges(state, run) {
 export function verdicts(state, run, width = Infinity) {
   const all = shownBadges(state, run);
   const labels = all.map(({ label }) => label).join('');
-  const isNarrow = textWidth(labels, BADGE.size) + all.length * BADGE.frame > width;
+  const isNarrow = estimateTextWidth(labels, BADGE.size) + all.length * BADGE.frame > width;
   const summary = isNarrow && summaryBadge(all);
   const button = summary
     ? html`<button class="verdict-item verdict-${summary.verdict}" popovertarget="verdict-list"

@@ -3,9 +3,9 @@
 // the algorithm's UI may draw it differently.
 
 import { html, nothing } from 'lit';
-import { propertyTitle } from '../i18n/core.js';
+import { propertyTitle } from '../i18n/core-texts.js';
 import { hasTranslation, t } from '../i18n/index.js';
-import { worldRuns } from '../store/state.js';
+import { sideBySideRuns } from '../store/state.js';
 import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
 import { defineView, paintCanvas, pointerPosition, measurePictureArea } from '../ui/view.js';
@@ -62,7 +62,7 @@ export const firstViolatedProperty = ({ trace, index }, tick) =>
 function displayedWorlds(state) {
   const { lesson } = state;
   const tick = lesson?.phase === 'asking' ? 0 : state.now;
-  return worldRuns(state).map((run, i) => {
+  return sideBySideRuns(state).map((run, i) => {
     // When two runs are compared, only the second can have a selected node or message, because the
     // side panel describes only that run.
     const selection = !lesson && i === 1 ? state.selection : null;

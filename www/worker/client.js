@@ -24,7 +24,7 @@ export class Client {
   #fullCore;
   /** @type {SupervisedWorker | null} */
   #smallCore;
-  #fitsSmall;
+  #fitsSmallCore;
   #fullCoreHasAnswered = false;
   /** @type {Map<SupervisedWorker, Description>} */
   #descriptions = new Map();
@@ -39,7 +39,7 @@ export class Client {
   constructor(fullCore, smallCore = null) {
     this.#fullCore = new SupervisedWorker(fullCore);
     this.#smallCore = smallCore && new SupervisedWorker(smallCore);
-    this.#fitsSmall = smallCore?.fits;
+    this.#fitsSmallCore = smallCore?.fits;
     for (const worker of this.#workers()) worker.onStall = (stalled) => this.onStall(stalled);
   }
 
@@ -51,7 +51,7 @@ export class Client {
    * Returns the worker for a request that both WebAssembly modules can answer: the one with the
    * small module, until the full module has answered its first request.
    */
-  #preferred() {
+  #preferredWorker() {
     return (!this.#fullCoreHasAnswered && this.#smallCore) || this.#fullCore;
   }
 
@@ -60,10 +60,10 @@ export class Client {
     // These go to the worker that has the run.
     if (['report_tree', 'block_hashes', 'hash_block'].some((name) => name in request))
       return this.#smallCore ?? this.#fullCore;
-    if ('random_seed' in request) return this.#preferred();
+    if ('random_seed' in request) return this.#preferredWorker();
     const scenario = 'run' in request ? request.run : 'parse' in request && request.parse;
-    return scenario && (await this.#fitsSmall?.(scenario.text))
-      ? this.#preferred()
+    return scenario && (await this.#fitsSmallCore?.(scenario.text))
+      ? this.#preferredWorker()
       : this.#fullCore;
   }
 
@@ -112,7 +112,7 @@ export class Client {
    * default it comes from the full WebAssembly module once that has been used, and from the small
    * one before.
    */
-  async describe(worker = this.#preferred()) {
+  async describe(worker = this.#preferredWorker()) {
     const description = this.#descriptions.get(worker) ?? (await worker.request({ describe: {} }));
     this.#descriptions.set(worker, description);
     return description;

@@ -6,7 +6,7 @@
 
 import { SMALL_CORE, FULL_CORE } from '../pkg/cores.js';
 import { pageAddress, setTimer } from '../platform/browser.js';
-import { MissingFile, showProgress, withRetry } from '../platform/loading.js';
+import { MissingFileError, showProgress, withRetry } from '../platform/loading.js';
 import { decompress } from '../platform/packed-text.js';
 import { Client } from './client.js';
 import { fitsSmallCore } from './small-core.js';
@@ -31,7 +31,7 @@ const embeddedCoreResponse = (base64) =>
  * @param {number} bytes the expected uncompressed length
  * @returns {Promise<number>} how many bytes have arrived
  */
-async function followProgress({ body }, bytes) {
+async function readWithProgress({ body }, bytes) {
   const reader = /** @type {ReadableStream<Uint8Array>} */ (body).getReader();
   let received = 0;
   for (let part = await reader.read(); !part.done; part = await reader.read()) {
@@ -46,12 +46,12 @@ async function followProgress({ body }, bytes) {
  * @param {Core} core
  * @param {RequestCache} cache
  * @returns {Promise<WebAssembly.Module>}
- * @throws {TypeError} if the download fails; a `MissingFile` if the host sends something else
+ * @throws {TypeError} if the download fails; a `MissingFileError` if the host sends something else
  */
-async function download({ url, bytes }, cache) {
+async function downloadAndCompile({ url, bytes }, cache) {
   const response = await fetch(url, { cache });
-  if (!response.ok) throw new MissingFile(url);
-  const downloading = followProgress(response.clone(), bytes);
+  if (!response.ok) throw new MissingFileError(url);
+  const downloading = readWithProgress(response.clone(), bytes);
   // Some servers send a wrong content type, which `compileStreaming` rejects.
   const compiling =
     response.headers.get('Content-Type') === 'application/wasm'
@@ -61,7 +61,8 @@ async function download({ url, bytes }, cache) {
   showProgress(null);
   if (received.status === 'rejected') throw new TypeError(`${received.reason}: ${url}`);
   // Many hosts answer a request for a missing file with index.html.
-  if (compilation.status === 'rejected' && received.value !== bytes) throw new MissingFile(url);
+  if (compilation.status === 'rejected' && received.value !== bytes)
+    throw new MissingFileError(url);
   return compiling;
 }
 
@@ -83,13 +84,13 @@ async function compile(core) {
   try {
     if (base64.length > 0)
       return await WebAssembly.compileStreaming(embeddedCoreResponse(base64.join('')));
-    return await download(core, 'default');
+    return await downloadAndCompile(core, 'default');
   } catch (cause) {
     await WebAssembly.compile(EMPTY_MODULE).catch((refusal) => {
       throw new EngineError({ code: 'NO_WASM', message: String(refusal) });
     });
     // The bad response may have come from the browser's cache, so retry once without the cache.
-    if (cause instanceof MissingFile) return download(core, 'reload');
+    if (cause instanceof MissingFileError) return downloadAndCompile(core, 'reload');
     throw cause;
   }
 }

@@ -8,14 +8,14 @@ import { parseParams } from '../trace/scenario.js';
  * If a compressed scenario expands to more than this many bytes, it is sent to the full WebAssembly
  * module without looking at its keys.
  */
-const UNPACKED_MAX = 1024 * 1024;
+const UNPACKED_BYTES_MAX = 1024 * 1024;
 
 /**
  * Detects schedule entries with arguments in parentheses. These are Python expressions, which only
  * the full WebAssembly module can parse. `%` also counts, because a mail filter may have escaped
  * the parenthesis twice.
  */
-const ARGUMENTS = /[(%]/;
+const PYTHON_ARGUMENTS = /[(%]/;
 
 /**
  * Whether the small core can run a scenario. An unknown key needs the full core, which can tell
@@ -26,10 +26,10 @@ const ARGUMENTS = /[(%]/;
  */
 export async function fitsSmallCore({ algorithms, keys }, text) {
   const { z, ...params } = parseParams(text);
-  const unpacked = z === undefined ? '' : await unpack(z, UNPACKED_MAX);
+  const unpacked = z === undefined ? '' : await unpack(z, UNPACKED_BYTES_MAX);
   if (unpacked === null) return false;
   const { alg = algorithms[0], ...rest } = { ...params, ...parseParams(unpacked) };
   const knowsAllKeys =
     algorithms.includes(alg) && Object.keys(rest).every((key) => keys.includes(key));
-  return knowsAllKeys && !ARGUMENTS.test(rest.schedule ?? '');
+  return knowsAllKeys && !PYTHON_ARGUMENTS.test(rest.schedule ?? '');
 }

@@ -52,16 +52,16 @@ export const stoppedError = () => new EngineError({ code: 'STOPPED', message: 'S
  * The watchdog's interval, and the seconds of silence after which a worker is reported as stalled
  * and then terminated.
  */
-const WATCHDOG_MS = 1000;
-const STALL_SECONDS = 5;
-const SILENT_SECONDS = 20;
+const WATCHDOG_INTERVAL_MS = 1000;
+const STALL_AFTER_SECONDS = 5;
+const TERMINATE_AFTER_SECONDS = 20;
 /** A worker that has not stopped after this time is terminated. */
-const STOP_MS = 100;
+const STOP_TIMEOUT_MS = 100;
 /**
  * How browsers report the trap with which Rust ends a failed allocation. A panic does not trap: it
  * throws its own message (crate/wasm/src/browser.rs).
  */
-const OUT_OF_MEMORY = /^(Uncaught )?(RuntimeError: )?unreachable/i;
+const OUT_OF_MEMORY_MESSAGE = /^(Uncaught )?(RuntimeError: )?unreachable/i;
 
 /**
  * Sends requests to one worker, matches the answers to them, and restarts the worker after a
@@ -162,7 +162,7 @@ export class SupervisedWorker {
     };
     worker.onerror = (event) => {
       if (worker !== this.#worker) return;
-      if (this.#hasStarted && OUT_OF_MEMORY.test(event?.message))
+      if (this.#hasStarted && OUT_OF_MEMORY_MESSAGE.test(event?.message))
         return this.#fail(new EngineError({ code: 'E_MEMORY', message: 'Out of memory.' }));
       // If a security policy blocked the worker, no script has run and the error has no message.
       const code = this.#hasStarted ? 'CRASH' : event?.message ? 'NO_START' : 'NO_WORKER';
@@ -210,7 +210,7 @@ export class SupervisedWorker {
     pending.onProgress = undefined;
     if (!this.#hasCore) return void this.#pending.delete(id);
     this.#worker?.postMessage({ id, request: null });
-    this.#environment.setTimer(() => this.#stopByForce(id), STOP_MS);
+    this.#environment.setTimer(() => this.#stopByForce(id), STOP_TIMEOUT_MS);
   }
 
   /**
@@ -235,17 +235,20 @@ export class SupervisedWorker {
       this.#isWatching = false;
       if (this.#pending.size === 0) return;
       if (this.#hasCore) this.#silentSeconds += 1;
-      if (this.#silentSeconds >= SILENT_SECONDS) return this.#fail(this.#timeoutError());
-      if (this.#silentSeconds === STALL_SECONDS) this.#setStalled(true);
+      if (this.#silentSeconds >= TERMINATE_AFTER_SECONDS) return this.#fail(this.#timeoutError());
+      if (this.#silentSeconds === STALL_AFTER_SECONDS) this.#setStalled(true);
       this.#runWatchdog();
-    }, WATCHDOG_MS);
+    }, WATCHDOG_INTERVAL_MS);
   }
 
   #timeoutError() {
     return new EngineError(
       this.#hasStarted
-        ? { code: 'SILENT', message: `No message for ${SILENT_SECONDS} s.` }
-        : { code: 'NO_START', message: `The worker did not start within ${SILENT_SECONDS} s.` },
+        ? { code: 'SILENT', message: `No message for ${TERMINATE_AFTER_SECONDS} s.` }
+        : {
+            code: 'NO_START',
+            message: `The worker did not start within ${TERMINATE_AFTER_SECONDS} s.`,
+          },
     );
   }
 

@@ -4,8 +4,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { cross } from 'd3-array';
-import { LIGHT } from '../../../www/draw/palette.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import { arrangeCamps } from '../../../www/algorithms/generals/stage/layout.js';
 import { bundleAt, drawGraph } from '../../../www/algorithms/generals/graph/draw.js';
 import { layOutGraph } from '../../../www/algorithms/generals/graph/layout.js';
@@ -26,10 +26,10 @@ function graphAt(scenario, tick, room = PANEL) {
   const run = load(scenario);
   const layout = layOutGraph(run, room);
   const graph = { ...sceneAt(run, { now: tick ?? run.trace.header.ticks }), layout };
-  const { pen, tree } = svgPen(layout.size, LIGHT);
+  const { pen, tree } = svgPen(layout.size, LIGHT_PALETTE);
   drawGraph(pen, graph);
   // The rounds, the table and the legend.
-  const parts = tree.children.map(serialize);
+  const parts = tree.children.map(serializeSvg);
   const texts = parts.map((part) =>
     Array.from(part.matchAll(/>([^<]+)</g), (hit) => hit[1]).join(' '),
   );
@@ -96,7 +96,7 @@ test('the generals stand as on the stage', () => {
 test('among 30 and among 100 generals, the traitors and their lies are shown', () => {
   for (const n of [30, 100]) {
     const { parts, texts } = graphAt(`v=2&alg=om&n=${n}&m=1&faulty=7,${n - 1}`);
-    const red = parts[1].matchAll(new RegExp(`fill="${LIGHT.violated}"[^>]*>(\\d+)<`, 'g'));
+    const red = parts[1].matchAll(new RegExp(`fill="${LIGHT_PALETTE.violated}"[^>]*>(\\d+)<`, 'g'));
     assert.deepEqual(
       Array.from(red, (hit) => +hit[1]),
       [7, n - 1],
@@ -110,12 +110,12 @@ test('a point on an arrow or a square finds its messages', () => {
   const { x, y } = few.layout.route(3, 1).at(0.5);
   const third = few.layout.panels[2];
   const arrow = bundleAt(few, { x: third.x + x, y: third.y + y });
-  assert.deepEqual(Array.from(arrow?.ids ?? [], few.index.path), [[0, 2, 3]]);
+  assert.deepEqual(Array.from(arrow?.ids ?? [], few.index.relayPath), [[0, 2, 3]]);
 
   const many = graphAt('v=2&alg=om&n=7&t=2').graph;
   const { panels, side } = many.layout;
   const square = bundleAt(many, { x: panels[2].x + 4.5 * side, y: panels[2].y + 0.5 * side });
-  const paths = Array.from(square?.ids ?? [], (id) => many.index.path(id).join(''));
+  const paths = Array.from(square?.ids ?? [], (id) => many.index.relayPath(id).join(''));
   assert.deepEqual(paths.sort(), ['025', '035', '045', '065']);
 });
 

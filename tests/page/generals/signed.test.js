@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { faultyMessages, setLies } from '../../../www/store/fault-schedule.js';
+import { faultyMessageGroups, setLies } from '../../../www/store/fault-schedule.js';
 import { eventsByKind } from '../../../www/trace/events-by-kind.js';
 import { eventText } from '../../../www/ui/events.js';
 import { availableFigures } from '../../../www/views/figures.js';
@@ -55,8 +55,8 @@ test('the toggles follow the chains that exist, and a chosen lie returns with it
   /** @type {(target: string, value: string) => string[]} General 3's new toggles of round 3 */
   function choose(target, value) {
     scenario = setLies({ run: load(scenario), scenario }, parseInt(target), [target], value).text;
-    return faultyMessages(load(scenario), 3)
-      .flatMap(({ round, lines }) => (round === 3 ? lines : []))
+    return faultyMessageGroups(load(scenario), 3)
+      .flatMap(({ round, messages }) => (round === 3 ? messages : []))
       .map((line) => `${line.target} ${line.says}`);
   }
   assert.deepEqual(choose('0-to-1-round-1', 'r'), ['3-to-2-via-0-1-3 r']);

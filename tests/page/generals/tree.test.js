@@ -4,8 +4,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../../www/draw/palette.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import {
   receivedCountsTable,
   forecastTable,
@@ -38,10 +38,10 @@ function sceneOf(text, node, share = 1) {
 /** @param {ReturnType<typeof sceneOf>} scene */
 function draw(scene, room = ROOM) {
   const picture = treePicture(scene, scene.reportTree, room);
-  const { pen, tree } = svgPen(picture.size, LIGHT);
+  const { pen, tree } = svgPen(picture.size, LIGHT_PALETTE);
   picture.draw(pen);
   assert.ok(picture.size.height <= room.height);
-  return serialize(tree);
+  return serializeSvg(tree);
 }
 
 /** @param {unknown} template */

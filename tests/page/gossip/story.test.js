@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { hasTranslation, keySuffixes, t } from '../../../www/i18n/index.js';
+import { hasTranslation, translationKeySuffixes, t } from '../../../www/i18n/index.js';
 import { badges } from '../../../www/views/verdicts.js';
 import { endingOf } from '../support/store.js';
 import { realIndex } from '../support/network-run.js';
@@ -68,6 +68,6 @@ test('every type and every outcome of a message has a sentence', () => {
 });
 
 test('the steps of the lottery begin with mining, and say when there are pings', () => {
-  assert.equal(keySuffixes('about-lottery.step-')[0], 'mine');
+  assert.equal(translationKeySuffixes('about-lottery.step-')[0], 'mine');
   assert.match(t('about-lottery.step-link'), /^Only with network=p2psimpy/);
 });

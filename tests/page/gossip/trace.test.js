@@ -8,7 +8,7 @@ import {
   isControlMessage,
   paymentIds,
 } from '../../../www/algorithms/gossip/messages.js';
-import { kindOf } from '../../../www/trace/fields.js';
+import { messageKind } from '../../../www/trace/fields.js';
 import { ITEM, realIndex, smallIndex } from '../support/network-run.js';
 
 const CRASHES = 'v=2&alg=gossip&n=12&client=conflicting&network=p2psimpy&churn=0.2';
@@ -16,10 +16,10 @@ const CRASHES = 'v=2&alg=gossip&n=12&client=conflicting&network=p2psimpy&churn=0
 test('a node is offline from its crash until it returns, and at the end if it never does', () => {
   const { faults } = smallIndex().index;
   assert.deepEqual(
-    [3499, 3500, 5999, 6000, 7999, 8000, 9999].map((tick) => faults.offline(tick, 3)),
+    [3499, 3500, 5999, 6000, 7999, 8000, 9999].map((tick) => faults.isOffline(tick, 3)),
     [false, true, true, false, false, true, true],
   );
-  assert.equal(faults.offline(9999, 0), false);
+  assert.equal(faults.isOffline(9999, 0), false);
 });
 
 test('listening has a direction and an end', () => {
@@ -76,10 +76,12 @@ test('every type of message belongs to a class, and its contents are known', () 
   const { trace } = smallIndex();
   assert.deepEqual(carriedVersions(trace, 2), [{ payment: ITEM, value: 1 }]);
   assert.deepEqual([carriedVersions(trace, 4), paymentIds(trace, 4)], [[], []]);
-  assert.equal(kindOf(trace, 4), 'ping');
+  assert.equal(messageKind(trace, 4), 'ping');
   assert.deepEqual(
     Array.from(trace.messages.kind, (_, id) => isControlMessage(trace, id)),
-    Array.from(trace.messages.kind, (_, id) => ['ping', 'request'].includes(kindOf(trace, id))),
+    Array.from(trace.messages.kind, (_, id) =>
+      ['ping', 'request'].includes(messageKind(trace, id)),
+    ),
   );
 });
 

@@ -12,7 +12,7 @@ import { withParams } from '../../../www/trace/scenario.js';
 import { CHOICES, MARKDOWN, NUMBER, REFUSED, stepWith } from '../support/authors.js';
 import { ask, parse } from '../support/core.js';
 import { goal, lessonText, prose, question } from '../support/lesson-texts.js';
-import { requestErrorText } from '../../../www/i18n/core.js';
+import { requestErrorText } from '../../../www/i18n/core-texts.js';
 
 const core = { preview: parse, ask };
 

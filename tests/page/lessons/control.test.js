@@ -122,9 +122,9 @@ test('only a step without a task plays by itself, and not if the reader wants le
   const text = lessonText('lottery');
   /**
    * @param {number} step
-   * @param {boolean} reducesMotion
+   * @param {boolean} prefersReducedMotion
    */
-  async function plays(step, reducesMotion) {
+  async function plays(step, prefersReducedMotion) {
     let isPlaying = false;
     const openRun = (/** @type {string} */ _, { play = false }) => (isPlaying = play);
     await createOpener(
@@ -133,7 +133,7 @@ test('only a step without a task plays by itself, and not if the reader wants le
         commands: /** @type {any} */ ({ openRun, closeRun() {} }),
         progress: createProgress(createDocuments(null)),
         loadLesson: async () => parseLesson(text),
-        reducesMotion: () => reducesMotion,
+        prefersReducedMotion: () => prefersReducedMotion,
       },
     ).open('lottery', step);
     return isPlaying;
@@ -145,7 +145,7 @@ test('only a step without a task plays by itself, and not if the reader wants le
 });
 
 test('a step never has the run of the step before', async () => {
-  const { store, control } = lessonPage({ reducesMotion: true });
+  const { store, control } = lessonPage({ prefersReducedMotion: true });
   await control.open('oral-messages', 0);
   const going = control.go(1);
   assert.deepEqual([store.state().lesson?.step, store.run()], [1, null]);
@@ -154,7 +154,7 @@ test('a step never has the run of the step before', async () => {
 });
 
 test('a goal is neither missed nor reached while the core searches', async () => {
-  const { control, phase } = lessonPage({ reducesMotion: true });
+  const { control, phase } = lessonPage({ prefersReducedMotion: true });
   await control.open('three-generals', 3);
   const changing = control.change({ n: '4' });
   assert.equal(phase(), 'checking');
@@ -163,7 +163,7 @@ test('a goal is neither missed nor reached while the core searches', async () =>
 });
 
 test('the worlds of a trial do not play before the first choice', async () => {
-  const { store, control } = lessonPage({ reducesMotion: true });
+  const { store, control } = lessonPage({ prefersReducedMotion: true });
   await control.open('three-generals', 2);
   store.dispatch({ type: 'play', on: true });
   assert.equal(store.state().playing, false);
@@ -186,7 +186,7 @@ for (const { name, step, wrong, right } of [
   },
 ]) {
   test(`in ${name}, the right action at a node finishes the task`, async () => {
-    const { store, control, act, settle, phase } = lessonPage({ reducesMotion: true });
+    const { store, control, act, settle, phase } = lessonPage({ prefersReducedMotion: true });
     await control.open(name, step);
     /** @param {import('../../../www/trace/scenario.js').Changes} changes */
     async function phaseAfter(changes) {
@@ -201,7 +201,7 @@ for (const { name, step, wrong, right } of [
 
 for (const name of ['three-generals', 'oral-messages', 'lottery'])
   test(`each task of ${name} keeps its answer and its run during a visit to another step`, async () => {
-    const { store, control, settle, act, phase } = lessonPage({ reducesMotion: true });
+    const { store, control, settle, act, phase } = lessonPage({ prefersReducedMotion: true });
     function seen() {
       const { lesson, scenario, now, opened } = store.state();
       return { ...lesson, runs: lesson?.runs.length, scenario, now, from: opened?.from };

@@ -13,7 +13,7 @@ import { createStore } from '../../../www/store/store.js';
 import { createLessonController, createOpener } from '../../../www/lessons/controller.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { createDocuments } from '../../../www/platform/documents.js';
-import { FILE_MAX } from '../../../www/ui/open-file.js';
+import { FILE_BYTES_MAX } from '../../../www/ui/open-file.js';
 import { ask, parse } from '../support/core.js';
 import { goal, lessonText, prose, question, THREE } from '../support/lesson-texts.js';
 
@@ -36,7 +36,7 @@ async function openTab({ text = TEXT, core = CORE } = {}) {
   };
   const control = createLessonController(store, {
     ...services,
-    opener: createOpener(store, { ...services, reducesMotion: () => true }),
+    opener: createOpener(store, { ...services, prefersReducedMotion: () => true }),
   });
   await control.openText(text, 0);
   const state = () => /** @type {LessonState} */ (store.state().lesson);
@@ -105,5 +105,5 @@ test('a lesson with Raft, PBFT and a longest program in many steps can be shared
     runs,
   );
   assert.ok(linkTo('https://example.org/', tab.store.state()));
-  assert.ok(text.length <= FILE_MAX);
+  assert.ok(text.length <= FILE_BYTES_MAX);
 });

@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { toString } from 'mdast-util-to-string';
 import { sentencesOf } from '../support/fluent.js';
-import { withoutMoment } from '../../../www/trace/scenario.js';
+import { splitNamedMoment } from '../../../www/trace/scenario.js';
 import { normalizeAddress } from '../../../www/platform/browser.js';
 import { pack, unpack } from '../../../www/platform/packed-text.js';
 import { reduce } from '../../../www/store/reducer.js';
@@ -15,12 +15,12 @@ import { INITIAL_STATE } from '../../../www/store/state.js';
 import { parameterNotices } from '../../../www/app/frame.js';
 import { lessonAddress, parseLessonAddress } from '../../../www/store/address.js';
 import { checkAnswers, checkRuns } from '../../../www/lessons/check.js';
-import { typeset } from '../../../www/markdown/parse.js';
-import { readSource } from '../../../www/markdown/source.js';
+import { typesetFormulas } from '../../../www/markdown/parse.js';
+import { preprocessSource } from '../../../www/markdown/source.js';
 import { LessonError, parseLesson } from '../../../www/lessons/parse.js';
 import { findCorrectAnswer, isCorrectAnswer } from '../../../www/lessons/tasks.js';
 import { createProgress } from '../../../www/lessons/progress.js';
-import { currentLesson } from '../../../www/app/lessons.js';
+import { lessonToResume } from '../../../www/app/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { ask, parse } from '../support/core.js';
@@ -43,7 +43,7 @@ const core = { preview: parse, ask };
 
 for (const { language, name, lesson } of ALL) {
   test(`${language}/${name}: it runs, has its answers, and its goals can be reached`, async () => {
-    assert.deepEqual(await typeset(lesson), []);
+    assert.deepEqual(await typesetFormulas(lesson), []);
     assert.deepEqual(await checkRuns(lesson, core), []);
     assert.deepEqual(await checkAnswers(lesson, core), []);
   });
@@ -200,7 +200,9 @@ test('a lesson and a paragraph may reach each limit of the guide, but not exceed
   for (const [what, unit, most] of limits) {
     const error = RegExp(`${what} has .* at\\smost\\s${most.toLocaleString('en')}\\.`);
     const isRefused = (/** @type {number} */ count) =>
-      readSource(unit.repeat(count).trim()).problems.some(({ problem }) => error.test(problem));
+      preprocessSource(unit.repeat(count).trim()).problems.some(({ problem }) =>
+        error.test(problem),
+      );
     assert.deepEqual([most, most + 1].map(isRefused), [false, true], `${what}: ${most}`);
   }
 });
@@ -378,12 +380,12 @@ test('progress is kept for the next visit if the browser can store it', () => {
   for (const scope of [tab, null]) {
     const documents = createDocuments(scope);
     const progress = createProgress(documents);
-    assert.equal(currentLesson(documents), 'three-generals');
+    assert.equal(lessonToResume(documents), 'three-generals');
     progress.save(last, 3);
     assert.deepEqual(progress.read('oral-messages'), { step: 2, finished: true, lines: {} });
-    assert.equal(currentLesson(documents), 'oral-messages');
+    assert.equal(lessonToResume(documents), 'oral-messages');
     progress.leave();
-    assert.equal(currentLesson(documents), null);
+    assert.equal(lessonToResume(documents), null);
   }
   assert.deepEqual(createProgress(createDocuments(tab)).read('oral-messages'), {
     step: 2,
@@ -418,7 +420,7 @@ const blocksOf = (language) =>
 test('the lesson and every question in the guide for lecturers work', async () => {
   const lessons = blocksOf('markdown').map(parseLesson);
   for (const one of lessons) {
-    assert.deepEqual(await typeset(one), []);
+    assert.deepEqual(await typesetFormulas(one), []);
     assert.deepEqual(await checkRuns(one, core), []);
     assert.deepEqual(await checkAnswers(one, core), []);
   }
@@ -441,7 +443,7 @@ test('every frame and every button that the guide for lecturers names is there',
     assert.deepEqual(parameterNotices(searchParams), []);
     const place = parseLessonAddress(hash.slice(1));
     if (place) assert.ok(lessonOf(place.name).steps[place.step]);
-    else assert.deepEqual(parse(withoutMoment(hash.slice(1)).plain).errors, []);
+    else assert.deepEqual(parse(splitNamedMoment(hash.slice(1)).plain).errors, []);
   }
   const sentences = JSON.stringify([...sentencesOf('en').values()]);
   for (const [, name] of GUIDE.matchAll(/\*\*([^*]+)\*\*/g)) {

@@ -4,9 +4,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
-import { lieEntry, faultyMessages } from '../../../www/store/fault-schedule.js';
-import { changedLesson } from '../../../www/store/lesson-state.js';
-import { parseParams, withoutMoment, withParams } from '../../../www/trace/scenario.js';
+import { lieEntry, faultyMessageGroups } from '../../../www/store/fault-schedule.js';
+import { withLessonChange } from '../../../www/store/lesson-state.js';
+import { parseParams, splitNamedMoment, withParams } from '../../../www/trace/scenario.js';
 import { MS } from '../../../www/trace/time.js';
 import { findPhases } from '../../../www/views/spacetime/phases.js';
 import { ask } from '../support/core.js';
@@ -23,7 +23,7 @@ const TERMS_MAX = 2;
  * @param {string} name
  * @param {number} step from 1
  */
-const scenarioOf = (name, step) => withoutMoment(lessonOf(name).steps[step - 1].scenario).plain;
+const scenarioOf = (name, step) => splitNamedMoment(lessonOf(name).steps[step - 1].scenario).plain;
 
 /**
  * What stands on the lifeline of a node at a moment. A star marks a quorum.
@@ -163,7 +163,7 @@ function pictureAt(name, step, tick, size) {
   const run = load(scenarioOf(name, step));
   const { ticks } = run.trace.header;
   const { show, remarks } = lessonOf(name).steps[step - 1];
-  const lesson = changedLesson(null, { show, remarks, phase: 'done' });
+  const lesson = withLessonChange(null, { show, remarks, phase: 'done' });
   return draw(sceneAt(run, { lesson, ticks, now: Math.min(tick, ticks), phase: 'ready' }), size)
     .text;
 }
@@ -225,9 +225,9 @@ test('whoever follows the advice prevents a decision, and each prepare has a hig
 test('none of the 64 choices of the lying primary keeps the others from deciding one value', () => {
   const { goal } = lessonOf('pbft').steps[5];
   const plain = scenarioOf('pbft', 6);
-  const targets = faultyMessages(load(plain), 0)
+  const targets = faultyMessageGroups(load(plain), 0)
     .filter(({ tick }) => tick <= (goal?.until ?? Infinity))
-    .flatMap(({ lines }) => lines.map(({ target }) => target));
+    .flatMap(({ messages }) => messages.map(({ target }) => target));
   const choices = 2 ** targets.length;
   for (const language of Object.keys(LANGUAGES))
     assert.ok(lessonText('pbft', language).includes(` ${choices} `));

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { parseParams, sameRun, withParams } from '../../../www/trace/scenario.js';
+import { parseParams, isSameRunScenario, withParams } from '../../../www/trace/scenario.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { recordOf } from '../claims/record.js';
 import { GENERALS } from './remarks/generals.js';
@@ -80,7 +80,7 @@ test('each remark has a predicate, and each predicate has a remark', () => {
 for (const name of lessonNames()) {
   for (const [index, step] of lessonOf(name).steps.entries()) {
     test(`${name}.${index + 1}: the remarks are true of the run on the stage`, async () => {
-      const page = lessonPage({ reducesMotion: true });
+      const page = lessonPage({ prefersReducedMotion: true });
       const { store, control } = page;
       await control.open(name, index);
       if (step.question) {
@@ -88,7 +88,10 @@ for (const name of lessonNames()) {
         await control.answer(null);
       }
       if (store.state().lesson?.runSets.length)
-        assert.ok(sameRun(store.state().opened?.text ?? '', step.scenario), 'the run stays');
+        assert.ok(
+          isSameRunScenario(store.state().opened?.text ?? '', step.scenario),
+          'the run stays',
+        );
       assert.deepEqual(
         shownRemarks(store).map(({ text }) => text),
         step.remarks.map(({ text }) => text),

@@ -5,10 +5,15 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
-import { changedLesson } from '../../../www/store/lesson-state.js';
-import { parseParams, sameRun, withoutMoment, withParams } from '../../../www/trace/scenario.js';
+import { withLessonChange } from '../../../www/store/lesson-state.js';
+import {
+  parseParams,
+  isSameRunScenario,
+  splitNamedMoment,
+  withParams,
+} from '../../../www/trace/scenario.js';
 import { parseTime } from '../../../www/trace/time.js';
-import { LIGHT } from '../../../www/draw/palette.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
 import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { svgOf } from '../support/pictures.js';
 import { ask, reportTree, run } from '../support/core.js';
@@ -107,7 +112,7 @@ test('selfish mining pays from a third of the power on, by the runs and by the f
  * @param {string} name
  * @param {number} step from 0
  */
-const runOf = (name, step) => load(withoutMoment(scenarioOf(name, step)).plain);
+const runOf = (name, step) => load(splitNamedMoment(scenarioOf(name, step)).plain);
 
 /**
  * The ticks at which the remarks of a step begin.
@@ -142,7 +147,7 @@ test('every split of the four miners forks the chain, and healing leaves two sta
 
 test('OM(2) repairs the very run that OM(1) has lost', () => {
   const [lost, ...repaired] = [0, 1, 2].map((step) => scenarioOf('oral-messages', step));
-  for (const text of repaired) assert.ok(sameRun(text, withParams(lost, { m: 2 })), text);
+  for (const text of repaired) assert.ok(isSameRunScenario(text, withParams(lost, { m: 2 })), text);
   assert.equal(
     ask('decision of 2', withParams(scenarioOf('oral-messages', 3), { rule: null })).answer,
     'a',
@@ -158,7 +163,7 @@ test('even a low tree shows the reports that the remark counts', () => {
     const scene = { ...sceneAt(runOf('oral-messages', step)), followedNode: 2, storyNode: traced };
     run(scenarioOf('oral-messages', step));
     const tree = reportTree(scene.trace.header.ticks, 2);
-    const svg = svgOf(treePicture(scene, tree, { width: 300, height: 160 }), LIGHT);
+    const svg = svgOf(treePicture(scene, tree, { width: 300, height: 160 }), LIGHT_PALETTE);
     assert.ok(
       svg.includes(`>${votes}<`) && svg.includes(`>from ${traced} via 4<`),
       `step ${step + 1}`,
@@ -169,7 +174,7 @@ test('even a low tree shows the reports that the remark counts', () => {
 test('while a remark is read, the block tree already shows what it tells', () => {
   const run = runOf('attacks', 3);
   const { remarks, show } = lessonOf('attacks').steps[3];
-  const lesson = changedLesson(null, { remarks, show, phase: 'done' });
+  const lesson = withLessonChange(null, { remarks, show, phase: 'done' });
   const state = { phase: 'ready', lesson, playing: true, ticks: run.trace.header.ticks };
   const shown = momentsOf('attacks', 3).map(
     (now) => draw(sceneAt(run, { ...state, now })).text.match(/leads by \d/)?.[0],
@@ -197,7 +202,7 @@ test('the lesson on Ben-Or states the longest run with local coins', () => {
 });
 
 test('two of four nodes of Raft never elect a leader, and three of five do', () => {
-  const { plain } = withoutMoment(scenarioOf('raft-election', 2));
+  const { plain } = splitNamedMoment(scenarioOf('raft-election', 2));
   /** @param {number} n */
   function hasLeader(n) {
     const known = load(withParams(plain, { n }));

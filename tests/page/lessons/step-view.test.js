@@ -4,14 +4,14 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../../www/draw/palette.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { readLesson } from '../../../www/lessons/check.js';
 import { worldScenario } from '../../../www/lessons/show.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
-import { changedLesson, DEFAULT_SHOW } from '../../../www/store/lesson-state.js';
-import { parseParams, withoutMoment, withParams } from '../../../www/trace/scenario.js';
+import { withLessonChange, DEFAULT_SHOW } from '../../../www/store/lesson-state.js';
+import { parseParams, splitNamedMoment, withParams } from '../../../www/trace/scenario.js';
 import { NO_PROPOSAL } from '../../../www/trace/votes.js';
 import { resultLine } from '../../../www/algorithms/generals/inbox.js';
 import { buildArrows } from '../../../www/algorithms/generals/stage/arrows.js';
@@ -40,7 +40,7 @@ const worldsWith = (choice) =>
  * @returns {object} a state with a step that shows this
  */
 const showing = (change) => ({
-  lesson: changedLesson(null, { show: { ...DEFAULT_SHOW, ...change } }),
+  lesson: withLessonChange(null, { show: { ...DEFAULT_SHOW, ...change } }),
 });
 
 test('each of the four rules for three generals fails in some world', () => {
@@ -69,7 +69,7 @@ test('two inboxes are the same only for a loyal general, and once they are compl
  * @param {string} scenario
  */
 function inboxOf(scenario, share = 1) {
-  const run = load(withoutMoment(scenario).plain);
+  const run = load(splitNamedMoment(scenario).plain);
   const tick = Math.round(share * run.trace.header.ticks);
   const { attack, retreat } = reportTree(tick, 2).levels[1];
   return attack.map((count, i) => `${count} : ${retreat[i]}`) + wordsOf(resultLine(run, tick, 2));
@@ -114,7 +114,7 @@ test('a loyal pair gets the same messages in two worlds, as a general among thre
 test('the arrows follow the report of the general that a remark is about', () => {
   const run = load(SIX.scenario);
   const { ticks } = run.trace.header;
-  const lesson = changedLesson(null, {
+  const lesson = withLessonChange(null, {
     show: SIX.show,
     remarks: SIX.remarks.slice(1, 2),
     phase: 'done',
@@ -137,7 +137,7 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
     for (let seed = 1; seed <= 5; seed++) {
       const { trace, index } = load(`v=2&alg=ben-or&${settings}&seed=${seed}`);
       const { header, messages, events } = trace;
-      for (const node of index.votes.correct ?? []) {
+      for (const node of index.votes.correctNodes ?? []) {
         const heard = Array.from(index.arrivals(Infinity, node), (event) => events.message[event])
           .filter((id) => messages.round[id] === 1 && messages.phase[id] === 1)
           .map((id) => messages.value[id]);
@@ -154,15 +154,15 @@ test('a node proposes a value exactly if it has counted as many as the lessons n
 });
 
 test('the tree opens only the branch that a remark is about', () => {
-  const run = load(withoutMoment(SEVEN.scenario).plain);
+  const run = load(splitNamedMoment(SEVEN.scenario).plain);
   const { ticks } = run.trace.header;
   const size = { width: 400, height: 800 };
   const reports = [SEVEN.remarks, []].map((remarks) => {
-    const lesson = changedLesson(null, { show: SEVEN.show, remarks, phase: 'done' });
+    const lesson = withLessonChange(null, { show: SEVEN.show, remarks, phase: 'done' });
     const scene = sceneAt(run, { phase: 'ready', now: ticks, ticks, lesson });
-    const { pen, tree } = svgPen(size, LIGHT);
+    const { pen, tree } = svgPen(size, LIGHT_PALETTE);
     treePicture(scene, reportTree(ticks, 2), size).draw(pen);
-    return new Set(serialize(tree).match(/data-message="\d+"/g)).size;
+    return new Set(serializeSvg(tree).match(/data-message="\d+"/g)).size;
   });
   // The order, and five reports in each open branch.
   assert.deepEqual(reports, [1 + 5, 1 + 5 * 5]);

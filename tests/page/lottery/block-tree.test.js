@@ -2,7 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { textWidth } from '../../../www/draw/pen.js';
+import { estimateTextWidth } from '../../../www/draw/pen.js';
 import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { minersOf } from '../../../www/algorithms/lottery/miners.js';
 import { placeTree } from '../../../www/algorithms/lottery/stage/layout.js';
@@ -139,7 +139,10 @@ test('no share crosses the link to the attacker’s first block', () => {
     );
     assert.equal(shares.length, 2, `at a height of ${height}`);
     for (const { text = '', x, y } of shares)
-      assert.ok(!overlaps(link, { x, y: y - 11, width: textWidth(text, 13), height: 12 }), text);
+      assert.ok(
+        !overlaps(link, { x, y: y - 11, width: estimateTextWidth(text, 13), height: 12 }),
+        text,
+      );
   }
 });
 

@@ -5,9 +5,9 @@ import { test } from 'node:test';
 import { nothing } from 'lit';
 import { manyRuns } from '../../../www/algorithms/lottery/many-runs.js';
 import { moves, winners } from '../../../www/algorithms/lottery/moves.js';
-import { currentMoment } from '../../../www/store/commands/edits.js';
+import { currentRunAtPlayhead } from '../../../www/store/commands/edits.js';
 import { addFault } from '../../../www/store/fault-schedule.js';
-import { withoutMoment } from '../../../www/trace/scenario.js';
+import { splitNamedMoment } from '../../../www/trace/scenario.js';
 import { lotteryOf } from '../claims/oracles/lottery/lottery.js';
 import { recordOf } from '../claims/record.js';
 import { lessonOf } from '../support/lessons.js';
@@ -17,7 +17,7 @@ import { markupOf } from '../support/template.js';
 
 /** @param {string} scenario */
 function endOf(scenario) {
-  const moment = currentMoment(storeAt(scenario));
+  const moment = currentRunAtPlayhead(storeAt(scenario));
   assert.ok(moment);
   return { ...moment, now: moment.run.trace.header.ticks };
 }
@@ -32,7 +32,7 @@ test('a win at the end extends a run that has reached its blocks or its time lim
 });
 
 test('in the lesson, nobody wins by chance, however long the student plays', () => {
-  let moment = endOf(withoutMoment(lessonOf('attacks').steps[0].scenario).plain);
+  let moment = endOf(splitNamedMoment(lessonOf('attacks').steps[0].scenario).plain);
   for (let wins = 1; wins <= 40; wins++) {
     moment = endOf(addFault(moment, { kind: 'win', node: wins % 3 }).text);
     assert.equal(moment.run.trace.blocks.length, wins + 1, 'with the head start');
@@ -40,7 +40,7 @@ test('in the lesson, nobody wins by chance, however long the student plays', () 
 });
 
 test('in the lesson, "Too early!" means that the merchant has not shipped and sees version B', () => {
-  const start = endOf(withoutMoment(lessonOf('attacks').steps[0].scenario).plain);
+  const start = endOf(splitNamedMoment(lessonOf('attacks').steps[0].scenario).plain);
   /** @type {Parameters<typeof addFault>[1][]} */
   const choices = [
     { kind: 'win', node: 0 },

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { range, sum } from 'd3-array';
-import { neighboursOf } from '../../../www/trace/run.js';
+import { listNeighbours } from '../../../www/trace/run.js';
 import { load } from '../support/store.js';
 
 /**
@@ -18,9 +18,9 @@ function checkTurns(text, size) {
   turns.node.forEach((node, turn) => {
     const rows = range(turns.asked[turn], turns.asked[turn + 1] ?? asked.node.length);
     const nodes = rows.map((row) => asked.node[row]);
-    const inOrder = neighboursOf(header, node).filter((id) => nodes.includes(id));
+    const inOrder = listNeighbours(header, node).filter((id) => nodes.includes(id));
     assert.deepEqual(nodes, inOrder, text);
-    const values = nodes.map((id) => index.votes.held(turns.tick[turn] - 1, id));
+    const values = nodes.map((id) => index.votes.heldValue(turns.tick[turn] - 1, id));
     const votes = values.flatMap((value, i) => Array(asked.times[rows[i]]).fill(value));
     assert.equal(votes.length, size, text);
     const counts = votes.map((value) => sum(votes, (other) => Number(other === value)));

@@ -64,9 +64,9 @@ test('the keys up and down go to the next row of a field', () => {
 
 test('the first rounds play slowly enough to see, and a thousand take at most 25 seconds', () => {
   const run = load('v=2&alg=neighbours&n=4096&tie=random&seed=7');
-  const { roundAt, rounds } = run.index.votes;
+  const { completedRounds, roundCount } = run.index.votes;
   const { tickAt, length } = playbackScale(run, run.trace.header.ticks);
-  assert.ok(rounds > 1000 && roundAt(tickAt(3000)) <= 2);
+  assert.ok(roundCount > 1000 && completedRounds(tickAt(3000)) <= 2);
   assert.ok(length > 15_000 && length < 25_000, `${length} ms`);
 });
 
@@ -87,8 +87,8 @@ test('the last sentence names the limit that has ended the run', () => {
 test('the control of nodes goes up to 10,000 on a grid or a ring, and sets no limit', () => {
   for (const [graph, most] of Object.entries({ grid: '10000', ring: '10000', random: '36' })) {
     const nodes = controlsOf(`v=2&alg=neighbours&n=25&graph=${graph}`).get('n');
-    assert.equal(nodes?.positions.at(-1), most);
-    assert.deepEqual(nodes?.change(most), { n: most });
+    assert.equal(nodes?.choices.at(-1), most);
+    assert.deepEqual(nodes?.changesFor(most), { n: most });
   }
 });
 
@@ -97,8 +97,8 @@ test('a control says how liars lie, and with it seven of them spoil half of the 
   const text = 'v=2&alg=neighbours&n=25&graph=random&t=7';
   assert.ok(!controlsOf(withParams(text, { t: 0 })).has('strategy'));
   const control = controlsOf(text).get('strategy');
-  assert.ok(control && control.value === 'random' && control.positions.includes('split'));
-  const { values } = sample(withParams(text, control.change('split')), 'convergence', 100);
+  assert.ok(control && control.value === 'random' && control.choices.includes('split'));
+  const { values } = sample(withParams(text, control.changesFor('split')), 'convergence', 100);
   assert.ok(values.filter((verdict) => verdict === 'violated').length >= 50);
 });
 

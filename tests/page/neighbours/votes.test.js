@@ -13,7 +13,7 @@ import { run as compute } from '../support/core.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { endingOf, load, sentenceAt, runOf } from '../support/store.js';
 
-/** @import { VoteHistory } from '../../../www/trace/votes.js' */
+/** @import { VoteQueries } from '../../../www/trace/votes.js' */
 
 const RUNS = [
   'v=2&alg=majority&n=9&t=2&values=3&strategy=equivocate',
@@ -48,19 +48,24 @@ for (const text of RUNS) {
       for (let event = 0; event < events.length && events.time[event] <= tick; event++) {
         if (events.kind[event] === hold) held[events.node[event]] = events.value[event];
       }
-      held.forEach((value, node) => assert.equal(run.votes.held(tick, node), value));
+      held.forEach((value, node) => assert.equal(run.votes.heldValue(tick, node), value));
     }
   });
 
   test(`rounds follow each other and end with the run: ${text}`, () => {
     const { votes, trace, report } = open(text);
-    const ends = Array.from({ length: votes.rounds + 1 }, (_, round) => votes.endOf(round));
+    const ends = Array.from({ length: votes.roundCount + 1 }, (_, round) =>
+      votes.roundEndTick(round),
+    );
     assert.equal(ends[0], 0);
     assert.equal(ends.at(-1), trace.header.ticks);
     ends.forEach((end, round) => assert.ok(round === 0 || end >= ends[round - 1], `${ends}`));
-    assert.equal(votes.rounds, report.rounds);
-    for (const node of votes.correct) {
-      assert.equal(votes.heldAfter(votes.rounds, node), votes.held(trace.header.ticks, node));
+    assert.equal(votes.roundCount, report.rounds);
+    for (const node of votes.correctNodes) {
+      assert.equal(
+        votes.valueAfterRound(votes.roundCount, node),
+        votes.heldValue(trace.header.ticks, node),
+      );
     }
   });
 
@@ -84,7 +89,7 @@ for (const text of RUNS) {
     const run = open(text);
     for (const tick of moments(run)) {
       const { verdict } = run.index.verdict(tick, 'convergence');
-      const values = run.votes.correct.map((node) => run.votes.held(tick, node));
+      const values = run.votes.correctNodes.map((node) => run.votes.heldValue(tick, node));
       if (verdict === 'held') assert.equal(new Set(values).size, 1);
     }
   });
@@ -92,7 +97,7 @@ for (const text of RUNS) {
 
 test('rounds after the first unanimous one are counted too', () => {
   const { votes, report } = open('v=2&alg=neighbours&n=25&graph=random&t=5&update=sync&stable=7');
-  assert.equal(votes.rounds, report.rounds + 7);
+  assert.equal(votes.roundCount, report.rounds + 7);
 });
 
 test('a cell of the diagram names its node and its round, also among many nodes', () => {
@@ -105,7 +110,7 @@ test('a cell of the diagram names its node and its round, also among many nodes'
     const [first, last] = [0, table.rows - 1].map((row) => top + (row + 0.5) * cell.height);
     assert.equal(roundInTable(sceneAt(run, { now: 0 }), table, first), 0);
     const end = sceneAt(run, { now: run.trace.header.ticks });
-    assert.equal(roundInTable(end, table, last), run.index.votes.rounds);
+    assert.equal(roundInTable(end, table, last), run.index.votes.roundCount);
   }
 });
 

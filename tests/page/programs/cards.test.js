@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
-import { nextCommand } from '../../../www/store/fault-schedule.js';
+import { unusedCommandName } from '../../../www/store/fault-schedule.js';
 import { baseSpeed, playbackScale } from '../../../www/trace/playback-speed.js';
 import { buildCard, messageContent, entryText } from '../../../www/programs/cards/content.js';
 import { layOut } from '../../../www/programs/cards/layout.js';
@@ -137,7 +137,7 @@ test('idle time passes quickly, and messages keep their speed', () => {
 test('each request has a new command', () => {
   const now = { run: RUN, scenario: scenario(), parsed: parse(scenario()).parsed };
   assert.deepEqual(
-    [0, 600_000].map((tick) => nextCommand({ ...now, now: tick })),
+    [0, 600_000].map((tick) => unusedCommandName({ ...now, now: tick })),
     ['x', 'y'],
   );
 });
@@ -145,7 +145,7 @@ test('each request has a new command', () => {
 test('after x, y and z, a request is not named like an input', () => {
   const text = `v=2&alg=raft&n=3&schedule=${[...'xyz'].map((one) => `request-0-at-1ms('${one}')`).join(',')}`;
   assert.equal(
-    nextCommand({ run: load(text), scenario: text, parsed: parse(text).parsed, now: 2000 }),
+    unusedCommandName({ run: load(text), scenario: text, parsed: parse(text).parsed, now: 2000 }),
     'p',
   );
 });

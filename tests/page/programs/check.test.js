@@ -4,14 +4,14 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { modelText } from '../../../www/programs/checker/view.js';
-import { counterexampleStepText, violationText } from '../../../www/i18n/core.js';
+import { counterexampleStepText, violationText } from '../../../www/i18n/core-texts.js';
 import { setLanguage } from '../../../www/i18n/index.js';
 import { LIBRARY } from '../../../www/programs/library.js';
 import { scenarioOf } from '../support/library.js';
 import { showsCounterexample } from '../../../www/store/counterexample.js';
 import { scenarioToCheck, isChecked } from '../../../www/programs/checker/fault-model.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
-import { sameRun, withParams } from '../../../www/trace/scenario.js';
+import { isSameRunScenario, withParams } from '../../../www/trace/scenario.js';
 import { buttonText, result } from '../../../www/programs/checker/view.js';
 import { shownEntry, displayedStory } from '../../../www/views/story/displayed.js';
 import { runCheck } from '../../../www/programs/checker/job.js';
@@ -58,7 +58,7 @@ test('tasks find the same run as one search, and its link is checked in the same
   const { runs, scenario } = await reportOf(text, 500);
   const found = searched(text, 500).finding;
   assert.equal(runs - 1, found?.forks.at(-1)?.run ?? found?.first);
-  assert.ok(sameRun(textOf('paxos-own-value', scenario ?? ''), text));
+  assert.ok(isSameRunScenario(textOf('paxos-own-value', scenario ?? ''), text));
 });
 
 test('a program can be checked from each algorithm of the library, in its graph', () => {

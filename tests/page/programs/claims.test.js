@@ -3,11 +3,11 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { LIGHT } from '../../../www/draw/palette.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
-import { errorText } from '../../../www/i18n/core.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
+import { errorText } from '../../../www/i18n/core-texts.js';
 import { plainText } from '../../../www/ui/values.js';
-import { eventWithOutput } from '../../../www/ui/events.js';
+import { eventTextWithOutput } from '../../../www/ui/events.js';
 import { algorithmPage } from '../../../www/views/how-it-works/view.js';
 import { verdicts } from '../../../www/views/verdicts.js';
 import { parse } from '../support/core.js';
@@ -32,7 +32,7 @@ const scenario = (lines, settings) =>
  */
 const log = (run) =>
   Array.from({ length: run.trace.events.length }, (_, event) =>
-    plainText(eventWithOutput(run, event)),
+    plainText(eventTextWithOutput(run, event)),
   );
 
 test('how many faulty nodes a program tolerates is an aim, not a fact', () => {
@@ -55,9 +55,9 @@ test('a lie is another value than the one to send, whatever the node holds', () 
   assert.ok(log(run).some((text) => text.includes('This is a lie: it should say B.')));
   const drawn = stagePicture(store, { width: 900, height: 700 });
   assert.ok(drawn);
-  const { pen, tree } = svgPen(drawn.size, LIGHT);
+  const { pen, tree } = svgPen(drawn.size, LIGHT_PALETTE);
   drawn.draw(pen);
-  assert.match(serialize(tree), /should say B, says A/);
+  assert.match(serializeSvg(tree), /should say B, says A/);
 });
 
 test('a decision that is not valid stands beside what the nodes started with', () => {
@@ -99,7 +99,7 @@ test('a commander need not decide, and the others hold no value before they do',
   const store = storeAt(`v=2&alg=program&${settings}&py=${encodeURIComponent(program)}`, 1);
   const run = /** @type {Run} */ (store.run());
   const heldAfter = (/** @type {number} */ round) =>
-    [0, 1, 2].map((node) => run.index.votes.heldAfter(round, node));
+    [0, 1, 2].map((node) => run.index.votes.valueAfterRound(round, node));
   assert.deepEqual(
     [heldAfter(1), heldAfter(2)],
     [

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { programOf } from '../../../www/store/state.js';
+import { programSource } from '../../../www/store/state.js';
 import { shareFragment } from '../../../www/store/share-link.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { scenarioToShare } from '../../../www/store/share-link.js';
@@ -53,7 +53,7 @@ test('a program is one draft through runs, Back and reloads, with its settings',
   const later = await visit(tabWith(tab.localStorage), 'v=2&alg=om&n=4');
   await later.openProgram();
   assert.deepEqual(
-    [later.text(), programOf(later.state()), later.state().preview?.parsed?.n],
+    [later.text(), programSource(later.state()), later.state().preview?.parsed?.n],
     [`${ONE}(`, ONE, 5],
   );
   assert.deepEqual(textsIn(tab.localStorage), [`${ONE}(`]);

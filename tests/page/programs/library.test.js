@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { settingHelp } from '../../../www/i18n/core.js';
+import { settingHelp } from '../../../www/i18n/core-texts.js';
 import { t } from '../../../www/i18n/index.js';
 import { withSettings } from '../../../www/lessons/tasks.js';
 import { LIBRARY } from '../../../www/programs/library.js';

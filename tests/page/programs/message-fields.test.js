@@ -3,10 +3,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../../www/draw/palette.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import { toCsvChunks } from '../../../www/trace/csv.js';
-import { fieldsOf, fieldsText, kindOf } from '../../../www/trace/fields.js';
+import { readMessageFields, fieldsText, messageKind } from '../../../www/trace/fields.js';
 import { plainText } from '../../../www/ui/values.js';
 import { eventText } from '../../../www/ui/events.js';
 import { storeAt, inspect, stagePicture } from '../support/store.js';
@@ -36,7 +36,7 @@ const log = (run) =>
 
 test('a message without a value shows its kind and fields everywhere', () => {
   const { store, run, trace } = open(program("me.send(1 - me.id, kind='Ask', last=(1, 'x'))"), 0.3);
-  assert.deepEqual(fieldsOf(trace, 0), [['last', { tuple: [1, 'x'] }]]);
+  assert.deepEqual(readMessageFields(trace, 0), [['last', { tuple: [1, 'x'] }]]);
   assert.match(log(run), /sent “Ask” to Node 1\. Also in the message: last=\(1, 'x'\)\./i);
   assert.doesNotMatch(log(run), /\?/);
   const card = inspect(store, { kind: 'message', id: 0 });
@@ -44,16 +44,19 @@ test('a message without a value shows its kind and fields everywhere', () => {
   assert.match([...toCsvChunks(trace)].join(''), /,Ask,+"\{""kind"":""Ask"",""last"":/);
   const drawn = stagePicture(store, { width: 900, height: 700 });
   assert.ok(drawn);
-  const { pen, tree } = svgPen(drawn.size, LIGHT);
+  const { pen, tree } = svgPen(drawn.size, LIGHT_PALETTE);
   drawn.draw(pen);
-  assert.match(serialize(tree), />Ask</);
+  assert.match(serializeSvg(tree), />Ask</);
 });
 
 test('fields keep their types and their order', () => {
   const fields =
     `z=None, y=[True, 1.5, -2], x=(1,), w={1: {2, 3}, (): set()}, v="it's ä", ` +
     'u=9007199254740993, kind=7';
-  assert.equal(fieldsText(fieldsOf(open(program(`me.broadcast(${fields})`)).trace, 0)), fields);
+  assert.equal(
+    fieldsText(readMessageFields(open(program(`me.broadcast(${fields})`)).trace, 0)),
+    fields,
+  );
 });
 
 test('built-in protocols name their kinds, and the time to live falls with each hop', () => {
@@ -63,7 +66,9 @@ test('built-in protocols name their kinds, and the time to live falls with each 
   assert.deepEqual(kinds('alg=ben-or&n=6&t=1'), ['report', 'proposal']);
   const { trace } = open('alg=gossip&n=6&gossip=push&ttl=2&payments=1');
   const hops = Array.from(trace.messages.round).flatMap((hop, id) =>
-    kindOf(trace, id) === 'item' ? `${hop}:${new Map(fieldsOf(trace, id)).get('ttl')}` : [],
+    messageKind(trace, id) === 'item'
+      ? `${hop}:${new Map(readMessageFields(trace, id)).get('ttl')}`
+      : [],
   );
   assert.deepEqual([...new Set(hops)], ['1:2', '2:1', '3:0']);
 });
@@ -71,7 +76,7 @@ test('built-in protocols name their kinds, and the time to live falls with each 
 test('a program may use a kind of the same name as gossip', () => {
   const { run, trace } = open(program("me.broadcast(kind='item', term=3)", 'alg=program&n=3'));
   const last = trace.messages.length - 1;
-  assert.equal(kindOf(trace, last), 'item');
+  assert.equal(messageKind(trace, last), 'item');
   assert.match(log(run), /“item”.*term=3/);
 });
 
@@ -84,7 +89,7 @@ test('too many kinds and too long fields end the recording, not the run', () => 
   );
   assert.equal(trace.messages.length, 300 * 5 * 4);
   assert.ok(trace.fields_utf8.length <= 4_000_000);
-  assert.deepEqual(fieldsOf(trace, 299 * 4)[0], ['kind', '299']);
+  assert.deepEqual(readMessageFields(trace, 299 * 4)[0], ['kind', '299']);
   const card = (/** @type {number} */ id) => inspect(store, { kind: 'message', id });
   assert.doesNotMatch(card(0), /too long/);
   assert.match(card(5999), /too long/);
@@ -102,7 +107,7 @@ test('altered, duplicated and injected messages have the kind and fields that ar
   );
   const all = Array.from(
     trace.messages.from,
-    (from, id) => `${from} ${kindOf(trace, id)}(${fieldsText(fieldsOf(trace, id))})`,
+    (from, id) => `${from} ${messageKind(trace, id)}(${fieldsText(readMessageFields(trace, id))})`,
   );
   assert.deepEqual(all.sort(), ['0 B(x=2)', '1 A(x=1)', '1 A(x=1)', '1 C()']);
 });

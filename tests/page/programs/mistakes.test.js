@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { errorText } from '../../../www/i18n/core.js';
+import { errorText } from '../../../www/i18n/core-texts.js';
 import { parse, run } from '../support/core.js';
 
 const CASES = readFileSync(new URL('../../data/program/mistakes.json', import.meta.url), 'utf8');

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { dataText, fieldsText } from '../../../www/trace/fields.js';
-import { hasStates, stateAt } from '../../../www/trace/node-state.js';
+import { hasRecordedStates, stateAt } from '../../../www/trace/node-state.js';
 import { valueName } from '../../../www/trace/votes.js';
 import { asArray, stateAt as recordedAt } from '../../../www/trace/node-state.js';
 import { call } from '../support/core.js';
@@ -94,7 +94,7 @@ test('the recorded values of built-in voters are those of the rows', () => {
       const node = trace.changes.node[at];
       assert.equal(
         stateAt(trace, tick, node)?.fields.get('value'),
-        valueName(trace.header, index.votes.held(tick, node)),
+        valueName(trace.header, index.votes.heldValue(tick, node)),
       );
     }
   }
@@ -169,7 +169,10 @@ def wake(me, name):
   const { trace, report } = load(scenario);
   assert.deepEqual(report.decisions, ['a', 'a']);
   assert.ok(trace.change_values_utf8.length < 8_000_000);
-  assert.deepEqual([hasStates(trace, 190_000), hasStates(trace, 210_000)], [true, false]);
+  assert.deepEqual(
+    [hasRecordedStates(trace, 190_000), hasRecordedStates(trace, 210_000)],
+    [true, false],
+  );
   assert.match(card(scenario), /too long to record/);
 });
 

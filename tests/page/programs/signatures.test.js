@@ -3,8 +3,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { programIn } from '../../../www/programs/library.js';
-import { LIGHT } from '../../../www/draw/palette.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import { eventText } from '../../../www/ui/events.js';
 import { scenarios } from '../support/scenarios.js';
 import { storeAt, stagePicture } from '../support/store.js';
@@ -21,9 +21,9 @@ const SIGNED = `v=2&alg=program&n=4&t=0&f=1&problem=broadcast&py=${encodeURIComp
 function drawn(store) {
   const shown = stagePicture(store, { width: 900, height: 600 });
   assert.ok(shown);
-  const { pen, tree } = svgPen(shown.size, LIGHT);
+  const { pen, tree } = svgPen(shown.size, LIGHT_PALETTE);
   shown.draw(pen);
-  return serialize(tree);
+  return serializeSvg(tree);
 }
 
 test('every message names those who signed it, in the order of signing', () => {

@@ -2,8 +2,8 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { LIGHT } from '../../../www/draw/palette.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import { addFault, setLies } from '../../../www/store/fault-schedule.js';
 import { toCsvChunks } from '../../../www/trace/csv.js';
 import { valueNames } from '../../../www/trace/votes.js';
@@ -23,9 +23,9 @@ test('the stage, the counts and the CSV show values as Python writes them', () =
   const { store, run } = open('v=2&alg=leader&n=3&inputs=[(1,2),2.5,2.5]');
   const drawn = stagePicture(store, { width: 900, height: 700 });
   assert.ok(drawn);
-  const { pen, tree } = svgPen(drawn.size, LIGHT);
+  const { pen, tree } = svgPen(drawn.size, LIGHT_PALETTE);
   drawn.draw(pen);
-  assert.match(serialize(tree), />\w+ 2\.5</);
+  assert.match(serializeSvg(tree), />\w+ 2\.5</);
   const { header } = run.trace;
   assert.equal(plainText(countsText(header, header.inputs)), '2.5 ×2 · (1, 2) ×1');
   assert.match([...toCsvChunks(run.trace)].join(''), /,"\(1, 2\)",/);

@@ -41,7 +41,7 @@ export function emptyPage(parts = {}) {
   const commands = createCommands({
     store,
     client: quickClient,
-    otherClient: quickClient,
+    sideBySideClient: quickClient,
     pool: /** @type {any} */ (null),
     openLesson() {},
     loadPrograms: async (base) => createPrograms(base, draftsIn(null)),
@@ -83,6 +83,6 @@ export const stepControl = ({ store, changeControl }, name, by) =>
   changeControl((parsed) => {
     const controls = store.state().ui?.controls(parsed);
     const control = controls?.find((one) => one.name === name);
-    const position = control?.positions[control.positions.indexOf(control.value) + by];
-    return control && position ? control.change(position) : null;
+    const position = control?.choices[control.choices.indexOf(control.value) + by];
+    return control && position ? control.changesFor(position) : null;
   });

@@ -19,10 +19,10 @@ import { FRAME_MS, startClock } from './player.js';
 const FRAMES_MAX = 60_000 / FRAME_MS;
 
 /**
- * @param {{ reducesMotion?: boolean, load?: (name: string) => Lesson }} [options] with reduced
+ * @param {{ prefersReducedMotion?: boolean, load?: (name: string) => Lesson }} [options] with reduced
  *   motion, no step plays by itself
  */
-export function lessonPage({ reducesMotion = false, load = lessonOf } = {}) {
+export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {}) {
   let notify = () => {};
   const store = createStore(reduce, INITIAL_STATE, (next) => (notify = next));
   const commands = /** @type {any} */ ({
@@ -34,7 +34,7 @@ export function lessonPage({ reducesMotion = false, load = lessonOf } = {}) {
     commands,
     progress,
     loadLesson: async (name) => load(name),
-    reducesMotion: () => reducesMotion,
+    prefersReducedMotion: () => prefersReducedMotion,
   });
   const control = createLessonController(store, {
     commands,

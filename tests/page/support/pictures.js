@@ -1,7 +1,7 @@
 // The pictures that are kept as text, one of every view.
 
 import { NAMED, themed } from './themed.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import * as graph from '../../../www/algorithms/generals/graph/view.js';
 import { drawSpacetime } from '../../../www/views/spacetime/draw.js';
 import { layOutSpacetime } from '../../../www/views/spacetime/layout.js';
@@ -158,7 +158,7 @@ export function svgOf({ size, draw }, palette) {
   const { pen, tree } = svgPen(size, palette);
   pen.rect(0, 0, size.width, size.height).paint('paper');
   draw(pen);
-  return serialize(tree);
+  return serializeSvg(tree);
 }
 
 /** @returns {AsyncGenerator<{ name: string, svg: string }, void>} as SVG */

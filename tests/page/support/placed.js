@@ -1,7 +1,7 @@
 // Finds the boxes of a picture's texts, nodes and figures, so that a test can find overlaps. It
 // estimates the widths of texts as the page does for its layouts.
 
-import { textWidth } from '../../../www/draw/pen.js';
+import { estimateTextWidth } from '../../../www/draw/pen.js';
 import { pointBetween } from '../../../www/draw/points.js';
 import { resolveStyle } from '../../../www/draw/styles.js';
 import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
@@ -150,7 +150,7 @@ function partsOf(picture) {
       if (INSIDE.includes(name.split('.')[0]) && KINDS[name] !== 'letter') return;
       const style = resolveStyle(name);
       const size = ink?.size ?? style.size ?? 12;
-      const width = WIDE * textWidth(text, size, style.weight);
+      const width = WIDE * estimateTextWidth(text, size, style.weight);
       const left = { start: 0, middle: width / 2, end: width }[style.anchor ?? 'start'];
       add(KINDS[name] ?? 'text', text, {
         style: name,
@@ -299,7 +299,7 @@ export function measure({ size, draw }) {
     text(text, x, y, name, ink) {
       const { size: usual = 12, anchor = 'start' } = resolveStyle(name);
       const height = ink?.size ?? usual;
-      const width = WIDE * textWidth(text, height);
+      const width = WIDE * estimateTextWidth(text, height);
       const left = x - { start: 0, middle: width / 2, end: width }[anchor];
       if (text && now.scale * height < 11.99) smallTexts.add(`${name}: ${text}`);
       add([left, y - HIGH * height], [left + width, y]).paint(name);

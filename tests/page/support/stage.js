@@ -1,7 +1,7 @@
 // Draws the stage as SVG, for tests.
 
-import { LIGHT } from '../../../www/draw/palette.js';
-import { serialize, svgPen } from '../../../www/draw/svg.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
+import { serializeSvg, svgPen } from '../../../www/draw/svg.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { drawFrame, buildFrame, layOut } from '../../../www/views/stage/frame.js';
 import { drawLegend, LEGEND_HEIGHT, stageLegend } from '../../../www/views/stage/legend.js';
@@ -23,8 +23,8 @@ export const sceneAt = (run, state) =>
  */
 export function draw(scene, size = { width: 1060, height: 700 }) {
   const frame = buildFrame(scene, layOut(scene, size));
-  const { pen, tree } = svgPen(size, LIGHT);
+  const { pen, tree } = svgPen(size, LIGHT_PALETTE);
   drawFrame(pen, frame);
   drawLegend(pen, stageLegend(frame), { ...size, height: LEGEND_HEIGHT });
-  return { ...frame, text: serialize(tree), drawn: frame.messages.map(({ id }) => id) };
+  return { ...frame, text: serializeSvg(tree), drawn: frame.messages.map(({ id }) => id) };
 }

@@ -1,6 +1,6 @@
 // The storage of a browser, for tests without one.
 
-/** @import { Scope } from '../../../www/platform/documents.js' */
+/** @import { StorageWindow } from '../../../www/platform/documents.js' */
 
 /**
  * @param {{ characters: number }} [quota]
@@ -22,7 +22,7 @@ export function createStorage(quota = { characters: Infinity }) {
 /**
  * A tab that is not told what other tabs store.
  * @param {Storage} localStorage
- * @returns {Scope & Pick<Window, 'sessionStorage'>}
+ * @returns {StorageWindow & Pick<Window, 'sessionStorage'>}
  */
 export const tabWith = (localStorage) => ({
   localStorage,

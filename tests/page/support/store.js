@@ -1,7 +1,7 @@
 // A store that stays at one moment of a run, for tests of views.
 
 import { nothing } from 'lit';
-import { UIS } from '../../../www/app/algorithms.js';
+import { UI_LOADERS } from '../../../www/app/algorithms.js';
 import { indexTrace } from '../../../www/trace/trace-index.js';
 import { decode } from '../../../www/trace/decode.js';
 import { reduce } from '../../../www/store/reducer.js';
@@ -22,7 +22,7 @@ import { joinSentences } from '../../../www/ui/events.js';
 /** @type {Record<string, Run['ui']>} */
 const LOADED = Object.fromEntries(
   await Promise.all(
-    Object.entries(UIS).map(async ([name, load]) => [name, (await load()).default]),
+    Object.entries(UI_LOADERS).map(async ([name, load]) => [name, (await load()).default]),
   ),
 );
 

@@ -1,7 +1,7 @@
 // Stored pictures name their colours, and have a light and a dark value for each.
 
 import { readFileSync } from 'node:fs';
-import { LIGHT } from '../../../www/draw/palette.js';
+import { LIGHT_PALETTE } from '../../../www/draw/palette.js';
 
 const TOKENS = new URL('../../../www/style/tokens.css', import.meta.url);
 
@@ -18,9 +18,9 @@ function tokensOf(rule) {
 
 /** Every colour by name. */
 export const NAMED = Object.fromEntries(
-  Object.keys(LIGHT).map((name) => [
+  Object.keys(LIGHT_PALETTE).map((name) => [
     name,
-    ['sans', 'serif'].includes(name) ? LIGHT[name] : `var(--${name})`,
+    ['sans', 'serif'].includes(name) ? LIGHT_PALETTE[name] : `var(--${name})`,
   ]),
 );
 
@@ -35,7 +35,7 @@ export function themed(svg) {
   ].sort();
   const rule = (/** @type {(name: string) => string | undefined} */ colour) =>
     `:root{${used.map((name) => `--${name}:${colour(name)}`).join(';')}}`;
-  const style = `<style>${rule((name) => LIGHT[name])}@media (prefers-color-scheme:dark){${rule(
+  const style = `<style>${rule((name) => LIGHT_PALETTE[name])}@media (prefers-color-scheme:dark){${rule(
     (name) => dark.get(name),
   )}}</style>`;
   return svg.replace(/^<svg[^>]*>/, (opening) => opening + style);

@@ -2,8 +2,8 @@
 // stage, the diagram and the Story from algorithms/neighbours.
 
 import { t } from '../../i18n/index.js';
-import { axis, lossAxis, sizeControls } from '../../store/controls.js';
-import { choiceControl } from '../../ui/fields.js';
+import { settingAxis, lossAxis, sizeControls } from '../../store/controls.js';
+import { choiceControl } from '../../ui/setting-fields.js';
 import { messageRound } from '../../views/details/parts.js';
 import { strategyControl, withRoundLimit } from '../neighbours/controls.js';
 import neighbours, { describeVoter } from '../neighbours/index.js';
@@ -32,7 +32,7 @@ export default {
   ],
   guaranteesNothing: false,
   speedAt: undefined,
-  hasOwnRounds: true,
+  hasPerNodeRounds: true,
   controls: (parsed) =>
     withRoundLimit(parsed, [
       ...sizeControls(parsed, { nodesMax: NODES_MAX }),
@@ -44,20 +44,20 @@ export default {
     question: t('runs-question-votes'),
     initialChoice: { show: 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', 'tosses'],
-    axes: [axis('t', faultyCounts(n)), axis('n', SIZES), lossAxis()],
+    axes: [settingAxis('t', faultyCounts(n)), settingAxis('n', SIZES), lossAxis()],
     fixedSettings: {
       rounds: Math.max(given.includes('rounds') ? +values.rounds : 0, ROUNDS_MIN),
       until: null,
     },
-    runs: n > 16 ? 20 : 100,
+    runsPerPoint: n > 16 ? 20 : 100,
   }),
-  describe: (scene, node) => describeVoter(scene, node, explainValue),
+  describeNode: (scene, node) => describeVoter(scene, node, explainValue),
   details: {
     node: ({ state, run }, node) => ({ reason: explainValue(run, state.now, node) }),
     message: messageRound,
   },
   // The messages of phase 2 are proposals.
-  event: ({ trace }, { message, letter }) => ({
+  eventWording: ({ trace }, { message, letter }) => ({
     variants: [
       trace.messages.phase[message ?? -1] === 2 && (letter === 'u' ? 'no-proposal' : 'proposal'),
     ],

@@ -39,7 +39,7 @@ export function explainValue(run, tick, node) {
       ? t('reason-proposals.empty', { count })
       : t('reason-proposals.value', { count, value: valueText(header, value) }),
   );
-  const hasTossed = run.index.votes.toss(round, node) !== null;
+  const hasTossed = run.index.votes.coinToss(round, node) !== null;
   const result = decision !== undefined ? 'decides' : hasTossed ? 'tosses' : 'adopts';
   return joinSentences(
     t('reason-proposals', { round, proposals: parts.join('; ') }),

@@ -4,13 +4,13 @@
 import { t } from '../../i18n/index.js';
 import {
   delayControl,
-  faultyChanges,
+  changesForFaultyCount,
   lossControl,
   settingControl,
   integerStrings,
 } from '../../store/controls.js';
 import { CORE_LIMITS } from '../../trace/scenario.js';
-import { strategyChoice } from '../../ui/fields.js';
+import { strategyDropDown } from '../../ui/setting-fields.js';
 import { COMMANDER } from './orders.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
@@ -38,7 +38,7 @@ const MESSENGERS_MAX = 12;
  */
 function armyChanges({ n, traitors, m, parsed }) {
   const depth = Math.min(m, n - 2, DEPTH_MAX[parsed.algorithm]);
-  const faultySettings = faultyChanges(parsed, n, traitors);
+  const faultySettings = changesForFaultyCount(parsed, n, traitors);
   return { n, ...faultySettings, m: depth === Math.min(traitors, n - 2) ? null : depth };
 }
 
@@ -72,20 +72,20 @@ function withTraitorCommander(army) {
 const armyControls = (army) => [
   {
     name: 'n',
-    form: 'stepper',
+    widget: 'stepper',
     label: t('control-generals'),
     value: String(army.n),
-    positions: integerStrings(LOYAL_MIN + 1, GENERALS_MAX),
-    change: (n) =>
+    choices: integerStrings(LOYAL_MIN + 1, GENERALS_MAX),
+    changesFor: (n) =>
       armyChanges({ ...withTraitors(army, Math.min(army.traitors, +n - LOYAL_MIN)), n: +n }),
   },
   {
     name: 't',
-    form: 'stepper',
+    widget: 'stepper',
     label: t('control-traitors'),
     value: String(army.traitors),
-    positions: integerStrings(0, GENERALS_MAX - LOYAL_MIN),
-    change: (traitors) => armyChanges(withTraitors(army, +traitors)),
+    choices: integerStrings(0, GENERALS_MAX - LOYAL_MIN),
+    changesFor: (traitors) => armyChanges(withTraitors(army, +traitors)),
   },
 ];
 
@@ -96,26 +96,26 @@ const armyControls = (army) => [
  */
 const treasonControls = (army, { order, faulty }) => [
   {
-    ...strategyChoice(army.parsed),
-    change: (strategy) => ({
+    ...strategyDropDown(army.parsed),
+    changesFor: (strategy) => ({
       strategy,
       ...(army.traitors === 0 && armyChanges(withTraitors(army, 1))),
     }),
   },
   {
     name: 'commander',
-    form: 'select',
+    widget: 'select',
     label: t('control-commander'),
     value: faulty.includes(COMMANDER) ? 'traitor' : order === 'r' ? 'retreat' : 'attack',
-    positions: ['attack', 'retreat', 'traitor'],
-    textOf: (commander) => t(`control-commander.${commander}`),
-    change: (commander) =>
+    choices: ['attack', 'retreat', 'traitor'],
+    formatValue: (commander) => t(`control-commander.${commander}`),
+    changesFor: (commander) =>
       commander === 'traitor'
         ? withTraitorCommander(army)
         : {
             order: commander,
             ...(faulty.includes(COMMANDER) &&
-              faultyChanges(
+              changesForFaultyCount(
                 { ...army.parsed, faulty: faulty.slice(1) },
                 army.n,
                 Math.min(army.traitors, army.n - 1),
@@ -132,13 +132,13 @@ const treasonControls = (army, { order, faulty }) => [
 const ruleControl = ({ n, m }, { algorithm, values }) => ({
   name: 'rule',
   key: values.rule === 'flat' ? 'rule' : 'm',
-  form: 'select',
+  widget: 'select',
   label: t('control-rule'),
   value: values.rule === 'flat' ? 'flat' : String(m),
-  positions: [...integerStrings(0, DEPTH_MAX[algorithm]), ...(values.rule ? ['flat'] : [])],
-  textOf: (rule) =>
+  choices: [...integerStrings(0, DEPTH_MAX[algorithm]), ...(values.rule ? ['flat'] : [])],
+  formatValue: (rule) =>
     rule === 'flat' ? t('control-rule.flat') : `${algorithm.toUpperCase()}(${rule})`,
-  change: (rule) =>
+  changesFor: (rule) =>
     rule === 'flat' ? { rule } : { rule: null, m: rule, n: Math.max(n, +rule + 2) },
 });
 
@@ -150,13 +150,13 @@ const ruleControl = ({ n, m }, { algorithm, values }) => ({
  */
 const messagesControl = ({ n, m, parsed }) => ({
   name: 'alg',
-  form: 'select',
+  widget: 'select',
   label: t('control-messages'),
   value: parsed.algorithm,
   // A link to OM(m) can have more generals than the core allows in SM(m).
-  positions: n > CORE_LIMITS.signed_generals ? ['om'] : ['om', 'sm'],
-  textOf: (alg) => t(`control-messages.${alg}`),
-  change(alg) {
+  choices: n > CORE_LIMITS.signed_generals ? ['om'] : ['om', 'sm'],
+  formatValue: (alg) => t(`control-messages.${alg}`),
+  changesFor(alg) {
     let depth = Math.min(m, DEPTH_MAX[alg]);
     while (alg === 'om' && n ** (depth + 1) > GENERALS_MAX ** (DEPTH_MAX.om + 1)) depth -= 1;
     return { alg, messengers: 'lockstep', rule: null, tie: null, ...(depth < m && { m: depth }) };
@@ -170,9 +170,9 @@ const messagesControl = ({ n, m, parsed }) => ({
  */
 const messengerControls = (parsed) => [
   settingControl(parsed, 'rounds', {
-    form: 'stepper',
+    widget: 'stepper',
     label: t('control-messengers'),
-    positions: integerStrings(1, MESSENGERS_MAX),
+    choices: integerStrings(1, MESSENGERS_MAX),
   }),
   lossControl(parsed),
   delayControl(parsed),

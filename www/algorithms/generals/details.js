@@ -18,7 +18,7 @@ export const details = {
 
   node(context, node) {
     const { state, run } = context;
-    const queued = run.index.waiting(state.now, node).length;
+    const queued = run.index.queuedAtSender(state.now, node).length;
     return {
       reason: explainDecision(context, node),
       facts: [
@@ -35,7 +35,9 @@ export const details = {
     const { trace, index } = run;
     const { header, messages } = trace;
     const name = nodePhraseFor(header);
-    const path = [...index.path(id), messages.to[id]].map((node) => html`<li>${name(node)}</li>`);
+    const path = [...index.relayPath(id), messages.to[id]].map(
+      (node) => html`<li>${name(node)}</li>`,
+    );
     const chain = isSigned(run) && chainText(run, id);
     const forged = forgedSigner(trace, id);
     return {

@@ -97,7 +97,7 @@ export async function figure(scene, commands) {
   // Show General 1 if no lieutenant is selected or otherwise singled out. `||` deliberately skips
   // id 0 as well, because the commander receives no reports.
   const node = selection?.id || defaultNode(run) || 1;
-  const tree = await commands.query({ report_tree: { tick: now, node } });
+  const tree = await commands.queryOnce({ report_tree: { tick: now, node } });
   const hiddenLevels = tree.levels.length - shownLevels(tree, FIGURE_TREE_SIZE.height).length;
   const symbol = (/** @type {string} */ value) =>
     legendEntry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
@@ -117,7 +117,7 @@ export async function figure(scene, commands) {
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView((host, { commands }) => {
   const { el, store, query, update } = host;
-  const queryTree = commands.createQuery(update);
+  const queryTree = commands.createCachedQuery(update);
   /** @type {{ scene: Scene, tree: ReportTree } | null} */
   let treeToDraw = null;
   trackHover(host);

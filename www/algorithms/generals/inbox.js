@@ -59,7 +59,7 @@ function oralRows(run, tick, node) {
       !vote || vote.isMissing ? -1 : (arrived.find((one) => messages.from[one] === from) ?? -1);
     const isMissing = vote?.isMissing ?? (isFlat(run) && run.index.decision(tick, node) !== null);
     const remark = t(run.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
-    const chipOptions = { isWord: true, remark: run.index.isFalse(id) && remark };
+    const chipOptions = { isWord: true, remark: run.index.carriesFalseValue(id) && remark };
     const chip = valueChip(header.values[vote?.value ?? -1], chipOptions);
     return { from, id, content: isMissing ? t('stage-missing.short') : chip };
   }
@@ -96,7 +96,7 @@ export function inboxTable(run, tick, node) {
   const traitor = html`${icons.mask}<span class="unseen">, ${tFor(header, 'stage-byzantine')}</span>`;
   const rows = (isSigned(run) ? signedRows : oralRows)(run, tick, node).map(
     ({ from, id, content }) => {
-      const isTraitor = run.index.faults.byzantine(tick, from);
+      const isTraitor = run.index.faults.isByzantine(tick, from);
       return html`<tr data-message=${id < 0 ? nothing : id}>
       <th scope="row" class=${classMap({ lie: isTraitor })}
         >${capitalize(nodePhrase(header, from))}${isTraitor ? traitor : nothing}</th>

@@ -34,7 +34,7 @@ export default {
   manyRuns,
   controls,
   renderer: () => campRenderer,
-  describe(scene, node) {
+  describeNode(scene, node) {
     const { run, trace, now } = scene;
     const texts = describeValues(scene, node, heldOrder(run, now, node));
     if (!isSigned(run) || node === COMMANDER) return texts;
@@ -49,7 +49,7 @@ export default {
   story,
   status,
   roundOf,
-  event,
+  eventWording: event,
   details,
   diagram: () => graph.mount,
   figures: (run) => ({

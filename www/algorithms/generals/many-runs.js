@@ -2,7 +2,7 @@
 // generals are needed to tolerate how many traitors.
 
 import { t } from '../../i18n/index.js';
-import { axis, lossAxis } from '../../store/controls.js';
+import { settingAxis, lossAxis } from '../../store/controls.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { ManyRuns } from '../../store/algorithm-ui.js' */
@@ -21,7 +21,7 @@ export function manyRuns({ algorithm, n, m, faulty }) {
       initialChoice,
       measures: ['messages'],
       axes: [loss],
-      runs: 100,
+      runsPerPoint: 100,
     };
   }
   // Unless the scenario sets a different depth, m equals the number of traitors (at most n - 2),
@@ -36,9 +36,9 @@ export function manyRuns({ algorithm, n, m, faulty }) {
     initialChoice: { show: 'all=held', keys: ['n', 't'] },
     measures: ['messages', 'heard_attack', 'heard_retreat'],
     axes: [
-      axis('n', [3, 4, 5, 6, 7, 8, 9, 10], { label: t('runs-setting-generals') }),
-      axis('t', [0, 1, 2, 3], { label: t('runs-setting-traitors') }),
-      axis('m', [1, 2, 3, 4], {
+      settingAxis('n', [3, 4, 5, 6, 7, 8, 9, 10], { label: t('runs-setting-generals') }),
+      settingAxis('t', [0, 1, 2, 3], { label: t('runs-setting-traitors') }),
+      settingAxis('m', [1, 2, 3, 4], {
         // Start at m = 1: with n = 3m + 1, m = 0 would leave only the commander.
         current: Math.max(m, 1),
         tiedSettings: (depth) => ({ n: 3 * depth + 1, t: depth }),
@@ -46,6 +46,6 @@ export function manyRuns({ algorithm, n, m, faulty }) {
       }),
       loss,
     ],
-    runs: 100,
+    runsPerPoint: 100,
   };
 }

@@ -89,7 +89,7 @@ export function heldOrder(run, tick, node) {
  * @param {number} node
  */
 export const silenceEvents = ({ trace, index }, tick, node) =>
-  [...index.nodeEvents(node, 0, tick)].filter((event) => eventKind(trace, event) === 'silence');
+  [...index.stateEvents(node, 0, tick)].filter((event) => eventKind(trace, event) === 'silence');
 
 /**
  * Returns the lieutenant whose relayed order a lesson is currently tracing, or null. The stage and

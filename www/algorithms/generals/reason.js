@@ -4,7 +4,7 @@
 import { capitalize, formatList, t } from '../../i18n/index.js';
 import { joinSentences } from '../../ui/events.js';
 import { LISTED_NODES_MAX, customNames, nodeLabel, nodesPhrase } from '../../ui/names.js';
-import { markedValue, valueText } from '../../ui/values.js';
+import { valueMarkup, valueText } from '../../ui/values.js';
 import { liesText, programReason, votesText } from '../../views/details/reason.js';
 import {
   COMMANDER,
@@ -132,11 +132,11 @@ export function explainDecision({ state, run }, node) {
   if (!hasRelays(run)) return receiptReason(run, state.now, node);
   const { trace, index } = run;
   if (node === COMMANDER) {
-    const value = markedValue(trace.header, reportOf(run).order ?? null);
+    const value = valueMarkup(trace.header, reportOf(run).order ?? null);
     return t('reason-om.commander', { value });
   }
   if (isSigned(run)) return signedReason(run, state.now, node);
-  const tick = index.decidedAt(node);
+  const tick = index.decisionTick(node);
   if (tick !== null && tick <= state.now) return decisionReason(run, tick, node);
   const order = heldOrder(run, state.now, node);
   return joinSentences(
@@ -156,7 +156,7 @@ export function explainDecision({ state, run }, node) {
  */
 function receiptReason(run, tick, node) {
   const { header, messages } = run.trace;
-  const { decision, decidedAt, faults } = run.index;
+  const { decision, decisionTick, faults } = run.index;
   const rounds = Number(header.settings.rounds);
   // General 1 gets the messages of odd rounds, and general 0 those of even ones.
   const round = rounds % 2 === node ? rounds : rounds - 1;
@@ -165,7 +165,7 @@ function receiptReason(run, tick, node) {
     (fault) => fault.tick <= tick && ['restart', 'inject', 'duplicate'].includes(fault.kind),
   );
   if (value === null || round === 0 || isDisturbed) return programReason(run, tick, node);
-  const id = messagesTo(run, decidedAt(node) ?? 0, node).find(
+  const id = messagesTo(run, decisionTick(node) ?? 0, node).find(
     (one) => messages.round[one] === round,
   );
   return joinSentences(

@@ -61,7 +61,7 @@ function countsTable(generals, heard, { flat, recursive }) {
 export function receivedCountsTable(run, tick) {
   const { header } = run.trace;
   const heard = range(header.n).map((node) => {
-    const [r, a] = run.index.heard(tick, node);
+    const [r, a] = run.index.receivedCounts(tick, node);
     return { a, r };
   });
   const { flat, recursive } = reportOf(run);
@@ -72,7 +72,7 @@ export function receivedCountsTable(run, tick) {
         run.index.decision(tick, id) === null ? null : one,
       ),
     };
-  const faulty = header.faulty.filter((id) => run.index.faults.byzantine(tick, id));
+  const faulty = header.faulty.filter((id) => run.index.faults.isByzantine(tick, id));
   return countsTable({ ...header, faulty }, heard, {
     flat: decidedByTick(flat),
     recursive: decidedByTick(recursive),

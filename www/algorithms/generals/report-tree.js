@@ -3,7 +3,7 @@
 // computes all majorities. Levels that do not fit are omitted.
 
 import { sum } from 'd3-array';
-import { drawShape } from '../../draw/figures.js';
+import { drawValueSymbol } from '../../draw/glyphs.js';
 import { t } from '../../i18n/index.js';
 import { highlightStyle } from '../../views/stage/scene.js';
 import { shortName } from './graph/rounds.js';
@@ -176,7 +176,7 @@ export function treePicture(scene, tree, maxSize) {
  */
 function drawEdge(pen, { index }, { level, i, parent, x, y, isMajority, message }) {
   if (!parent) return;
-  const isFalse = message !== null && index.isFalse(message);
+  const isFalse = message !== null && index.carriesFalseValue(message);
   const style = isMajority ? 'branch' : { '-': 'branch-empty', s: 'silence' }[level.heard[i]];
   const middle = (parent.x + x) / 2;
   pen.move(parent.x, parent.y).curve(middle, parent.y, middle, y, x, y);
@@ -204,7 +204,7 @@ function drawHighlight(pen, scene, { x, y, message }, r) {
  */
 export function drawOrder(pen, value, { x, y, r }) {
   pen.ellipse(x, y, r).paint(`sure.${value}`);
-  drawShape(pen, value, x, y, 0.56 * r, 'surface');
+  drawValueSymbol(pen, value, x, y, 0.56 * r, 'surface');
 }
 
 /**

@@ -5,7 +5,7 @@ import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
-import { fieldsOf } from '../../trace/fields.js';
+import { readMessageFields } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { finalOutcome } from '../../trace/messages.js';
 import { sentValue } from '../../trace/votes.js';
@@ -26,7 +26,7 @@ export const orderName = (value, isSpelledOut = true) =>
  * @param {number} id
  */
 export const chainText = ({ trace, index }, id, value = sentValue(trace, id)) =>
-  value ? `{${value}:${[orderName(value), ...index.path(id)].join(':')}}` : '';
+  value ? `{${value}:${[orderName(value), ...index.relayPath(id)].join(':')}}` : '';
 
 /**
  * The first general whose signature on a message is forged, if there is one.
@@ -34,7 +34,7 @@ export const chainText = ({ trace, index }, id, value = sentValue(trace, id)) =>
  * @param {number} id
  */
 export const forgedSigner = (trace, id) =>
-  /** @type {number | undefined} */ (new Map(fieldsOf(trace, id)).get('forged_signer'));
+  /** @type {number | undefined} */ (new Map(readMessageFields(trace, id)).get('forged_signer'));
 
 /** The events in which a general rejects a forgery. Other rejected messages came too early. */
 export const forgeryEvents = memoizeWeak((/** @type {Trace} */ trace) =>

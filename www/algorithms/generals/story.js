@@ -10,7 +10,7 @@ import { lateArrivals } from '../../trace/messages.js';
 import { runningHonestNodes } from '../../trace/votes.js';
 import { joinSentences } from '../../ui/events.js';
 import { nodePhraseFor, nodePhrase, nodesPhrase } from '../../ui/names.js';
-import { markedValue, valueText } from '../../ui/values.js';
+import { valueMarkup, valueText } from '../../ui/values.js';
 import {
   decidedText,
   decisionEntries,
@@ -85,7 +85,7 @@ export function roundOf(run, event) {
  * @type {(run: Run, event: number) => boolean}
  */
 const isOutsideLockstep = ({ trace, index }, event) =>
-  isLockstep(trace.header) && index.faults.isExtra(trace.events.message[event]);
+  isLockstep(trace.header) && index.faults.isDuplicateOrInjected(trace.events.message[event]);
 
 /**
  * @param {Run} run
@@ -142,7 +142,7 @@ function orderEntries(run) {
   const { header, messages } = run.trace;
   const orders = eventsByKind(run.trace)
     .messages('send')
-    .filter((id) => messages.round[id] === 1 && !run.index.faults.isExtra(id));
+    .filter((id) => messages.round[id] === 1 && !run.index.faults.isDuplicateOrInjected(id));
   if (orders.length === 0) return [];
   const lie = orders.find(run.index.isLie);
   // If a fault alters the order of a loyal commander, the fault's own entry reports that.
@@ -222,7 +222,7 @@ function signatureEntries(run) {
   const { node, time, round, message, cause } = trace.events;
   const additions = eventsByKind(trace)
     .events('add_order')
-    .filter((event) => !index.faults.byzantine(time[event], node[event]));
+    .filter((event) => !index.faults.isByzantine(time[event], node[event]));
   const firstEntries = Object.entries({
     collusion: additions.find((event) => round[event] > 1 && index.isLie(message[cause[event]])),
     proof: additions.find((event) => additionsAt(trace, Infinity, node[event])[1] === event),
@@ -231,7 +231,7 @@ function signatureEntries(run) {
     const text = t(`story-signed.${kind}`, {
       node: nodePhrase(trace.header, node[event]),
       chain: chainText(run, message[cause[event]]),
-      isTraitor: index.faults.byzantine(time[event], COMMANDER),
+      isTraitor: index.faults.isByzantine(time[event], COMMANDER),
     });
     return eventEntry(run, cause[event], text);
   });
@@ -249,8 +249,8 @@ function endText(run) {
   if (!isAgreed) return decidedText(run, generalsDecisions(run).filter(isCorrect));
   return t('story-generals.agreed', {
     commander: hasRelays(run) ? classifyCommander(run, loyal[0]) : 'none',
-    value: markedValue(header, loyal[0]),
-    order: markedValue(header, reportOf(run).order ?? null),
+    value: valueMarkup(header, loyal[0]),
+    order: valueMarkup(header, reportOf(run).order ?? null),
   });
 }
 
@@ -263,7 +263,7 @@ function endText(run) {
 function classifyCommander(run, decision) {
   const { byzantine, faulty } = run.trace.header;
   if (byzantine.includes(COMMANDER)) return 'traitor';
-  if (run.index.faults.everFaulty(COMMANDER)) return 'turned';
+  if (run.index.faults.isEverFaulty(COMMANDER)) return 'turned';
   if (faulty.includes(COMMANDER)) return 'crashed';
   return decision === reportOf(run).order ? 'obeyed' : 'disobeyed';
 }
@@ -271,7 +271,7 @@ function classifyCommander(run, decision) {
 /**
  * The wording of an event about a relayed message, which quotes the whole chain of generals that
  * passed the order on.
- * @type {NonNullable<AlgorithmUi['event']>}
+ * @type {NonNullable<AlgorithmUi['eventWording']>}
  */
 export function event(run, { node, message, letter }) {
   const { trace, index } = run;
@@ -288,9 +288,9 @@ export function event(run, { node, message, letter }) {
       hasFields: true,
     };
   }
-  const sources = message === null ? [] : index.path(message).slice(0, -1);
+  const sources = message === null ? [] : index.relayPath(message).slice(0, -1);
   const names = sources.map(nodePhraseFor(header));
-  const value = markedValue(header, letter);
+  const value = valueMarkup(header, letter);
   const claim = names.reduce(
     (said, source) =>
       t(said ? 'event-claim.nested' : 'event-claim', { node: source, claim: said, value }),

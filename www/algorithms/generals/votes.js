@@ -2,9 +2,9 @@
 // see crate/algorithms/src/generals/trace_tables.rs.
 
 import { range } from 'd3-array';
-import { itemsUpTo, rowsByNode, sumsUpTo } from '../../trace/binary-search.js';
+import { itemsUpTo, rowsByNode, indexPrefixSums } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { markedValue } from '../../ui/values.js';
+import { valueMarkup } from '../../ui/values.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 
@@ -14,7 +14,7 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
   const { votes } = trace;
   const rows = rowsByNode(votes, n);
   const sums = values.map((_, value) =>
-    sumsUpTo(rows, votes.tick, (row) => Number(votes.value[row] === value)),
+    indexPrefixSums(rows, votes.tick, (row) => Number(votes.value[row] === value)),
   );
   /** @type {(tick: number, node: number) => number[]} */
   const tally = (tick, node) => sums.map((sum) => sum(tick, node));
@@ -49,6 +49,6 @@ export const votesOf = memoizeWeak((/** @type {Trace} */ trace) => {
  */
 export function tallyArguments({ trace }, tick, node) {
   const [r, a] = votesOf(trace).tally(tick, node);
-  const [attack, retreat] = ['a', 'r'].map((letter) => markedValue(trace.header, letter));
+  const [attack, retreat] = ['a', 'r'].map((letter) => valueMarkup(trace.header, letter));
   return { a, r, attack, retreat, isTie: a === r };
 }

@@ -1,7 +1,7 @@
 // The controls above the stage of gossip.
 
 import { lossControl, sizeControls } from '../../store/controls.js';
-import { choiceControl } from '../../ui/fields.js';
+import { choiceControl } from '../../ui/setting-fields.js';
 
 const NODES_MAX = 40;
 

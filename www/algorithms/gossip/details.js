@@ -3,7 +3,7 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { kindOf } from '../../trace/fields.js';
+import { messageKind } from '../../trace/fields.js';
 import { TAMPERED } from '../../trace/votes.js';
 import { fact } from '../../views/details/parts.js';
 import { carriedVersions, paymentIds } from './messages.js';
@@ -55,7 +55,7 @@ export function nodeDetails(context, node, explainNode, role) {
   const unreadCount = network.inboxes(now).get(node)?.length;
   return {
     reason: node < payments.nodeCount ? explainNode(context, node) : '',
-    subtitle: [role, index.faults.offline(now, node) && t('stage-offline')]
+    subtitle: [role, index.faults.isOffline(now, node) && t('stage-offline')]
       .filter(Boolean)
       .join(' · '),
     facts: [
@@ -75,7 +75,7 @@ export function nodeDetails(context, node, explainNode, role) {
  */
 export function messageDetails(context, id, content = paymentsFact(context, id)) {
   const { trace } = context.run;
-  const type = kindOf(trace, id);
+  const type = messageKind(trace, id);
   const hop = type === 'item' || type === 'block' ? trace.messages.round[id] : 0;
   const isForged = carriedVersions(trace, id).some(({ value }) => value === TAMPERED);
   return {

@@ -1,9 +1,9 @@
 // The wording of gossip's event descriptions.
 
 import { t } from '../../i18n/index.js';
-import { kindOf } from '../../trace/fields.js';
+import { messageKind } from '../../trace/fields.js';
 import { timeText } from '../../ui/names.js';
-import { markedValue } from '../../ui/values.js';
+import { valueMarkup } from '../../ui/values.js';
 import { paymentIds } from './messages.js';
 import { paymentName } from './names.js';
 import { gossipQueries } from './queries.js';
@@ -19,12 +19,12 @@ const WAIT_TICKS_MIN = 100;
 /**
  * Chooses the wording and the arguments for the description of a gossip event. Where other
  * algorithms name a message's value, gossip names the version of a payment.
- * @type {NonNullable<AlgorithmUi['event']>}
+ * @type {NonNullable<AlgorithmUi['eventWording']>}
  */
 export function event(run, { kind, tick, message, about, letter, held }) {
   const { trace } = run;
   const { header, messages } = trace;
-  const type = message === null ? '' : kindOf(trace, message);
+  const type = message === null ? '' : messageKind(trace, message);
   const payment = gossipQueries(run).payments.payment(about ?? -1);
   const name = payment ? paymentName(payment) : 'none';
   const version = (kind === 'withhold' ? held : letter) ?? 'u';
@@ -36,12 +36,12 @@ export function event(run, { kind, tick, message, about, letter, held }) {
       value: t('event-version', {
         letter: version,
         payment: name,
-        value: markedValue(header, version),
+        value: valueMarkup(header, version),
       }),
       count: message === null ? 0 : paymentIds(trace, message).length,
       waited: waited < WAIT_TICKS_MIN ? 'none' : timeText(waited),
-      a: markedValue(header, 'a'),
-      b: markedValue(header, 'b'),
+      a: valueMarkup(header, 'a'),
+      b: valueMarkup(header, 'b'),
       amountA: payment?.versions[0].amount,
     },
     hasFields: true,

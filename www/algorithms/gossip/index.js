@@ -30,7 +30,7 @@ export default {
   manyRuns,
   controls,
   renderer: () => gossipRenderer,
-  describe(scene, node) {
+  describeNode(scene, node) {
     const { value } = discContent(scene, node);
     const { count } = gossipQueries(scene).payments.holds(scene.now, node);
     return [value ? t('stage-node.holds', { value }) : t('event-payments', { count })];
@@ -38,7 +38,7 @@ export default {
   story,
   status,
   nextSteps: decideButtons,
-  event,
+  eventWording: event,
   details: {
     node: (context, node) => nodeDetails(context, node, explainVersion),
     message: messageDetails,

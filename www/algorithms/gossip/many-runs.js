@@ -2,7 +2,7 @@
 // takes to spread.
 
 import { t } from '../../i18n/index.js';
-import { axis, lossAxis } from '../../store/controls.js';
+import { settingAxis, lossAxis } from '../../store/controls.js';
 
 /**
  * Returns the charts that the tab "Many runs" offers for gossip.
@@ -12,6 +12,6 @@ export const manyRuns = () => ({
   question: t('runs-question-gossip'),
   initialChoice: { show: 'last_heard_ms', keys: ['n'] },
   measures: ['last_heard_ms', 'messages', 'coverage_pm', 'tampered_pm'],
-  axes: [axis('n', [8, 16, 32, 64, 128]), axis('t', [0, 1, 2, 3, 4, 5]), lossAxis()],
-  runs: 20,
+  axes: [settingAxis('n', [8, 16, 32, 64, 128]), settingAxis('t', [0, 1, 2, 3, 4, 5]), lossAxis()],
+  runsPerPoint: 20,
 });

@@ -3,7 +3,7 @@
 
 import { range } from 'd3-array';
 import { readCell } from '../../trace/decode.js';
-import { kindOf } from '../../trace/fields.js';
+import { messageKind } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -32,7 +32,7 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
  */
 export function carriedVersions(trace, id) {
   const { messages } = trace;
-  const type = kindOf(trace, id);
+  const type = messageKind(trace, id);
   if (type === 'item') {
     const payment = readCell(messages.about, id);
     return payment === null ? [] : [{ payment, value: messages.value[id] }];
@@ -60,7 +60,7 @@ const listedVersions = ({ messages, contents }, id) =>
  */
 export function paymentIds(trace, id) {
   const { messages } = trace;
-  const type = kindOf(trace, id);
+  const type = messageKind(trace, id);
   if (type === 'block' || type === 'block_request') return [];
   const listed = listedVersions(trace, id).map(({ payment }) => payment);
   const about = readCell(messages.about, id);

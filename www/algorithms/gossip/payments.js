@@ -4,7 +4,12 @@
 
 import { bisectRight, range, sum } from 'd3-array';
 import { readCell } from '../../trace/decode.js';
-import { bisectRightBy, groupItems, itemsUpTo, sumsUpTo } from '../../trace/binary-search.js';
+import {
+  bisectRightBy,
+  groupItems,
+  itemsUpTo,
+  indexPrefixSums,
+} from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
 
@@ -191,7 +196,7 @@ function buildHoldingQuery({ header, events }, byNode, about, count) {
  */
 function buildCountQuery({ events }, byNode, list) {
   const sums = VERSIONS.map((version) =>
-    sumsUpTo(byNode, events.time, (event) => Number(events.value[event] === version)),
+    indexPrefixSums(byNode, events.time, (event) => Number(events.value[event] === version)),
   );
   return (now, node) => {
     const counts = sums.map((sumUpTo) => sumUpTo(now, node));

@@ -3,8 +3,8 @@
 
 import { sum } from 'd3-array';
 import { html } from 'lit';
-import { algorithmTitle } from '../../i18n/core.js';
-import { formatPercent, keySuffixes, t, tFor } from '../../i18n/index.js';
+import { algorithmTitle } from '../../i18n/core-texts.js';
+import { formatPercent, translationKeySuffixes, t, tFor } from '../../i18n/index.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { TAMPERED } from '../../trace/votes.js';
@@ -139,7 +139,7 @@ export function decideButtons({ report: { payments = [] } }, { stage }, commands
     contestedPayments.find(({ subject }) => String(subject) === stage.follow) ??
     contestedPayments[0];
   if (!payment) return null;
-  const buttons = keySuffixes('narration-decide.').map((name) => {
+  const buttons = translationKeySuffixes('narration-decide.').map((name) => {
     const text = payment.decide[name];
     const open = () =>
       name === 'program'

@@ -2,7 +2,7 @@
 
 import { nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { dropDown, options } from '../../ui/fields.js';
+import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { defineView } from '../../ui/view.js';
 import { paymentName } from './names.js';
 import { gossipQueries } from './queries.js';
@@ -20,7 +20,7 @@ export const mount = defineView(({ store }) => ({
         type: 'stage',
         options: { ...stage, follow: id || undefined },
       });
-    const items = options(['', ...names.keys()], stage.follow ?? '', nameOf);
+    const items = selectOptions(['', ...names.keys()], stage.follow ?? '', nameOf);
     return dropDown('follow', t('stage-follow'), items, choose, 'stage-tools follow');
   },
 }));

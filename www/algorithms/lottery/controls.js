@@ -11,7 +11,7 @@ import {
   integerStrings,
 } from '../../store/controls.js';
 import { splitList } from '../../trace/scenario.js';
-import { strategyChoice } from '../../ui/fields.js';
+import { strategyDropDown } from '../../ui/setting-fields.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -66,16 +66,16 @@ function rescalePowers({ faulty, values }, share) {
  */
 function attackerControl(parsed) {
   const { faulty, values } = parsed;
-  const choice = strategyChoice(parsed);
+  const choice = strategyDropDown(parsed);
   return {
     ...choice,
     name: 'attacker',
     isMain: faulty.length > 0 && values.strategy !== 'private',
     value: faulty.length > 0 ? values.strategy : 'none',
-    positions: ['none', ...choice.positions],
+    choices: ['none', ...choice.choices],
     // Reset the settings whose defaults depend on the strategy, such as the merchant and the number
     // of blocks.
-    change: (strategy) => ({
+    changesFor: (strategy) => ({
       client: null,
       blocks: null,
       until: null,
@@ -100,27 +100,27 @@ export function controls(parsed) {
   const power = {
     name: 'power',
     isMain: true,
-    form: 'slider',
+    widget: 'slider',
     label: t('control-power'),
     value: attackerPower(parsed),
-    positions: POWERS,
-    textOf: percentText,
-    change: (share) => ({ power: rescalePowers(parsed, +share) }),
+    choices: POWERS,
+    formatValue: percentText,
+    changesFor: (share) => ({ power: rescalePowers(parsed, +share) }),
   };
   const blockTime = settingControl(parsed, 'block_time', {
-    form: 'slider',
+    widget: 'slider',
     label: t('control-block-time'),
-    positions: BLOCK_TIMES,
-    textOf: durationText,
+    choices: BLOCK_TIMES,
+    formatValue: durationText,
   });
   const confirmations = settingControl(parsed, 'confirmations', {
     isMain: true,
-    form: 'stepper',
+    widget: 'stepper',
     label: t('control-confirmations'),
-    positions: integerStrings(1, CONFIRMATIONS_MAX),
+    choices: integerStrings(1, CONFIRMATIONS_MAX),
   });
   return [
-    { ...miners, positions: MINERS, label: t('control-miners') },
+    { ...miners, choices: MINERS, label: t('control-miners') },
     attackerControl(parsed),
     ...(hasAttacker && parsed.values.draw !== 'normal' ? [power] : []),
     // The row has no room for both of these controls. The block time can be left out, because only

@@ -2,7 +2,7 @@
 // of blocks.
 
 import { t } from '../../i18n/index.js';
-import { kindOf } from '../../trace/fields.js';
+import { messageKind } from '../../trace/fields.js';
 import { fact } from '../../views/details/parts.js';
 import { messageDetails, nodeDetails } from '../gossip/details.js';
 import * as gossip from '../gossip/events.js';
@@ -51,7 +51,7 @@ export const details = {
     nodeDetails(context, node, explainChain, merchantLabel(context.run, node)),
   message(context, id) {
     const { run } = context;
-    const type = kindOf(run.trace, id);
+    const type = messageKind(run.trace, id);
     const block = ABOUT_BLOCK.includes(type)
       ? fact(t(`details-content.${type}`), blockText(run, run.trace.messages.about[id]))
       : undefined;
@@ -61,13 +61,13 @@ export const details = {
   },
 };
 
-/** @type {NonNullable<AlgorithmUi['event']>} */
+/** @type {NonNullable<AlgorithmUi['eventWording']>} */
 export function event(run, event) {
   const { id, kind, message } = event;
   const about =
     kind === 'win' ? chainOf(run).blocks.find(({ winEvent }) => winEvent === id)?.id : event.about;
   const wording = gossip.event(run, event);
-  const isBlock = ABOUT_BLOCK.includes(message === null ? kind : kindOf(run.trace, message));
+  const isBlock = ABOUT_BLOCK.includes(message === null ? kind : messageKind(run.trace, message));
   return isBlock
     ? { ...wording, args: { ...wording.args, block: blockText(run, about) } }
     : wording;

@@ -3,7 +3,7 @@
 
 import { bisectLeft } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
-import { axis } from '../../store/controls.js';
+import { settingAxis } from '../../store/controls.js';
 import { MINER_ACTIONS } from '../../store/fault-schedule.js';
 import { attackerPower } from './controls.js';
 
@@ -37,7 +37,7 @@ function confirmationsAxis(power, safeCount, blocksFor) {
   const values = CONFIRMATIONS.slice(0, bisectLeft(CONFIRMATIONS, needed) + 1);
   const most = Math.max(...values);
   const kind = safeCount ? 'safe' : power < 0.5 ? 'beyond' : 'never';
-  return axis('confirmations', values, {
+  return settingAxis('confirmations', values, {
     requiredChanges: { blocks: blocksFor(most) },
     note: t(`runs-confirmations.${kind}`, {
       power: formatPercent(power),
@@ -53,11 +53,11 @@ function confirmationsAxis(power, safeCount, blocksFor) {
  */
 export function manyRuns(parsed) {
   const { n, faulty, values, given } = parsed;
-  const delay = axis('delay', [10, 50, 100, 200, 500, 1000], {
+  const delay = settingAxis('delay', [10, 50, 100, 200, 500, 1000], {
     unit: 'ms',
     requiredChanges: { network: null, latency: null, regions: null },
   });
-  const power = axis('power', [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45], {
+  const power = settingAxis('power', [0.1, 0.15, 0.2, 0.25, 0.3, 0.35, 0.4, 0.45], {
     current: Number(Number(attackerPower(parsed)).toFixed(SHARE_DIGITS)),
     unit: 'share',
     requiredChanges: values.draw === 'normal' ? { draw: null } : {},
@@ -83,9 +83,12 @@ export function manyRuns(parsed) {
   // Theory assumes that chance chooses the winners, and that attackers follow their strategy.
   const hasTheory = !parsed.schedule.some(({ kind }) => MINER_ACTIONS.includes(kind));
   if (!hasTheory) delete confirmations.note;
-  const commonOptions = { fixedSettings: { blocks, until: null }, runs: n <= 12 ? 100 : 20 };
+  const commonOptions = {
+    fixedSettings: { blocks, until: null },
+    runsPerPoint: n <= 12 ? 100 : 20,
+  };
   if (faulty.length === 0 && values.client === 'conflicting') {
-    const blockTime = axis('block_time', [100, 250, 500, 1000, 2000], {
+    const blockTime = settingAxis('block_time', [100, 250, 500, 1000, 2000], {
       unit: 'ms',
     });
     const initialChoice = { show: 'settled_blocks', keys: ['block_time'] };

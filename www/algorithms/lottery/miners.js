@@ -44,7 +44,7 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   /** @type {Miners['tip']} */
   const tip = (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS;
   /** @type {Miners['isMining']} */
-  const isMining = (tick, node) => share(tick, node) > 0 && !faults.crashed(tick, node);
+  const isMining = (tick, node) => share(tick, node) > 0 && !faults.isCrashed(tick, node);
   /** @type {Miners['publicTip']} */
   function publicTip(tick, secretAt = tick) {
     const isPublic = (/** @type {Block} */ block) =>

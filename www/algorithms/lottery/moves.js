@@ -9,27 +9,27 @@ import { ledgerOf } from './ledger.js';
 import { minersOf } from './miners.js';
 import { isDoubleSpend } from './stage/blocks.js';
 
-/** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
+/** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
 /** @import { Menu } from '../../ui/fault-menus.js' */
 
 /**
  * The double spender or selfish miner that has a secret chain at the playhead, if any.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  */
 function secretChainOwner({ run, now, parsed }) {
   const { ids, tip, isSecret, isRelay } = minersOf(run);
-  const { faulty, crashed } = run.index.faults;
+  const { isFaulty, isCrashed } = run.index.faults;
   if (!['private', 'selfish'].includes(parsed.values.strategy)) return undefined;
   return ids.find(
     (id) =>
-      faulty(now, id) && !crashed(now, id) && !isRelay(now, id) && isSecret(now, tip(now, id)),
+      isFaulty(now, id) && !isCrashed(now, id) && !isRelay(now, id) && isSecret(now, tip(now, id)),
   );
 }
 
 /**
  * Adds a win or a publication to the schedule. At the end of a run it takes effect 1 ms later, so
  * that consecutive moves get different ticks.
- * @param {RunMoment} moment
+ * @param {RunAtPlayhead} moment
  * @param {'win' | 'publish'} kind
  * @param {number} [node]
  */
@@ -38,11 +38,11 @@ function addMove(moment, kind, node) {
   return node === undefined ? null : addFault({ ...moment, now }, { kind, node });
 }
 
-/** @type {(node: number) => (moment: RunMoment) => EditedRun | null} */
+/** @type {(node: number) => (moment: RunAtPlayhead) => EditedRun | null} */
 const win = (node) => (moment) => addMove(moment, 'win', node);
-/** @param {RunMoment} moment */
+/** @param {RunAtPlayhead} moment */
 const publish = (moment) => addMove(moment, 'publish', secretChainOwner(moment));
-/** @param {RunMoment} moment */
+/** @param {RunAtPlayhead} moment */
 const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?.text ?? '');
 
 /**

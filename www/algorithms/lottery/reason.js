@@ -58,7 +58,7 @@ function paymentText(run, chain, tick, node, followed) {
     : t('reason-payment.missing', { payment: paymentName(payment) });
   if (node !== ledger.merchant) return placement;
   if (!shipped) {
-    const isUp = !run.index.faults.offline(tick, node);
+    const isUp = !run.index.faults.isOffline(tick, node);
     return joinSentences(
       placement,
       isUp && t('reason-merchant.waits', { count: ledger.confirmations }),
@@ -81,12 +81,12 @@ export function explainChain({ run, state: { now: tick, stage } }, node) {
   const chain = chainOf(run);
   // Give no explanation for a crashed miner: it may have changed its chain without a recorded
   // event.
-  if (run.index.faults.crashed(tick, node)) return '';
+  if (run.index.faults.isCrashed(tick, node)) return '';
   const { tip, isSecret, isMining, isRelay } = minersOf(run);
   const miningTip = tip(tick, node);
   if (isSecret(tick, miningTip)) return t('reason-chain.secret', { name: chain.nameOf(miningTip) });
   const minesOffHead = isMining(tick, node) && miningTip !== chain.head(tick, node);
-  const id = run.index.faults.faulty(tick, node)
+  const id = run.index.faults.isFaulty(tick, node)
     ? 'reason-chain.own-branch'
     : 'reason-chain.picked';
   return joinSentences(

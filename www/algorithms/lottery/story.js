@@ -56,7 +56,7 @@ function minersText(run) {
   const { header } = run.trace;
   const { ids, share, isRelay } = minersOf(run);
   const count = tFor(header, 'story-participants', { n: ids.length });
-  const attackers = ids.filter((node) => run.index.faults.faulty(0, node));
+  const attackers = ids.filter((node) => run.index.faults.isFaulty(0, node));
   const rule = t(
     chainOf(run).blocks.some(({ winEvent }) => winEvent !== null)
       ? 'blocks-legend'
@@ -191,8 +191,8 @@ export function switchArguments(run, { old, head, depth }) {
  */
 const isLostRace = (run, { tick, node, old }) =>
   run.trace.header.settings.strategy === 'selfish' &&
-  run.index.faults.faulty(tick, node) &&
-  !run.index.faults.crashed(tick, node) &&
+  run.index.faults.isFaulty(tick, node) &&
+  !run.index.faults.isCrashed(tick, node) &&
   chainOf(run).blocks[old].miner === node;
 
 /**

@@ -4,27 +4,27 @@
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
 import { setInputs } from '../../store/fault-schedule.js';
-import { edgesOf } from '../../trace/run.js';
-import { keysWithRole, withoutParams, withParams } from '../../trace/scenario.js';
+import { listEdges } from '../../trace/run.js';
+import { paramKeysWithRole, withoutParams, withParams } from '../../trace/scenario.js';
 import { valueNames } from '../../trace/votes.js';
-import { choiceButtons } from '../../ui/fields.js';
+import { choiceButtons } from '../../ui/setting-fields.js';
 import { letterLabel } from '../../ui/values.js';
 import { computePositions } from '../../views/stage/dots/arrangements.js';
 import { hasRoundTable } from './stage-choice.js';
 
-/** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
+/** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
 
 /**
  * Returns the edit that adds or removes the edge between one node and each of some others. The new
  * scenario lists all edges and all node positions, so that no node moves on the stage.
- * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
+ * @param {Pick<RunAtPlayhead, 'run' | 'scenario'>} moment
  * @param {number[]} nodes the first node is toggled against each of the others
  * @returns {EditedRun | null} null if there is only one node
  */
 export function toggleEdges({ run, scenario }, [node, ...peers]) {
   if (peers.length === 0) return null;
   const { header } = run.trace;
-  const edges = new Set(edgesOf(header).map((ends) => ends.join('-')));
+  const edges = new Set(listEdges(header).map((ends) => ends.join('-')));
   for (const peer of peers) {
     const edge = `${Math.min(node, peer)}-${Math.max(node, peer)}`;
     if (!edges.delete(edge)) edges.add(edge);
@@ -32,14 +32,14 @@ export function toggleEdges({ run, scenario }, [node, ...peers]) {
   const graph = edges.size > 0 ? { edges: [...edges] } : { graph: 'random', p: 0 };
   const positions = computePositions(header);
   return {
-    text: withParams(withoutParams(scenario, keysWithRole('graph')), { ...graph, positions }),
+    text: withParams(withoutParams(scenario, paramKeysWithRole('graph')), { ...graph, positions }),
     edit: { kind: 'edges', node, nodes: peers, tick: 0 },
   };
 }
 
 /**
  * Returns the edit that makes a node start with the next value; the first follows the last.
- * @param {Pick<RunMoment, 'run' | 'scenario'>} moment
+ * @param {Pick<RunAtPlayhead, 'run' | 'scenario'>} moment
  * @param {number} node
  */
 export function nextInput({ run, scenario }, node) {

@@ -2,7 +2,7 @@
 
 import { t } from '../../i18n/index.js';
 import { sizeControls, integerStrings } from '../../store/controls.js';
-import { choiceControl, settingLabel, strategyChoice } from '../../ui/fields.js';
+import { choiceControl, settingLabel, strategyDropDown } from '../../ui/setting-fields.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -41,11 +41,11 @@ const SAMPLING_PRESETS = {
  */
 const valuesControl = (parsed) => ({
   name: 'values',
-  form: 'stepper',
+  widget: 'stepper',
   label: settingLabel(parsed, 'values'),
   value: parsed.values.values,
-  positions: integerStrings(2, VALUES_MAX),
-  change: (values) => ({
+  choices: integerStrings(2, VALUES_MAX),
+  changesFor: (values) => ({
     values,
     shares: null,
     ...(parsed.algorithm !== 'neighbours' && { inputs: null }),
@@ -58,12 +58,12 @@ const valuesControl = (parsed) => ({
  */
 const graphControl = ({ n, values, faulty }) => ({
   name: 'graph',
-  form: 'select',
+  widget: 'select',
   label: t('control-graph'),
   value: values.edges ? 'edges' : values.graph,
-  positions: ['ring', 'grid', 'random', 'complete'],
-  textOf: (graph) => t(`control-graph.${graph}`),
-  change: (graph) => ({
+  choices: ['ring', 'grid', 'random', 'complete'],
+  formatValue: (graph) => t(`control-graph.${graph}`),
+  changesFor: (graph) => ({
     graph,
     edges: null,
     positions: null,
@@ -86,7 +86,7 @@ const graphControl = ({ n, values, faulty }) => ({
  * @returns {Control}
  */
 function samplingControl({ values }) {
-  const positions = Object.keys(SAMPLING_PRESETS);
+  const choices = Object.keys(SAMPLING_PRESETS);
   // With two values, `tie` need not match a preset, because its three votes cannot be tied.
   const ignoredKey = values.values === '2' && 'tie';
   const fits = (/** @type {string} */ name) =>
@@ -95,13 +95,13 @@ function samplingControl({ values }) {
     );
   return {
     name: 'asked',
-    form: 'select',
+    widget: 'select',
     label: t('control-asked'),
     isMain: 'sample' in values,
-    value: positions.find(fits) ?? 'other',
-    positions,
-    textOf: (name) => t(`control-asked.${name}`, values),
-    change: (name) => ({ sample: null, ...SAMPLING_PRESETS[name] }),
+    value: choices.find(fits) ?? 'other',
+    choices,
+    formatValue: (name) => t(`control-asked.${name}`, values),
+    changesFor: (name) => ({ sample: null, ...SAMPLING_PRESETS[name] }),
   };
 }
 
@@ -111,9 +111,12 @@ function samplingControl({ values }) {
  * @returns {Control}
  */
 export const strategyControl = (parsed) => ({
-  ...strategyChoice(parsed),
+  ...strategyDropDown(parsed),
   label: t('control-strategy'),
-  change: (strategy) => ({ strategy, ...(parsed.faulty.length === 0 && { t: 1, faulty: null }) }),
+  changesFor: (strategy) => ({
+    strategy,
+    ...(parsed.faulty.length === 0 && { t: 1, faulty: null }),
+  }),
 });
 
 /**
@@ -129,14 +132,14 @@ function controlsAmongNeighbours(parsed) {
   const squares = FIELD_GRAPHS.includes(values.graph) ? FIELD_SIDES.map((side) => side ** 2) : [];
   const sampling = samplingControl(parsed);
   const all = [
-    { ...nodes, positions: [...nodes.positions, ...squares.map(String)] },
+    { ...nodes, choices: [...nodes.choices, ...squares.map(String)] },
     graphControl(parsed),
     valuesControl(parsed),
     sampling,
     values.rule === 'plurality' &&
       sampling.value !== 'voter' && {
         ...choiceControl(parsed, 'tie', ['first', 'own', 'random', 'lowest']),
-        textOf: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
+        formatValue: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
         label: t('control-tie'),
       },
     choiceControl(parsed, 'update', ['in_place', 'sync']),
@@ -146,8 +149,8 @@ function controlsAmongNeighbours(parsed) {
       label: t('control-liars'),
       // Place the first liars at random. The last nodes of a grid are all on its border, where they
       // do less harm.
-      change: (/** @type {string} */ count) => ({
-        ...liars.change(count),
+      changesFor: (/** @type {string} */ count) => ({
+        ...liars.changesFor(count),
         ...(count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
       }),
     },
@@ -167,7 +170,7 @@ export function withRoundLimit(parsed, controls) {
   const rounds = Math.min(Number(parsed.values.rounds), ROUNDS_MAX);
   return controls.map((control) => ({
     ...control,
-    change: (position) => ({ ...control.change(position), rounds }),
+    changesFor: (choice) => ({ ...control.changesFor(choice), rounds }),
   }));
 }
 

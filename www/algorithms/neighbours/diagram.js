@@ -4,7 +4,7 @@
 import { range } from 'd3-array';
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { select } from '../../store/state.js';
+import { selectAction } from '../../store/state.js';
 import { joinSentences } from '../../ui/events.js';
 import { defineView, paint, pointerPosition, measurePictureArea } from '../../ui/view.js';
 import { withLegend } from '../../views/stage/legend.js';
@@ -52,8 +52,8 @@ const COLUMN_MAX = 96;
  */
 export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const { n } = run.trace.header;
-  const { rounds } = run.index.votes;
-  const left = labelWidth(rounds);
+  const { roundCount } = run.index.votes;
+  const left = labelWidth(roundCount);
   // Only small votes get a column that counts each round's values. For larger votes the stage
   // already shows these counts as a bar or chart.
   const hasCounts = hasRoundTable(run);
@@ -61,7 +61,7 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   const stride = Math.ceil((n * COLUMN_MIN) / freeWidth);
   const nodes = range(0, n, stride);
   const cell = { width: Math.min(COLUMN_MAX, freeWidth / nodes.length), height: ROW_HEIGHT };
-  const rows = Math.min(rounds + 1, rowsMax);
+  const rows = Math.min(roundCount + 1, rowsMax);
   return { nodes, rows, cell, left, top: TOP, width, hasCounts, showsLater: true };
 }
 
@@ -127,8 +127,9 @@ export const mount = defineView(({ el, store, query }) => {
     const table = layOutDiagram(run, width);
     const id = nodeInTable(table, x, y);
     const round = roundInTable(buildScene(run, store.state()), table, y);
-    if (round !== undefined) store.dispatch({ type: 'seek', now: run.index.votes.endOf(round) });
-    if (id !== null) store.dispatch(select('node', id));
+    if (round !== undefined)
+      store.dispatch({ type: 'seek', now: run.index.votes.roundEndTick(round) });
+    if (id !== null) store.dispatch(selectAction('node', id));
   }
   return {
     responsive: true,

@@ -10,7 +10,7 @@ import { distanceBetween } from '../../draw/points.js';
 import { t } from '../../i18n/index.js';
 import { setInputs } from '../../store/fault-schedule.js';
 import { allowsNodeActions } from '../../store/lesson-state.js';
-import { sameTarget } from '../../store/state.js';
+import { isSameTarget } from '../../store/state.js';
 import { valueNames } from '../../trace/votes.js';
 import { button } from '../../ui/buttons.js';
 import { withNote } from '../../ui/fault-menus.js';
@@ -25,7 +25,7 @@ import { COLUMNS_MAX, hasRoundTable, isField } from './stage-choice.js';
 import { neighbourRenderer } from './stage/renderer.js';
 
 /** @import { Point, Size } from '../../draw/pen.js' */
-/** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
+/** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
 /** @import { StageOptions, State } from '../../store/state.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Store } from '../../store/store.js' */
@@ -36,7 +36,7 @@ import { neighbourRenderer } from './stage/renderer.js';
  * @typedef {object} Drag
  * @property {(to: Point) => StageOptions} move called when the pointer moves; returns the stage
  *   options that draw the unfinished stroke or edge
- * @property {() => ((moment: RunMoment) => EditedRun | null) | null} edit the edit to apply when
+ * @property {() => ((moment: RunAtPlayhead) => EditedRun | null) | null} edit the edit to apply when
  *   the drag ends, if any
  */
 
@@ -151,7 +151,7 @@ function handleClick(store, commands, event) {
   // A column of the table only selects its node.
   if (frame.renderer.targetAt?.(frame, at.x, at.y)) return false;
   const target = hitTest(frame, at.x, at.y);
-  if (target?.kind === 'node' && sameTarget(target, state.selection)) {
+  if (target?.kind === 'node' && isSameTarget(target, state.selection)) {
     commands.editRun((moment) => nextInput(moment, target.id));
     return true;
   }

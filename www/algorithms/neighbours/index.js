@@ -59,15 +59,15 @@ export default {
   manyRuns,
   controls,
   guaranteesNothing: true,
-  firstStrategy: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
+  strategyForFirstFaulty: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
   renderer: (scene) =>
     isField(scene) ? fieldRenderer : hasRoundTable(scene) ? neighbourRenderer : dotsRenderer,
-  describe: (scene, node) =>
+  describeNode: (scene, node) =>
     describeVoter(scene, node, isField(scene) ? neighbourStatesText : explainValue),
   story,
   speedAt,
   status,
-  event,
+  eventWording: event,
   details: {
     node: ({ state, run }, node) => ({
       reason: explainValue(run, state.now, node),

@@ -4,9 +4,9 @@
 
 import { range, sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
-import { axis, lossAxis } from '../../store/controls.js';
+import { settingAxis, lossAxis } from '../../store/controls.js';
 import { parseAmount, splitList } from '../../trace/scenario.js';
-import { LETTERS } from '../../trace/votes.js';
+import { VALUE_LETTERS } from '../../trace/votes.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
@@ -55,7 +55,7 @@ function shareAxis({ values, shares }) {
   const others = Number(values) - 1;
   const weights = shares ? splitList(shares).map(parseAmount) : Array(others + 1).fill(1);
   const rounded = (/** @type {number} */ share) => Number(share.toFixed(4));
-  return axis('shares', [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9], {
+  return settingAxis('shares', [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9], {
     unit: 'share',
     current: rounded(weights[0] / sum(weights)),
     toScenarioValue: (share) =>
@@ -76,11 +76,14 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
   const rounds = n > SMALL_NODES_MAX ? FAULTY_ROUNDS.large : FAULTY_ROUNDS.usual;
   const withFaults = { rounds: Math.max(explicitRounds, rounds), ...(isObserved && { stable }) };
   const limits = faulty.length > 0 ? withFaults : { rounds: Math.max(explicitRounds, 10 * rounds) };
-  const winners = Array.from(LETTERS.slice(0, +values.values), (letter) => `winner=${letter}`);
+  const winners = Array.from(
+    VALUE_LETTERS.slice(0, +values.values),
+    (letter) => `winner=${letter}`,
+  );
   const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
   /** @type {(Axis | false)[]} */
   const axes = [
-    axis('t', faultyCounts(n), {
+    settingAxis('t', faultyCounts(n), {
       label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
       // Place the liars at random, as the control above the stage does.
       requiredChanges: {
@@ -88,12 +91,12 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
         ...(algorithm === 'neighbours' && faulty.length === 0 && { faulty: 'random' }),
       },
     }),
-    axis('n', isField ? FIELD_SIZES : SIZES),
-    axis('values', [2, 3, 4, 6, 8], {
+    settingAxis('n', isField ? FIELD_SIZES : SIZES),
+    settingAxis('values', [2, 3, 4, 6, 8], {
       requiredChanges: { inputs: null, shares: null },
     }),
     algorithm === 'neighbours' &&
-      axis('degree', [2, 4, 6, 8, 10], {
+      settingAxis('degree', [2, 4, 6, 8, 10], {
         requiredChanges: { graph: 'regular', p: null, edges: null },
       }),
     algorithm === 'neighbours' && shareAxis(values),
@@ -107,7 +110,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     measures: ['rounds', 'messages', ...winners, 'winner_pm'],
     axes: axes.filter((one) => one !== false),
     fixedSettings: { ...limits, until: null },
-    runs: n > 100 ? 20 : 100,
+    runsPerPoint: n > 100 ? 20 : 100,
     ...(values.sample &&
       faulty.length === 0 && {
         question: t('runs-question-votes.sampled'),

@@ -3,7 +3,7 @@
 
 import { groups } from 'd3-array';
 import { formatList, t } from '../../i18n/index.js';
-import { neighboursOf } from '../../trace/run.js';
+import { listNeighbours } from '../../trace/run.js';
 import { joinSentences } from '../../ui/events.js';
 import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
@@ -51,7 +51,7 @@ function countedText(run, node, turn) {
   const votes = turn.heard.map((id) => messageAsVote(run, id));
   const args = { round: turn.round, isSampled, asked: askedText(run, turn), count: votes.length };
   if (!header.has_messages) return t('reason-vote.last-change', args);
-  const expectedVoters = isSampled ? [...new Set(turn.asked)] : neighboursOf(header, node);
+  const expectedVoters = isSampled ? [...new Set(turn.asked)] : listNeighbours(header, node);
   const silentNeighbours = expectedVoters.filter((id) => votes.every(({ from }) => from !== id));
   return joinSentences(
     t(isSampled ? 'reason-vote.sampled' : 'reason-vote', {

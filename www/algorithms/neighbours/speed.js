@@ -3,7 +3,7 @@
 
 import { bisectRight } from 'd3-array';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { baseSpeed, TRANSIT_MS, transitTicks } from '../../trace/playback-speed.js';
+import { baseSpeed, TRANSIT_PLAY_MS, transitTicks } from '../../trace/playback-speed.js';
 import { valueChanges } from '../../trace/votes.js';
 
 /**
@@ -23,10 +23,10 @@ export function speedAt(run, tick) {
   const { votes } = run.index;
   // In a large vote, regions grow quickly at first and then ever more slowly.
   if (!trace.header.has_messages)
-    return (votes.endOf(1) * votes.roundOf(tick + 1) ** (2 / 3)) / FIRST_ROUND_MS;
+    return (votes.roundEndTick(1) * votes.roundContaining(tick + 1) ** (2 / 3)) / FIRST_ROUND_MS;
   const ticks = changeTicks(run);
   const next = bisectRight(ticks, tick);
-  const slowSpeed = Math.min(baseSpeed(trace), transitTicks(trace) / TRANSIT_MS);
+  const slowSpeed = Math.min(baseSpeed(trace), transitTicks(trace) / TRANSIT_PLAY_MS);
   if (ticks[next] - tick <= transitTicks(trace)) return slowSpeed;
   const unchangedTicks = (ticks[next] ?? trace.header.ticks) - (ticks[next - 1] ?? 0);
   return Math.max(UNCHANGED_TURNS.speed * slowSpeed, unchangedTicks / UNCHANGED_TURNS.ms);

@@ -3,7 +3,7 @@
 
 import { t } from '../../i18n/index.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
-import { neighboursOf } from '../../trace/run.js';
+import { listNeighbours } from '../../trace/run.js';
 import { nodePhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
 import { countFinishedRounds } from './turns.js';
@@ -34,7 +34,7 @@ export function deadlockText(run) {
   const reaction = predictReaction(header);
   if (!reaction || header.faulty.length > 0) return '';
   const round = countFinishedRounds(run, Infinity);
-  const values = header.inputs.map((_, node) => run.index.votes.heldAfter(round, node));
+  const values = header.inputs.map((_, node) => run.index.votes.valueAfterRound(round, node));
   if (new Set(values).size < 2) return '';
   if (reaction === 'keeps') return t('story-deadlock.keeps');
   // A complete graph lists no edges. It is bipartite only with two nodes.
@@ -58,10 +58,10 @@ export function deadlockText(run) {
  */
 export function undoneAgreementText({ trace: { header }, index: { votes, faults } }) {
   if (header.settings.strategy !== 'stubborn' || predictReaction(header) !== 'follows') return '';
-  const agreed = votes.held(header.ticks, votes.correct[0]);
+  const agreed = votes.heldValue(header.ticks, votes.correctNodes[0]);
   const liar = header.faulty.find(
     (node) =>
-      header.inputs[node] !== agreed && !neighboursOf(header, node).every(faults.everFaulty),
+      header.inputs[node] !== agreed && !listNeighbours(header, node).every(faults.isEverFaulty),
   );
   if (liar === undefined) return '';
   return t('story-relapse', {

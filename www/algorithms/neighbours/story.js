@@ -53,12 +53,12 @@ export const story = defineStory((run) => {
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
       ...firstEventEntry(run, kinds.events('toss')),
-      ...(run.ui.hasOwnRounds ? [] : roundEntries(run)),
+      ...(run.ui.hasPerNodeRounds ? [] : roundEntries(run)),
       // The observer notices unanimity one tick after the round ends, so move the entry back to
       // that end.
       ...firstEventEntry(run, unanimous, names).map((entry) => ({
         ...entry,
-        tick: run.index.votes.endOf(events.round[unanimous[0]]),
+        tick: run.index.votes.roundEndTick(events.round[unanimous[0]]),
       })),
       ...decisionEntries(run, honestDecisions(run)),
     ],
@@ -79,10 +79,10 @@ export const story = defineStory((run) => {
  * @param {number[]} nodes
  */
 function valueCountArguments({ trace, index: { votes, faults } }, tick, nodes) {
-  const values = nodes.map((node) => votes.held(tick, node));
+  const values = nodes.map((node) => votes.heldValue(tick, node));
   const counts = countsText(trace.header, values);
   return {
-    round: votes.roundOf(tick),
+    round: votes.roundContaining(tick),
     counts,
     size: new Set(values).size,
     hasCrash: faults.hasCrash,
@@ -105,19 +105,20 @@ export function status(run, tick) {
  * @returns {Entry[]}
  */
 function roundEntries(run) {
-  const { endOf, roundOf, held } = run.index.votes;
+  const { roundEndTick, roundContaining, heldValue } = run.index.votes;
   const { header, events } = run.trace;
   const changingRounds = [
-    ...new Set(valueChanges(run).map((event) => roundOf(events.time[event]))),
+    ...new Set(valueChanges(run).map((event) => roundContaining(events.time[event]))),
   ].filter((round) => round > 0 && round <= countFinishedRounds(run, Infinity));
   return changingRounds
     .filter((_, i) => REPORTED_CHANGES.includes(i + 1) || i === changingRounds.length - 1)
     .flatMap((round) => {
-      const tick = endOf(round);
+      const tick = roundEndTick(round);
       const nodes = runningHonestNodes(run, tick);
       // A node that crashes at tick 0 takes its starting value only when it restarts.
-      const before = (/** @type {number} */ id) => held(endOf(round - 1), id) ?? header.inputs[id];
-      const changed = nodes.filter((id) => held(tick, id) !== before(id)).length;
+      const before = (/** @type {number} */ id) =>
+        heldValue(roundEndTick(round - 1), id) ?? header.inputs[id];
+      const changed = nodes.filter((id) => heldValue(tick, id) !== before(id)).length;
       const text = t('story-round', { ...valueCountArguments(run, tick, nodes), changed });
       return changed > 0 ? { tick, text } : [];
     });
@@ -126,11 +127,11 @@ function roundEntries(run) {
 /**
  * Supplies the arguments for the descriptions of a vote's events. Rounds are numbered as an outside
  * observer counts them, even for a node that has missed some.
- * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['event']>}
+ * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['eventWording']>}
  */
 export const event = (run, { kind, tick }) => ({
   args: {
     strategy: run.trace.header.settings.strategy,
-    ...(kind !== 'unanimous' && { round: run.index.votes.roundOf(tick) || 1 }),
+    ...(kind !== 'unanimous' && { round: run.index.votes.roundContaining(tick) || 1 }),
   },
 });

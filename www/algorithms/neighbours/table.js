@@ -3,9 +3,9 @@
 // cycle. The stage shows only the latest rounds, and the tab "Diagram" shows more.
 
 import { range, sort } from 'd3-array';
-import { drawCross, addRect, addRoundedRect } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
-import { centerOf, shortenToFit, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { drawCross, addRect, addRoundedRect } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import { boxCenter, shortenToFit, FONT_SIZE_MIN, wrapText } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
@@ -41,9 +41,9 @@ export const COUNTS_WIDTH = 90;
 export const NOTE_LINE_HEIGHT = 17;
 /**
  * The room for the labels of the rows, in px.
- * @param {number} rounds
+ * @param {number} roundCount
  */
-export const labelWidth = (rounds) => (rounds < 100 ? 70 : 96);
+export const labelWidth = (roundCount) => (roundCount < 100 ? 70 : 96);
 /**
  * A column on the stage is at most `max` px wide. The value counts are omitted if they would make a
  * column narrower than `min` px.
@@ -70,8 +70,8 @@ const LETTER_WIDTH_MIN = 10;
  */
 export function layOutTable(scene, { width, height }) {
   const { n } = scene.trace.header;
-  const { rounds } = scene.index.votes;
-  const label = labelWidth(rounds);
+  const { roundCount } = scene.index.votes;
+  const label = labelWidth(roundCount);
   // Assume the narrow row labels of a short run here. Otherwise the table could jump from beside
   // the network to below it when an added fault changes the number of rounds.
   const margins = labelWidth(0) + 20;
@@ -108,7 +108,7 @@ export function layOutTable(scene, { width, height }) {
  */
 function finishedRounds({ run, index, now }, node) {
   const hasDecided = hasLocalRounds(run) && index.decision(now, node) !== null;
-  const ownRound = hasDecided ? index.votes.decidedIn(node) : lastTurn(run, now, node)?.round;
+  const ownRound = hasDecided ? index.votes.decisionRound(node) : lastTurn(run, now, node)?.round;
   return Math.max(ownRound ?? 0, countFinishedRounds(run, now));
 }
 
@@ -171,13 +171,13 @@ export const roundInTable = (scene, table, y) =>
  */
 export function drawTable(pen, scene, table, highlightedNode) {
   const { nodes, cell, left, top } = table;
-  const { current, rounds } = visibleRounds(scene, table);
+  const { current, rounds: roundCount } = visibleRounds(scene, table);
   const gap = cell.width > NARROW_CELL_MAX ? 1.5 : 0.5;
   const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
   const finished = nodes.map((node) => finishedRounds(scene, node));
   // A limit can end the run within a round, which some nodes then never finish.
   const finishedAtEnd = nodes.map((node) => finishedRounds(atEnd(scene), node));
-  const cells = rounds.flatMap((round, row) =>
+  const cells = roundCount.flatMap((round, row) =>
     nodes.map((node, column) => {
       const box = {
         x: left + cell.width * column + gap,
@@ -185,7 +185,7 @@ export function drawTable(pen, scene, table, highlightedNode) {
         ...size,
       };
       const isOver = round <= finished[column];
-      const tick = Math.min(isOver ? scene.now : Infinity, scene.index.votes.endOf(round));
+      const tick = Math.min(isOver ? scene.now : Infinity, scene.index.votes.roundEndTick(round));
       const isLater = !isOver && round <= finishedAtEnd[column];
       return { ...stateAfter(scene, node, round, tick), round, box, isOver, isLater };
     }),
@@ -196,7 +196,7 @@ export function drawTable(pen, scene, table, highlightedNode) {
   drawCells(pen, scene, finishedCells);
   if (table.showsLater)
     pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, laterCells));
-  rounds.forEach((round, row) => {
+  roundCount.forEach((round, row) => {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
     const y = top + cell.height * (row + 0.5) + 4;
     pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
@@ -207,8 +207,8 @@ export function drawTable(pen, scene, table, highlightedNode) {
     if (table.hasCounts && ofRound.every(({ isOver }) => isOver))
       drawCounts(pen, scene, honestCells, left + cell.width * nodes.length + 16, y);
   });
-  drawColumns(pen, scene, table, rounds.length, highlightedNode);
-  (hasLocalRounds(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
+  drawColumns(pen, scene, table, roundCount.length, highlightedNode);
+  (hasLocalRounds(scene) ? drawKey : drawEnding)(pen, scene, table, roundCount);
 }
 
 /**
@@ -221,15 +221,17 @@ export function drawTable(pen, scene, table, highlightedNode) {
  */
 function stateAfter({ run, index: { votes, faults, decision } }, node, round, tick) {
   const decided = hasLocalRounds(run)
-    ? decision((votes.decidedIn(node) ?? Infinity) <= round ? Infinity : -1, node)
+    ? decision((votes.decisionRound(node) ?? Infinity) <= round ? Infinity : -1, node)
     : decision(tick, node);
-  const isCrashed = faults.crashed(tick, node);
-  const isLiar = faults.byzantine(tick, node);
+  const isCrashed = faults.isCrashed(tick, node);
+  const isLiar = faults.isByzantine(tick, node);
   return {
-    value: decided ?? (hasLocalRounds(run) ? votes.heldAfter(round, node) : votes.held(tick, node)),
+    value:
+      decided ??
+      (hasLocalRounds(run) ? votes.valueAfterRound(round, node) : votes.heldValue(tick, node)),
     sentValue: isLiar ? lastSentValue(run, tick, node) : null,
     hasDecided: decided !== null,
-    isTossed: votes.toss(round, node) !== null,
+    isTossed: votes.coinToss(round, node) !== null,
     isCrashed,
     isHonest: !isLiar && !isCrashed,
   };
@@ -245,7 +247,7 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
 function drawCells(pen, scene, cells) {
   for (const { value, sentValue, hasDecided, isTossed, isCrashed, isHonest, box } of cells) {
     const name = isHonest ? valueName(scene.trace.header, value) : sentValue;
-    const { x, y } = centerOf(box);
+    const { x, y } = boxCenter(box);
     const r = Math.min(box.width, box.height) / 2;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
     else addRect(pen, box);
@@ -285,10 +287,10 @@ function drawCounts(pen, scene, cells, x, y) {
 function drawColumns(pen, scene, { nodes, cell, left, top }, rows, highlightedNode) {
   // A name that is too wide for its column is shortened, or else replaced by the node's id.
   const names = nodes.map((node) => {
-    const name = shortenToFit(nodeLabel(scene.names, node), cell.width - 5, TEXT_MIN);
-    return textWidth(name, TEXT_MIN) + 5 <= cell.width ? name : String(node);
+    const name = shortenToFit(nodeLabel(scene.names, node), cell.width - 5, FONT_SIZE_MIN);
+    return estimateTextWidth(name, FONT_SIZE_MIN) + 5 <= cell.width ? name : String(node);
   });
-  const widest = Math.max(...names.map((name) => textWidth(name, TEXT_MIN)));
+  const widest = Math.max(...names.map((name) => estimateTextWidth(name, FONT_SIZE_MIN)));
   const stride = Math.ceil((widest + 5) / cell.width);
   pen.text(t('neighbours-node'), left - 6, top - 5, 'axis-end');
   nodes.forEach((node, column) => {
@@ -308,7 +310,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, highlightedNo
  */
 function drawKey(pen, _, { rows, cell, left, top, width }) {
   const x = Math.max(6, left - 56);
-  wrapText(t('votes-key'), width - x - 4, TEXT_MIN, ' · ')
+  wrapText(t('votes-key'), width - x - 4, FONT_SIZE_MIN, ' · ')
     .slice(0, 2)
     .forEach((line, i) => pen.text(line, x, top + rows * cell.height + 14 * (i + 1), 'note'));
 }
@@ -319,7 +321,7 @@ function drawKey(pen, _, { rows, cell, left, top, width }) {
  *   cycle) and since which round; null before its end
  */
 function classifyEnding({ run, trace, index, now }) {
-  if (now < trace.header.ticks || index.votes.correct.length === 0) return null;
+  if (now < trace.header.ticks || index.votes.correctNodes.length === 0) return null;
   const { stuck_period: period, stuck_since: since, lost_rounds: lost } = run.report.measures;
   if (lost === 0 && run.report.verdict.convergence === 'held')
     return { id: 'agreement', since: run.report.rounds };
@@ -331,16 +333,16 @@ function classifyEnding({ run, trace, index, now }) {
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Table} table
- * @param {number[]} rounds the visible rounds
+ * @param {number[]} roundCount the visible rounds
  */
-function drawEnding(pen, scene, { nodes, cell, left, top }, rounds) {
+function drawEnding(pen, scene, { nodes, cell, left, top }, roundCount) {
   const ending = classifyEnding(scene);
   if (!ending) return;
   const { id, since } = ending;
   const x = left + cell.width * nodes.length + 4;
-  const row = clamp(since - rounds[0], 0, rounds.length - 1);
+  const row = clamp(since - roundCount[0], 0, roundCount.length - 1);
   const from = top + cell.height * row;
-  const to = top + cell.height * rounds.length;
+  const to = top + cell.height * roundCount.length;
   pen
     .move(x, from + 2)
     .line(x + 6, from + 2)

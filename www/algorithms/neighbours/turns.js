@@ -47,7 +47,7 @@ const turnsByNode = memoizeWeak((/** @type {Trace} */ { turns, header }) =>
  */
 export function countFinishedRounds({ index: { votes }, report: { limit } }, tick) {
   const isCutShort = limit && limit.code !== 'rounds';
-  return Math.min(votes.roundAt(tick), votes.rounds - (isCutShort ? 1 : 0));
+  return Math.min(votes.completedRounds(tick), votes.roundCount - (isCutShort ? 1 : 0));
 }
 
 /**
@@ -67,7 +67,7 @@ export function lastTurn({ trace, index }, tick, node) {
   const drawnNodes = [...asked.node.subarray(first, turns.asked[row + 1])];
   return {
     tick: turns.tick[row],
-    round: index.votes.roundOf(turns.tick[row]) || 1,
+    round: index.votes.roundContaining(turns.tick[row]) || 1,
     asked: drawnNodes.flatMap((node, i) => Array(asked.times[first + i]).fill(node)),
     heard: [...messageIds].filter((id) => id !== emptyCellValue(messageIds)),
     before: turns.before[row],
@@ -92,9 +92,9 @@ export const countDraws = (asked) => rollup(asked, ({ length }) => length, Numbe
  * @param {number} id a message
  */
 export function findFlaw({ trace: { messages }, index }, turn, id) {
-  if (index.isFalse(id)) return index.isLie(id) ? 'lie' : 'altered';
+  if (index.carriesFalseValue(id)) return index.isLie(id) ? 'lie' : 'altered';
   if (index.faults.appliedTo(id).some(({ kind }) => kind !== 'alter')) return 'late';
-  const currentValue = index.votes.held(turn.tick - 1, messages.from[id]);
+  const currentValue = index.votes.heldValue(turn.tick - 1, messages.from[id]);
   return messages.value[id] === currentValue ? null : 'outdated';
 }
 
@@ -118,7 +118,7 @@ export function turnNotes(run, turn) {
   const before = turn.tick < header.ticks ? turn.tick - 1 : turn.tick;
   const offlineSenders = turn.heard
     .map((id) => messages.from[id])
-    .filter((node) => run.index.faults.offline(before, node));
+    .filter((node) => run.index.faults.isOffline(before, node));
   return [
     // The majority among all has no such setting, and always counts the own vote.
     own_vote !== 'off' && t('reason-vote.own', { value: valueText(header, turn.before) }),
@@ -137,7 +137,7 @@ export function turnNotes(run, turn) {
 const messagesBySender = memoizeWeak((/** @type {Run} */ { trace, index }) => {
   const messageIds = eventsByKind(trace)
     .messages('send')
-    .filter((id) => !index.faults.isExtra(id));
+    .filter((id) => !index.faults.isDuplicateOrInjected(id));
   return groupItems(messageIds, trace.messages.from, trace.header.n);
 });
 

@@ -4,8 +4,8 @@
 import { html, nothing } from 'lit';
 import { escapeXml } from '../../draw/svg.js';
 import { t } from '../../i18n/index.js';
-import { isOneFile } from '../../platform/browser.js';
-import { dropDown, options } from '../../ui/fields.js';
+import { isSingleFileBuild } from '../../platform/browser.js';
+import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { runTitle } from '../../ui/names.js';
 import { viewTitle } from '../../views/index.js';
@@ -17,7 +17,7 @@ import { FRAME_CHOICES } from '../frame.js';
  * The `sandbox` attribute of the generated iframe. Tabs that the frame opens are not sandboxed, so
  * that they can save the user's programs in the browser's storage.
  */
-const SANDBOX = 'allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads';
+const SANDBOX_FLAGS = 'allow-scripts allow-popups allow-popups-to-escape-sandbox allow-downloads';
 
 /**
  * The options that the user can choose for an embedded frame; the first value of each is the
@@ -25,10 +25,10 @@ const SANDBOX = 'allow-scripts allow-popups allow-popups-to-escape-sandbox allow
  * With `strict`, it loads embed.html and has an opaque origin.
  * @type {Record<string, string[]>}
  */
-const CHOICES = { ...FRAME_CHOICES, kind: ['site', 'strict'] };
+const EMBED_CHOICES = { ...FRAME_CHOICES, kind: ['site', 'strict'] };
 
 /** @param {string} key */
-const defaultOf = (key) => CHOICES[key][0];
+const defaultChoice = (key) => EMBED_CHOICES[key][0];
 
 /**
  * Returns the HTML that embeds a run: an iframe, and a plain link that survives if a sanitizer
@@ -54,8 +54,15 @@ export function createEmbedSection(store, redraw, copyField) {
   const chosenOptions = { controls: 'basic' };
 
   /** @param {string} key */
-  function choice(key, nameOf = (/** @type {string} */ value) => t(`embed-${key}.${value}`)) {
-    const items = options(CHOICES[key], chosenOptions[key] ?? defaultOf(key), nameOf);
+  function optionDropDown(
+    key,
+    nameOf = (/** @type {string} */ value) => t(`embed-${key}.${value}`),
+  ) {
+    const items = selectOptions(
+      EMBED_CHOICES[key],
+      chosenOptions[key] ?? defaultChoice(key),
+      nameOf,
+    );
     return dropDown(
       key,
       t(`embed-${key}`),
@@ -72,16 +79,19 @@ export function createEmbedSection(store, redraw, copyField) {
     const state = store.state();
     const { kind, ...parameters } = chosenOptions;
     const nonDefaultOptions = Object.entries(parameters).filter(
-      ([key, value]) => value !== defaultOf(key),
+      ([key, value]) => value !== defaultChoice(key),
     );
     const fragment = [...nonDefaultOptions.map((pair) => pair.join('=')), text].join('&');
     const [page] = pageUrl.split(/[?#]/, 1);
     const address = `${kind === 'strict' ? new URL('embed.html', page) : page}#${fragment}`;
-    const sandbox = kind === 'strict' || isOneFile() ? SANDBOX : `${SANDBOX} allow-same-origin`;
+    const sandbox =
+      kind === 'strict' || isSingleFileBuild()
+        ? SANDBOX_FLAGS
+        : `${SANDBOX_FLAGS} allow-same-origin`;
     const code = embedHtml({ address, sandbox, link: `${page}#${text}`, title: runTitle(state) });
-    return html`<div class="control-row">${choice('controls')}
-        ${choice('view', (name) => viewTitle(state, name))}${choice('autoplay')}
-        ${isOneFile() ? nothing : choice('kind')}</div>
+    return html`<div class="control-row">${optionDropDown('controls')}
+        ${optionDropDown('view', (name) => viewTitle(state, name))}${optionDropDown('autoplay')}
+        ${isSingleFileBuild() ? nothing : optionDropDown('kind')}</div>
       ${copyField(code, t('embed-code'), 'embed-code')}
       <p class="small buttons"><a href=${address} target="_blank" rel="noopener">${t('embed-preview')}</a>
         ${guideLink('embedding', t('embed-guide'))}</p>`;

@@ -3,14 +3,14 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { download, fileName, isFramed, sleep } from '../../platform/browser.js';
-import { programOf } from '../../store/state.js';
+import { download, toFileName, isFramed, sleep } from '../../platform/browser.js';
+import { programSource } from '../../store/state.js';
 import { toCsvChunks } from '../../trace/csv.js';
-import { atTick } from '../../trace/scenario.js';
-import { options } from '../../ui/fields.js';
+import { withStartTick } from '../../trace/scenario.js';
+import { selectOptions } from '../../ui/setting-fields.js';
 import { runTitle } from '../../ui/names.js';
-import { asPng, asSvg } from '../../ui/picture.js';
-import { figureIn, onValue } from '../../ui/view.js';
+import { rasterizeToCanvas, toSvgDocument } from '../../ui/picture.js';
+import { mountedFigureCallback, withInputValue } from '../../ui/view.js';
 import { examObstacle, availableFigures } from '../../views/figures.js';
 import { viewTitle } from '../../views/index.js';
 
@@ -20,10 +20,10 @@ import { viewTitle } from '../../views/index.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * @typedef {object} Offer a file that the user can save
+ * @typedef {object} ExportableFile a file that the user can save
  * @property {string} extension the file extension
  * @property {string} [view] the view that the file shows, if it is a figure
- * @property {() => Blob | Promise<Blob | null>} make creates the file; null if the browser does not
+ * @property {() => Blob | Promise<Blob | null>} createBlob creates the file; null if the browser does not
  *   allow it
  */
 
@@ -39,7 +39,7 @@ const CHUNKS_PER_PAUSE = 8;
 function allFigures(store, commands) {
   const run = store.run();
   const panel = document.getElementById('panel-body');
-  const chart = panel && figureIn(panel)?.();
+  const chart = panel && mountedFigureCallback(panel)?.();
   return {
     ...(run && availableFigures(run, store.state(), commands)),
     ...(chart && { 'many-runs': () => chart }),
@@ -51,21 +51,21 @@ function allFigures(store, commands) {
  * @param {string} view
  * @param {() => Picture | Promise<Picture>} draw
  * @param {string} link the link to the run, which is stored in the SVG's metadata
- * @returns {Offer[]}
+ * @returns {ExportableFile[]}
  */
-function figureOffers(view, draw, link) {
-  const svg = async () => asSvg(await draw(), link);
-  async function png() {
-    const canvas = await asPng(await svg());
+function figureFiles(view, draw, link) {
+  const renderSvg = async () => toSvgDocument(await draw(), link);
+  async function renderPng() {
+    const canvas = await rasterizeToCanvas(await renderSvg());
     return canvas && new Promise((resolve) => void canvas.toBlob(resolve));
   }
   return [
     {
       extension: 'svg',
       view,
-      make: async () => new Blob([await svg()], { type: 'image/svg+xml' }),
+      createBlob: async () => new Blob([await renderSvg()], { type: 'image/svg+xml' }),
     },
-    { extension: 'png', view, make: png },
+    { extension: 'png', view, createBlob: renderPng },
   ];
 }
 
@@ -86,18 +86,18 @@ async function buildEventsCsv({ trace }) {
 
 /**
  * @param {Store} store
- * @returns {Offer[]}
+ * @returns {ExportableFile[]}
  */
-function textFileOffers(store) {
+function textFiles(store) {
   const state = store.state();
   const run = store.run();
-  const scenario = () =>
-    new Blob([`${atTick(state.scenario, state.now)}\n`], { type: 'text/plain' });
-  const program = () => new Blob([state.program.text], { type: 'text/x-python' });
+  const scenarioBlob = () =>
+    new Blob([`${withStartTick(state.scenario, state.now)}\n`], { type: 'text/plain' });
+  const programBlob = () => new Blob([state.program.text], { type: 'text/x-python' });
   return [
-    ...(run ? [{ extension: 'csv', make: () => buildEventsCsv(run) }] : []),
-    { extension: 'bivouac', make: scenario },
-    ...(programOf(state) ? [{ extension: 'py', make: program }] : []),
+    ...(run ? [{ extension: 'csv', createBlob: () => buildEventsCsv(run) }] : []),
+    { extension: 'bivouac', createBlob: scenarioBlob },
+    ...(programSource(state) ? [{ extension: 'py', createBlob: programBlob }] : []),
   ];
 }
 
@@ -119,32 +119,34 @@ export function createExportSection(store, commands, redraw) {
    * empty and the figure of the open view is offered.
    */
   let chosenFigure = '';
-  let hasAnswers = true;
+  let includesAnswers = true;
 
   /** @param {string} text */
-  function report(text) {
+  function showStatus(text) {
     status = text;
     redraw();
   }
 
-  /** @param {Offer} offer */
-  async function save({ extension, view = 'stage', make }) {
+  /** @param {ExportableFile} exportable */
+  async function save({ extension, view = 'stage', createBlob }) {
     if (status === t('export-writing')) return;
-    report(t('export-writing'));
+    showStatus(t('export-writing'));
     const suffix = view === 'stage' ? '' : `-${view}`;
-    const file = `${fileName(runTitle(store.state()))}${suffix}.${extension}`;
+    const file = `${toFileName(runTitle(store.state()))}${suffix}.${extension}`;
     try {
-      const blob = await make();
+      const blob = await createBlob();
       if (blob) download(file, blob);
-      report(blob ? `${t('export-done', { file })} ${sandboxNote()}` : t('export-no-png'));
+      showStatus(blob ? `${t('export-done', { file })} ${sandboxNote()}` : t('export-no-png'));
     } catch {
-      report(t('export-failed'));
+      showStatus(t('export-failed'));
     }
   }
 
-  /** @param {Offer} offer */
-  const button = (offer) => html`<button data-take=${offer.extension} @click=${() => save(offer)}
-    >${t(`export-file.${offer.extension}`)}</button>`;
+  /** @param {ExportableFile} exportable */
+  const button = (
+    exportable,
+  ) => html`<button data-take=${exportable.extension} @click=${() => save(exportable)}
+    >${t(`export-file.${exportable.extension}`)}</button>`;
 
   /** @param {string} link */
   function figureSection(link) {
@@ -155,32 +157,36 @@ export function createExportSection(store, commands, redraw) {
       names.includes(name),
     );
     if (!view) return nothing;
-    const choose = onValue((name) => {
+    const choose = withInputValue((name) => {
       chosenFigure = name;
       redraw();
     });
     // A figure for an exam question hides the answers, such as decisions. Omit the link to the run
     // from its metadata, because the link would reveal them.
-    const offers = figureOffers(view, () => figures[view](hasAnswers), hasAnswers ? link : '');
+    const files = figureFiles(
+      view,
+      () => figures[view](includesAnswers),
+      includesAnswers ? link : '',
+    );
     /** @param {Event} event */
-    function toggle({ target }) {
-      hasAnswers = !(/** @type {HTMLInputElement} */ (target).checked);
+    function toggleAnswers({ target }) {
+      includesAnswers = !(/** @type {HTMLInputElement} */ (target).checked);
       redraw();
     }
     const run = store.run();
-    const obstacle = !hasAnswers && run && examObstacle(run, state, view);
-    const nameOf = (/** @type {string} */ name) =>
+    const examRefusal = !includesAnswers && run && examObstacle(run, state, view);
+    const figureTitle = (/** @type {string} */ name) =>
       name === 'stage' ? t('export-figure.stage') : viewTitle(state, name);
     return html`<div class="buttons export-figure">
       <select class="field" data-export-figure aria-label=${t('export-figure')} @change=${choose}
-        >${options(names, view, nameOf)}</select>
-      <label><input type="checkbox" .checked=${!hasAnswers} @change=${toggle}>
+        >${selectOptions(names, view, figureTitle)}</select>
+      <label><input type="checkbox" .checked=${!includesAnswers} @change=${toggleAnswers}>
         ${t('export-without-answers')}</label>
-      ${obstacle ? html`<p role="alert" class="small">${obstacle}</p>` : offers.map(button)}</div>`;
+      ${examRefusal ? html`<p role="alert" class="small">${examRefusal}</p>` : files.map(button)}</div>`;
   }
 
   return (
     link,
-  ) => html`${figureSection(link)}<div class="buttons">${textFileOffers(store).map(button)}</div>
+  ) => html`${figureSection(link)}<div class="buttons">${textFiles(store).map(button)}</div>
     <p role="status" class="small export-said">${status}</p>`;
 }

@@ -9,14 +9,14 @@ import * as icons from '../../ui/icons.js';
 import { shortcutHelp } from '../keyboard.js';
 import { glossary } from '../../ui/glossary.js';
 import { guideLink } from '../../ui/guide-link.js';
-import { settingsDialog } from './settings.js';
-import { shareDialog } from './share.js';
+import { createSettingsDialog } from './settings.js';
+import { createShareDialog } from './share.js';
 import { scrollToPanel } from '../panel.js';
 
 /** @import { Store } from '../../store/store.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 
-/** @typedef {{ title: string, body: () => unknown, open?: () => unknown }} Dialog */
+/** @typedef {{ title: string, body: () => unknown, onOpen?: () => unknown }} Dialog */
 
 /**
  * The keys of the state that dialogs display. The open dialog is redrawn when one of them changes.
@@ -31,7 +31,7 @@ const DISPLAYED_STATE_KEYS = /** @type {const} */ (['phase', 'scenario', 'descri
  * @param {() => boolean} isShown whether a dialog should be open
  * @param {() => void} close
  */
-function onLeaving(el, isShown, close) {
+function onDismiss(el, isShown, close) {
   for (const type of ['cancel', 'click']) {
     el.addEventListener(type, (event) => {
       if (event.target === el) close();
@@ -53,10 +53,10 @@ export function mount(el, store, services) {
   const { commands } = services;
   /** @type {Record<string, Dialog>} */
   const dialogs = {
-    settings: { title: t('settings-title'), ...settingsDialog(store, services, draw) },
+    settings: { title: t('settings-title'), ...createSettingsDialog(store, services, draw) },
     help: { title: t('header-open.help'), body: shortcutHelp },
-    share: { title: t('share-title'), ...shareDialog(store, services, draw) },
-    drafts: { title: t('drafts-title'), open: loadDrafts, body: () => draftList?.() },
+    share: { title: t('share-title'), ...createShareDialog(store, services, draw) },
+    drafts: { title: t('drafts-title'), onOpen: loadDrafts, body: () => draftList?.() },
     glossary: { title: t('glossary-title'), body: () => glossary(store) },
     lessons: {
       title: t('lesson-title'),
@@ -98,15 +98,15 @@ export function mount(el, store, services) {
     render(
       html`<div class="dialog-parts dialog-${dialog}"><header class="dialog-head">
       <h2 id="dialog-title">${title}</h2>
-      ${iconButton('close-dialog', icons.close, t('dialog-close'), close, { look: 'plain tool' })}
+      ${iconButton('close-dialog', icons.close, t('dialog-close'), close, { className: 'plain tool' })}
         </header>${body()}</div>`,
       el,
     );
   }
 
-  function show() {
+  function syncDialog() {
     const dialog = currentDialog();
-    if (dialog) dialogs[dialog].open?.();
+    if (dialog) dialogs[dialog].onOpen?.();
     draw();
     isDialogShown = dialog !== undefined;
     if (isDialogShown && !el.open) el.showModal();
@@ -114,13 +114,13 @@ export function mount(el, store, services) {
     if (!isDialogShown && el.open) el.close();
   }
 
-  onLeaving(el, () => isDialogShown, close);
+  onDismiss(el, () => isDialogShown, close);
   store.subscribe((state, before) => {
     // Also compare with the element, because the state looks unchanged if a dialog was closed and
     // reopened within one frame.
     const isInSync = (state.dialog !== null) === el.open;
-    if (state.dialog !== before.dialog || !isInSync) show();
+    if (state.dialog !== before.dialog || !isInSync) syncDialog();
     else if (DISPLAYED_STATE_KEYS.some((key) => state[key] !== before[key])) draw();
   });
-  show();
+  syncDialog();
 }

@@ -5,17 +5,23 @@
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
-import { errorText, settingHelp, noticeText } from '../../i18n/core.js';
+import { errorText, settingHelp, noticeText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { newestScenario, withoutStaleLabels } from '../../store/history.js';
-import { LINK_MAX } from '../../store/address.js';
+import { currentStepScenario, withoutStaleDigestAndTitle } from '../../store/history.js';
+import { LINK_LENGTH_MAX } from '../../store/address.js';
 import { isScenarioError } from '../../store/state.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { decodeValue, isEditable, parseParams, sameRun, withParams } from '../../trace/scenario.js';
+import {
+  decodeValue,
+  isEditable,
+  parseParams,
+  isSameRunScenario,
+  withParams,
+} from '../../trace/scenario.js';
 import { costCard } from '../../ui/cost.js';
-import { settingLabel, optionLabel, options } from '../../ui/fields.js';
+import { settingLabel, optionLabel, selectOptions } from '../../ui/setting-fields.js';
 import { withKeyAsCode } from '../../ui/values.js';
-import { onValue } from '../../ui/view.js';
+import { withInputValue } from '../../ui/view.js';
 
 /** @import { Description, InputError, Param, Preview, ParsedScenario } from '../../pkg/types.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
@@ -25,7 +31,7 @@ import { onValue } from '../../ui/view.js';
 
 /**
  * The data for rendering the dialog's fields.
- * @typedef {object} Form
+ * @typedef {object} SettingsForm
  * @property {Record<string, string>} explicitValues the values that are written in the scenario
  *   being edited, without defaults
  * @property {ParsedScenario} parsed
@@ -39,7 +45,7 @@ import { onValue } from '../../ui/view.js';
  * @param {Param} param
  * @param {boolean} isProgram
  */
-function isOffered({ key, role, kind, prominent, algorithms, default: defaultValue }, isProgram) {
+function hasField({ key, role, kind, prominent, algorithms, default: defaultValue }, isProgram) {
   if (role === 'model')
     return prominent || (!isProgram && algorithms.length > 0 && defaultValue.type === 'value');
   if (role === 'label') return key !== 'at' && key !== 'd';
@@ -59,12 +65,13 @@ export function relevantParams({ params }, { algorithm, values, has_program }, e
   const algorithmParams = params.filter(
     ({ algorithms }) => algorithms.length === 0 || algorithms.includes(algorithm),
   );
-  const has = (/** @type {string} */ key) => algorithmParams.some((param) => param.key === key);
+  const hasParam = (/** @type {string} */ key) =>
+    algorithmParams.some((param) => param.key === key);
   /** @param {Param} param */
   const isRelevant = ({ key, needs }) =>
     key in explicitValues ||
-    needs.every(([other, choices]) => !has(other) || choices.includes(values[other]));
-  return algorithmParams.filter((param) => isOffered(param, has_program) && isRelevant(param));
+    needs.every(([other, choices]) => !hasParam(other) || choices.includes(values[other]));
+  return algorithmParams.filter((param) => hasField(param, has_program) && isRelevant(param));
 }
 
 /**
@@ -83,20 +90,20 @@ const errorLine = (error) => html`<b class="lie">${withKeyAsCode(errorText(error
 
 /**
  * Renders the field of one parameter. An empty field shows the default as its placeholder.
- * @param {Form} form
+ * @param {SettingsForm} form
  * @param {Param} param
  */
 function field({ explicitValues, parsed, errors, change }, { key, kind }) {
   const error = errors.find((candidate) => candidate.key === key);
   const defaultValue = decodeValue(parsed.values[key] ?? '');
-  const edit = onValue((text) => change({ [key]: text || null }));
+  const edit = withInputValue((text) => change({ [key]: text || null }));
   const value = explicitValues[key] ?? defaultValue;
   const label = settingLabel(parsed, key);
   const repeatsLabel = label.toLowerCase().replaceAll(' ', '_') === key;
   const input =
     kind.type === 'choice'
       ? html`<select id="field-${key}" class="field" aria-describedby="note-${key}" @change=${edit}>
-          ${options([...new Set([...kind.values, value])], value, (option) =>
+          ${selectOptions([...new Set([...kind.values, value])], value, (option) =>
             option ? optionLabel(parsed, key, option) : '',
           )}</select>`
       : html`<input id="field-${key}" class="field" autocomplete="off" spellcheck="false"
@@ -113,7 +120,7 @@ function field({ explicitValues, parsed, errors, change }, { key, kind }) {
  * Renders the dialog's fields, in one group for each role that the core gives to settings, such as
  * the network graph. Lit's `repeat` keeps each field's element, and therefore the focus, when other
  * fields appear.
- * @param {Form} form
+ * @param {SettingsForm} form
  * @param {Param[]} params
  */
 const fieldGroups = (form, params) =>
@@ -138,13 +145,13 @@ const problemLines = ({ errors, notices }) => [
 ];
 
 /**
- * Creates the dialog "All settings". The caller invokes `open` when the dialog opens, and `body` to
+ * Creates the dialog "All settings". The caller invokes `onOpen` when the dialog opens, and `body` to
  * render it.
  * @param {Store} store
  * @param {{ commands: Commands }} services
  * @param {() => void} redraw
  */
-export function settingsDialog(store, { commands }, redraw) {
+export function createSettingsDialog(store, { commands }, redraw) {
   /**
    * The scenario text as edited in the dialog, and the scenario that it started from. The edits
    * survive closing the dialog, until the displayed scenario changes.
@@ -164,16 +171,16 @@ export function settingsDialog(store, { commands }, redraw) {
   let parsed = null;
 
   /** @param {string} typedText */
-  async function edit(typedText) {
+  async function setText(typedText) {
     text = typedText;
     redraw();
     // Ignore a broken worker here: opening the run will report the failure.
-    const answer = await commands.preview(typedText.trim(), true).catch(() => null);
+    const newPreview = await commands.preview(typedText.trim(), true).catch(() => null);
     if (text !== typedText) return;
     // Reload the core's description of all settings. Parsing may have switched from the small
     // WebAssembly module to the full one, which knows more settings.
-    commands.describe();
-    [preview, parsed] = [answer, answer?.parsed ?? parsed];
+    commands.loadDescription();
+    [preview, parsed] = [newPreview, newPreview?.parsed ?? parsed];
     redraw();
   }
 
@@ -183,21 +190,21 @@ export function settingsDialog(store, { commands }, redraw) {
    */
   const editableText = () => (isEditable(text) ? text : (parsed?.scenario ?? text));
   /** @param {Changes} changes */
-  const change = (changes) => edit(withParams(editableText(), changes));
+  const change = (changes) => setText(withParams(editableText(), changes));
 
   /** @param {Event} event */
-  async function run(event) {
+  async function submitAndRun(event) {
     event.preventDefault();
     const wasCostShown = preview?.parsed?.cost.band === 'ask';
     const submitted = text;
-    await edit(submitted);
+    await setText(submitted);
     if (text !== submitted || preview?.ok === false) return;
     originalText = '';
     store.dispatch({ type: 'dialog', dialog: null });
     commands.afterEdits((open) => {
       const state = store.state();
-      const isSame = sameRun(submitted, newestScenario(state));
-      const next = isSame ? submitted : withoutStaleLabels(state.history, submitted);
+      const isSame = isSameRunScenario(submitted, currentStepScenario(state));
+      const next = isSame ? submitted : withoutStaleDigestAndTitle(state.history, submitted);
       return open(next.trim(), { from: 'settings', confirmed: wasCostShown });
     });
   }
@@ -206,7 +213,7 @@ export function settingsDialog(store, { commands }, redraw) {
    * Resets the dialog's text to the displayed scenario, if that scenario has changed since editing
    * began.
    */
-  function followScenario() {
+  function syncToDisplayedScenario() {
     const state = store.state();
     if (initialText(state) === originalText) return;
     originalText = text = initialText(state);
@@ -217,7 +224,7 @@ export function settingsDialog(store, { commands }, redraw) {
   // unless the user has already typed something.
   store.subscribe((state, before) => {
     if (state.dialog === 'settings' && state.preview !== before.preview && text === originalText)
-      followScenario();
+      syncToDisplayedScenario();
   });
 
   async function setRandomSeed() {
@@ -236,15 +243,15 @@ export function settingsDialog(store, { commands }, redraw) {
   }
 
   return {
-    open() {
-      commands.describe();
-      followScenario();
+    onOpen() {
+      commands.loadDescription();
+      syncToDisplayedScenario();
     },
-    body: () => html`<form class="settings-form" @submit=${run}>${fields()}
+    body: () => html`<form class="settings-form" @submit=${submitAndRun}>${fields()}
       <div class="setting"><label for="draft-text">${t('settings-text')}</label>
         <textarea id="draft-text" class="field code" rows="3" spellcheck="false"
-          maxlength=${LINK_MAX} .value=${live(text)}
-          @input=${onValue(edit)}></textarea></div>
+          maxlength=${LINK_LENGTH_MAX} .value=${live(text)}
+          @input=${withInputValue(setText)}></textarea></div>
       <footer><div class="cost" aria-live="polite">
           ${preview && problemLines(preview).map((line) => html`<p class="setting-note">${line}</p>`)}
           ${preview?.parsed && costCard(preview.parsed, change)}</div>

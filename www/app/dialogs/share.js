@@ -9,10 +9,10 @@ import { t } from '../../i18n/index.js';
 import { copyText, hasAddress } from '../../platform/browser.js';
 import {
   buildLink,
-  isLocal,
-  LINK_MAX,
+  isLocalLink,
+  LINK_LENGTH_MAX,
   linkFragment,
-  viewOptionsOf,
+  toViewOptions,
   withComparison,
 } from '../../store/address.js';
 import { scenarioToShare, shareFragment, withDigest } from '../../store/share-link.js';
@@ -67,12 +67,12 @@ const section = (name, content, isOpen) => html`<details name="share" ?open=${is
   <summary data-action=${name}>${t(`share-part.${name}`)}</summary>${content}</details>`;
 
 /**
- * Creates the dialog "Share". `open` is called when it opens, and `body` renders it.
+ * Creates the dialog "Share". `onOpen` is called when it opens, and `body` renders it.
  * @param {Store} store
  * @param {{ href: () => string, commands: import('../../store/commands/index.js').Commands }} services
  * @param {() => void} redraw
  */
-export function shareDialog(store, { href, commands }, redraw) {
+export function createShareDialog(store, { href, commands }, redraw) {
   /** The text that this dialog last copied to the clipboard. */
   let copiedText = '';
   const exportSection = createExportSection(store, commands, redraw);
@@ -80,7 +80,7 @@ export function shareDialog(store, { href, commands }, redraw) {
   function currentLink() {
     if (!hasAddress()) return null;
     const state = store.state();
-    return buildLink(href(), fragmentToShare(store), state.lesson ? {} : viewOptionsOf(state));
+    return buildLink(href(), fragmentToShare(store), state.lesson ? {} : toViewOptions(state));
   }
 
   /** @param {string | null} text */
@@ -107,20 +107,20 @@ export function shareDialog(store, { href, commands }, redraw) {
   const linkSection = (link) => html`<p role="status"
       >${t(copiedText === link ? 'share-copied' : 'share-not-copied')}</p>
     ${copyField(link, t('share-link'), 'share-link')}
-    ${isLocal(link) ? html`<p>${t('share-local')}</p>` : nothing}
+    ${isLocalLink(link) ? html`<p>${t('share-local')}</p>` : nothing}
     ${link.length > MAIL_LINK_LENGTH_MAX ? html`<p data-share-long>${t('share-long', { count: link.length })}</p>` : nothing}
     ${section('qr', qrCode(link))}`;
 
   return {
-    open: () => copy(currentLink()),
+    onOpen: () => copy(currentLink()),
     body() {
       const link = currentLink();
       const digest = store.run()?.report.digest;
       const isLong = link ? link.length > MAIL_LINK_LENGTH_MAX : hasAddress();
-      const noLink = hasAddress()
-        ? html`<p>${t('share-too-long', { max: LINK_MAX })}</p>`
+      const tooLongNotice = hasAddress()
+        ? html`<p>${t('share-too-long', { max: LINK_LENGTH_MAX })}</p>`
         : nothing;
-      return html`${link ? linkSection(link) : noLink}
+      return html`${link ? linkSection(link) : tooLongNotice}
         ${store.state().lesson ? nothing : section('export', exportSection(link ?? fragmentToShare(store)), isLong)}
         ${link && section('embed', embedSection(href(), fragmentToShare(store)))}
         ${digest && section('digest', html`<p><code class="share-digest">${digest}</code><br>${t('share-digest')}</p>`)}`;

@@ -1,7 +1,7 @@
 // Commands that open a programming assignment, either with its starting code or with the code that
 // the user saved earlier (a draft).
 
-import { errorText } from '../../i18n/core.js';
+import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { parseParams } from '../../trace/scenario.js';
 import {
@@ -10,7 +10,7 @@ import {
   decodeAssignmentAddress,
   withAssignment,
 } from './address.js';
-import { INITIAL_STATE, NO_CHECK, showNotice } from '../../store/state.js';
+import { INITIAL_STATE, NO_CHECK, noticeAction } from '../../store/state.js';
 import { EXERCISE } from '../editor/commands.js';
 
 /** @import { Drafts } from '../drafts/storage.js' */
@@ -52,7 +52,7 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
   }
 
   /** @param {Error} error */
-  const report = ({ message }) => store.dispatch(showNotice('E_ASSIGNMENT', message));
+  const report = ({ message }) => store.dispatch(noticeAction('E_ASSIGNMENT', message));
 
   // When a newly opened scenario names an assignment that is not loaded yet, load it. This happens
   // after a reload, and when the user opens a link or a saved program.

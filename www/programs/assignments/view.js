@@ -4,16 +4,16 @@ import { sum } from 'd3-array';
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
-import { errorText, propertyTitle } from '../../i18n/core.js';
+import { errorText, propertyTitle } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { renderMarkdown, problemList } from '../../markdown/draw.js';
-import { lineOf, readMarkdown, typeset } from '../../markdown/parse.js';
-import { readSource } from '../../markdown/source.js';
+import { renderMarkdown, problemList } from '../../markdown/render.js';
+import { sourceLine, parseMarkdown, typesetFormulas } from '../../markdown/parse.js';
+import { preprocessSource } from '../../markdown/source.js';
 import { copyText } from '../../platform/browser.js';
 import { linkButton } from '../../ui/buttons.js';
 import { inUserLanguage } from './address.js';
 import { isChecked } from '../checker/fault-model.js';
-import { showNotice } from '../../store/state.js';
+import { noticeAction } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { resultLine } from '../checker/view.js';
 
@@ -32,15 +32,15 @@ function taskText(text) {
   const plainTask = (/** @type {Problem[]} */ problems) =>
     html`<p>${t('assignment-task-wrong')}</p>${problemList(problems)}
       <p class="assignment-plain">${text}</p>`;
-  const { markdown, pictures, problems } = readSource(text);
+  const { markdown, pictures, problems } = preprocessSource(text);
   if (problems.length > 0) return plainTask(problems);
-  const parsedTask = readMarkdown(markdown, pictures, (node, problem) =>
-    problems.push({ line: lineOf(node), problem }),
+  const parsedTask = parseMarkdown(markdown, pictures, (node, problem) =>
+    problems.push({ line: sourceLine(node), problem }),
   );
   if (problems.length > 0) return plainTask(problems);
   const draw = () => renderMarkdown(parsedTask.tree.children);
   // Until the formulas are typeset, and if that cannot be loaded, they are shown in TeX.
-  const typesetTask = typeset(parsedTask).then(
+  const typesetTask = typesetFormulas(parsedTask).then(
     (formulaProblems) => (formulaProblems.length > 0 ? plainTask(formulaProblems) : draw()),
     draw,
   );
@@ -56,7 +56,9 @@ function taskText(text) {
 async function copyLink(address, { dispatch }) {
   const link = `${location.href.split(/[?#]/, 1)[0]}#assignment=${address}`;
   const isCopied = await copyText(link);
-  dispatch(showNotice('COPIED', t(`assignment-link.${isCopied ? 'copied' : 'refused'}`, { link })));
+  dispatch(
+    noticeAction('COPIED', t(`assignment-link.${isCopied ? 'copied' : 'refused'}`, { link })),
+  );
 }
 
 /**

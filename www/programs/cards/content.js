@@ -3,12 +3,12 @@
 // names that docs/programs.md lists, such as `role`, `term` and `log`.
 
 import { greatest, max, range, sort } from 'd3-array';
-import { textWidth } from '../../draw/pen.js';
-import { TEXT_MIN } from '../../draw/text-layout.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import { FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { nonClientCount } from '../../trace/clients.js';
-import { fieldsOf, shortText } from '../../trace/fields.js';
+import { nonClientCount } from '../../trace/client-commands.js';
+import { readMessageFields, compactDataText } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { fieldHistory, asArray, maxFieldsSetAtOnce, stateAt } from '../../trace/node-state.js';
 import { sentValue, valueName } from '../../trace/votes.js';
@@ -98,7 +98,7 @@ export function parseLogEntry(data) {
   const command = parts.at(-1) ?? null;
   return {
     epoch: parts.length > 1 && Number.isInteger(parts[0]) ? Number(parts[0]) : null,
-    command: command === null ? '' : shortText(command),
+    command: command === null ? '' : compactDataText(command),
   };
 }
 
@@ -189,7 +189,7 @@ function formatFieldLine(trace, name, data) {
   const isPair = epochName !== undefined && Number.isInteger(epoch) && rest.length === 0;
   const value = hasLog ? null : asValueLetter(trace, isPair ? (second ?? data) : data);
   const letter = value && valueStyle(value).letter + (isPair ? `, ${epochName} ${epoch}` : '');
-  const text = letter ?? (data === undefined ? '' : shortText(data));
+  const text = letter ?? (data === undefined ? '' : compactDataText(data));
   return { name, text, value, isEpoch: EPOCH_FIELDS.includes(name) };
 }
 
@@ -237,7 +237,7 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
     hasQuorum: history.has('quorum'),
     hasRole: history.has('role'),
     /** The role in which most nodes start. Other roles are emphasized. */
-    usualRole: commonestRoles ? shortText(JSON.parse(commonestRoles[0])) : '',
+    usualRole: commonestRoles ? compactDataText(JSON.parse(commonestRoles[0])) : '',
     /**
      * True if the nodes have a field `log`. Colours then represent terms, views or ballots;
      * otherwise they represent values.
@@ -252,11 +252,11 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
 /** @type {(data: Data) => boolean} */
 const isRow = (data) =>
   Array.isArray(data) &&
-  [data, ...data.map(shortText)].every(({ length }) => length <= ROW_SIZE_MAX);
+  [data, ...data.map(compactDataText)].every(({ length }) => length <= ROW_SIZE_MAX);
 
 /** @type {(items: Data[]) => number} the width in px of a column that can show each of the items */
 export const columnWidth = (items) =>
-  6 + (max(items, (item) => textWidth(shortText(item), TEXT_MIN, 700)) ?? 0);
+  6 + (max(items, (item) => estimateTextWidth(compactDataText(item), FONT_SIZE_MIN, 700)) ?? 0);
 
 /**
  * Arranges the fields that are tables (lists of lists) or lists throughout a run in one grid, with
@@ -300,9 +300,9 @@ export const cardGrid = memoizeWeak((/** @type {Trace} */ trace) => {
 export function buildCard({ trace, index, now }, id) {
   const { names, usualRole, hasLog, tallies, tallySlots } = cardFormat(trace);
   const { fields = new Map(), timers = [] } = stateAt(trace, now, id) ?? {};
-  const role = fields.has('role') ? shortText(fields.get('role')) : '';
+  const role = fields.has('role') ? compactDataText(fields.get('role')) : '';
   const decision = index.decision(now, id);
-  const value = valueName(trace.header, decision ?? index.votes.held(now, id));
+  const value = valueName(trace.header, decision ?? index.votes.heldValue(now, id));
   const epoch = findEpoch([...fields]);
   const [timer] = timers;
   return {
@@ -372,7 +372,7 @@ function findEarlierEpoch(fields) {
  */
 export function messageContent(trace, id) {
   const { hasLog } = cardFormat(trace);
-  const fields = fieldsOf(trace, id);
+  const fields = readMessageFields(trace, id);
   const epoch = findEpoch(fields);
   const proven = fields.map((field) => provenValue(trace, field)).find(Boolean) ?? null;
   const value = sentValue(trace, id) ?? 'u';

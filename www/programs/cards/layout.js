@@ -2,8 +2,8 @@
 // whichever lets them show the most. Node ids increase clockwise. The route of a message curves
 // around any cards between its sender and its receiver.
 
-import { angleBetween, onCircle, pointAround, pointBetween } from '../../draw/points.js';
-import { boxAround, centerOf, overlaps } from '../../draw/text-layout.js';
+import { angleBetween, pointsOnUnitCircle, pointAround, pointBetween } from '../../draw/points.js';
+import { boxAround, boxCenter, overlaps } from '../../draw/text-layout.js';
 import { normalize } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
 import { cardFormat, cardGrid, TALLIES_MAX } from './content.js';
@@ -107,7 +107,7 @@ const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
  * @returns {Point[]}
  */
 function stretch(points, area, card) {
-  const center = centerOf(area);
+  const center = boxCenter(area);
   return normalize(points).map(({ x, y }) => ({
     x: center.x + (x * (area.width - card.width)) / 2,
     y: center.y + (y * (area.height - card.height)) / 2,
@@ -137,8 +137,10 @@ function arrange(n, area, card, gap) {
     );
   // Four tall cards go in columns, because on an ellipse they would leave no space for labels.
   const first =
-    n === 4 && card.height > 0.8 * Math.min(card.width, LARGE.width) ? inColumns : onCircle;
-  return [first, inColumns, inRows, onCircle]
+    n === 4 && card.height > 0.8 * Math.min(card.width, LARGE.width)
+      ? inColumns
+      : pointsOnUnitCircle;
+  return [first, inColumns, inRows, pointsOnUnitCircle]
     .map((shape) => stretch(shape(n), area, card))
     .find((all, i) => areApart(all, i === 0 ? 1.3 : 1));
 }

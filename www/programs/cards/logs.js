@@ -41,7 +41,7 @@ const logHistory = memoizeWeak((/** @type {Run} */ { trace, index }) => {
     const [{ tick, node }] = all;
     const state = (states[node] ??= {});
     for (const { name, json } of all) state[name] = JSON.parse(json);
-    if (index.faults.byzantine(tick, node)) continue;
+    if (index.faults.isByzantine(tick, node)) continue;
     asArray(state.log ?? []).forEach((entry, i) => {
       const { command } = parseLogEntry(entry);
       if (!appendTicks.has(command)) appendTicks.set(command, tick);

@@ -2,15 +2,21 @@
 // A message whose label does not fit is drawn as an envelope. A cross marks a loss.
 
 import { addPath, drawArrow } from '../../draw/arrow.js';
-import { drawCross, addRoundedRect } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
+import { drawCross, addRoundedRect } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, centerOf, overlaps, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
-import { KIND_MAX, messageLabel, valueStyle } from '../../draw/values.js';
+import {
+  boxAround,
+  boxCenter,
+  overlaps,
+  placeLabel,
+  FONT_SIZE_MIN,
+} from '../../draw/text-layout.js';
+import { KIND_LENGTH_MAX, messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
 import { recordedOutcome } from '../../trace/decode.js';
-import { truncate, programKindOf } from '../../trace/fields.js';
+import { truncate, programMessageKind } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
 import { nodeLabel } from '../../ui/names.js';
@@ -65,7 +71,7 @@ function createLabel({ trace, index, names }, { size }, id) {
   const { epoch, proven, earlier, value } = content;
   const signers = index.signers(id).map((node) => nodeLabel(names, node));
   const text = [
-    earlier ? truncate(programKindOf(trace, id), KIND_MAX) : messageLabel(trace, id),
+    earlier ? truncate(programMessageKind(trace, id), KIND_LENGTH_MAX) : messageLabel(trace, id),
     proven && t('stage-proof', { value: valueStyle(proven).letter }),
     !hasLog &&
       !proven &&
@@ -73,13 +79,13 @@ function createLabel({ trace, index, names }, { size }, id) {
       `(${size.width >= EPOCH_NAME_WIDTH_MIN && epochName ? `${epochName} ` : ''}${epoch})`,
     earlier &&
       value &&
-      `· ${truncate(earlier.name, KIND_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
+      `· ${truncate(earlier.name, KIND_LENGTH_MAX)} ${valueStyle(value).letter} (${earlier.epoch})`,
     signers.join('·'),
   ]
     .filter(Boolean)
     .join(' ');
   const entries = content.entries.slice(-ENTRIES_MAX);
-  const textEnd = LABEL.start + textWidth(text, TEXT_MIN, 700) + 8;
+  const textEnd = LABEL.start + estimateTextWidth(text, FONT_SIZE_MIN, 700) + 8;
   const extraWidth = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
   return { ...content, text, entries, textEnd, width: textEnd + extraWidth + 8 };
 }
@@ -183,7 +189,7 @@ function drawAnswer(pen, isYes) {
  */
 export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
   const { hue, text, textEnd, answer, entries, width } = cachedLabel(frame, frame.layout, id);
-  pen.group({ x: box.x, y: centerOf(box).y }, () => {
+  pen.group({ x: box.x, y: boxCenter(box).y }, () => {
     const outline = (margin = 0) =>
       addRoundedRect(
         pen,
@@ -297,5 +303,5 @@ export function placeLossMarks(scene, layout) {
  */
 export function drawLosses(pen, frame) {
   for (const { id, box } of placeLossMarks(frame, frame.layout))
-    pen.group({ ...centerOf(box), data: { undelivered: id } }, drawLoss);
+    pen.group({ ...boxCenter(box), data: { undelivered: id } }, drawLoss);
 }

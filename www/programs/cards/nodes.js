@@ -4,18 +4,18 @@
 
 import {
   drawCrown,
-  drawShape,
+  drawValueSymbol,
   drawMask,
   addRoundedRect,
   drawCenteredText,
-} from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
+} from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, centerOf, shortenToFit, TEXT_MIN } from '../../draw/text-layout.js';
+import { boxAround, boxCenter, shortenToFit, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { commandText, commandsUpTo, isClient } from '../../trace/clients.js';
-import { truncate, dataText, shortText } from '../../trace/fields.js';
+import { commandText, commandsUpTo, isClient } from '../../trace/client-commands.js';
+import { truncate, dataText, compactDataText } from '../../trace/fields.js';
 import { baseSpeed } from '../../trace/playback-speed.js';
 import { literalOf, valueName } from '../../trace/votes.js';
 import { nodeLabel } from '../../ui/names.js';
@@ -181,7 +181,7 @@ function drawGrid(pen, { trace, layout }, { fields }, bottom) {
     const items = i === undefined ? fields.get(name) : fields.get(name)?.[i];
     items?.forEach((item, j) => {
       const value = asValueLetter(trace, item);
-      const text = value?.toUpperCase() ?? shortText(item ?? '');
+      const text = value?.toUpperCase() ?? compactDataText(item ?? '');
       const code = trace.header.values.indexOf(dataText(item));
       const hue = value ?? valueName(trace.header, code) ?? 'u';
       const isFilled = i === undefined && text;
@@ -204,7 +204,7 @@ function drawCommand(pen, { run, now, layout: { form } }, id) {
   const command = commandsUpTo(run, id, now).at(-1);
   if (!command || lines < 2) return;
   const space = width - padding - (linesBesideDisc > 1 ? textIndent(form) : padding);
-  const text = shortenToFit(commandText(command, now), space, TEXT_MIN, 700);
+  const text = shortenToFit(commandText(command, now), space, FONT_SIZE_MIN, 700);
   pen.text(text, width - padding, padding + 2 * line, 'card-field.u');
 }
 
@@ -238,7 +238,7 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
   // A longer name goes above the card, leaving space for a leader's crown.
   if (!isShort)
     pen.text(
-      shortenToFit(name, form.width - textIndent(form), TEXT_MIN),
+      shortenToFit(name, form.width - textIndent(form), FONT_SIZE_MIN),
       textIndent(form),
       -4,
       'note',
@@ -251,12 +251,12 @@ function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
       isShort ? name : String(id),
       ORIGIN,
       'disc-count',
-      Math.max(TEXT_MIN, form.disc),
+      Math.max(FONT_SIZE_MIN, form.disc),
     );
     const hasRoom = form.linesBesideDisc > 1 && form.lines >= form.linesBesideDisc;
     if (timer && timer.name !== cardFormat(trace).longTimer && hasRoom)
       pen.text(
-        shortenToFit(timer.name, textIndent(form) - 4, TEXT_MIN),
+        shortenToFit(timer.name, textIndent(form) - 4, FONT_SIZE_MIN),
         0,
         form.disc + 15,
         'axis-text',
@@ -274,7 +274,13 @@ function drawRole(pen, form, text, plate, ink = 'cell-text') {
   const x = textIndent(form);
   const box = { x, y: form.padding - 1, width: form.width - form.padding - x, height: form.line };
   addRoundedRect(pen, box, 6).paint(plate);
-  drawCenteredText(pen, shortenToFit(text, box.width, TEXT_MIN, 700), centerOf(box), ink, 12.5);
+  drawCenteredText(
+    pen,
+    shortenToFit(text, box.width, FONT_SIZE_MIN, 700),
+    boxCenter(box),
+    ink,
+    12.5,
+  );
 }
 
 /**
@@ -311,15 +317,20 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
     }
     const space = right - left - 4;
     // If a long word, such as a phase, fits only without the field's name, show just the word.
-    const isCrowded = textWidth(name, TEXT_MIN) + textWidth(text, TEXT_MIN, 700) > space;
-    if (isCrowded && /^\p{L}[\p{L}-]{7,}$/u.test(text) && textWidth(text, TEXT_MIN, 700) <= space) {
+    const isCrowded =
+      estimateTextWidth(name, FONT_SIZE_MIN) + estimateTextWidth(text, FONT_SIZE_MIN, 700) > space;
+    if (
+      isCrowded &&
+      /^\p{L}[\p{L}-]{7,}$/u.test(text) &&
+      estimateTextWidth(text, FONT_SIZE_MIN, 700) <= space
+    ) {
       pen.text(text, right, y, 'card-field.u');
       return;
     }
-    const valueWidth = Math.max(space / 2, space - textWidth(name, TEXT_MIN));
-    const shownText = shortenToFit(text, valueWidth, TEXT_MIN, 700);
+    const valueWidth = Math.max(space / 2, space - estimateTextWidth(name, FONT_SIZE_MIN));
+    const shownText = shortenToFit(text, valueWidth, FONT_SIZE_MIN, 700);
     pen.text(
-      shortenToFit(name, space - textWidth(shownText, TEXT_MIN, 700), TEXT_MIN),
+      shortenToFit(name, space - estimateTextWidth(shownText, FONT_SIZE_MIN, 700), FONT_SIZE_MIN),
       left,
       y,
       'note',
@@ -338,11 +349,11 @@ function drawLines(pen, { trace, layout: { form } }, { lines, hue }) {
  */
 export function drawEntry(pen, box, entry, isCommitted) {
   const hue = epochHue(entry.epoch);
-  const size = Math.max(TEXT_MIN, box.height / 2 + 1);
+  const size = Math.max(FONT_SIZE_MIN, box.height / 2 + 1);
   addRoundedRect(pen, box, 4).paint(`${isCommitted ? 'plate' : 'plate-outline'}.${hue}`);
   const text = shortenToFit(entryText(entry), box.width + 2, size, 700);
   const style = isCommitted ? 'cell-text' : `value-text.${hue}`;
-  if (text) drawCenteredText(pen, text, centerOf(box), style, size);
+  if (text) drawCenteredText(pen, text, boxCenter(box), style, size);
 }
 
 /**
@@ -365,7 +376,7 @@ function drawLog(pen, { trace }, { log, committed }, { width, height }) {
     const box = { x: left + cell * pitch, y: 0, width: pitch - 3, height };
     const at = skippedCount + cell;
     if (skippedCount > 0 && cell === 0)
-      pen.text(`+${at + 1}`, centerOf(box).x, baseline, 'card-role');
+      pen.text(`+${at + 1}`, boxCenter(box).x, baseline, 'card-role');
     else if (at >= log.length) addRoundedRect(pen, box, 4).paint('ground');
     else {
       const data = { entry: at + 1, committed: String(at < committed) };
@@ -385,12 +396,12 @@ function drawValue(pen, { value, hasDecided }, { width, height }) {
   const { letter } = valueStyle(value, 9);
   const text = t(hasDecided ? 'stage-card.decided' : 'stage-card.holds', { value: letter });
   addRoundedRect(pen, box, 6).paint(`${hasDecided ? 'plate' : 'plate-outline'}.${value}`);
-  const size = Math.max(TEXT_MIN, height / 2 + 1);
-  const spareWidth = width - textWidth(text, size, 700);
+  const size = Math.max(FONT_SIZE_MIN, height / 2 + 1);
+  const spareWidth = width - estimateTextWidth(text, size, 700);
   if (!literalOf(value) && spareWidth > 2 * height)
-    drawShape(pen, value, height / 2, height / 2, 5, hasDecided ? 'surface' : `dot.${value}`);
+    drawValueSymbol(pen, value, height / 2, height / 2, 5, hasDecided ? 'surface' : `dot.${value}`);
   const style = hasDecided ? 'cell-text' : `value-text.${value}`;
-  drawCenteredText(pen, spareWidth > 0 ? text : letter, centerOf(box), style, size);
+  drawCenteredText(pen, spareWidth > 0 ? text : letter, boxCenter(box), style, size);
   if (hasDecided) pen.group({ x: width - 2, y: 2 }, () => drawCheck(pen, 7, 0));
 }
 
@@ -447,9 +458,9 @@ function drawCommandTag(pen, frame, id) {
   const { width, height } = frame.layout.card;
   const shortStatus = t(`stage-command.${fate}`, { command: truncate(command, 6) });
   const longStatus = t('stage-command', { fate: shortStatus });
-  const text = textWidth(longStatus, TEXT_MIN, 700) < width ? longStatus : shortStatus;
+  const text = estimateTextWidth(longStatus, FONT_SIZE_MIN, 700) < width ? longStatus : shortStatus;
   pen.group({ x: width / 2, y: height + 5, data: { command, fate } }, () => {
-    const box = boxAround(ORIGIN, textWidth(text, TEXT_MIN, 700) / 2 + 4, 8);
+    const box = boxAround(ORIGIN, estimateTextWidth(text, FONT_SIZE_MIN, 700) / 2 + 4, 8);
     addRoundedRect(pen, box).paint(
       { committed: 'tally-chip', lost: 'plate.t', open: 'event' }[fate],
     );
@@ -486,7 +497,7 @@ function drawEventTag(pen, frame, id) {
   if (!event) return;
   const command = truncate(requestCommand(frame, event.event), 6);
   const text = t(`stage-event.${event.kind}`, { command });
-  const half = textWidth(text, TEXT_MIN, 700) / 2 + 6;
+  const half = estimateTextWidth(text, FONT_SIZE_MIN, 700) / 2 + 6;
   const center = { x: frame.layout.card.width - half, y: -6 };
   addRoundedRect(pen, boxAround(center, half, 8.5)).paint('event');
   pen.text(text, center.x, center.y + 4.3, 'cell-text');

@@ -2,12 +2,12 @@
 // label with its kind.
 
 import { addPath } from '../../draw/arrow.js';
-import { addRoundedRect } from '../../draw/figures.js';
+import { addRoundedRect } from '../../draw/glyphs.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
-import { KIND_MAX } from '../../draw/values.js';
+import { KIND_LENGTH_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { truncate, programKindOf } from '../../trace/fields.js';
+import { truncate, programMessageKind } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { legendEntry, maskSymbol } from '../../views/stage/legend.js';
 import { faultKind, isCrashed } from '../../views/stage/scene.js';
@@ -81,10 +81,10 @@ function legend(frame) {
   const { hasLog, epochName, longTimer } = cardFormat(trace);
   const unlabelledKinds = frame.messages
     .filter(({ box }) => !box)
-    .map(({ id }) => programKindOf(trace, id));
+    .map(({ id }) => programMessageKind(trace, id));
   const kinds = [...new Set(unlabelledKinds)]
     .filter(Boolean)
-    .map((kind) => truncate(kind, KIND_MAX));
+    .map((kind) => truncate(kind, KIND_LENGTH_MAX));
   const faults = frame.layout.nodes.map((_, id) => faultKind(frame, id));
   /**
    * @param {string} id
@@ -107,7 +107,7 @@ function legend(frame) {
     trace.header.program?.wake &&
       legendEntry(
         longTimer
-          ? t('stage-timer.named', { name: truncate(longTimer, KIND_MAX) })
+          ? t('stage-timer.named', { name: truncate(longTimer, KIND_LENGTH_MAX) })
           : t('stage-timer'),
         (pen) => drawTimer(pen, 6.5, 0.7),
         { width: 14, optional: true },

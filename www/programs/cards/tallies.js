@@ -1,9 +1,9 @@
 // Draws what a node has collected from the others, such as votes: one chip for each node, and above
 // them how many there are and how many it needs.
 
-import { addRoundedRect } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
-import { shortenToFit, TEXT_MIN } from '../../draw/text-layout.js';
+import { addRoundedRect } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import { shortenToFit, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 
@@ -52,8 +52,10 @@ export function tallyText(tally) {
  */
 export function drawTally(pen, tally, width, hasChips) {
   const { name, answers, count, quorum, entry } = tally;
-  const spaceBeside = (/** @type {string} */ text) => width - textWidth(text, TEXT_MIN, 700);
-  const fits = (/** @type {string} */ text) => spaceBeside(text) >= textWidth(name, TEXT_MIN);
+  const spaceBeside = (/** @type {string} */ text) =>
+    width - estimateTextWidth(text, FONT_SIZE_MIN, 700);
+  const fits = (/** @type {string} */ text) =>
+    spaceBeside(text) >= estimateTextWidth(name, FONT_SIZE_MIN);
   const quorumSuffix = quorum === null ? '' : ` ${count < quorum ? '<' : '≥'} ${quorum}`;
   const compactText =
     (fits(countText(tally) + quorumSuffix) ? countText(tally) : count) + quorumSuffix;
@@ -63,7 +65,7 @@ export function drawTally(pen, tally, width, hasChips) {
   const isExplained = entry?.earlier && !entry.isCommitted;
   const text = isExplained || fits(tallyText(tally)) ? tallyText(tally) : compactText;
   const isReached = quorum !== null && count >= quorum && entry?.isCommitted !== false;
-  pen.text(shortenToFit(name, spaceBeside(text), TEXT_MIN), 0, 13, 'note');
+  pen.text(shortenToFit(name, spaceBeside(text), FONT_SIZE_MIN), 0, 13, 'note');
   pen.text(text, width, 13, isReached ? 'tally-reached' : 'axis-end-strong');
   if (!hasChips) return;
   const pitch = (width + 3) / answers.length;

@@ -2,14 +2,14 @@
 // counterexample. The core does both exactly as for `bivouac check` and `bivouac grade`.
 
 import { sum } from 'd3-array';
-import { requestErrorText } from '../../i18n/core.js';
+import { requestErrorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
 import { runCheck } from './job.js';
 import { currentAssignment, withAssignment } from '../assignments/address.js';
-import { baseScenario, showsCounterexample } from '../../store/counterexample.js';
+import { scenarioBeforeCheck, showsCounterexample } from '../../store/counterexample.js';
 import { scenarioToCheck, isChecked, nextRun } from './fault-model.js';
-import { NO_CHECK, programOf, select } from '../../store/state.js';
+import { NO_CHECK, programSource, selectAction } from '../../store/state.js';
 import { latestOnly } from '../../store/commands/cancellation.js';
 
 /** @import { Grade, Series } from '../../pkg/types.js' */
@@ -38,9 +38,9 @@ async function search({ pool, signal, update }, text, series, from) {
   /** @param {boolean} isShrinking */
   function onProgress(isShrinking) {
     const triedRuns = sum(series, (batch) => batch.tried);
-    const done = sum(series, (batch) => batch.done) / series.length;
-    if (isShrinking) update({ message: t('check-progress.shrinking'), done: null });
-    else update({ message: t('check-progress.random', { tried: triedRuns }), done });
+    const progress = sum(series, (batch) => batch.done) / series.length;
+    if (isShrinking) update({ message: t('check-progress.shrinking'), progress: null });
+    else update({ message: t('check-progress.random', { tried: triedRuns }), progress });
   }
   update({ report: await runCheck(pool, text, series, signal, onProgress) });
 }
@@ -63,7 +63,7 @@ async function grade({ pool, signal, update }, assignment, program) {
   async function gradeCase(index) {
     const onProgress = (/** @type {number} */ count) => {
       triedRuns[index] = count;
-      update({ message: t('assignment-running'), done: sum(triedRuns) / runs });
+      update({ message: t('assignment-running'), progress: sum(triedRuns) / runs });
     };
     const request = { grade: { source, case: index, program } };
     const result = await pool.request(request, { signal, onProgress });
@@ -109,7 +109,7 @@ export function createCheck(
     const { scenario, story = [], violation } = state().check.report ?? {};
     if (!scenario || !violation) return;
     if (!showsCounterexample(state()) || state().phase !== 'ready') {
-      set({ opened: { scenario, base: baseScenario(state()) } });
+      set({ opened: { scenario, base: scenarioBeforeCheck(state()) } });
       if (!(await openRun(scenario, { from: 'checker', compare: null, confirmed: true }))) return;
     }
     const lastStep = story.findLast(({ node }) => violation.nodes.includes(node));
@@ -120,7 +120,7 @@ export function createCheck(
     dispatch({ type: 'seek', now: tickOf(violation), entry });
     // In the tab "Code", also select the violating node, so that the editor shows its lines and
     // variables.
-    if (state().view === 'code' && id !== undefined) dispatch(select('node', id));
+    if (state().view === 'code' && id !== undefined) dispatch(selectAction('node', id));
   }
 
   /** @type {Series[]} */
@@ -132,7 +132,8 @@ export function createCheck(
     if (from === 0) series = [];
     set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
     // Run an edited program first, so that the stage shows the program that is being checked.
-    if (programOf(state()) && programOf(state()) !== state().program.text) await runProgram();
+    if (programSource(state()) && programSource(state()) !== state().program.text)
+      await runProgram();
     const text = scenarioToCheck(state());
     const assignment = currentAssignment(state());
     set({ text });

@@ -6,16 +6,16 @@
 
 import { libraryAlgorithm } from '../library.js';
 import {
-  keysWithRole,
+  paramKeysWithRole,
   parseParams,
-  sameRun,
+  isSameRunScenario,
   scenarioWith,
   withoutParams,
   withParams,
 } from '../../trace/scenario.js';
 import { currentAssignmentAddress } from '../assignments/address.js';
-import { baseScenario } from '../../store/counterexample.js';
-import { programOf } from '../../store/state.js';
+import { scenarioBeforeCheck } from '../../store/counterexample.js';
+import { programSource } from '../../store/state.js';
 
 /** @import { State } from '../../store/state.js' */
 
@@ -43,13 +43,14 @@ export function parseFirstLine(program) {
  *   else from the scenario
  */
 function explicitModel(state) {
-  const firstLineSettings = programOf(state) && parseFirstLine(state.program.text);
+  const firstLineSettings = programSource(state) && parseFirstLine(state.program.text);
   if (firstLineSettings) return firstLineSettings;
   // Omit the deadline and the requests, which the checker chooses itself.
-  const params = Object.entries(parseParams(baseScenario(state)));
+  const params = Object.entries(parseParams(scenarioBeforeCheck(state)));
   return Object.fromEntries(
     params.filter(
-      ([key]) => keysWithRole('model').includes(key) && !['deadline', 'requests'].includes(key),
+      ([key]) =>
+        paramKeysWithRole('model').includes(key) && !['deadline', 'requests'].includes(key),
     ),
   );
 }
@@ -70,7 +71,7 @@ export function faultModel(state) {
     t_max = String(faulty.length || f || m),
   } = values;
   /** @type {Record<string, string>} */
-  const defaults = programOf(state) ? { n, f, signatures: 'off' } : { faults, timing, t_max };
+  const defaults = programSource(state) ? { n, f, signatures: 'off' } : { faults, timing, t_max };
   return { ...defaults, channels: 'reliable', ...explicitModel(state) };
 }
 
@@ -101,8 +102,8 @@ export function firstLineEdit(state, changes) {
 export function scenarioToCheck(state) {
   // An assignment's test cases say which faults to try, so only the program is taken from the page.
   if (currentAssignmentAddress(state)) return scenarioWith({ py: state.program.text });
-  const params = parseParams(baseScenario(state));
-  const program = programOf(state) ? { alg: 'program', py: state.program.text } : {};
+  const params = parseParams(scenarioBeforeCheck(state));
+  const program = programSource(state) ? { alg: 'program', py: state.program.text } : {};
   const base = scenarioWith({ ...libraryAlgorithm(params.alg)?.defaults, ...params, ...program });
   const { inputs = '', values = '', power = '' } = parseParams(base);
   const { t, ...model } = faultModel(state);
@@ -116,7 +117,7 @@ export function scenarioToCheck(state) {
   // If `power` is a single number, it is the mining power of the faulty nodes. The checker has yet
   // to choose those nodes, so remove the setting.
   if (!power.includes(',')) checkerChosenKeys.push('power');
-  const singleRunKeys = keysWithRole('faulty', 'fault', 'seed', 'label', 'model');
+  const singleRunKeys = paramKeysWithRole('faulty', 'fault', 'seed', 'label', 'model');
   const settings = withoutParams(base, [...singleRunKeys, ...checkerChosenKeys]);
   return withParams(settings, { t_max: t, ...model });
 }
@@ -127,7 +128,7 @@ export function scenarioToCheck(state) {
  * @returns {boolean} whether the last check applies to the current scenario and program
  */
 export const isChecked = (state) =>
-  state.check.text !== '' && sameRun(state.check.text, scenarioToCheck(state));
+  state.check.text !== '' && isSameRunScenario(state.check.text, scenarioToCheck(state));
 
 /**
  * Lets the checker continue with new random runs if its last search for this scenario was

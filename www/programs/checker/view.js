@@ -1,7 +1,7 @@
 // Shows the progress of a check, and its result in one line.
 
 import { html, nothing } from 'lit';
-import { toTranslationArguments, propertyTitle } from '../../i18n/core.js';
+import { toTranslationArguments, propertyTitle } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { isChecked, nextRun } from './fault-model.js';
 import { joinSentences } from '../../ui/events.js';
@@ -15,9 +15,9 @@ import * as icons from '../../ui/icons.js';
  * announce.
  * @param {Check} check
  */
-export const progress = ({ isBusy, message, done }) =>
+export const progress = ({ isBusy, message, progress }) =>
   isBusy
-    ? html`<label class="check-progress small"><progress value=${done ?? nothing}></progress>
+    ? html`<label class="check-progress small"><progress value=${progress ?? nothing}></progress>
       ${message}</label>`
     : nothing;
 

@@ -3,7 +3,7 @@
 
 import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import { fileName, download, isFramed } from '../../platform/browser.js';
+import { toFileName, download, isFramed } from '../../platform/browser.js';
 import { language, t } from '../../i18n/index.js';
 import { FIRST_LINE } from '../checker/fault-model.js';
 import { parseParams } from '../../trace/scenario.js';
@@ -34,7 +34,7 @@ const savedTimeText = ({ time }) =>
   new Date(time).toLocaleString(language, { dateStyle: 'medium', timeStyle: 'short' });
 
 /** @param {Draft} draft */
-const draftFileName = (draft) => `${fileName(draftTitle(draft))}.py`;
+const draftFileName = (draft) => `${toFileName(draftTitle(draft))}.py`;
 
 /** @param {Draft} draft */
 const saveFile = (draft) => download(draftFileName(draft), new Blob([draft.text]));

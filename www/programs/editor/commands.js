@@ -3,13 +3,13 @@
 // is displayed again.
 
 import { unpack } from '../../platform/packed-text.js';
-import { baseScenario } from '../../store/counterexample.js';
+import { scenarioBeforeCheck } from '../../store/counterexample.js';
 import { parseFirstLine } from '../checker/fault-model.js';
-import { newestScenario } from '../../store/history.js';
-import { stepShows } from '../../store/lesson-state.js';
-import { LINK_MAX } from '../../store/address.js';
-import { programError, programOf } from '../../store/state.js';
-import { parseParams, withoutSize, withParams } from '../../trace/scenario.js';
+import { currentStepScenario } from '../../store/history.js';
+import { stepShowsPart } from '../../store/lesson-state.js';
+import { LINK_LENGTH_MAX } from '../../store/address.js';
+import { programError, programSource } from '../../store/state.js';
+import { parseParams, withoutSizeDependentParams, withParams } from '../../trace/scenario.js';
 import { EXAMPLES } from '../../store/examples.js';
 import { DEFAULT_SCENARIO, programIn } from '../library.js';
 
@@ -60,7 +60,7 @@ function withProgramText(scenario, py) {
  */
 export function editedScenario(state) {
   const { text } = state.program;
-  if (!text || !programOf(state) || text === programOf(state)) return null;
+  if (!text || !programSource(state) || text === programSource(state)) return null;
   return withParams(withProgramText(state.scenario, text), { d: null });
 }
 
@@ -76,7 +76,7 @@ function withSizeFromFirstLine(scenario, text) {
   );
   const resizes = after.n && after.n !== before.n && after.n !== parseParams(scenario).n;
   const resizedScenario = resizes
-    ? withParams(withoutSize(scenario), { n: after.n, schedule: null })
+    ? withParams(withoutSizeDependentParams(scenario), { n: after.n, schedule: null })
     : scenario;
   return after.f && (resizes || after.f !== before.f)
     ? withParams(resizedScenario, { f: after.f })
@@ -109,11 +109,11 @@ function syncEditorWithRuns(store, drafts) {
 
   function follow() {
     const state = store.state();
-    if (baseScenario(state) === scenario || !programOf(state)) return;
+    if (scenarioBeforeCheck(state) === scenario || !programSource(state)) return;
     const isTypedEarly = !program && state.program.text !== '';
     const keepsText =
-      isTypedEarly || programOf(state) === program || state.opened === openedByEditor;
-    [scenario, program] = [baseScenario(state), programOf(state)];
+      isTypedEarly || programSource(state) === program || state.opened === openedByEditor;
+    [scenario, program] = [scenarioBeforeCheck(state), programSource(state)];
     if (keepsText) return drafts.rebase(scenario);
     const draft = drafts.find(({ base }) => programIn(base) === programIn(scenario));
     return show(draft, draft?.text, state.opened?.from === 'link' && 'py' in parseParams(scenario));
@@ -128,7 +128,7 @@ function syncEditorWithRuns(store, drafts) {
     const error = programError(preview);
     if (!error || opened?.from !== 'link') return;
     const { z } = parseParams(opened.text);
-    const { py } = parseParams(z ? ((await unpack(z, LINK_MAX)) ?? '') : opened.text);
+    const { py } = parseParams(z ? ((await unpack(z, LINK_LENGTH_MAX)) ?? '') : opened.text);
     if (!py || store.state().opened !== opened) return;
     show(null, py, true);
     store.dispatch({ type: 'editProgram', change: { error } });
@@ -179,7 +179,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
 
   function showEditor() {
     // The user may have opened another run in the meantime.
-    if (programOf(store.state())) store.dispatch({ type: 'view', view: 'code' });
+    if (programSource(store.state())) store.dispatch({ type: 'view', view: 'code' });
   }
 
   /**
@@ -228,7 +228,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
     async openProgram() {
       const state = store.state();
       const draft = drafts.findOwn();
-      if (state.lesson && programOf(state) && stepShows(state, 'program')) {
+      if (state.lesson && programSource(state) && stepShowsPart(state, 'program')) {
         store.dispatch({ type: 'lesson', change: null });
       } else await (draft ? openProgramDraft(draft) : openRun(EXERCISE));
       showEditor();
@@ -244,7 +244,10 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       const before = store.state().program;
       if (text === before.text) return;
       drafts.save(text, editorSync.scenario());
-      update({ text, isRestored: before.isRestored && before.text !== programOf(store.state()) });
+      update({
+        text,
+        isRestored: before.isRestored && before.text !== programSource(store.state()),
+      });
     },
     /**
      * Checks the editor's text for errors without running it.
@@ -253,7 +256,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
     async lintProgram() {
       const state = store.state();
       const { text } = state.program;
-      const isKnown = text === '' || text === programOf(state);
+      const isKnown = text === '' || text === programSource(state);
       const error = isKnown
         ? null
         : await findProgramError(withProgramText(editorSync.scenario(), text));
@@ -268,7 +271,7 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
       const { text } = store.state().program;
       return afterEdits(async (open) => {
         const state = store.state();
-        const base = baseScenario(state, newestScenario(state));
+        const base = scenarioBeforeCheck(state, currentStepScenario(state));
         const resizedScenario = withProgramText(withSizeFromFirstLine(base, text), text);
         const isSizeValid = (await client.parse(resizedScenario, true).catch(() => null))?.ok;
         const withProgram = isSizeValid ? resizedScenario : withProgramText(base, text);

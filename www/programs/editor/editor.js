@@ -22,7 +22,7 @@ import {
   tooltips,
 } from '@codemirror/view';
 import { tags } from '@lezer/highlight';
-import { errorText } from '../../i18n/core.js';
+import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
 import { complete } from './completion.js';

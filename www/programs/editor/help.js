@@ -2,7 +2,7 @@
 // that tell the checker which faults to try.
 
 import { html } from 'lit';
-import { keySuffixes, t } from '../../i18n/index.js';
+import { translationKeySuffixes, t } from '../../i18n/index.js';
 import { guideLink } from '../../ui/guide-link.js';
 import { API, membersOf } from './api.js';
 
@@ -30,7 +30,7 @@ const members = (group) =>
 const meanings = (key) =>
   section(
     t(`check-model-${key}`),
-    keySuffixes(`check-model-${key}.`).map((value) => [
+    translationKeySuffixes(`check-model-${key}.`).map((value) => [
       t(`check-model-${key}.${value}`),
       t(`check-meaning-${key}.${value}`),
     ]),

@@ -4,10 +4,10 @@
 import { range, union } from 'd3-array';
 import { html, nothing } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { keySuffixes, t } from '../../i18n/index.js';
+import { translationKeySuffixes, t } from '../../i18n/index.js';
 import { faultModel } from '../checker/fault-model.js';
 import { parseParams } from '../../trace/scenario.js';
-import { onValue } from '../../ui/view.js';
+import { withInputValue } from '../../ui/view.js';
 
 /** @import { State } from '../../store/state.js' */
 /**
@@ -28,7 +28,7 @@ const integersWith = (from, to, currentValue) =>
   [...union(range(from, to + 1), [Number(currentValue)])].filter(Number.isInteger);
 
 /** @param {string} key */
-const modelValues = (key) => keySuffixes(`check-model-${key}.`);
+const modelValues = (key) => translationKeySuffixes(`check-model-${key}.`);
 
 /**
  * Renders the menus. A setting that the program does not state stays empty until the user chooses
@@ -46,7 +46,7 @@ export function modelRow(state, change) {
    */
   const menu = (key, current, choices) => html`<select class="field" name="check-${key}" required
     aria-label=${t(`check-model-${key}`)}
-    @change=${onValue((text) => change(parseParams(text)))}>
+    @change=${withInputValue((text) => change(parseParams(text)))}>
     ${
       choices.some(([pairs]) => pairs === current)
         ? nothing

@@ -3,9 +3,9 @@
 import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { errorText } from '../../i18n/core.js';
+import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { programOf, select } from '../../store/state.js';
+import { programSource, selectAction } from '../../store/state.js';
 import { linkButton } from '../../ui/buttons.js';
 import { nodePhrase, timeText } from '../../ui/names.js';
 import { API } from './api.js';
@@ -54,7 +54,7 @@ export function runtimeErrorBox({ node, ms, error }, { trace: { header } }, stor
   const location = errorLocation(error);
   if (!location) return nothing;
   const tick = tickOf({ ms });
-  const program = programOf(store.state());
+  const program = programSource(store.state());
   const source = program.split('\n');
   // Announce the error only for the unedited program. Otherwise it would be announced again after
   // every corrected typo.
@@ -62,7 +62,7 @@ export function runtimeErrorBox({ node, ms, error }, { trace: { header } }, stor
   const where = { who: nodePhrase(header, node), when: timeText(tick) };
   const goToMoment = () => {
     store.dispatch({ type: 'seek', now: tick });
-    store.dispatch(select('node', node));
+    store.dispatch(selectAction('node', node));
     editor?.reveal(location.line);
   };
   /** @param {(typeof location.traceback)[number]} call */

@@ -4,14 +4,14 @@
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { until } from 'lit/directives/until.js';
-import { algorithmTitle } from '../../i18n/core.js';
+import { algorithmTitle } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { button } from '../../ui/buttons.js';
 import { currentAssignment, inUserLanguage } from '../assignments/address.js';
 import { EXERCISE, isExercise } from './commands.js';
 import { firstLineEdit, isChecked } from '../checker/fault-model.js';
 import { libraryAlgorithm, programIn } from '../library.js';
-import { programOf } from '../../store/state.js';
+import { programSource } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
 import { algorithmPage } from '../../views/how-it-works/view.js';
 import { buttonText, progress, result } from '../checker/view.js';
@@ -46,7 +46,7 @@ function task(store, services, programs) {
   const state = store.state();
   const assignment = currentAssignment(state);
   if (assignment) return assignmentTask(assignment, store, programs);
-  if (isExercise(programOf(state))) {
+  if (isExercise(programSource(state))) {
     return html`<details class="task" open><summary>${algorithmTitle('missing-line')}</summary>
       <p>${t('editor-exercise')}</p></details>`;
   }

@@ -2,13 +2,13 @@
 // that ran them.
 
 import { html, nothing } from 'lit';
-import { violationText } from '../../i18n/core.js';
+import { violationText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 import { linkButton } from '../../ui/buttons.js';
 import { currentAssignment } from '../assignments/address.js';
 import { showsCounterexample } from '../../store/counterexample.js';
-import { programOf } from '../../store/state.js';
+import { programSource } from '../../store/state.js';
 import { tickOf } from '../../trace/time.js';
 import { defineView } from '../../ui/view.js';
 import * as spacetime from '../../views/spacetime/view.js';
@@ -40,7 +40,7 @@ import { byId } from '../../platform/browser.js';
  * @param {Editor | null} editor
  */
 function problems(store, { closeProgramDraft }, editor) {
-  const program = programOf(store.state());
+  const program = programSource(store.state());
   const run = store.run();
   const { text, error, isRestored } = store.state().program;
   const { output, property_error: propertyError } = run?.report ?? {};
@@ -65,7 +65,7 @@ function problems(store, { closeProgramDraft }, editor) {
 export const mount = defineView(({ store, update, signal }, services) => {
   const programs = /** @type {Programs} */ (store.state().programs);
   const container = Object.assign(document.createElement('div'), { className: 'program-editor' });
-  const ask = services.commands.createQuery(update);
+  const ask = services.commands.createCachedQuery(update);
   const reference = help();
   let editor = /** @type {Editor | null} */ (null);
   let call = /** @type {ProgramCall | null} */ (null);
@@ -100,7 +100,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
    * @param {State} state
    */
   function markLines(state) {
-    if (!editor || state.program.text !== programOf(state)) return;
+    if (!editor || state.program.text !== programSource(state)) return;
     const report = store.run()?.report;
     const error = (report?.output?.error ?? report?.property_error)?.error;
     // Mark the error's line only if the error is in the program. It may also be in an assignment's

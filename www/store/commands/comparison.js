@@ -3,7 +3,7 @@
 // run, so both runs share the progress bar and the buttons "Stop" and "Run again". views/worlds.js
 // draws the pair.
 
-import { errorText, noticeText } from '../../i18n/core.js';
+import { errorText, noticeText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { baseAlgorithm, withoutParams } from '../../trace/scenario.js';
 
@@ -12,12 +12,12 @@ import { baseAlgorithm, withoutParams } from '../../trace/scenario.js';
 /** @import { Client } from '../../worker/client.js' */
 /** @import { Comparison, Notice } from '../state.js' */
 
-/** @typedef {{ comparison: Comparison | null, notices: Notice[] }} Result */
+/** @typedef {{ comparison: Comparison | null, notices: Notice[] }} ComparisonResult */
 
 /**
  * @param {Comparison | null} comparison
  * @param {string} [message] the text of a notice to show, if any
- * @returns {Result}
+ * @returns {ComparisonResult}
  */
 const comparisonResult = (comparison, message) => ({
   comparison,
@@ -31,16 +31,16 @@ const comparisonResult = (comparison, message) => ({
  * @param {Pick<Client, 'parse'>} client
  * @param {Comparison | null} comparison
  * @param {Preview} currentPreview
- * @returns {Promise<Result>} the comparison without the current run, which is about to be replaced
+ * @returns {Promise<ComparisonResult>} the comparison without the current run, which is about to be replaced
  */
-export async function readComparison(client, comparison, currentPreview) {
+export async function validateComparison(client, comparison, currentPreview) {
   if (!comparison) return comparisonResult(null);
   const isNew = !comparison.parsed;
   const { parsed, errors, notices } = isNew
     ? await client.parse(comparison.scenario, true)
     : { parsed: comparison.parsed, errors: [], notices: [] };
-  const tooLarge = isNew && currentPreview.errors.find(({ code }) => code === 'E_COST');
-  const error = errors[0] ?? tooLarge;
+  const costError = isNew && currentPreview.errors.find(({ code }) => code === 'E_COST');
+  const error = errors[0] ?? costError;
   const truncation = notices.find(({ code }) => code === 'E_CUT');
   const reason = truncation ? noticeText(truncation) : error && errorText(error);
   if (reason) return comparisonResult(null, t('comparison-refused', { reason }));
@@ -58,7 +58,7 @@ export async function readComparison(client, comparison, currentPreview) {
  * cached. Adds a notice if the earlier run does not match the digest in its link.
  * @param {{ scenario: string, comparison?: Comparison | null }} parsedAction
  * @param {(scenario: string) => Promise<Run>} compute
- * @returns {Promise<Result & { run: Run }>}
+ * @returns {Promise<ComparisonResult & { run: Run }>}
  */
 export async function computeWithComparison({ scenario, comparison }, compute) {
   if (!comparison) return { run: await compute(scenario), ...comparisonResult(null) };
@@ -66,7 +66,8 @@ export async function computeWithComparison({ scenario, comparison }, compute) {
   // The worker keeps only its last run for later queries, so the displayed run is computed last.
   const earlier = cached ?? (await compute(comparison.scenario));
   const run = await compute(scenario);
-  const differs = !cached && !earlier.report.digest.startsWith(comparison.parsed?.digest ?? '');
-  const message = differs ? t('comparison-not-shared') : '';
+  const hasDigestMismatch =
+    !cached && !earlier.report.digest.startsWith(comparison.parsed?.digest ?? '');
+  const message = hasDigestMismatch ? t('comparison-not-shared') : '';
   return { run, ...comparisonResult({ ...comparison, runs: [earlier, run] }, message) };
 }

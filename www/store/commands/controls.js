@@ -6,10 +6,10 @@
 import { range } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { splitList, parseParams, withParams } from '../../trace/scenario.js';
-import { nextSeed } from '../controls.js';
-import { baseScenario } from '../counterexample.js';
-import { withoutLies } from '../fault-schedule.js';
-import { newestScenario, withoutStaleLabels } from '../history.js';
+import { nextSeedChanges } from '../controls.js';
+import { scenarioBeforeCheck } from '../counterexample.js';
+import { changesRemovingLies } from '../fault-schedule.js';
+import { currentStepScenario, withoutStaleDigestAndTitle } from '../history.js';
 import { isScenarioError } from '../state.js';
 
 /** @import { Preview, ParsedScenario } from '../../pkg/types.js' */
@@ -34,8 +34,8 @@ const LIST_KEYS = [...PER_NODE_KEYS, 'edges', 'shares', 'names', 'latency'];
  * If a change of a control leaves a random network graph disconnected, up to this many other seeds
  * are tried. After that, the graph's density is reset to its default.
  */
-const SEEDS_MAX = 30;
-const REPAIRS_MAX = 2 * SEEDS_MAX;
+const GRAPH_SEED_TRIES_MAX = 30;
+const REPAIRS_MAX = 2 * GRAPH_SEED_TRIES_MAX;
 
 /**
  * Adapts the per-node lists and the edges of a scenario to a new number of nodes. Added nodes
@@ -92,8 +92,8 @@ function removalNotice(before, after) {
  * @returns {Changes}
  */
 function nextGraphAttempt(parsed, tries) {
-  if (tries === SEEDS_MAX) return { p: null, degree: null };
-  return { ...nextSeed(parsed), graph_seed: null };
+  if (tries === GRAPH_SEED_TRIES_MAX) return { p: null, degree: null };
+  return { ...nextSeedChanges(parsed), graph_seed: null };
 }
 
 /**
@@ -148,15 +148,15 @@ export function createChangeControl(store, client, { afterEdits }) {
     const { parsed } = preview && base === scenario ? preview : await client.parse(base, true);
     const requestedChanges = parsed && computeChanges(parsed);
     if (!requestedChanges) return null;
-    const lies = KEYS_THAT_RESET_LIES.some((key) => key in requestedChanges)
-      ? withoutLies(parsed)
+    const lieRemoval = KEYS_THAT_RESET_LIES.some((key) => key in requestedChanges)
+      ? changesRemovingLies(parsed)
       : {};
     const changes = {
-      ...lies,
+      ...lieRemoval,
       ...resizedLists(parsed, Number(requestedChanges.n ?? parsed.n)),
       ...requestedChanges,
     };
-    let text = withoutStaleLabels(history, withParams(parsed.scenario, changes));
+    let text = withoutStaleDigestAndTitle(history, withParams(parsed.scenario, changes));
     for (let tries = 0; tries < REPAIRS_MAX; tries++) {
       const repair = findRepair(text, await client.parse(text, true), requestedChanges, tries);
       if (!repair) break;
@@ -172,7 +172,7 @@ export function createChangeControl(store, client, { afterEdits }) {
   return (computeChanges) =>
     afterEdits(async (open) => {
       const state = store.state();
-      const base = baseScenario(state, newestScenario(state));
+      const base = scenarioBeforeCheck(state, currentStepScenario(state));
       if (!state.isOpening || state.opened?.from !== 'controls') lastSeenScenario = base;
       // Ignore a broken worker here: opening the run will report the failure.
       const text = await applyAndRepair(base, computeChanges).catch(() => base);

@@ -5,7 +5,7 @@ import { loadTranslations } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 
 /**
- * Creates the command `describe`. Also prefetches the description whenever the worker has finished
+ * Creates the command `loadDescription`. Also prefetches the description whenever the worker has finished
  * with a scenario, which may have switched it to the full WebAssembly module with more settings.
  * @param {import('../store.js').Store} store
  * @param {import('../../worker/client.js').Client} client
@@ -13,7 +13,7 @@ import { withRetry } from '../../platform/loading.js';
 export function createDescribe(store, client) {
   const loadTexts = () => loadTranslations('later');
 
-  async function load() {
+  async function loadDescription() {
     // Ignore a broken worker here, because opening a run reports it.
     const description = await client.describe().catch(() => null);
     if (description) store.dispatch({ type: 'descriptionLoaded', description });
@@ -24,7 +24,7 @@ export function createDescribe(store, client) {
   store.subscribe(({ preview, phase }) => {
     if (preview === prefetchedFor || phase === 'running') return;
     prefetchedFor = preview;
-    loadTexts().then(load, () => {});
+    loadTexts().then(loadDescription, () => {});
   });
-  return () => withRetry(loadTexts).then(load);
+  return () => withRetry(loadTexts).then(loadDescription);
 }

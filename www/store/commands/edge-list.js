@@ -1,9 +1,14 @@
 // Runs the current algorithm on the network of an edge list. This module is loaded on demand.
 
-import { errorText, toTranslationArguments } from '../../i18n/core.js';
+import { errorText, toTranslationArguments } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { keysWithRole, parseParams, withoutParams, withoutSize } from '../../trace/scenario.js';
-import { newestScenario } from '../history.js';
+import {
+  paramKeysWithRole,
+  parseParams,
+  withoutParams,
+  withoutSizeDependentParams,
+} from '../../trace/scenario.js';
+import { currentStepScenario } from '../history.js';
 
 /**
  * Replaces the network, and removes the settings about the old nodes. An error keeps the old run.
@@ -28,13 +33,16 @@ export async function openEdgeList(list, store, client, open) {
   }
   const { settings, counts, quotes, notice } = list.Ok;
 
-  const withoutGraph = withoutParams(newestScenario(store.state()), [
+  const withoutGraph = withoutParams(currentStepScenario(store.state()), [
     'n',
     'title',
     'd',
-    ...keysWithRole('graph'),
+    ...paramKeysWithRole('graph'),
   ]);
-  const withoutNodeSettings = withoutParams(withoutSize(withoutGraph), ['schedule', 'names']);
+  const withoutNodeSettings = withoutParams(withoutSizeDependentParams(withoutGraph), [
+    'schedule',
+    'names',
+  ]);
   const acceptsEdges = (await client.parse(`${withoutNodeSettings}&n=2&edges=0-1`, true)).parsed
     ?.values.edges;
   const scenario = `${acceptsEdges ? withoutNodeSettings : 'alg=neighbours'}&${settings}`;

@@ -5,13 +5,13 @@
 // input gives the same result as slow input. `afterEdits` starts a task as soon as the previous
 // scenario is parsed, whereas `afterRun` waits until that scenario's run has been computed.
 
-/** @import { createOpenRun, OpenRun } from './open-run.js' */
+/** @import { createRunCommands, OpenRun } from './open-run.js' */
 
 /** @typedef {ReturnType<typeof createEditQueue>} EditQueue */
 
 /**
  * Creates the edit queue around the commands that open runs.
- * @param {ReturnType<typeof createOpenRun>} runCommands
+ * @param {ReturnType<typeof createRunCommands>} runCommands
  */
 export function createEditQueue(runCommands) {
   /**
@@ -24,11 +24,11 @@ export function createEditQueue(runCommands) {
   /**
    * Appends a task to the queue of edits. The following task may start as soon as this one opens a
    * scenario, so that a further edit cancels a slow run instead of waiting for it.
-   * @param {() => Promise<unknown>} isReady awaited after the earlier tasks, before this one starts
+   * @param {() => Promise<unknown>} waitUntilReady awaited after the earlier tasks, before this one starts
    * @param {(open: OpenRun) => unknown} task
    * @returns {Promise<void>} resolves when the task has finished, or was dropped
    */
-  async function enqueue(isReady, task) {
+  async function enqueue(waitUntilReady, task) {
     const queueAtStart = queue;
     const previousTask = queueAtStart.end;
     let releaseNextTask = () => {};
@@ -40,7 +40,7 @@ export function createEditQueue(runCommands) {
     };
     try {
       await previousTask;
-      await isReady();
+      await waitUntilReady();
       if (queueAtStart === queue) await task(open);
     } finally {
       releaseNextTask();
@@ -49,15 +49,15 @@ export function createEditQueue(runCommands) {
 
   return {
     /**
-     * Queues a task that needs only the newest scenario, which is `newestScenario(state)`.
+     * Queues a task that needs only the newest scenario, which is `currentStepScenario(state)`.
      * @param {(open: OpenRun) => unknown} task
      */
-    afterEdits: (task) => enqueue(runCommands.whenRecorded, task),
+    afterEdits: (task) => enqueue(runCommands.whenInHistory, task),
     /**
      * Queues a task that needs the run of the newest scenario, such as a fault or a seek.
      * @param {(open: OpenRun) => unknown} task
      */
-    afterRun: (task) => enqueue(runCommands.whenShown, task),
+    afterRun: (task) => enqueue(runCommands.whenRunShown, task),
     /**
      * @type {OpenRun} Opens an unrelated scenario immediately, and drops the queued edits of the
      *   old one.

@@ -1,12 +1,12 @@
 // The commands for editing the run on the stage, for undo and redo, and for comparing the runs
 // before and after a change. They all wait for earlier edits (see edit-queue.js).
 
-import { comparableStep, newestScenario, withoutStaleLabels } from '../history.js';
-import { errorText } from '../../i18n/core.js';
+import { comparableStep, currentStepScenario, withoutStaleDigestAndTitle } from '../history.js';
+import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { isScenarioError, showNotice } from '../state.js';
+import { isScenarioError, noticeAction } from '../state.js';
 
-/** @import { EditedRun, RunMoment } from '../fault-schedule.js' */
+/** @import { EditedRun, RunAtPlayhead } from '../fault-schedule.js' */
 /** @import { Store } from '../store.js' */
 /** @import { EditQueue } from './edit-queue.js' */
 /** @import { Client } from '../../worker/client.js' */
@@ -14,9 +14,9 @@ import { isScenarioError, showNotice } from '../state.js';
 /**
  * The displayed run with its scenario and the playhead, as the input for an edit.
  * @param {Pick<Store, 'state' | 'run'>} store
- * @returns {RunMoment | null} null if there is no run
+ * @returns {RunAtPlayhead | null} null if there is no run
  */
-export function currentMoment(store) {
+export function currentRunAtPlayhead(store) {
   const { scenario, preview, now } = store.state();
   const run = store.run();
   return run && preview?.parsed ? { run, scenario, parsed: preview.parsed, now } : null;
@@ -26,7 +26,7 @@ export function currentMoment(store) {
  * Returns the action that tells the user that an edit was skipped, because an earlier edit removed
  * the control or run that it referred to.
  */
-export const outdatedEdit = () => showNotice('OUTDATED', t('notice-outdated-edit'));
+export const outdatedEditAction = () => noticeAction('OUTDATED', t('notice-outdated-edit'));
 
 /**
  * Creates the commands `undo`, `redo`, `editRun` and `toggleComparison`.
@@ -34,37 +34,38 @@ export const outdatedEdit = () => showNotice('OUTDATED', t('notice-outdated-edit
  * @param {Client} client
  * @param {EditQueue} queue
  */
-export function createEdits(store, client, { afterEdits, afterRun }) {
+export function createEditCommands(store, client, { afterEdits, afterRun }) {
   /** @param {1 | -1} direction */
   const moveInHistory = (direction) =>
     afterEdits((open) => {
-      const { steps, at } = store.state().history;
-      const step = at + direction;
+      const { steps, currentIndex } = store.state().history;
+      const step = currentIndex + direction;
       return steps[step] && open(steps[step].text, { from: 'history', step, confirmed: true });
     });
 
   /**
    * Applies an edit to the latest run. If the core rejects the edited scenario, for example because
    * its schedule has too many entries, the old run is kept and a notice gives the reason.
-   * @param {(moment: RunMoment) => EditedRun | null} computeEdit returns null if nothing is to
+   * @param {(moment: RunAtPlayhead) => EditedRun | null} computeEdit returns null if nothing is to
    *   change
    */
   function editRun(computeEdit) {
     const algorithm = store.state().preview?.parsed?.algorithm;
     return afterRun(async (open) => {
-      const moment = currentMoment(store);
-      if (!moment || moment.parsed.algorithm !== algorithm) return store.dispatch(outdatedEdit());
+      const moment = currentRunAtPlayhead(store);
+      if (!moment || moment.parsed.algorithm !== algorithm)
+        return store.dispatch(outdatedEditAction());
       const edited = computeEdit(moment);
       if (!edited) return;
-      const { text, edit, dropped = 0 } = edited;
+      const { text, edit, droppedCount = 0 } = edited;
       const { history, lesson } = store.state();
-      const scenario = withoutStaleLabels(history, text);
+      const scenario = withoutStaleDigestAndTitle(history, text);
       // Ignore a broken worker here: opening the run will report the failure.
       const preview = await client.parse(scenario, true).catch(() => null);
       const error = preview?.errors.find(isScenarioError);
-      if (error) return store.dispatch(showNotice(error.code, errorText(error)));
-      const message = t('fault-dropped', { count: dropped });
-      const notice = dropped > 0 && !lesson ? { code: 'REMOVED', message } : null;
+      if (error) return store.dispatch(noticeAction(error.code, errorText(error)));
+      const message = t('fault-dropped', { count: droppedCount });
+      const notice = droppedCount > 0 && !lesson ? { code: 'REMOVED', message } : null;
       await open(scenario, { from: 'faults', edit, notice, confirmed: true });
     });
   }
@@ -75,7 +76,7 @@ export function createEdits(store, client, { afterEdits, afterRun }) {
       const state = store.state();
       const compare = state.comparison ? null : comparableStep(state.history)?.text;
       if (compare === undefined) return;
-      return open(newestScenario(state), { from: 'comparison', compare, confirmed: true });
+      return open(currentStepScenario(state), { from: 'comparison', compare, confirmed: true });
     });
 
   return { undo: () => moveInHistory(-1), redo: () => moveInHistory(1), editRun, toggleComparison };

@@ -5,8 +5,8 @@
 import { createChangeControl } from './controls.js';
 import { createDescribe } from './description.js';
 import { createEditQueue } from './edit-queue.js';
-import { createEdits } from './edits.js';
-import { createOpenRun } from './open-run.js';
+import { createEditCommands } from './edits.js';
+import { createRunCommands } from './open-run.js';
 import { createQueries } from './queries.js';
 import { createComputeRuns } from './worlds.js';
 import { withRetry } from '../../platform/loading.js';
@@ -33,27 +33,27 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {object} dependencies
  * @param {Store} dependencies.store
  * @param {Client} dependencies.client runs the displayed scenario and answers queries about it
- * @param {Client} dependencies.otherClient computes the runs that lessons show side by side
+ * @param {Client} dependencies.sideBySideClient computes the runs that lessons show side by side
  * @param {Pool} dependencies.pool runs many scenarios
  * @param {(text: string) => unknown} dependencies.openLesson
  * @param {(parts: ProgramDependencies) => Promise<Programs>} dependencies.loadPrograms
  * @param {import('./open-run.js').LoadUi} dependencies.loadUi
  * @param {(ms: number) => Promise<unknown>} [dependencies.wait] the timer that decides when a run
  *   counts as slow
- * @param {() => Promise<unknown>} [dependencies.whenOffline] resolves once a download has failed
- * @param {() => boolean} [dependencies.reducesMotion]
+ * @param {() => Promise<unknown>} [dependencies.whenDownloadFailed] resolves once a download has failed
+ * @param {() => boolean} [dependencies.prefersReducedMotion]
  */
 export function createCommands(dependencies) {
-  const { store, client, otherClient, pool, openLesson, loadUi, loadPrograms } = dependencies;
+  const { store, client, sideBySideClient, pool, openLesson, loadUi, loadPrograms } = dependencies;
   /** @type {Promise<Programs> | undefined} */
-  let loading;
+  let programsPromise;
   /** @type {() => Promise<Programs>} Loads the services for Python programs on first use. */
   const programs = () =>
-    (loading ??= loadPrograms({ store, client, pool, queue }).then((programs) => {
+    (programsPromise ??= loadPrograms({ store, client, pool, queue }).then((programs) => {
       store.dispatch({ type: 'programsLoaded', programs });
       return programs;
     }));
-  const runCommands = createOpenRun(store, client, { loadUi, programs }, dependencies);
+  const runCommands = createRunCommands(store, client, { loadUi, programs }, dependencies);
   const queue = createEditQueue(runCommands);
   return {
     ...queue,
@@ -71,11 +71,11 @@ export function createCommands(dependencies) {
       return kind === 'python' ? openProgramText(text).then(showEditor) : openAssignmentFile(text);
     },
     stopRun: runCommands.stopRun,
-    describe: createDescribe(store, client),
+    loadDescription: createDescribe(store, client),
     changeControl: createChangeControl(store, client, queue),
-    ...createEdits(store, client, queue),
+    ...createEditCommands(store, client, queue),
     ...createQueries(store, client),
-    computeRuns: createComputeRuns(otherClient, loadUi),
+    computeRuns: createComputeRuns(sideBySideClient, loadUi),
     sweep: runSweep.bind(null, pool),
     randomSeed: () => client.randomSeed(),
     /**
@@ -98,7 +98,7 @@ export function createCommands(dependencies) {
      * Called when the user chooses to keep waiting for an unresponsive worker. Restarts the timer
      * after which the page warns about that worker.
      */
-    waitForEngine: () => client.resetWatchdog(),
+    keepWaitingForEngine: () => client.resetWatchdog(),
     stopEngine: () => client.stop(),
   };
 }

@@ -1,21 +1,21 @@
 // Opens a scenario and shows its run. Opening another scenario cancels the work in progress.
 //
 // `openRun` has four steps:
-// 1. `parse` gets a `Preview` with errors, settings and cost from the core, and loads the UI.
+// 1. `parseAndRecord` gets a `Preview` with errors, settings and cost from the core, and loads the UI.
 // 2. `decidePhase` decides whether the scenario runs now. An expensive one needs the user's
 //    consent.
-// 3. `compute` simulates the scenario in the worker, and decodes and indexes its trace.
-// 4. `show` puts the run into the store, and sets the playhead.
+// 3. `computeWithProgress` simulates the scenario in the worker, and decodes and indexes its trace.
+// 4. `showRun` puts the run into the store, and sets the playhead.
 //
-// store/sources.js defines how these steps depend on where the scenario came from.
+// store/scenario-sources.js defines how these steps depend on where the scenario came from.
 
 import { t } from '../../i18n/index.js';
 import { sleep } from '../../platform/browser.js';
 import { whenDownloadFails } from '../../platform/loading.js';
 import { decode } from '../../trace/decode.js';
 import { wouldFlash } from '../../trace/playback-speed.js';
-import { lastTickOf } from '../../trace/run.js';
-import { parseParams, withoutMoment, withParams } from '../../trace/scenario.js';
+import { maxEndTick } from '../../trace/run.js';
+import { parseParams, splitNamedMoment, withParams } from '../../trace/scenario.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { splitComparison } from '../address.js';
 import { EXAMPLES } from '../examples.js';
@@ -25,9 +25,9 @@ import {
   noticesAfterParsing,
   noticesAfterRun,
 } from '../notices.js';
-import { SOURCES } from '../sources.js';
+import { SOURCES } from '../scenario-sources.js';
 import { programError } from '../state.js';
-import { computeWithComparison, readComparison } from './comparison.js';
+import { computeWithComparison, validateComparison } from './comparison.js';
 import { unlessAborted } from './cancellation.js';
 
 /** @import { Store } from '../store.js' */
@@ -37,7 +37,7 @@ import { unlessAborted } from './cancellation.js';
 /** @import { Run } from '../../trace/run.js' */
 
 /**
- * @typedef {object} Options
+ * @typedef {object} OpenOptions
  * @property {boolean} [confirmed] run even an expensive scenario without asking the user
  * @property {Notice | null} [notice] a problem that was found before the text was parsed
  */
@@ -49,13 +49,13 @@ import { unlessAborted } from './cancellation.js';
  *   The digest in its parameter `d` then no longer describes its run, and is not checked
  * @property {AbortSignal} signal aborted when the run is stopped, closed or replaced
  */
-/** @typedef {Opened & Options & DerivedOptions} Request */
+/** @typedef {Opened & OpenOptions & DerivedOptions} RunRequest */
 /** @typedef {Extract<Action, { type: 'parsed' }>} ParsedAction */
 /**
  * @typedef {(subject: { algorithm: string, family: string }) =>
  *   Promise<import('../algorithm-ui.js').AlgorithmUi>} LoadUi
  */
-/** @typedef {ReturnType<typeof createOpenRun>['openRun']} OpenRun */
+/** @typedef {ReturnType<typeof createRunCommands>['openRun']} OpenRun */
 
 /**
  * After an edit, the old run stays visible for up to this long while the new run is computed. Then
@@ -66,7 +66,7 @@ const KEEP_OLD_RUN_MS = 300;
 /**
  * Decides whether a parsed scenario runs now, needs confirmation, or cannot run. A scenario with a
  * broken program must not run, because the core would substitute the default program.
- * @param {Request} request
+ * @param {RunRequest} request
  * @param {ParsedAction} parsedAction
  */
 function decidePhase({ confirmed }, { preview, comparison }) {
@@ -81,7 +81,7 @@ function decidePhase({ confirmed }, { preview, comparison }) {
 
 /**
  * The tick at which the playhead starts, unless the scenario names a moment.
- * @param {Request} request
+ * @param {RunRequest} request
  * @param {Preview} preview
  */
 const startTick = ({ at }, { parsed }) => at ?? parsed?.at ?? 0;
@@ -107,11 +107,11 @@ export async function computeRun(client, scenario, options) {
  * @param {Store} store
  * @param {Client} client
  * @param {{ loadUi: LoadUi, programs: () => Promise<unknown> }} loaders
- * @param {{ wait?: (ms: number) => Promise<unknown>, reducesMotion?: () => boolean,
- *   whenOffline?: () => Promise<unknown> }} [browser]
+ * @param {{ wait?: (ms: number) => Promise<unknown>, prefersReducedMotion?: () => boolean,
+ *   whenDownloadFailed?: () => Promise<unknown> }} [browser]
  */
-export function createOpenRun(store, client, { loadUi, programs }, browser = {}) {
-  const { wait = sleep, whenOffline = whenDownloadFails, reducesMotion } = browser;
+export function createRunCommands(store, client, { loadUi, programs }, browser = {}) {
+  const { wait = sleep, whenDownloadFailed = whenDownloadFails, prefersReducedMotion } = browser;
   const { dispatch } = store;
 
   /**
@@ -126,7 +126,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
   /**
    * Parses a scenario, runs it and shows the run. Failures are shown as notices.
    * @param {string} textWithComparison the scenario, which may include a `compare` parameter
-   * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & Options} [options]
+   * @param {Partial<Pick<Opened, 'from'>> & OpenRequest & OpenOptions} [options]
    * @returns {Promise<boolean>} whether no other scenario was opened in the meantime
    */
   async function openRun(textWithComparison, { confirmed, notice, ...options } = {}) {
@@ -138,40 +138,40 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
       compare,
       ...options,
       text,
-      reducesMotion: reducesMotion?.(),
+      prefersReducedMotion: prefersReducedMotion?.(),
     });
     const opened = /** @type {Opened} */ (store.state().opened);
     const controller = new AbortController();
     const { signal } = controller;
     const { isExternal, isEdit } = SOURCES[opened.from];
     const isEdited = !isExternal && !confirmed;
-    const request = { ...opened, ...withoutMoment(text), confirmed, notice, isEdited, signal };
+    const request = { ...opened, ...splitNamedMoment(text), confirmed, notice, isEdited, signal };
 
-    const parsing = parse(request);
-    const showing = parsing
+    const parsing = parseAndRecord(request);
+    const shownPromise = parsing
       .then(async (parsedAction) => {
         const phase = decidePhase(request, parsedAction);
         if (phase !== 'running') return showWithoutRun(parsedAction, phase);
-        const computed = await compute(request, parsedAction);
-        show(request, parsedAction, computed);
+        const computed = await computeWithProgress(request, parsedAction);
+        showRun(request, parsedAction, computed);
       })
-      .catch((cause) => (signal.aborted ? undefined : fail(request, cause)));
+      .catch((cause) => (signal.aborted ? undefined : handleFailure(request, cause)));
 
-    const recording = parsing.then(Boolean, () => false);
-    const waitUntilOffline = () => wait(KEEP_OLD_RUN_MS).then(whenOffline);
+    const recordedPromise = parsing.then(Boolean, () => false);
+    const waitUntilOffline = () => wait(KEEP_OLD_RUN_MS).then(whenDownloadFailed);
     const timeouts = isEdit ? [] : [waitUntilOffline().then(() => false)];
-    latestOpening = { controller, recording, timeouts, showing };
-    await showing;
+    latestOpening = { controller, recording: recordedPromise, timeouts, showing: shownPromise };
+    await shownPromise;
     return store.state().opened === opened;
   }
 
   /**
    * Has the core parse a scenario, loads the UI of its algorithm, and adds the scenario to the undo
    * history. The page still shows the previous scenario afterwards.
-   * @param {Request} request
+   * @param {RunRequest} request
    * @returns {Promise<ParsedAction>} the action that replaces the previous scenario
    */
-  async function parse(request) {
+  async function parseAndRecord(request) {
     const { plain, from, isEdited, signal } = request;
     preloadUi(plain);
     const preview = await unlessAborted(client.parse(plain, from !== 'link'), signal);
@@ -179,7 +179,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     const needsEditor = parsed?.has_program || programError(preview);
     const loading = Promise.all([parsed && loadUi(parsed), needsEditor && programs()]);
     const [ui] = await unlessAborted(loading, signal);
-    const reading = readComparison(client, store.state().comparison, preview);
+    const reading = validateComparison(client, store.state().comparison, preview);
     const { comparison, notices } = await unlessAborted(reading, signal);
     signal.throwIfAborted();
     const scenario = withParams(parsed?.scenario ?? '', { at: null, ...(isEdited && { d: null }) });
@@ -212,10 +212,10 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
 
   /**
    * Computes the run, and meanwhile shows either the old run or the progress.
-   * @param {Request} request
+   * @param {RunRequest} request
    * @param {ParsedAction} parsedAction
    */
-  async function compute({ from, signal }, parsedAction) {
+  async function computeWithProgress({ from, signal }, parsedAction) {
     /** @param {Progress} progress */
     const onProgress = (progress) => dispatch({ type: 'progress', progress });
     const computing = computeWithComparison(parsedAction, async (scenario) => ({
@@ -234,11 +234,11 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
 
   /**
    * Puts a computed run on the page, unless the request was cancelled in the meantime.
-   * @param {Request} request
+   * @param {RunRequest} request
    * @param {ParsedAction} parsedAction
-   * @param {Awaited<ReturnType<typeof compute>>} computed
+   * @param {Awaited<ReturnType<typeof computeWithProgress>>} computed
    */
-  function show(request, parsedAction, { run, comparison, notices }) {
+  function showRun(request, parsedAction, { run, comparison, notices }) {
     const { moment, signal } = request;
     signal.throwIfAborted();
     // If the old run is still on the page, then so is its scenario.
@@ -251,12 +251,12 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     ])
       dispatch({ type: 'notice', notice });
     const runs = comparison?.runs ?? [run];
-    const start = moment ? findMoment(run, moment) : startTick(request, parsedAction.preview);
-    const skipsReplay = request.isReplay && (reducesMotion?.() || runs.some(wouldFlash));
+    const start = moment ? findMomentTick(run, moment) : startTick(request, parsedAction.preview);
+    const skipsReplay = request.isReplay && (prefersReducedMotion?.() || runs.some(wouldFlash));
     dispatch({
       type: 'ready',
       n: run.trace.header.n,
-      ticks: lastTickOf(runs),
+      ticks: maxEndTick(runs),
       messages: run.trace.messages.length,
       at: skipsReplay ? Infinity : start,
       moment,
@@ -269,7 +269,7 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    * @param {Run} run
    * @param {string} moment
    */
-  function findMoment(run, moment) {
+  function findMomentTick(run, moment) {
     const story = run.ui.story(run);
     const entry = story.find(({ names }) => names?.includes(moment));
     if (!entry) dispatch({ type: 'notice', notice: missingMomentNotice(moment, story) });
@@ -278,18 +278,18 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
 
   /**
    * Shows why a run failed. If the user's change made it too large, the previous run comes back.
-   * @param {Request} request
+   * @param {RunRequest} request
    * @param {unknown} cause
    */
-  async function fail({ from }, cause) {
+  async function handleFailure({ from }, cause) {
     const notice = failureNotice(cause);
     if (notice.code === 'STOPPED') return dispatch({ type: 'stop' });
     store.setRun(null);
     dispatch({ type: 'failed', notice });
     const { history, lesson } = store.state();
     const step = history.steps.findLastIndex(({ text }) => text === lastShownScenario);
-    const isChange = (from === 'controls' || from === 'faults') && !lesson && step >= 0;
-    if (notice.code !== 'E_MEMORY' || !isChange) return;
+    const isUndoableChange = (from === 'controls' || from === 'faults') && !lesson && step >= 0;
+    if (notice.code !== 'E_MEMORY' || !isUndoableChange) return;
     const undoNotice = { ...notice, message: t('notice-change-undone') };
     await openRun(lastShownScenario, {
       from: 'history',
@@ -305,11 +305,11 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
    * the old run must stay usable without a network.
    * @returns {Promise<boolean | undefined>} whether the history has the scenario
    */
-  const whenRecorded = () => Promise.race([latestOpening.recording, ...latestOpening.timeouts]);
+  const whenInHistory = () => Promise.race([latestOpening.recording, ...latestOpening.timeouts]);
 
   /** Waits until the most recently opened run is shown, has failed or was stopped. */
-  async function whenShown() {
-    if (await whenRecorded()) await latestOpening.showing;
+  async function whenRunShown() {
+    if (await whenInHistory()) await latestOpening.showing;
   }
 
   function stopRun() {
@@ -323,5 +323,5 @@ export function createOpenRun(store, client, { loadUi, programs }, browser = {})
     store.setRun(null);
     dispatch({ type: 'phase', phase: 'starting' });
   }
-  return { openRun, stopRun, closeRun, whenRecorded, whenShown };
+  return { openRun, stopRun, closeRun, whenInHistory, whenRunShown };
 }

@@ -14,7 +14,7 @@ import { sleep } from '../../platform/browser.js';
 const THROTTLE_MS = 120;
 
 /**
- * Creates the commands `createQuery` and `query`.
+ * Creates the commands `createCachedQuery` and `queryOnce`.
  * @param {Store} store
  * @param {Client} client
  */
@@ -27,7 +27,7 @@ export function createQueries(store, client) {
    * @returns {<R extends Request>(request: R) => AnswerTo<R> | null} returns the latest answer for
    *   this run, which may still belong to an earlier request
    */
-  function createQuery(onAnswer) {
+  function createCachedQuery(onAnswer) {
     const send = latestOnly((_, /** @type {() => Promise<void>} */ work) => work());
     /** @type {{ run: unknown, key: string, answer: any }} */
     let cache = { run: null, key: '', answer: null };
@@ -52,7 +52,7 @@ export function createQueries(store, client) {
    * @type {<R extends Request>(request: R) => Promise<AnswerTo<R>>} sends a single request, without
    *   caching
    */
-  const query = (request) => client.request(request);
+  const queryOnce = (request) => client.request(request);
 
-  return { createQuery, query };
+  return { createCachedQuery, queryOnce };
 }

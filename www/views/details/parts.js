@@ -77,8 +77,10 @@ export const note = (text) => (text ? html`<p class="small quiet note">${text}</
  * @param {number} id
  */
 export function messageRound({ run: { trace, index } }, id) {
-  const { hasRounds, phases } = index.votes;
+  const { hasRounds, phasesPerRound } = index.votes;
   const when = { round: trace.messages.round[id], phase: trace.messages.phase[id] };
   if (!hasRounds) return {};
-  return { subtitle: t(phases > 1 ? 'details-message.phase' : 'details-message.round', when) };
+  return {
+    subtitle: t(phasesPerRound > 1 ? 'details-message.phase' : 'details-message.round', when),
+  };
 }

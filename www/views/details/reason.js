@@ -62,7 +62,7 @@ export function liesText({ trace: { header, messages }, index }, ids) {
       messageIds.length > 0 && t(key, { who: nodesPhrase(header, senders), count: senders.length })
     );
   }
-  const alteredIds = ids.filter((id) => index.isFalse(id) && !index.isLie(id));
+  const alteredIds = ids.filter((id) => index.carriesFalseValue(id) && !index.isLie(id));
   return joinSentences(
     sendersText('reason-lies', ids.filter(index.isLie)),
     sendersText('reason-altered', alteredIds),
@@ -78,7 +78,7 @@ export function liesText({ trace: { header, messages }, index }, ids) {
  * @param {string[]} kinds
  */
 export const lastEvent = ({ trace, index }, tick, node, kinds) =>
-  index.nodeEvents(node, 0, tick).findLast((id) => kinds.includes(eventKind(trace, id)));
+  index.stateEvents(node, 0, tick).findLast((id) => kinds.includes(eventKind(trace, id)));
 
 /**
  * Describes what triggered an event of a program: an earlier event or a timer. Empty if that is

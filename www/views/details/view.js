@@ -4,23 +4,23 @@
 import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
-import { errorText } from '../../i18n/core.js';
+import { errorText } from '../../i18n/core-texts.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { select } from '../../store/state.js';
+import { selectAction } from '../../store/state.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { finalOutcome } from '../../trace/messages.js';
-import { isClient } from '../../trace/clients.js';
+import { isClient } from '../../trace/client-commands.js';
 import {
   truncate,
   dataText,
-  fieldsOf,
-  hasValues,
-  kindOf,
-  programKindOf,
-  valueFieldOf,
+  readMessageFields,
+  messagesCarryValues,
+  messageKind,
+  programMessageKind,
+  valueFieldText,
 } from '../../trace/fields.js';
-import { hasStates, stateAt } from '../../trace/node-state.js';
-import { neighboursOf } from '../../trace/run.js';
+import { hasRecordedStates, stateAt } from '../../trace/node-state.js';
+import { listNeighbours } from '../../trace/run.js';
 import { sentValue, valueName } from '../../trace/votes.js';
 import { MS } from '../../trace/time.js';
 import { clamp } from '../../trace/clamp.js';
@@ -33,7 +33,7 @@ import {
   nodePhrase,
   timeText,
 } from '../../ui/names.js';
-import { coloredText, markedValue, valueLabel } from '../../ui/values.js';
+import { coloredText, valueMarkup, valueLabel } from '../../ui/values.js';
 import { joinSentences, signersText } from '../../ui/events.js';
 import {
   faultList,
@@ -42,7 +42,7 @@ import {
   nodeFaultMenu,
 } from '../../ui/fault-menus.js';
 import { liesSection } from '../../ui/lies.js';
-import { defineView, onValue, switchView } from '../../ui/view.js';
+import { defineView, withInputValue, switchView } from '../../ui/view.js';
 import { fact, facts, note, section, shownNode } from './parts.js';
 import { NAME_MAX } from './reason.js';
 
@@ -78,9 +78,9 @@ const LISTED_NODES_MAX = 1000;
 function nodeChoice({ store, run }, node) {
   const { header } = run.trace;
   const name = nodePhraseFor(header);
-  const choose = onValue((value) => {
+  const choose = withInputValue((value) => {
     const id = clamp(Math.round(Number(value)), 0, header.n - 1);
-    store.dispatch(select('node', id));
+    store.dispatch(selectAction('node', id));
   });
   if (header.n > LISTED_NODES_MAX) {
     // The labels of an edge list are often numbers too, so the label says which is the name and
@@ -105,10 +105,10 @@ function nodeChoice({ store, run }, node) {
  */
 function roleText({ state, run: { trace, index } }, node) {
   if (isClient(trace.header, node)) return t('details-role.client');
-  const { crashed, byzantine, faulty } = index.faults;
-  if (crashed(state.now, node)) return t('details-role.crashed');
-  if (byzantine(state.now, node)) return tFor(trace.header, 'details-role.faulty');
-  return faulty(state.now, node)
+  const { isCrashed, isByzantine, isFaulty } = index.faults;
+  if (isCrashed(state.now, node)) return t('details-role.crashed');
+  if (isByzantine(state.now, node)) return tFor(trace.header, 'details-role.faulty');
+  return isFaulty(state.now, node)
     ? capitalize(t('stage-may-crash'))
     : tFor(trace.header, 'details-role.honest');
 }
@@ -123,8 +123,8 @@ function reason({ state: { now }, run: { trace, index } }, node, text) {
   if (!text) return null;
   const all = joinSentences(
     text,
-    index.faults.byzantine(now, node) && tFor(trace.header, 'reason-faulty'),
-    index.faults.crashed(now, node) && t('reason-crashed'),
+    index.faults.isByzantine(now, node) && tFor(trace.header, 'reason-faulty'),
+    index.faults.isCrashed(now, node) && t('reason-crashed'),
   );
   return html`<p class="reason">${coloredText(all)}</p>`;
 }
@@ -161,7 +161,7 @@ function neighboursFact(
   node,
 ) {
   if (header.complete) return null;
-  const all = neighboursOf(header, node);
+  const all = listNeighbours(header, node);
   const labels = all.slice(0, NEIGHBOURS_MAX).map((other) => nodeLabel(customNames(header), other));
   const names = labels.join(', ') + (all.length > NEIGHBOURS_MAX ? ' …' : '');
   return fact(t('details-neighbours'), t('details-neighbours.some', { count: all.length, names }));
@@ -187,7 +187,7 @@ function fieldFact([name, data]) {
  */
 function nodeState({ state, run: { trace } }, node) {
   if (!trace.header.program) return null;
-  if (!hasStates(trace, state.now)) return note(t('details-state.truncated'));
+  if (!hasRecordedStates(trace, state.now)) return note(t('details-state.truncated'));
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
       t('details-timer', { name: truncate(name, NAME_MAX) }),
@@ -212,10 +212,10 @@ function messageCard(context, id, algorithmView) {
   const { store, run, commands } = context;
   const { trace } = run;
   const additions = run.ui.details?.message?.(context, id) ?? {};
-  const kind = kindOf(trace, id);
+  const kind = messageKind(trace, id);
   const fields = [
     kind && fact(t('details-message.kind'), html`<code>${truncate(kind, VALUE_MAX)}</code>`),
-    fieldsOf(trace, id).map(fieldFact),
+    readMessageFields(trace, id).map(fieldFact),
   ];
   return html`<header data-message=${id}><h2>${messageName(trace, id)}</h2>
       <p class="role quiet">${additions.subtitle}</p></header>
@@ -235,12 +235,18 @@ function messageValue({ run: { trace, index } }, id) {
   const { header, messages } = trace;
   const letter = sentValue(trace, id);
   const heldLetter = valueName(header, messages.held[id]);
-  const hasOwnWords = letter === 'u' && (programKindOf(trace, id) || valueFieldOf(trace, id));
-  if (!hasValues(trace) || letter === null || (hasOwnWords && !index.isFalse(id))) return null;
+  const hasOwnWords =
+    letter === 'u' && (programMessageKind(trace, id) || valueFieldText(trace, id));
+  if (
+    !messagesCarryValues(trace) ||
+    letter === null ||
+    (hasOwnWords && !index.carriesFalseValue(id))
+  )
+    return null;
   const kind = index.isLie(id) ? 'lie' : letter === heldLetter ? 'injected' : 'altered';
-  const args = { value: markedValue(header, letter), held: markedValue(header, heldLetter) };
+  const args = { value: valueMarkup(header, letter), held: valueMarkup(header, heldLetter) };
   return html`${facts([fact(t('details-message.value'), valueLabel(header, messages.value[id]))])}
-    ${index.isFalse(id) ? html`<p class="lie">${coloredText(t(`details-message.${kind}`, args))}</p>` : nothing}`;
+    ${index.carriesFalseValue(id) ? html`<p class="lie">${coloredText(t(`details-message.${kind}`, args))}</p>` : nothing}`;
 }
 
 /**

@@ -4,7 +4,7 @@
 
 import { bisectRight } from 'd3-array';
 import { eventKind, readCell } from '../../trace/decode.js';
-import { kindOf } from '../../trace/fields.js';
+import { messageKind } from '../../trace/fields.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Algorithm, AlgorithmStep } from '../../pkg/types.js' */
@@ -27,7 +27,7 @@ function stepMatcher({ trace }, event) {
   const message = readCell(events.message, event);
   const kind = eventKind(trace, event);
   const round = events.round[event];
-  const type = message === null ? '' : kindOf(trace, message);
+  const type = message === null ? '' : messageKind(trace, message);
   const phase = message === null ? 0 : messages.phase[message];
   return (step) =>
     (step.kinds.length === 0 || step.kinds.includes(kind)) &&

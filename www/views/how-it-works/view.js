@@ -2,14 +2,14 @@
 // sources. It highlights the step that the run is at.
 
 import { html, nothing } from 'lit';
-import { keySuffixes, t } from '../../i18n/index.js';
+import { translationKeySuffixes, t } from '../../i18n/index.js';
 import { EXAMPLES } from '../../store/examples.js';
 import { button } from '../../ui/buttons.js';
 import { conditionList } from '../../ui/cost.js';
 import { withGlossaryLinks } from '../../ui/glossary.js';
 import { defineView } from '../../ui/view.js';
 import { algorithmStepAt } from './step.js';
-import { algorithmTitle, helpTextAlgorithm } from '../../i18n/core.js';
+import { algorithmTitle, helpKeyPrefix } from '../../i18n/core-texts.js';
 import { baseAlgorithm, withParams } from '../../trace/scenario.js';
 
 /** @import { Store } from '../../store/store.js' */
@@ -22,7 +22,7 @@ import { baseAlgorithm, withParams } from '../../trace/scenario.js';
  * @returns {string[][]} pairs of the rest of the key and the translated text
  */
 const translationsWithPrefix = (prefix) =>
-  keySuffixes(prefix).map((name) => [name, t(prefix + name)]);
+  translationKeySuffixes(prefix).map((name) => [name, t(prefix + name)]);
 
 /**
  * @param {string} prefix selects the UI texts whose key starts with this prefix
@@ -40,7 +40,7 @@ const bulletList = (prefix, store) =>
  */
 function steps(algorithm, current, store) {
   const currentMarker = html`<span class="unseen">${t('algorithm-page.now')}</span>`;
-  const items = translationsWithPrefix(`about-${helpTextAlgorithm(algorithm)}.step-`).map(
+  const items = translationsWithPrefix(`about-${helpKeyPrefix(algorithm)}.step-`).map(
     ([step, text]) => {
       const isCurrent = step === current;
       return html`<li class="step" data-step=${step}

@@ -5,9 +5,9 @@
 import { plot } from '@observablehq/plot';
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
-import { PAPER } from '../../draw/palette.js';
+import { PRINT_PALETTE } from '../../draw/palette.js';
 import { svgElement } from '../../draw/svg.js';
-import { TEXT_MIN } from '../../draw/text-layout.js';
+import { FONT_SIZE_MIN } from '../../draw/text-layout.js';
 
 /** @import { PlotOptions } from '@observablehq/plot' */
 /** @import { Tree } from '../../draw/svg.js' */
@@ -127,7 +127,7 @@ function toSvgTree(node) {
   if (!(node instanceof Element)) return node.textContent ?? '';
   const attributes = Array.from(node.attributes, ({ name, value }) => [
     name,
-    value.replace(/var\(--(.+)\)|currentColor/, (_, token = 'ink') => PAPER[token]),
+    value.replace(/var\(--(.+)\)|currentColor/, (_, token = 'ink') => PRINT_PALETTE[token]),
   ]);
   return svgElement(
     node.tagName,
@@ -145,9 +145,9 @@ export function chartPicture(options) {
   const size = { width: EXPORT_WIDTH, height: Number(options.height) };
   const marks = plot({ ...FRAME, ...options, ...size }).querySelectorAll(':scope > :not(style)');
   const attributes = {
-    fill: PAPER.ink,
-    'font-family': PAPER.sans,
-    'font-size': String(TEXT_MIN),
+    fill: PRINT_PALETTE.ink,
+    'font-family': PRINT_PALETTE.sans,
+    'font-size': String(FONT_SIZE_MIN),
     'text-anchor': 'middle',
   };
   return { size, draw() {}, chart: svgElement('g', attributes, [...marks].map(toSvgTree)) };

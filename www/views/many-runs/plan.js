@@ -2,13 +2,13 @@
 // user's choice among them.
 
 import { sort } from 'd3-array';
-import { withoutLies } from '../../store/fault-schedule.js';
+import { changesRemovingLies } from '../../store/fault-schedule.js';
 import {
   parseAmount,
-  keysWithRole,
+  paramKeysWithRole,
   parseParams,
   withoutParams,
-  withoutSize,
+  withoutSizeDependentParams,
   withParams,
 } from '../../trace/scenario.js';
 import { MS } from '../../trace/time.js';
@@ -27,7 +27,7 @@ const LIMIT_KEYS = ['until', 'rounds', 'blocks'];
  * The scenario keys that apply only to the displayed run, such as its seed and its title. They are
  * removed from the scenario that the sweep repeats.
  */
-const SINGLE_RUN_KEYS = ['c', 'seed', ...keysWithRole('label')];
+const SINGLE_RUN_KEYS = ['c', 'seed', ...paramKeysWithRole('label')];
 
 /**
  * The quantities that the chart can show. `name=value` means the fraction of runs with that value,
@@ -102,7 +102,7 @@ function withoutSizeSettings(scenario, parsed, keys) {
   const params = parseParams(scenario);
   const isRandom = params.faulty === 'random' || faulty.some((id) => id < n - faulty.length);
   const isListed = isRandom && params.faulty !== 'random' && !keys.includes('t');
-  return withParams(withoutSize(withParams(scenario, withoutLies(parsed))), {
+  return withParams(withoutSizeDependentParams(withParams(scenario, changesRemovingLies(parsed))), {
     schedule: null,
     t: faulty.length || null,
     faulty: isRandom && (faulty.length > 0 || keys.includes('t')) ? 'random' : null,
@@ -150,7 +150,7 @@ export function planSweep(scenario, parsed, offer, choice) {
   const [fact, marked = null] = show.split('=');
   const isInitialChart =
     show === offer.initialChoice.show && `${keys}` === `${offer.initialChoice.keys}`;
-  const runs = (isInitialChart && offer.initialRuns) || offer.runs;
+  const runs = (isInitialChart && offer.initialRuns) || offer.runsPerPoint;
   const [shownParams, sweepParams] = [scenario, text].map(parseParams);
   const strategy = keys.includes('t') ? (sweepParams.strategy ?? parsed.values.strategy) : '';
   const placement = keys.includes('t') ? (sweepParams.faulty ?? 'last') : '';

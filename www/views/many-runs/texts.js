@@ -1,7 +1,7 @@
 // Texts and number formatting for the tab "Many runs". A "fact" is what a sweep records about each
 // run: a property or a measure.
 
-import { propertyTitle } from '../../i18n/core.js';
+import { propertyTitle } from '../../i18n/core-texts.js';
 import {
   capitalize,
   formatNumber,
@@ -10,7 +10,7 @@ import {
   roundKeepingExtremes,
   t,
 } from '../../i18n/index.js';
-import { settingLabel, optionLabel } from '../../ui/fields.js';
+import { settingLabel, optionLabel } from '../../ui/setting-fields.js';
 import { joinSentences } from '../../ui/events.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */

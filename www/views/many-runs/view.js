@@ -7,7 +7,7 @@ import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
 import { usableSettings } from '../../store/state.js';
 import { button } from '../../ui/buttons.js';
-import { dropDown, options } from '../../ui/fields.js';
+import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import { defineView } from '../../ui/view.js';
 import { chart, chartFigure } from './chart.js';
 import { resolveChoice, currentCell, chartableFacts, planSweep, cellPositions } from './plan.js';
@@ -81,12 +81,12 @@ function chartSelectors(offer, parsed, { show, keys }, choose) {
     dropDown(name, t(`runs-choose.${name}`), list, (value) => choose(next(value)));
   const untiedKeys = offer.axes.filter(({ tiedSettings }) => !tiedSettings).map(({ key }) => key);
   const others = ['', ...untiedKeys.filter((key) => key !== first)];
-  const secondAxis = select('and', options(others, second, axisName), (key) =>
+  const secondAxis = select('and', selectOptions(others, second, axisName), (key) =>
     choiceWithAxes(first, key),
   );
   return html`<div class="runs-choices">
-    ${select('show', options(chartableFacts(offer, parsed), show, showName), (show) => ({ show, keys }))}
-    ${select('against', options(all, first, axisName), (key) => choiceWithAxes(key, second))}
+    ${select('show', selectOptions(chartableFacts(offer, parsed), show, showName), (show) => ({ show, keys }))}
+    ${select('against', selectOptions(all, first, axisName), (key) => choiceWithAxes(key, second))}
     ${untiedKeys.includes(first) && others.length > 1 ? secondAxis : nothing}</div>`;
 }
 
@@ -159,12 +159,12 @@ function lessonChart(task, parsed, plan, { cells }) {
 }
 
 /** @type {Mount<{ commands: Commands, task?: Task }>} */
-export const mount = defineView(({ update, keep }, { commands, task }) => {
+export const mount = defineView(({ update, persistentState }, { commands, task }) => {
   /**
    * The index of the chart point that the user selected, and the scenario that was displayed at
    * that time. The selection is ignored once the scenario changes.
    */
-  const viewState = keep({ picked: { index: 0, scenario: '' } });
+  const viewState = persistentState({ picked: { index: 0, scenario: '' } });
 
   /** @param {ManyRunsChoice} choice */
   function choose(choice) {

@@ -3,14 +3,14 @@
 
 import { sort } from 'd3-array';
 import { drawArrow } from '../../draw/arrow.js';
-import { addShape, addRoundedRect } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
+import { addShape, addRoundedRect } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
 import { pointBetween } from '../../draw/points.js';
-import { boxAround, overlaps, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
+import { boxAround, overlaps, placeLabel, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { messageLabel, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
-import { isClient } from '../../trace/clients.js';
-import { programKindOf } from '../../trace/fields.js';
+import { isClient } from '../../trace/client-commands.js';
+import { programMessageKind } from '../../trace/fields.js';
 import { finalOutcome } from '../../trace/messages.js';
 import { sentValue } from '../../trace/votes.js';
 import { clamp } from '../../trace/clamp.js';
@@ -70,8 +70,8 @@ const PARALLEL_ARROW_GAP = 5;
 export const estimateArrowCount = (scene, layout) =>
   Math.max(
     0,
-    scene.index.counts(lastDrawnTick(scene, layout)).departed -
-      scene.index.counts(layout.from).arrived,
+    scene.index.messageCounts(lastDrawnTick(scene, layout)).departed -
+      scene.index.messageCounts(layout.from).arrived,
   );
 
 /**
@@ -214,7 +214,7 @@ function messageAppearance({ run, trace }, id) {
 export function drawMessages(pen, scene, layout, ids, tallies) {
   const { from, to, departed, arrived } = scene.trace.messages;
   const isEmphasized = (/** @type {number} */ id) =>
-    scene.index.isFalse(id) || touchesSelection(scene, id);
+    scene.index.carriesFalseValue(id) || touchesSelection(scene, id);
   const width =
     ids.length > THIN_ARROWS_FROM
       ? WIDTH.thin
@@ -286,7 +286,7 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
   const { shape } = valueStyle(value ?? 'u');
 
   if (isSelected(scene, id)) segment(pen, line.from, end).paint('relay-path', { width: 7 });
-  const isFalse = scene.index.isFalse(id);
+  const isFalse = scene.index.carriesFalseValue(id);
   const isHighlighted = isSelected(scene, id) || scene.counterexampleMessages?.has(id);
   const minWidth = isHighlighted ? WIDTH.highlighted : isFalse ? WIDTH.lie * layout.scale : 0;
   const hasTip = !(isInFlight && scene.isOnStage) && !isUnfinished(scene.trace, id);
@@ -339,7 +339,9 @@ export function drawLabels(pen, scene, layout, ids) {
   const selectedIds = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter((id) => !isSelected(scene, id));
   const hasRoom = Boolean(counterexampleMessages?.size) && ids.length <= THIN_ARROWS_FROM;
-  const contextMessages = others.filter((id) => hasRoom && !isMain(id) && programKindOf(trace, id));
+  const contextMessages = others.filter(
+    (id) => hasRoom && !isMain(id) && programMessageKind(trace, id),
+  );
   const area = labelArea(layout);
   /** @type {(Box & { text: string })[]} */
   const occupiedBoxes = [];
@@ -360,7 +362,7 @@ export function drawLabels(pen, scene, layout, ids) {
       !placeLabel([{ ...box, text }], occupiedBoxes)
     )
       continue;
-    drawLabel(pen, text, box, scene.index.isFalse(id) ? 'label-lie' : 'label-strong');
+    drawLabel(pen, text, box, scene.index.carriesFalseValue(id) ? 'label-lie' : 'label-strong');
   }
 }
 
@@ -413,7 +415,7 @@ const labelArea = (layout) => boxAt(layout, layout.time, { start: 0, end: layout
  */
 function labelBox(text, at, layout, scale) {
   const area = labelArea(layout);
-  const half = textWidth(text, scale * TEXT_MIN, 600) / 2 + 4;
+  const half = estimateTextWidth(text, scale * FONT_SIZE_MIN, 600) / 2 + 4;
   const x = clamp(at.x, area.x + half + 2, layout.size.width - half - 2);
   const y = clamp(at.y, area.y + 12, area.y + area.height - 8);
   return boxAround({ x, y: y - 1 }, half, (scale * LABEL_HEIGHT) / 2);
@@ -426,7 +428,7 @@ function labelBox(text, at, layout, scale) {
  * @param {string} style
  */
 function drawLabel(pen, text, { x, y, width, height }, style) {
-  const size = (TEXT_MIN * height) / LABEL_HEIGHT;
+  const size = (FONT_SIZE_MIN * height) / LABEL_HEIGHT;
   pen.rect(x, y, width, height).paint('label-plate');
   pen.text(text, x + width / 2, y + height / 2 + 0.375 * size, style, { size });
 }
@@ -443,7 +445,7 @@ function arrowLabel({ trace, index }, id, isDetailed) {
   const hasLabel = trace.header.program || sentValue(trace, id) !== null;
   const value = hasLabel ? messageLabel(trace, id) : '';
   if (!isDetailed) return value;
-  const path = [...index.path(id), messages.to[id]].join(' › ');
+  const path = [...index.relayPath(id), messages.to[id]].join(' › ');
   const content = hasLabel ? `${path}: ${value}` : path;
   const failure = deliveryFailure(trace, id);
   if (failure !== null) return `${content}, ${t(`spacetime-failures.${failure}`)}`;

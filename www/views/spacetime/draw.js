@@ -3,12 +3,18 @@
 
 import { least, range } from 'd3-array';
 import { distanceToSegment } from '../../draw/arrow.js';
-import { drawCrown, drawCross, drawMask, addRect, addRoundedRect } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
-import { boxAround, shortenToFit, placeLabel, TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { drawCrown, drawCross, drawMask, addRect, addRoundedRect } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import {
+  boxAround,
+  shortenToFit,
+  placeLabel,
+  FONT_SIZE_MIN,
+  wrapText,
+} from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
 import { groupItems, itemsUpTo } from '../../trace/binary-search.js';
-import { isClient } from '../../trace/clients.js';
+import { isClient } from '../../trace/client-commands.js';
 import { eventKind } from '../../trace/decode.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
@@ -42,7 +48,7 @@ import { focusedIds, spacetimeFormat, lastDrawnTick } from './scene.js';
 
 const BANDS_MAX = 400;
 /** The font size of a phase's name at scale 1. */
-const NAME_SIZE = TEXT_MIN;
+const NAME_SIZE = FONT_SIZE_MIN;
 /**
  * The radius of a node at scale 1, in px. Below `minRadius`, a node is drawn as its number only.
  */
@@ -148,7 +154,7 @@ function nameBoxes({ name, from, until, isInLowerHalf }, layout) {
     const tops = [start, start + row].filter((top) => top <= end);
     return tops.map((y) => ({ x: 2, y, width: lanes.start - 2, height: row - 1 }));
   }
-  const half = textWidth(name, scale * NAME_SIZE, 600) / 2 + 1;
+  const half = estimateTextWidth(name, scale * NAME_SIZE, 600) / 2 + 1;
   const x = clamp((start + end) / 2, time.start + half, time.end - half);
   const above = range(NAME_ROWS.above).map((i) => lanes.start - row * (i + 0.5));
   const below = range(NAME_ROWS.below).map((i) => lanes.end + row * (i + 0.5));
@@ -211,7 +217,7 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
     if (eventKind(scene.trace, event) === 'crash' && tick >= layout.from)
       pen.group(at(along), () => drawCross(pen, 6 * layout.scale, 'crashed'));
     from = along;
-    style = faults.offline(tick, node) ? 'link-closed' : 'lifeline';
+    style = faults.isOffline(tick, node) ? 'link-closed' : 'lifeline';
   }
   segment(pen, at(from), at(end)).paint(style);
 }
@@ -284,16 +290,16 @@ function drawNodeHeader(pen, scene, layout) {
 function drawNode(pen, scene, layout, node) {
   const { run, trace, index, now } = scene;
   const r = nodeRadius(layout);
-  const held = spacetimeFormat(run).holdsValues ? index.votes.held(now, node) : null;
-  const isByzantine = index.faults.byzantine(now, node);
+  const held = spacetimeFormat(run).holdsValues ? index.votes.heldValue(now, node) : null;
+  const isByzantine = index.faults.isByzantine(now, node);
   const value = isByzantine ? null : valueName(trace.header, index.decision(now, node) ?? held);
-  const size = clamp(r, TEXT_MIN, 13 * layout.scale);
+  const size = clamp(r, FONT_SIZE_MIN, 13 * layout.scale);
   const nameWidthMax = (layout.isSideways ? layout.time.start - NODE.gap : layout.lane) - NODE.gap;
   const customName = shortenToFit(customNames(trace.header)[node] ?? '', nameWidthMax, size, 600);
-  const hasName = customName !== '' && textWidth(customName, size, 600) <= nameWidthMax;
+  const hasName = customName !== '' && estimateTextWidth(customName, size, 600) <= nameWidthMax;
   const name = hasName ? customName : String(node);
   // A name stretches the circle, away from the lifeline.
-  const rx = hasName ? Math.max(r, textWidth(name, size, 600) / 2 + 3) : r;
+  const rx = hasName ? Math.max(r, estimateTextWidth(name, size, 600) / 2 + 3) : r;
   const x = layout.isSideways ? r - rx : 0;
   const outline = (/** @type {number} */ margin) =>
     hasName
@@ -334,7 +340,7 @@ function drawFooter(pen, scene, layout, ids) {
   const top = height - layout.foot;
   pen.rect(0, top, width, layout.foot).paint('surface');
   const advice = layout.lane < LANE_MIN ? '' : t('spacetime-zoom-advice');
-  const all = scene.index.counts(Infinity).departed;
+  const all = scene.index.messageCounts(Infinity).departed;
   const text = ids
     ? joinSentences(
         t('spacetime-each', { seen: ids.length, all }),

@@ -2,7 +2,7 @@
 // have begun. The arrows and vote counts of one node are emphasized.
 
 import { clamp } from '../../trace/clamp.js';
-import { timeScaleOf } from '../../trace/time-scale.js';
+import { cachedTimeScale } from '../../trace/time-scale.js';
 import { isUnfinished } from './arrows.js';
 import { findPhases } from './phases.js';
 
@@ -40,7 +40,7 @@ export function chooseExcerpt(run, now, node, maxPhases) {
   // complete phase.
   const visibleUntil =
     all.length < findPhases(run).length ? Math.min(now, all[all.length - 1].until) : now;
-  const { position } = timeScaleOf(run, 'events');
+  const { position } = cachedTimeScale(run, 'events');
   /** @param {number} tick */
   function phasesAt(tick) {
     const startedCount = all.filter(({ from }) => from < tick).length;

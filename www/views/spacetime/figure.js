@@ -1,14 +1,14 @@
 // The space-time diagram as a printable figure. It is laid out for the whole run and drawn up to
 // the playhead, with a time axis and a legend.
 
-import { drawShape } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
-import { boxAround, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
+import { drawValueSymbol } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import { boxAround, placeLabel, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
 import { valueNames } from '../../trace/votes.js';
 import { timeText } from '../../ui/names.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
-import { markedValue, plainText } from '../../ui/values.js';
+import { valueMarkup, plainText } from '../../ui/values.js';
 import { drawFrame, buildFrame } from '../stage/frame.js';
 import { legendEntry, stageLegend, lineSymbol, withLegend } from '../stage/legend.js';
 import { pointAt } from './layout.js';
@@ -43,9 +43,9 @@ function drawAxis(pen, { index, now }, layout) {
   /** @param {number} tick */
   function drawTick(tick) {
     const text = timeText(tick);
-    const half = textWidth(text, TEXT_MIN) / 2;
+    const half = estimateTextWidth(text, FONT_SIZE_MIN) / 2;
     const along = layout.along(tick);
-    const at = pointAt(layout, along, across + 8 + (isSideways ? TEXT_MIN / 2 : half));
+    const at = pointAt(layout, along, across + 8 + (isSideways ? FONT_SIZE_MIN / 2 : half));
     if (
       drawnTexts.has(text) ||
       !placeLabel([boxAround(at, half + LABEL_GAP, LABEL_GAP)], occupiedBoxes)
@@ -67,7 +67,7 @@ function drawAxis(pen, { index, now }, layout) {
 /** @param {string} value */
 const arrowSymbol = (value) => (/** @type {Pen} */ pen) => {
   lineSymbol(`ride.${value}`, 9)(pen);
-  drawShape(pen, value, 7, 0, 4);
+  drawValueSymbol(pen, value, 7, 0, 4);
 };
 
 /**
@@ -89,7 +89,7 @@ export function spacetimeFigure(scene) {
   return withLegend({ size: { ...FIGURE_SIZE, height: layout.size.height + AXIS.height }, draw }, [
     { text: `${t('spacetime-title')}. ${t('spacetime-uneven')}` },
     ...values.map((value) =>
-      legendEntry(plainText(markedValue(header, value)), arrowSymbol(value)),
+      legendEntry(plainText(valueMarkup(header, value)), arrowSymbol(value)),
     ),
     ...(hasBlocks ? [legendEntry(t('spacetime-block'), (pen) => drawBlockName(pen, '1'))] : []),
     ...stageLegend(frame),

@@ -1,14 +1,19 @@
 // Draws the clients' commands in the space-time diagram. Each command is a bar on its client's
 // lifeline, from the request to the answer.
 
-import { addRoundedRect } from '../../draw/figures.js';
+import { addRoundedRect } from '../../draw/glyphs.js';
 import { shortenToFit } from '../../draw/text-layout.js';
-import { commandsUpTo, commandText, resultText, nonClientCount } from '../../trace/clients.js';
+import {
+  commandsUpTo,
+  commandText,
+  resultText,
+  nonClientCount,
+} from '../../trace/client-commands.js';
 import { boxAt } from './layout.js';
 import { lastDrawnTick } from './scene.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
-/** @import { Command } from '../../trace/clients.js' */
+/** @import { Command } from '../../trace/client-commands.js' */
 /** @import { SpacetimeLayout } from './layout.js' */
 /** @import { SpacetimeScene } from './scene.js' */
 
@@ -61,8 +66,8 @@ export function drawHistory(pen, scene, layout) {
     commands.forEach((command, i) => {
       // A client that does not retry sends its next command while this one is still unanswered. The
       // next bar then covers this one.
-      const coveredFrom = commands[i + 1]?.requested ?? Infinity;
-      if (command.answered < layout.from) return;
+      const coveredFrom = commands[i + 1]?.requestedAt ?? Infinity;
+      if (command.answeredAt < layout.from) return;
       pen.group({ data: { client } }, () => drawCommand(pen, scene, layout, command, coveredFrom));
     });
   }
@@ -78,17 +83,17 @@ export function drawHistory(pen, scene, layout) {
  */
 function drawCommand(pen, scene, layout, command, coveredFrom) {
   const knownUntil = scene.isOnStage ? scene.now : scene.trace.header.ticks;
-  const last = Math.min(command.answered, lastDrawnTick(scene, layout));
+  const last = Math.min(command.answeredAt, lastDrawnTick(scene, layout));
   const middle = layout.across(command.client);
   const half = halfThickness(layout);
   /** @param {number} until a tick */
   const boxUntil = (until) => {
-    const start = Math.max(layout.along(command.requested), layout.time.start);
+    const start = Math.max(layout.along(command.requestedAt), layout.time.start);
     const along = { start, end: Math.max(start, layout.along(until)) };
     return boxAt(layout, along, { start: middle - half, end: middle + half });
   };
-  const answerState = command.answered <= knownUntil ? 'answered' : 'open';
-  const state = command.violated <= knownUntil ? 'violated' : answerState;
+  const answerState = command.answeredAt <= knownUntil ? 'answered' : 'open';
+  const state = command.violatedAt <= knownUntil ? 'violated' : answerState;
   drawBar(pen, boxUntil(last), state);
 
   const lines = layout.isSideways

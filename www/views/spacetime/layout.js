@@ -2,7 +2,7 @@
 // Time runs from left to right in a wide picture, and downward otherwise. Positions are therefore
 // given *along* time and *across* the lanes, in px. Only the visible window of the run is laid out.
 
-import { stretchScale, timeScaleOf } from '../../trace/time-scale.js';
+import { stretchScale, cachedTimeScale } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
 import { findPhases } from './phases.js';
 
@@ -114,8 +114,8 @@ export function layOutSpacetime(
   const window = Math.max(time.end - time.start, WINDOW_MIN);
   const marks = steps.map(({ tick, top }) => ({ tick, height: top - time.start - padding }));
   const timeScale = hasSteps
-    ? stretchScale(timeScaleOf(run, 'events'), marks, padding)
-    : timeScaleOf(run, timeScaleKind);
+    ? stretchScale(cachedTimeScale(run, 'events'), marks, padding)
+    : cachedTimeScale(run, timeScaleKind);
   const step = hasSteps ? 1 : UNIT_LENGTH[timeScaleKind](window) * 2 ** zoom;
   const length = Math.max(window, timeScale.length * step + 2 * padding);
   const unit = hasSteps ? 1 : (length - 2 * padding) / timeScale.length;
@@ -202,6 +202,6 @@ export function zoomToFit(run, size, timeScaleKind) {
     zoom: 0,
     scrollPosition: 0,
   });
-  const unzoomed = timeScaleOf(run, timeScaleKind).length * UNIT_LENGTH[timeScaleKind](window);
+  const unzoomed = cachedTimeScale(run, timeScaleKind).length * UNIT_LENGTH[timeScaleKind](window);
   return Math.min(0, Math.floor(Math.log2((window - 2 * padding) / unzoomed)));
 }

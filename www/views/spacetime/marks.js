@@ -2,11 +2,11 @@
 // counts (tallies) and captions that the algorithm's UI supplies; and the numbers of a
 // counterexample's steps.
 
-import { drawShape, addRect, addRoundedRect, drawCenteredText } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
+import { drawValueSymbol, addRect, addRoundedRect, drawCenteredText } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
 import { ORIGIN } from '../../draw/points.js';
-import { boxAround, centerOf, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
-import { fittedValue, valueStyle } from '../../draw/values.js';
+import { boxAround, boxCenter, placeLabel, FONT_SIZE_MIN } from '../../draw/text-layout.js';
+import { fitValueText, valueStyle } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { eventKind } from '../../trace/decode.js';
 import { valueName } from '../../trace/votes.js';
@@ -29,8 +29,8 @@ const FUTURE_OPACITY = 0.3;
 /**
  * The dimensions of a box with a vote count, and of a caption beside a lifeline, in px at scale 1.
  */
-const TALLY = { size: TEXT_MIN, height: 18, padding: 5 };
-const CAPTION = { size: TEXT_MIN, height: 13, gap: 10 };
+const TALLY = { size: FONT_SIZE_MIN, height: 18, padding: 5 };
+const CAPTION = { size: FONT_SIZE_MIN, height: 13, gap: 10 };
 /**
  * Vote counts and captions are drawn on the lifelines only if these are at least this far apart, in
  * px.
@@ -48,7 +48,7 @@ export function drawMarks(pen, scene, layout) {
   const { holdsValues } = spacetimeFormat(scene.run);
   const r = clamp(layout.lane * 0.3, 4, 8.5 * layout.scale);
   for (let node = 0; node < header.n; node++) {
-    const marks = scene.index.nodeEvents(node, layout.from, lastDrawnTick(scene, layout));
+    const marks = scene.index.stateEvents(node, layout.from, lastDrawnTick(scene, layout));
     if (marks.length > ARROWS_MAX) continue;
     for (const event of marks) {
       const kind = eventKind(scene.trace, event);
@@ -62,7 +62,7 @@ export function drawMarks(pen, scene, layout) {
       }
       if (value === null || kind === 'silence') continue;
       if (!holdsValues && kind !== 'decide' && kind !== 'toss') continue;
-      if (kind === 'decide' && scene.index.faults.byzantine(tick, node)) continue;
+      if (kind === 'decide' && scene.index.faults.isByzantine(tick, node)) continue;
       // If the number of a counterexample's step is drawn at this point of the lifeline, draw the
       // mark beside that number.
       const step =
@@ -83,9 +83,11 @@ export function drawMarks(pen, scene, layout) {
  * @param {string} name
  */
 export function drawBlockName(pen, name) {
-  addRoundedRect(pen, boxAround(ORIGIN, textWidth(name, TEXT_MIN, 700) / 2 + 4, 8), 3).paint(
-    'mark',
-  );
+  addRoundedRect(
+    pen,
+    boxAround(ORIGIN, estimateTextWidth(name, FONT_SIZE_MIN, 700) / 2 + 4, 8),
+    3,
+  ).paint('mark');
   pen.text(name, 0, 4, 'count-strong');
 }
 
@@ -99,9 +101,9 @@ function drawMark(pen, kind, value, r) {
   if (kind === 'toss') pen.ellipse(0, 0, r).paint(`coin.${value}`);
   else if (kind === 'decide') {
     addRect(pen, boxAround(ORIGIN, r)).paint(`decided.${value}`);
-    const { text, size } = fittedValue(value, 2 * r, r * 1.4);
+    const { text, size } = fitValueText(value, 2 * r, r * 1.4);
     if (2 * r >= size) drawCenteredText(pen, text, ORIGIN, 'flag-text', size);
-  } else drawShape(pen, value, 0, 0, r);
+  } else drawValueSymbol(pen, value, 0, 0, r);
 }
 
 /**
@@ -172,7 +174,7 @@ function notesForExcerpt({ trace, index }, excerpt, node, notes) {
     return { ...note, tally: { ...tally, text: `${tally.name}: ${tally.text}` } };
   });
   const value = valueName(trace.header, index.decision(start - 1, node));
-  if (value === null || index.faults.byzantine(start, node)) return visibleNotes;
+  if (value === null || index.faults.isByzantine(start, node)) return visibleNotes;
   const text = t('spacetime-decided', { value: valueStyle(value).letter });
   return [{ tick: start, tally: null, captions: [{ text, value }] }, ...visibleNotes];
 }
@@ -195,7 +197,7 @@ function boxInside({ x, y }, width, height, { size, time, isSideways }) {
  * @param {SpacetimeLayout} layout
  */
 function tallyBoxAt(at, text, layout) {
-  const width = textWidth(text, TALLY.size, 700) + 2 * TALLY.padding;
+  const width = estimateTextWidth(text, TALLY.size, 700) + 2 * TALLY.padding;
   return boxInside(at, layout.scale * width, layout.scale * TALLY.height, layout);
 }
 
@@ -206,7 +208,7 @@ function tallyBoxAt(at, text, layout) {
  * @param {SpacetimeLayout} layout
  */
 function captionBoxesAt({ x, y }, lines, layout) {
-  const widths = lines.map(({ text }) => textWidth(text, CAPTION.size, 600));
+  const widths = lines.map(({ text }) => estimateTextWidth(text, CAPTION.size, 600));
   const height = layout.scale * CAPTION.height * lines.length;
   const distance = layout.scale * CAPTION.gap + height / 2;
   return [y + distance, y - distance].map((middle) =>
@@ -224,7 +226,7 @@ export function drawTally(pen, { text, value, isReached }, box) {
   const size = (TALLY.size * box.height) / TALLY.height;
   addRoundedRect(pen, box).paint(`${isReached ? 'plate' : 'message'}.${value}`);
   const style = isReached ? 'flag-text' : `value-text.${value}`;
-  drawCenteredText(pen, text, centerOf(box), style, size);
+  drawCenteredText(pen, text, boxCenter(box), style, size);
 }
 
 /**

@@ -3,11 +3,11 @@
 // other runs have rounds instead.
 
 import { sort } from 'd3-array';
-import { KIND_MAX } from '../../draw/values.js';
+import { KIND_LENGTH_MAX } from '../../draw/values.js';
 import { t } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { isClient } from '../../trace/clients.js';
-import { truncate, programKindOf } from '../../trace/fields.js';
+import { isClient } from '../../trace/client-commands.js';
+import { truncate, programMessageKind } from '../../trace/fields.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -71,12 +71,12 @@ const messageKinds = memoizeWeak((/** @type {Run} */ { trace, index, ui }) => {
   const ids = index
     .inFlightDuring(0, Infinity)
     .filter(
-      (id) => programKindOf(trace, id) && !isClient(trace.header, Math.max(from[id], to[id])),
+      (id) => programMessageKind(trace, id) && !isClient(trace.header, Math.max(from[id], to[id])),
     );
   const byArrow = groupBy(ids, (id) => `${from[id]} ${to[id]} ${departed[id]}`);
   return [...byArrow.values()].map(([id]) => ({
     id,
-    kind: truncate(programKindOf(trace, id), KIND_MAX),
+    kind: truncate(programMessageKind(trace, id), KIND_LENGTH_MAX),
     epoch: spacetime.messageOf(trace, id).epoch,
   }));
 });
@@ -108,7 +108,7 @@ export const findPhases = memoizeWeak((run) => {
  */
 export const shadedBands = memoizeWeak((run) => {
   if (findPhases(run).length > 0) return findPhases(run);
-  return run.index.roundBands().map(({ round, from, to }, i, all) => ({
+  return run.index.roundSpans().map(({ round, from, to }, i, all) => ({
     name: t('spacetime-round', { round }),
     from,
     until: Math.max(from, all[i + 1]?.from ?? to),

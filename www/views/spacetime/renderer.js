@@ -2,15 +2,15 @@
 // the playhead. If the run is too long for the stage, the window scrolls with the playhead.
 
 import { range, sort } from 'd3-array';
-import { drawCross } from '../../draw/figures.js';
+import { drawCross } from '../../draw/glyphs.js';
 import { ORIGIN } from '../../draw/points.js';
 import { boxAround } from '../../draw/text-layout.js';
-import { specificKey, t } from '../../i18n/index.js';
-import { commandHistory } from '../../trace/clients.js';
+import { mostSpecificKey, t } from '../../i18n/index.js';
+import { commandHistory } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { lateArrivals } from '../../trace/messages.js';
-import { timeScaleOf } from '../../trace/time-scale.js';
+import { cachedTimeScale } from '../../trace/time-scale.js';
 import {
   legendEntry,
   falseMessageKey,
@@ -81,7 +81,7 @@ const stageScene = memoizeWeak((/** @type {SpacetimeFrame} */ frame) => {
  */
 function medianTransit(run) {
   const { departed, arrived } = run.trace.messages;
-  const { position } = timeScaleOf(run, 'events');
+  const { position } = cachedTimeScale(run, 'events');
   const transitTimes = run.index
     .inFlightDuring(0, Infinity)
     .slice(0, TRANSIT_SAMPLE_SIZE)
@@ -110,7 +110,8 @@ function layOut({ run }, size) {
  * @param {number} width
  */
 export function layOutWholeRun({ run }, width) {
-  const length = (ARROW_LENGTH_MIN.length * timeScaleOf(run, 'events').length) / medianTransit(run);
+  const length =
+    (ARROW_LENGTH_MIN.length * cachedTimeScale(run, 'events').length) / medianTransit(run);
   const lanes = FIGURE_LANE * (run.trace.header.n + 1);
   const height = length < width ? Math.min(lanes, width - 1) : Math.round(width * Math.SQRT2);
   return layOutAt(run, { width, height }, -Infinity);
@@ -186,7 +187,7 @@ function legend(frame) {
   const history = commandHistory(run);
   const entries = [
     history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
-    history.some(({ violated }) => violated <= frame.now) &&
+    history.some(({ violatedAt }) => violatedAt <= frame.now) &&
       symbol('spacetime-violating', bar('violated'), 26),
     hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
     hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
@@ -195,7 +196,7 @@ function legend(frame) {
     run.index.falseMessages.length > 0 &&
       symbol(falseMessageKey(run.index), lineSymbol('ride-lie.u'), 26),
     run.index.hasWithheld && symbol('stage-missing', lineSymbol('silence'), 26),
-    hasByzantine(frame) && symbol(specificKey(trace.header, 'stage-byzantine'), maskSymbol),
+    hasByzantine(frame) && symbol(mostSpecificKey(trace.header, 'stage-byzantine'), maskSymbol),
     hasSeveralEpochs(run) &&
       epochName !== undefined &&
       legendEntry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),

@@ -3,10 +3,10 @@
 // axis so that each event lines up with its step.
 
 import { html, nothing } from 'lit';
-import { counterexampleStepText } from '../../i18n/core.js';
+import { counterexampleStepText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { showsCounterexample } from '../../store/counterexample.js';
-import { timeScaleOf } from '../../trace/time-scale.js';
+import { cachedTimeScale } from '../../trace/time-scale.js';
 import { entryText, storyList } from '../story/list.js';
 import { currentEntryIndex, displayedStory } from '../story/displayed.js';
 
@@ -64,7 +64,7 @@ export const counterexampleHeading = (
  * @param {Run} run
  */
 export function stepList(store, steps, run) {
-  const { position } = timeScaleOf(run, 'events');
+  const { position } = cachedTimeScale(run, 'events');
   return storyList(store, steps, (index) => {
     const events = position(steps[index].tick) - position(steps[index - 1]?.tick ?? 0);
     return Math.min(GAP.event * events, GAP.max);

@@ -4,10 +4,10 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../../i18n/index.js';
-import { select } from '../../store/state.js';
+import { selectAction } from '../../store/state.js';
 import { TIME_SCALES } from '../../trace/time-scale.js';
 import { clamp } from '../../trace/clamp.js';
-import { choiceButtons } from '../../ui/fields.js';
+import { choiceButtons } from '../../ui/setting-fields.js';
 import { iconButton } from '../../ui/buttons.js';
 import * as icons from '../../ui/icons.js';
 import {
@@ -175,7 +175,7 @@ export const mount = defineView((host) => {
   /** @type {SpacetimeLayout | null} */
   let paintedLayout = null;
   let magnification = 1;
-  const viewState = host.keep({
+  const viewState = host.persistentState({
     scale: /** @type {Scale} */ ({ timeScaleKind: 'events', zoom: 0 }),
   });
   const box = () => query('.canvas-scroll');
@@ -212,7 +212,7 @@ export const mount = defineView((host) => {
     if (zoom) setScale({ zoom: clamp(viewState.scale.zoom + zoom, minZoomFor(run), ZOOM_MAX) });
     const id = step ? nextMessage(buildSpacetimeScene(store, run), step) : null;
     if (id === null) return;
-    store.dispatch(select('message', id));
+    store.dispatch(selectAction('message', id));
     viewport(run).scrollTo(run.trace.messages.departed[id]);
   }
   /** @param {MouseEvent} event */

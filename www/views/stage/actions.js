@@ -5,19 +5,19 @@
 import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { currentMoment } from '../../store/commands/edits.js';
+import { currentRunAtPlayhead } from '../../store/commands/edits.js';
 import {
   addFault,
-  heal,
+  healPartitions,
   isAtEnd,
-  nextCommand,
+  unusedCommandName,
   toggleCrashed,
   toggleFaulty,
   toggleFaultyFromNow,
 } from '../../store/fault-schedule.js';
-import { allowsNodeActions, stepShows } from '../../store/lesson-state.js';
-import { select } from '../../store/state.js';
-import { isClient } from '../../trace/clients.js';
+import { allowsNodeActions, stepShowsPart } from '../../store/lesson-state.js';
+import { selectAction } from '../../store/state.js';
+import { isClient } from '../../trace/client-commands.js';
 import { sentValue } from '../../trace/votes.js';
 import { button, iconButton } from '../../ui/buttons.js';
 import {
@@ -25,10 +25,10 @@ import {
   applyFault,
   canTimeOut,
   faultButton,
-  isChangeable,
+  canApplyFaultTo,
   createMenuContext,
-  takesRequests,
-  timeNote,
+  acceptsFreeTextRequests,
+  timingNoteKey,
   sendableValues,
   withNote,
 } from '../../ui/fault-menus.js';
@@ -37,7 +37,7 @@ import { messageName, nodesPhrase } from '../../ui/names.js';
 import { letterLabel } from '../../ui/values.js';
 import { defineView } from '../../ui/view.js';
 
-/** @import { EditedRun, RunMoment } from '../../store/fault-schedule.js' */
+/** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Target } from '../../store/state.js' */
 /** @import { Menu } from '../../ui/fault-menus.js' */
@@ -47,7 +47,7 @@ import { defineView } from '../../ui/view.js';
  * texts have the key `pick-<name>`.
  * @typedef {object} GroupAction
  * @property {string} name
- * @property {(moment: RunMoment, nodes: number[]) => EditedRun | null} edit null if it would
+ * @property {(moment: RunAtPlayhead, nodes: number[]) => EditedRun | null} edit null if it would
  *   change nothing
  */
 /**
@@ -62,7 +62,7 @@ const VALUES_MAX = 8;
 const SPLIT = {
   name: 'split',
   edit(moment, picked) {
-    const groups = moment.run.index.faults.groups(moment.now);
+    const groups = moment.run.index.faults.partitionGroups(moment.now);
     // Ignore clients that can reach all nodes, because they belong to no group.
     const nodes = picked.filter((id) => groups.some((group) => group.includes(id)));
     const isPicked = (/** @type {number} */ id) => nodes.includes(id);
@@ -78,15 +78,15 @@ const SPLIT = {
  * @param {number} node
  */
 function roleButton(menu, node) {
-  /** @param {RunMoment} moment */
+  /** @param {RunAtPlayhead} moment */
   const appliesNow = (moment) =>
-    moment.now > 0 && !isAtEnd(moment) && !moment.run.index.faults.crashed(moment.now, node);
-  /** @param {RunMoment} moment */
+    moment.now > 0 && !isAtEnd(moment) && !moment.run.index.faults.isCrashed(moment.now, node);
+  /** @param {RunAtPlayhead} moment */
   const toggleRole = (moment) =>
     (appliesNow(moment) ? toggleFaultyFromNow : toggleFaulty)(moment, node);
   const { run, now, parsed } = menu;
   const isFaulty = appliesNow(menu)
-    ? run.index.faults.faulty(now, node)
+    ? run.index.faults.isFaulty(now, node)
     : parsed.faulty.includes(node);
   const label = tFor(parsed, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
   return html`<button data-fault="turn" @click=${() => menu.editRun(toggleRole)}
@@ -108,9 +108,9 @@ function nodeButtons(menu, node, isInLesson) {
   // which never fail.
   const canFail = header.has_messages && !(header.program && isClient(header, node));
   if (!canFail || (algorithmButtons && isInLesson)) return [algorithmButtons];
-  const isUp = !run.index.faults.crashed(now, node);
-  const request = (/** @type {RunMoment} */ moment) =>
-    addFault(moment, { kind: 'request', node, value: nextCommand(moment) });
+  const isUp = !run.index.faults.isCrashed(now, node);
+  const request = (/** @type {RunAtPlayhead} */ moment) =>
+    addFault(moment, { kind: 'request', node, value: unusedCommandName(moment) });
   return [
     algorithmButtons,
     actionButton(menu, { kind: isUp ? 'crash' : 'restart' }, () =>
@@ -120,14 +120,14 @@ function nodeButtons(menu, node, isInLesson) {
       header.program &&
       canTimeOut(menu, node) &&
       faultButton(menu, { kind: 'timeout', node }),
-    menu.pickButton(SPLIT, node, timeNote(menu, { kind: 'isolate' })),
+    menu.pickButton(SPLIT, node, timingNoteKey(menu, { kind: 'isolate' })),
     isUp &&
-      takesRequests(run) &&
+      acceptsFreeTextRequests(run) &&
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
     !isInLesson && !isClient(header, node) && roleButton(menu, node),
     // These buttons appear and disappear during playback, so they come last to keep the others in
     // place.
-    isUp && !isInLesson && run.ui.moves?.(menu, node),
+    isUp && !isInLesson && run.ui.nodeMoveButtons?.(menu, node),
   ];
 }
 
@@ -136,11 +136,11 @@ function nodeButtons(menu, node, isInLesson) {
  * @param {number} message
  */
 function messageButtons(menu, message) {
-  if (!isChangeable(menu.run, message)) return [];
+  if (!canApplyFaultTo(menu.run, message)) return [];
   const currentValue = sentValue(menu.run.trace, message);
   const otherValues =
     currentValue === null ? [] : sendableValues(menu).filter((value) => value !== currentValue);
-  const note = timeNote(menu, { kind: 'alter', message });
+  const note = timingNoteKey(menu, { kind: 'alter', message });
   const alter = (/** @type {string} */ value) => html`<button data-fault="alter-${value}"
     @click=${() => applyFault(menu, { kind: 'alter', message, value })}
     >${withNote(html`${t('fault-label.alter')} ${letterLabel(value)}`, note)}</button>`;
@@ -172,11 +172,11 @@ function selectionRow(menu, { kind, id }, isInLesson) {
 function pickingRow(store, menu, { name, edit }, picked) {
   function finish() {
     const nodes = store.state().picked;
-    const moment = currentMoment(store);
+    const moment = currentRunAtPlayhead(store);
     if (!nodes || !moment || !edit(moment, nodes)) return;
     store.dispatch({ type: 'pick', node: null });
     // Restore the original selection, which the arrow keys may have moved during picking.
-    store.dispatch(select('node', nodes[0]));
+    store.dispatch(selectAction('node', nodes[0]));
     menu.editRun((latestMoment) => edit(latestMoment, nodes));
   }
   const nodes = nodesPhrase(menu.run.trace.header, picked);
@@ -215,19 +215,19 @@ export const mount = defineView(({ el, store }, { commands }) => {
     reads: ['selection', 'picked', 'now', 'lesson', 'preview', store.run],
     render(state) {
       const { selection, picked, lesson, now } = state;
-      const mayAct = !lesson || (allowsNodeActions(state) && stepShows(state, 'actions'));
+      const mayAct = !lesson || (allowsNodeActions(state) && stepShowsPart(state, 'actions'));
       const menu = mayAct && createMenuContext(store, commands);
       if (!menu) return nothing;
       const row = picked
         ? pickingRow(store, menu, pendingAction, picked)
         : selection && selectionRow({ ...menu, pickButton }, selection, lesson !== null);
-      const canHeal = !picked && menu.run.index.faults.partitioned(now);
+      const canHeal = !picked && menu.run.index.faults.isPartitioned(now);
       return html`${row && html`<div class="action-row">${row}</div>`}
-        ${canHeal ? actionButton(menu, { kind: 'heal' }, () => menu.editRun(heal)) : nothing}
+        ${canHeal ? actionButton(menu, { kind: 'heal' }, () => menu.editRun(healPartitions)) : nothing}
         ${
           row &&
           iconButton('deselect', icons.close, t('fault-deselect'), close, {
-            look: 'ghost tool',
+            className: 'ghost tool',
           })
         }`;
     },

@@ -2,7 +2,7 @@
 // nodes for screen readers. To draw a frame, call `buildScene` (scene.js), `layOut`, `buildFrame`
 // and `drawFrame`.
 
-import { drawCross, addSlash } from '../../draw/figures.js';
+import { drawCross, addSlash } from '../../draw/glyphs.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { nodePhrase, nodesPhrase } from '../../ui/names.js';
 import { valueWord } from '../../ui/values.js';
@@ -12,7 +12,7 @@ import { drawCuts, drawLinks, drawRelayPath } from './links.js';
 import { drawGroupMarks, drawGroupTints, partitionGroups } from './partition.js';
 import { drawDots, locateMessages } from './messages.js';
 import { faultKind, isCrashed, isOffline } from './scene.js';
-import { centerOf } from '../../draw/text-layout.js';
+import { boxCenter } from '../../draw/text-layout.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
@@ -144,7 +144,7 @@ export function hitTest(frame, x, y) {
   const boxDistance = (center, rx, ry) =>
     Math.max(Math.abs(center.x - x) / rx, Math.abs(center.y - y) / ry);
   const hitFigure = nearest(messages, ({ box }) =>
-    box ? boxDistance(centerOf(box), box.width / 2, box.height / 2) : Infinity,
+    box ? boxDistance(boxCenter(box), box.width / 2, box.height / 2) : Infinity,
   );
   if (hitFigure) return { kind: 'message', id: hitFigure.id };
   const targets = centers.map(({ x, y }, id) => ({ x, y, id }));
@@ -185,14 +185,14 @@ export function nearest(items, distanceOf) {
 export function describeNode(scene, id) {
   const { header } = scene.trace;
   const fault = faultKind(scene, id);
-  const count = scene.index.waiting(scene.now, id).length;
+  const count = scene.index.queuedAtSender(scene.now, id).length;
   const group = partitionGroups(scene).find((ids) => ids.includes(id));
   return [
     capitalize(nodePhrase(header, id)),
     fault === 'byzantine' && tFor(header, 'stage-byzantine'),
     isCrashed(scene, id) ? t('stage-crashed') : fault === 'crash' && t('stage-may-crash'),
     isOffline(scene, id) && t('stage-offline'),
-    ...(scene.run.ui.describe ?? describeValues)(scene, id),
+    ...(scene.run.ui.describeNode ?? describeValues)(scene, id),
     count > 0 && t('stage-node.queued', { count }),
     group && t('stage-node.group', { count: group.length, nodes: nodesPhrase(header, group) }),
   ]
@@ -207,7 +207,7 @@ export function describeNode(scene, id) {
  * @param {number} id
  * @param {number | null} [held]
  */
-export function describeValues(scene, id, held = scene.index.votes.held(scene.now, id)) {
+export function describeValues(scene, id, held = scene.index.votes.heldValue(scene.now, id)) {
   const { header } = scene.trace;
   const words = header.values.map((value) => valueWord(header, value) || value);
   const decision = scene.index.decision(scene.now, id);
@@ -215,7 +215,7 @@ export function describeValues(scene, id, held = scene.index.votes.held(scene.no
   return [
     tFor(header, `stage-node.${status}`, { value: words[decision ?? held ?? -1] ?? '?' }),
     ...scene.index
-      .heard(scene.now, id)
+      .receivedCounts(scene.now, id)
       .map((times, value) => times > 0 && `${times} × ${words[value]}`)
       .reverse(),
   ];

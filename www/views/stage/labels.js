@@ -2,10 +2,10 @@
 // label that would cover something is shortened or omitted. During playback, only highlighted
 // messages have labels.
 
-import { textWidth } from '../../draw/pen.js';
-import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../draw/text-layout.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import { boxAround, boxesBeside, placeLabel, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 import { messageLabel } from '../../draw/values.js';
-import { hasTranslation, specificKey, t } from '../../i18n/index.js';
+import { hasTranslation, mostSpecificKey, t } from '../../i18n/index.js';
 import { finalOutcome } from '../../trace/messages.js';
 import { nodeLabel } from '../../ui/names.js';
 
@@ -29,13 +29,13 @@ export function drawLabels(pen, frame) {
   const occupiedBoxes = [...renderer.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
   for (const { texts, style, anchor, required } of labels) {
     const candidates = (required ? texts.slice(0, 1) : texts).flatMap((text) => {
-      const size = { width: textWidth(text, TEXT_MIN, 700), height: HEIGHT };
+      const size = { width: estimateTextWidth(text, FONT_SIZE_MIN, 700), height: HEIGHT };
       return boxesBeside(anchor, size, layout.size, GAPS).map((box) => ({ ...box, text }));
     });
     const label =
       placeLabel(candidates, occupiedBoxes, layout.size) ??
       (required && placeLabel(candidates, [], layout.size));
-    if (label) pen.text(label.text, label.x + label.width / 2, label.y + TEXT_MIN, style);
+    if (label) pen.text(label.text, label.x + label.width / 2, label.y + FONT_SIZE_MIN, style);
   }
 }
 
@@ -77,12 +77,12 @@ function collectLabels(frame) {
  */
 function pathText({ trace, index, names }, id) {
   // Some algorithms label node 0 with a word instead of its id, such as the commander.
-  const firstNodeKey = `${specificKey(trace.header, 'node-name')}.label`;
+  const firstNodeKey = `${mostSpecificKey(trace.header, 'node-name')}.label`;
   const name = (/** @type {number} */ node) =>
     node === 0 && !names[0] && hasTranslation(firstNodeKey)
       ? t(firstNodeKey)
       : nodeLabel(names, node);
-  const path = [...index.path(id), trace.messages.to[id]].map(name).join(' › ');
+  const path = [...index.relayPath(id), trace.messages.to[id]].map(name).join(' › ');
   return index
     .signers(id)
     .map(name)

@@ -2,11 +2,11 @@
 // captions for anything that is too numerous to draw individually.
 
 import { sort, sum } from 'd3-array';
-import { drawCross, drawMask, addSlash } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
-import { TEXT_MIN, wrapText } from '../../draw/text-layout.js';
+import { drawCross, drawMask, addSlash } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import { FONT_SIZE_MIN, wrapText } from '../../draw/text-layout.js';
 import { hasTranslation, t, tFor } from '../../i18n/index.js';
-import { nonClientCount } from '../../trace/clients.js';
+import { nonClientCount } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { LINKS_MAX } from './links.js';
@@ -82,7 +82,8 @@ const symbolIndent = ({ draw, width = SYMBOL_WIDTH }) => (draw ? width + 6 : 0);
 
 /** @param {Entry[]} entries */
 const rowWidth = (entries) =>
-  sum(entries, (item) => symbolIndent(item) + textWidth(item.text, TEXT_MIN) + GAP) - GAP;
+  sum(entries, (item) => symbolIndent(item) + estimateTextWidth(item.text, FONT_SIZE_MIN) + GAP) -
+  GAP;
 
 /**
  * All legend entries for a frame of the stage.
@@ -144,7 +145,7 @@ export function withLegend(picture, entries) {
   const width = size.width - 2 * MARGIN;
   const definedEntries = entries.flatMap((item) => item || []);
   const lines = definedEntries.flatMap((item) =>
-    wrapText(item.text, width - symbolIndent(item), TEXT_MIN).map((text, i) =>
+    wrapText(item.text, width - symbolIndent(item), FONT_SIZE_MIN).map((text, i) =>
       i === 0 ? { ...item, text } : { text },
     ),
   );
@@ -254,5 +255,5 @@ function faultEntries(frame, hasRoutes) {
 
 /** Whether a node is ever shown as crashed. One that restarts at the same tick is not. */
 const hasDowntime = memoizeWeak((/** @type {Run} */ { index: { faults } }) =>
-  faults.all.some(({ tick, node }) => faults.crashed(tick, node)),
+  faults.all.some(({ tick, node }) => faults.isCrashed(tick, node)),
 );

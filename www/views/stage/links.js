@@ -76,7 +76,7 @@ const isRelated = (scene, ends) => ends.some((id) => highlightStyle(scene, 'node
  * @returns {string}
  */
 export function linkStyle(scene, ends) {
-  if (ends.some((id) => scene.index.faults.offline(scene.now, id))) return 'link-closed';
+  if (ends.some((id) => scene.index.faults.isOffline(scene.now, id))) return 'link-closed';
   if (isRelated(scene, ends)) return 'link-related';
   return scene.trace.header.edges.length > DARK_LINKS_MAX ? 'link' : 'link-dark';
 }
@@ -89,7 +89,7 @@ export function linkStyle(scene, ends) {
 export function drawRelayPath(pen, { hover, selection, trace, index, layout }) {
   const target = hover?.kind === 'message' ? hover : selection;
   if (target?.kind !== 'message' || target.id >= trace.messages.length) return;
-  const stops = [...index.path(target.id), trace.messages.to[target.id]];
+  const stops = [...index.relayPath(target.id), trace.messages.to[target.id]];
   for (const ends of pairs(stops)) drawArrow(pen, layout.route(...ends), 'relay-path');
 }
 

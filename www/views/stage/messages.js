@@ -2,7 +2,7 @@
 // renderer's figures (such as flags), thousands as dots, and even more are only counted.
 
 import { sort } from 'd3-array';
-import { addShape } from '../../draw/figures.js';
+import { addShape } from '../../draw/glyphs.js';
 import { boxAround, placeLabel } from '../../draw/text-layout.js';
 import { valueStyle } from '../../draw/values.js';
 import { groupBy } from '../../trace/binary-search.js';
@@ -124,7 +124,7 @@ export function reachedFraction({ trace, index }, id) {
 
 /** @param {Scene} scene */
 function recentlyWithheld({ trace, index, now }) {
-  const span = Math.min(index.votes.endOf(1) / 4, trace.header.ticks / 20);
+  const span = Math.min(index.votes.roundEndTick(1) / 4, trace.header.ticks / 20);
   return index.withheld(now, Math.max(1, Math.round(span))).slice(-WITHHELD_MAX);
 }
 
@@ -150,7 +150,7 @@ function locate(scene, layout, renderer, id, fraction) {
     y,
     angle,
     ...(renderer.contentOf ?? defaultContent)(scene, id),
-    isFalse: scene.index.isFalse(id),
+    isFalse: scene.index.carriesFalseValue(id),
     isHighlighted,
     isRelated: isHighlighted || endHighlight !== null,
     box: null,

@@ -1,10 +1,10 @@
 // Shows a network partition on the stage, in any renderer: the nodes of a group share a tint and a
 // Roman numeral.
 
-import { addRoundedRect } from '../../draw/figures.js';
-import { textWidth } from '../../draw/pen.js';
+import { addRoundedRect } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
 import { distanceBetween, ORIGIN } from '../../draw/points.js';
-import { boxAround, TEXT_MIN } from '../../draw/text-layout.js';
+import { boxAround, FONT_SIZE_MIN } from '../../draw/text-layout.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Frame, Scene } from './scene.js' */
@@ -34,7 +34,7 @@ const groupHue = (group) => HUES[group % HUES.length];
  *   without a partition
  */
 export function partitionGroups({ index: { faults }, now }) {
-  const groups = faults.partitioned(now) ? faults.groups(now) : [];
+  const groups = faults.isPartitioned(now) ? faults.partitionGroups(now) : [];
   return groups.length > 1 ? groups : [];
 }
 
@@ -93,7 +93,7 @@ export function drawGroupMarks(pen, frame) {
 export function drawGroupMark(pen, group) {
   const number = group + 1;
   const numeral = 'X'.repeat(number / 10) + ROMAN_UNITS[number % 10];
-  const half = Math.max(MARK_RADIUS, textWidth(numeral, TEXT_MIN, 700) / 2 + 4);
+  const half = Math.max(MARK_RADIUS, estimateTextWidth(numeral, FONT_SIZE_MIN, 700) / 2 + 4);
   addRoundedRect(pen, boxAround(ORIGIN, half, MARK_RADIUS));
   pen.paint(`group-mark.${groupHue(group)}`);
   pen.text(numeral, 0, 4, 'group-number');

@@ -5,7 +5,7 @@
 import {
   followedNode,
   showsOnlyFollowedNode,
-  stepShows,
+  stepShowsPart,
   remarkedNode,
 } from '../../store/lesson-state.js';
 import { customNames } from '../../ui/names.js';
@@ -126,7 +126,7 @@ export function buildScene(run, state) {
     focus: state.lesson && { node: remarkedNode(state), phases: state.lesson.show.phases },
     /** False only in a figure for an exam (views/figures.js). */
     hasAnswers: true,
-    hasIds: stepShows(state, 'ids'),
+    hasIds: stepShowsPart(state, 'ids'),
   };
 }
 
@@ -162,8 +162,8 @@ export function highlightStyle({ selection, hover, storyNode, picked }, kind, id
  * @returns {'byzantine' | 'crash' | null}
  */
 export function faultKind(scene, id) {
-  if (!scene.index.faults.faulty(scene.now, id)) return null;
-  return scene.index.faults.byzantine(scene.now, id) ? 'byzantine' : 'crash';
+  if (!scene.index.faults.isFaulty(scene.now, id)) return null;
+  return scene.index.faults.isByzantine(scene.now, id) ? 'byzantine' : 'crash';
 }
 
 /**
@@ -171,7 +171,7 @@ export function faultKind(scene, id) {
  * @param {Scene} scene
  * @param {number} id
  */
-export const isCrashed = ({ index, now }, id) => index.faults.crashed(now, id);
+export const isCrashed = ({ index, now }, id) => index.faults.isCrashed(now, id);
 
 /**
  * Whether a node is temporarily offline at the playhead, but not crashed.
@@ -179,14 +179,14 @@ export const isCrashed = ({ index, now }, id) => index.faults.crashed(now, id);
  * @param {number} id
  */
 export const isOffline = (scene, id) =>
-  scene.index.faults.offline(scene.now, id) && !isCrashed(scene, id);
+  scene.index.faults.isOffline(scene.now, id) && !isCrashed(scene, id);
 
 /**
  * The opacity of a node: crashed and offline nodes are faded.
  * @param {Scene} scene
  * @param {number} id
  */
-export const nodeOpacity = (scene, id) => (scene.index.faults.offline(scene.now, id) ? 0.4 : 1);
+export const nodeOpacity = (scene, id) => (scene.index.faults.isOffline(scene.now, id) ? 0.4 : 1);
 
 /**
  * Whether a node is Byzantine at the scene's tick.

@@ -5,7 +5,7 @@ import { range } from 'd3-array';
 import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
-import { stepShows } from '../../store/lesson-state.js';
+import { stepShowsPart } from '../../store/lesson-state.js';
 import {
   defineView,
   paintCanvas,
@@ -195,5 +195,7 @@ export function stageFigure(scene, size) {
  * @type {import('../../store/algorithm-ui.js').View}
  */
 export const toolbar = switchView((state) =>
-  stepShows(state, 'tools') && state.lesson?.show.view !== 'spacetime' ? state.ui?.toolbar : null,
+  stepShowsPart(state, 'tools') && state.lesson?.show.view !== 'spacetime'
+    ? state.ui?.toolbar
+    : null,
 );

@@ -29,7 +29,9 @@ const CHOSEN_LIES_MAX = 6;
 export function inputsText(run) {
   const { header } = run.trace;
   // Query tick -1, so that faults scheduled at tick 0 do not yet apply.
-  const inputs = runningHonestNodes(run, -1).map((node) => run.index.votes.heldAfter(0, node));
+  const inputs = runningHonestNodes(run, -1).map((node) =>
+    run.index.votes.valueAfterRound(0, node),
+  );
   return joinSentences(
     inputs.length > 0 && t('story-inputs', { counts: countsText(header, inputs) }),
     participantsText(run),
@@ -91,7 +93,7 @@ export function honestDecisions({ trace, index }) {
   return [...eventsByKind(trace).events('decide')].filter(
     (event) =>
       readCell(events.value, event) !== null &&
-      !index.faults.byzantine(events.time[event], events.node[event]),
+      !index.faults.isByzantine(events.time[event], events.node[event]),
   );
 }
 
@@ -147,6 +149,6 @@ export function agreementText({ trace: { header }, index: { votes, faults }, rep
     hasRounds: votes.hasRounds && !measures.lost_rounds && !limit,
     // Selects a wording without “all honest nodes”, which would wrongly include nodes that crashed
     // or stopped lying.
-    hasCrash: header.faulty.some((node) => !faults.byzantine(header.ticks, node)),
+    hasCrash: header.faulty.some((node) => !faults.isByzantine(header.ticks, node)),
   });
 }

@@ -2,13 +2,13 @@
 // the checker's counterexample, or several runs shown side by side. A lesson can replace parts of
 // it with its own comments (remarks).
 
-import { counterexampleStepText } from '../../i18n/core.js';
+import { counterexampleStepText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { findExample } from '../../store/examples.js';
 import { showsCounterexample } from '../../store/counterexample.js';
 import { followedNode, showsOnlyFollowedNode } from '../../store/lesson-state.js';
-import { worldRuns } from '../../store/state.js';
-import { lastTickOf } from '../../trace/run.js';
+import { sideBySideRuns } from '../../store/state.js';
+import { maxEndTick } from '../../trace/run.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
 import { nodePhrase } from '../../ui/names.js';
@@ -35,7 +35,7 @@ const GLOBAL_STEP_CODES = ['inputs', 'byzantines', 'no_faults'];
 export function displayedStory(state, run) {
   if (!run || state.phase !== 'ready') return NO_STORY;
   const { lesson, scenario, check, edit } = state;
-  if (!lesson && worldRuns(state).length > 0) return comparisonStory(worldRuns(state));
+  if (!lesson && sideBySideRuns(state).length > 0) return comparisonStory(sideBySideRuns(state));
   const report = showsCounterexample(state) ? check.report : null;
   const followed = followedNode(state, run);
   // Hide the comments that a lesson adds to the Story while its question is open (they would give
@@ -68,7 +68,7 @@ const composeStory = memoizeLast(
     if (report && run.trace.header.program) return counterexampleStory(run, report);
     if (worlds?.length) return withRemarks(worldsStory(worlds), remarks || [], worlds, lastTick);
     const [start, ...rest] = run.ui.story(run);
-    const text = followedText(run, followed) ?? findExample(scenario)?.sentence ?? start.text;
+    const text = followedText(run, followed) ?? findExample(scenario)?.description ?? start.text;
     return withRemarks([{ ...start, text }, ...rest], remarks || [], [run], lastTick);
   },
 );
@@ -108,7 +108,7 @@ function counterexampleStory(run, { story, violation }) {
  * @returns {Entry[]}
  */
 function worldsStory(worlds) {
-  const end = lastTickOf(worlds);
+  const end = maxEndTick(worlds);
   const violations = worlds.flatMap(({ trace: { header }, report }, i) =>
     report.violations.slice(0, 1).map((violation) => ({
       tick: Math.min(tickOf(violation), header.ticks),
@@ -138,7 +138,7 @@ const comparisonStory = memoizeLast(
    */
   (runs) => [
     { tick: 0, text: t('comparison-moment') },
-    { tick: lastTickOf(runs), text: t('worlds-end') },
+    { tick: maxEndTick(runs), text: t('worlds-end') },
   ],
 );
 
@@ -152,7 +152,7 @@ const comparisonStory = memoizeLast(
  * @returns {Entry[]}
  */
 function withRemarks(entries, remarks, runs, lastTick) {
-  const end = lastTickOf(runs);
+  const end = maxEndTick(runs);
   const timedRemarks = remarks.map(({ text, node, from, until }) => {
     const tick = Math.min(from ?? end, lastTick);
     return { tick, text, node, isRemark: true, until: until ?? Infinity };

@@ -6,14 +6,14 @@
 // are all derived from the Story. views/story/displayed.js decides which Story is displayed.
 
 import { pairs, sort } from 'd3-array';
-import { errorText, limitText, violationText } from '../../i18n/core.js';
-import { hasTranslation, specificKey, t, tFor } from '../../i18n/index.js';
+import { errorText, limitText, violationText } from '../../i18n/core-texts.js';
+import { hasTranslation, mostSpecificKey, t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
-import { nonClientCount } from '../../trace/clients.js';
+import { nonClientCount } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst, tickOf } from '../../trace/time.js';
-import { eventText, failureText, joinSentences } from '../../ui/events.js';
+import { eventText, programFailureText, joinSentences } from '../../ui/events.js';
 import { nodesPhrase } from '../../ui/names.js';
 import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
 
@@ -112,7 +112,7 @@ function violationEntries(run) {
   const { header } = run.trace;
   const violations = sort(
     run.report.violations.filter((violation) => !neutralLabel(header, violation)),
-    ({ property }) => run.ui.relevance?.(run)[property] !== 'main',
+    ({ property }) => run.ui.propertyRelevance?.(run)[property] !== 'main',
     ({ ms }) => -ms,
   );
   const byTick = groupBy(violations, (violation) => Math.min(tickOf(violation), header.ticks));
@@ -136,7 +136,7 @@ function violationEntries(run) {
  */
 export function violationTexts({ trace: { header } }, violation) {
   const { property, reason, error, end } = violation;
-  const specificId = specificKey(header, `story-wrong.${property}`);
+  const specificId = mostSpecificKey(header, `story-wrong.${property}`);
   const args = { rounds: Number(header.settings.rounds), end: end?.code ?? '' };
   const failure = hasTranslation(specificId)
     ? t(specificId, args)
@@ -166,7 +166,8 @@ function lastEntry(run, { end, failure, notes }, violations) {
   const { header } = run.trace;
   const tick = header.ticks;
   const finalViolation = violations.find((violation) => violation.tick === tick);
-  const error = failureText(run) || (report.property_error && violationText(report.property_error));
+  const error =
+    programFailureText(run) || (report.property_error && violationText(report.property_error));
   if (error)
     return {
       tick,
@@ -272,7 +273,7 @@ function firstEventWithTotal(run, kind, names) {
  * @param {number} round 0 if none was recorded
  */
 export const recordedRound = ({ trace, index, ui }, round) =>
-  (ui.hasOwnRounds || trace.header.program) && index.votes.hasRounds && round > 0
+  (ui.hasPerNodeRounds || trace.header.program) && index.votes.hasRounds && round > 0
     ? round
     : undefined;
 

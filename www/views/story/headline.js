@@ -4,12 +4,12 @@
 
 import { html } from 'lit';
 import { t } from '../../i18n/index.js';
-import { isReplaying, worldRuns } from '../../store/state.js';
+import { isReplaying, sideBySideRuns } from '../../store/state.js';
 import { memoizeLast } from '../../trace/memoize.js';
 import { plainText } from '../../ui/values.js';
 import { messageCountText, refusalText } from '../../ui/cost.js';
 import { joinSentences } from '../../ui/events.js';
-import { editText } from '../../ui/fault-menus.js';
+import { faultEditText } from '../../ui/fault-menus.js';
 import { defineView } from '../../ui/view.js';
 import { resultWithoutRun } from '../placeholder.js';
 import { entryText } from './list.js';
@@ -54,7 +54,7 @@ export function currentHeadline(state, run) {
   if (state.headline) return state.headline;
   const entry = shownEntry(state, run);
   // An edit would describe only one of several runs that are shown side by side.
-  const edit = worldRuns(state).length === 0 && newEditText(state, run);
+  const edit = sideBySideRuns(state).length === 0 && newEditText(state, run);
   const text = edit || statusSince(entry, state, run);
   return entryHeadline(text ? { text } : entry);
 }
@@ -68,7 +68,7 @@ export function currentHeadline(state, run) {
 function newEditText({ edit, now, playing, entry }, run) {
   const isMissed = run.report.schedule?.some(({ missed }) => missed !== null);
   if (edit?.tick !== now || playing || entry !== null || isMissed) return null;
-  return `${editText(edit, run)}.`;
+  return `${faultEditText(edit, run)}.`;
 }
 
 /**
@@ -87,7 +87,7 @@ const STATUS_CACHES = [0, 1].map(() =>
  * @param {Run} run
  */
 export function statusSince(entry, state, run) {
-  if (!entry || entry.isRemark || worldRuns(state).length > 0) return undefined;
+  if (!entry || entry.isRemark || sideBySideRuns(state).length > 0) return undefined;
   const [statusAtEntry, statusNow] = [entry.tick, state.now].map((tick, i) =>
     STATUS_CACHES[i](run, tick),
   );

@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { noRunNote } from '../placeholder.js';
 import { t } from '../../i18n/index.js';
-import { select, worldRuns } from '../../store/state.js';
+import { selectAction, sideBySideRuns } from '../../store/state.js';
 import { isLockstep } from '../../trace/lockstep.js';
 import { timeText } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
@@ -30,11 +30,17 @@ export const entryText = ({ text, failure }) =>
 function momentText(store, { tick, round }, earlier) {
   if (round !== undefined) return t('story-moment', { round });
   const run = store.run();
-  if (!run?.index.votes.hasRounds || run.ui.hasOwnRounds || worldRuns(store.state()).length > 0)
+  if (
+    !run?.index.votes.hasRounds ||
+    run.ui.hasPerNodeRounds ||
+    sideBySideRuns(store.state()).length > 0
+  )
     return timeText(tick);
   if (isLockstep(run.trace.header)) return timeText(tick);
   const startedRound = earlier.findLast((entry) => entry.tick === tick && entry.round)?.round ?? 0;
-  return t('story-moment', { round: Math.max(startedRound, run.index.votes.roundOf(tick)) });
+  return t('story-moment', {
+    round: Math.max(startedRound, run.index.votes.roundContaining(tick)),
+  });
 }
 
 /**
@@ -55,7 +61,8 @@ export function storyList(store, story, gapBefore = () => 0) {
       store.dispatch({ type: 'seek', now: tick, entry: index });
       // In the tab "Code", also select the entry's node, so that the editor shows its lines and
       // variables.
-      if (store.state().view === 'code' && node !== null) store.dispatch(select('node', node));
+      if (store.state().view === 'code' && node !== null)
+        store.dispatch(selectAction('node', node));
     }
     return html`<li .style=${`margin-block-start: ${gapBefore(index)}px`}>
       <button aria-current=${index === current ? 'step' : 'false'} @click=${show}>

@@ -1,7 +1,7 @@
 // Steps through a run: to the next entry of its story, the next round, or the next tick with an event.
 
 import { bisectRight, range, sort } from 'd3-array';
-import { longestRun, worldRuns } from '../../store/state.js';
+import { longestRun, sideBySideRuns } from '../../store/state.js';
 import { isLockstep } from '../../trace/lockstep.js';
 import { playbackStart } from '../../trace/playback-speed.js';
 import { eventText } from '../../ui/events.js';
@@ -42,7 +42,7 @@ export function stepAction(store, direction) {
   const isEntryNearer = direction * story[index]?.tick <= direction * tick;
   if (isEntryNearer) return { type: 'seek', now: story[index].tick, entry: index };
   // An event would describe only one of several runs that are shown side by side.
-  const event = worldRuns(state).length > 0 ? undefined : eventAt(run, tick);
+  const event = sideBySideRuns(state).length > 0 ? undefined : eventAt(run, tick);
   if (event === undefined) return { type: 'seek', now: tick };
   return { type: 'seek', now: tick, headline: entryHeadline({ text: eventText(run, event) }) };
 }
@@ -53,10 +53,16 @@ export function stepAction(store, direction) {
  * @param {Run} run
  */
 function roundStops({ trace, index, ui }) {
-  const { rounds, endOf } = index.votes;
+  const { roundCount, roundEndTick } = index.votes;
   if (isLockstep(trace.header))
-    return [0, ...range(1, rounds).map((round) => endOf(round) - 1), endOf(rounds)];
-  return rounds <= ROUND_STOPS_MAX && !ui.roundOf ? range(1, rounds + 1).map(endOf) : [];
+    return [
+      0,
+      ...range(1, roundCount).map((round) => roundEndTick(round) - 1),
+      roundEndTick(roundCount),
+    ];
+  return roundCount <= ROUND_STOPS_MAX && !ui.roundOf
+    ? range(1, roundCount + 1).map(roundEndTick)
+    : [];
 }
 
 /** @param {Run} run */

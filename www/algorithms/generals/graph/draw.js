@@ -3,9 +3,15 @@
 
 import { maxIndex, min } from 'd3-array';
 import { distanceToSegment, drawArrow } from '../../../draw/arrow.js';
-import { addRect, addRoundedRect } from '../../../draw/figures.js';
+import { addRect, addRoundedRect } from '../../../draw/glyphs.js';
 import { distanceBetween, ORIGIN, pointAround } from '../../../draw/points.js';
-import { boxAround, centerOf, overlaps, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import {
+  boxAround,
+  boxCenter,
+  overlaps,
+  placeLabel,
+  FONT_SIZE_MIN,
+} from '../../../draw/text-layout.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { lockstepRound } from '../../../trace/lockstep.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -80,10 +86,15 @@ export function drawGraph(pen, graph) {
       pen.text(
         t('graph-round', { number }),
         0,
-        TEXT_MIN - headingHeight,
+        FONT_SIZE_MIN - headingHeight,
         number === current ? 'current-round' : 'heading',
       );
-      pen.text(roundSubtitle(graph.run, round), 0, TEXT_MIN + LINE_HEIGHT - headingHeight, 'note');
+      pen.text(
+        roundSubtitle(graph.run, round),
+        0,
+        FONT_SIZE_MIN + LINE_HEIGHT - headingHeight,
+        'note',
+      );
       (isMatrix ? drawMatrix : drawRing)(pen, graph, round);
     });
   }
@@ -127,7 +138,7 @@ function drawRing(pen, graph, round) {
       .map((one) => (one === 'lost' ? null : one));
     if (bundle === selected) drawArrow(pen, path, 'relay-path', { width: 12, tip: null });
     const hasRejected = ids.some((id) => shownFate(graph, id) === 'rejected');
-    const style = arrowStyle(values, ids.some(graph.index.isFalse), hasRejected);
+    const style = arrowStyle(values, ids.some(graph.index.carriesFalseValue), hasRejected);
     if (ids.length > 0) drawArrow(pen, path, style);
   }
   const occupiedBoxes = nodes.map((node) => boxAround(node, NODE_RADIUS - 3));
@@ -159,10 +170,10 @@ function placeOnArrow(at, occupiedBoxes, boxAt) {
     LABEL_POSITIONS.map(at).map(({ x, y }) => boxAt({ x, y: y + shift })),
   );
   const clearance = (/** @type {Box} */ box) =>
-    min(occupiedBoxes, (other) => distanceBetween(centerOf(box), centerOf(other)));
+    min(occupiedBoxes, (other) => distanceBetween(boxCenter(box), boxCenter(other)));
   const box = placeLabel(boxes, [...occupiedBoxes]) ?? boxes[maxIndex(boxes, clearance)];
   occupiedBoxes.push(box);
-  return centerOf(box);
+  return boxCenter(box);
 }
 
 /**
@@ -184,7 +195,7 @@ function drawDiscs(pen, graph, bundle, occupiedBoxes) {
     const { x, y } = pointAround(center, angle, 2 * DISC_RADIUS * (i - half));
     pen.group({ x, y, data: { message: id } }, () => {
       pen.ellipse(0, 0, DISC_RADIUS).paint(`order-${outcome}`);
-      if (graph.index.isFalse(id)) pen.ellipse(0, 0, DISC_RADIUS + 1).paint('strike');
+      if (graph.index.carriesFalseValue(id)) pen.ellipse(0, 0, DISC_RADIUS + 1).paint('strike');
       pen.text(outcomeLetter(outcome), 0, 4.3, `letter-${outcome}`);
     });
   });
@@ -198,9 +209,9 @@ function drawChains(pen, graph, bundle, occupiedBoxes) {
   const { at } = graph.layout.route(bundle.from, bundle.to);
   for (const id of bundle.ids) {
     const tag = messageTag(graph, id, graph.layout.side >= WORDS_WIDTH_MIN * graph.trace.header.n);
-    const center = placeOnArrow(at, occupiedBoxes, (point) => tagBox(point, tag, TEXT_MIN));
+    const center = placeOnArrow(at, occupiedBoxes, (point) => tagBox(point, tag, FONT_SIZE_MIN));
     if (endedMessages(graph, bundle).includes(id))
-      pen.group({ data: { message: id } }, () => drawTag(pen, center, tag, TEXT_MIN));
+      pen.group({ data: { message: id } }, () => drawTag(pen, center, tag, FONT_SIZE_MIN));
   }
 }
 
@@ -274,7 +285,7 @@ function drawMatrix(pen, graph, round) {
   for (const { box, bundle, byOutcome } of squares) {
     const [only] = bundle.ids.length === 1 && !isStaggered ? byOutcome.keys() : [];
     const outcome = byOutcome.has('lost') ? 'lost' : only;
-    const center = centerOf(box);
+    const center = boxCenter(box);
     if (outcome) pen.text(outcomeLetter(outcome), center.x, center.y + 5, `letter-${outcome}`);
     if (bundle === selected) addRect(pen, boxAround(center, side / 2 + 1)).paint('selected');
   }
@@ -335,7 +346,7 @@ function legendEntries({ run, trace: { header }, index, layout }) {
         t(fates.has('rejected') ? 'graph-lost.rejected' : 'graph-lost', { count: fates.size }),
         sample('lost'),
       ),
-    header.faulty.some(index.faults.everFaulty) &&
+    header.faulty.some(index.faults.isEverFaulty) &&
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
     index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),
     hasVotes(run) && symbol(t('graph-column.own'), (pen) => addRect(pen, square).paint('own-vote')),

@@ -2,9 +2,9 @@
 // a table of what the generals counted. Panels wrap like words in a paragraph, and are as large as
 // the space allows.
 
-import { textWidth } from '../../../draw/pen.js';
-import { onCircle } from '../../../draw/points.js';
-import { TEXT_MIN } from '../../../draw/text-layout.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { pointsOnUnitCircle } from '../../../draw/points.js';
+import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { cacheRoutes, straightRoute } from '../../../views/stage/route.js';
@@ -108,7 +108,7 @@ function wrapPanels(run, width, side) {
   function panelSize(round) {
     if (!round) return { width: tableWidth, height: row * receivers.length + LINE_HEIGHT + 4 };
     if (!isMatrix) return { width: side, height: (side * (1 + FLATTENING)) / 2 + NODE_RADIUS / 2 };
-    const least = textWidth(roundSubtitle(run, round), TEXT_MIN);
+    const least = estimateTextWidth(roundSubtitle(run, round), FONT_SIZE_MIN);
     return { width: Math.max(side * round.senders.length, least), height: row * receivers.length };
   }
   /** @type {Panel[]} */
@@ -143,7 +143,7 @@ function wrapPanels(run, width, side) {
 function layOutRing(n, side, lane) {
   const radius = side / 2 - NODE_RADIUS - 4;
   const center = { x: side / 2, y: FLATTENING * radius + NODE_RADIUS + 2 };
-  const nodes = onCircle(n).map(({ x, y }) => ({
+  const nodes = pointsOnUnitCircle(n).map(({ x, y }) => ({
     x: center.x - radius * x,
     y: center.y + radius * Math.max(y, FLATTENING * y),
   }));

@@ -1,6 +1,6 @@
 // The marks for orders and generals that the execution graph's rounds and its table share.
 
-import { drawCross, drawMask } from '../../../draw/figures.js';
+import { drawCross, drawMask } from '../../../draw/glyphs.js';
 import { valueStyle } from '../../../draw/values.js';
 import { LINE_HEIGHT } from './layout.js';
 import { shortName } from './rounds.js';
@@ -26,7 +26,7 @@ export const outcomeLetter = (outcome) => (outcome === 'lost' ? '×' : valueStyl
  */
 export function faultIn({ index: { faults }, now }, id, round) {
   const tick = Math.min(now, round?.end ?? now);
-  return faults.crashed(tick, id) ? 'crashed' : faults.byzantine(tick, id) ? 'traitor' : null;
+  return faults.isCrashed(tick, id) ? 'crashed' : faults.isByzantine(tick, id) ? 'traitor' : null;
 }
 
 /**

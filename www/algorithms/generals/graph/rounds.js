@@ -105,7 +105,7 @@ export function messageOutcome(run, id) {
 const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
     byOutcome: groupBy(ids.slice(0, count), (id) => messageOutcome(run, id)),
-    hasFalse: ids.slice(0, count).some(run.index.isFalse),
+    hasFalse: ids.slice(0, count).some(run.index.carriesFalseValue),
   })),
 );
 

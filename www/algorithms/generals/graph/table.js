@@ -2,8 +2,8 @@
 // current tick, and that decision. Its rows line up with those of the rounds' matrices.
 
 import { sum } from 'd3-array';
-import { addRect } from '../../../draw/figures.js';
-import { boxAround, TEXT_MIN } from '../../../draw/text-layout.js';
+import { addRect } from '../../../draw/glyphs.js';
+import { boxAround, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { formatNumber, t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { COMMANDER, isSigned } from '../orders.js';
@@ -57,9 +57,9 @@ function drawVotes(pen, graph) {
   const { run, trace, now, hasAnswers } = graph;
   const { row: side, headingHeight, isMatrix, isStaggered } = graph.layout;
   const { receivers } = executionGraph(run);
-  pen.text(t('graph-column.votes'), 0, TEXT_MIN - headingHeight, 'heading');
+  pen.text(t('graph-column.votes'), 0, FONT_SIZE_MIN - headingHeight, 'heading');
   if (isMatrix)
-    pen.text(t('graph-column.majority'), 0, TEXT_MIN + LINE_HEIGHT - headingHeight, 'note');
+    pen.text(t('graph-column.majority'), 0, FONT_SIZE_MIN + LINE_HEIGHT - headingHeight, 'note');
   receivers.forEach((id, column) => drawColumnName(pen, graph, { id, column }, null));
   const squares = voteGrid(run).flatMap((votes, row) =>
     (faultIn(graph, receivers[row], null) ? [] : votes).map((vote, column) => ({
@@ -101,7 +101,7 @@ function drawSets(pen, graph) {
  * @param {Graph} graph
  */
 function drawCounts(pen, { run, trace, index, now, layout, hasAnswers }) {
-  const heard = executionGraph(run).receivers.map((id) => index.heard(now, id));
+  const heard = executionGraph(run).receivers.map((id) => index.receivedCounts(now, id));
   const bottom = layout.row * heard.length;
   pen.text(t('graph-column.heard'), COLUMN_WIDTHS.heard, -LINE_HEIGHT - 4, 'graph-name');
   ORDERS.forEach((order, i) => {

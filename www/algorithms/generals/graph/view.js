@@ -12,7 +12,7 @@ import {
   pointerPosition,
   measurePictureArea,
   selectClicked,
-  eventTarget,
+  targetOfEvent,
   trackHover,
 } from '../../../ui/view.js';
 import { buildScene } from '../../../views/stage/scene.js';
@@ -86,10 +86,14 @@ const graphPicture = (graph) => ({ size: graph.layout.size, draw: (pen) => drawG
  */
 export function messageItem(scene, id) {
   const { header, messages } = scene.trace;
-  const stops = [...scene.index.path(id), messages.to[id]];
+  const stops = [...scene.index.relayPath(id), messages.to[id]];
   const remark = t(scene.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
   const kind =
-    messageOutcome(scene, id) === 'lost' ? 'lost' : scene.index.isFalse(id) ? 'false' : 'honest';
+    messageOutcome(scene, id) === 'lost'
+      ? 'lost'
+      : scene.index.carriesFalseValue(id)
+        ? 'false'
+        : 'honest';
   const isRejected = shownFate(scene, id) === 'rejected';
   const text = t(`graph-message.${isRejected ? 'rejected' : kind}`, {
     path: stops.map((node) => shortName(scene, node)).join(' › '),
@@ -147,7 +151,7 @@ export const mount = defineView((host) => {
 
   /** @param {MouseEvent} event */
   function onClick(event) {
-    if (eventTarget(event)) return selectClicked(store, event);
+    if (targetOfEvent(event)) return selectClicked(store, event);
     const graph = currentGraph(store, graphSpace());
     if (graph) select(bundleAt(graph, pointerPosition(query('svg'), event, graphSpace().scale)));
   }

@@ -1,9 +1,9 @@
 // The armies of the loyal generals at the end of a run: they face the city, or turn away from it.
 
 import { cross, least, range, sort } from 'd3-array';
-import { textWidth } from '../../../draw/pen.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
 import { angleBetween, distanceBetween, pointAround } from '../../../draw/points.js';
-import { boxAround, centerOf, placeLabel } from '../../../draw/text-layout.js';
+import { boxAround, boxCenter, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { COMMANDER, heldOrder } from '../orders.js';
 import { ALL_ARROWS_GENERALS_MAX, buildArrows, boxesAlong, tipBox } from './arrows.js';
@@ -45,7 +45,7 @@ export function placeArmies(frame, obstacles) {
       if (order === null || faulty.includes(camp.id)) return [];
       const value = values[order];
       const label = hasLabels ? t(`stage-army.${value}`) : '';
-      const rx = Math.max(27 * scale, textWidth(label, LABEL_SIZE, 700) / 2) + 2;
+      const rx = Math.max(27 * scale, estimateTextWidth(label, LABEL_SIZE, 700) / 2) + 2;
       const ry = 17 * scale + 3 + (hasLabels ? LABEL_SIZE / 2 : 0);
       const boxes = candidatePlaces(camp, value, layout).map(({ x, y }) =>
         boxAround({ x, y: y - ry + 3 }, rx, ry),
@@ -89,7 +89,7 @@ function candidatePlaces(camp, value, { nodes, city, ring, scale }) {
  * @param {Ring} layout
  */
 export function drawArmy(pen, { camp, value, label, scale, ...box }, { city }) {
-  const { x } = centerOf(box);
+  const { x } = boxCenter(box);
   const flip = value === 'a' ? x > city.x : x < city.x;
   pen.group({ data: { army: camp.id } }, () => {
     pen.group({ x, y: box.y + box.height - 3, scale, flip }, () => drawSoldiers(pen, value));

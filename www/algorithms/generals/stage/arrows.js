@@ -5,9 +5,9 @@
 
 import { range, sort } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
-import { addRoundedRect } from '../../../draw/figures.js';
-import { textWidth } from '../../../draw/pen.js';
-import { boxAround, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { addRoundedRect } from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { boxAround, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -71,7 +71,7 @@ const LABEL_POSITIONS = [0.33, 0.45, 0.22, 0.58, 0.12, 0.7, 0, 0.82];
  * @param {number} general
  */
 function carriesReport({ trace, index, followedNode }, id, general) {
-  const [, first, ...relays] = index.path(id);
+  const [, first, ...relays] = index.relayPath(id);
   const isPassedOn = relays.length === 1 && trace.messages.to[id] === followedNode;
   return first === general && (relays.length === 0 || isPassedOn);
 }
@@ -129,7 +129,7 @@ export const buildArrows = memoizeWeak((frame) => {
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
     hasRejected: ids.some((id) => shownFate(frame, id) === 'rejected'),
-    hasFalse: ids.some(index.isFalse),
+    hasFalse: ids.some(index.carriesFalseValue),
   }));
 });
 
@@ -180,7 +180,7 @@ export function messageTag(scene, id, isSpelledOut) {
   const value = header.values[messages.value[id]];
   const text = [
     orderName(value, isSpelledOut),
-    ...(isSigned(scene) ? scene.index.path(id) : []),
+    ...(isSigned(scene) ? scene.index.relayPath(id) : []),
   ].join(':');
   if (fate === 'delivered') return { value, text };
   return { value: null, text: `${text} ${isSpelledOut ? t('stage-rejected') : '×'}` };
@@ -194,7 +194,11 @@ export function messageTag(scene, id, isSpelledOut) {
  * @returns {Box}
  */
 export const tagBox = (at, { text }, size) =>
-  boxAround(at, Math.max(0.8 * size, textWidth(text, size, 700) / 2 + 0.5 * size), 0.8 * size);
+  boxAround(
+    at,
+    Math.max(0.8 * size, estimateTextWidth(text, size, 700) / 2 + 0.5 * size),
+    0.8 * size,
+  );
 
 /**
  * Draws a tag, a small rounded label, centred at a point.
@@ -213,7 +217,7 @@ export function drawTag(pen, at, tag, size) {
  * The font size for tags and names, in px.
  * @param {number} scale the scale of the camps
  */
-export const textSize = (scale) => clamp(14 * scale, TEXT_MIN, 14);
+export const textSize = (scale) => clamp(14 * scale, FONT_SIZE_MIN, 14);
 
 /** Small boxes that cover the line of an arrow, for keeping other things off it. */
 export const boxesAlong = memoizeWeak((/** @type {Route} */ route) =>
@@ -273,7 +277,7 @@ export function layOutReceipts(arrows, scale, width) {
     return values.map((value, i) => {
       const name = t('stage-receipt', { number: rounds[i] - 1 });
       const tag = { value, text: value === null ? t('stage-receipt.lost', { name }) : name };
-      const half = textWidth(tag.text, size, 700) / 2 + size;
+      const half = estimateTextWidth(tag.text, size, 700) / 2 + size;
       const x = Math.max(half, Math.min(middle.x + side * half, width - half));
       const y =
         middle.y + (i < listedCount ? 1.9 * size * (i - (listedCount - 1) / 2) : lostLabelOffset);

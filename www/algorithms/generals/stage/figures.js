@@ -1,7 +1,7 @@
 // The drawings for the stage of the generals: tents, banner, messenger, army and city. Each is
 // drawn at scale 1 with its base at the origin; the caller moves it into position with `pen.group`.
 
-import { drawFlag } from '../../../draw/figures.js';
+import { drawFlag } from '../../../draw/glyphs.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 

@@ -1,11 +1,17 @@
 // The renderer of the generals: nodes are camps around a city, and messages are riders with flags.
 
 import { range } from 'd3-array';
-import { FLAG_SCALE_MIN, drawCrown, drawShape, drawFlag, drawMask } from '../../../draw/figures.js';
+import {
+  FLAG_LEGIBLE_SCALE,
+  drawCrown,
+  drawValueSymbol,
+  drawFlag,
+  drawMask,
+} from '../../../draw/glyphs.js';
 import { clamp } from '../../../trace/clamp.js';
 import { drawBanner, city, drawRider, drawTents } from './figures.js';
-import { textWidth } from '../../../draw/pen.js';
-import { shortenToFit, TEXT_MIN } from '../../../draw/text-layout.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { nodeLabel, roundText } from '../../../ui/names.js';
@@ -128,7 +134,7 @@ function layOut(scene, size) {
  */
 function layOutNames(scene, arrangement) {
   const { nodes, scale, gap } = arrangement;
-  const size = clamp(13.5 * scale, TEXT_MIN, 14);
+  const size = clamp(13.5 * scale, FONT_SIZE_MIN, 14);
   const texts = nodes.map(({ id }) => {
     const width =
       id === COMMANDER
@@ -136,9 +142,9 @@ function layOutNames(scene, arrangement) {
         : Math.min(0.66 * gap, Math.max(128 * scale, 72));
     const customName = scene.names[id];
     const suffix = isSigned(scene) && (customName || id === COMMANDER) ? ` (${id})` : '';
-    const room = width - textWidth(suffix, size, 700);
+    const room = width - estimateTextWidth(suffix, size, 700);
     const text = (customName ? shortenToFit(customName, room, size, 600) : roleName(id)) + suffix;
-    return textWidth(text, size, 600) <= width ? text : null;
+    return estimateTextWidth(text, size, 600) <= width ? text : null;
   });
   const areDistinct = new Set(texts).size === texts.length;
   const allFit = !texts.includes(null) && areDistinct;
@@ -155,7 +161,7 @@ function layOutNames(scene, arrangement) {
 
 /** @param {ReturnType<typeof layOutNames>[number]} name */
 const nameBox = ({ text, x, y, size }) =>
-  figureBox({ x, y }, 1, textWidth(text, size, 600), size, 2);
+  figureBox({ x, y }, 1, estimateTextWidth(text, size, 600), size, 2);
 
 /**
  * The bounding box of a figure whose foot is at a point. The dimensions are given at scale 1.
@@ -311,7 +317,7 @@ function drawDisc(pen, scale, value, isTraitor) {
   const thin = { width: 1.1 / scale };
   if (isTraitor) pen.ellipse(0, 0, r * 1.5).paint('byzantine-ring', thin);
   pen.ellipse(0, 0, r).paint('mark', thin);
-  if (value !== null) drawShape(pen, value, 0, 0, r * 0.86);
+  if (value !== null) drawValueSymbol(pen, value, 0, 0, r * 0.86);
 }
 
 /**
@@ -347,7 +353,7 @@ function drawEmptyRiders(pen, frame) {
  */
 function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighted }) {
   const scale = frame.layout.riderScale / 2;
-  const flagScale = Math.max(FLAG_SCALE_MIN, 1.5 * scale);
+  const flagScale = Math.max(FLAG_LEGIBLE_SCALE, 1.5 * scale);
   const flip = Math.cos(angle) < 0;
   const pole = x + (flip ? 3 : -3) * scale;
   const top = y - 90 * scale;
@@ -369,7 +375,7 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
   // The seals are drawn to the right of the flag, just as the signers come after the order in
   // `attack:0:2`.
   const forged = forgedSigner(frame.trace, id);
-  frame.index.path(id).forEach((signer, i) => {
+  frame.index.relayPath(id).forEach((signer, i) => {
     const at = { x: pole + 32 * flagScale + 9 + 15 * i, y: top + 9 * flagScale };
     pen.group(at, () => drawSeal(pen, signer === forged));
   });
@@ -383,7 +389,7 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
 function drawNames(pen, frame) {
   const { width } = frame.layout.size;
   const round = roundText(frame.trace.header, frame.now, width < ROUND_TOTAL_WIDTH_MIN);
-  const roundSize = clamp(width / 36, TEXT_MIN, 20);
+  const roundSize = clamp(width / 36, FONT_SIZE_MIN, 20);
   if (round) pen.text(round, roundSize, roundSize + 4, 'current-round', { size: roundSize });
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightStyle(frame, 'node', id)) return;
@@ -404,7 +410,7 @@ const usedSymbols = memoizeWeak((/** @type {Scene['run']} */ run) => {
   const { value, queued, departed } = trace.messages;
   /** @type {(id: number, order: number) => boolean} */
   const isAtCamp = (id, order) =>
-    !index.faults.byzantine(ticks, id) &&
+    !index.faults.isByzantine(ticks, id) &&
     (heldOrder(run, ticks, id) === order ||
       (isOral(run) && votesOf(trace).tally(ticks, id)[order] > 0));
   const occurs = (/** @type {number} */ order) =>
@@ -466,7 +472,7 @@ function legend(frame) {
 /** @param {string} value */
 function valueEntry(value) {
   return legendEntry(orderName(value), (pen) => {
-    drawShape(pen, value, -6, 0, 5);
+    drawValueSymbol(pen, value, -6, 0, 5);
     pen.text(valueStyle(value).letter, 3, 4, `legend-value.${value}`);
   });
 }

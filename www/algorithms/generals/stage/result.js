@@ -2,7 +2,7 @@
 // camps with the flags of their decisions, and a summary sentence.
 
 import { t } from '../../../i18n/index.js';
-import { markedValue } from '../../../ui/values.js';
+import { valueMarkup } from '../../../ui/values.js';
 import { COMMANDER } from '../orders.js';
 import { arrangeCamps } from './layout.js';
 import { drawBackground, drawCampFigure } from './renderer.js';
@@ -17,8 +17,8 @@ export function resultWithoutRun(parsed) {
     text: t('story-computed', {
       a: countDecisions('a'),
       r: countDecisions('r'),
-      attack: markedValue(parsed, 'a'),
-      retreat: markedValue(parsed, 'r'),
+      attack: valueMarkup(parsed, 'a'),
+      retreat: valueMarkup(parsed, 'r'),
     }),
     picture: (size) => ({
       size,

@@ -1,6 +1,6 @@
 // Draws what SM(m) adds to the stage: seals for signatures, and each lieutenant's set V.
 
-import { drawShape } from '../../../draw/figures.js';
+import { drawValueSymbol } from '../../../draw/glyphs.js';
 import { forgeriesAt, ordersAt, orderSetText } from '../signatures.js';
 import { textSize } from './arrows.js';
 import { setBaseline, tallyOffset } from './layout.js';
@@ -39,7 +39,7 @@ export function drawOrderSet(pen, { trace, now }, { scale, setForm }, { id, x, y
     const style = orders.length === 1 ? `army-text.${orders[0]}` : 'count-strong';
     const size = textSize(scale);
     pen.text(orderSetText(orders, setForm === 'words'), x, y + setBaseline(scale), style, { size });
-  } else orders.forEach((value, i) => drawShape(pen, value, aside + 8 * i - 4, y, 3.5));
+  } else orders.forEach((value, i) => drawValueSymbol(pen, value, aside + 8 * i - 4, y, 3.5));
   if (forgeriesAt(trace, now, id).length > 0)
     pen.group({ x: aside, y: y - 18, scale: 0.5 + scale }, () => drawSeal(pen, true));
 }

@@ -1,11 +1,11 @@
 // Draws the indicators next to a camp: stacked bricks for the votes that its general has counted,
 // and scrolls for the messages that wait for its messenger.
 
-import { drawShape } from '../../../draw/figures.js';
+import { drawValueSymbol } from '../../../draw/glyphs.js';
 import { clamp } from '../../../trace/clamp.js';
 import { CAMP, tallyOffset } from './layout.js';
-import { textWidth } from '../../../draw/pen.js';
-import { TEXT_MIN } from '../../../draw/text-layout.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder } from '../../../draw/values.js';
 import { highlightStyle } from '../../../views/stage/scene.js';
 import { votesOf } from '../votes.js';
@@ -59,11 +59,13 @@ export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
       { x: at, y: foot - 1, scale },
       counts[value] / votesPerBrick(scene),
     );
-    drawShape(pen, values[value], at, foot + 5.5, 2.8);
+    drawValueSymbol(pen, values[value], at, foot + 5.5, 2.8);
   });
   // If the numbers would touch the next camp, only a highlighted camp shows them.
   const room = 2 * (gap - CAMP.half * scale - tallyOffset(scale));
-  const fits = scale >= NUMBERS_SCALE_MIN && textWidth(`${most} < ${most}`, TEXT_MIN, 700) <= room;
+  const fits =
+    scale >= NUMBERS_SCALE_MIN &&
+    estimateTextWidth(`${most} < ${most}`, FONT_SIZE_MIN, 700) <= room;
   if (!fits && !highlightStyle(scene, 'node', id)) return;
   const [first, second] = order.map((value) => counts[value]);
   const sign = !hasDecided ? '·' : first > second ? '>' : first < second ? '<' : '=';
@@ -96,7 +98,7 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
  * @param {Camp} camp
  */
 export function drawQueue(pen, scene, { scale }, camp) {
-  const count = scene.index.waiting(scene.now, camp.id).length;
+  const count = scene.index.queuedAtSender(scene.now, camp.id).length;
   if (count === 0) return;
   const x = camp.x + QUEUE_AT.x * scale;
   const y = camp.y + QUEUE_AT.y * scale;

@@ -47,7 +47,7 @@ export const world = {
  */
 function worldInbox(world, node) {
   const { run, tick, groupSize } = world;
-  if (run.index.faults.byzantine(tick, node * groupSize)) {
+  if (run.index.faults.isByzantine(tick, node * groupSize)) {
     return html`<div class="world-no-inbox"><span class="world-long">${t('worlds-no-rule')}</span></div>`;
   }
   const row = (/** @type {number} */ from) => html`<li>
@@ -76,7 +76,7 @@ function receivedMessages({ trace, index }, node) {
   return new Map(
     ids.map((id) => {
       const name = sentValue(trace, id) ?? '';
-      const key = `${messages.round[id]}.${messages.phase[id]}:${index.path(id).join('>')}`;
+      const key = `${messages.round[id]}.${messages.phase[id]}:${index.relayPath(id).join('>')}`;
       return [key, literalOf(name) || name];
     }),
   );

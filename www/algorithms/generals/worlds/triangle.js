@@ -2,13 +2,19 @@
 // three may be a group of generals: their tents begin on a ring, and move together as the run
 // plays.
 
-import { drawCrown, drawShape, drawFlag, drawMask, addRoundedRect } from '../../../draw/figures.js';
+import {
+  drawCrown,
+  drawValueSymbol,
+  drawFlag,
+  drawMask,
+  addRoundedRect,
+} from '../../../draw/glyphs.js';
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import { transitProgress } from '../../../views/stage/messages.js';
 import { orderName } from '../signatures.js';
 import { drawBanner, drawRider, drawTents } from '../stage/figures.js';
-import { textWidth } from '../../../draw/pen.js';
-import { TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { FONT_SIZE_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { finalOutcome } from '../../../trace/messages.js';
 import { heldOrder, roleName } from '../orders.js';
@@ -196,7 +202,7 @@ function drawSide(pen, triangle, from, to) {
     pen.text(t('worlds-lie'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }
   if (!differs || to === 1 || !hasWords || route.to.y < corners[0].y + 2 * text + 14) return;
-  wrapText(t('worlds-two-orders'), 94, TEXT_MIN).forEach((line, i) =>
+  wrapText(t('worlds-two-orders'), 94, FONT_SIZE_MIN).forEach((line, i) =>
     pen.text(line, corners[0].x, route.to.y - 4 + 13 * i, 'label-lie'),
   );
 }
@@ -214,7 +220,7 @@ function drawGroup(pen, { corners, scale, half, text, hasWords, isClose }, corne
   const box = { x: x - width / 2, y: top, width, height: bottom - top };
   addRoundedRect(pen, box, 14 * scale).paint('group-ring');
   const role = t('worlds-acts-as', { role: roleName(corner) });
-  const fits = hasWords && textWidth(role, text, 600) < 1.3 * width;
+  const fits = hasWords && estimateTextWidth(role, text, 600) < 1.3 * width;
   const isCovered = corner === 0 && corners[1].y - 102 * scale < bottom + text + 6;
   if (isCovered) return;
   const short = isClose && corner > 0 ? String(corner) : roleName(corner);
@@ -232,7 +238,7 @@ function drawGeneral(
   id,
 ) {
   const { x, y } = nodes[id];
-  const isTraitor = run.index.faults.byzantine(tick, id);
+  const isTraitor = run.index.faults.isByzantine(tick, id);
   const value = id === 0 ? heldOrder(run, tick, id) : run.index.decision(tick, id);
   pen.group({ x, y, scale, data: { node: id } }, () => {
     drawTents(pen, 'tent');
@@ -264,7 +270,7 @@ function drawMessage(pen, triangle, id) {
   if (start === end && mergeProgress === 1) return;
   if (groupSize > 1 || end === 0) {
     const { x, y } = pointBetween(nodes[from[id]], nodes[to[id]], share);
-    drawShape(pen, order, x, y - 20 * scale, 4);
+    drawValueSymbol(pen, order, x, y - 20 * scale, 4);
     return;
   }
   const { x, y, angle } = sideRoute(triangle, start, end).at(0.15 + 0.75 * share);

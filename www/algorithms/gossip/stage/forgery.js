@@ -1,8 +1,8 @@
 // Illustrates why a forgery is rejected, by labelling two arrows with the payment and its
 // signature: the genuine one that reaches the forger, and the altered one that leaves it.
 
-import { textWidth } from '../../../draw/pen.js';
-import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { boxAround, boxesBeside, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { sentValue, valueName } from '../../../trace/votes.js';
@@ -40,7 +40,8 @@ function layOutForgeryLabels(frame) {
     },
     { route: layout.route(from[id], to[id]), name: 't', text: t('stage-payment.forged') },
   ].flatMap(({ route, name, text }) => {
-    const width = Math.max(...[text, signature].map((line) => textWidth(line, TEXT_MIN, 700))) + 4;
+    const width =
+      Math.max(...[text, signature].map((line) => estimateTextWidth(line, FONT_SIZE_MIN, 700))) + 4;
     const lines = [
       { text, name },
       { text: signature, name: genuineVersion },

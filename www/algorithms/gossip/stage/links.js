@@ -2,7 +2,7 @@
 // is watching has spread, and where messages were just lost.
 
 import { drawArrow } from '../../../draw/arrow.js';
-import { drawCross } from '../../../draw/figures.js';
+import { drawCross } from '../../../draw/glyphs.js';
 import { eventKind } from '../../../trace/decode.js';
 import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';

@@ -3,9 +3,9 @@
 // same data.
 
 import { sum } from 'd3-array';
-import { drawCenteredText } from '../../../draw/figures.js';
+import { drawCenteredText } from '../../../draw/glyphs.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { TEXT_MIN } from '../../../draw/text-layout.js';
+import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { LABEL_RADIUS_MIN } from '../../../views/stage/dots/arrangements.js';
@@ -141,7 +141,7 @@ export function drawPie(pen, r, parts, total) {
     pen.close().paint(`cell.${value}`);
     drawnCount += count;
   }
-  const size = Math.max(TEXT_MIN, r * 0.68);
+  const size = Math.max(FONT_SIZE_MIN, r * 0.68);
   if (r < size) return;
   pen.ellipse(0, 0, 0.75 * size).paint('surface');
   drawCenteredText(pen, String(drawnCount), ORIGIN, 'disc-count', size);

@@ -1,7 +1,7 @@
 // The renderer for gossip, which extends the `dotsRenderer` renderer with payments. A message is a flag
 // with its payment's version, or a row of symbols if it carries several payments.
 
-import { drawCross, drawShape } from '../../../draw/figures.js';
+import { drawCross, drawValueSymbol } from '../../../draw/glyphs.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { eventsByKind } from '../../../trace/events-by-kind.js';
@@ -86,7 +86,7 @@ function drawVersions(pen, { trace }, id) {
     .map(({ value }) => valueName(trace.header, value) ?? 'u');
   const half = 4.5 * (shownLetters.length - 1);
   pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('versions');
-  shownLetters.forEach((value, i) => drawShape(pen, value, 9 * i - half, 0, 3.8));
+  shownLetters.forEach((value, i) => drawValueSymbol(pen, value, 9 * i - half, 0, 3.8));
   if (versions.length > PAYMENTS_MAX)
     pen.text(`+${versions.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
 }
@@ -99,7 +99,7 @@ function legend(frame) {
   const { events } = eventsByKind(trace);
   const isLost = events('lose').length + events('refuse').length + events('miss').length > 0;
   const failure = isLost ? 'stage-undelivered' : events('reject').length > 0 && 'stage-rejected';
-  const isComplete = trace.header.complete && !frame.index.faults.partitioned(frame.now);
+  const isComplete = trace.header.complete && !frame.index.faults.isPartitioned(frame.now);
   const mark = (/** @type {Pen} */ pen) => drawCross(pen, 4, 'undelivered');
   return {
     // The most important entries come first.

@@ -104,7 +104,7 @@ export function tableModel(run, tick, settings) {
     rows: range(nodes.from, nodes.to).map((node) => ({
       node,
       cells: buildCells(context, (payment) => held(tick, node, payment.position)?.value),
-      byzantine: run.index.faults.byzantine(tick, node),
+      byzantine: run.index.faults.isByzantine(tick, node),
       ...byNode[node],
       balance: balanceAt(payments, tick, node, balance),
     })),

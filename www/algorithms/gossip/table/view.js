@@ -10,8 +10,8 @@ import { capitalize, formatShortPercent, t, tFor } from '../../../i18n/index.js'
 import { formatAmount, paymentName, versionLabel, versionLetter, versionMarkup } from '../names.js';
 import { gossipQueries } from '../queries.js';
 import { customNames, nodeLabel, nodePhrase, timeText } from '../../../ui/names.js';
-import { coloredText, shape } from '../../../ui/values.js';
-import { choiceButtons, dropDown, options } from '../../../ui/fields.js';
+import { coloredText, shapeIcon } from '../../../ui/values.js';
+import { choiceButtons, dropDown, selectOptions } from '../../../ui/setting-fields.js';
 import * as icons from '../../../ui/icons.js';
 import { defineView, selectClicked, trackHover } from '../../../ui/view.js';
 import {
@@ -234,7 +234,7 @@ export const paymentTable = (hasConfirmations) =>
     const { store, update } = host;
     /** @type {TableSettings} */
     const initial = { ...DEFAULT_TABLE, stage: hasConfirmations ? 'after' : 'before' };
-    const input = host.keep({ table: initial, digest: '' });
+    const input = host.persistentState({ table: initial, digest: '' });
     /** @type {State['change']} */
     function change(settings) {
       input.table = { ...input.table, ...settings };
@@ -294,7 +294,7 @@ function cellContent({ truth, letter, number, isOverdrawn }) {
   if (number !== null)
     return [formatAmount(number), isOverdrawn ? screenReaderText(t('table-overdraft-mark')) : null];
   if (letter === null) return screenReaderText(t('table-empty'));
-  return [shape(letter), valueStyle(letter).letter, screenReaderText(t(`table-${truth}`))];
+  return [shapeIcon(letter), valueStyle(letter).letter, screenReaderText(t(`table-${truth}`))];
 }
 
 /**
@@ -423,7 +423,9 @@ function entryCells(state, entry) {
  */
 function nodeChooser({ names, change }, payments, side, pair) {
   const set = (/** @type {string} */ node) => change({ stores: pair.with(side, +node) });
-  const items = options(range(payments.nodeCount), pair[side], (node) => nodeLabel(names, node));
+  const items = selectOptions(range(payments.nodeCount), pair[side], (node) =>
+    nodeLabel(names, node),
+  );
   return dropDown('store', t(side === 0 ? 'table-left' : 'table-right'), items, set);
 }
 

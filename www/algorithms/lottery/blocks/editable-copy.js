@@ -87,10 +87,10 @@ export class BlockCopy {
     const draft = { content, nonce: typedNonce ?? old.nonce, hashed: old.hashed };
     this.edits.set(position, draft);
     if (typedNonce === null) {
-      const hashed = await this.commands.query({ hash_block: { content, nonce: null } });
+      const hashed = await this.commands.queryOnce({ hash_block: { content, nonce: null } });
       Object.assign(draft, toDraft(hashed), { tries: hashed.nonce + 1 });
     } else if (/^\s*\d+\s*$/.test(typedNonce) && Number(typedNonce) <= NONCE_MAX) {
-      draft.hashed = await this.commands.query({
+      draft.hashed = await this.commands.queryOnce({
         hash_block: { content, nonce: Number(typedNonce) },
       });
     } else draft.hashed = null;

@@ -81,7 +81,7 @@ export function blockLabels(run, now, { position, parent, height, miner, tick })
  * @param {Block[]} blocks
  */
 export const requestHashes = (commands, blocks) =>
-  commands.query({ block_hashes: { ids: blocks.map(({ id }) => id) } });
+  commands.queryOnce({ block_hashes: { ids: blocks.map(({ id }) => id) } });
 
 /**
  * The first digits of a hash, which suffice to tell it from the others.

@@ -1,8 +1,8 @@
 // The view "Blocks" as a printable figure. It shows the run's blocks without the user's edits, so
 // that a link determines it.
 
-import { addRoundedRect } from '../../../draw/figures.js';
-import { shortenToFit, TEXT_MIN, wrapText } from '../../../draw/text-layout.js';
+import { addRoundedRect } from '../../../draw/glyphs.js';
+import { shortenToFit, FONT_SIZE_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { FIGURE_SIZE } from '../../../ui/picture.js';
 import { selectExcerpt, blockLabels, requestHashes, shortHash } from './excerpt.js';
@@ -32,7 +32,7 @@ function drawCard(pen, { title, origin, parent, isSecret }, { content, nonce, ha
   ];
   lines.forEach((line, i) =>
     pen.text(
-      shortenToFit(line, CARD.width - 10, TEXT_MIN),
+      shortenToFit(line, CARD.width - 10, FONT_SIZE_MIN),
       8,
       (i + 1) * LINE_HEIGHT,
       i ? 'note' : 'heading',
@@ -55,7 +55,7 @@ export async function blocksFigure({ run, now, options }, commands) {
   while (answer.state === 'mining');
   const hashes = answer.state === 'done' ? answer.blocks : [];
   const bottom = Math.max(0, ...cards.map(({ y }) => y + CARD.height));
-  const caption = wrapText(note || t('hashes-about'), FIGURE_SIZE.width, TEXT_MIN);
+  const caption = wrapText(note || t('hashes-about'), FIGURE_SIZE.width, FONT_SIZE_MIN);
   return {
     size: FIGURE_SIZE,
     draw(pen) {

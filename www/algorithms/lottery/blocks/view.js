@@ -5,11 +5,11 @@ import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { t } from '../../../i18n/index.js';
 import { copyText } from '../../../platform/browser.js';
-import { showNotice } from '../../../store/state.js';
+import { noticeAction } from '../../../store/state.js';
 import { memoize } from '../../../trace/memoize.js';
 import { button } from '../../../ui/buttons.js';
-import { dropDown, options } from '../../../ui/fields.js';
-import { defineView, onValue } from '../../../ui/view.js';
+import { dropDown, selectOptions } from '../../../ui/setting-fields.js';
+import { defineView, withInputValue } from '../../../ui/view.js';
 import { noRunNote } from '../../../views/placeholder.js';
 import { chainOf } from '../chain.js';
 import { BlockCopy, commandFor, NONCE_MAX } from './editable-copy.js';
@@ -42,7 +42,7 @@ function hashChip(hash) {
 const field = (name, value, change, isInvalid = false) =>
   html`<label class="block-${name}"><span>${t(`hashes-field.${name}`)}</span><input class="field"
     autocomplete="off" spellcheck="false" aria-invalid=${isInvalid} .value=${live(value)}
-    @input=${onValue(change)}></label>`;
+    @input=${withInputValue(change)}></label>`;
 
 /**
  * The command that hashes a block's line, and the whole hash that it prints.
@@ -52,7 +52,9 @@ const field = (name, value, change, isInvalid = false) =>
 function verification(store, { line, hash }) {
   const command = commandFor(line);
   const copy = async () =>
-    store.dispatch(showNotice('COPIED', t('hashes-copied', { isCopied: await copyText(command) })));
+    store.dispatch(
+      noticeAction('COPIED', t('hashes-copied', { isCopied: await copyText(command) })),
+    );
   return html`<details><summary>${t('hashes-verify')}</summary><kbd>${command}</kbd>
     <samp>${hash}</samp>${button('copy-command', t('hashes-copy'), copy)}</details>`;
 }
@@ -108,7 +110,11 @@ function toolbar({ store, run, copy, flaws }, mined) {
   const names = mined
     .filter(({ height }) => height <= HASHED_HEIGHT_MAX)
     .map(({ position }) => chainOf(run).nameOf(position));
-  const items = options(['', ...names], stage.around ?? '', (name) => name || t('hashes-newest'));
+  const items = selectOptions(
+    ['', ...names],
+    stage.around ?? '',
+    (name) => name || t('hashes-newest'),
+  );
   /** @param {string} around */
   const choose = (around) => store.dispatch({ type: 'stage', options: { ...stage, around } });
   function reset() {

@@ -4,7 +4,7 @@
 import { drawArrow } from '../../../draw/arrow.js';
 import { pointAround } from '../../../draw/points.js';
 import { recordedOutcome } from '../../../trace/decode.js';
-import { kindOf } from '../../../trace/fields.js';
+import { messageKind } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { sentValue } from '../../../trace/votes.js';
 import { drawDots } from '../../../views/stage/messages.js';
@@ -36,7 +36,7 @@ const carriedBlock = (scene, id) =>
 const firstDeliveries = memoizeWeak((/** @type {Trace} */ trace) => {
   const { from, to, about, arrived } = trace.messages;
   const { n } = trace.header;
-  const ids = [...from.keys()].filter((id) => kindOf(trace, id) === 'block');
+  const ids = [...from.keys()].filter((id) => messageKind(trace, id) === 'block');
   const knownBlocks = new Set();
   const firstIds = new Set();
   for (const id of ids.sort((a, b) => arrived[a] - arrived[b])) {

@@ -1,9 +1,9 @@
 // Draws blocks: full size in the block tree, and as small chips at a miner or in transit.
 
-import { drawShape, drawMask, addRoundedRect } from '../../../draw/figures.js';
-import { textWidth } from '../../../draw/pen.js';
+import { drawValueSymbol, drawMask, addRoundedRect } from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN, pointBetween } from '../../../draw/points.js';
-import { boxAround, centerOf, shortenToFit, TEXT_MIN } from '../../../draw/text-layout.js';
+import { boxAround, boxCenter, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -62,7 +62,7 @@ export function blockStyles(tree, position) {
  * @param {number} height
  */
 export const chipBox = (at, name, height) =>
-  boxAround(at, Math.max(height, textWidth(name, TEXT_MIN, 700) + 8) / 2, height / 2);
+  boxAround(at, Math.max(height, estimateTextWidth(name, FONT_SIZE_MIN, 700) + 8) / 2, height / 2);
 
 /**
  * Draws a block as a chip with its name.
@@ -74,7 +74,7 @@ export const chipBox = (at, name, height) =>
 export function drawChip(pen, tree, position, box) {
   const { plate, ink } = blockStyles(tree, position);
   addRoundedRect(pen, box, 4).paint(plate);
-  const { x, y } = centerOf(box);
+  const { x, y } = boxCenter(box);
   pen.text(tree.chain.nameOf(position), x, y + 4.5, ink);
 }
 
@@ -133,7 +133,7 @@ export function drawTree(pen, tree) {
     const x = at.x - 0.75 * grid.pitch;
     const more = t('blocks-more', { count: skippedBlocks });
     pen.text(more, x, at.y - 6, 'count');
-    boxes.push(boxAround({ x, y: at.y - 11 }, textWidth(more, TEXT_MIN) / 2, 5));
+    boxes.push(boxAround({ x, y: at.y - 11 }, estimateTextWidth(more, FONT_SIZE_MIN) / 2, 5));
   }
   for (const [position, at] of tree.blocks) {
     // If the rest of a branch is hidden, draw a dotted stub, so that the branch does not seem to
@@ -165,16 +165,16 @@ function drawBlock(pen, tree, position, at) {
   const { plate, ink } = blockStyles(tree, position);
   const name = chain.nameOf(position);
   const subtitle = subtitleCandidates(tree, block).find(
-    (text) => textWidth(text, TEXT_MIN) <= width,
+    (text) => estimateTextWidth(text, FONT_SIZE_MIN) <= width,
   );
   const hasSecondLine =
     height >= TWO_LINES_HEIGHT_MIN && Boolean(subtitle || block?.payments.length);
-  const size = clamp(Math.min(0.38 * height, (1.3 * width) / name.length), TEXT_MIN, 30);
+  const size = clamp(Math.min(0.38 * height, (1.3 * width) / name.length), FONT_SIZE_MIN, 30);
   pen.group({ ...at, data: block ? { block: block.id, kind } : {} }, () => {
     addRoundedRect(pen, boxAround(ORIGIN, width / 2, height / 2), Math.min(6, height / 3)).paint(
       plate,
     );
-    if (height < TEXT_MIN) return;
+    if (height < FONT_SIZE_MIN) return;
     pen.text(name, 0, 0.36 * size - (hasSecondLine ? 0.21 * height : 0), ink, { size });
     if (!hasSecondLine) return;
     const lower = { x: 2 - width / 2, y: 1, width: width - 4, height: height / 2 - 3 };
@@ -191,7 +191,7 @@ function drawBlock(pen, tree, position, at) {
 function subtitleCandidates({ scene, grid }, block) {
   if (!block) return [t('blocks-genesis')];
   const customName = scene.names[block.miner];
-  if (customName) return [shortenToFit(customName, grid.block.width, TEXT_MIN)];
+  if (customName) return [shortenToFit(customName, grid.block.width, FONT_SIZE_MIN)];
   return [
     nodePhrase(scene.trace.header, block.miner),
     t('blocks-by', { name: String(block.miner) }),
@@ -214,7 +214,7 @@ export const isDoubleSpend = ({ trace }) => trace.header.settings.strategy === '
  * @param {Box} box
  */
 function drawPayments(pen, { purchase, scene }, { payments }, box) {
-  const middle = centerOf(box).y;
+  const middle = boxCenter(box).y;
   const followedPayment = payments.find(({ payment }) => payment === purchase?.entry.payment.id);
   addRoundedRect(pen, box, 4).paint('surface');
   if (followedPayment && isDoubleSpend(scene) && payments.length === 1) {
@@ -227,7 +227,7 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
     const value = versionLetter(payments[0].value) ?? 'u';
     const { letter } = valueStyle(value);
     const long = t('blocks-version', { letter });
-    const text = textWidth(long, TEXT_MIN, 700) <= box.width ? long : letter;
+    const text = estimateTextWidth(long, FONT_SIZE_MIN, 700) <= box.width ? long : letter;
     return pen.text(text, 0, middle + 4, `value-text.${value}`);
   }
   const capacity = Math.max(1, Math.floor(box.width / SYMBOL_SPACING));
@@ -241,7 +241,7 @@ function drawPayments(pen, { purchase, scene }, { payments }, box) {
     const letter = versionLetter(value) ?? 'u';
     if (payment === followedPayment?.payment)
       pen.ellipse(x + SYMBOL_SPACING * i, middle, 7).paint('confirmation');
-    drawShape(pen, letter, x + SYMBOL_SPACING * i, middle, 4);
+    drawValueSymbol(pen, letter, x + SYMBOL_SPACING * i, middle, 4);
   });
   if (hiddenCount > 0)
     pen.text(

@@ -1,6 +1,6 @@
 // The small figures on the lottery's stage: die and shop.
 
-import { addRoundedRect } from '../../../draw/figures.js';
+import { addRoundedRect } from '../../../draw/glyphs.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 

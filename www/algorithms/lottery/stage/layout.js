@@ -3,7 +3,7 @@
 
 import { range } from 'd3-array';
 import { clamp } from '../../../trace/clamp.js';
-import { nonClientCount } from '../../../trace/clients.js';
+import { nonClientCount } from '../../../trace/client-commands.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { arrangeAsSquares } from '../../../views/stage/dots/arrangements.js';

@@ -2,10 +2,10 @@
 // dice, and the block that it builds on. The dice are only an illustration: their faces are derived
 // from the tick, whereas the wins come from the trace.
 
-import { drawMask, drawCenteredText } from '../../../draw/figures.js';
-import { textWidth } from '../../../draw/pen.js';
+import { drawMask, drawCenteredText } from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { shortenToFit, TEXT_MIN } from '../../../draw/text-layout.js';
+import { shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { nodePhrase } from '../../../ui/names.js';
@@ -66,7 +66,7 @@ function drawDisc(pen, tree, node) {
   pen.ellipse(0, 0, r).paint(plate);
   if (isAttacker && form === 'dots') pen.group({ scale: r / 21 }, drawMask);
   else if (r >= LABEL_RADIUS_MIN)
-    drawCenteredText(pen, String(node), ORIGIN, ink, Math.max(TEXT_MIN, 0.85 * r));
+    drawCenteredText(pen, String(node), ORIGIN, ink, Math.max(FONT_SIZE_MIN, 0.85 * r));
   const isMerchant = ledgerOf(scene)?.merchant === node;
   if (isMerchant || (isAttacker && form === 'row'))
     pen.group({ x: 0.8 * r, y: 0.7 * r, scale: 0.7 }, () => drawPayee(pen, isMerchant));
@@ -114,14 +114,14 @@ function drawPanel(pen, tree, node, hasWon) {
     y: panel.y + line * (row + 0.5),
   });
 
-  const size = Math.max(TEXT_MIN, Math.min(0.55 * line, panel.width / 10));
+  const size = Math.max(FONT_SIZE_MIN, Math.min(0.55 * line, panel.width / 10));
   const percent = isRelay(now, node) ? t('blocks-pool') : formatPercent(share(now, node));
   const name = scene.names[node] || capitalize(nodePhrase(scene.trace.header, node));
   const longTitle = `${name} · ${percent}`;
   // If the title is too long, keep a custom name or else the percentage. Little is lost, because
   // the disc shows the id and the dice show the power.
   const shortTitle = scene.names[node] ? shortenToFit(name, panel.width, size, 700) : percent;
-  const title = textWidth(longTitle, size, 700) <= panel.width ? longTitle : shortTitle;
+  const title = estimateTextWidth(longTitle, size, 700) <= panel.width ? longTitle : shortTitle;
   drawCenteredText(pen, title, lineStart(0, 0), minerStyles(tree, node).ink, size);
   if (!isMining(now, node)) return;
 
@@ -133,7 +133,7 @@ function drawPanel(pen, tree, node, hasWon) {
 
   const block = tip(now, node);
   const chip = chipBox(ORIGIN, chain.nameOf(block), line - 2);
-  const labelWidth = textWidth(t('blocks-builds'), TEXT_MIN) + 2;
+  const labelWidth = estimateTextWidth(t('blocks-builds'), FONT_SIZE_MIN) + 2;
   const indent = labelWidth + chip.width <= panel.width ? labelWidth : 0;
   pen.group({ ...lineStart(2, indent + chip.width), data: { builds: chain.nameOf(block) } }, () => {
     if (indent > 0) pen.text(t('blocks-builds'), 0, 4.5, 'note');

@@ -2,7 +2,7 @@
 // the blocks that travel between them.
 
 import { addPath } from '../../../draw/arrow.js';
-import { addRoundedRect } from '../../../draw/figures.js';
+import { addRoundedRect } from '../../../draw/glyphs.js';
 import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, overlaps } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';

@@ -1,8 +1,8 @@
 // The labels of the block tree: how much power builds on each tip, how far the merchant's payment
 // is confirmed, and what the attacker has.
 
-import { textWidth } from '../../../draw/pen.js';
-import { boxAround, boxesBeside, placeLabel, TEXT_MIN } from '../../../draw/text-layout.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { boxAround, boxesBeside, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { formatPercent, t } from '../../../i18n/index.js';
 import { paymentName } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
@@ -43,10 +43,11 @@ export function drawTreeLabels(pen, tree, links) {
   /** @type {DrawLabel} */
   function drawLabel(texts, style, boxesFor) {
     const candidates = texts.flatMap((text) =>
-      boxesFor(textWidth(text, TEXT_SIZE, 600)).map((box) => ({ ...box, text })),
+      boxesFor(estimateTextWidth(text, TEXT_SIZE, 600)).map((box) => ({ ...box, text })),
     );
     const label = placeLabel(candidates, occupiedBoxes, size);
-    if (label) pen.text(label.text, label.x, label.y + TEXT_MIN - 1, style, { size: TEXT_SIZE });
+    if (label)
+      pen.text(label.text, label.x, label.y + FONT_SIZE_MIN - 1, style, { size: TEXT_SIZE });
   }
   if (purchase) occupiedBoxes.push(drawMerchant(pen, tree, purchase));
   if (lanes.secret > 0)
@@ -55,7 +56,7 @@ export function drawTreeLabels(pen, tree, links) {
         x: grid.margin,
         y: grid.y(-lanes.secret) + grid.block.height / 2 + 5,
         width,
-        height: TEXT_MIN,
+        height: FONT_SIZE_MIN,
       },
     ]);
   for (const { tip, share } of tipGroups) {
@@ -63,11 +64,11 @@ export function drawTreeLabels(pen, tree, links) {
     if (!at) continue;
     const percent = formatPercent(share);
     const texts = [t('blocks-builds.share', { percent }), percent];
-    const right = { x: at.x + grid.block.width / 2 + 6, y: at.y - TEXT_MIN / 2 };
+    const right = { x: at.x + grid.block.width / 2 + 6, y: at.y - FONT_SIZE_MIN / 2 };
     pen.group({ data: { tip: tree.chain.nameOf(tip) } }, () =>
       drawLabel(texts, 'remark', (width) => [
-        { ...right, width, height: TEXT_MIN },
-        ...boxesBeside(boxOf(at), { width, height: TEXT_MIN }, size, [2])
+        { ...right, width, height: FONT_SIZE_MIN },
+        ...boxesBeside(boxOf(at), { width, height: FONT_SIZE_MIN }, size, [2])
           .slice(0, 2)
           .map((box) => ({ ...box, x: Math.max(box.x, grid.margin) })),
       ]),
@@ -137,7 +138,7 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }) {
   const { payment, shipped, isUnpaid, isDiverted, depth } = entry;
   const { payments } = gossipQueries(scene);
   const ledger = ledgerOf(scene);
-  const isDown = scene.index.faults.offline(scene.now, Number(ledger?.merchant));
+  const isDown = scene.index.faults.isOffline(scene.now, Number(ledger?.merchant));
   const unshipped = isDown ? 'down' : isDiverted ? 'diverted' : 'waits';
   const state = isUnpaid ? 'lost' : shipped ? 'shipped' : unshipped;
   const name =
@@ -153,7 +154,7 @@ function drawMerchant(pen, { grid, scene, chain }, { entry }) {
   const x = margin + 1.1 * height;
   const size = Math.max(TEXT_SIZE, 0.28 * height);
   const text = [name + t(`blocks-merchant-${state}`, args), name + short].find(
-    (one) => x + textWidth(one, size, 600) <= width,
+    (one) => x + estimateTextWidth(one, size, 600) <= width,
   );
   pen.text(text ?? short, x, 0.7 * height, 'remark-strong', { size });
   return { x: 0, y: 0, width, height };
@@ -185,14 +186,14 @@ function drawDoubleSpend(pen, { blocks, chain, grid, lanes }, { entry, block }, 
     .move(from.x, from.y + half)
     .line(to.x, to.y - half)
     .paint('same-coin');
-  const y = (from.y + to.y - TEXT_MIN) / 2;
+  const y = (from.y + to.y - FONT_SIZE_MIN) / 2;
   // Put the label beside the line if there is room, and otherwise across it.
   drawLabel([t('blocks-twice')], 'same-coin-text', (width) =>
     [Math.max(from.x, to.x) + 4, (from.x + to.x - width) / 2].map((x) => ({
       x,
       y,
       width,
-      height: TEXT_MIN,
+      height: FONT_SIZE_MIN,
     })),
   );
 }

@@ -3,13 +3,13 @@
 // has no messages.
 
 import { drawArrow } from '../../../draw/arrow.js';
-import { drawCross } from '../../../draw/figures.js';
+import { drawCross } from '../../../draw/glyphs.js';
 import { angleBetween, pointAround } from '../../../draw/points.js';
 import { wrapText } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { capitalize, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
-import { neighboursOf } from '../../../trace/run.js';
+import { listNeighbours } from '../../../trace/run.js';
 import { nodePhrase } from '../../../ui/names.js';
 import { drawMasked } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
@@ -39,9 +39,9 @@ const RADIUS = { least: 6, most: 19 };
  * @returns {string} `crashed`, `liar`, or the name of its value
  */
 export function squareState({ trace, index: { faults, votes } }, tick, node) {
-  if (faults.crashed(tick, node)) return 'crashed';
-  if (faults.byzantine(tick, node)) return 'liar';
-  return trace.header.values[votes.held(tick, node) ?? -1] ?? 'u';
+  if (faults.isCrashed(tick, node)) return 'crashed';
+  if (faults.isByzantine(tick, node)) return 'liar';
+  return trace.header.values[votes.heldValue(tick, node) ?? -1] ?? 'u';
 }
 
 /**
@@ -54,7 +54,7 @@ export function squareState({ trace, index: { faults, votes } }, tick, node) {
 function shownNeighbours(run, now, node) {
   const { header } = run.trace;
   const turn = header.settings.sample && lastTurn(run, now, node);
-  if (!turn) return { ids: neighboursOf(header, node), tick: now };
+  if (!turn) return { ids: listNeighbours(header, node), tick: now };
   // Neighbours that vote at the same time already have their new values at the turn's tick.
   const tick = header.settings.update === 'sync' ? Math.max(0, turn.tick - 1) : turn.tick;
   return { ids: turn.asked, tick, round: turn.round };

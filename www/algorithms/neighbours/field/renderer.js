@@ -1,7 +1,7 @@
 // The renderer for a vote among many neighbours: a field with one square per node. Two panels next
 // to it show the fraction of nodes with each value, and the neighbours of one node.
 
-import { addRect } from '../../../draw/figures.js';
+import { addRect } from '../../../draw/glyphs.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';

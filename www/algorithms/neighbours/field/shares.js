@@ -1,7 +1,7 @@
 // The share of each value among the correct nodes, by round, as a stacked area chart.
 
 import { range, sum } from 'd3-array';
-import { textWidth } from '../../../draw/pen.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
 import { valueStyle } from '../../../draw/values.js';
 import { formatShortPercent, t } from '../../../i18n/index.js';
 import { eventsByKind } from '../../../trace/events-by-kind.js';
@@ -30,8 +30,8 @@ const countValuesByRound = memoizeWeak((/** @type {Run} */ { trace, index }) => 
   const heldValues = new Int8Array(header.n).fill(-1);
   const counts = header.values.map(() => 0);
   let next = 0;
-  return range(index.votes.rounds + 1).map((round) => {
-    for (; events.time[holds[next]] <= index.votes.endOf(round); next++) {
+  return range(index.votes.roundCount + 1).map((round) => {
+    for (; events.time[holds[next]] <= index.votes.roundEndTick(round); next++) {
       const node = events.node[holds[next]];
       if (faulty.has(node)) continue;
       if (heldValues[node] >= 0) counts[heldValues[node]] -= 1;
@@ -83,7 +83,7 @@ export function drawShares(pen, { run, trace, now }, box) {
     const middle = edge(counts, value) + (height * share) / 2;
     pen.text(text, right - 6, middle + 4, `field-share.${name}`);
   }
-  const fits = textWidth(t('field-shares'), 13, 650) <= box.width;
+  const fits = estimateTextWidth(t('field-shares'), 13, 650) <= box.width;
   pen.text(t(fits ? 'field-shares' : 'field-shares.short'), box.x, box.y + 13, 'heading');
   pen.text('0', box.x, bottom + 13, 'note');
   if (round > 0) pen.text(t('neighbours-round', { round }), right, bottom + 13, 'axis-end');

@@ -1,6 +1,6 @@
 // Draws a vote as a coloured disc with its letter.
 
-import { TEXT_MIN } from '../../../draw/text-layout.js';
+import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -17,6 +17,6 @@ import { valueStyle } from '../../../draw/values.js';
 export function drawVote(pen, value, x, y, r, isFlawed) {
   pen.ellipse(x, y, r).paint(`decided.${value}`);
   if (isFlawed) pen.ellipse(x, y, r + 3).paint('flag-lie');
-  const size = Math.max(TEXT_MIN, 1.2 * r);
+  const size = Math.max(FONT_SIZE_MIN, 1.2 * r);
   if (2 * r > size) pen.text(valueStyle(value).letter, x, y + 0.35 * size, 'disc-letter', { size });
 }

@@ -3,11 +3,11 @@
 // result, in a speech bubble.
 
 import { greatest, sort } from 'd3-array';
-import { addPath, drawArrow, firstPart } from '../../../draw/arrow.js';
-import { addRoundedRect } from '../../../draw/figures.js';
-import { textWidth } from '../../../draw/pen.js';
+import { addPath, drawArrow, pathPrefix } from '../../../draw/arrow.js';
+import { addRoundedRect } from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
 import { distanceBetween, pointBeside } from '../../../draw/points.js';
-import { boxAround, boxesBeside, centerOf, placeLabel } from '../../../draw/text-layout.js';
+import { boxAround, boxesBeside, boxCenter, placeLabel } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -60,7 +60,7 @@ export const neighbourRenderer = {
         addPath(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
     for (const id of arrows) drawCountedVote(pen, frame, id);
     if (bubble)
-      addPath(pen, { from: nodes[bubble.node], to: centerOf(bubble.box) }).paint('link-related');
+      addPath(pen, { from: nodes[bubble.node], to: boxCenter(bubble.box) }).paint('link-related');
     if (focus) pen.ellipse(nodes[focus.node].x, nodes[focus.node].y, r + 4).paint('selected');
     dotsRenderer.drawNodes(pen, frame);
     drawClaims(pen, frame);
@@ -126,9 +126,11 @@ const layOutExplanation = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
   const focus = chooseFocus(frame);
   if (!focus) return { arrows: [] };
   const { heard, tick } = focus.turn;
-  const { held } = frame.index.votes;
+  const { heldValue } = frame.index.votes;
   const senders = heard.map((id) => frame.trace.messages.from[id]);
-  const isCurrent = senders.every((node) => held(frame.now, node) === held(tick - 1, node));
+  const isCurrent = senders.every(
+    (node) => heldValue(frame.now, node) === heldValue(tick - 1, node),
+  );
   return { focus, bubble: layOutBubble(frame, focus), arrows: isCurrent ? heard : [] };
 });
 
@@ -185,9 +187,9 @@ function drawCountedVote(pen, frame, id) {
   const length = (edge.bend ? 2 : 1) * distanceBetween(edge.bend ?? edge.from, edge.to);
   const share = 1 - (layout.r + 8) / (length || 1);
   const value = nameOf(frame, trace.messages.value[id]);
-  const style = index.isFalse(id) ? 'lie-strong' : `ripple.${value}`;
+  const style = index.carriesFalseValue(id) ? 'lie-strong' : `ripple.${value}`;
   pen.group({ data: { heard: ends[0] } }, () =>
-    drawArrow(pen, firstPart(edge, share), style, { width: Math.max(1.5, layout.r / 7) }),
+    drawArrow(pen, pathPrefix(edge, share), style, { width: Math.max(1.5, layout.r / 7) }),
   );
 }
 
@@ -227,7 +229,11 @@ function layOutBubble(frame, { node, turn }) {
   const heading = t(who ? 'neighbours-asked' : 'neighbours-heard', { name, who });
   const is = valueStyle(nameOf(frame, after)).letter;
   const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', { is, outcome });
-  const widths = [textWidth(heading, 12), textWidth(result, 14), VOTE.pitch * votes.length];
+  const widths = [
+    estimateTextWidth(heading, 12),
+    estimateTextWidth(result, 14),
+    VOTE.pitch * votes.length,
+  ];
   const size = { width: 14 + Math.max(...widths), height: 64 };
   const senders = who ? asked : heard.map((id) => from[id]);
   const onEdges = senders.flatMap((sender) => [0.3, 0.5, 0.7].map(route(sender, node).at));
@@ -250,7 +256,7 @@ function layOutBubble(frame, { node, turn }) {
  */
 function drawBubble(pen, frame, { node, turn, votes, box, heading, result }) {
   const { value } = frame.trace.messages;
-  const center = centerOf(box);
+  const center = boxCenter(box);
   pen.group({ data: { explains: node } }, () => {
     addRoundedRect(pen, box, 8).paint('bubble');
     pen.text(heading, center.x, box.y + 15, 'axis-text');

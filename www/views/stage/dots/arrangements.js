@@ -3,8 +3,8 @@
 
 import { extent, min, range } from 'd3-array';
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
-import { distanceBetween, onCircle } from '../../../draw/points.js';
-import { centerOf } from '../../../draw/text-layout.js';
+import { distanceBetween, pointsOnUnitCircle } from '../../../draw/points.js';
+import { boxCenter } from '../../../draw/text-layout.js';
 import { splitList } from '../../../trace/scenario.js';
 import { clamp } from '../../../trace/clamp.js';
 
@@ -72,7 +72,7 @@ export function arrangeByLinks(header) {
     const halfHeight = Math.max(20, area.height / 2 - margin);
     const rx = Math.min(halfWidth, halfHeight * maxWidthRatio);
     const ry = Math.min(halfHeight, halfWidth * maxHeightRatio);
-    const center = centerOf(area);
+    const center = boxCenter(area);
     const nodes = unitPoints.map(({ x, y }) => ({ x: center.x + rx * x, y: center.y + ry * y }));
     return { nodes, r: radiusFor(nodes, maxRadius) };
   };
@@ -85,7 +85,7 @@ export function arrangeByLinks(header) {
  * @returns {Point[]} coordinates from -1 to 1
  */
 function arrangeByForces(n, edges) {
-  const circle = onCircle(n);
+  const circle = pointsOnUnitCircle(n);
   if (edges.length === 0) return circle;
   const nodes = circle.map(({ x, y }) => ({ x: 200 * x, y: 200 * y }));
   const links = edges.map(([source, target]) => ({ source, target }));
@@ -143,7 +143,7 @@ export function normalize(points) {
  */
 export function arrangeAsSquares(n, area) {
   const { width, height } = area;
-  const middle = centerOf(area);
+  const middle = boxCenter(area);
   const columns = Math.ceil(Math.sqrt((n * width) / height));
   const rows = Math.ceil(n / columns);
   const side = Math.min(width / columns, height / rows);

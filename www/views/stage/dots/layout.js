@@ -3,16 +3,16 @@
 // value.
 
 import { greatest, range } from 'd3-array';
-import { distanceToPath, firstPart } from '../../../draw/arrow.js';
-import { textWidth } from '../../../draw/pen.js';
+import { distanceToPath, pathPrefix } from '../../../draw/arrow.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
 import { pointBeside } from '../../../draw/points.js';
 import {
   boxAround,
-  centerOf,
+  boxCenter,
   shortenToFit,
   overlaps,
   placeLabel,
-  TEXT_MIN,
+  FONT_SIZE_MIN,
 } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
@@ -64,7 +64,7 @@ export function layOut(scene, size, hasTally = true) {
     : cachedArranger(scene.trace)(area);
   const { nodes } = arrangement;
   const { bendOf, r } = bendLinks(scene.trace.header.edges, arrangement, area);
-  const center = centerOf(area);
+  const center = boxCenter(area);
   return {
     nodes,
     r,
@@ -107,7 +107,7 @@ function bendLinks(edges, { nodes, r }, area) {
     const clearance = (bend) => distanceToPath({ from, bend, to }, others) / r;
     if (clearance() >= CLEARANCE) continue;
     const candidates = BENDS.map((radii) => pointBeside(from, to, radii * r)).filter((bend) =>
-      overlaps(boxAround(firstPart({ from, bend, to }, 0.5).to, 0), area),
+      overlaps(boxAround(pathPrefix({ from, bend, to }, 0.5).to, 0), area),
     );
     const best =
       candidates.find((bend) => clearance(bend) >= CLEARANCE) ?? greatest(candidates, clearance);
@@ -135,9 +135,9 @@ function layOutNames({ names, hasIds }, { nodes, r }, area) {
   const occupiedBoxes = [];
   return nodes.map((node, id) => {
     const name = nodeLabel(names, id);
-    const plates = [name, shortenToFit(name, SHORT_NAME_WIDTH, TEXT_MIN), String(id)].map(
+    const plates = [name, shortenToFit(name, SHORT_NAME_WIDTH, FONT_SIZE_MIN), String(id)].map(
       (text) => {
-        const width = Math.max(NAME_HEIGHT, textWidth(text, TEXT_MIN) + 4);
+        const width = Math.max(NAME_HEIGHT, estimateTextWidth(text, FONT_SIZE_MIN) + 4);
         const x = clamp(node.x + 0.75 * r - width / 2, 0, area.width - width);
         return { x, y: node.y - 0.6 * r - NAME_HEIGHT, width, height: NAME_HEIGHT, text };
       },

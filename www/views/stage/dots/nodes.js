@@ -2,16 +2,16 @@
 // nodes, each is a plain square.
 
 import {
-  drawShape,
+  drawValueSymbol,
   drawMask,
   addRect,
   addRoundedRect,
   drawCenteredText,
-} from '../../../draw/figures.js';
-import { textWidth } from '../../../draw/pen.js';
+} from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { TEXT_MIN, boxAround, centerOf } from '../../../draw/text-layout.js';
-import { fittedValue, valueStyle } from '../../../draw/values.js';
+import { FONT_SIZE_MIN, boxAround, boxCenter } from '../../../draw/text-layout.js';
+import { fitValueText, valueStyle } from '../../../draw/values.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { valueName } from '../../../trace/votes.js';
 import { faultKind, highlightStyle, isByzantine, isCrashed, nodeOpacity } from '../scene.js';
@@ -42,7 +42,7 @@ const SQUARE_LETTER_FROM = 7.5;
  * @param {number} id
  */
 export const heldValueName = ({ trace, index, now }, id) =>
-  valueName(trace.header, index.votes.held(now, id));
+  valueName(trace.header, index.votes.heldValue(now, id));
 
 /**
  * The default look: a node shows the value that it holds, and whether it has decided.
@@ -87,7 +87,7 @@ function drawDiscs(pen, frame, look) {
     const name = names[id];
     if (!name.fits && !highlight) return;
     addRoundedRect(pen, name).paint('label-plate');
-    drawCenteredText(pen, name.text, centerOf(name), 'disc-name');
+    drawCenteredText(pen, name.text, boxCenter(name), 'disc-name');
   });
 }
 
@@ -103,9 +103,9 @@ export function drawDisc(pen, r, value, isSquare = false) {
   else pen.ellipse(0, 0, r);
   if (!value) return pen.paint('mark');
   pen.paint(`dot.${value}`);
-  const { text, size } = fittedValue(value, r * 1.7, r * 0.9);
+  const { text, size } = fitValueText(value, r * 1.7, r * 0.9);
   if (r >= LABEL_RADIUS_MIN) drawCenteredText(pen, text, ORIGIN, 'disc-letter', size);
-  else drawShape(pen, value, 0, 0, r / 2, 'surface');
+  else drawValueSymbol(pen, value, 0, 0, r / 2, 'surface');
 }
 
 /**
@@ -152,7 +152,8 @@ function drawSquares(pen, frame, look) {
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
     const [, value] = style.split(/\.(.*)/);
     const letter = value && valueStyle(value).letter;
-    if (!letter || r < SQUARE_LETTER_FROM || textWidth(letter, TEXT_MIN) > 2 * r) continue;
+    if (!letter || r < SQUARE_LETTER_FROM || estimateTextWidth(letter, FONT_SIZE_MIN) > 2 * r)
+      continue;
     for (const id of ids) drawCenteredText(pen, letter, nodes[id], 'disc-letter');
   }
   for (const id of nodes.keys()) {

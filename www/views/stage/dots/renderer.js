@@ -1,12 +1,12 @@
 // The default renderer for networks. Nodes are discs. A message is a flag with its value, or a tag
 // with its kind or Python literal.
 
-import { drawFlag, FLAG_SCALE_MIN, addRect } from '../../../draw/figures.js';
-import { textWidth } from '../../../draw/pen.js';
-import { boxAround, centerOf, TEXT_MIN } from '../../../draw/text-layout.js';
+import { drawFlag, FLAG_LEGIBLE_SCALE, addRect } from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { boxAround, boxCenter, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { messageLabel } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
-import { programKindOf, valueFieldOf } from '../../../trace/fields.js';
+import { programMessageKind, valueFieldText } from '../../../trace/fields.js';
 import { literalOf, runningHonestNodes } from '../../../trace/votes.js';
 import { legendEntry } from '../legend.js';
 import { faultKind, hasByzantine, isCrashed } from '../scene.js';
@@ -48,7 +48,7 @@ export const dotsRenderer = {
  * @param {string} value
  */
 const isTag = (trace, id, value) =>
-  programKindOf(trace, id) || literalOf(value) || valueFieldOf(trace, id);
+  programMessageKind(trace, id) || literalOf(value) || valueFieldText(trace, id);
 
 /**
  * @param {Scene} scene
@@ -58,11 +58,11 @@ const isTag = (trace, id, value) =>
  */
 function messageBox({ trace }, layout, { id, x, y, value }) {
   if (isTag(trace, id, value)) {
-    const width = textWidth(messageLabel(trace, id), TEXT_MIN, 700) + 10;
+    const width = estimateTextWidth(messageLabel(trace, id), FONT_SIZE_MIN, 700) + 10;
     const left = Math.max(0, Math.min(x - width / 2, layout.size.width - width));
     return { x: left, y: y - 14, width, height: 17 };
   }
-  const scale = FLAG_SCALE_MIN;
+  const scale = FLAG_LEGIBLE_SCALE;
   return { x: x - 2 * scale, y: y - 27 * scale, width: 35 * scale, height: 20 * scale };
 }
 
@@ -74,13 +74,13 @@ function messageBox({ trace }, layout, { id, x, y, value }) {
  */
 function drawMessage(pen, frame, message, box) {
   const { id, x, y, value, isFalse } = message;
-  const center = centerOf(box);
+  const center = boxCenter(box);
   if (message.isHighlighted) pen.ellipse(center.x, center.y, box.width / 2 + 10, 17).paint('halo');
   if (isTag(frame.trace, id, value)) {
     for (const style of ['flag-rim', `flag.${value}`]) addRect(pen, box).paint(style);
     if (isFalse) addRect(pen, box).paint('flag-lie');
     pen.text(messageLabel(frame.trace, id), center.x, box.y + 12.5, 'flag-text');
-  } else pen.group({ x, y, scale: FLAG_SCALE_MIN }, () => drawMessageFlag(pen, message));
+  } else pen.group({ x, y, scale: FLAG_LEGIBLE_SCALE }, () => drawMessageFlag(pen, message));
 }
 
 /**
@@ -91,7 +91,7 @@ function drawMessageFlag(pen, { value, isFalse }) {
   pen.move(0, 2).line(0, -26).paint('pole');
   pen.ellipse(0, 2, 2.6).paint('rider');
   pen.rect(0, -26, 31, 18).paint('flag-rim');
-  pen.group({ y: -26 }, () => drawFlag(pen, value, FLAG_SCALE_MIN));
+  pen.group({ y: -26 }, () => drawFlag(pen, value, FLAG_LEGIBLE_SCALE));
   if (isFalse) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
 }
 
@@ -105,7 +105,7 @@ function legend(frame) {
     trace.header.faulty.some((id) => faultKind(frame, id) === 'crash' && !isCrashed(frame, id)) &&
       !layout.nodesOnly &&
       legendEntry(t('stage-may-crash'), (pen) => pen.ellipse(0, 0, 8).paint('may-crash')),
-    index.votes.correct.some((id) => index.decidedAt(id) !== null) &&
+    index.votes.correctNodes.some((id) => index.decisionTick(id) !== null) &&
       legendEntry(t('stage-decided'), (pen) => drawCheck(pen, 7.5, 0)),
   ];
   return { entries, captions: [] };

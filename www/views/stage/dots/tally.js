@@ -1,9 +1,9 @@
 // The bar under the nodes that shows how many nodes hold each value.
 
 import { rollups, sum } from 'd3-array';
-import { drawShape } from '../../../draw/figures.js';
-import { textWidth } from '../../../draw/pen.js';
-import { countedValue } from '../../../draw/values.js';
+import { drawValueSymbol } from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { valueCountText } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { literalOf } from '../../../trace/votes.js';
 import { MARGIN } from '../legend.js';
@@ -64,7 +64,7 @@ export function countValues(values) {
 export function toSegments(counts, total) {
   const segments = counts.map(([value, count]) => ({
     style: `cell.${value}`,
-    text: countedValue(value, count, value === 't' ? t('stage-forged') : undefined),
+    text: valueCountText(value, count, value === 't' ? t('stage-forged') : undefined),
     count,
     value,
   }));
@@ -88,13 +88,13 @@ export function drawTally(pen, { x, y, width: barWidth, height }, title, segment
   for (const { style, text, count, value } of segments) {
     const width = (barWidth * count) / total;
     const size = value ? 14 : 13;
-    const padding = (width - textWidth(text, size, 700)) / 2;
+    const padding = (width - estimateTextWidth(text, size, 700)) / 2;
     pen.group({ x, y, data: { tally: value ?? text, count } }, () => {
       pen.rect(0, 0, width, height).paint(style);
       pen.move(0, 0).line(0, height).paint('bar-edge');
       if (padding < TEXT_PADDING_MIN) return;
       const hasShape = value && padding > SHAPE_WIDTH;
-      if (hasShape) drawShape(pen, value, padding - 4, height / 2, 5, 'surface');
+      if (hasShape) drawValueSymbol(pen, value, padding - 4, height / 2, 5, 'surface');
       const textStyle = value ? 'bar-text' : 'tally-text';
       pen.text(text, width / 2 + (hasShape ? 6 : 0), height / 2 + 5, textStyle);
     });

@@ -1,25 +1,25 @@
 // Small figures that several pictures share: flag, crown, mask, and the shapes of values. Each is
 // drawn at the origin at scale 1; use `pen.group` to position it.
 
-import { TEXT_MIN } from './text-layout.js';
-import { CORNERS, valueStyle } from './values.js';
+import { FONT_SIZE_MIN } from './text-layout.js';
+import { SHAPE_CORNERS, valueStyle } from './values.js';
 
 /** @import { Box, Pen } from './pen.js' */
 /** @import { ValueStyle } from './values.js' */
 
-const CROWN = 'M -9 0 L -11 -9 L -5 -4.5 L 0 -12 L 5 -4.5 L 11 -9 L 9 0 Z';
-const MASK = 'M -11 -7 Q 0 -11 11 -7 Q 12 4 5 9 Q 0 12 -5 9 Q -12 4 -11 -7 Z';
+const CROWN_OUTLINE = 'M -9 0 L -11 -9 L -5 -4.5 L 0 -12 L 5 -4.5 L 11 -9 L 9 0 Z';
+const MASK_OUTLINE = 'M -11 -7 Q 0 -11 11 -7 Q 12 4 5 9 Q 0 12 -5 9 Q -12 4 -11 -7 Z';
 const MASK_EYES =
   'M -7.5 -2 Q -4.5 -5 -2 -1.5 Q -5 0 -7.5 -2 Z ' + 'M 7.5 -2 Q 4.5 -5 2 -1.5 Q 5 0 7.5 -2 Z';
 const MASK_MOUTH = 'M -4.5 5.5 Q 0 2.5 4.5 5.5';
 
 /** The minimum scale at which a flag has room for its letter. */
-export const FLAG_SCALE_MIN = 0.72;
+export const FLAG_LEGIBLE_SCALE = 0.72;
 /**
- * Between this scale and `FLAG_SCALE_MIN`, a flag is enlarged so that its letter fits. Below it,
+ * Between this scale and `FLAG_LEGIBLE_SCALE`, a flag is enlarged so that its letter fits. Below it,
  * the flag has no letter.
  */
-const FLAG_LETTER_FROM = 0.4;
+const FLAG_LETTERLESS_BELOW_SCALE = 0.4;
 
 /**
  * The flag of a value: pointed for attack, notched for retreat.
@@ -35,9 +35,9 @@ export function drawFlag(pen, value, scale) {
       : shape === 'down'
         ? 'M 0 0 L 31 0 L 25 9 L 31 18 L 0 18 Z'
         : 'M 0 0 L 28 0 L 28 18 L 0 18 Z';
-  if (scale < FLAG_LETTER_FROM) return pen.shape(outline).paint(`flag.${value}`);
-  const flagScale = Math.max(scale, FLAG_SCALE_MIN);
-  const size = TEXT_MIN / Math.min(flagScale, 1);
+  if (scale < FLAG_LETTERLESS_BELOW_SCALE) return pen.shape(outline).paint(`flag.${value}`);
+  const flagScale = Math.max(scale, FLAG_LEGIBLE_SCALE);
+  const size = FONT_SIZE_MIN / Math.min(flagScale, 1);
   pen.group({ scale: flagScale / scale }, () => {
     pen.shape(outline).paint(`flag.${value}`);
     pen.text(letter, 12.5, 9 + 0.36 * size, 'flag-text', { size });
@@ -71,7 +71,7 @@ export function addRoundedRect(pen, { x, y, width, height }, r = height / 2) {
  * @param {Pen} pen
  */
 export function drawCrown(pen) {
-  pen.shape(CROWN).paint('crown');
+  pen.shape(CROWN_OUTLINE).paint('crown');
 }
 
 /**
@@ -79,7 +79,7 @@ export function drawCrown(pen) {
  * @param {Pen} pen
  */
 export function drawMask(pen) {
-  pen.shape(MASK).paint('mask');
+  pen.shape(MASK_OUTLINE).paint('mask');
   pen.shape(MASK_EYES).paint('ink');
   pen.shape(MASK_MOUTH).paint('mask-line');
 }
@@ -93,7 +93,7 @@ export function drawMask(pen) {
  * @param {number} r
  */
 export function addShape(pen, shape, x, y, r) {
-  const corners = CORNERS[shape];
+  const corners = SHAPE_CORNERS[shape];
   pen.move(x + r * corners[0][0], y + r * corners[0][1]);
   for (let i = 1; i < corners.length; i++) pen.line(x + r * corners[i][0], y + r * corners[i][1]);
   return pen.close();
@@ -107,7 +107,7 @@ export function addShape(pen, shape, x, y, r) {
  * @param {number} y
  * @param {number} r half the width of the shape, in px
  */
-export const drawShape = (pen, value, x, y, r, style = `dot.${value}`) =>
+export const drawValueSymbol = (pen, value, x, y, r, style = `dot.${value}`) =>
   addShape(pen, valueStyle(value).shape, x, y, r).paint(style);
 
 /**
@@ -135,7 +135,7 @@ export const addRect = (pen, { x, y, width, height }) => pen.rect(x, y, width, h
  * @param {string} style
  * @param {number} [size]
  */
-export const drawCenteredText = (pen, text, { x, y }, style, size = TEXT_MIN) =>
+export const drawCenteredText = (pen, text, { x, y }, style, size = FONT_SIZE_MIN) =>
   pen.text(text, x, y + 0.36 * size, style, { size });
 
 /**

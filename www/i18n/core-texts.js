@@ -2,7 +2,7 @@
 // in the user's language. The UI texts are in crate/core/translations. A text's variables are
 // filled from the other fields of the object that holds the code.
 
-import { hasTranslation, inEnglish, keySuffixes, t } from './index.js';
+import { hasTranslation, inEnglish, translationKeySuffixes, t } from './index.js';
 
 /** @import { Allowed, InputError, FaultReport, Limit, Notice } from '../pkg/types.js' */
 /** @import { StoryStep, Violation } from '../pkg/types.js' */
@@ -69,7 +69,7 @@ export const noticeText = (notice) =>
  * @param {FaultReport} fault
  * @returns {string} why a scheduled fault had no effect
  */
-export const missedText = (fault) =>
+export const unappliedFaultText = (fault) =>
   t(`core-missed.${fault.missed ?? 'unreached'}`, toTranslationArguments(fault));
 
 /** At most this many nodes are listed in the text of a violation. */
@@ -141,7 +141,7 @@ export const limitText = (limit) => t(`core-limit.${limit.code}`, limit);
  * descriptions. All Python programs of the library share the texts of `program`.
  * @param {string} algorithm
  */
-export const helpTextAlgorithm = (algorithm) =>
+export const helpKeyPrefix = (algorithm) =>
   hasTranslation(`about-${algorithm}`) && !hasTranslation(`core-algorithms.${algorithm}`)
     ? 'program'
     : algorithm;
@@ -153,7 +153,7 @@ export const helpTextAlgorithm = (algorithm) =>
  * @returns {string}
  */
 export function settingHelp(algorithm, key) {
-  const specificId = `${helpTextAlgorithm(algorithm)}-help.${key}`;
+  const specificId = `${helpKeyPrefix(algorithm)}-help.${key}`;
   return t(hasTranslation(specificId) ? specificId : `core-help.${key}`);
 }
 
@@ -165,7 +165,7 @@ export function settingHelp(algorithm, key) {
 export const algorithmTitle = (name) => t(`about-${name}`);
 
 const EXAMPLE_BY_TITLE = new Map(
-  keySuffixes('example-').map((name) => [inEnglish(`example-${name}`), name]),
+  translationKeySuffixes('example-').map((name) => [inEnglish(`example-${name}`), name]),
 );
 
 /**

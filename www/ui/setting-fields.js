@@ -5,7 +5,7 @@ import { live } from 'lit/directives/live.js';
 import { hasTranslation, t } from '../i18n/index.js';
 import { settingControl } from '../store/controls.js';
 import { baseAlgorithm } from '../trace/scenario.js';
-import { onValue } from './view.js';
+import { withInputValue } from './view.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @typedef {{ algorithm?: string, family?: string }} Subject selects the wording */
@@ -47,7 +47,7 @@ export const optionLabel = (subject, key, option) =>
  * @param {T | undefined} selected
  * @param {(value: T) => string} nameOf
  */
-export const options = (values, selected, nameOf) =>
+export const selectOptions = (values, selected, nameOf) =>
   values.map(
     (value) =>
       html`<option value=${value} .selected=${live(value === selected)}>${nameOf(value)}</option>`,
@@ -59,24 +59,24 @@ export const options = (values, selected, nameOf) =>
  * @param {string} label
  * @param {unknown} items the `<option>` elements
  * @param {(value: string) => unknown} choose
- * @param {string} [look] the class of the label
+ * @param {string} [className] the class of the label
  */
-export const dropDown = (name, label, items, choose, look = '') =>
-  html`<label class=${look}><span>${label}</span><select class="field" name=${name}
-    @change=${onValue(choose)}>${items}</select></label>`;
+export const dropDown = (name, label, items, choose, className = '') =>
+  html`<label class=${className}><span>${label}</span><select class="field" name=${name}
+    @change=${withInputValue(choose)}>${items}</select></label>`;
 
 /**
  * A drop-down control that offers the given values of a setting, with their translated labels.
  * @param {ParsedScenario} parsed
  * @param {string} key
- * @param {string[]} positions
+ * @param {string[]} choices
  */
-export const choiceControl = (parsed, key, positions) =>
+export const choiceControl = (parsed, key, choices) =>
   settingControl(parsed, key, {
-    form: 'select',
+    widget: 'select',
     label: settingLabel(parsed, key),
-    positions,
-    textOf: (option) => optionLabel(parsed, key, option),
+    choices,
+    formatValue: (option) => optionLabel(parsed, key, option),
   });
 
 /**
@@ -84,7 +84,7 @@ export const choiceControl = (parsed, key, positions) =>
  * `honest`, which has an effect only together with lies that the user chooses on the stage.
  * @param {ParsedScenario} parsed
  */
-export const strategyChoice = (parsed) =>
+export const strategyDropDown = (parsed) =>
   choiceControl(
     parsed,
     'strategy',

@@ -1,6 +1,6 @@
 // The clients of a run, and the history of the commands that they sent, such as `put x 1`.
 
-import { dataText, shortText } from './fields.js';
+import { dataText, compactDataText } from './fields.js';
 import { memoizeWeak } from './memoize.js';
 import { tickOf } from './time.js';
 
@@ -12,11 +12,11 @@ import { tickOf } from './time.js';
  * @typedef {object} Command
  * @property {number} client
  * @property {string} operation such as `put x kqz`
- * @property {number} requested the tick of the request
- * @property {number} answered the tick of the answer; Infinity if the command is never answered
+ * @property {number} requestedAt the tick of the request
+ * @property {number} answeredAt the tick of the answer; Infinity if the command is never answered
  * @property {number | null} answeredBy
  * @property {string} result
- * @property {number} violated the tick of the first violation that involves this command; Infinity
+ * @property {number} violatedAt the tick of the first violation that involves this command; Infinity
  *   if there is none
  */
 
@@ -36,7 +36,7 @@ export const isClient = (header, node) => node >= nonClientCount(header);
 /** @param {Data} operation */
 function operationText(operation) {
   const parts = /** @type {Tagged | null} */ (operation)?.tuple ?? [operation];
-  return parts.map(shortText).join(' ');
+  return parts.map(compactDataText).join(' ');
 }
 
 /** @type {(run: Run) => Command[]} all client commands of a run, in the order of their requests */
@@ -46,11 +46,11 @@ export const commandHistory = memoizeWeak(({ report: { history = [], violations 
     return {
       client: command.client,
       operation: operationText(/** @type {Data} */ (command.operation)),
-      requested: tickOf({ ms: command.requested_ms }),
-      answered: tickOf({ ms: command.answered_ms ?? Infinity }),
+      requestedAt: tickOf({ ms: command.requested_ms }),
+      answeredAt: tickOf({ ms: command.answered_ms ?? Infinity }),
       answeredBy: command.answered_by,
-      result: shortText(/** @type {Data} */ (command.result)) || dataText(''),
-      violated: tickOf(violation ?? { ms: Infinity }),
+      result: compactDataText(/** @type {Data} */ (command.result)) || dataText(''),
+      violatedAt: tickOf(violation ?? { ms: Infinity }),
     };
   }),
 );
@@ -62,7 +62,7 @@ export const commandHistory = memoizeWeak(({ report: { history = [], violations 
  * @param {number} tick
  */
 export const commandsUpTo = (run, client, tick) =>
-  commandHistory(run).filter((command) => command.client === client && command.requested <= tick);
+  commandHistory(run).filter((command) => command.client === client && command.requestedAt <= tick);
 
 /**
  * Formats the answer to a client's command as it is known at a tick.
@@ -70,7 +70,8 @@ export const commandsUpTo = (run, client, tick) =>
  * @param {number} tick
  * @returns {string} such as `→ None`, or `→ ?` if the command is unanswered at the tick
  */
-export const resultText = ({ answered, result }, tick) => `→ ${answered <= tick ? result : '?'}`;
+export const resultText = ({ answeredAt, result }, tick) =>
+  `→ ${answeredAt <= tick ? result : '?'}`;
 
 /**
  * A client command with its result at a tick, such as `get x → None`.

@@ -11,7 +11,7 @@ import { t } from '../i18n/index.js';
 /** @import { MathElement } from './formulas.js' */
 /** @import { Formula } from './parse.js' */
 
-const MATHML = 'http://www.w3.org/1998/Math/MathML';
+const MATHML_NAMESPACE = 'http://www.w3.org/1998/Math/MathML';
 
 /**
  * Renders Markdown nodes as Lit templates.
@@ -26,7 +26,7 @@ export const renderMarkdown = (nodes) => nodes.map(renderNode);
  */
 function mathElement(node) {
   if (typeof node === 'string') return node;
-  const element = document.createElementNS(MATHML, node.tag);
+  const element = document.createElementNS(MATHML_NAMESPACE, node.tag);
   for (const [name, value] of Object.entries(node.attributes)) element.setAttribute(name, value);
   // In a browser without MathML, these elements have no `style` property.
   Object.assign(element.style ?? {}, node.style);
@@ -51,7 +51,7 @@ function renderTable({ align, children: [head, ...body] }) {
 }
 
 /**
- * Renders one Markdown node. The URLs of links and images are safe, because `readMarkdown` has
+ * Renders one Markdown node. The URLs of links and images are safe, because `parseMarkdown` has
  * validated them.
  * @param {Nodes | Formula} node
  * @returns {unknown}

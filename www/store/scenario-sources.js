@@ -2,7 +2,7 @@
 // page treats each. This is also the one place that decides at which tick a run starts after an
 // edit, and whether it plays.
 
-import { stepShows } from './lesson-state.js';
+import { stepShowsPart } from './lesson-state.js';
 
 /** @import { OpenRequest, Opened, State, Target } from './state.js' */
 
@@ -12,7 +12,7 @@ import { stepShows } from './lesson-state.js';
  *   checks the run against the scenario's digest and warns of differences
  * @property {boolean} [isEdit] true if the scenario is an edit of the displayed run. Consecutive
  *   edits share one browser history entry, and do not end a side-by-side comparison
- * @property {boolean} [isMadeHere] true if the user made the scenario on this page, so that the
+ * @property {boolean} [isUserAuthored] true if the user made the scenario on this page, so that the
  *   button "Undo" is offered
  * @property {boolean} [keepsOldRun] true if the old run stays on the stage while the new one is
  *   computed, unless that takes long
@@ -36,15 +36,15 @@ import { stepShows } from './lesson-state.js';
  * run's end. A step in which the user chooses the winners shows the result of each move at once.
  * @type {Source['start']}
  */
-const startAtEdit = ({ edit, reducesMotion }, { lesson }) => ({
-  at: stepShows({ lesson }, 'winners') ? Infinity : (edit?.tick ?? 0),
-  play: !reducesMotion || lesson !== null,
+const startAtEdit = ({ edit, prefersReducedMotion }, { lesson }) => ({
+  at: stepShowsPart({ lesson }, 'winners') ? Infinity : (edit?.tick ?? 0),
+  play: !prefersReducedMotion || lesson !== null,
 });
 
 /** @type {Source} */
 const USER_EDIT = {
   isEdit: true,
-  isMadeHere: true,
+  isUserAuthored: true,
   fastForwards: true,
   keptSelectionKinds: ['node'],
   start: startAtEdit,
@@ -59,9 +59,9 @@ export const SOURCES = {
   file: { isExternal: true },
   example: { keepsOldRun: true },
   lesson: {},
-  network: { isMadeHere: true },
-  payment: { isMadeHere: true, start: startAtEdit },
-  checker: { isEdit: true, isMadeHere: true, keptSelectionKinds: ['node'] },
+  network: { isUserAuthored: true },
+  payment: { isUserAuthored: true, start: startAtEdit },
+  checker: { isEdit: true, isUserAuthored: true, keptSelectionKinds: ['node'] },
   controls: { ...USER_EDIT, keepsOldRun: true },
   settings: USER_EDIT,
   faults: { ...USER_EDIT, keepsOldRun: true, keptSelectionKinds: ['node', 'message'] },
