@@ -123,7 +123,9 @@ export function buildTree(scene) {
     purchase,
     publicHead,
     /** The miner that was chosen or drawn as the latest winner, if any. */
-    winner: mined.findLast((block) => !block.isHeadStart)?.miner,
+    winner: mined.findLast(
+      (block) => block.winEvent !== null || (block.tick > 0 && !block.isHeadStart),
+    )?.miner,
     /** The blocks that must stay visible, the most important first. */
     pinned: [
       tips[0],
