@@ -16,8 +16,8 @@ const MASK_MOUTH = 'M -4.5 5.5 Q 0 2.5 4.5 5.5';
 /** The minimum scale at which a flag has room for its letter. */
 export const FLAG_LEGIBLE_SCALE = 0.72;
 /**
- * Between this scale and `FLAG_LEGIBLE_SCALE`, a flag is enlarged so that its letter fits. Below it,
- * the flag has no letter.
+ * Between this scale and `FLAG_LEGIBLE_SCALE`, a flag is enlarged so that its letter fits. Below
+ * it, the flag has no letter.
  */
 const FLAG_LETTERLESS_BELOW_SCALE = 0.4;
 

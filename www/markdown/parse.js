@@ -22,7 +22,8 @@ import { withRetry } from '../platform/loading.js';
  * @property {string} value in TeX
  * @property {boolean} isDisplayed true for a display formula (`$$…$$`), which has its own line
  * @property {number} line
- * @property {import('./formulas.js').MathElement} [mathml] the formula as MathML; set by `typesetFormulas`
+ * @property {import('./formulas.js').MathElement} [mathml] the formula as MathML; set by
+ *   `typesetFormulas`
  */
 /** @typedef {{ position?: import('unist').Position }} Positioned */
 /** @typedef {(node: Positioned, problem: string) => void} ReportProblem */
@@ -68,7 +69,8 @@ const definitionsIn = (node) =>
  * Parses Markdown into a syntax tree, with the URLs of links and images resolved and validated, and
  * with each formula as a `Formula`.
  * @param {string} markdown
- * @param {Map<string, string>} pictures the data URLs that `preprocessSource` replaced with placeholders
+ * @param {Map<string, string>} pictures the data URLs that `preprocessSource` replaced with
+ *   placeholders
  * @param {ReportProblem} report
  * @returns {{ tree: Root, formulas: Formula[] }}
  */

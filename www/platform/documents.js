@@ -12,8 +12,8 @@ import { tryOrNull } from './browser.js';
  */
 /** @typedef {ReturnType<typeof createDocuments>} Documents */
 /**
- * @typedef {Pick<Window, 'localStorage' | 'addEventListener'>} StorageWindow the needed part of `window`.
- *   Accessing `localStorage` throws where storage is blocked
+ * @typedef {Pick<Window, 'localStorage' | 'addEventListener'>} StorageWindow the needed part of
+ *   `window`. Accessing `localStorage` throws where storage is blocked
  */
 
 const KEY_PREFIX = 'bivouac/';

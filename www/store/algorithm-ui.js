@@ -53,34 +53,34 @@
 /**
  * Additions to the stage, the Story, the verdicts and the other tabs, in this order.
  * @typedef {object} OptionalParts
- * @property {(scene: Scene, node: number) => (string | false)[]} [describeNode] describes a node on the
- *   stage for screen readers; by default, with the value that it holds or has decided
+ * @property {(scene: Scene, node: number) => (string | false)[]} [describeNode] describes a node on
+ *   the stage for screen readers; by default, with the value that it holds or has decided
  * @property {View} [toolbar] a view that is shown next to the legend of the stage
  * @property {(menu: import('../views/stage/actions.js').ActionMenu, node: number) => unknown}
  *   [actions] renders additional buttons for a selected node. In a lesson they replace the standard
  *   buttons, such as the one that crashes the node
- * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a running node
- *   has in place of "Time out"; false if it has none
- * @property {(parsed: ParsedScenario) => string | false} [strategyForFirstFaulty] the strategy to set when
- *   the user makes a node faulty on the stage and no other node is faulty; false keeps the default
- *   strategy
- * @property {(parsed: ParsedScenario) => ResultWithoutRun | null} [resultWithoutRun] the result of a
- *   scenario that has too many messages to simulate, if the core can compute it directly
+ * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a
+ *   running node has in place of "Time out"; false if it has none
+ * @property {(parsed: ParsedScenario) => string | false} [strategyForFirstFaulty] the strategy to
+ *   set when the user makes a node faulty on the stage and no other node is faulty; false keeps the
+ *   default strategy
+ * @property {(parsed: ParsedScenario) => ResultWithoutRun | null} [resultWithoutRun] the result of
+ *   a scenario that has too many messages to simulate, if the core can compute it directly
  * @property {SpeedAt} [speedAt] lets the uneventful parts of a run pass quickly
  * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
  *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it
  *   has changed since the last Story entry
- * @property {(run: Run, event: RunEvent) => EventWording} [eventWording] algorithm-specific wording for the
- *   description of an event
+ * @property {(run: Run, event: RunEvent) => EventWording} [eventWording] algorithm-specific wording
+ *   for the description of an event
  * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event
  *   belongs. Needed only if rounds overlap in time, so that the tick does not determine the round
  * @property {boolean} [hasPerNodeRounds] true if each node counts rounds at its own pace. The Story
  *   then labels an event with the round that the trace records, and anything else with its time
  * @property {(run: Run, state: State, commands: Commands) => unknown} [nextSteps] renders buttons
  *   that appear below the Story once playback has reached the end
- * @property {(run: Run) => Record<string, 'main' | 'none'>} [propertyRelevance] the properties that matter
- *   more or less than usual in a run, by name. A summary of several violations names the `main`
- *   property first, and a property with the relevance `none` has no badge
+ * @property {(run: Run) => Record<string, 'main' | 'none'>} [propertyRelevance] the properties that
+ *   matter more or less than usual in a run, by name. A summary of several violations names the
+ *   `main` property first, and a property with the relevance `none` has no badge
  * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
  *   the page offers no search for a failing run
  * @property {Details} [details] additions to the tab "Details" for a node and for a message
@@ -103,7 +103,8 @@
  * @typedef {object} LessonParts
  * @property {(state: State) => View | null} [sideView] returns the view that a step shows beside
  *   the stage, if any. Its title has the key `lesson-picture-<family>`
- * @property {(menu: Menu) => unknown} [winnerButtons] renders the buttons of the step's part `winners`
+ * @property {(menu: Menu) => unknown} [winnerButtons] renders the buttons of the step's part
+ *   `winners`
  * @property {WorldParts} [world] how a lesson shows runs side by side
  * @property {number} [extraPlayTime] how long a lesson keeps playing after the run ends, as a
  *   fraction of the run's duration

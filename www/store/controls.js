@@ -22,8 +22,8 @@ import { MS, SECOND } from '../trace/time.js';
  * @property {string} value the scenario's current value. A link can set a value that is not among
  *   `choices`
  * @property {string[]} choices the values that the user can choose, in order
- * @property {(value: string) => string} [formatValue] formats a value for display; a stepper shows the
- *   plain number
+ * @property {(value: string) => string} [formatValue] formats a value for display; a stepper shows
+ *   the plain number
  * @property {(choice: string) => Changes} changesFor the changes to the scenario for a choice,
  *   including adjustments of settings that would conflict with it
  */
@@ -161,7 +161,7 @@ export const nextSeedChanges = ({ seed }) => ({ seed: String(BigInt(seed) + 1n) 
 
 /**
  * Describes a setting that the tab "Many runs" can vary along a chart axis. The axis is labelled
- * with the UI text `runs-settingControl-<key>`, unless `overrides.label` is given.
+ * with the UI text `runs-setting-<key>`, unless `overrides.label` is given.
  * @param {string} key
  * @param {number[]} values
  * @param {Partial<Axis>} [overrides]

@@ -31,7 +31,10 @@ import { literalOf, sentValue, scheduleValueCode } from '../trace/votes.js';
  *   | { kind: 'drop', message: number }
  *   | { kind: 'delay' | 'duplicate' | 'alter', message: number, value: number | string }} Fault
  */
-/** @typedef {{ kind: Fault['kind'], message?: number }} FaultTiming the parts of a fault that determine when it applies */
+/**
+ * @typedef {{ kind: Fault['kind'], message?: number }} FaultTiming the parts of a fault that
+ *   determine when it applies
+ */
 /**
  * Describes the user's last edit, so that the page can narrate it. For an edit of a message, `node`
  * is the sender and `peer` is the receiver.
@@ -40,8 +43,8 @@ import { literalOf, sentValue, scheduleValueCode } from '../trace/votes.js';
  *   nodes?: number[], count?: number }} FaultEdit
  */
 /**
- * The result of an edit. `text` is the new scenario, and `droppedCount` is the number of later schedule
- * entries that the edit removed.
+ * The result of an edit. `text` is the new scenario, and `droppedCount` is the number of later
+ * schedule entries that the edit removed.
  * @typedef {{ text: string, edit: FaultEdit, droppedCount?: number }} EditedRun
  */
 

@@ -12,10 +12,10 @@ import { baseAlgorithm, parseParams, withoutParams } from '../trace/scenario.js'
  *   shown, this is the tick at which the run would have started
  * @property {FaultEdit | null} edit the fault edit that produced this step; null for any other
  *   change
- * @property {boolean} isUserAuthored true if the user produced the scenario by editing, rather than by
- *   opening a link, file or example
+ * @property {boolean} isUserAuthored true if the user produced the scenario by editing, rather than
+ *   by opening a link, file or example
  */
-/** @typedef {{ steps: Step[], currentIndex: number }} History `currentIndex` is the index of the current step */
+/** @typedef {{ steps: Step[], currentIndex: number }} History */
 
 /** @type {History} */
 export const NO_HISTORY = Object.freeze({ steps: [], currentIndex: -1 });

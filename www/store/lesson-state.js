@@ -106,8 +106,8 @@ export const DEFAULT_SHOW = {
  */
 
 /**
- * @typedef {{ value: string, failedByRun: boolean[] }} Attempt a choice that the user tried, and for each
- *   side-by-side run whether it failed
+ * @typedef {{ value: string, failedByRun: boolean[] }} Attempt a choice that the user tried, and
+ *   for each side-by-side run whether it failed
  */
 
 /** @type {LessonState} */

@@ -25,8 +25,9 @@ import { clamp } from '../trace/clamp.js';
  *   hovered. `block` is the name of the block through which the user points at its miner
  */
 /**
- * @typedef {{ now: number, entry?: number, isFastForward?: boolean }} Stop where playback should pause: a
- *   tick, and optionally the index of a story entry at that tick. `isFastForward` fast-forwards to it
+ * @typedef {{ now: number, entry?: number, isFastForward?: boolean }} Stop where playback should
+ *   pause: a tick, and optionally the index of a story entry at that tick. `isFastForward`
+ *   fast-forwards to it
  */
 /**
  * @typedef {{ text: string, failure?: string }} Headline the sentence above the stage; a failure is
@@ -73,8 +74,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {FaultEdit | null} [edit]
  * @property {number} [step] for undo and redo, the index of the step in the undo history to go to
  * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
- * @property {boolean} [prefersReducedMotion] true if the user has asked the operating system for less
- *   animation
+ * @property {boolean} [prefersReducedMotion] true if the user has asked the operating system for
+ *   less animation
  */
 
 /**

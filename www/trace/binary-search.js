@@ -127,8 +127,8 @@ const INTERVALS_PER_BLOCK = 128;
 
 /**
  * Builds an index for finding the intervals [from, to) that contain a tick. Each block of
- * `INTERVALS_PER_BLOCK` intervals stores its latest end, so a search can skip blocks whose intervals have
- * all ended.
+ * `INTERVALS_PER_BLOCK` intervals stores its latest end, so a search can skip blocks whose
+ * intervals have all ended.
  * @param {Numbers} ids   sorted by their start
  * @param {Numbers} from the start of each interval, indexed by id
  * @param {Numbers} to the end of each interval, indexed by id

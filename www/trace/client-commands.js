@@ -16,8 +16,8 @@ import { tickOf } from './time.js';
  * @property {number} answeredAt the tick of the answer; Infinity if the command is never answered
  * @property {number | null} answeredBy
  * @property {string} result
- * @property {number} violatedAt the tick of the first violation that involves this command; Infinity
- *   if there is none
+ * @property {number} violatedAt the tick of the first violation that involves this command;
+ *   Infinity if there is none
  */
 
 /**

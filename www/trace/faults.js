@@ -19,22 +19,22 @@ import { groupBy, groupItems, lastUpTo, rowsByNode } from './binary-search.js';
  * @property {(event: number) => { side: number[], payload: string } | undefined} detail additional
  *   data of a fault event: the nodes on one side of a partition, or the payload of a request
  * @property {(tick: number, node: number) => boolean} isFaulty
- * @property {(tick: number, node: number) => boolean} isByzantine whether the node is faulty and does
- *   more than crash
- * @property {boolean} hasCrash  whether any node of the run crashes
+ * @property {(tick: number, node: number) => boolean} isByzantine whether the node is faulty and
+ *   does more than crash
+ * @property {boolean} hasCrash whether any node of the run crashes
  * @property {(node: number) => boolean} isEverFaulty
- * @property {(tick: number, node: number) => boolean} isCrashed whether the node has crashed and not
- *   restarted
+ * @property {(tick: number, node: number) => boolean} isCrashed whether the node has crashed and
+ *   not restarted
  * @property {(tick: number, node: number) => boolean} isOffline whether the node is crashed or
  *   temporarily offline
  * @property {(tick: number) => [number, number][]} cutLinks the individually cut links, apart from
  *   those between the groups of a partition
- * @property {(tick: number) => boolean} isPartitioned  whether a partition or a cut is in force
+ * @property {(tick: number) => boolean} isPartitioned whether a partition or a cut is in force
  * @property {(tick: number, one: number, two: number) => boolean} isCut
- * @property {(tick: number) => number[][]} partitionGroups the groups into which partitions divide the
- *   nodes, the largest first
- * @property {(message: number) => boolean} isDuplicateOrInjected whether the message is a duplicate or was
- *   injected
+ * @property {(tick: number) => number[][]} partitionGroups the groups into which partitions divide
+ *   the nodes, the largest first
+ * @property {(message: number) => boolean} isDuplicateOrInjected whether the message is a duplicate
+ *   or was injected
  * @property {(message: number) => AppliedFault[]} appliedTo the faults that were applied to a
  *   message
  */
@@ -103,7 +103,7 @@ export function indexFaults(trace, kinds) {
   // carries no value.
   const isLie = (/** @type {number} */ id) =>
     messages.value[id] !== messages.held[id] && recordedOutcome(trace, id) !== 'withheld';
-  const liars =
+  const crashStrategyLiars =
     header.settings.strategy === 'crash'
       ? new Set(messages.from.filter((_, id) => isLie(id)))
       : null;
@@ -113,7 +113,7 @@ export function indexFaults(trace, kinds) {
     all,
     detail: (event) => details.get(event),
     isFaulty,
-    isByzantine: (tick, node) => isFaulty(tick, node) && (liars?.has(node) ?? true),
+    isByzantine: (tick, node) => isFaulty(tick, node) && (crashStrategyLiars?.has(node) ?? true),
     isEverFaulty: (node) => initiallyByzantine.has(node) || lastCorruption(Infinity, node) !== null,
     hasCrash: kinds.events('crash').length > 0,
     isCrashed,

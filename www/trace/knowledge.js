@@ -9,15 +9,15 @@ import { bisectRightBy, groupItems, itemsUpTo, indexPrefixSums } from './binary-
 
 /**
  * @typedef {Object} Knowledge
- * @property {(tick: number, node: number) => number[]} receivedCounts how many messages with each value a
- *   node has received up to the tick, indexed like `header.values`
- * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
+ * @property {(tick: number, node: number) => number[]} receivedCounts how many messages with each
+ *   value a node has received up to the tick, indexed like `header.values`
+ * @property {(tick: number, node: number) => Uint32Array} arrivals the events in which a node
  *   received something up to the tick, in order
  * @property {(tick: number, node: number) => number | null} decision the value that a node has
  *   decided by the tick, as an index into `header.values`; null before its decision
- * @property {(node: number) => number | null} decisionTick the tick at which a node decides; null if
- *   it never does
- * @property {(node: number, from: number, until: number) => Uint32Array} stateEvents  the events
+ * @property {(node: number) => number | null} decisionTick the tick at which a node decides; null
+ *   if it never does
+ * @property {(node: number, from: number, until: number) => Uint32Array} stateEvents the events
  *   with from <= time <= until in which a node takes a value, tosses a coin, decides, misses a
  *   message or mines a block
  */

@@ -20,16 +20,16 @@ import { indexIntervals, bisectRightBy, groupItems } from './binary-search.js';
  * @property {boolean} hasWithheld whether any node withholds a message
  * @property {(tick: number) => number[]} inFlight the ids of the messages in transit at the tick,
  *   in order of departure
- * @property {(from: number, until: number) => number[]} inFlightDuring  messages in transit at any
+ * @property {(from: number, until: number) => number[]} inFlightDuring messages in transit at any
  *   moment of a period, by departure
  * @property {(tick: number) => number[]} returning if each node has a single messenger, the ids of
  *   the delivered messages whose messenger is still on the way back; otherwise empty
  * @property {(tick: number, node: number) => Uint32Array} queuedAtSender if each
  *   node has a single messenger, the messages that are queued at a node until that messenger
  *   returns, the next one first
- * @property {(tick: number, span: number) => Uint32Array} withheld  messages that a faulty node did
+ * @property {(tick: number, span: number) => Uint32Array} withheld messages that a faulty node did
  *   not send in (tick - span, tick]
- * @property {(tick: number) => {departed: number, arrived: number}} messageCounts  how many messages
+ * @property {(tick: number) => {departed: number, arrived: number}} messageCounts how many messages
  *   departed and were delivered up to the tick
  */
 
@@ -116,16 +116,16 @@ function isReturning(tick, departed, arrived, noDeparture) {
 
 /**
  * @typedef {Object} Provenance
- * @property {(id: number) => boolean} carriesFalseValue whether a message differs from what an honest sender
- *   would have sent: it is a lie, or a fault has altered or injected it
+ * @property {(id: number) => boolean} carriesFalseValue whether a message differs from what an
+ *   honest sender would have sent: it is a lie, or a fault has altered or injected it
  * @property {(id: number) => boolean} isLie whether a message differs from the value that its
  *   sender held, and the sender was faulty at the time
- * @property {Uint32Array} falseMessages the ids of the messages for which `carriesFalseValue` holds, in order
- *   of departure
+ * @property {Uint32Array} falseMessages the ids of the messages for which `carriesFalseValue`
+ *   holds, in order of departure
  * @property {Uint32Array} lies the ids of the messages for which `isLie` holds, in order of
  *   departure
- * @property {(id: number) => number[]} relayPath the nodes that relayed a message, from its origin to
- *   its sender; only the sender if the algorithm has no relay paths
+ * @property {(id: number) => number[]} relayPath the nodes that relayed a message, from its origin
+ *   to its sender; only the sender if the algorithm has no relay paths
  * @property {(id: number) => number[]} signers the nodes that signed a message, in order
  */
 

@@ -10,9 +10,9 @@ import { tickOf } from './time.js';
 /** @typedef {import('../pkg/types.js').RoundSpan} Band */
 /**
  * @typedef {Object} Timeline
- * @property {(tick: number) => number | null} nextTick      the next tick with an event
+ * @property {(tick: number) => number | null} nextTick the next tick with an event
  * @property {(tick: number) => number | null} previousTick the previous tick with an event
- * @property {() => Band[]} roundSpans  the rounds, if there are any
+ * @property {() => Band[]} roundSpans the rounds, if there are any
  * @property {(tick: number, property: string, subject?: number | null) => VerdictAtTick} verdict
  *   the verdict on a property as of the tick. `subject` restricts it to one item, such as a
  *   payment; without it, the verdict is about the whole run

@@ -17,8 +17,8 @@ import { indexVotes } from './votes.js';
 /** @import { VoteQueries } from './votes.js' */
 
 /**
- * @typedef {TransitQueries & Knowledge & Timeline & Provenance & {votes: VoteQueries, faults: Faults}}
- *   Index
+ * @typedef {TransitQueries & Knowledge & Timeline & Provenance & {votes: VoteQueries, faults:
+ *   Faults}} Index
  */
 
 /**

@@ -13,23 +13,25 @@ import { memoizeWeak } from './memoize.js';
 
 /**
  * @typedef {Object} VoteQueries
- * @property {number[]} correctNodes         the nodes that never lie, and are not crashed at the end
+ * @property {number[]} correctNodes the nodes that never lie, and are not crashed at the end
  * @property {number[]} deciders the correct nodes that have to decide: all but the sender of a
  *   broadcast
- * @property {number} roundCount          the number of rounds
+ * @property {number} roundCount the number of rounds
  * @property {boolean} hasRounds false if the algorithm has no rounds; the whole run then counts as
  *   one round
- * @property {(round: number) => number} roundEndTick  the tick at which a round ends, 0 for round 0
- * @property {(tick: number) => number} completedRounds    the number of rounds that are over at the tick
- * @property {(tick: number) => number} roundContaining    the round to which a tick belongs, 0 for tick 0
- * @property {(tick: number, node: number) => number | null} heldValue the value that a node holds at the
- *   tick, as an index into `header.values`
- * @property {(round: number, node: number) => number | null} valueAfterRound the value of a node after a
- *   round; round 0 gives the initial value
- * @property {(round: number, node: number) => number | null} coinToss the result of a node's coin toss
- *   in a round; null if it tossed none
- * @property {(node: number) => number | null} decisionRound  the round in which a node decided
- * @property {number} phasesPerRound          the number of phases in a round: 2 if there are proposals,
+ * @property {(round: number) => number} roundEndTick the tick at which a round ends, 0 for round 0
+ * @property {(tick: number) => number} completedRounds the number of rounds that are over at the
+ *   tick
+ * @property {(tick: number) => number} roundContaining the round to which a tick belongs, 0 for
+ *   tick 0
+ * @property {(tick: number, node: number) => number | null} heldValue the value that a node holds
+ *   at the tick, as an index into `header.values`
+ * @property {(round: number, node: number) => number | null} valueAfterRound the value of a node
+ *   after a round; round 0 gives the initial value
+ * @property {(round: number, node: number) => number | null} coinToss the result of a node's coin
+ *   toss in a round; null if it tossed none
+ * @property {(node: number) => number | null} decisionRound the round in which a node decided
+ * @property {number} phasesPerRound the number of phases in a round: 2 if there are proposals,
  *   else 1
  */
 

@@ -25,8 +25,8 @@ export const linkButton = (action, label, onClick) => button(action, label, onCl
  * @param {unknown} icon
  * @param {string} label
  * @param {(event: Event) => unknown} onClick
- * @param {{ className?: string, disabled?: boolean, keys?: string }} [options] `keys` is the keyboard
- *   shortcut to announce to screen readers
+ * @param {{ className?: string, disabled?: boolean, keys?: string }} [options] `keys` is the
+ *   keyboard shortcut to announce to screen readers
  */
 export const iconButton = (
   action,

@@ -48,10 +48,10 @@ export function readEvent({ trace, index }, event) {
   const message = readCell(events.message, event);
   const messageCell = (/** @type {'value' | 'held' | 'about'} */ column) =>
     message === null ? null : readCell(messages[column], message);
-  const lie = message !== null && index.isLie(message);
+  const isLie = message !== null && index.isLie(message);
   // For a lie, take the value from the message, because the schedule may alter the message after
   // its send event was recorded.
-  const value = (lie ? null : readCell(events.value, event)) ?? messageCell('value');
+  const value = (isLie ? null : readCell(events.value, event)) ?? messageCell('value');
   return {
     id: event,
     kind: eventKind(trace, event),
@@ -62,7 +62,7 @@ export function readEvent({ trace, index }, event) {
     about: readCell(events.about, event) ?? messageCell('about'),
     letter: valueName(header, value),
     held: valueName(header, messageCell('held')),
-    lie,
+    lie: isLie,
   };
 }
 
@@ -166,13 +166,13 @@ export function eventText(run, at) {
   args.content = args.kind ? format('event-content') : args.value;
   args.message = format('event-message');
 
-  const { kind, message, lie } = event;
+  const { kind, message, lie: isLie } = event;
   const sentence = format(`event-${kind}`);
   if (message === null || !['send', 'depart', 'arrive'].includes(kind)) return sentence;
   const fields = algorithmWording?.hasFields ? '' : shortFieldsText(run.trace, message);
   return joinSentences(
     sentence,
-    lie && t('event-lie', args),
+    isLie && t('event-lie', args),
     kind === 'arrive' && finalOutcome(run.trace, message) === 'late' && t('details-outcome.late'),
     signersText(run, message),
     fields && fields !== args.kind && t('event-fields', { fields }),

@@ -107,8 +107,8 @@ export function cycleLies(moment, node, targets) {
 
 /**
  * Splits a faulty node's messages into sections for display: one per round, or several if a round
- * has very many messages. `showsOneAtATime` is true if there are so many that only one section is shown
- * at a time.
+ * has very many messages. `showsOneAtATime` is true if there are so many that only one section is
+ * shown at a time.
  */
 const splitIntoSections = memoizeLast((/** @type {Run} */ run, /** @type {number} */ node) => {
   const rounds = groupBy(faultyMessageGroups(run, node), (group) => roundHeading(run, group));

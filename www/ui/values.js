@@ -11,8 +11,8 @@ import { literalOf, valueName, valueNames } from '../trace/votes.js';
 /** @import { Header } from '../pkg/types.js' */
 
 /**
- * In a sentence, a Python literal is truncated to `LITERAL_LENGTH_MAX` characters, and a list of counts
- * such as "A ×3 · B ×2" names at most `LISTED_COUNTS_MAX` values.
+ * In a sentence, a Python literal is truncated to `LITERAL_LENGTH_MAX` characters, and a list of
+ * counts such as "A ×3 · B ×2" names at most `LISTED_COUNTS_MAX` values.
  */
 const LITERAL_LENGTH_MAX = 24;
 const LISTED_COUNTS_MAX = 10;

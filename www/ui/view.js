@@ -46,8 +46,9 @@ const GROUP_SELECTOR = '[role=group][tabindex]';
  * @property {(selector: string) => HTMLElement} query finds an element of the rendered template
  * @property {() => void} update renders the view immediately; call it after changing the view's
  *   local state
- * @property {<T extends object>(initial: T) => T} persistentState returns an object for what the user has typed
- *   or chosen. It is `initial` at first, and the same object when the view returns to this element
+ * @property {<T extends object>(initial: T) => T} persistentState returns an object for what the
+ *   user has typed or chosen. It is `initial` at first, and the same object when the view returns
+ *   to this element
  * @property {AbortSignal} signal is aborted when the view is removed
  */
 /**
@@ -249,7 +250,7 @@ export function paintCanvas(canvas, { size, draw }, scale = measurePictureArea(c
   const context = canvas.getContext('2d');
   if (!context) return;
   const [width, height] = [size.width, size.height].map((side) =>
-    Math.max(1, Math.round(side * scale * pixelRatio(window))),
+    Math.max(1, Math.round(side * scale * canvasPixelRatio(window))),
   );
   if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
   context.setTransform(width / size.width, 0, 0, height / size.height, 0, 0);
@@ -322,7 +323,7 @@ export const withInputValue = (use) => (event) =>
  * @param {Window} view
  * @returns {number}
  */
-function pixelRatio({ devicePixelRatio, document }) {
+function canvasPixelRatio({ devicePixelRatio, document }) {
   const { dataset } = document.documentElement;
   if (dataset.theme === 'paper') return PRINT_PIXEL_RATIO;
   return devicePixelRatio * ('inDeck' in dataset ? 2 : 1);

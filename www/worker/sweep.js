@@ -49,13 +49,13 @@ export async function runSweep(pool, sweep, { onCell, onProgress, signal } = {})
    * @param {number} index
    */
   async function runCell(text, index) {
-    const samples = Array.from({ length: TASKS_PER_CELL }, async (_, task) => {
+    const taskResults = Array.from({ length: TASKS_PER_CELL }, async (_, task) => {
       const sample = { text, fact, from: firstRunOfTask(task), to: firstRunOfTask(task + 1) };
       const part = await pool.request({ sample }, { signal });
       onProgress?.(++finishedTasks / (TASKS_PER_CELL * cells.length));
       return part;
     });
-    const parts = await Promise.all(samples);
+    const parts = await Promise.all(taskResults);
     const aggregateRequest = { run_set: { text, fact, marked, runs: parts.flat() } };
     const cell = await pool.request(aggregateRequest, { signal, first: true });
     onCell?.(index, cell);

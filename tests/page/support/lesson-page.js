@@ -19,8 +19,8 @@ import { FRAME_MS, startClock } from './player.js';
 const FRAMES_MAX = 60_000 / FRAME_MS;
 
 /**
- * @param {{ prefersReducedMotion?: boolean, load?: (name: string) => Lesson }} [options] with reduced
- *   motion, no step plays by itself
+ * @param {{ prefersReducedMotion?: boolean, load?: (name: string) => Lesson }} [options] with
+ *   reduced motion, no step plays by itself
  */
 export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {}) {
   let notify = () => {};

@@ -23,8 +23,8 @@ import { viewTitle } from '../../views/index.js';
  * @typedef {object} ExportableFile a file that the user can save
  * @property {string} extension the file extension
  * @property {string} [view] the view that the file shows, if it is a figure
- * @property {() => Blob | Promise<Blob | null>} createBlob creates the file; null if the browser does not
- *   allow it
+ * @property {() => Blob | Promise<Blob | null>} createBlob creates the file; null if the browser
+ *   does not allow it
  */
 
 const CHUNKS_PER_PAUSE = 8;

@@ -145,8 +145,8 @@ const problemLines = ({ errors, notices }) => [
 ];
 
 /**
- * Creates the dialog "All settings". The caller invokes `onOpen` when the dialog opens, and `body` to
- * render it.
+ * Creates the dialog "All settings". The caller invokes `onOpen` when the dialog opens, and `body`
+ * to render it.
  * @param {Store} store
  * @param {{ commands: Commands }} services
  * @param {() => void} redraw

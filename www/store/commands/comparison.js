@@ -31,7 +31,8 @@ const comparisonResult = (comparison, message) => ({
  * @param {Pick<Client, 'parse'>} client
  * @param {Comparison | null} comparison
  * @param {Preview} currentPreview
- * @returns {Promise<ComparisonResult>} the comparison without the current run, which is about to be replaced
+ * @returns {Promise<ComparisonResult>} the comparison without the current run, which is about to be
+ *   replaced
  */
 export async function validateComparison(client, comparison, currentPreview) {
   if (!comparison) return comparisonResult(null);

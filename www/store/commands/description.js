@@ -5,8 +5,9 @@ import { loadTranslations } from '../../i18n/index.js';
 import { withRetry } from '../../platform/loading.js';
 
 /**
- * Creates the command `loadDescription`. Also prefetches the description whenever the worker has finished
- * with a scenario, which may have switched it to the full WebAssembly module with more settings.
+ * Creates the command `loadDescription`. Also prefetches the description whenever the worker has
+ * finished with a scenario, which may have switched it to the full WebAssembly module with more
+ * settings.
  * @param {import('../store.js').Store} store
  * @param {import('../../worker/client.js').Client} client
  */

@@ -15,24 +15,26 @@
  */
 export function createEditQueue(runCommands) {
   /**
-   * `end` resolves once the last task in the queue has opened its scenario or finished, so that the
-   * next task may start. A waiting task is dropped if this object has been replaced.
+   * `lastTaskReleased` resolves once the last task in the queue has opened its scenario or
+   * finished, so that the next task may start. A waiting task is dropped if this object has been
+   * replaced.
    */
-  let queue = { end: Promise.resolve() };
-  const clear = () => (queue = { end: Promise.resolve() });
+  let queue = { lastTaskReleased: Promise.resolve() };
+  const clear = () => (queue = { lastTaskReleased: Promise.resolve() });
 
   /**
    * Appends a task to the queue of edits. The following task may start as soon as this one opens a
    * scenario, so that a further edit cancels a slow run instead of waiting for it.
-   * @param {() => Promise<unknown>} waitUntilReady awaited after the earlier tasks, before this one starts
+   * @param {() => Promise<unknown>} waitUntilReady awaited after the earlier tasks, before this one
+   *   starts
    * @param {(open: OpenRun) => unknown} task
    * @returns {Promise<void>} resolves when the task has finished, or was dropped
    */
   async function enqueue(waitUntilReady, task) {
     const queueAtStart = queue;
-    const previousTask = queueAtStart.end;
+    const previousTask = queueAtStart.lastTaskReleased;
     let releaseNextTask = () => {};
-    queueAtStart.end = new Promise((resolve) => (releaseNextTask = resolve));
+    queueAtStart.lastTaskReleased = new Promise((resolve) => (releaseNextTask = resolve));
     /** @type {OpenRun} */
     const open = async (text, options) => {
       releaseNextTask();

@@ -40,7 +40,8 @@ import { runSweep } from '../../worker/sweep.js';
  * @param {import('./open-run.js').LoadUi} dependencies.loadUi
  * @param {(ms: number) => Promise<unknown>} [dependencies.wait] the timer that decides when a run
  *   counts as slow
- * @param {() => Promise<unknown>} [dependencies.whenDownloadFailed] resolves once a download has failed
+ * @param {() => Promise<unknown>} [dependencies.whenDownloadFailed] resolves once a download has
+ *   failed
  * @param {() => boolean} [dependencies.prefersReducedMotion]
  */
 export function createCommands(dependencies) {

@@ -1,7 +1,8 @@
 // Opens a scenario and shows its run. Opening another scenario cancels the work in progress.
 //
 // `openRun` has four steps:
-// 1. `parseAndRecord` gets a `Preview` with errors, settings and cost from the core, and loads the UI.
+// 1. `parseAndRecord` gets a `Preview` with errors, settings and cost from the core, and loads the
+//    UI.
 // 2. `decidePhase` decides whether the scenario runs now. An expensive one needs the user's
 //    consent.
 // 3. `computeWithProgress` simulates the scenario in the worker, and decodes and indexes its trace.
