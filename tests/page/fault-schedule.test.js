@@ -149,9 +149,9 @@ test('a message is delayed by the given time, also repeatedly', () => {
 
 test('a crash and a cut work in a network, and a fork drops later faults', () => {
   const now = at(GOSSIP, 1200000);
-  const isCrashed = opened(now, addFault(now, { kind: 'crash', node: 2 }));
-  assert.equal(isCrashed.run.index.faults.isOffline(2000000, 2), true);
-  const cut = opened(isCrashed, addFault(isCrashed, { kind: 'cut', node: 4, peer: 1 }));
+  const crashed = opened(now, addFault(now, { kind: 'crash', node: 2 }));
+  assert.equal(crashed.run.index.faults.isOffline(2000000, 2), true);
+  const cut = opened(crashed, addFault(crashed, { kind: 'cut', node: 4, peer: 1 }));
   assert.deepEqual(cut.run.index.faults.cutLinks(1200000), [[1, 4]]);
   const earlier = { ...cut, now: 600000 };
   const edited = addFault(earlier, { kind: 'crash', node: 5 });
@@ -161,13 +161,13 @@ test('a crash and a cut work in a network, and a fork drops later faults', () =>
 
 test('the reader chooses what a traitor says, or that it is silent', () => {
   const now = at(SEVEN, 0);
-  const partitionGroups = faultyMessageGroups(now.run, 5);
-  assert.deepEqual(partitionGroups[0].path, [0, 5]);
+  const groups = faultyMessageGroups(now.run, 5);
+  assert.deepEqual(groups[0].path, [0, 5]);
   assert.deepEqual(
-    partitionGroups[0].messages.map(({ says }) => says),
+    groups[0].messages.map(({ says }) => says),
     ['r', 'r', 'r', 'r', 'r'],
   );
-  const targets = partitionGroups[0].messages.map(({ target }) => target);
+  const targets = groups[0].messages.map(({ target }) => target);
   const first = at(setLies(now, 5, [targets[0]], 'a').text, 0);
   const edited = setLies(first, 5, [targets[1]], 'x');
   assert.equal(
@@ -213,9 +213,9 @@ test('from round 3 on a lie names its path, and it stays when a fault is added e
 
 test('the reader chooses lies by round', () => {
   const now = at(VOTES, 0);
-  const partitionGroups = faultyMessageGroups(now.run, 6);
-  assert.equal(partitionGroups[0].messages.length, 6);
-  assert.equal(partitionGroups[0].messages[0].target, '6-to-0-round-1');
+  const groups = faultyMessageGroups(now.run, 6);
+  assert.equal(groups[0].messages.length, 6);
+  assert.equal(groups[0].messages[0].target, '6-to-0-round-1');
   assert.ok(parse(setLies(now, 6, ['6-to-0-round-1'], 'b').text).ok);
 });
 

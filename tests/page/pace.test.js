@@ -96,14 +96,14 @@ for (const scene of SCENES) {
       const others = choices.filter((position) => position !== value);
       return others.length > 0 ? [changesFor(others[Math.max(0, choices.indexOf(value) - 1)])] : [];
     });
-    for (const changesFor of [...changes, { seed: 99 }]) {
+    for (const change of [...changes, { seed: 99 }]) {
       for (const [now, seconds] of [
         [1, 25],
         [Infinity, 3],
       ]) {
         const page = await open(scene);
         page.store.dispatch({ type: 'seek', now });
-        await page.changeControl(() => changesFor);
+        await page.changeControl(() => change);
         assertPace(await page.watch(), page.store.state(), seconds);
       }
     }

@@ -10,7 +10,7 @@ export const FONT_SIZE_MIN = 12;
 
 /**
  * The box around a centre, with half-width `rx` and half-height `ry`.
- * @param {import('./pen.js').Point} centeredX
+ * @param {import('./pen.js').Point} center
  * @param {number} rx
  * @returns {Box}
  */

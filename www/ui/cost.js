@@ -13,7 +13,7 @@ import { MS } from '../trace/time.js';
 
 /**
  * For each precondition of an algorithm, as the core names it, the end of the key of its UI text
- * (`conditionItem-<suffix>`).
+ * (`condition-<suffix>`).
  * @type {Record<string, string>}
  */
 const CONDITION_SUFFIXES = {
@@ -39,7 +39,7 @@ const countArgs = (count) => ({ count: formatCount(count), single: count === '1'
 
 /**
  * Renders one of an algorithm's conditions, of the form `left >= right`, and whether it holds.
- * @param {Condition} conditionItem
+ * @param {Condition} condition
  * @param {string} algorithm
  */
 function conditionItem({ name, left, right, holds }, algorithm) {
@@ -60,7 +60,7 @@ function conditionItem({ name, left, right, holds }, algorithm) {
 /**
  * Renders how many faulty nodes a Python program is written for. There is no verdict, because the
  * page cannot know whether the program really tolerates them.
- * @param {Condition} conditionItem
+ * @param {Condition} condition
  */
 const programCondition = ({ left, right }) =>
   html`<li class="condition">${t('condition-program', { left, right })}</li>`;

@@ -171,13 +171,13 @@ export const roundInTable = (scene, table, y) =>
  */
 export function drawTable(pen, scene, table, highlightedNode) {
   const { nodes, cell, left, top } = table;
-  const { current, rounds: roundCount } = visibleRounds(scene, table);
+  const { current, rounds } = visibleRounds(scene, table);
   const gap = cell.width > NARROW_CELL_MAX ? 1.5 : 0.5;
   const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
   const finished = nodes.map((node) => finishedRounds(scene, node));
   // A limit can end the run within a round, which some nodes then never finish.
   const finishedAtEnd = nodes.map((node) => finishedRounds(atEnd(scene), node));
-  const cells = roundCount.flatMap((round, row) =>
+  const cells = rounds.flatMap((round, row) =>
     nodes.map((node, column) => {
       const box = {
         x: left + cell.width * column + gap,
@@ -196,7 +196,7 @@ export function drawTable(pen, scene, table, highlightedNode) {
   drawCells(pen, scene, finishedCells);
   if (table.showsLater)
     pen.group({ opacity: LATER_OPACITY }, () => drawCells(pen, scene, laterCells));
-  roundCount.forEach((round, row) => {
+  rounds.forEach((round, row) => {
     const text = round === 0 ? t('neighbours-start') : t('neighbours-round', { round });
     const y = top + cell.height * (row + 0.5) + 4;
     pen.text(text, left - 6, y, round === current ? 'axis-end-strong' : 'axis-end');
@@ -207,8 +207,8 @@ export function drawTable(pen, scene, table, highlightedNode) {
     if (table.hasCounts && ofRound.every(({ isOver }) => isOver))
       drawCounts(pen, scene, honestCells, left + cell.width * nodes.length + 16, y);
   });
-  drawColumns(pen, scene, table, roundCount.length, highlightedNode);
-  (hasLocalRounds(scene) ? drawKey : drawEnding)(pen, scene, table, roundCount);
+  drawColumns(pen, scene, table, rounds.length, highlightedNode);
+  (hasLocalRounds(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
 }
 
 /**
@@ -333,16 +333,16 @@ function classifyEnding({ run, trace, index, now }) {
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Table} table
- * @param {number[]} roundCount the visible rounds
+ * @param {number[]} rounds the visible rounds
  */
-function drawEnding(pen, scene, { nodes, cell, left, top }, roundCount) {
+function drawEnding(pen, scene, { nodes, cell, left, top }, rounds) {
   const ending = classifyEnding(scene);
   if (!ending) return;
   const { id, since } = ending;
   const x = left + cell.width * nodes.length + 4;
-  const row = clamp(since - roundCount[0], 0, roundCount.length - 1);
+  const row = clamp(since - rounds[0], 0, rounds.length - 1);
   const from = top + cell.height * row;
-  const to = top + cell.height * roundCount.length;
+  const to = top + cell.height * rounds.length;
   pen
     .move(x, from + 2)
     .line(x + 6, from + 2)

@@ -15,9 +15,9 @@ import * as icons from '../../ui/icons.js';
  * announce.
  * @param {Check} check
  */
-export const progress = ({ isBusy, message, progress }) =>
+export const progress = ({ isBusy, message, progress: fraction }) =>
   isBusy
-    ? html`<label class="check-progress small"><progress value=${progress ?? nothing}></progress>
+    ? html`<label class="check-progress small"><progress value=${fraction ?? nothing}></progress>
       ${message}</label>`
     : nothing;
 
