@@ -24,9 +24,9 @@ const MINIMAL = {
   controls: (parsed) => sizeControls(parsed, { nodesMax: 10 }),
   renderer: () => dotsRenderer,
   story: defineStory((run) => ({
-    start: inputsText(run),
-    events: decisionEntries(run, honestDecisions(run)),
-    end: 'The vote is over.',
+    startText: inputsText(run),
+    entries: decisionEntries(run, honestDecisions(run)),
+    endText: 'The vote is over.',
   })),
   manyRuns: () => ({
     question: 'How many rounds does it take?',

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { canvasPen } from '../../www/draw/canvas.js';
-import { drawBanner, drawTents } from '../../www/algorithms/generals/stage/figures.js';
+import { drawBanner, drawTents } from '../../www/algorithms/generals/stage/glyphs.js';
 import { arrangeCamps } from '../../www/algorithms/generals/stage/layout.js';
 import '../../www/algorithms/generals/pen-styles.js';
 import { LIGHT_PALETTE, readPalette } from '../../www/draw/palette.js';

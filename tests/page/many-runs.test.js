@@ -14,7 +14,7 @@ import {
   planSweep,
   cellPositions,
 } from '../../www/views/many-runs/plan.js';
-import { histogramBars, chooseForm } from '../../www/views/many-runs/runs.js';
+import { histogramBars, chooseRunDisplay } from '../../www/views/many-runs/runs.js';
 import { cellName, cellText, expectedText, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { call, describe, parse, sample } from './support/core.js';
@@ -223,8 +223,8 @@ test('three generals with two traitors get no tick', async () => {
 });
 
 test('runs that all have the same number get no histogram', () => {
-  assert.equal(chooseForm(sample('v=2&alg=om&n=4&t=1', 'messages', 5)), 'same');
-  assert.equal(chooseForm(sample('v=2&alg=gossip&n=9', 'last_heard_ms', 5)), 'bars');
+  assert.equal(chooseRunDisplay(sample('v=2&alg=om&n=4&t=1', 'messages', 5)), 'same');
+  assert.equal(chooseRunDisplay(sample('v=2&alg=gossip&n=9', 'last_heard_ms', 5)), 'bars');
 });
 
 test('a share of runs is told in a sentence, with the words of the controls', async () => {

@@ -144,7 +144,7 @@ function headerTools(state, store, { commands, chooseLanguage, href }) {
   const writeProgram = () =>
     commands
       .programs()
-      .then(({ openProgram }) => openProgram())
+      .then(({ openEditorWithDefaultProgram }) => openEditorWithDefaultProgram())
       .then(scrollToPanel);
   // The header must fit one row, so a button moves into the menu if the window is narrower than
   // `width`.

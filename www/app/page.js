@@ -64,7 +64,7 @@ const MOUNT_BY_ELEMENT_ID = {
   verdicts: verdicts.mount,
   'find-failure': findFailure.mount,
   timeline: timeline.mount,
-  speed: timeline.speed,
+  speed: timeline.endAndSpeedControls,
   'frame-link': header.frameLink,
   undo: undo.mount,
   panel: panel.mount,
@@ -94,14 +94,14 @@ function syncWindowTitle(store) {
  * @param {Documents} documents
  */
 async function loadPrograms(dependencies, documents) {
-  const [{ startPrograms }] = await withRetry(() =>
+  const [{ startProgramServices }] = await withRetry(() =>
     Promise.all([
       import('../programs/services.js'),
       import('../programs/style.css'),
       loadTranslations('programs'),
     ]),
   );
-  return startPrograms(dependencies, documents, byId('unsaved'));
+  return startProgramServices(dependencies, documents, byId('unsaved'));
 }
 
 /**

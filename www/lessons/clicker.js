@@ -11,7 +11,7 @@
  * @param {1 | -1} direction
  * @returns {boolean} false at either end of the lesson
  */
-export function advance(store, { lesson, answer, showSolution, go }, direction) {
+export function handleClickerPress(store, { lesson, answer, showSolution, go }, direction) {
   const { lesson: lessonState, ticks } = store.state();
   const steps = lesson()?.steps ?? [];
   if (!lessonState || !steps[lessonState.step]) return false;

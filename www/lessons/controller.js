@@ -37,7 +37,7 @@ import { requestErrorText } from '../i18n/core-texts.js';
  * @typedef {{ commands: Commands, progress: Progress, prefersReducedMotion: () => boolean, loadLesson:
  *   (name: string) => Promise<Lesson> }} Services
  */
-/** @typedef {ReturnType<typeof createOpener>} Opener */
+/** @typedef {ReturnType<typeof createLessonOpener>} Opener */
 
 /**
  * Returns the comments of a lesson step (its remarks) that apply to the displayed runs. Each
@@ -90,7 +90,7 @@ async function openStepRun(store, commands, step, scenario, play) {
  * Whether the step's run is shown, and no answer of the core is awaited.
  * @param {State} state
  */
-function isSettled({ lesson, phase, isOpening }) {
+function isStepRunReady({ lesson, phase, isOpening }) {
   const isAnswerPending =
     lesson?.phase === 'checking' || (lesson?.phase === 'playing' && !lesson.answer);
   return phase === 'ready' && !isOpening && !isAnswerPending;
@@ -101,7 +101,7 @@ function isSettled({ lesson, phase, isOpening }) {
  * revealed does not count, so that the question can be asked again.
  * @param {State} state
  */
-const hasInput = ({ lesson, opened }) =>
+const hasUserResponded = ({ lesson, opened }) =>
   lesson?.guess !== null || Object.keys(lesson.settings).length > 0 || opened?.from === 'faults';
 
 /**
@@ -130,14 +130,18 @@ async function resumeStep(store, commands, step, { lesson, opened, now, playing 
  * @param {Store} store
  * @param {Services} services
  */
-export function createOpener(store, { commands, loadLesson, progress, prefersReducedMotion }) {
+export function createLessonOpener(
+  store,
+  { commands, loadLesson, progress, prefersReducedMotion },
+) {
   /** @type {Lesson | null} the open lesson; null if its text has errors */
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
   const lastStates = new Map();
   store.subscribe((state) => {
     if (!state.lesson) lastStates.clear();
-    else if (isSettled(state)) lastStates.set(`${state.lesson.name} ${state.lesson.step}`, state);
+    else if (isStepRunReady(state))
+      lastStates.set(`${state.lesson.name} ${state.lesson.step}`, state);
   });
 
   /**
@@ -175,7 +179,7 @@ export function createOpener(store, { commands, loadLesson, progress, prefersRed
     progress.save(/** @type {LessonState} */ (store.state().lesson), lesson.steps.length);
     store.dispatch({ type: 'stage', options: {} });
     const lastState = lastStates.get(key);
-    if (lastState && hasInput(lastState))
+    if (lastState && hasUserResponded(lastState))
       return resumeStep(store, commands, lesson.steps[index], lastState);
     const shouldPlay = !(question ?? goal ?? trial) && !prefersReducedMotion();
     await openStepRun(store, commands, lesson.steps[index], scenario, shouldPlay);
@@ -246,7 +250,7 @@ export function createOpener(store, { commands, loadLesson, progress, prefersRed
  * @param {Store} store
  * @param {Step} step
  */
-function replay(store, { scenario }) {
+function replayFromStepStart(store, { scenario }) {
   store.dispatch({ type: 'seek', now: parseTime(parseParams(scenario).at) ?? 0 });
   store.dispatch({ type: 'play', on: true });
 }
@@ -349,7 +353,7 @@ export function createLessonController(store, { commands, progress, opener, name
     // of the others in the chart.
     if (result.runs.length > 0) await showAnswer(scenario, result.runs);
     else if (!isOpen && result.scenario !== null) await showAnswer(result.scenario, result.runs);
-    else if (isOpen && !hasSkipped(store.state(), now)) replay(store, step());
+    else if (isOpen && !hasSkipped(store.state(), now)) replayFromStepStart(store, step());
     if (hasMovedOn(stateBefore)) return;
     update({ answer: result.answer, runSets: result.runs });
     if (result.scenario === null) finishStep();

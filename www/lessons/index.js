@@ -4,9 +4,9 @@
 import { t } from '../i18n/index.js';
 import { byId, prefersReducedMotion } from '../platform/browser.js';
 import { unpack } from '../platform/packed-text.js';
-import { advance } from './clicker.js';
-import { createLessonController, createOpener } from './controller.js';
-import { lessonList, LESSONS, loadLesson, SUCCESSORS } from './list.js';
+import { handleClickerPress } from './clicker.js';
+import { createLessonController, createLessonOpener } from './controller.js';
+import { lessonList, LESSONS, loadLesson, REPLACEMENT_LESSONS } from './list.js';
 import * as panel from './panel.js';
 import { createProgress } from './progress.js';
 import * as stepView from './step-view.js';
@@ -32,7 +32,12 @@ const TEXT_BYTES_MAX = 1024 * 1024;
  */
 export function startLessons(el, store, { commands, documents, firstRun }) {
   const progress = createProgress(documents);
-  const opener = createOpener(store, { commands, progress, loadLesson, prefersReducedMotion });
+  const opener = createLessonOpener(store, {
+    commands,
+    progress,
+    loadLesson,
+    prefersReducedMotion,
+  });
   const control = createLessonController(store, {
     commands,
     progress,
@@ -42,7 +47,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
   });
   panel.mount(el, store, control);
   stepView.mount(byId('step-view'), store, commands);
-  stepView.choice(byId('pictures'), store);
+  stepView.pictureSwitch(byId('pictures'), store);
 
   /**
    * Opens the default run, with a notice that says why the lesson could not be opened.
@@ -58,7 +63,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
    * @param {number} [step] by default, where the user has left the lesson
    */
   function open(name, step = progress.read(name).finished ? 0 : progress.read(name).step) {
-    const successor = SUCCESSORS.get(name);
+    const successor = REPLACEMENT_LESSONS.get(name);
     if (successor) return control.open(successor, 0);
     return LESSONS.includes(name)
       ? control.open(name, step)
@@ -74,6 +79,6 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
     },
     openFile: control.openFile,
     list: () => lessonList(progress, open),
-    advance: (/** @type {1 | -1} */ by) => advance(store, control, by),
+    advance: (/** @type {1 | -1} */ by) => handleClickerPress(store, control, by),
   };
 }

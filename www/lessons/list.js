@@ -11,11 +11,11 @@ import { withPrograms } from './programs.js';
 /** @import { Lesson } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
-const FILES = /** @type {Record<string, () => Promise<string>>} */ (
+const LESSON_FILES = /** @type {Record<string, () => Promise<string>>} */ (
   import.meta.glob('./content/*/*.md', { query: '?raw', import: 'default' })
 );
 
-const PROGRAMS = /** @type {Record<string, string>} */ (
+const PROGRAM_FILES = /** @type {Record<string, string>} */ (
   import.meta.glob('./content/programs/*.py', {
     query: '?raw',
     import: 'default',
@@ -28,7 +28,7 @@ const PROGRAMS = /** @type {Record<string, string>} */ (
  * @param {string} tag
  * @param {string} name
  */
-const lessonLoader = (tag, name) => FILES[`./content/${tag}/${name}.md`];
+const lessonLoader = (tag, name) => LESSON_FILES[`./content/${tag}/${name}.md`];
 
 /** The lessons' file names by course, in the recommended order. */
 const COURSES = {
@@ -43,7 +43,7 @@ const COURSES = {
 export const LESSONS = Object.values(COURSES).flat();
 
 /** Maps the lessons of version 1 to their replacements, so that old links still work. */
-export const SUCCESSORS = new Map([
+export const REPLACEMENT_LESSONS = new Map([
   ['count-sources', 'oral-messages'],
   ['three-m-plus-one', 'oral-messages'],
   ['crash-or-lie', 'ben-or'],
@@ -60,7 +60,7 @@ export const SUCCESSORS = new Map([
  */
 export async function loadLesson(name) {
   const text = await withRetry(lessonLoader(language, name) ?? lessonLoader('en', name));
-  return parseLesson(withPrograms(text, (file) => PROGRAMS[`./content/programs/${file}`]));
+  return parseLesson(withPrograms(text, (file) => PROGRAM_FILES[`./content/programs/${file}`]));
 }
 
 /**

@@ -16,7 +16,7 @@ import { defineView, withSubmittedValue, withInputValue, switchView } from '../u
 import { VIEWS } from '../views/index.js';
 import { splitAtMissingLine, isCorrectAnswer, MISSING_LINE, NUMBER_PATTERN } from './tasks.js';
 import { createLieButtons } from './lies.js';
-import { answerButton, outcome } from './templates.js';
+import { answerButton, taskFeedback } from './templates.js';
 import { parseAmount, decodeValue } from '../trace/scenario.js';
 import { withRetry } from '../platform/loading.js';
 
@@ -31,7 +31,8 @@ import { withRetry } from '../platform/loading.js';
 const EXPANDED_LINES_MAX = 25;
 
 /** @param {string} text */
-const code = (text) => (text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing);
+const codeBlock = (text) =>
+  text.trim() ? html`<pre>${text.replace(/^\n|\n$/g, '')}</pre>` : nothing;
 
 /**
  * @param {Step} step
@@ -44,7 +45,7 @@ function programPart({ scenario, goal }, lesson, control) {
   if (!program) return nothing;
   if (!goal?.settings.some(({ key }) => key === MISSING_LINE)) {
     if (!stepShowsPart({ lesson }, 'program')) return nothing;
-    const listing = html`<div class="lesson-program">${code(program)}</div>`;
+    const listing = html`<div class="lesson-program">${codeBlock(program)}</div>`;
     return program.split('\n').length <= EXPANDED_LINES_MAX
       ? listing
       : html`<details><summary>${t('lesson-program')}</summary>${listing}</details>`;
@@ -57,12 +58,12 @@ function programPart({ scenario, goal }, lesson, control) {
   );
   return keyed(
     `${name} ${step}`,
-    html`<form class="lesson-program" @submit=${submit}>${code(before)}
+    html`<form class="lesson-program" @submit=${submit}>${codeBlock(before)}
     <div class="missing-line"><pre>${indent}</pre><input class="field" name=${MISSING_LINE} required
       aria-label=${t('lesson-missing-line')} placeholder=${t('lesson-missing-line')}
       autocomplete="off" autocapitalize="off" spellcheck="false"
       .value=${line} @input=${onTyped}></div>
-    ${code(after)}
+    ${codeBlock(after)}
     <button class="primary" data-action="try-line">${t('lesson-try-line')}</button></form>`,
   );
 }
@@ -146,10 +147,10 @@ function answerFeedback(question, { guess, answer }) {
     ...question.explanation,
   ]);
   const label = html`<p><b>${question.answers.length > 0 ? renderMarkdown(chosenAnswer?.label ?? []) : correctNumberText(question, answer)}</b></p>`;
-  if (guess === null) return outcome(true, t('lesson-answer-is'), [label, explanation]);
+  if (guess === null) return taskFeedback(true, t('lesson-answer-is'), [label, explanation]);
   const isRight = isCorrectAnswer(question, guess, answer);
   const body = chosenAnswer ? explanation : [label, explanation];
-  return outcome(isRight, t(isRight ? 'lesson-right' : 'lesson-wrong'), body);
+  return taskFeedback(isRight, t(isRight ? 'lesson-right' : 'lesson-wrong'), body);
 }
 
 const waitingNote = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
@@ -239,7 +240,7 @@ const choices = ({ key, choices: all }, current, control) =>
  */
 function goalStatus({ successText, tries }, { phase, problem, answer, attempts }, hasTried) {
   const title = answer === 'no' ? t('lesson-unreached') : t('lesson-reached');
-  if (phase === 'done') return outcome(true, title, renderMarkdown(successText));
+  if (phase === 'done') return taskFeedback(true, title, renderMarkdown(successText));
   if (phase === 'checking') return checkingProgress();
   if (phase !== 'trying' || !hasTried) return nothing;
   const advice = tries
@@ -258,7 +259,7 @@ function goalStatus({ successText, tries }, { phase, problem, answer, attempts }
 function goalPart(goal, store, lesson, control, tools) {
   const { preview } = store.state();
   const hasSettings = Object.keys(lesson.settings).length > 0;
-  const hasTried = hasSettings || hasActed(store.state());
+  const hasTried = hasSettings || hasFinishedStageAttempt(store.state());
   // The user chooses several winners in a row, so one choice is not reported as a failed attempt.
   const isMidGame = stepShowsPart({ lesson }, 'winners') && !hasSettings;
   const valueOf = (/** @type {string} */ key) =>
@@ -310,7 +311,9 @@ function trialPart({ text, choices: all, successText }, store, lesson, control) 
       )}</tr></thead><tbody>${all.map(row)}</tbody></table>
     ${isPlaying ? watchPart(store) : nothing}
     <div role="status">${
-      phase === 'done' ? outcome(true, t('lesson-trial'), renderMarkdown(successText)) : nothing
+      phase === 'done'
+        ? taskFeedback(true, t('lesson-trial'), renderMarkdown(successText))
+        : nothing
     }</div>`;
 }
 
@@ -325,7 +328,7 @@ const hasEnded = ({ phase, now, ticks }) => phase === 'ready' && now >= ticks;
  * the user may still add actions.
  * @param {State} state
  */
-const hasActed = (state) => state.opened?.from === 'faults' && hasEnded(state);
+const hasFinishedStageAttempt = (state) => state.opened?.from === 'faults' && hasEnded(state);
 
 /**
  * @param {LessonState} lesson
@@ -343,7 +346,7 @@ function lessonFooter({ step, phase }, steps, control, store) {
   const again = button('lesson-again', t('lesson-again'), control.playAgain, 'ghost');
   const forward = button('lesson-next', text, go, isDone ? 'primary' : 'ghost');
   return html`<footer class="lesson-foot">${step > 0 ? back : nothing}
-    ${hasActed(store.state()) ? again : nothing}
+    ${hasFinishedStageAttempt(store.state()) ? again : nothing}
     ${isLastStep && !next ? nothing : forward}</footer>`;
 }
 

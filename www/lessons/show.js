@@ -17,12 +17,12 @@ import { parseTime } from '../trace/time.js';
 
 const WORLDS_MAX = 3;
 /** The maximum length, in characters, of a lesson's comment on a run (`::remark`). */
-const REMARK_MAX = 200;
+const REMARK_LENGTH_MAX = 200;
 /** The views that a step can show, which are those about a single run. */
 const STEP_VIEWS = VIEW_NAMES.filter((name) => name !== 'many-runs' && name !== 'code');
 
 /** @type {Record<string, string[]>} */
-const ATTRIBUTES = {
+const DIRECTIVE_ATTRIBUTES = {
   show: ['view', 'follow', 'parts', 'phases'],
   world: ['with', 'groups-of'],
   remark: ['node', 'with', 'from', 'until'],
@@ -56,7 +56,8 @@ function readAttributes(node, report) {
   };
 
   const attributes = node.attributes ?? {};
-  for (const name of Object.keys(attributes)) oneOf(`::${node.name}`, name, ATTRIBUTES[node.name]);
+  for (const name of Object.keys(attributes))
+    oneOf(`::${node.name}`, name, DIRECTIVE_ATTRIBUTES[node.name]);
   return { attributes, oneOf, number };
 }
 
@@ -85,8 +86,8 @@ export function timeAttribute(node, name, report) {
 export function parseRemark(node, report) {
   const { attributes, number } = readAttributes(node, report);
   const text = toString(node).trim();
-  if (!text || text.length > REMARK_MAX)
-    report(node, t('lesson-problem-remark', { got: text.length, most: REMARK_MAX }));
+  if (!text || text.length > REMARK_LENGTH_MAX)
+    report(node, t('lesson-problem-remark', { got: text.length, most: REMARK_LENGTH_MAX }));
   return {
     text,
     node: attributes.node ? number('node', attributes.node) : null,

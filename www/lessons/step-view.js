@@ -32,7 +32,7 @@ function chosenView(state) {
 }
 
 /** @type {View} */
-const content = switchView((state) => {
+const stepContent = switchView((state) => {
   const name = chosenView(state);
   if (name === 'beside') return state.ui?.lesson?.sideView?.(state);
   return VIEWS[name]?.mount;
@@ -75,7 +75,7 @@ function defaultPicture(store) {
  * The switch between a step's pictures on a narrow stage. style/step-view.css hides the pictures
  * that are not chosen.
  */
-export const choice = defineView(({ el, store, update }) => {
+export const pictureSwitch = defineView(({ el, store, update }) => {
   /**
    * The picture that the user chose. The choice is reset when the lesson step or its default
    * picture changes.
@@ -126,5 +126,5 @@ export function mount(el, store, commands) {
   }
   updateLabel();
   store.subscribe(updateLabel);
-  content(body, store, { commands });
+  stepContent(body, store, { commands });
 }

@@ -46,7 +46,7 @@ export function withSettings(scenario, { [MISSING_LINE]: line, ...params }) {
  * When a lesson lets the user choose a number from a range such as `0%..50%`, the range is divided
  * into at most this many steps.
  */
-const STEPS_MAX = 20;
+const RANGE_STEPS_MAX = 20;
 
 /**
  * Expands a range into the values that a stepper offers.
@@ -59,7 +59,7 @@ export function expandRange(text) {
   const [min, max] = ends.map(parseAmount);
   if (!(min < max && Number.isFinite(max))) return null;
   const isInteger = ends.every((end) => /^\d+$/.test(end)) || parseTime(ends[1]) !== null;
-  const minStep = Math.max((max - min) / STEPS_MAX, isInteger ? 1 : 1e-6);
+  const minStep = Math.max((max - min) / RANGE_STEPS_MAX, isInteger ? 1 : 1e-6);
   const power = 10 ** Math.floor(Math.log10(minStep));
   const step = power * ([1, 2, 5].find((factor) => factor * power >= minStep) ?? 10);
   const roundOff = (/** @type {number} */ amount) => Number(amount.toPrecision(12));
@@ -70,7 +70,9 @@ export function expandRange(text) {
         ? `${roundOff(100 * amount)}%`
         : String(amount);
   const first = Math.floor(min / step);
-  const roundValues = Array.from({ length: STEPS_MAX + 1 }, (_, i) => roundOff((first + i) * step));
+  const roundValues = Array.from({ length: RANGE_STEPS_MAX + 1 }, (_, i) =>
+    roundOff((first + i) * step),
+  );
   return [min, ...roundValues.filter((amount) => min < amount && amount < max), max].map(
     formatAmount,
   );

@@ -21,7 +21,7 @@ export const answerButton = (label, { value, isChosen, isRight, disabled }, choo
  * @param {string} heading
  * @param {unknown} body
  */
-export const outcome = (isRight, heading, body) =>
+export const taskFeedback = (isRight, heading, body) =>
   html`<div class="outcome" ?data-wrong=${!isRight}>
     <p class="outcome-head">${icons.verdict[isRight ? 'held' : 'violated']}${heading}</p>
     ${body}</div>`;

@@ -15,7 +15,7 @@ import { buildCard, cardFormat, epochHue } from './cards/content.js';
 /** @import { Run } from '../trace/run.js' */
 
 /** The table shows at most the first 25 nodes and the latest 100 entries. */
-const LIMITS = { nodes: 25, entries: 100 };
+const DISPLAY_LIMITS = { nodes: 25, entries: 100 };
 
 /**
  * Renders the logs of all nodes at the playhead.
@@ -24,11 +24,11 @@ const LIMITS = { nodes: 25, entries: 100 };
  */
 export function logTable(state, { trace, index }) {
   const scene = { trace, index, now: state.now };
-  const cards = range(Math.min(nonClientCount(trace.header), LIMITS.nodes)).map((id) =>
+  const cards = range(Math.min(nonClientCount(trace.header), DISPLAY_LIMITS.nodes)).map((id) =>
     buildCard(scene, id),
   );
   const length = Math.max(1, ...cards.map(({ log }) => log.length));
-  const indexes = range(1, length + 1).slice(-LIMITS.entries);
+  const indexes = range(1, length + 1).slice(-DISPLAY_LIMITS.entries);
   const { epochName = '' } = cardFormat(trace);
 
   /**

@@ -2,14 +2,14 @@
 // checker, assignments and the user's saved programs. The rest of the page gets these services from
 // `commands.programs()`, which loads this module on first use.
 
-import { createAssignments } from './assignments/commands.js';
+import { createAssignmentCommands } from './assignments/commands.js';
 import { assignmentList } from './assignments/list.js';
-import { createCheck } from './checker/commands.js';
+import { createCheckerCommands } from './checker/commands.js';
 import * as checkView from './checker/view.js';
 import { convertOldDrafts } from './drafts/migration.js';
 import { createDrafts } from './drafts/storage.js';
-import { draftList, mountWarning } from './drafts/view.js';
-import { createEditProgram, editedScenario } from './editor/commands.js';
+import { draftList, mountUnsavedWarning } from './drafts/view.js';
+import { createEditorCommands, editedScenario } from './editor/commands.js';
 
 /** @import { ProgramDependencies } from '../store/commands/index.js' */
 /** @import { Documents } from '../platform/documents.js' */
@@ -21,14 +21,19 @@ import { createEditProgram, editedScenario } from './editor/commands.js';
  * @param {ProgramDependencies} parts
  * @param {DraftServices} storage
  */
-export function createPrograms({ store, client, pool, queue }, storage) {
+export function createProgramServices({ store, client, pool, queue }, storage) {
   const { drafts } = storage;
-  const program = createEditProgram(store, client, queue, drafts);
-  const assignments = createAssignments(store, { client, openRun: queue.openRun, drafts, program });
+  const editorCommands = createEditorCommands(store, client, queue, drafts);
+  const assignments = createAssignmentCommands(store, {
+    client,
+    openRun: queue.openRun,
+    drafts,
+    editorCommands,
+  });
   return {
-    ...program,
+    ...editorCommands,
     ...assignments,
-    ...createCheck(store, pool, queue, program.runProgram),
+    ...createCheckerCommands(store, pool, queue, editorCommands.runProgram),
     checkView,
     /** @param {() => void} onOpened is called when the chosen assignment is in the editor */
     assignmentList: (onOpened) => assignmentList(assignments, onOpened),
@@ -37,7 +42,12 @@ export function createPrograms({ store, client, pool, queue }, storage) {
      * @param {() => void} redraw
      */
     draftList: (onOpened, redraw) =>
-      draftList(store, storage, (draft) => program.openProgramDraft(draft).then(onOpened), redraw),
+      draftList(
+        store,
+        storage,
+        (draft) => editorCommands.openProgramDraft(draft).then(onOpened),
+        redraw,
+      ),
     editedScenario,
     loadEditor: () => import('./editor/view.js'),
   };
@@ -48,11 +58,11 @@ export function createPrograms({ store, client, pool, queue }, storage) {
  * has saved there.
  * @param {ProgramDependencies} parts
  * @param {Documents} documents
- * @param {HTMLElement} warning where drafts that could not be stored are offered as files
+ * @param {HTMLElement} warningContainer where drafts that could not be stored are offered as files
  */
-export async function startPrograms(parts, documents, warning) {
+export async function startProgramServices(parts, documents, warningContainer) {
   const storage = { documents, drafts: createDrafts(window, documents) };
-  mountWarning(warning, storage);
+  mountUnsavedWarning(warningContainer, storage);
   await convertOldDrafts(storage.drafts.all(), documents, parts.client);
-  return createPrograms(parts, storage);
+  return createProgramServices(parts, storage);
 }

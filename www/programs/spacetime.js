@@ -17,7 +17,7 @@ import { countText } from './cards/tallies.js';
 
 const CAPTIONS_MAX = 2;
 /** Captions are truncated to this many characters. */
-const CAPTION_MAX = 18;
+const CAPTION_LENGTH_MAX = 18;
 
 /** Looks up the contents of a trace's messages. Each message is parsed only once. */
 const cachedContents = memoizeWeak((/** @type {Run['trace']} */ trace) =>
@@ -121,12 +121,12 @@ function noteAt({ trace, index }, node, tick) {
     tally: isByzantine ? null : changedTally(card, before, node),
     captions: captions
       .slice(-CAPTIONS_MAX)
-      .map(({ text, value }) => ({ text: truncate(text, CAPTION_MAX), value })),
+      .map(({ text, value }) => ({ text: truncate(text, CAPTION_LENGTH_MAX), value })),
   };
 }
 
 /** @type {typeof messageContent} */
-const messageOf = (trace, id) => cachedContents(trace)(id);
+const cachedMessageContent = (trace, id) => cachedContents(trace)(id);
 
 /**
  * Returns a label for a message that a lesson should point out, or null: one that carries a proof
@@ -136,20 +136,23 @@ const messageOf = (trace, id) => cachedContents(trace)(id);
  */
 function keyLabel({ trace, index }, id, tick) {
   const { from, to, departed, arrived } = trace.messages;
-  const { proven, epoch } = messageOf(trace, id);
+  const { proven, epoch } = cachedMessageContent(trace, id);
   if (proven)
     return `${programMessageKind(trace, id)} ${t('stage-proof', { value: valueStyle(proven).letter })}`;
   const name = cardFormat(trace).epochName;
   if (epoch === null || !name || arrived[id] > tick) return null;
   const sent = index.inFlightDuring(0, arrived[id]).filter((other) => from[other] === to[id]);
-  const newest = Math.max(epoch, ...sent.map((other) => messageOf(trace, other).epoch ?? epoch));
+  const newest = Math.max(
+    epoch,
+    ...sent.map((other) => cachedMessageContent(trace, other).epoch ?? epoch),
+  );
   if (newest === epoch || sent.some((other) => departed[other] === arrived[id])) return null;
   return t('spacetime-outdated', { message: messageLabel(trace, id), name, epoch, newest });
 }
 
 /** @type {SpacetimeParts} */
 export const spacetime = {
-  messageOf,
+  messageOf: cachedMessageContent,
   keyLabel,
   notesOf(run, node, from, until) {
     const { ticks, noteAt } = nodeHistories(run)[node];

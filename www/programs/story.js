@@ -32,28 +32,28 @@ import { committedCount, isReplicatedLog } from './cards/logs.js';
 /** @typedef {{ tick: number, node: number, value: Data }} Change */
 
 /** The summary of a replicated log names at most this many leaders. */
-const LEADERS_MAX = 2;
+const NAMED_LEADERS_MAX = 2;
 /**
  * For each kind of state change (a new term, a new role, a commit), the Story reports this many at
  * the start of the run, and this many again after each fault.
  */
-const CHANGES_MAX = 2;
+const REPORTED_CHANGES_MAX = 2;
 /** If a violation involves client commands, the Story reports at most this many of them. */
-const COMMANDS_MAX = 6;
+const REPORTED_COMMANDS_MAX = 6;
 /** Roles, operations and results are truncated to this many characters. */
-const TEXT_MAX = 32;
+const TEXT_LENGTH_MAX = 32;
 
 /** The story of a program's run; cached per run. */
 export const story = defineStory((run) => ({
-  start: startText(run),
-  events: [
+  startText: startText(run),
+  entries: [
     ...lieEntries(run, run.index.lies),
     ...roleEntries(run),
     ...commitEntries(run),
     ...commandEntries(run),
     ...decisionEntries(run, honestDecisions(run)),
   ],
-  end: endText(run),
+  endText: endText(run),
 }));
 
 /** @param {Run} run */
@@ -144,16 +144,16 @@ function roleEntries(run) {
     ({ tick, node, value }) => {
       const text = t(id, {
         node: nodePhrase(trace.header, node),
-        role: truncate(compactDataText(value), TEXT_MAX),
+        role: truncate(compactDataText(value), TEXT_LENGTH_MAX),
         epoch: epochText(run, tick, node),
       });
       return { tick, text };
     };
   const byRole = groupBy(roles, ({ value }) => compactDataText(value));
   return [
-    ...firstAfterEachFault(run, epochs, CHANGES_MAX, entryBuilder('story-state.epoch')),
+    ...firstAfterEachFault(run, epochs, REPORTED_CHANGES_MAX, entryBuilder('story-state.epoch')),
     ...[...byRole.values()].flatMap((changes) =>
-      firstAfterEachFault(run, changes, CHANGES_MAX, entryBuilder('story-state.role')),
+      firstAfterEachFault(run, changes, REPORTED_CHANGES_MAX, entryBuilder('story-state.role')),
     ),
   ];
 }
@@ -165,7 +165,7 @@ function roleEntries(run) {
  */
 function commitEntries(run) {
   const commits = newMaxima(run, 'committed');
-  return firstAfterEachFault(run, commits, CHANGES_MAX, ({ tick, node, value }) => ({
+  return firstAfterEachFault(run, commits, REPORTED_CHANGES_MAX, ({ tick, node, value }) => ({
     tick,
     text: t('story-state.commit', {
       node: nodePhrase(run.trace.header, node),
@@ -192,8 +192,8 @@ function commandEntries(run) {
     text: t(`story-command.${moment}`, {
       client: name(command.client),
       node: name(command.answeredBy ?? 0),
-      operation: truncate(command.operation, TEXT_MAX),
-      result: truncate(command.result, TEXT_MAX),
+      operation: truncate(command.operation, TEXT_LENGTH_MAX),
+      result: truncate(command.result, TEXT_LENGTH_MAX),
     }),
   });
   const answers = (/** @type {Command[]} */ commands) =>
@@ -201,11 +201,11 @@ function commandEntries(run) {
   const history = commandHistory(run);
   const violatingCommands = history
     .filter(({ violatedAt }) => violatedAt < Infinity)
-    .slice(-COMMANDS_MAX);
+    .slice(-REPORTED_COMMANDS_MAX);
   if (violatingCommands.length > 0)
     return [...violatingCommands.map(entryAt('requested')), ...answers(violatingCommands)];
   const all = answers(history).sort(earlierFirst);
-  return firstAfterEachFault(run, all, CHANGES_MAX, (entry) => entry);
+  return firstAfterEachFault(run, all, REPORTED_CHANGES_MAX, (entry) => entry);
 }
 
 /**
@@ -220,7 +220,7 @@ function logText(run) {
   const runningNodes = range(n).filter((id) => !index.faults.isCrashed(tick, id));
   const leaders = runningNodes
     .filter((id) => buildCard({ trace, index, now: tick }, id).isLeader)
-    .slice(0, LEADERS_MAX)
+    .slice(0, NAMED_LEADERS_MAX)
     .map((id) => {
       const count = runningNodes.filter((other) => !index.faults.isCut(tick, id, other)).length;
       return t('story-leader', {

@@ -92,11 +92,11 @@ export function noticesAfterRun({ text, from, isEdited }, { parsed }, report) {
 /**
  * The notice that a run does not have the named moment at which its link opens it.
  * @param {string} moment such as `first-lie`
- * @param {{ names?: string[] }[]} story the entries of the run's Story
+ * @param {{ momentNames?: string[] }[]} story the entries of the run's Story
  * @returns {Notice}
  */
 export function missingMomentNotice(moment, story) {
-  const allowed = [...new Set(story.flatMap(({ names = [] }) => names))].join(', ');
+  const allowed = [...new Set(story.flatMap(({ momentNames = [] }) => momentNames))].join(', ');
   return { code: 'E_VALUE', key: 'at', message: t('notice-no-moment', { moment, allowed }) };
 }
 

@@ -22,11 +22,11 @@ import { badges, summaryBadge } from './verdicts.js';
 /** @typedef {{ parsed: ParsedScenario, run: Run }} Side */
 
 /**
- * The title above a compared run names the settings that differ. It lists at most `ITEMS_MAX` items
- * of a list, and cuts a value off after `VALUE_MAX` characters.
+ * The title above a compared run names the settings that differ. It lists at most `TITLE_ITEMS_MAX` items
+ * of a list, and cuts a value off after `VALUE_LENGTH_MAX` characters.
  */
-const ITEMS_MAX = 3;
-const VALUE_MAX = 40;
+const TITLE_ITEMS_MAX = 3;
+const VALUE_LENGTH_MAX = 40;
 /**
  * The edges of a complete graph with more nodes than this are not compared, because that would be
  * too slow.
@@ -71,8 +71,8 @@ function settingText(key, side, other) {
   if (key in LIST_ITEMS && !(key === 'edges' && [side, other].some(isHuge))) {
     const others = new Set(LIST_ITEMS[key](other));
     const extraItems = LIST_ITEMS[key](side).filter((item) => !others.has(item));
-    const items = extraItems.slice(0, ITEMS_MAX).join('; ');
-    const omittedCount = Math.max(0, extraItems.length - ITEMS_MAX);
+    const items = extraItems.slice(0, TITLE_ITEMS_MAX).join('; ');
+    const omittedCount = Math.max(0, extraItems.length - TITLE_ITEMS_MAX);
     return items && t('comparison-only', { key, items, more: omittedCount });
   }
   const controls = run.ui.controls(parsed);
@@ -93,7 +93,7 @@ function settingText(key, side, other) {
     fact: control?.label ?? settingLabel(parsed, key),
     value:
       control?.formatValue?.(value) ??
-      truncate(optionLabel(parsed, key, decodeValue(value)), VALUE_MAX),
+      truncate(optionLabel(parsed, key, decodeValue(value)), VALUE_LENGTH_MAX),
   });
 }
 

@@ -31,7 +31,7 @@ import { cancelOnEscape, defineView, withInputValue } from '../ui/view.js';
 /** @typedef {(control: Control, move: (choice: Choice, notice?: string) => void) => unknown} Form */
 
 /** @type {Record<'less' | 'more', Choice>} */
-const STEPS = {
+const STEPPER_BUTTONS = {
   less: ({ choices, value }) => choices.findLast((position) => +position < +value),
   more: ({ choices, value }) => choices.find((position) => +position > +value),
 };
@@ -52,8 +52,8 @@ function stepper(control, move) {
    * @param {'less' | 'more'} direction
    */
   const step = (direction) => html`<button class="ghost tool" data-step=${direction} tabindex="-1"
-    aria-label=${t(`control-step.${direction}`, { label })} aria-disabled=${!STEPS[direction](control)}
-    @click=${() => move(STEPS[direction])}
+    aria-label=${t(`control-step.${direction}`, { label })} aria-disabled=${!STEPPER_BUTTONS[direction](control)}
+    @click=${() => move(STEPPER_BUTTONS[direction])}
     >${direction === 'less' ? icons.minus : icons.plus}</button>`;
   const onTyped = (/** @type {Event} */ event) => {
     const field = /** @type {HTMLInputElement} */ (event.target);
@@ -100,7 +100,7 @@ function slider({ name, value, choices, formatValue = String }, move) {
     <b aria-hidden="true">${formatValue(value)}</b></span>`;
 }
 
-const FORMS = { stepper, select, slider };
+const WIDGETS = { stepper, select, slider };
 
 /**
  * @param {State} state
@@ -195,7 +195,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     const shownControl = { ...control, value: pendingValues.get(name) ?? control.value };
     return html`<div class="control" data-control=${name} data-column=${phoneControls.indexOf(name) + 1}>
       <label for="control-${name}">${label}</label>
-      ${FORMS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice))}</div>`;
+      ${WIDGETS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice))}</div>`;
   }
 
   /** @param {string} seed */

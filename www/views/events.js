@@ -27,9 +27,9 @@ const ROW_PX = 76;
  */
 const HEIGHT_PX_MAX = 8_000_000;
 /** How many rows are rendered above and below the visible ones. */
-const OVERSCAN = 3;
+const OVERSCAN_ROWS = 3;
 /** How many events one press of a button searches, so that the page never hangs. */
-const SEARCHED_MAX = 20_000;
+const EVENTS_PER_SEARCH_MAX = 20_000;
 
 /**
  * The height of the list, the rows to render, and the offset of the first one.
@@ -42,8 +42,8 @@ export function visibleWindow(length, scrollTop, viewport, row = ROW_PX) {
   const height = Math.min(length * row, HEIGHT_PX_MAX);
   const scale = height > viewport ? (length * row - viewport) / (height - viewport) : 1;
   const virtualScrollTop = scrollTop * scale;
-  const first = Math.max(Math.floor(virtualScrollTop / row) - OVERSCAN, 0);
-  const last = Math.min(Math.ceil((virtualScrollTop + viewport) / row) + OVERSCAN, length);
+  const first = Math.max(Math.floor(virtualScrollTop / row) - OVERSCAN_ROWS, 0);
+  const last = Math.min(Math.ceil((virtualScrollTop + viewport) / row) + OVERSCAN_ROWS, length);
   return { height, scale, first, last, top: first * row - virtualScrollTop + scrollTop };
 }
 
@@ -54,7 +54,7 @@ export function visibleWindow(length, scrollTop, viewport, row = ROW_PX) {
  * @param {string} query
  * @param {{ from: number, step: 1 | -1, limit?: number }} options
  */
-export function findEvent(run, query, { from, step, limit = SEARCHED_MAX }) {
+export function findEvent(run, query, { from, step, limit = EVENTS_PER_SEARCH_MAX }) {
   const { length } = run.trace.events;
   const needle = query.trim().toLowerCase();
   const count = needle === '' ? 0 : Math.min(length, limit);

@@ -31,7 +31,7 @@ import { stageFigure } from './stage/view.js';
  */
 
 /** The height of each side of a comparison, and of a line of its title, in px. */
-const SIDE = { height: 400, line: 18 };
+const COMPARISON_SIDE = { height: 400, line: 18 };
 
 /**
  * Returns a copy of a scene whose queries hide decisions, lies and messages in transit. The drawing
@@ -86,8 +86,8 @@ function comparisonFigure(state) {
     const heading = [name, title, label].filter(Boolean).join(' · ');
     const lines = wrapText(heading, width - 2 * MARGIN, 14);
     const scene = figureScene(run, { ...state, selection: null });
-    const picture = stageFigure(scene, { width, height: SIDE.height });
-    const y = height + (lines.length + 1) * SIDE.line;
+    const picture = stageFigure(scene, { width, height: COMPARISON_SIDE.height });
+    const y = height + (lines.length + 1) * COMPARISON_SIDE.line;
     height = y + picture.size.height;
     return { lines, picture, y };
   });
@@ -96,7 +96,7 @@ function comparisonFigure(state) {
     draw(pen) {
       for (const { lines, picture, y } of sides) {
         lines.forEach((line, i) =>
-          pen.text(line, MARGIN, y + (i - lines.length + 0.7) * SIDE.line, 'heading'),
+          pen.text(line, MARGIN, y + (i - lines.length + 0.7) * COMPARISON_SIDE.line, 'heading'),
         );
         pen.group({ y }, picture.draw);
       }

@@ -21,7 +21,7 @@ export const TABS = ['story', 'details', 'diagram', 'many-runs', 'code'];
  * @param {(state: State) => Promise<{ mount: View }>} load
  * @returns {View}
  */
-export const lazy = (load) => (el, store, services) => {
+export const lazyView = (load) => (el, store, services) => {
   /** @type {(() => void) | null} */
   let unmount = () => {};
   withRetry(() => load(store.state())).then(
@@ -33,15 +33,15 @@ export const lazy = (load) => (el, store, services) => {
   };
 };
 
-const spacetime = lazy(() => import('./spacetime/view.js'));
-const howItWorks = lazy(() =>
+const spacetime = lazyView(() => import('./spacetime/view.js'));
+const howItWorks = lazyView(() =>
   loadTranslations('later').then(() => import('./how-it-works/view.js')),
 );
-const editor = lazy(async ({ programs }) => {
+const editor = lazyView(async ({ programs }) => {
   await loadTranslations('later');
   return /** @type {NonNullable<State['programs']>} */ (programs).loadEditor();
 });
-const lazyWorlds = lazy(() => import('./worlds.js'));
+const lazyWorlds = lazyView(() => import('./worlds.js'));
 
 /**
  * The view that shows several runs side by side. It replaces the stage while the user compares two
@@ -71,15 +71,15 @@ const diagram = switchView((_, store) => algorithmDiagram(store) ?? spacetime);
  */
 export const VIEWS = {
   story: { tab: 'story', mount: story.mount },
-  details: { tab: 'details', mount: lazy(() => import('./details/view.js')) },
+  details: { tab: 'details', mount: lazyView(() => import('./details/view.js')) },
   diagram: { tab: 'diagram', mount: diagram },
   blocks: {
     tab: 'diagram',
     mount: switchView(({ ui }, store) => (store.run()?.ui ?? ui)?.blocks ?? (ui && diagram)),
   },
   spacetime: { tab: 'diagram', mount: spacetime },
-  events: { tab: 'story', mount: lazy(() => import('./events.js')) },
-  'many-runs': { tab: 'many-runs', mount: lazy(() => import('./many-runs/view.js')) },
+  events: { tab: 'story', mount: lazyView(() => import('./events.js')) },
+  'many-runs': { tab: 'many-runs', mount: lazyView(() => import('./many-runs/view.js')) },
   code: { tab: 'code', mount: switchView((state) => (programSource(state) ? editor : howItWorks)) },
 };
 

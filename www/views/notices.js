@@ -51,7 +51,7 @@ export function bugReportText({ scenario, opened, description }, notice, agent) 
  * @param {Store} store
  * @param {Commands} commands
  */
-function remedy(notice, store, { stopEngine, keepWaitingForEngine }) {
+function noticeActions(notice, store, { stopEngine, keepWaitingForEngine }) {
   if (notice.snippet) return html`<pre>${notice.snippet}</pre>`;
   if (notice.code === 'QUIET') {
     return html`${linkButton('halt', t('notice-stop'), stopEngine)}
@@ -72,7 +72,7 @@ export const mount = defineView(({ store }, { commands }) => ({
   render: ({ notices }) =>
     notices.map(
       (notice) => html`<li class="notice" data-code=${notice.code}>
-        <span>${withKeyAsCode(notice.message, notice.key)} ${remedy(notice, store, commands)}</span>
+        <span>${withKeyAsCode(notice.message, notice.key)} ${noticeActions(notice, store, commands)}</span>
         <button class="plain" aria-label=${t('notice-dismiss')}
           @click=${() => store.dispatch({ type: 'dismiss', notice })}>${icons.close}</button></li>`,
     ),

@@ -134,7 +134,7 @@ export const mount = defineView(({ store }, { commands }) => {
  * The controls after the slider: the button that jumps to the end, and the speed menu.
  * @type {import('../ui/view.js').Mount<{ commands: Commands }>}
  */
-export const speed = defineView(({ store }, { commands }) => ({
+export const endAndSpeedControls = defineView(({ store }, { commands }) => ({
   reads: ['speed', 'phase'],
   render(state) {
     const choose = withInputValue((speed) =>

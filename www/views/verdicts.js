@@ -19,7 +19,7 @@ import { resultWithoutRun } from './placeholder.js';
 /** @typedef {{ name: string, verdict: Verdict, label: string, help: string, isMain?: boolean }} Badge */
 
 /** A badge's font size, and its width apart from the text (icon, padding and gap), in px. */
-const BADGE = { size: 13, frame: 40 };
+const BADGE_DIMENSIONS = { size: 13, frame: 40 };
 
 /**
  * Explains a violation, with values written as on the stage. An algorithm can override the wording
@@ -169,7 +169,8 @@ function shownBadges(state, run) {
 export function verdicts(state, run, width = Infinity) {
   const all = shownBadges(state, run);
   const labels = all.map(({ label }) => label).join('');
-  const isNarrow = estimateTextWidth(labels, BADGE.size) + all.length * BADGE.frame > width;
+  const isNarrow =
+    estimateTextWidth(labels, BADGE_DIMENSIONS.size) + all.length * BADGE_DIMENSIONS.frame > width;
   const summary = isNarrow && summaryBadge(all);
   const button = summary
     ? html`<button class="verdict-item verdict-${summary.verdict}" popovertarget="verdict-list"

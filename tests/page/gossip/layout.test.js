@@ -19,7 +19,7 @@ test('the nodes of a real run stand inside the stage and apart, the same at ever
     const { nodes, r, tally } = layOut(scene, { width, height });
     const where = `${width} x ${height}`;
     nodes.forEach(({ x, y }, i) => {
-      assert.ok(x >= r && x <= width - r && y >= r && y <= tally.top, where);
+      assert.ok(x >= r && x <= width - r && y >= r && y <= tally.nodesBottom, where);
       for (const other of nodes.slice(0, i))
         assert.ok(Math.hypot(x - other.x, y - other.y) >= 1.9 * r, where);
     });

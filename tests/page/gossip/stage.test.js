@@ -48,7 +48,7 @@ test('in a small frame the network is drawn, and the parts below it are left out
       const where = `${width} x ${height}`;
       assert.doesNotMatch(draw(scene, { width, height }).text, /NaN|undefined|Infinity/, where);
       const { r, tally } = layOut(scene, { width, height });
-      assert.ok(r > 0 && height - tally.top < Math.max(60, height * 0.55), where);
+      assert.ok(r > 0 && height - tally.nodesBottom < Math.max(60, height * 0.55), where);
     }
   }
   const texts = [120, 180, 300, 600].map(

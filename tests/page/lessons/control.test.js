@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { createLessonController, createOpener } from '../../../www/lessons/controller.js';
+import { createLessonController, createLessonOpener } from '../../../www/lessons/controller.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { parseLesson } from '../../../www/lessons/parse.js';
 import { createProgress } from '../../../www/lessons/progress.js';
@@ -127,7 +127,7 @@ test('only a step without a task plays by itself, and not if the reader wants le
   async function plays(step, prefersReducedMotion) {
     let isPlaying = false;
     const openRun = (/** @type {string} */ _, { play = false }) => (isPlaying = play);
-    await createOpener(
+    await createLessonOpener(
       createStore(reduce, INITIAL_STATE, () => {}),
       {
         commands: /** @type {any} */ ({ openRun, closeRun() {} }),

@@ -10,7 +10,7 @@ import { withParams } from '../../../www/trace/scenario.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { createStore } from '../../../www/store/store.js';
-import { createLessonController, createOpener } from '../../../www/lessons/controller.js';
+import { createLessonController, createLessonOpener } from '../../../www/lessons/controller.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { FILE_BYTES_MAX } from '../../../www/ui/open-file.js';
@@ -36,7 +36,7 @@ async function openTab({ text = TEXT, core = CORE } = {}) {
   };
   const control = createLessonController(store, {
     ...services,
-    opener: createOpener(store, { ...services, prefersReducedMotion: () => true }),
+    opener: createLessonOpener(store, { ...services, prefersReducedMotion: () => true }),
   });
   await control.openText(text, 0);
   const state = () => /** @type {LessonState} */ (store.state().lesson);

@@ -4,7 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { nothing } from 'lit';
 import { manyRuns } from '../../../www/algorithms/lottery/many-runs.js';
-import { moves, winners } from '../../../www/algorithms/lottery/moves.js';
+import { minerMoveButtons, winnerButtons } from '../../../www/algorithms/lottery/moves.js';
 import { currentRunAtPlayhead } from '../../../www/store/commands/edits.js';
 import { addFault } from '../../../www/store/fault-schedule.js';
 import { splitNamedMoment } from '../../../www/trace/scenario.js';
@@ -56,7 +56,7 @@ test('in the lesson, "Too early!" means that the merchant has not shipped and se
       moment = endOf(addFault({ ...moment, now: moment.now + 1 }, pick(...choices)).text);
       const { payments, isDiverted } = lotteryOf(recordOf(moment.scenario));
       const expected = isDiverted(moment.now, payments[0]);
-      const shown = markupOf(winners(/** @type {any} */ ({ ...moment, name: String })));
+      const shown = markupOf(winnerButtons(/** @type {any} */ ({ ...moment, name: String })));
       assert.equal(shown.includes('Too early!'), expected, moment.scenario);
       answers.add(expected);
     }
@@ -70,7 +70,7 @@ test('Publish is offered exactly when it has an effect', () => {
       const end = endOf(`v=2&alg=lottery&n=4&t=2&blocks=8&strategy=${strategy}&draw=${draw}`);
       for (const now of new Set(end.run.trace.blocks.tick)) {
         const menu = /** @type {any} */ ({ ...end, now: now + 1 });
-        const [, button] = moves(menu, 2) || [];
+        const [, button] = minerMoveButtons(menu, 2) || [];
         const { run, scenario } = endOf(addFault(menu, { kind: 'publish', node: 2 }).text);
         assert.equal(button !== nothing, run.report.schedule?.[0].missed === null, scenario);
       }

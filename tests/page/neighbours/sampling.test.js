@@ -6,7 +6,11 @@ import { range, sum } from 'd3-array';
 import { axisScale } from '../../../www/views/many-runs/chart.js';
 import { planSweep } from '../../../www/views/many-runs/plan.js';
 import { histogramBars } from '../../../www/views/many-runs/runs.js';
-import { statisticValue, openCount, summaryTexts } from '../../../www/views/many-runs/texts.js';
+import {
+  statisticValue,
+  inconclusiveRunCount,
+  summaryTexts,
+} from '../../../www/views/many-runs/texts.js';
 import { runSweep } from '../../../www/worker/sweep.js';
 import { call, parse } from '../support/core.js';
 import { uiOf } from '../support/store.js';
@@ -88,7 +92,7 @@ test('on a grid, the runs that alternate for ever are counted separately', async
   // Each side of a bipartite graph settles on a value independently of the other.
   const { points } = await firstChart('n=4&graph=grid&sample=1');
   for (const { share: p, runs } of points) {
-    const open = openCount(runs);
+    const open = inconclusiveRunCount(runs);
     assertNear(open / 1000, 2 * p * (1 - p), 1000);
     assertNear(statisticValue(runs), p ** 2 / (p ** 2 + (1 - p) ** 2), 1000 - open);
     const bars = Object.fromEntries(

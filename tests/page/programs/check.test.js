@@ -9,7 +9,10 @@ import { setLanguage } from '../../../www/i18n/index.js';
 import { LIBRARY } from '../../../www/programs/library.js';
 import { scenarioOf } from '../support/library.js';
 import { showsCounterexample } from '../../../www/store/counterexample.js';
-import { scenarioToCheck, isChecked } from '../../../www/programs/checker/fault-model.js';
+import {
+  scenarioToCheck,
+  isCheckResultCurrent,
+} from '../../../www/programs/checker/fault-model.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { isSameRunScenario, withParams } from '../../../www/trace/scenario.js';
 import { buttonText, result } from '../../../www/programs/checker/view.js';
@@ -149,7 +152,7 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
   const page = await visit(base);
   await page.check();
   assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
-  assert.ok(showsCounterexample(page.state()) && isChecked(page.state()));
+  assert.ok(showsCounterexample(page.state()) && isCheckResultCurrent(page.state()));
   assert.match(
     shownEntry(page.state(), page.run())?.failure ?? '',
     /against the loyal commander’s order/,

@@ -7,7 +7,7 @@ import { programSource } from '../../../www/store/state.js';
 import { shareFragment } from '../../../www/store/share-link.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { scenarioToShare } from '../../../www/store/share-link.js';
-import { createPrograms } from '../../../www/programs/services.js';
+import { createProgramServices } from '../../../www/programs/services.js';
 import { readFile } from '../../../www/ui/open-file.js';
 import { draftsIn, pageWithPrograms } from '../support/commands.js';
 import { createStorage, tabWith } from '../support/storage.js';
@@ -18,7 +18,7 @@ const [ONE, OTHER] = ['a', 'b'].map((value) => `def start(me):\n    me.decide('$
 /** @param {ReturnType<typeof tabWith>} tab */
 async function visit(tab, link = RUN) {
   const { store, ...commands } = await pageWithPrograms(link, {
-    loadPrograms: async (base) => createPrograms(base, draftsIn(tab)),
+    loadPrograms: async (base) => createProgramServices(base, draftsIn(tab)),
   });
   return {
     ...commands,
@@ -51,7 +51,7 @@ test('a program is one draft through runs, Back and reloads, with its settings',
   assert.equal((await visit(tab, scenario)).text(), `${ONE}(`);
 
   const later = await visit(tabWith(tab.localStorage), 'v=2&alg=om&n=4');
-  await later.openProgram();
+  await later.openEditorWithDefaultProgram();
   assert.deepEqual(
     [later.text(), programSource(later.state()), later.state().preview?.parsed?.n],
     [`${ONE}(`, ONE, 5],
@@ -162,7 +162,7 @@ test('a line typed into a friend’s program does not make it the reader’s dra
   assert.equal(page.text(), ONE);
 
   const later = await visit(tabWith(storage), 'v=2&alg=om&n=4');
-  await later.openProgram();
+  await later.openEditorWithDefaultProgram();
   assert.equal(later.text(), ONE);
   assert.deepEqual(textsIn(storage), [ONE, `${OTHER}# Why?`]);
 });

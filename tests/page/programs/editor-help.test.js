@@ -9,7 +9,7 @@ import { python } from '@codemirror/lang-python';
 import { ensureSyntaxTree } from '@codemirror/language';
 import { EditorState } from '@codemirror/state';
 import { API, membersOf } from '../../../www/programs/editor/api.js';
-import { complete } from '../../../www/programs/editor/completion.js';
+import { completionSource } from '../../../www/programs/editor/completion.js';
 import { parse, run } from '../support/core.js';
 
 const withProgram = (/** @type {string} */ py) =>
@@ -58,7 +58,7 @@ test('the types for Python have the same members and parameters', () => {
 function offered(doc, members) {
   const parsed = EditorState.create({ doc, extensions: [python()] });
   ensureSyntaxTree(parsed, doc.length, 60_000);
-  const result = complete(new CompletionContext(parsed.update().state, doc.length, false));
+  const result = completionSource(new CompletionContext(parsed.update().state, doc.length, false));
   const labels = result?.options.map(({ label }) => label);
   if (labels) assert.deepEqual(labels.slice(-Object.keys(members).length), Object.keys(members));
   return labels?.slice(0, -Object.keys(members).length) ?? null;

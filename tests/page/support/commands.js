@@ -3,7 +3,7 @@
 import { loadUi } from '../../../www/app/algorithms.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { createDrafts } from '../../../www/programs/drafts/storage.js';
-import { createPrograms } from '../../../www/programs/services.js';
+import { createProgramServices } from '../../../www/programs/services.js';
 import { createCommands } from '../../../www/store/commands/index.js';
 import { reduce } from '../../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
@@ -44,7 +44,7 @@ export function emptyPage(parts = {}) {
     sideBySideClient: quickClient,
     pool: /** @type {any} */ (null),
     openLesson() {},
-    loadPrograms: async (base) => createPrograms(base, draftsIn(null)),
+    loadPrograms: async (base) => createProgramServices(base, draftsIn(null)),
     loadUi,
     wait: never,
     ...parts,

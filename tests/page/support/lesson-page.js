@@ -1,6 +1,6 @@
 // The page's lessons with the real store, commands, core and player, but without a document.
 
-import { createLessonController, createOpener } from '../../../www/lessons/controller.js';
+import { createLessonController, createLessonOpener } from '../../../www/lessons/controller.js';
 import { createProgress } from '../../../www/lessons/progress.js';
 import { createDocuments } from '../../../www/platform/documents.js';
 import { reduce } from '../../../www/store/reducer.js';
@@ -30,7 +30,7 @@ export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {
     ask: async (/** @type {[string, string]} */ ...question) => ask(...question),
   });
   const progress = createProgress(createDocuments(null));
-  const opener = createOpener(store, {
+  const opener = createLessonOpener(store, {
     commands,
     progress,
     loadLesson: async (name) => load(name),

@@ -135,7 +135,7 @@ export const sentenceIn = (store) => textOf(currentHeadline(store.state(), store
  * @param {string} name
  */
 export const momentOf = (known, name) =>
-  known.ui.story(known).find(({ names }) => names?.includes(name))?.tick ?? NaN;
+  known.ui.story(known).find(({ momentNames }) => momentNames?.includes(name))?.tick ?? NaN;
 
 /**
  * The reason with which Details begins.

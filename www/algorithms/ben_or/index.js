@@ -7,7 +7,7 @@ import { choiceControl } from '../../ui/setting-fields.js';
 import { messageRound } from '../../views/details/parts.js';
 import { strategyControl, withRoundLimit } from '../neighbours/controls.js';
 import neighbours, { describeVoter } from '../neighbours/index.js';
-import { faultyCounts, SIZES } from '../neighbours/many-runs.js';
+import { faultyCounts, SWEEP_NODE_COUNTS } from '../neighbours/many-runs.js';
 import { explainValue } from './reason.js';
 
 const NODES_MAX = 25;
@@ -15,7 +15,7 @@ const NODES_MAX = 25;
  * Runs that the tab "Many runs" starts are allowed at least this many rounds, even if the scenario
  * sets a lower limit.
  */
-const ROUNDS_MIN = 100;
+const SWEEP_ROUNDS_MIN = 100;
 
 /** @type {import('../../store/algorithm-ui.js').AlgorithmUi} */
 export default {
@@ -44,9 +44,9 @@ export default {
     question: t('runs-question-votes'),
     initialChoice: { show: 'rounds', keys: ['t'] },
     measures: ['rounds', 'messages', 'tosses'],
-    axes: [settingAxis('t', faultyCounts(n)), settingAxis('n', SIZES), lossAxis()],
+    axes: [settingAxis('t', faultyCounts(n)), settingAxis('n', SWEEP_NODE_COUNTS), lossAxis()],
     fixedSettings: {
-      rounds: Math.max(given.includes('rounds') ? +values.rounds : 0, ROUNDS_MIN),
+      rounds: Math.max(given.includes('rounds') ? +values.rounds : 0, SWEEP_ROUNDS_MIN),
       until: null,
     },
     runsPerPoint: n > 16 ? 20 : 100,

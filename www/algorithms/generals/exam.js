@@ -10,7 +10,7 @@ import { isSigned } from './orders.js';
  * @param {number[]} generalsMax for each depth m, the largest army for which the figure shows
  *   every message with its order and its path
  */
-function obstacle({ run, trace: { header }, index, now }, generalsMax) {
+function unsuitabilityText({ run, trace: { header }, index, now }, generalsMax) {
   if (header.program) return t('exam-obstacle');
   if (header.n > (generalsMax[+header.settings.m] ?? 0)) return t('exam-obstacle.size');
   // A figure shows what a message says, and whether it arrives. It does not show other faults, or
@@ -25,9 +25,9 @@ function obstacle({ run, trace: { header }, index, now }, generalsMax) {
 /** @type {import('../../views/figures.js').Exam} */
 export const exam = {
   obstacles: {
-    stage: (scene) => (scene.isSpacetime ? t('exam-obstacle') : obstacle(scene, [4, 4])),
-    diagram: (scene) => obstacle(scene, isSigned(scene) ? [5, 5, 5, 5] : [25, 25]),
-    tree: (scene) => obstacle(scene, [80, 80, 10, 6]),
+    stage: (scene) => (scene.isSpacetime ? t('exam-obstacle') : unsuitabilityText(scene, [4, 4])),
+    diagram: (scene) => unsuitabilityText(scene, isSigned(scene) ? [5, 5, 5, 5] : [25, 25]),
+    tree: (scene) => unsuitabilityText(scene, [80, 80, 10, 6]),
   },
   task: (scene) => t(isSigned(scene) ? 'exam-signed' : 'exam-oral', scene.trace.header.settings),
 };

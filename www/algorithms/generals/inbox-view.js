@@ -20,7 +20,7 @@ import { legendEntry, falseMessageKey, lineSymbol, withLegend } from '../../view
 import { buildScene } from '../../views/stage/scene.js';
 import { forecastTable } from './received-counts.js';
 import { inboxTable, resultLine } from './inbox.js';
-import { COMMANDER, hasRelays, hasTree, isFlat, tracedGeneral } from './orders.js';
+import { COMMANDER, hasRelays, hasTree, usesFlatMajority, tracedGeneral } from './orders.js';
 import { orderName } from './signatures.js';
 import { drawOrder, shownLevels, treePicture } from './report-tree.js';
 
@@ -57,14 +57,14 @@ function treeSection(scene, tree, height) {
   // The majority about each other general's order, as text for screen readers.
   const directLevel = tree?.levels[1];
   const votes = directLevel?.from.flatMap((from, i) =>
-    directLevel.complete[i] === '1' && !isFlat(scene)
+    directLevel.complete[i] === '1' && !usesFlatMajority(scene)
       ? t('tree-vote', {
           node: nodePhrase(scene.trace.header, from),
           value: orderName(directLevel.answer[i]),
         })
       : [],
   );
-  return html`<p class="inbox-note">${t(isFlat(scene) ? 'tree-legend.flat' : legend, { m })}
+  return html`<p class="inbox-note">${t(usesFlatMajority(scene) ? 'tree-legend.flat' : legend, { m })}
       ${hiddenLevels > 0 ? t('tree-hidden', { count: hiddenLevels }) : nothing}</p>
     <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
 }
@@ -103,7 +103,7 @@ export async function figure(scene, commands) {
     legendEntry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
   return withLegend(treePicture(scene, tree, FIGURE_TREE_SIZE), [
     { text: `${t('inbox-of', { node: nodePhrase(header, node) })}.` },
-    { text: t(isFlat(scene) ? 'tree-legend.flat' : 'tree-legend') },
+    { text: t(usesFlatMajority(scene) ? 'tree-legend.flat' : 'tree-legend') },
     hiddenLevels > 0 && { text: t('tree-hidden', { count: hiddenLevels }) },
     symbol('a'),
     symbol('r'),

@@ -10,14 +10,14 @@ import { finalOutcome } from '../../trace/messages.js';
 import * as icons from '../../ui/icons.js';
 import { nodePhrase } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
-import { COMMANDER, hasRelays, isFlat, isSigned, messagesTo } from './orders.js';
+import { COMMANDER, hasRelays, usesFlatMajority, isSigned, messagesTo } from './orders.js';
 import { chainText, inboxAt, orderName, ordersAt, orderSetText } from './signatures.js';
 import { tallyArguments, votesOf } from './votes.js';
 
 /** @import { Run } from '../../trace/run.js' */
 
 /** With more generals than this, the rows are omitted and only the result is shown. */
-const GENERALS_MAX = 13;
+const LISTED_GENERALS_MAX = 13;
 
 /**
  * Renders an order (attack or retreat) as a chip, or an empty chip if there is no value.
@@ -57,7 +57,8 @@ function oralRows(run, tick, node) {
     const vote = votes.find((one) => one.from === from);
     const id =
       !vote || vote.isMissing ? -1 : (arrived.find((one) => messages.from[one] === from) ?? -1);
-    const isMissing = vote?.isMissing ?? (isFlat(run) && run.index.decision(tick, node) !== null);
+    const isMissing =
+      vote?.isMissing ?? (usesFlatMajority(run) && run.index.decision(tick, node) !== null);
     const remark = t(run.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
     const chipOptions = { isWord: true, remark: run.index.carriesFalseValue(id) && remark };
     const chip = valueChip(header.values[vote?.value ?? -1], chipOptions);
@@ -92,7 +93,7 @@ function signedRows(run, tick, node) {
  */
 export function inboxTable(run, tick, node) {
   const { header } = run.trace;
-  if (header.n > GENERALS_MAX) return nothing;
+  if (header.n > LISTED_GENERALS_MAX) return nothing;
   const traitor = html`${icons.mask}<span class="unseen">, ${tFor(header, 'stage-byzantine')}</span>`;
   const rows = (isSigned(run) ? signedRows : oralRows)(run, tick, node).map(
     ({ from, id, content }) => {

@@ -36,7 +36,7 @@ export const isOral = ({ trace }) => trace.header.algorithm === 'om';
  * recursive majorities.
  * @param {Pick<Run, 'trace'>} run
  */
-export const isFlat = ({ trace }) => trace.header.settings.rule === 'flat';
+export const usesFlatMajority = ({ trace }) => trace.header.settings.rule === 'flat';
 
 /**
  * Whether a lieutenant's messages are shown as a tree of reports, instead of a table.
@@ -50,7 +50,7 @@ export const hasTree = (run) => isOral(run) && Number(run.trace.header.settings.
  * @returns {RunReport & Partial<GeneralsExtension>} the run's report, typed with the additional
  *   fields that runs of OM(m) have
  */
-export const reportOf = ({ report }) => report;
+export const generalsReport = ({ report }) => report;
 
 /**
  * Maps each general to the event in which it received the commander's order, or noticed that the
@@ -78,7 +78,7 @@ export function heldOrder(run, tick, node) {
   const event = orderEvents(run.trace).get(node) ?? -1;
   const receivedOrder = events.time[event] <= tick ? readCell(events.value, event) : null;
   const commanderOrder =
-    header.inputs[COMMANDER] ?? header.values.indexOf(reportOf(run).order ?? '');
+    header.inputs[COMMANDER] ?? header.values.indexOf(generalsReport(run).order ?? '');
   return run.index.decision(tick, node) ?? (node === COMMANDER ? commanderOrder : receivedOrder);
 }
 

@@ -9,11 +9,11 @@ import { liesText, programReason, votesText } from '../../views/details/reason.j
 import {
   COMMANDER,
   hasRelays,
-  isFlat,
+  usesFlatMajority,
   isSigned,
   messagesTo,
   heldOrder,
-  reportOf,
+  generalsReport,
   silenceEvents,
 } from './orders.js';
 import { additionsAt, chainText, ordersAt, orderSetText } from './signatures.js';
@@ -80,13 +80,13 @@ function recursiveTexts({ trace, index }, tick, node) {
  */
 function decisionReason(run, tick, node) {
   const { header } = run.trace;
-  const recursive = isFlat(run) ? null : recursiveTexts(run, tick, node);
+  const recursive = usesFlatMajority(run) ? null : recursiveTexts(run, tick, node);
   const votes = tallyArguments(run, tick, node);
 
   const hasOrder = votesOf(run.trace)
     .list(tick, node)
     .some(({ from }) => from === COMMANDER);
-  const followsOrder = isFlat(run) && header.settings.tie === 'first' && hasOrder;
+  const followsOrder = usesFlatMajority(run) && header.settings.tie === 'first' && hasOrder;
   return joinSentences(
     recursive?.text ?? t('reason-om.flat'),
     t('reason-om.votes', votes),
@@ -132,7 +132,7 @@ export function explainDecision({ state, run }, node) {
   if (!hasRelays(run)) return receiptReason(run, state.now, node);
   const { trace, index } = run;
   if (node === COMMANDER) {
-    const value = valueMarkup(trace.header, reportOf(run).order ?? null);
+    const value = valueMarkup(trace.header, generalsReport(run).order ?? null);
     return t('reason-om.commander', { value });
   }
   if (isSigned(run)) return signedReason(run, state.now, node);

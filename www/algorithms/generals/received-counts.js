@@ -7,7 +7,7 @@ import { html, nothing } from 'lit';
 import { formatNumber, t } from '../../i18n/index.js';
 import * as icons from '../../ui/icons.js';
 import { customNames, nodeLabel } from '../../ui/names.js';
-import { COMMANDER, reportOf } from './orders.js';
+import { COMMANDER, generalsReport } from './orders.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -64,7 +64,7 @@ export function receivedCountsTable(run, tick) {
     const [r, a] = run.index.receivedCounts(tick, node);
     return { a, r };
   });
-  const { flat, recursive } = reportOf(run);
+  const { flat, recursive } = generalsReport(run);
   /** @param {RuleResult | undefined} result */
   const decidedByTick = (result) =>
     result && {

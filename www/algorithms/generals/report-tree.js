@@ -7,7 +7,7 @@ import { drawValueSymbol } from '../../draw/glyphs.js';
 import { t } from '../../i18n/index.js';
 import { highlightStyle } from '../../views/stage/scene.js';
 import { shortName } from './graph/rounds.js';
-import { COMMANDER, isFlat, tracedGeneral } from './orders.js';
+import { COMMANDER, usesFlatMajority, tracedGeneral } from './orders.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { Level, ReportTree } from '../../pkg/types.js' */
@@ -150,7 +150,7 @@ export function treePicture(scene, tree, maxSize) {
   const row = (size.height - 2 * MARGIN.y) / rows;
   const width = size.width - MARGIN.x - right;
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
-  const reports = layOut(levels, step, !isFlat(scene), traced);
+  const reports = layOut(levels, step, !usesFlatMajority(scene), traced);
   // In the tab "Details" the tree may be taller than the panel, so keep its root near the top.
   if (!scene.focus && !maxSize.isUnscrolled) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
 
@@ -176,11 +176,11 @@ export function treePicture(scene, tree, maxSize) {
  */
 function drawEdge(pen, { index }, { level, i, parent, x, y, isMajority, message }) {
   if (!parent) return;
-  const isFalse = message !== null && index.carriesFalseValue(message);
+  const carriesFalseValue = message !== null && index.carriesFalseValue(message);
   const style = isMajority ? 'branch' : { '-': 'branch-empty', s: 'silence' }[level.heard[i]];
   const middle = (parent.x + x) / 2;
   pen.move(parent.x, parent.y).curve(middle, parent.y, middle, y, x, y);
-  pen.paint(style ?? (isFalse ? 'lie' : 'branch'));
+  pen.paint(style ?? (carriesFalseValue ? 'lie' : 'branch'));
 }
 
 /**
@@ -216,7 +216,7 @@ export function drawOrder(pen, value, { x, y, r }) {
  * @param {number} r
  */
 function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLeaf }, r) {
-  const vote = level.heard[i] === 's' && !isFlat(scene) ? 'r' : level.heard[i];
+  const vote = level.heard[i] === 's' && !usesFlatMajority(scene) ? 'r' : level.heard[i];
   const majority = scene.hasAnswers && level.complete[i] === '1' ? level.answer[i] : '-';
   const value = isMajority ? majority : vote;
   if ('ar'.includes(value)) drawOrder(pen, value, { x, y, r });

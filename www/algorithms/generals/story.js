@@ -20,11 +20,18 @@ import {
 } from '../../views/story/decisions.js';
 import {
   eventEntry,
-  firstEventEntry,
+  firstEventEntries,
   participantsText,
   defineStory,
 } from '../../views/story/entries.js';
-import { COMMANDER, hasRelays, isFlat, isSigned, reportOf, silenceEvents } from './orders.js';
+import {
+  COMMANDER,
+  hasRelays,
+  usesFlatMajority,
+  isSigned,
+  generalsReport,
+  silenceEvents,
+} from './orders.js';
 import { additionsAt, chainText, forgedSigner, forgeryEvents } from './signatures.js';
 import { tallyArguments } from './votes.js';
 
@@ -36,9 +43,9 @@ import { tallyArguments } from './votes.js';
 const QUOTED_RELAYS_MAX = 2;
 
 export const story = defineStory((run) => ({
-  start: joinSentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
-  events: hasRelays(run) ? relayEntries(run) : decisionEntries(run, honestDecisions(run)),
-  end: endText(run),
+  startText: joinSentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
+  entries: hasRelays(run) ? relayEntries(run) : decisionEntries(run, honestDecisions(run)),
+  endText: endText(run),
 }));
 
 /** The rounds of which at least one message is sent. */
@@ -115,7 +122,7 @@ function relayEntries(run) {
     })),
     ...silenceEntries(run),
     ...(isSigned(run) ? signatureEntries(run) : []),
-    ...firstEventEntry(run, earlyRejections(run)),
+    ...firstEventEntries(run, earlyRejections(run)),
     ...[...lateArrivals(run.trace).values()].slice(0, 1).map((event) => eventEntry(run, event)),
     ...decisionEntries(run, generalsDecisions(run), (event) =>
       (isSigned(run) ? choiceText : voteText)(run, event),
@@ -160,7 +167,7 @@ function orderEntries(run) {
       tick: messages.departed[lie ?? orders[0]],
       round: 1,
       text: joinSentences(texts.length > 1 && tFor(header, 'story-order.split'), ...texts),
-      names: lie === undefined ? [] : ['first-lie'],
+      momentNames: lie === undefined ? [] : ['first-lie'],
     },
   ];
 }
@@ -179,7 +186,7 @@ function voteText(run, event) {
     ...tallyArguments(run, events.time[event], node),
     value: valueText(header, events.value[event]),
   };
-  const silences = isFlat(run) ? [] : silenceEvents(run, events.time[event], node);
+  const silences = usesFlatMajority(run) ? [] : silenceEvents(run, events.time[event], node);
   const count = silences.filter((one) => events.round[one] > 1).length;
   return joinSentences(
     t('story-vote', args),
@@ -235,7 +242,7 @@ function signatureEntries(run) {
     });
     return eventEntry(run, cause[event], text);
   });
-  return [...firstEventEntry(run, forgeryEvents(trace)), ...firstEntries];
+  return [...firstEventEntries(run, forgeryEvents(trace)), ...firstEntries];
 }
 
 /** @param {Run} run */
@@ -250,7 +257,7 @@ function endText(run) {
   return t('story-generals.agreed', {
     commander: hasRelays(run) ? classifyCommander(run, loyal[0]) : 'none',
     value: valueMarkup(header, loyal[0]),
-    order: valueMarkup(header, reportOf(run).order ?? null),
+    order: valueMarkup(header, generalsReport(run).order ?? null),
   });
 }
 
@@ -265,7 +272,7 @@ function classifyCommander(run, decision) {
   if (byzantine.includes(COMMANDER)) return 'traitor';
   if (run.index.faults.isEverFaulty(COMMANDER)) return 'turned';
   if (faulty.includes(COMMANDER)) return 'crashed';
-  return decision === reportOf(run).order ? 'obeyed' : 'disobeyed';
+  return decision === generalsReport(run).order ? 'obeyed' : 'disobeyed';
 }
 
 /**

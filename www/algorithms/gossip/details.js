@@ -13,7 +13,7 @@ import { gossipQueries } from './queries.js';
 /** @import { Context } from '../../views/details/parts.js' */
 
 /** At most this many payments of a message are listed. */
-const PAYMENTS_MAX = 12;
+const LISTED_PAYMENTS_MAX = 12;
 
 /**
  * Renders the list of the payments in a message.
@@ -25,12 +25,12 @@ function paymentsFact({ run }, id) {
   const versions = carriedVersions(trace, id);
   const ids = paymentIds(trace, id);
   if (ids.length === 0) return null;
-  const names = ids.slice(0, PAYMENTS_MAX).map((one, i) => {
+  const names = ids.slice(0, LISTED_PAYMENTS_MAX).map((one, i) => {
     const payment = gossipQueries(run).payments.payment(one);
     return html`${payment ? paymentName(payment) : one}
       ${versions[i] && versionLabel(versions[i].value)} `;
   });
-  const more = ids.length > PAYMENTS_MAX ? `+${ids.length - PAYMENTS_MAX}` : null;
+  const more = ids.length > LISTED_PAYMENTS_MAX ? `+${ids.length - LISTED_PAYMENTS_MAX}` : null;
   return fact(t(versions.length > 0 ? 'details-content' : 'details-content.listed'), [names, more]);
 }
 

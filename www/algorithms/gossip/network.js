@@ -35,7 +35,7 @@ const UNDELIVERED_KINDS = ['lose', 'refuse', 'miss', 'reject'];
  * @param {EventsByKind} kinds
  * @returns {Network}
  */
-export function network(trace, kinds) {
+export function buildNetworkQueries(trace, kinds) {
   const { header } = trace;
   const faulty = new Set(header.faulty);
   const failures = kinds.events(...UNDELIVERED_KINDS);

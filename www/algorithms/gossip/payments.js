@@ -29,7 +29,7 @@ export const VERSION = Object.freeze({
   none: /** @satisfies {import('../../pkg/types.js').NoValue} */ (255),
 });
 /** The versions that a node can hold. */
-export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
+export const STORABLE_VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
 
 /**
  * @typedef {Object} Payment
@@ -74,7 +74,7 @@ export const VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  *   of a payment that a miner's chain has confirmed at the tick, or null
  * @property {(id: number) => Spread | null} spread  how a payment spread
  * @property {(tick: number, node: number) => {count: number, values: number[]}} holds
- *   the number of payments that a node holds, in total and for each of `VERSIONS`
+ *   the number of payments that a node holds, in total and for each of `STORABLE_VERSIONS`
  * @property {(tick: number, node: number) => Uint32Array} arrivals  the events in which a node
  *   stored a payment up to the tick, in order
  * @property {(tick: number) => number} stored  how many payments all nodes together stored up to
@@ -195,7 +195,7 @@ function buildHoldingQuery({ header, events }, byNode, about, count) {
  * @returns {Payments['holds']}
  */
 function buildCountQuery({ events }, byNode, list) {
-  const sums = VERSIONS.map((version) =>
+  const sums = STORABLE_VERSIONS.map((version) =>
     indexPrefixSums(byNode, events.time, (event) => Number(events.value[event] === version)),
   );
   return (now, node) => {

@@ -2,7 +2,7 @@
 
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { network } from './network.js';
+import { buildNetworkQueries } from './network.js';
 import { buildPaymentQueries } from './payments.js';
 
 /** @import { StageOptions } from '../../store/state.js' */
@@ -10,7 +10,10 @@ import { buildPaymentQueries } from './payments.js';
 
 const buildQueries = memoizeWeak((/** @type {Trace} */ trace) => {
   const kinds = eventsByKind(trace);
-  return { payments: buildPaymentQueries(trace, kinds), network: network(trace, kinds) };
+  return {
+    payments: buildPaymentQueries(trace, kinds),
+    network: buildNetworkQueries(trace, kinds),
+  };
 });
 
 /**

@@ -11,7 +11,7 @@ import { TAMPERED } from '../../trace/votes.js';
 import { eventText, joinSentences } from '../../ui/events.js';
 import { countsText } from '../../ui/values.js';
 import { silenceEntries } from '../../views/story/decisions.js';
-import { firstEventEntry, participantsText, defineStory } from '../../views/story/entries.js';
+import { firstEventEntries, participantsText, defineStory } from '../../views/story/entries.js';
 import { paymentName } from './names.js';
 import { gossipQueries } from './queries.js';
 
@@ -34,9 +34,9 @@ export const storedForgeries = memoizeWeak((/** @type {Run['trace']} */ trace) =
 export function paymentEntries(run) {
   const { events } = eventsByKind(run.trace);
   return [
-    ...firstEventEntry(run, events('produce'), ['first-payment']),
-    ...firstEventEntry(run, storedForgeries(run.trace), ['first-tampered']),
-    ...firstEventEntry(run, events('reject')),
+    ...firstEventEntries(run, events('produce'), ['first-payment']),
+    ...firstEventEntries(run, storedForgeries(run.trace), ['first-tampered']),
+    ...firstEventEntries(run, events('reject')),
     ...undeliveredEntries(run),
   ];
 }
@@ -63,9 +63,14 @@ function undeliveredEntries(run) {
 
 /** The story of a gossip run; cached per run. */
 export const story = defineStory((run) => ({
-  start: joinSentences(t('story-gossip'), participantsText(run)),
-  events: [...paymentEntries(run), ...firstLie(run), ...silenceEntries(run), ...spreadEntries(run)],
-  end: gossipEndText(run),
+  startText: joinSentences(t('story-gossip'), participantsText(run)),
+  entries: [
+    ...paymentEntries(run),
+    ...firstLieEntries(run),
+    ...silenceEntries(run),
+    ...spreadEntries(run),
+  ],
+  endText: gossipEndText(run),
 }));
 
 /** @type {NonNullable<AlgorithmUi['status']>} */
@@ -96,11 +101,11 @@ function shareText(run, tick) {
 }
 
 /** @param {Run} run */
-function firstLie(run) {
+function firstLieEntries(run) {
   const lies = eventsByKind(run.trace)
     .events('send')
     .filter((event) => run.index.isLie(run.trace.events.message[event]));
-  return firstEventEntry(run, lies, ['first-lie']);
+  return firstEventEntries(run, lies, ['first-lie']);
 }
 
 /**

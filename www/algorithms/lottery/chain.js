@@ -11,7 +11,7 @@ import { earlierFirst } from '../../trace/time.js';
 /** @import { Trace } from '../../trace/decode.js' */
 
 /** The position of the genesis block. Its id in the tables is `GENESIS_ID`. */
-export const GENESIS = -1;
+export const GENESIS_POSITION = -1;
 const GENESIS_ID = 2 ** 32 - 2;
 const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
 
@@ -76,7 +76,7 @@ const buildChain = memoizeWeak((trace) => {
   const { blocks, positions } = readBlocks(trace);
   const isAncestorOrSelf = buildAncestorTest(blocks);
   const rows = rowsByNode(tips, header.n);
-  const headIn = (/** @type {number} */ row) => positions.get(tips.head[row]) ?? GENESIS;
+  const headIn = (/** @type {number} */ row) => positions.get(tips.head[row]) ?? GENESIS_POSITION;
   /** @type {Chain['tipRow']} */
   const tipRow = (tick, node) => lastUpTo(rows, node, tips.tick, tick) ?? -1;
   const heightOf = (/** @type {number} */ position) => blocks[position]?.height ?? 0;
@@ -97,7 +97,7 @@ const buildChain = memoizeWeak((trace) => {
     nameOf: (position) => heightOf(position) + (letters[position] ?? ''),
     isAncestorOrSelf,
     countMinedUntil: (tick) => bisectRight(ticks, tick),
-    positionOf: (id) => (id === GENESIS_ID ? GENESIS : (positions.get(id) ?? null)),
+    positionOf: (id) => (id === GENESIS_ID ? GENESIS_POSITION : (positions.get(id) ?? null)),
     tipRow,
     placements: placementsOf,
     depthIn: (payment, end) => {
@@ -133,11 +133,11 @@ function readBlocks({ blocks: table, block_payments: payments, messages }) {
   const positions = new Map(order.map((blockRow, position) => [table.id[blockRow], position]));
   const blocks = order.map((blockRow, position) => {
     const from = table.payments[blockRow];
-    const parent = positions.get(table.parent[blockRow]) ?? GENESIS;
+    const parent = positions.get(table.parent[blockRow]) ?? GENESIS_POSITION;
     return {
       position,
       id: table.id[blockRow],
-      parent: parent < position ? parent : GENESIS,
+      parent: parent < position ? parent : GENESIS_POSITION,
       height: table.height[blockRow],
       miner: table.miner[blockRow],
       tick: table.tick[blockRow],

@@ -16,9 +16,9 @@ import { strategyDropDown } from '../../ui/setting-fields.js';
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
 
-const MINERS = [...integerStrings(2, 16), '20', '25', '30', '40', '50', '75', '100'];
+const MINER_COUNT_CHOICES = [...integerStrings(2, 16), '20', '25', '30', '40', '50', '75', '100'];
 const CONFIRMATIONS_MAX = 24;
-const POWERS = [5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 51, 55, 60].map((percent) =>
+const POWER_PERCENT_CHOICES = [5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 51, 55, 60].map((percent) =>
   String(percent / 100),
 );
 const USUAL_POWER = '0.4';
@@ -94,7 +94,7 @@ function attackerControl(parsed) {
  * @returns {Control[]}
  */
 export function controls(parsed) {
-  const [miners] = sizeControls(parsed, { nodesMax: Number(MINERS.at(-1)) });
+  const [miners] = sizeControls(parsed, { nodesMax: Number(MINER_COUNT_CHOICES.at(-1)) });
   const hasAttacker = parsed.faulty.length > 0;
   /** @type {Control} */
   const power = {
@@ -103,7 +103,7 @@ export function controls(parsed) {
     widget: 'slider',
     label: t('control-power'),
     value: attackerPower(parsed),
-    choices: POWERS,
+    choices: POWER_PERCENT_CHOICES,
     formatValue: percentText,
     changesFor: (share) => ({ power: rescalePowers(parsed, +share) }),
   };
@@ -120,7 +120,7 @@ export function controls(parsed) {
     choices: integerStrings(1, CONFIRMATIONS_MAX),
   });
   return [
-    { ...miners, choices: MINERS, label: t('control-miners') },
+    { ...miners, choices: MINER_COUNT_CHOICES, label: t('control-miners') },
     attackerControl(parsed),
     ...(hasAttacker && parsed.values.draw !== 'normal' ? [power] : []),
     // The row has no room for both of these controls. The block time can be left out, because only

@@ -2,14 +2,14 @@
 // blocks/ shows their hashes. Miners spread payments by gossip, so the table of payments and the
 // toolbar are reused from algorithms/gossip.
 
-import { lazy } from '../../views/index.js';
+import { lazyView } from '../../views/index.js';
 import { gossipQueries } from '../gossip/queries.js';
 import { paymentTable } from '../gossip/table/view.js';
 import * as toolbar from '../gossip/toolbar.js';
 import { controls } from './controls.js';
 import { blockName, details, event, merchantLabel } from './details.js';
 import { manyRuns } from './many-runs.js';
-import { moves, winners } from './moves.js';
+import { minerMoveButtons, winnerButtons } from './moves.js';
 import { describeMiner } from './stage/miners.js';
 import { lotteryRenderer } from './stage/renderer.js';
 import { speedAt, status, story } from './story.js';
@@ -18,7 +18,7 @@ import './pen-styles.js';
 
 const table = paymentTable(true);
 
-const blocks = lazy(async () => {
+const blocks = lazyView(async () => {
   const [view] = await Promise.all([import('./blocks/view.js'), import('./blocks/style.css')]);
   return view;
 });
@@ -45,7 +45,7 @@ export default {
   controls,
   renderer: () => lotteryRenderer,
   describeNode: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
-  nodeMoveButtons: moves,
+  nodeMoveButtons: minerMoveButtons,
   story,
   speedAt,
   status,
@@ -58,5 +58,5 @@ export default {
   exam,
   blockName,
   toolbar: toolbar.mount,
-  lesson: { winnerButtons: winners },
+  lesson: { winnerButtons },
 };

@@ -15,7 +15,7 @@ import { chainOf } from './chain.js';
  * A change in one sale: the merchant shipped the goods, or a reorganisation removed the payment
  * from the merchant's chain or brought it back. `head` is the tip of the merchant's last chain that
  * contained the payment.
- * @typedef {{tick: number, payment: number, isPaid: boolean, head: number}} Sale
+ * @typedef {{tick: number, payment: number, isPaid: boolean, head: number}} SaleEvent
  */
 /**
  * @typedef {Object} Entry one payment in the merchant's ledger at a tick
@@ -24,18 +24,18 @@ import { chainOf } from './chain.js';
  *   version B, which pays somebody else
  * @property {number} depth the payment's current number of confirmations; 0 if the merchant's chain
  *   does not contain it
- * @property {Sale | null} shipped
+ * @property {SaleEvent | null} shipment
  * @property {number} head the tip of the merchant's chain; if unpaid, of its last chain that
  *   contained the payment
- * @property {boolean} isUnpaid true if the goods were shipped, and the payment has since been removed
+ * @property {boolean} isReversed true if the goods were shipped, and the payment has since been removed
  *   from the merchant's chain
  */
 /**
  * @typedef {Object} Ledger
  * @property {number} merchant the merchant's node id
- * @property {number} confirmations how many confirmations the merchant waits for before shipping
+ * @property {number} requiredConfirmations how many confirmations the merchant waits for before shipping
  *   the goods
- * @property {Sale[]} sales  by time
+ * @property {SaleEvent[]} sales  by time
  * @property {(tick: number) => Entry[]} entries  every payment made up to the tick
  */
 
@@ -52,7 +52,7 @@ const buildLedger = memoizeWeak((trace) => {
   const chain = chainOf({ trace });
   const { header } = trace;
   if (header.payments?.merchant == null || !payments.list.length) return null;
-  const { merchant, confirmations } = header.payments;
+  const { merchant, confirmations: requiredConfirmations } = header.payments;
   const table = trace.sales;
   const sales = Array.from(table.tick, (tick, row) => ({
     tick,
@@ -67,17 +67,17 @@ const buildLedger = memoizeWeak((trace) => {
     const pastSales = byPayment.get(payment.id)?.filter((sale) => sale.tick <= tick) ?? [];
     const placement = chain.depthIn(payment.id, head);
     const last = pastSales.at(-1);
-    const isUnpaid = last?.isPaid === false;
+    const isReversed = last?.isPaid === false;
     return {
       payment,
       isDiverted: !last && placement?.value === VERSION.b,
       depth: placement?.depth ?? 0,
-      shipped: pastSales[0] ?? null,
-      head: isUnpaid ? last.head : head,
-      isUnpaid,
+      shipment: pastSales[0] ?? null,
+      head: isReversed ? last.head : head,
+      isReversed,
     };
   };
   const entries = (/** @type {number} */ tick) =>
     payments.list.slice(0, payments.countMadeUntil(tick)).map((payment) => entry(tick, payment));
-  return { merchant, confirmations, sales, entries };
+  return { merchant, requiredConfirmations, sales, entries };
 });

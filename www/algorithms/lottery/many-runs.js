@@ -20,7 +20,7 @@ const EXTRA_BLOCKS = { attacked: 94, honest: 14 };
 const SHARE_DIGITS = 6;
 
 /** The numbers of confirmations that a sweep can try. Beyond six, each is twice the previous. */
-const CONFIRMATIONS = [1, 2, 3, 4, 5, 6, 12, 24, 48, 96];
+const CONFIRMATION_CHOICES = [1, 2, 3, 4, 5, 6, 12, 24, 48, 96];
 const USUAL_CONFIRMATIONS = 6;
 
 /**
@@ -34,7 +34,7 @@ const USUAL_CONFIRMATIONS = 6;
  */
 function confirmationsAxis(power, safeCount, blocksFor) {
   const needed = Math.max(safeCount ?? Infinity, USUAL_CONFIRMATIONS);
-  const values = CONFIRMATIONS.slice(0, bisectLeft(CONFIRMATIONS, needed) + 1);
+  const values = CONFIRMATION_CHOICES.slice(0, bisectLeft(CONFIRMATION_CHOICES, needed) + 1);
   const most = Math.max(...values);
   const kind = safeCount ? 'safe' : power < 0.5 ? 'beyond' : 'never';
   return settingAxis('confirmations', values, {

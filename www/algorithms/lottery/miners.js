@@ -4,7 +4,7 @@
 import { range } from 'd3-array';
 import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { chainOf, GENESIS } from './chain.js';
+import { chainOf, GENESIS_POSITION } from './chain.js';
 
 /** @import { Block } from './chain.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -42,7 +42,7 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   const candidates = chain.blocks.toSorted((one, other) => one.height - other.height);
   const ids = range(n - clients);
   /** @type {Miners['tip']} */
-  const tip = (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS;
+  const tip = (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS_POSITION;
   /** @type {Miners['isMining']} */
   const isMining = (tick, node) => share(tick, node) > 0 && !faults.isCrashed(tick, node);
   /** @type {Miners['publicTip']} */
@@ -50,7 +50,7 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     const isPublic = (/** @type {Block} */ block) =>
       block.tick <= tick && !isSecret(secretAt, block.position);
     const newest = candidates.findLast(isPublic);
-    if (!newest) return GENESIS;
+    if (!newest) return GENESIS_POSITION;
     const tied = candidates.filter((block) => block.height === newest.height && isPublic(block));
     const isFollowed = (/** @type {Block} */ { position }) =>
       ids.some((id) => isMining(tick, id) && chain.isAncestorOrSelf(position, tip(tick, id)));

@@ -50,7 +50,7 @@ const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?
  * @param {Menu} menu
  * @param {number} node
  */
-export const moves = (menu, node) =>
+export const minerMoveButtons = (menu, node) =>
   node < menu.parsed.n && [
     actionButton(menu, { kind: 'win' }, () => menu.editRun(win(node))),
     secretChainOwner(menu) === node
@@ -63,7 +63,7 @@ export const moves = (menu, node) =>
  * the focus while they cannot be used.
  * @param {Menu} menu
  */
-export function winners(menu) {
+export function winnerButtons(menu) {
   const { run, now, name, editRun } = menu;
   /** @type {(label: string, edit: typeof undo) => unknown} */
   const button = (label, edit) =>

@@ -46,29 +46,29 @@ function chainReason(run, chain, tick, node) {
 function paymentText(run, chain, tick, node, followed) {
   const ledger = ledgerOf(run);
   const entries = ledger?.entries(tick) ?? [];
-  const preferredEntry = entries.find(({ payment, isUnpaid }) =>
-    followed ? payment.id === followed.id : isUnpaid,
+  const preferredEntry = entries.find(({ payment, isReversed }) =>
+    followed ? payment.id === followed.id : isReversed,
   );
   const entry = preferredEntry ?? entries[0];
   if (!ledger || !entry) return '';
-  const { payment, shipped, isUnpaid } = entry;
+  const { payment, shipment, isReversed } = entry;
   const inChain = chain.depthIn(payment.id, chain.head(tick, node));
   const placement = inChain
     ? t('reason-payment', { version: versionText(payment, inChain.value), depth: inChain.depth })
     : t('reason-payment.missing', { payment: paymentName(payment) });
   if (node !== ledger.merchant) return placement;
-  if (!shipped) {
+  if (!shipment) {
     const isUp = !run.index.faults.isOffline(tick, node);
     return joinSentences(
       placement,
-      isUp && t('reason-merchant.waits', { count: ledger.confirmations }),
+      isUp && t('reason-merchant.waits', { count: ledger.requiredConfirmations }),
     );
   }
   const version = versionText(payment, VERSION.a);
   return joinSentences(
     placement,
-    t('reason-merchant', { version, time: timeText(shipped.tick) }),
-    isUnpaid && t('reason-merchant.unpaid'),
+    t('reason-merchant', { version, time: timeText(shipment.tick) }),
+    isReversed && t('reason-merchant.unpaid'),
   );
 }
 

@@ -22,15 +22,15 @@ import { gossipQueries } from '../gossip/queries.js';
  * How many forks, publications and reorganisations the story reports, at the start and again after
  * each fault.
  */
-const REPORTED_MAX = 2;
+const ENTRIES_PER_KIND_MAX = 2;
 /** The longest playing time of all blocks after the outcome, in ms. */
 const AFTERMATH_MS = 3000;
 
 /** The story of a lottery; cached per run. */
 export const story = defineStory((run) => ({
-  start: minersText(run),
-  events: [...paymentEntries(run), ...chainEntries(run, chainOf(run))],
-  end: chainsText(run),
+  startText: minersText(run),
+  entries: [...paymentEntries(run), ...chainEntries(run, chainOf(run))],
+  endText: chainsText(run),
 }));
 
 /** @type {(run: Run, tick: number) => string} */
@@ -98,7 +98,7 @@ function chainEntries(run, chain) {
   const mined = ({ tick, position, miner }, id) => ({
     tick,
     text: t(id, { node: name(miner), name: chain.nameOf(position) }),
-    names: ['first-block'],
+    momentNames: ['first-block'],
   });
   return [
     ...withheldBlocks
@@ -127,16 +127,21 @@ function forkEntries(run, chain, publicBlocks) {
   const forks = siblings
     .flatMap(([first, second]) => (second ? { ...second, first } : []))
     .sort(earlierFirst);
-  return firstAfterEachFault(run, forks, REPORTED_MAX, ({ tick, miner, position, first }) => ({
-    tick,
-    text: t('story-fork', {
-      node: name(miner),
-      name: chain.nameOf(position),
-      first: chain.nameOf(first.position),
-      rival: name(first.miner),
-      isUnaware: chain.head(tick - 1, miner) === first.parent,
+  return firstAfterEachFault(
+    run,
+    forks,
+    ENTRIES_PER_KIND_MAX,
+    ({ tick, miner, position, first }) => ({
+      tick,
+      text: t('story-fork', {
+        node: name(miner),
+        name: chain.nameOf(position),
+        first: chain.nameOf(first.position),
+        rival: name(first.miner),
+        isUnaware: chain.head(tick - 1, miner) === first.parent,
+      }),
     }),
-  }));
+  );
 }
 
 /**
@@ -151,7 +156,7 @@ function publicationEntries(run, chain, secretBlocks) {
   const publications = Array.from(byTick, ([tick, blocks]) => ({ tick, blocks }))
     .filter(({ tick, blocks }) => blocks[0].tick < tick && tick < Infinity)
     .sort(earlierFirst);
-  return firstAfterEachFault(run, publications, REPORTED_MAX, ({ tick, blocks }) => {
+  return firstAfterEachFault(run, publications, ENTRIES_PER_KIND_MAX, ({ tick, blocks }) => {
     const { miner, position } = blocks[blocks.length - 1];
     const text = t('story-publication', {
       node: nodePhrase(run.trace.header, miner),
@@ -228,7 +233,7 @@ function switchEntries(run, isWanted) {
   const harmless = switches.filter(({ tick }) => !violationTicks.has(tick));
   const harmful = switches.filter(({ tick }) => violationTicks.has(tick));
   return [
-    ...firstAfterEachFault(run, harmless, REPORTED_MAX, switchEntry),
+    ...firstAfterEachFault(run, harmless, ENTRIES_PER_KIND_MAX, switchEntry),
     ...harmful.map(switchEntry),
   ];
 }
@@ -256,11 +261,11 @@ function merchantEntries(run, chain) {
   };
   return [
     { tick: chain.blocks[match.block].tick, text: t('story-payment.block', args) },
-    { tick: shipment.tick, text: t('story-payment.shipped', args), names: ['first-confirm'] },
+    { tick: shipment.tick, text: t('story-payment.shipped', args), momentNames: ['first-confirm'] },
     ...changes.map(({ tick, isPaid }) => ({
       tick,
       text: t(isPaid ? 'story-payment.back' : 'story-payment.reversed', args),
-      names: ['first-reverse'],
+      momentNames: ['first-reverse'],
     })),
   ];
 }
@@ -339,13 +344,13 @@ function chainsText(run) {
   const share = byzantine.length > 0 && !ledger && attackersShareText(run, chain, ticks);
   const entries = ledger?.entries(ticks) ?? [];
   const diverted = entries.filter((entry) => entry.isDiverted).length;
-  const shipped = entries.filter((entry) => entry.shipped);
-  const isUnpaid = shipped.filter((entry) => entry.isUnpaid).length;
+  const shipped = entries.filter((entry) => entry.shipment);
+  const unpaidCount = shipped.filter((entry) => entry.isReversed).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return joinSentences(
     share && `${share}.`,
     shipped.length > 0 &&
-      t('story-payment.end', { unpaid: isUnpaid, shipped: shipped.length, wasUnpaid }),
+      t('story-payment.end', { unpaid: unpaidCount, shipped: shipped.length, wasUnpaid }),
     diverted > 0 && t('story-payment.diverted', { count: diverted }),
     t(`story-chains.${kind}`, { same, nodeCount, name: chain.nameOf(best), hasCrash }),
     count > 0 && joinSentences(t('story-chains.secret', { count }), neverPublishesText(run)),
@@ -361,9 +366,9 @@ function chainsText(run) {
  */
 function strandedText(run, entries) {
   const { spread, nodeCount } = gossipQueries(run).payments;
-  for (const { payment, depth, shipped } of entries) {
+  for (const { payment, depth, shipment } of entries) {
     const nodes = spread(payment.id)?.order.map(({ node }) => node) ?? [];
-    if (depth > 0 || shipped || [0, nodeCount].includes(nodes.length)) continue;
+    if (depth > 0 || shipment || [0, nodeCount].includes(nodes.length)) continue;
     return t('story-payment.stranded', {
       payment: paymentName(payment),
       nodes: nodesPhrase(run.trace.header, sort(nodes)),

@@ -34,7 +34,7 @@ export function treeFigure(scene) {
 }
 
 /** @param {Scene} scene */
-function obstacle(scene) {
+function unsuitabilityText(scene) {
   const { chain, mined, blocks, publicHead, isStale } = placeTree(treeFrame(scene));
   // `blocks` includes the genesis block.
   if (blocks.size <= mined.length) return t('exam-forks.long');
@@ -47,4 +47,4 @@ function obstacle(scene) {
 }
 
 /** @type {import('../../views/figures.js').Exam} */
-export const exam = { obstacles: { tree: obstacle }, task: () => t('exam-forks') };
+export const exam = { obstacles: { tree: unsuitabilityText }, task: () => t('exam-forks') };

@@ -48,7 +48,7 @@ export function nextInput({ run, scenario }, node) {
 }
 
 /** @type {import('../../views/stage/actions.js').GroupAction} */
-const EDGES = { name: 'edges', edit: toggleEdges };
+const TOGGLE_EDGES_ACTION = { name: 'edges', edit: toggleEdges };
 
 /**
  * Renders a button for each value of a run.
@@ -74,5 +74,5 @@ export const actions = ({ run, editRun, pickButton }, node) => {
         : setInputs(newest.run, newest.scenario, [node], values[value]),
     );
   return html`${valueChoice(run, t('neighbours-input'), inputs[node], choose)}
-    ${hasRoundTable(run) ? pickButton(EDGES, node) : nothing}`;
+    ${hasRoundTable(run) ? pickButton(TOGGLE_EDGES_ACTION, node) : nothing}`;
 };

@@ -31,7 +31,7 @@ import { FIGURE_SIZE } from '../../ui/picture.js';
 
 const ROWS_MAX = 20;
 const ROW_HEIGHT = 24;
-const TOP = 34;
+const TOP_MARGIN = 34;
 /** The number of rows that fill an A4 page. */
 const FIGURE_ROWS_MAX = 42;
 /**
@@ -40,8 +40,8 @@ const FIGURE_ROWS_MAX = 42;
  */
 const QUESTION_SIZE = { width: 750, height: 700 };
 /** If columns would be narrower than this many px, some nodes are left out. */
-const COLUMN_MIN = 4;
-const COLUMN_MAX = 96;
+const COLUMN_WIDTH_MIN = 4;
+const COLUMN_WIDTH_MAX = 96;
 
 /**
  * Lays out the table for a given width in px. If the nodes do not all fit, only every k-th is
@@ -58,11 +58,11 @@ export function layOutDiagram(run, width, rowsMax = ROWS_MAX) {
   // already shows these counts as a bar or chart.
   const hasCounts = hasRoundTable(run);
   const freeWidth = Math.max(60, width - left - (hasCounts ? COUNTS_WIDTH + 6 : 14));
-  const stride = Math.ceil((n * COLUMN_MIN) / freeWidth);
+  const stride = Math.ceil((n * COLUMN_WIDTH_MIN) / freeWidth);
   const nodes = range(0, n, stride);
-  const cell = { width: Math.min(COLUMN_MAX, freeWidth / nodes.length), height: ROW_HEIGHT };
+  const cell = { width: Math.min(COLUMN_WIDTH_MAX, freeWidth / nodes.length), height: ROW_HEIGHT };
   const rows = Math.min(roundCount + 1, rowsMax);
-  return { nodes, rows, cell, left, top: TOP, width, hasCounts, showsLater: true };
+  return { nodes, rows, cell, left, top: TOP_MARGIN, width, hasCounts, showsLater: true };
 }
 
 /**
@@ -82,7 +82,10 @@ export function picture(store, { width }) {
  * @returns {Picture}
  */
 const tablePicture = (scene, table) => ({
-  size: { width: table.width, height: TOP + table.rows * ROW_HEIGHT + 2 * NOTE_LINE_HEIGHT + 4 },
+  size: {
+    width: table.width,
+    height: TOP_MARGIN + table.rows * ROW_HEIGHT + 2 * NOTE_LINE_HEIGHT + 4,
+  },
   draw: (pen) => drawTable(pen, scene, table),
 });
 

@@ -16,12 +16,12 @@ import { button } from '../../ui/buttons.js';
 import { withNote } from '../../ui/fault-menus.js';
 import { customNames, nodeLabel } from '../../ui/names.js';
 import { cancelOnEscape, defineView, pointerPosition, measurePictureArea } from '../../ui/view.js';
-import { buildFrame, hitTest, layOut, nearest } from '../../views/stage/frame.js';
+import { buildFrame, hitTest, layOut, nearestInRange } from '../../views/stage/frame.js';
 import { linkPath } from '../../views/stage/links.js';
 import { buildScene } from '../../views/stage/scene.js';
 import { nextInput, toggleEdges, valueChoice } from './actions.js';
 import { fieldRenderer } from './field/renderer.js';
-import { COLUMNS_MAX, hasRoundTable, isField } from './stage-choice.js';
+import { COLUMNS_MAX, hasRoundTable, isDrawnAsSquares } from './stage-choice.js';
 import { neighbourRenderer } from './stage/renderer.js';
 
 /** @import { Point, Size } from '../../draw/pen.js' */
@@ -41,7 +41,7 @@ import { neighbourRenderer } from './stage/renderer.js';
  */
 
 /** A pointer that moves less than this, in px, counts as a click rather than a drag. */
-const DRAG_MIN = 10;
+const DRAG_DISTANCE_MIN = 10;
 /**
  * The radius of the brush that paints values onto nodes, as a fraction of the width of the square
  * area in which the nodes are drawn.
@@ -98,7 +98,10 @@ function startConnecting(scene, size, start) {
   const { nodes, r } = neighbourRenderer.layOut(scene, size);
   /** @param {Point} point */
   function nodeAt(point) {
-    return nearest(nodes.keys(), (id) => distanceBetween(nodes[id], point) / (r + HIT_DISTANCE));
+    return nearestInRange(
+      nodes.keys(),
+      (id) => distanceBetween(nodes[id], point) / (r + HIT_DISTANCE),
+    );
   }
   const from = nodeAt(start);
   if (from === null) return null;
@@ -129,7 +132,7 @@ function isEditable(state, run) {
  */
 function currentTool(state, run) {
   if (!run || !isEditable(state, run)) return null;
-  if (isField(run)) return 'brush';
+  if (isDrawnAsSquares(run)) return 'brush';
   return hasRoundTable(run) && !state.lesson ? 'edges' : null;
 }
 
@@ -156,7 +159,7 @@ function handleClick(store, commands, event) {
     return true;
   }
   if (target || currentTool(state, run) !== 'edges') return false;
-  const clickedEdge = nearest(
+  const clickedEdge = nearestInRange(
     run.trace.header.edges,
     (ends) => distanceToPath(linkPath(frame.layout, ends), [at]) / HIT_DISTANCE,
   );
@@ -227,7 +230,7 @@ export const mount = defineView(({ el, store, update, signal }, { commands }) =>
     pointermove(event) {
       if (!drag || event.buttons !== 1) return;
       const at = pointerPosition(/** @type {Element} */ (event.target), event);
-      hasMoved ||= distanceBetween(drag.start, at) >= DRAG_MIN;
+      hasMoved ||= distanceBetween(drag.start, at) >= DRAG_DISTANCE_MIN;
       if (!hasMoved) return;
       store.dispatch({ type: 'play', on: false });
       show(drag.move(at));

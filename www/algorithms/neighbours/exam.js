@@ -11,7 +11,7 @@ import { hasLocalRounds } from './stage-choice.js';
 const NODES_MAX = 25;
 
 /** @param {Scene} scene */
-function obstacle({ run, trace: { header }, index }) {
+function unsuitabilityText({ run, trace: { header }, index }) {
   const { tie, sample, strategy, loss, churn, until } = header.settings;
   if (hasLocalRounds(run) || sample || tie === 'random') return t('exam-chance');
   if (header.n > NODES_MAX) return t('exam-obstacle.size');
@@ -36,4 +36,4 @@ function task({ trace: { header, turns } }) {
 }
 
 /** @type {import('../../views/figures.js').Exam} */
-export const exam = { obstacles: { diagram: obstacle }, task };
+export const exam = { obstacles: { diagram: unsuitabilityText }, task };

@@ -13,7 +13,7 @@ import * as dragging from './dragging.js';
 import { exam } from './exam.js';
 import { neighbourStatesText } from './field/neighbour-panel.js';
 import { fieldRenderer } from './field/renderer.js';
-import { hasRoundTable, isField } from './stage-choice.js';
+import { hasRoundTable, isDrawnAsSquares } from './stage-choice.js';
 import { manyRuns } from './many-runs.js';
 import { neighbourRenderer } from './stage/renderer.js';
 import { explainValue } from './reason.js';
@@ -61,9 +61,13 @@ export default {
   guaranteesNothing: true,
   strategyForFirstFaulty: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
   renderer: (scene) =>
-    isField(scene) ? fieldRenderer : hasRoundTable(scene) ? neighbourRenderer : dotsRenderer,
+    isDrawnAsSquares(scene)
+      ? fieldRenderer
+      : hasRoundTable(scene)
+        ? neighbourRenderer
+        : dotsRenderer,
   describeNode: (scene, node) =>
-    describeVoter(scene, node, isField(scene) ? neighbourStatesText : explainValue),
+    describeVoter(scene, node, isDrawnAsSquares(scene) ? neighbourStatesText : explainValue),
   story,
   speedAt,
   status,

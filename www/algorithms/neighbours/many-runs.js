@@ -31,8 +31,8 @@ const LASTING_ROUNDS = 10;
  */
 const PRECISE_SWEEP = { runs: 1000, nodesMax: 36 };
 /** The values of `n` in a sweep over the number of nodes. */
-export const SIZES = [4, 6, 8, 11, 16, 21];
-/** The values of `n` in a sweep of a grid or a ring that is larger than all of `SIZES`. */
+export const SWEEP_NODE_COUNTS = [4, 6, 8, 11, 16, 21];
+/** The values of `n` in a sweep of a grid or a ring that is larger than all of `SWEEP_NODE_COUNTS`. */
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
 
 /**
@@ -80,7 +80,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
     VALUE_LETTERS.slice(0, +values.values),
     (letter) => `winner=${letter}`,
   );
-  const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SIZES);
+  const isField = ['grid', 'ring'].includes(values.graph) && n > Math.max(...SWEEP_NODE_COUNTS);
   /** @type {(Axis | false)[]} */
   const axes = [
     settingAxis('t', faultyCounts(n), {
@@ -91,7 +91,7 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
         ...(algorithm === 'neighbours' && faulty.length === 0 && { faulty: 'random' }),
       },
     }),
-    settingAxis('n', isField ? FIELD_SIZES : SIZES),
+    settingAxis('n', isField ? FIELD_SIZES : SWEEP_NODE_COUNTS),
     settingAxis('values', [2, 3, 4, 6, 8], {
       requiredChanges: { inputs: null, shares: null },
     }),

@@ -31,6 +31,6 @@ export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
  * edges.
  * @param {Pick<Run, 'trace'>} run
  */
-export const isField = ({ trace: { header } }) =>
+export const isDrawnAsSquares = ({ trace: { header } }) =>
   header.algorithm === 'neighbours' &&
   header.n > (header.settings.graph === 'grid' ? COLUMNS_MAX : DISCS_MAX);

@@ -13,7 +13,7 @@ import {
   lieEntries,
   silenceEntries,
 } from '../../views/story/decisions.js';
-import { firstEventEntry, defineStory } from '../../views/story/entries.js';
+import { firstEventEntries, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
 import { deadlockText, lastVoteText, observerText, undoneAgreementText } from './story-ending.js';
 import { countFinishedRounds } from './turns.js';
@@ -27,7 +27,7 @@ import { countFinishedRounds } from './turns.js';
  */
 const REPORTED_CHANGES = [1, 2, 3, 10, 100, 1000];
 /** The counts of more values than this do not fit in a headline. */
-const VALUES_MAX = 3;
+const HEADLINE_VALUES_MAX = 3;
 
 /** The Story of a majority vote or of Ben-Or. */
 export const story = defineStory((run) => {
@@ -37,32 +37,32 @@ export const story = defineStory((run) => {
   // True if the nodes decide by themselves. Otherwise the simulation, as an outside observer, ends
   // the vote once the nodes agree.
   const nodesDecide = settings.stop !== 'agreed';
-  const names = ['first-unanimous', ...(nodesDecide ? [] : ['first-decision'])];
+  const momentNames = ['first-unanimous', ...(nodesDecide ? [] : ['first-decision'])];
   const unanimous = kinds.events('unanimous');
   const agreement = agreementText(run);
   const deadlock = deadlockText(run);
   return {
-    start: joinSentences(
+    startText: joinSentences(
       t(`story-rule.${settings.sample ? 'sampled' : algorithm}`, {
         ...settings,
         sample: Number(settings.sample),
       }),
       inputsText(run),
     ),
-    events: [
+    entries: [
       ...lieEntries(run, run.index.lies),
       ...silenceEntries(run),
-      ...firstEventEntry(run, kinds.events('toss')),
+      ...firstEventEntries(run, kinds.events('toss')),
       ...(run.ui.hasPerNodeRounds ? [] : roundEntries(run)),
       // The observer notices unanimity one tick after the round ends, so move the entry back to
       // that end.
-      ...firstEventEntry(run, unanimous, names).map((entry) => ({
+      ...firstEventEntries(run, unanimous, momentNames).map((entry) => ({
         ...entry,
         tick: run.index.votes.roundEndTick(events.round[unanimous[0]]),
       })),
       ...decisionEntries(run, honestDecisions(run)),
     ],
-    end: joinSentences(
+    endText: joinSentences(
       agreement && joinSentences(undoneAgreementText(run), agreement),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
@@ -95,7 +95,7 @@ export function status(run, tick) {
   const decided = nodes.filter((node) => run.index.decision(tick, node) !== null).length;
   const args = { ...valueCountArguments(run, tick, nodes), decided };
   if (nodes.length === 0) return '';
-  if (args.size > VALUES_MAX) args.counts = t('story-values', args);
+  if (args.size > HEADLINE_VALUES_MAX) args.counts = t('story-values', args);
   return tFor(run.trace.header, 'story-votes', args);
 }
 

@@ -62,11 +62,11 @@ const NARROW_CELL_MAX = 14;
 const LETTER_WIDTH_MIN = 10;
 
 /**
- * Lays out the table on the stage: under the network, or beside it if the stage is flat. `rest` is
+ * Lays out the table on the stage: under the network, or beside it if the stage is flat. `networkArea` is
  * the size that remains for the network.
  * @param {Scene} scene
  * @param {Size} size
- * @returns {Table & { rest: Size }}
+ * @returns {Table & { networkArea: Size }}
  */
 export function layOutTable(scene, { width, height }) {
   const { n } = scene.trace.header;
@@ -94,11 +94,11 @@ export function layOutTable(scene, { width, height }) {
   const tableHeight = (rows + 1) * cell.height + note;
   const left = width - tableWidth + label + Math.max(0, freeWidth - n * cell.width - label) / 2;
   const top = (isBeside ? (height + 20 - tableHeight) / 2 : height - tableHeight) + cell.height;
-  const rest = {
+  const networkArea = {
     width: isBeside ? width - tableWidth : width,
     height: isBeside ? height : height - tableHeight - 6,
   };
-  return { nodes: range(n), rows, cell, left, top, hasCounts, rest, width };
+  return { nodes: range(n), rows, cell, left, top, hasCounts, networkArea, width };
 }
 
 /**
@@ -122,7 +122,7 @@ export const currentRound = (scene, nodes = range(scene.trace.header.n)) =>
   Math.max(...nodes.map((node) => finishedRounds(scene, node)));
 
 /** @param {Scene} scene */
-const atEnd = (scene) => ({ ...scene, now: scene.trace.header.ticks });
+const sceneAtEnd = (scene) => ({ ...scene, now: scene.trace.header.ticks });
 
 /**
  * Returns the numbers of the rounds that have a row in the table, and the latest round that a node
@@ -135,7 +135,7 @@ function visibleRounds(scene, { nodes, rows, showsLater }) {
   const current = currentRound(scene, nodes);
   // Later rounds are shown a page at a time, so that a row stays where it was clicked.
   const pageEnd = (Math.floor(current / rows) + 1) * rows - 1;
-  const last = showsLater ? Math.min(pageEnd, currentRound(atEnd(scene), nodes)) : current;
+  const last = showsLater ? Math.min(pageEnd, currentRound(sceneAtEnd(scene), nodes)) : current;
   const first = Math.max(0, last - rows + 1);
   return { current, rounds: range(first, last + 1) };
 }
@@ -176,7 +176,7 @@ export function drawTable(pen, scene, table, highlightedNode) {
   const size = { width: cell.width - 2 * gap, height: cell.height - 2 * gap };
   const finished = nodes.map((node) => finishedRounds(scene, node));
   // A limit can end the run within a round, which some nodes then never finish.
-  const finishedAtEnd = nodes.map((node) => finishedRounds(atEnd(scene), node));
+  const finishedAtEnd = nodes.map((node) => finishedRounds(sceneAtEnd(scene), node));
   const cells = rounds.flatMap((round, row) =>
     nodes.map((node, column) => {
       const box = {
@@ -208,7 +208,7 @@ export function drawTable(pen, scene, table, highlightedNode) {
       drawCounts(pen, scene, honestCells, left + cell.width * nodes.length + 16, y);
   });
   drawColumns(pen, scene, table, rounds.length, highlightedNode);
-  (hasLocalRounds(scene) ? drawKey : drawEnding)(pen, scene, table, rounds);
+  (hasLocalRounds(scene) ? drawCellLegend : drawEnding)(pen, scene, table, rounds);
 }
 
 /**
@@ -308,7 +308,7 @@ function drawColumns(pen, scene, { nodes, cell, left, top }, rows, highlightedNo
  * @param {Scene} _
  * @param {Table} table
  */
-function drawKey(pen, _, { rows, cell, left, top, width }) {
+function drawCellLegend(pen, _, { rows, cell, left, top, width }) {
   const x = Math.max(6, left - 56);
   wrapText(t('votes-key'), width - x - 4, FONT_SIZE_MIN, ' · ')
     .slice(0, 2)

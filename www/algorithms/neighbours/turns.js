@@ -31,7 +31,7 @@ import { valueText } from '../../ui/values.js';
  */
 
 /** The symbol shown for a liar that has sent different values to different neighbours. */
-export const MIXED = '≠';
+export const MIXED_VALUES_SYMBOL = '≠';
 
 const OUTCOMES = /** @type {const} */ (['no-votes', 'winner', 'tie', 'too-few']);
 
@@ -147,12 +147,12 @@ const messagesBySender = memoizeWeak((/** @type {Run} */ { trace, index }) => {
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
- * @returns {string | null} the name of a value, or `MIXED`; null if it has been silent
+ * @returns {string | null} the name of a value, or `MIXED_VALUES_SYMBOL`; null if it has been silent
  */
 export function lastSentValue(run, tick, node) {
   const { header, messages } = run.trace;
   const ids = itemsUpTo(messagesBySender(run), node, messages.queued, tick);
   const latest = ids.filter((id) => messages.queued[id] === messages.queued[ids[ids.length - 1]]);
   const [value, ...others] = new Set(Array.from(latest, (id) => messages.value[id]));
-  return others.length > 0 ? MIXED : valueName(header, value);
+  return others.length > 0 ? MIXED_VALUES_SYMBOL : valueName(header, value);
 }

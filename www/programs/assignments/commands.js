@@ -11,22 +11,22 @@ import {
   withAssignment,
 } from './address.js';
 import { INITIAL_STATE, NO_CHECK, noticeAction } from '../../store/state.js';
-import { EXERCISE } from '../editor/commands.js';
+import { INTRO_EXERCISE_SCENARIO } from '../editor/commands.js';
 
 /** @import { Drafts } from '../drafts/storage.js' */
 /** @import { Client } from '../../worker/client.js' */
 /** @import { OpenAssignment, Opened } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
-/** @import { createEditProgram } from '../editor/commands.js' */
+/** @import { createEditorCommands } from '../editor/commands.js' */
 /** @import { OpenRun } from '../../store/commands/open-run.js' */
 
 /**
  * Creates the commands that list, open and restart assignments.
  * @param {Store} store
  * @param {{ client: Client, openRun: OpenRun, drafts: Drafts,
- *   program: ReturnType<typeof createEditProgram> }} parts
+ *   editorCommands: ReturnType<typeof createEditorCommands> }} parts
  */
-export function createAssignments(store, { client, openRun, drafts, program }) {
+export function createAssignmentCommands(store, { client, openRun, drafts, editorCommands }) {
   const shippedAssignments = () => client.request({ assignments: {} });
 
   /**
@@ -62,7 +62,7 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
     read(address).then((assignment) => {
       if (address !== currentAssignmentAddress(store.state())) return;
       select(assignment);
-      if (store.state().view === INITIAL_STATE.view) program.showEditor();
+      if (store.state().view === INITIAL_STATE.view) editorCommands.showEditor();
     }, report);
   });
 
@@ -74,7 +74,11 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
    */
   function restartAssignment(assignment, from) {
     const { start, cases } = assignment.content;
-    return program.openProgramText(start, withAssignment(cases[0].scenario, assignment), from);
+    return editorCommands.openProgramText(
+      start,
+      withAssignment(cases[0].scenario, assignment),
+      from,
+    );
   }
 
   /**
@@ -83,14 +87,16 @@ export function createAssignments(store, { client, openRun, drafts, program }) {
    */
   async function openAssignment(address, from = 'example', isFromFile = false) {
     const assignment = await read(address).catch(async (error) => {
-      if (!store.state().scenario) await openRun(EXERCISE, { from });
+      if (!store.state().scenario) await openRun(INTRO_EXERCISE_SCENARIO, { from });
       report(error);
     });
     if (!assignment) return;
     select({ ...assignment, isFromFile });
     const draft = drafts.findOwn(({ base }) => parseParams(base).assignment === address);
-    await (draft ? program.openProgramDraft(draft, from) : restartAssignment(assignment, from));
-    program.showEditor();
+    await (draft
+      ? editorCommands.openProgramDraft(draft, from)
+      : restartAssignment(assignment, from));
+    editorCommands.showEditor();
   }
 
   return {

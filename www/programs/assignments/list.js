@@ -6,7 +6,7 @@ import { inUserLanguage } from './address.js';
 
 /**
  * Renders a button for each built-in assignment.
- * @param {ReturnType<typeof import('./commands.js').createAssignments>} assignments
+ * @param {ReturnType<typeof import('./commands.js').createAssignmentCommands>} assignments
  * @param {() => void} onOpened
  */
 export async function assignmentList({ shippedAssignments, openAssignment }, onOpened) {

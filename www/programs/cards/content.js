@@ -59,7 +59,7 @@ const ROW_SIZE_MAX = 9;
  * The letters of the values whose colours are borrowed for successive epochs (terms, views or
  * ballots).
  */
-const HUES = 'abcdeg';
+const EPOCH_HUES = 'abcdeg';
 
 /**
  * Chooses the colour for an epoch (a term, view or ballot number).
@@ -68,7 +68,7 @@ const HUES = 'abcdeg';
  *   epoch yet
  */
 export const epochHue = (epoch) =>
-  epoch === null || epoch < 1 ? 'u' : HUES[(epoch - 1) % HUES.length];
+  epoch === null || epoch < 1 ? 'u' : EPOCH_HUES[(epoch - 1) % EPOCH_HUES.length];
 
 /**
  * @param {Field[]} fields
@@ -148,7 +148,7 @@ function summarizeTally(trace, fields, name) {
   const others = answers.filter((answer) => answer === true || answer === null).length;
   const count = others + Math.max(0, ...values.map(([, times]) => times));
   const quorum = Number.isInteger(fields.get('quorum')) ? Number(fields.get('quorum')) : null;
-  return { name, answers, values, count, quorum, entry: entryNamed(name, fields) };
+  return { name, answers, values, count, quorum, entry: logEntryInFieldName(name, fields) };
 }
 
 /**
@@ -157,7 +157,7 @@ function summarizeTally(trace, fields, name) {
  * @param {string} name
  * @param {Map<string, Data>} fields
  */
-function entryNamed(name, fields) {
+function logEntryInFieldName(name, fields) {
   const index = Number(/entry[ _](\d+)$/.exec(name)?.[1]);
   const data = asArray(fields.get('log') ?? [])[index - 1];
   if (data === undefined) return null;
@@ -250,7 +250,7 @@ export const cardFormat = memoizeWeak((/** @type {Trace} */ trace) => {
 });
 
 /** @type {(data: Data) => boolean} */
-const isRow = (data) =>
+const fitsGridRow = (data) =>
   Array.isArray(data) &&
   [data, ...data.map(compactDataText)].every(({ length }) => length <= ROW_SIZE_MAX);
 
@@ -275,11 +275,11 @@ export const cardGrid = memoizeWeak((/** @type {Trace} */ trace) => {
   const rows = [];
   const lists = cardFormat(trace).reservedNames.flatMap((name) => {
     const all = (fieldHistory(trace).get(name) ?? []).map(({ json }) => JSON.parse(json));
-    if (all.flat().every(isRow)) {
+    if (all.flat().every(fitsGridRow)) {
       rows.unshift(...columnHeads(all).map((head, i) => ({ name, i, head: `${name} ${head}` })));
       return all.flat();
     }
-    if (!all.every(isRow)) return [];
+    if (!all.every(fitsGridRow)) return [];
     rows.push({ name, head: name });
     return all;
   });

@@ -4,7 +4,7 @@
 
 import { angleBetween, pointsOnUnitCircle, pointAround, pointBetween } from '../../draw/points.js';
 import { boxAround, boxCenter, overlaps } from '../../draw/text-layout.js';
-import { normalize } from '../../views/stage/dots/arrangements.js';
+import { normalizePositions } from '../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes } from '../../views/stage/route.js';
 import { cardFormat, cardGrid, TALLIES_MAX } from './content.js';
 
@@ -21,7 +21,7 @@ import { cardFormat, cardGrid, TALLIES_MAX } from './content.js';
  * has the node's name and timer. `gap` is the minimum space between two cards. `rows` are the rows
  * of lists and tables that the card shows as a grid.
  */
-const LARGE = {
+const LARGE_CARD = {
   rows: /** @type {Row[]} */ ([]),
   width: 200,
   padding: 9,
@@ -31,8 +31,8 @@ const LARGE = {
   foot: 30,
   gap: { x: 70, y: 36 },
 };
-const MEDIUM = {
-  ...LARGE,
+const MEDIUM_CARD = {
+  ...LARGE_CARD,
   width: 168,
   padding: 5,
   line: 17,
@@ -41,8 +41,8 @@ const MEDIUM = {
   foot: 24,
   gap: { x: 50, y: 26 },
 };
-const SMALL = { ...MEDIUM, width: 140, gap: { x: 36, y: 20 } };
-const TINY = { ...MEDIUM, width: 112, gap: { x: 16, y: 14 } };
+const SMALL_CARD = { ...MEDIUM_CARD, width: 140, gap: { x: 36, y: 20 } };
+const TINY_CARD = { ...MEDIUM_CARD, width: 112, gap: { x: 16, y: 14 } };
 /**
  * The height in px that a card gives to a count of votes or similar answers: `full` with a row that
  * shows each node's answer, and `short` without.
@@ -57,8 +57,8 @@ export const CARDS_MAX = 9;
  * The widths of a grid's cells in px. They are fixed, so that the cards stay in place when a fault
  * changes the content.
  */
-const CELL = { wide: 62, narrow: 24 };
-const LINES = { min: 2, max: 5 };
+const GRID_CELL_WIDTH = { wide: 62, narrow: 24 };
+const LINE_COUNT = { min: 2, max: 5 };
 /**
  * The height in px to keep free above and below a node's card, for small labels such as "restart"
  * or a client's command.
@@ -70,14 +70,14 @@ export const TAG_HEIGHT = 15;
  */
 const BEND_OFFSETS = [14, -30, 50, -70, 90, -110, 130, -160, 190, -230, 270];
 const ROUTE_SAMPLES = [0.1, 0.2, 0.3, 0.4, 0.5, 0.6, 0.7, 0.8, 0.9];
-const FIGURES_MAX = 150;
+const MESSAGE_GLYPHS_MAX = 150;
 
 /**
  * The boxes of the cards, enlarged by the space for tags on their upper and lower edges.
  * @param {{boxes: Box[]}} layout
  * @returns {Box[]}
  */
-export const withTags = ({ boxes }) =>
+export const boxesIncludingTags = ({ boxes }) =>
   boxes.map((box) => ({ ...box, y: box.y - TAG_HEIGHT, height: box.height + 2 * TAG_HEIGHT }));
 
 /**
@@ -85,7 +85,7 @@ export const withTags = ({ boxes }) =>
  * @param {number} n
  * @returns {Point[]}
  */
-function inColumns(n) {
+function arrangeInColumns(n) {
   const right = Array.from({ length: n >> 1 }, (_, i) => ({ x: 1, y: i + 1 }));
   const left = right.map(({ y }) => ({ x: -1, y })).reverse();
   return n % 2 === 1
@@ -97,7 +97,7 @@ function inColumns(n) {
  * @param {number} n
  * @returns {Point[]}
  */
-const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
+const arrangeInRows = (n) => arrangeInColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
 
 /**
  * Stretches an arrangement of points so that the cards centred on them fill an area.
@@ -106,9 +106,9 @@ const inRows = (n) => inColumns(n).map(({ x, y }) => ({ x: y, y: -x }));
  * @param {Size} card
  * @returns {Point[]}
  */
-function stretch(points, area, card) {
+function stretchToArea(points, area, card) {
   const center = boxCenter(area);
-  return normalize(points).map(({ x, y }) => ({
+  return normalizePositions(points).map(({ x, y }) => ({
     x: center.x + (x * (area.width - card.width)) / 2,
     y: center.y + (y * (area.height - card.height)) / 2,
   }));
@@ -123,7 +123,7 @@ function stretch(points, area, card) {
  * @param {Point} gap
  * @returns {Point[] | undefined}
  */
-function arrange(n, area, card, gap) {
+function arrangeCards(n, area, card, gap) {
   if (card.height > area.height || card.width > area.width) return undefined;
   const areApart = (/** @type {Point[]} */ all, /** @type {number} */ gaps) =>
     all.every((a, i) =>
@@ -137,11 +137,11 @@ function arrange(n, area, card, gap) {
     );
   // Four tall cards go in columns, because on an ellipse they would leave no space for labels.
   const first =
-    n === 4 && card.height > 0.8 * Math.min(card.width, LARGE.width)
-      ? inColumns
+    n === 4 && card.height > 0.8 * Math.min(card.width, LARGE_CARD.width)
+      ? arrangeInColumns
       : pointsOnUnitCircle;
-  return [first, inColumns, inRows, pointsOnUnitCircle]
-    .map((shape) => stretch(shape(n), area, card))
+  return [first, arrangeInColumns, arrangeInRows, pointsOnUnitCircle]
+    .map((shape) => stretchToArea(shape(n), area, card))
     .find((all, i) => areApart(all, i === 0 ? 1.3 : 1));
 }
 
@@ -200,14 +200,17 @@ function contentSizes(trace) {
   const { names, reservedNames, hasRole, hasQuorum, hasLog, tallySlots } = cardFormat(trace);
   const role = Number(hasRole);
   const beside = trace.header.program?.wake
-    ? LARGE.linesBesideDisc
-    : Math.min(LARGE.linesBesideDisc, names.length + role);
-  const lines = Math.min(Math.max(reservedNames.length + role, beside, LINES.min), LINES.max);
+    ? LARGE_CARD.linesBesideDisc
+    : Math.min(LARGE_CARD.linesBesideDisc, names.length + role);
+  const lines = Math.min(
+    Math.max(reservedNames.length + role, beside, LINE_COUNT.min),
+    LINE_COUNT.max,
+  );
   const actual = { lines, tallySlots };
   if (!hasQuorum) return { actual, reserved: actual };
   const reserved = hasLog
     ? { lines, tallySlots: Math.max(1, tallySlots) }
-    : { lines: LINES.max, tallySlots: TALLIES_MAX };
+    : { lines: LINE_COUNT.max, tallySlots: TALLIES_MAX };
   return { actual, reserved };
 }
 
@@ -215,21 +218,21 @@ function contentSizes(trace) {
  * The card formats to try, from the most detailed to the most compact.
  * @param {number} maxLines the maximum number of lines
  */
-function cardForms(maxLines) {
+function candidateCardSizes(maxLines) {
   const { full, short } = TALLY_HEIGHT;
-  const fewerLines = Math.min(maxLines, LINES.max - 1);
+  const fewerLines = Math.min(maxLines, LINE_COUNT.max - 1);
   return [
-    { ...LARGE, lines: maxLines, tally: full },
-    { ...LARGE, lines: fewerLines, tally: full },
-    { ...MEDIUM, lines: fewerLines, tally: full },
-    { ...SMALL, lines: fewerLines, tally: full },
-    { ...MEDIUM, lines: fewerLines, tally: short },
-    { ...SMALL, lines: fewerLines, tally: short },
-    { ...SMALL, lines: LINES.min, tally: short },
-    { ...TINY, lines: LINES.min, tally: short },
-    { ...TINY, lines: LINES.min, tally: 0 },
-    { ...TINY, lines: 1, tally: 0 },
-    { ...TINY, lines: 1, tally: 0, foot: 0 },
+    { ...LARGE_CARD, lines: maxLines, tally: full },
+    { ...LARGE_CARD, lines: fewerLines, tally: full },
+    { ...MEDIUM_CARD, lines: fewerLines, tally: full },
+    { ...SMALL_CARD, lines: fewerLines, tally: full },
+    { ...MEDIUM_CARD, lines: fewerLines, tally: short },
+    { ...SMALL_CARD, lines: fewerLines, tally: short },
+    { ...SMALL_CARD, lines: LINE_COUNT.min, tally: short },
+    { ...TINY_CARD, lines: LINE_COUNT.min, tally: short },
+    { ...TINY_CARD, lines: LINE_COUNT.min, tally: 0 },
+    { ...TINY_CARD, lines: 1, tally: 0 },
+    { ...TINY_CARD, lines: 1, tally: 0, foot: 0 },
   ];
 }
 
@@ -237,19 +240,22 @@ function cardForms(maxLines) {
  * The card formats with a grid: first with lists and tables, and then with lists only.
  * @param {Scene['trace']} trace
  */
-function gridCardForms(trace) {
+function candidateGridCardSizes(trace) {
   const { rows: all, heads, headWidth } = cardGrid(trace);
   const { reservedNames, hasRole } = cardFormat(trace);
   const others = reservedNames.length + Number(hasRole) - all.filter(({ i }) => !i).length;
-  const lines = Math.max(others, trace.header.program?.wake ? LARGE.linesBesideDisc : LINES.min);
+  const lines = Math.max(
+    others,
+    trace.header.program?.wake ? LARGE_CARD.linesBesideDisc : LINE_COUNT.min,
+  );
   return [all, all.filter(({ i }) => i === undefined)]
     .filter((rows) => rows.length > 0)
     .flatMap((rows) =>
       [
-        { ...LARGE, gap: SMALL.gap, cell: CELL.wide },
-        { ...MEDIUM, cell: CELL.wide },
-        { ...MEDIUM, cell: CELL.narrow },
-        { ...TINY, cell: CELL.narrow },
+        { ...LARGE_CARD, gap: SMALL_CARD.gap, cell: GRID_CELL_WIDTH.wide },
+        { ...MEDIUM_CARD, cell: GRID_CELL_WIDTH.wide },
+        { ...MEDIUM_CARD, cell: GRID_CELL_WIDTH.narrow },
+        { ...TINY_CARD, cell: GRID_CELL_WIDTH.narrow },
       ].map((form) => {
         const cells = heads.length * form.cell;
         const width = Math.max(form.width, 2 * form.padding + headWidth + cells);
@@ -267,7 +273,7 @@ function gridCardForms(trace) {
 function fitCards(trace, area) {
   const { n } = trace.header;
   const { actual, reserved } = contentSizes(trace);
-  const forms = [...gridCardForms(trace), ...cardForms(reserved.lines)];
+  const forms = [...candidateGridCardSizes(trace), ...candidateCardSizes(reserved.lines)];
   /**
    * @param {(typeof forms)[number]} form
    * @param {typeof actual} content
@@ -278,10 +284,12 @@ function fitCards(trace, area) {
     const grid = rows.length && (rows.length + 1) * line;
     return { width, height: 2 * padding + head + grid + below };
   }
-  const arrangements = forms.map((form) => arrange(n, area, cardSize(form, reserved), form.gap));
+  const arrangements = forms.map((form) =>
+    arrangeCards(n, area, cardSize(form, reserved), form.gap),
+  );
   const form = forms[arrangements.findIndex(Boolean)] ?? forms[forms.length - 1];
   const card = cardSize(form, actual);
-  const nodes = arrangements.find(Boolean) ?? stretch(inColumns(n), area, card);
+  const nodes = arrangements.find(Boolean) ?? stretchToArea(arrangeInColumns(n), area, card);
   return { nodes, card, form: { ...form, lines: Math.min(form.lines, actual.lines) } };
 }
 
@@ -308,6 +316,6 @@ export function layOut({ trace }, size) {
     outline: { rx: card.width / 2, ry: card.height / 2, isBox: true },
     route: cacheRoutes(nodes, (from, to) => routeBetween(from, to, nodes, card, size)),
     nodesOnly: false,
-    figuresMax: FIGURES_MAX,
+    figuresMax: MESSAGE_GLYPHS_MAX,
   };
 }

@@ -22,7 +22,7 @@ import { baseSpeed } from '../../trace/playback-speed.js';
 import { nodeLabel } from '../../ui/names.js';
 import { transitProgress, reachedFraction, routeOf } from '../../views/stage/messages.js';
 import { messageContent, cardFormat } from './content.js';
-import { withTags } from './layout.js';
+import { boxesIncludingTags } from './layout.js';
 import { drawEntry, tagBoxes } from './nodes.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
@@ -32,7 +32,7 @@ import { drawEntry, tagBoxes } from './nodes.js';
 /** @import { CardFrame, CardLayout } from './layout.js' */
 
 /** The dimensions of a message label, in px. */
-const LABEL = { height: 22, start: 5, answer: 14, entry: 29 };
+const LABEL_DIMENSIONS = { height: 22, start: 5, answer: 14, entry: 29 };
 const ENTRIES_MAX = 2;
 /**
  * On a stage at least this wide, in px, a message's label spells out "term 2" (or view, or ballot)
@@ -52,9 +52,9 @@ const ROUTE_SAMPLES = Array.from({ length: 25 }, (_, i) => (i + 1) / 26);
  * that part is a smaller fraction of the route than this, the label would seem to stand still, so
  * it uses the whole route.
  */
-const SPAN_MIN = 0.1;
+const UNCOVERED_SPAN_MIN = 0.1;
 /** With more messages in flight than this, arrows are drawn faintly. */
-const ARROWS_MAX = 12;
+const OPAQUE_ARROWS_MAX = 12;
 /** How long a loss stays marked after the message would have arrived, in real ms at speed 1x. */
 const LOSS_MS = 600;
 
@@ -85,8 +85,10 @@ function createLabel({ trace, index, names }, { size }, id) {
     .filter(Boolean)
     .join(' ');
   const entries = content.entries.slice(-ENTRIES_MAX);
-  const textEnd = LABEL.start + estimateTextWidth(text, FONT_SIZE_MIN, 700) + 8;
-  const extraWidth = (content.answer === null ? 0 : LABEL.answer) + entries.length * LABEL.entry;
+  const textEnd = LABEL_DIMENSIONS.start + estimateTextWidth(text, FONT_SIZE_MIN, 700) + 8;
+  const extraWidth =
+    (content.answer === null ? 0 : LABEL_DIMENSIONS.answer) +
+    entries.length * LABEL_DIMENSIONS.entry;
   return { ...content, text, entries, textEnd, width: textEnd + extraWidth + 8 };
 }
 
@@ -118,7 +120,7 @@ export function messageBox(scene, layout, { id, x, y }) {
   const sidewaysShift =
     reachedFraction(scene, id) < 1 ? Math.sign(layout.size.height / 2 - y) * 19 : 0;
   const center = { x: Math.max(half, Math.min(x, layout.size.width - half)), y: y + sidewaysShift };
-  return boxAround(center, half, LABEL.height / 2);
+  return boxAround(center, half, LABEL_DIMENSIONS.height / 2);
 }
 
 /**
@@ -128,14 +130,14 @@ export function messageBox(scene, layout, { id, x, y }) {
  * @param {CardLayout} layout
  * @param {number} id
  */
-function freeSpan(scene, layout, id) {
+function uncoveredRouteSpan(scene, layout, id) {
   const { at } = routeOf(scene, layout, id);
   const freeFractions = ROUTE_SAMPLES.filter((fraction) => {
     const label = messageBox(scene, layout, { id, ...at(fraction) });
     return !layout.boxes.some((box) => overlaps(box, label));
   });
   const span = [freeFractions[0], freeFractions[freeFractions.length - 1]];
-  return span[1] - span[0] >= SPAN_MIN ? span : [0, 1];
+  return span[1] - span[0] >= UNCOVERED_SPAN_MIN ? span : [0, 1];
 }
 
 /**
@@ -146,7 +148,7 @@ function freeSpan(scene, layout, id) {
  * @param {number} id
  */
 export function routeFraction(scene, layout, id) {
-  const [start, end] = (labelCache(layout).spans[id] ??= freeSpan(scene, layout, id));
+  const [start, end] = (labelCache(layout).spans[id] ??= uncoveredRouteSpan(scene, layout, id));
   return Math.min(start + (end - start) * transitProgress(scene, id), reachedFraction(scene, id));
 }
 
@@ -187,19 +189,24 @@ function drawAnswer(pen, isYes) {
  * @param {Message} message
  * @param {Box} box
  */
-export function drawMessage(pen, frame, { id, isFalse, isHighlighted }, box) {
+export function drawMessage(pen, frame, { id, carriesFalseValue, isHighlighted }, box) {
   const { hue, text, textEnd, answer, entries, width } = cachedLabel(frame, frame.layout, id);
   pen.group({ x: box.x, y: boxCenter(box).y }, () => {
     const outline = (margin = 0) =>
       addRoundedRect(
         pen,
-        boxAround({ x: width / 2, y: 0 }, width / 2 + margin, LABEL.height / 2 + margin),
+        boxAround({ x: width / 2, y: 0 }, width / 2 + margin, LABEL_DIMENSIONS.height / 2 + margin),
       );
     if (isHighlighted) outline(4).paint('halo');
-    outline().paint(isFalse ? 'message-lie' : `message.${hue}`);
-    pen.text(text, (LABEL.start + textEnd) / 2, 4.2, `value-text.${hue}`);
+    outline().paint(carriesFalseValue ? 'message-lie' : `message.${hue}`);
+    pen.text(text, (LABEL_DIMENSIONS.start + textEnd) / 2, 4.2, `value-text.${hue}`);
     entries.forEach((entry, i) => {
-      const cell = { x: textEnd + 2 + i * LABEL.entry, y: -8, width: LABEL.entry - 3, height: 16 };
+      const cell = {
+        x: textEnd + 2 + i * LABEL_DIMENSIONS.entry,
+        y: -8,
+        width: LABEL_DIMENSIONS.entry - 3,
+        height: 16,
+      };
       drawEntry(pen, cell, entry, false);
     });
     if (answer !== null) pen.group({ x: width - 13 }, () => drawAnswer(pen, answer));
@@ -220,7 +227,8 @@ export function drawDots(pen, frame) {
       continue;
     const { hue, answer, value } = cachedLabel(frame, frame.layout, id);
     const isFree =
-      value && !withTags(frame.layout).some((card) => overlaps(boxAround({ x, y }, 6), card));
+      value &&
+      !boxesIncludingTags(frame.layout).some((card) => overlaps(boxAround({ x, y }, 6), card));
     pen.group({ x, y, data: { message: id } }, () => {
       drawEnvelope(pen, hue, answer === null && !isFree);
       if (answer !== null) drawAnswer(pen, answer);
@@ -236,7 +244,7 @@ export function drawDots(pen, frame) {
  * @param {CardFrame} frame
  */
 export function drawRoutes(pen, frame) {
-  const isCrowded = frame.messages.length > ARROWS_MAX;
+  const isCrowded = frame.messages.length > OPAQUE_ARROWS_MAX;
   /** @param {{ id: number, route: Route }} message */
   const travelledPath = ({ id, route }) =>
     reachedFraction(frame, id) < 1
@@ -244,10 +252,10 @@ export function drawRoutes(pen, frame) {
       : route;
   for (const loss of placeLossMarks(frame, frame.layout))
     addPath(pen, travelledPath(loss)).paint('route-lost');
-  for (const { id, route, isFalse, isRelated } of frame.messages) {
+  for (const { id, route, carriesFalseValue, touchesHighlight } of frame.messages) {
     const { hue } = cachedLabel(frame, frame.layout, id);
-    const style = isFalse ? 'lie' : `message-route.${hue}`;
-    pen.group({ opacity: isCrowded && !isRelated && !isFalse ? 0.3 : 1 }, () =>
+    const style = carriesFalseValue ? 'lie' : `message-route.${hue}`;
+    pen.group({ opacity: isCrowded && !touchesHighlight && !carriesFalseValue ? 0.3 : 1 }, () =>
       drawArrow(pen, travelledPath({ id, route }), style),
     );
   }
@@ -278,7 +286,7 @@ export function placeLossMarks(scene, layout) {
     if (transitProgress(scene, id) < 1 && !isStopped(scene, layout, id)) continue;
     const route = routeOf(scene, layout, id);
     const reach = reachedFraction(scene, id);
-    const card = withTags(layout)[to[id]];
+    const card = boxesIncludingTags(layout)[to[id]];
     const isClear = (/** @type {number} */ fraction) =>
       !overlaps(card, boxAround(route.at(fraction), 5));
     const end = reach < 1 ? reach : (ROUTE_SAMPLES.findLast(isClear) ?? 1);

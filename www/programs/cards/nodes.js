@@ -43,13 +43,13 @@ import { drawTally } from './tallies.js';
 /** @typedef {CardLayout['form']} Form */
 
 /** A custom name replaces the id in the disc only if it has at most this many characters. */
-const NAME_MAX = 2;
+const DISC_NAME_LENGTH_MAX = 2;
 /** The width of a log cell in px, for short and for long entries. */
-const CELL = { short: 32, long: 46 };
+const LOG_CELL_WIDTH = { short: 32, long: 46 };
 /** The width reserved for the log's title, in px. */
 const LOG_TITLE = 24;
 /** How many straight lines approximate a circle. */
-const SEGMENTS = 48;
+const CIRCLE_SEGMENTS = 48;
 /**
  * After an event from the schedule, such as a restart, the node's card shows a small label for this
  * long, in real milliseconds at speed 1x.
@@ -218,7 +218,7 @@ export function drawTimer(pen, r, remaining) {
   const width = r / 4.5;
   pen.ellipse(0, 0, r).paint('timer-track', { width });
   pen.move(0, -r);
-  const steps = Math.ceil(SEGMENTS * remaining);
+  const steps = Math.ceil(CIRCLE_SEGMENTS * remaining);
   for (let i = 1; i <= steps; i++) {
     const angle = (2 * Math.PI * remaining * i) / steps;
     pen.line(r * Math.sin(angle), -r * Math.cos(angle));
@@ -234,7 +234,7 @@ export function drawTimer(pen, r, remaining) {
  */
 function drawName(pen, { trace, names, layout: { form } }, id, { timer }) {
   const name = nodeLabel(names, id);
-  const isShort = name.length <= NAME_MAX;
+  const isShort = name.length <= DISC_NAME_LENGTH_MAX;
   // A longer name goes above the card, leaving space for a leader's crown.
   if (!isShort)
     pen.text(
@@ -365,8 +365,9 @@ export function drawEntry(pen, box, entry, isCommitted) {
  * @param {Size} size
  */
 function drawLog(pen, { trace }, { log, committed }, { width, height }) {
-  const minCellWidth = cardFormat(trace).entryLength <= 3 ? CELL.short : CELL.long;
-  const left = width >= LOG_TITLE + 4 * CELL.short ? LOG_TITLE : 0;
+  const minCellWidth =
+    cardFormat(trace).entryLength <= 3 ? LOG_CELL_WIDTH.short : LOG_CELL_WIDTH.long;
+  const left = width >= LOG_TITLE + 4 * LOG_CELL_WIDTH.short ? LOG_TITLE : 0;
   const cells = Math.floor((width - left) / minCellWidth);
   const pitch = (width - left + 3) / cells;
   const baseline = height / 2 + 4;

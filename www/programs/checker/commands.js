@@ -8,7 +8,7 @@ import { tickOf } from '../../trace/time.js';
 import { runCheck } from './job.js';
 import { currentAssignment, withAssignment } from '../assignments/address.js';
 import { scenarioBeforeCheck, showsCounterexample } from '../../store/counterexample.js';
-import { scenarioToCheck, isChecked, nextRun } from './fault-model.js';
+import { scenarioToCheck, isCheckResultCurrent, nextSearchRunNumber } from './fault-model.js';
 import { NO_CHECK, programSource, selectAction } from '../../store/state.js';
 import { latestOnly } from '../../store/commands/cancellation.js';
 
@@ -33,7 +33,7 @@ import { latestOnly } from '../../store/commands/cancellation.js';
  *   appends its own
  * @param {number} from the number of the first new run
  */
-async function search({ pool, signal, update }, text, series, from) {
+async function searchForCounterexample({ pool, signal, update }, text, series, from) {
   series.push(...(await pool.request({ check_plan: { from } })));
   /** @param {boolean} isShrinking */
   function onProgress(isShrinking) {
@@ -52,7 +52,7 @@ async function search({ pool, signal, update }, text, series, from) {
  * @param {OpenAssignment} assignment
  * @param {string} program
  */
-async function grade({ pool, signal, update }, assignment, program) {
+async function gradeAssignment({ pool, signal, update }, assignment, program) {
   const { source, cases } = assignment.content;
   const runs = sum(cases, (testCase) => testCase.runs);
   const triedRuns = cases.map(() => 0);
@@ -95,7 +95,7 @@ function failureText(failure) {
  * @param {EditQueue} queue
  * @param {() => Promise<void>} runProgram
  */
-export function createCheck(
+export function createCheckerCommands(
   { state, dispatch, subscribe },
   pool,
   { openRun, afterRun },
@@ -128,7 +128,7 @@ export function createCheck(
   const check = latestOnly(async (signal) => {
     // Wait for all queued edits, so that the check applies to the latest scenario.
     await afterRun(() => {});
-    const from = nextRun(state());
+    const from = nextSearchRunNumber(state());
     if (from === 0) series = [];
     set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
     // Run an edited program first, so that the stage shows the program that is being checked.
@@ -139,16 +139,17 @@ export function createCheck(
     set({ text });
     const work = { pool, signal, update: set };
     const result = assignment
-      ? grade(work, assignment, state().program.text)
-      : search(work, text, series, from);
+      ? gradeAssignment(work, assignment, state().program.text)
+      : searchForCounterexample(work, text, series, from);
     set({ message: await result.then(() => '', failureText), isBusy: false });
     // Show the counterexample only if the user has not opened another run or edited the program
     // meanwhile.
-    if (isChecked(state())) await showCounterexample();
+    if (isCheckResultCurrent(state())) await showCounterexample();
   });
 
   subscribe((after, before) => {
-    if (after.preview !== before.preview && after.check.text && !isChecked(after)) check.abort();
+    if (after.preview !== before.preview && after.check.text && !isCheckResultCurrent(after))
+      check.abort();
   });
   return { check, stopCheck: check.abort, showCounterexample };
 }

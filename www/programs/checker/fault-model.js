@@ -127,7 +127,7 @@ export function scenarioToCheck(state) {
  * @param {State} state
  * @returns {boolean} whether the last check applies to the current scenario and program
  */
-export const isChecked = (state) =>
+export const isCheckResultCurrent = (state) =>
   state.check.text !== '' && isSameRunScenario(state.check.text, scenarioToCheck(state));
 
 /**
@@ -137,4 +137,5 @@ export const isChecked = (state) =>
  * @returns {number} the number of the run at which the next check starts: 0, or where an undecided
  *   check left off
  */
-export const nextRun = (state) => (isChecked(state) && state.check.report?.next_run) || 0;
+export const nextSearchRunNumber = (state) =>
+  (isCheckResultCurrent(state) && state.check.report?.next_run) || 0;

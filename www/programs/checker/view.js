@@ -3,7 +3,7 @@
 import { html, nothing } from 'lit';
 import { toTranslationArguments, propertyTitle } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { isChecked, nextRun } from './fault-model.js';
+import { isCheckResultCurrent, nextSearchRunNumber } from './fault-model.js';
 import { joinSentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 
@@ -92,7 +92,7 @@ export function result({ report, message }) {
  * @param {string} start the key of the UI text to show when the button would start a new check
  */
 export const buttonText = (state, start) =>
-  t(state.check.isBusy ? 'check-stop' : nextRun(state) ? 'check-go-on' : start);
+  t(state.check.isBusy ? 'check-stop' : nextSearchRunNumber(state) ? 'check-go-on' : start);
 
 /**
  * Renders the checker's result beside the button "Find a run that fails", unless a search is
@@ -100,4 +100,4 @@ export const buttonText = (state, start) =>
  * @param {State} state
  */
 export const searchStatus = (state) =>
-  !state.check.isBusy && isChecked(state) ? result(state.check) : nothing;
+  !state.check.isBusy && isCheckResultCurrent(state) ? result(state.check) : nothing;

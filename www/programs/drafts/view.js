@@ -16,7 +16,7 @@ import { parseParams } from '../../trace/scenario.js';
  * @typedef {{ documents: Documents, drafts: Drafts }} DraftServices
  */
 
-const TITLE_MAX = 80;
+const TITLE_LENGTH_MAX = 80;
 
 /**
  * Returns the title of a saved program: the title of its assignment, or else its first line after
@@ -26,7 +26,7 @@ const TITLE_MAX = 80;
 function draftTitle({ text, base }) {
   const { assignment, title } = parseParams(base);
   const line = /[^#\s].*/.exec(text.replace(FIRST_LINE, ''))?.[0];
-  return ((assignment && title) || line || t('drafts-untitled')).slice(0, TITLE_MAX);
+  return ((assignment && title) || line || t('drafts-untitled')).slice(0, TITLE_LENGTH_MAX);
 }
 
 /** @param {Draft} draft */
@@ -105,7 +105,7 @@ export function draftList(store, { documents, drafts }, openDraft, redraw) {
  * @param {HTMLElement} el
  * @param {DraftServices} services
  */
-export function mountWarning(el, { documents, drafts }) {
+export function mountUnsavedWarning(el, { documents, drafts }) {
   /** @type {Draft[]} */
   let unsavedDrafts = [];
   const downloadedTexts = new Set();

@@ -24,13 +24,14 @@ import { DEFAULT_SCENARIO, programIn } from '../library.js';
  * The scenario of the introductory exercise, which the editor opens for a user who has no saved
  * program yet.
  */
-export const EXERCISE = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
+export const INTRO_EXERCISE_SCENARIO = 'v=2&alg=missing-line&n=4&faulty=0&strategy=equivocate';
 
 /**
  * Whether a program is the introductory exercise, recognized by its first comment.
  * @param {string} program
  */
-export const isExercise = (program) => program.includes(programIn(EXERCISE).split('\n')[1]);
+export const isIntroExercise = (program) =>
+  program.includes(programIn(INTRO_EXERCISE_SCENARIO).split('\n')[1]);
 
 /**
  * Returns the scenario with `py` as its program. If the program changed, the title of a built-in
@@ -107,12 +108,12 @@ function syncEditorWithRuns(store, drafts) {
     store.dispatch({ type: 'editProgram', change });
   }
 
-  function follow() {
+  function syncToDisplayedRun() {
     const state = store.state();
     if (scenarioBeforeCheck(state) === scenario || !programSource(state)) return;
-    const isTypedEarly = !program && state.program.text !== '';
+    const wasTypedBeforeFirstRun = !program && state.program.text !== '';
     const keepsText =
-      isTypedEarly || programSource(state) === program || state.opened === openedByEditor;
+      wasTypedBeforeFirstRun || programSource(state) === program || state.opened === openedByEditor;
     [scenario, program] = [scenarioBeforeCheck(state), programSource(state)];
     if (keepsText) return drafts.rebase(scenario);
     const draft = drafts.find(({ base }) => programIn(base) === programIn(scenario));
@@ -136,7 +137,7 @@ function syncEditorWithRuns(store, drafts) {
   }
 
   store.subscribe((state, before) => {
-    follow();
+    syncToDisplayedRun();
     if (state.preview !== before.preview) showBrokenProgram(state);
   });
 
@@ -148,10 +149,10 @@ function syncEditorWithRuns(store, drafts) {
      * @param {() => Promise<boolean>} openRun
      */
     async open(openRun) {
-      follow();
-      const isNewest = openRun();
+      syncToDisplayedRun();
+      const opening = openRun();
       openedByEditor = store.state().opened;
-      return isNewest.finally(follow);
+      return opening.finally(syncToDisplayedRun);
     },
   };
 }
@@ -163,7 +164,7 @@ function syncEditorWithRuns(store, drafts) {
  * @param {EditQueue} queue
  * @param {Drafts} drafts
  */
-export function createEditProgram(store, client, { openRun, afterEdits }, drafts) {
+export function createEditorCommands(store, client, { openRun, afterEdits }, drafts) {
   const editorSync = syncEditorWithRuns(store, drafts);
   /** @param {Partial<EditedProgram>} change */
   const update = (change) => store.dispatch({ type: 'editProgram', change });
@@ -225,12 +226,12 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
      * Opens the editor with the program that the current lesson shows, or else with the user's most
      * recently saved program, or else with the introductory exercise.
      */
-    async openProgram() {
+    async openEditorWithDefaultProgram() {
       const state = store.state();
       const draft = drafts.findOwn();
       if (state.lesson && programSource(state) && stepShowsPart(state, 'program')) {
         store.dispatch({ type: 'lesson', change: null });
-      } else await (draft ? openProgramDraft(draft) : openRun(EXERCISE));
+      } else await (draft ? openProgramDraft(draft) : openRun(INTRO_EXERCISE_SCENARIO));
       showEditor();
     },
     showEditor,
@@ -256,8 +257,8 @@ export function createEditProgram(store, client, { openRun, afterEdits }, drafts
     async lintProgram() {
       const state = store.state();
       const { text } = state.program;
-      const isKnown = text === '' || text === programSource(state);
-      const error = isKnown
+      const needsNoCheck = text === '' || text === programSource(state);
+      const error = needsNoCheck
         ? null
         : await findProgramError(withProgramText(editorSync.scenario(), text));
       if (store.state().program.text === text) update({ error });

@@ -82,7 +82,7 @@ const missingHandlers = (state) =>
  * @param {CompletionContext} context
  * @returns {CompletionResult | null}
  */
-export function complete(context) {
+export function completionSource(context) {
   const { state, pos } = context;
   if (isInText(state, pos)) return null;
   const from = context.matchBefore(/\w+/)?.from ?? pos;

@@ -25,7 +25,7 @@ import { tags } from '@lezer/highlight';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { clamp } from '../../trace/clamp.js';
-import { complete } from './completion.js';
+import { completionSource } from './completion.js';
 
 /** @import { Diagnostic } from '@codemirror/lint' */
 /** @import { InputError } from '../../pkg/types.js' */
@@ -35,7 +35,7 @@ import { complete } from './completion.js';
  */
 /** @typedef {ReturnType<typeof createEditor>} Editor */
 
-const COLOURS = HighlightStyle.define([
+const SYNTAX_HIGHLIGHTING = HighlightStyle.define([
   { tag: tags.keyword, color: 'var(--accent)' },
   { tag: tags.string, color: 'var(--held)' },
   { tag: [tags.number, tags.bool, tags.null], color: 'var(--attack)' },
@@ -168,8 +168,8 @@ export function createEditor(el, { label, run, typed, lint }) {
     python(),
     indentUnit.of('    '),
     indentOnInput(),
-    syntaxHighlighting(COLOURS),
-    autocompletion({ override: [complete], icons: false }),
+    syntaxHighlighting(SYNTAX_HIGHLIGHTING),
+    autocompletion({ override: [completionSource], icons: false }),
     // Keep tooltips inside the editor, because the panel clips anything outside it.
     tooltips({ position: 'absolute', tooltipSpace: ({ dom }) => dom.getBoundingClientRect() }),
     linter(async ({ state }) => toDiagnostics(state, await lint()), { delay: LINT_DELAY_MS }),

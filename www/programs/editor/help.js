@@ -27,7 +27,7 @@ const members = (group) =>
  * its meaning.
  * @param {string} key
  */
-const meanings = (key) =>
+const settingValuesHelp = (key) =>
   section(
     t(`check-model-${key}`),
     translationKeySuffixes(`check-model-${key}.`).map((value) => [
@@ -44,5 +44,5 @@ export const help = () => html`<details class="program-help">
   <p>${guideLink('programs', t('editor-help.guide'))}</p></details>
   <details class="program-help"><summary>${t('check-meaning')}</summary>
   <p>${t('check-meaning.counts')}</p>
-  ${['faults', 'timing', 'channels', 'problem', 'signatures'].map(meanings)}
+  ${['faults', 'timing', 'channels', 'problem', 'signatures'].map(settingValuesHelp)}
   <p>${guideLink('check', t('check-meaning.guide'))}</p></details>`;

@@ -24,7 +24,7 @@ const NODES_MAX = 10;
  * @param {string} currentValue
  * @returns {number[]} the integers from `from` to `to`, plus the current value `currentValue`
  */
-const integersWith = (from, to, currentValue) =>
+const rangeIncluding = (from, to, currentValue) =>
   [...union(range(from, to + 1), [Number(currentValue)])].filter(Number.isInteger);
 
 /** @param {string} key */
@@ -64,13 +64,13 @@ export function modelRow(state, change) {
       modelValues(key).map((value) => [`${key}=${value}`, t(`check-model-${key}.${value}`)]),
     );
   /** @type {Choice[]} */
-  const sizes = integersWith(2, NODES_MAX, model.n).map((n) => [
+  const sizes = rangeIncluding(2, NODES_MAX, model.n).map((n) => [
     `n=${n}`,
     t('check-choice.n', { n }),
   ]);
   /** @type {Choice[]} */
   const faults = modelValues('faults').flatMap((faults) =>
-    integersWith(0, Math.min(Number(model.n) - 1, NODES_MAX), faulty).map(
+    rangeIncluding(0, Math.min(Number(model.n) - 1, NODES_MAX), faulty).map(
       (f) =>
         /** @type {Choice} */ ([`f=${f}&faults=${faults}`, t(`check-choice.${faults}`, { f })]),
     ),

@@ -8,8 +8,8 @@ import { algorithmTitle } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { button } from '../../ui/buttons.js';
 import { currentAssignment, inUserLanguage } from '../assignments/address.js';
-import { EXERCISE, isExercise } from './commands.js';
-import { firstLineEdit, isChecked } from '../checker/fault-model.js';
+import { INTRO_EXERCISE_SCENARIO, isIntroExercise } from './commands.js';
+import { firstLineEdit, isCheckResultCurrent } from '../checker/fault-model.js';
 import { libraryAlgorithm, programIn } from '../library.js';
 import { programSource } from '../../store/state.js';
 import * as icons from '../../ui/icons.js';
@@ -46,7 +46,7 @@ function task(store, services, programs) {
   const state = store.state();
   const assignment = currentAssignment(state);
   if (assignment) return assignmentTask(assignment, store, programs);
-  if (isExercise(programSource(state))) {
+  if (isIntroExercise(programSource(state))) {
     return html`<details class="task" open><summary>${algorithmTitle('missing-line')}</summary>
       <p>${t('editor-exercise')}</p></details>`;
   }
@@ -61,13 +61,13 @@ function task(store, services, programs) {
  */
 function isSolved(state) {
   const { isBusy, grades, report } = state.check;
-  if (isBusy || !isChecked(state)) return false;
+  if (isBusy || !isCheckResultCurrent(state)) return false;
   if (currentAssignment(state))
     return grades.length > 0 && grades.every((grade) => grade?.result === 'passed');
-  const [model] = programIn(EXERCISE).split('\n');
+  const [model] = programIn(INTRO_EXERCISE_SCENARIO).split('\n');
   const { text } = state.program;
   const hasPassed = report?.result === 'not_found' && !report.early_end;
-  return isExercise(text) && text.startsWith(`${model}\n`) && hasPassed;
+  return isIntroExercise(text) && text.startsWith(`${model}\n`) && hasPassed;
 }
 
 /**
@@ -103,7 +103,8 @@ function status(state) {
   const { check } = state;
   const assignment = currentAssignment(state);
   if (check.isBusy) return nothing;
-  if (!isChecked(state)) return html`<span class="small quiet">${t('check-hint')}</span>`;
+  if (!isCheckResultCurrent(state))
+    return html`<span class="small quiet">${t('check-hint')}</span>`;
   return assignment ? pointsLine(assignment, check) : result(check);
 }
 

@@ -39,7 +39,7 @@ import { byId } from '../../platform/browser.js';
  * @param {Programs} programs
  * @param {Editor | null} editor
  */
-function problems(store, { closeProgramDraft }, editor) {
+function errorBoxes(store, { closeProgramDraft }, editor) {
   const program = programSource(store.state());
   const run = store.run();
   const { text, error, isRestored } = store.state().program;
@@ -155,7 +155,7 @@ export const mount = defineView(({ store, update, signal }, services) => {
         editor.replace(text);
       }
       return html`<div class="workbench">${tools(store, services, programs, editor, run)}${container}
-        ${problems(store, programs, editor)}</div>
+        ${errorBoxes(store, programs, editor)}</div>
         <div class="workbench-more">
           ${assignment && assignmentCases(assignment, store, programs)}
           ${shownRun && [printedOutput(state, shownRun), call && variableList(call, shownRun)]}${reference}

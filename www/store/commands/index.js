@@ -21,7 +21,7 @@ import { runSweep } from '../../worker/sweep.js';
  *   text: string }} OpenedFile
  */
 /** @typedef {ReturnType<typeof createCommands>} Commands */
-/** @typedef {ReturnType<typeof import('../../programs/services.js').createPrograms>} Programs */
+/** @typedef {ReturnType<typeof import('../../programs/services.js').createProgramServices>} Programs */
 /**
  * The dependencies of the lazily loaded services for Python programs.
  * @typedef {{ store: Store, client: Client, pool: Pool, queue: import('./edit-queue.js').EditQueue

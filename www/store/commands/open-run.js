@@ -272,7 +272,7 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
    */
   function findMomentTick(run, moment) {
     const story = run.ui.story(run);
-    const entry = story.find(({ names }) => names?.includes(moment));
+    const entry = story.find(({ momentNames }) => momentNames?.includes(moment));
     if (!entry) dispatch({ type: 'notice', notice: missingMomentNotice(moment, story) });
     return entry?.tick ?? 0;
   }

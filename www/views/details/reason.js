@@ -17,7 +17,7 @@ import { valueText } from '../../ui/values.js';
 /** @typedef {{ from: number, value: number }} Vote */
 
 /** The names of timers and fields are truncated to this many characters. */
-export const NAME_MAX = 32;
+export const NAME_LENGTH_MAX = 32;
 
 /**
  * Groups votes by the value that they are for.
@@ -95,7 +95,7 @@ function causeText(run, id) {
     (change) => change.kind === 'timer_fired' && change.tick === tick,
   );
   if (firedTimers.length !== 1) return '';
-  return t('reason-program.timer', { name: truncate(firedTimers[0].name, NAME_MAX) });
+  return t('reason-program.timer', { name: truncate(firedTimers[0].name, NAME_LENGTH_MAX) });
 }
 
 /**

@@ -44,7 +44,7 @@ import {
 import { liesSection } from '../../ui/lies.js';
 import { defineView, withInputValue, switchView } from '../../ui/view.js';
 import { fact, facts, note, section, shownNode } from './parts.js';
-import { NAME_MAX } from './reason.js';
+import { NAME_LENGTH_MAX } from './reason.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { View } from '../../store/algorithm-ui.js' */
@@ -56,13 +56,13 @@ import { NAME_MAX } from './reason.js';
 /** @typedef {Parameters<typeof liesSection>[2]} LieSectionChoice */
 
 /** The tab "Details" lists at most this many of a node's neighbours and timers. */
-const NEIGHBOURS_MAX = 40;
-const TIMERS_MAX = 8;
+const LISTED_NEIGHBOURS_MAX = 40;
+const LISTED_TIMERS_MAX = 8;
 /**
  * The displayed value of a message's field or a node's variable is truncated to this many
  * characters.
  */
-const VALUE_MAX = 1000;
+const VALUE_LENGTH_MAX = 1000;
 
 /**
  * With more nodes than this, a number field replaces the drop-down list, which would be slow to
@@ -162,8 +162,10 @@ function neighboursFact(
 ) {
   if (header.complete) return null;
   const all = listNeighbours(header, node);
-  const labels = all.slice(0, NEIGHBOURS_MAX).map((other) => nodeLabel(customNames(header), other));
-  const names = labels.join(', ') + (all.length > NEIGHBOURS_MAX ? ' …' : '');
+  const labels = all
+    .slice(0, LISTED_NEIGHBOURS_MAX)
+    .map((other) => nodeLabel(customNames(header), other));
+  const names = labels.join(', ') + (all.length > LISTED_NEIGHBOURS_MAX ? ' …' : '');
   return fact(t('details-neighbours'), t('details-neighbours.some', { count: all.length, names }));
 }
 
@@ -175,8 +177,8 @@ function fieldFact([name, data]) {
   const error = /** @type {Tagged | null} */ (data)?.error;
   const value = error
     ? html`<span class="lie">${errorText(error)}</span>`
-    : html`<code>${truncate(dataText(data), VALUE_MAX)}</code>`;
-  return fact(truncate(name, NAME_MAX), value);
+    : html`<code>${truncate(dataText(data), VALUE_LENGTH_MAX)}</code>`;
+  return fact(truncate(name, NAME_LENGTH_MAX), value);
 }
 
 /**
@@ -190,7 +192,7 @@ function nodeState({ state, run: { trace } }, node) {
   if (!hasRecordedStates(trace, state.now)) return note(t('details-state.truncated'));
   const timerFact = (/** @type {{ name: string, due: number }} */ { name, due }) =>
     fact(
-      t('details-timer', { name: truncate(name, NAME_MAX) }),
+      t('details-timer', { name: truncate(name, NAME_LENGTH_MAX) }),
       t('details-timer.due', { ms: Math.ceil(Math.max(0, due - state.now) / MS) }),
     );
   const snapshot = stateAt(trace, state.now, node);
@@ -198,8 +200,8 @@ function nodeState({ state, run: { trace } }, node) {
   const { fields, timers } = snapshot;
   return section(
     t('details-state'),
-    facts([[...fields].map(fieldFact), timers.slice(0, TIMERS_MAX).map(timerFact)]),
-    note(timers.length > TIMERS_MAX && `+${timers.length - TIMERS_MAX}`),
+    facts([[...fields].map(fieldFact), timers.slice(0, LISTED_TIMERS_MAX).map(timerFact)]),
+    note(timers.length > LISTED_TIMERS_MAX && `+${timers.length - LISTED_TIMERS_MAX}`),
   );
 }
 
@@ -214,7 +216,7 @@ function messageCard(context, id, algorithmView) {
   const additions = run.ui.details?.message?.(context, id) ?? {};
   const kind = messageKind(trace, id);
   const fields = [
-    kind && fact(t('details-message.kind'), html`<code>${truncate(kind, VALUE_MAX)}</code>`),
+    kind && fact(t('details-message.kind'), html`<code>${truncate(kind, VALUE_LENGTH_MAX)}</code>`),
     readMessageFields(trace, id).map(fieldFact),
   ];
   return html`<header data-message=${id}><h2>${messageName(trace, id)}</h2>

@@ -11,8 +11,8 @@ import { isFailure } from './runs.js';
 import {
   axisValue,
   boundText,
-  omitsOpen,
-  openCount,
+  omitsInconclusiveRuns,
+  inconclusiveRunCount,
   cellName,
   cellText,
   statisticValue,
@@ -53,10 +53,10 @@ const LOG_AXIS_RATIO_MIN = 8;
 const OPEN_BARS = {
   stacked: {
     y1: 'value',
-    y2: ({ runs }) => (runs.share.count + openCount(runs)) / runs.share.of,
+    y2: ({ runs }) => (runs.share.count + inconclusiveRunCount(runs)) / runs.share.of,
     stroke: 'var(--accent)',
   },
-  separate: { y: ({ runs }) => openCount(runs) / runs.values.length },
+  separate: { y: ({ runs }) => inconclusiveRunCount(runs) / runs.values.length },
 };
 
 /**
@@ -136,7 +136,7 @@ function pointChartOptions(plan, cells) {
   );
   const baselinePoints = baseline ? axes[0].values.map((value, x) => [x, baseline.at(value)]) : [];
   const isPartial = (/** @type {Cell} */ { runs }) => !sweep.marked && nonNumericCount(runs) > 0;
-  const withOpenRuns = cellsWithValue.filter(({ runs }) => openCount(runs) > 0);
+  const withOpenRuns = cellsWithValue.filter(({ runs }) => inconclusiveRunCount(runs) > 0);
   const marks = [
     frame({ anchor: 'bottom' }),
     ruleX(boundSegments(cells), { x: 'x1', strokeWidth: 3 }),
@@ -144,7 +144,7 @@ function pointChartOptions(plan, cells) {
     line(formulaPoints, { curve: 'monotone-x' }),
     ruleX(withOpenRuns, {
       x: 'x',
-      ...(omitsOpen(sweep) ? OPEN_BARS.separate : OPEN_BARS.stacked),
+      ...(omitsInconclusiveRuns(sweep) ? OPEN_BARS.separate : OPEN_BARS.stacked),
       strokeOpacity: 0.25,
       strokeWidth: 10,
     }),
@@ -210,9 +210,9 @@ function cellShade({ runs, value }, max) {
 function heatMapOptions(plan, cells) {
   const [xAxis, yAxis] = plan.axes;
   const max = Math.max(...cells.map(({ value }) => value ?? 0));
-  const openSign = omitsOpen(plan.sweep) ? '*' : '≥';
+  const openSign = omitsInconclusiveRuns(plan.sweep) ? '*' : '≥';
   const figureText = (/** @type {Cell} */ { runs, value }) =>
-    (openCount(runs) > 0 ? openSign : '') + shortFormat(plan)(Number(value));
+    (inconclusiveRunCount(runs) > 0 ? openSign : '') + shortFormat(plan)(Number(value));
   const x = axisScale(xAxis);
   /**
    * The text in a cell. It is empty if the cell is too narrow.
@@ -249,11 +249,11 @@ function heatMapOptions(plan, cells) {
 function legendEntries({ axes, baseline, sweep }, cells) {
   const formula = cells.find(({ runs }) => runs.formula)?.runs.formula;
   const bound = [...new Set(boundSegments(cells).map((border) => border.bound))].join('; ');
-  const hasOpenRuns = cells.some(({ runs }) => openCount(runs) > 0);
+  const hasOpenRuns = cells.some(({ runs }) => inconclusiveRunCount(runs) > 0);
   const isPartial = cells.some(({ runs, value }) => value !== null && nonNumericCount(runs) > 0);
   const signs = cells.map(cellSymbol);
   const isHeatMap = axes.length > 1;
-  const isOmitted = omitsOpen(sweep);
+  const isOmitted = omitsInconclusiveRuns(sweep);
   const entries = {
     held: isHeatMap && sweep.marked === 'held' && t('runs-legend.held'),
     unproven: isHeatMap && signs.includes('?') && t('runs-legend.unproven'),

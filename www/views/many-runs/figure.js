@@ -25,7 +25,13 @@ import { FONT_SIZE_MIN } from '../../draw/text-layout.js';
  * The chart's width and margins in px. The style sheet scales the chart, and uses the same margins
  * for the radio buttons.
  */
-const FRAME = { width: 400, marginTop: 24, marginRight: 8, marginBottom: 44, marginLeft: 48 };
+const CHART_DIMENSIONS = {
+  width: 400,
+  marginTop: 24,
+  marginRight: 8,
+  marginBottom: 44,
+  marginLeft: 48,
+};
 const EXPORT_WIDTH = 560;
 /** Roughly how many characters fit along an axis. */
 const AXIS_CHARACTERS = 52;
@@ -103,7 +109,7 @@ export function stepWidth(scale, step) {
  * @param {Choice[][]} rows from the bottom to the top
  */
 export function selectableChart(options, name, label, rows) {
-  const chart = plot({ ...FRAME, ...options });
+  const chart = plot({ ...CHART_DIMENSIONS, ...options });
   // Remove Plot's inline style element, which the content security policy forbids.
   chart.querySelector('style')?.remove();
   chart.setAttribute('aria-hidden', 'true');
@@ -143,7 +149,9 @@ function toSvgTree(node) {
  */
 export function chartPicture(options) {
   const size = { width: EXPORT_WIDTH, height: Number(options.height) };
-  const marks = plot({ ...FRAME, ...options, ...size }).querySelectorAll(':scope > :not(style)');
+  const marks = plot({ ...CHART_DIMENSIONS, ...options, ...size }).querySelectorAll(
+    ':scope > :not(style)',
+  );
   const attributes = {
     fill: PRINT_PALETTE.ink,
     'font-family': PRINT_PALETTE.sans,

@@ -54,7 +54,7 @@ const scenarioWithSeed = ({ scenario, seeds }, index) =>
  * @param {RunSet} runs
  * @param {RunOpener} runOpener
  */
-function squares(runs, { openedScenario, open }) {
+function runSquares(runs, { openedScenario, open }) {
   const all = runs.values.map((value, i) => {
     const scenario = scenarioWithSeed(runs, i);
     const label = t('runs-square', { run: i + 1, result: resultText(runs.fact, value) });
@@ -149,16 +149,16 @@ function summary(runs) {
     </div>`;
 }
 
-const FORMS = { squares, bars: histogram, same: singleRunLink };
+const RUN_DISPLAYS = { squares: runSquares, bars: histogram, same: singleRunLink };
 
 /**
  * Chooses how to display runs that differ only in their seed: as one square each if the chart shows
  * a fraction of runs, as a histogram if their results are varying numbers or many winners,
  * or as a single link if all results are the same.
  * @param {RunSet} runs
- * @returns {keyof typeof FORMS}
+ * @returns {keyof typeof RUN_DISPLAYS}
  */
-export function chooseForm({ fact, statistic, values }) {
+export function chooseRunDisplay({ fact, statistic, values }) {
   const areMany = fact === 'winner' && values.length > WINNER_SQUARES_MAX;
   if (statistic === 'percent' && !areMany) return 'squares';
   return new Set(values).size > 1 ? 'bars' : 'same';
@@ -173,14 +173,14 @@ export function chooseForm({ fact, statistic, values }) {
  */
 export function runsPart(title, runs, runOpener) {
   const { formula, values } = runs;
-  const form = chooseForm(runs);
+  const form = chooseRunDisplay(runs);
   const isShown = values.some((_, i) => scenarioWithSeed(runs, i) === runOpener.openedScenario);
   const hint = t(`runs-heading.${isShown && form !== 'same' ? 'shown' : form}`, {
     count: values.length,
   });
   return html`<section class="run-set">
     <p>${title && html`<b>${title}.</b>`} ${values.length > 0 ? hint : nothing}</p>
-    ${values.length > 0 ? FORMS[form](runs, runOpener) : nothing}
+    ${values.length > 0 ? RUN_DISPLAYS[form](runs, runOpener) : nothing}
     ${summary(runs)}
     ${formula && html`<p class="quiet small">${t(`runs-formula-${formula.name}.note`)}</p>`}</section>`;
 }

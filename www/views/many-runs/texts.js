@@ -129,16 +129,16 @@ export const nonNumericCount = ({ values }) =>
  * @returns {number} how many runs were cut off before their result was known; 0 unless the
  *   statistic is a fraction
  */
-export const openCount = ({ share, values, marked }) =>
+export const inconclusiveRunCount = ({ share, values, marked }) =>
   share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
 
 /**
- * Whether a fraction leaves out the runs of `openCount`. That is the case for the winner of a vote,
+ * Whether a fraction leaves out the runs of `inconclusiveRunCount`. That is the case for the winner of a vote,
  * because an open run may never get a winner. Other fractions include them, and so are lower
  * bounds.
  * @param {{ fact: string }} runs
  */
-export const omitsOpen = ({ fact }) => fact === 'winner';
+export const omitsInconclusiveRuns = ({ fact }) => fact === 'winner';
 
 /**
  * Summarizes in words the results of the runs for one combination of settings.
@@ -156,9 +156,11 @@ export function summaryTexts(runs) {
   if (figure === null) return ['', resultText(fact, values[0])];
   if (share) {
     const result = resultText(fact, marked ?? '');
-    const count = openCount(runs);
+    const count = inconclusiveRunCount(runs);
     const meaning =
-      count > 0 ? t('runs-count.open', { result, count, isOmitted: omitsOpen(runs) }) : result;
+      count > 0
+        ? t('runs-count.open', { result, count, isOmitted: omitsInconclusiveRuns(runs) })
+        : result;
     return [t('runs-count', { count: share.count, all: share.of }), meaning];
   }
   const count = values.length - nonNumericCount(runs);

@@ -34,14 +34,14 @@ export const ARROWS_MAX = 700;
  * The space-time diagram draws lifelines and arrows only if the strip (lane) that each node gets is
  * at least this wide, in px.
  */
-export const LANE_MIN = 3;
+export const LANE_WIDTH_MIN = 3;
 /**
- * With more than `THIN_ARROWS_FROM` visible arrows, all are drawn thin. With more than
+ * With more than `THICK_ARROWS_MAX` visible arrows, all are drawn thin. With more than
  * `SCALED_ARROWS_MAX`, they no longer get thicker in an enlarged picture.
  */
-const THIN_ARROWS_FROM = 150;
+const THICK_ARROWS_MAX = 150;
 const SCALED_ARROWS_MAX = 40;
-const WITHHELD_MAX = 200;
+const WITHHELD_MESSAGES_MAX = 200;
 const LABELS_MAX = 24;
 const LABEL_HEIGHT = 16;
 /**
@@ -51,8 +51,8 @@ const LABEL_HEIGHT = 16;
 const LABEL_FRACTIONS = [0.5, 0.65, 0.35, 0.8, 0.2];
 /** The minimum distance in px between two labels with the same message kind. */
 const REPEATED_LABEL_GAP = 90;
-const OPACITY = { future: 0.22, unrelated: 0.4, aside: 0.2, failed: 0.6 };
-const WIDTH = { thin: 0.7, usual: 1, lie: 1.6, highlighted: 2.2 };
+const ARROW_OPACITY = { future: 0.22, unrelated: 0.4, aside: 0.2, failed: 0.6 };
+const ARROW_WIDTH = { thin: 0.7, usual: 1, lie: 1.6, highlighted: 2.2 };
 /**
  * Where the arrow of an undelivered message ends, as a fraction of its length: for a lost message,
  * for one that the receiver did not accept, and for a withheld one.
@@ -82,7 +82,8 @@ export const estimateArrowCount = (scene, layout) =>
  *   lanes are too narrow
  */
 export function visibleMessages(scene, layout) {
-  if (estimateArrowCount(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_MIN) return null;
+  if (estimateArrowCount(scene, layout) > 2 * ARROWS_MAX || layout.lane < LANE_WIDTH_MIN)
+    return null;
   const ids = scene.index.inFlightDuring(layout.from, lastDrawnTick(scene, layout));
   if (ids.length > ARROWS_MAX) return null;
   return scene.excerpt ? ids.filter(scene.excerpt.has) : ids;
@@ -130,7 +131,7 @@ export const pointOn = ({ from, to }, fraction) => pointBetween(from, to, fracti
  * @param {Point} start
  * @param {Point} end
  */
-export const segment = (pen, start, end) => pen.move(start.x, start.y).line(end.x, end.y);
+export const addSegment = (pen, start, end) => pen.move(start.x, start.y).line(end.x, end.y);
 
 /**
  * Whether a message is in flight when the run ends.
@@ -185,11 +186,13 @@ const isOutsideEmphasis = ({ excerpt, trace: { messages } }, id) =>
  */
 function messageOpacity(scene, id) {
   if (scene.counterexampleMessages?.size)
-    return scene.counterexampleMessages.has(id) || isSelected(scene, id) ? 1 : OPACITY.unrelated;
-  if (scene.trace.messages.departed[id] > scene.now) return OPACITY.future;
-  if (isOutsideEmphasis(scene, id) && !touchesSelection(scene, id)) return OPACITY.aside;
+    return scene.counterexampleMessages.has(id) || isSelected(scene, id)
+      ? 1
+      : ARROW_OPACITY.unrelated;
+  if (scene.trace.messages.departed[id] > scene.now) return ARROW_OPACITY.future;
+  if (isOutsideEmphasis(scene, id) && !touchesSelection(scene, id)) return ARROW_OPACITY.aside;
   const hasFocus = scene.selection !== null || scene.hover !== null;
-  return hasFocus && !touchesSelection(scene, id) ? OPACITY.unrelated : 1;
+  return hasFocus && !touchesSelection(scene, id) ? ARROW_OPACITY.unrelated : 1;
 }
 
 /**
@@ -216,9 +219,9 @@ export function drawMessages(pen, scene, layout, ids, tallies) {
   const isEmphasized = (/** @type {number} */ id) =>
     scene.index.carriesFalseValue(id) || touchesSelection(scene, id);
   const width =
-    ids.length > THIN_ARROWS_FROM
-      ? WIDTH.thin
-      : WIDTH.usual * (ids.length > SCALED_ARROWS_MAX ? 1 : layout.scale);
+    ids.length > THICK_ARROWS_MAX
+      ? ARROW_WIDTH.thin
+      : ARROW_WIDTH.usual * (ids.length > SCALED_ARROWS_MAX ? 1 : layout.scale);
   /**
    * The colour of the first arrow between each pair of points. An arrow of another colour between
    * the same points is shifted aside.
@@ -285,18 +288,27 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
   const end = pointOn(line, scene.isOnStage ? clamp(elapsed, 0, endFraction) : endFraction);
   const { shape } = valueStyle(value ?? 'u');
 
-  if (isSelected(scene, id)) segment(pen, line.from, end).paint('relay-path', { width: 7 });
-  const isFalse = scene.index.carriesFalseValue(id);
+  if (isSelected(scene, id)) addSegment(pen, line.from, end).paint('relay-path', { width: 7 });
+  const carriesFalseValue = scene.index.carriesFalseValue(id);
   const isHighlighted = isSelected(scene, id) || scene.counterexampleMessages?.has(id);
-  const minWidth = isHighlighted ? WIDTH.highlighted : isFalse ? WIDTH.lie * layout.scale : 0;
+  const minWidth = isHighlighted
+    ? ARROW_WIDTH.highlighted
+    : carriesFalseValue
+      ? ARROW_WIDTH.lie * layout.scale
+      : 0;
   const hasTip = !(isInFlight && scene.isOnStage) && !isUnfinished(scene.trace, id);
   const tip = failure ? 'lost' : shape;
-  pen.group({ opacity: failure && !isInFlight && !isHighlighted ? OPACITY.failed : 1 }, () =>
-    drawArrow(pen, { from: line.from, to: end }, `${isFalse ? 'ride-lie' : 'ride'}.${hue}`, {
-      width: Math.max(width, minWidth),
-      tip: hasTip ? tip : null,
-      r,
-    }),
+  pen.group({ opacity: failure && !isInFlight && !isHighlighted ? ARROW_OPACITY.failed : 1 }, () =>
+    drawArrow(
+      pen,
+      { from: line.from, to: end },
+      `${carriesFalseValue ? 'ride-lie' : 'ride'}.${hue}`,
+      {
+        width: Math.max(width, minWidth),
+        tip: hasTip ? tip : null,
+        r,
+      },
+    ),
   );
   const { x, y } = pointOn(line, elapsed);
   if (isInFlight && elapsed > 0) addShape(pen, shape, x, y, r).paint(`dot.${hue}`);
@@ -311,11 +323,13 @@ function drawMessage(pen, scene, layout, { id, width, tallies }) {
 export function drawWithheld(pen, scene, layout) {
   const { from, to, queued } = scene.trace.messages;
   const until = lastDrawnTick(scene, layout);
-  for (const id of scene.index.withheld(until, until - layout.from + 1).slice(0, WITHHELD_MAX)) {
+  for (const id of scene.index
+    .withheld(until, until - layout.from + 1)
+    .slice(0, WITHHELD_MESSAGES_MAX)) {
     const step = layout.steps.find(({ message }) => message === id);
     const start = pointAt(layout, step?.along ?? layout.along(queued[id]), layout.across(from[id]));
     const end = pointAt(layout, 10, (to[id] - from[id]) * layout.lane * UNDELIVERED_END.withheld);
-    const opacity = queued[id] > scene.now ? OPACITY.future : 1;
+    const opacity = queued[id] > scene.now ? ARROW_OPACITY.future : 1;
     pen.group({ ...start, opacity, data: { message: id } }, () => {
       pen.move(0, 0).line(end.x, end.y).paint('silence');
       pen.ellipse(end.x, end.y, 3).paint('silence');
@@ -338,7 +352,7 @@ export function drawLabels(pen, scene, layout, ids) {
     counterexampleMessages?.size ? counterexampleMessages.has(id) : touchesSelection(scene, id);
   const selectedIds = ids.filter((id) => isSelected(scene, id));
   const others = ids.filter((id) => !isSelected(scene, id));
-  const hasRoom = Boolean(counterexampleMessages?.size) && ids.length <= THIN_ARROWS_FROM;
+  const hasRoom = Boolean(counterexampleMessages?.size) && ids.length <= THICK_ARROWS_MAX;
   const contextMessages = others.filter(
     (id) => hasRoom && !isMain(id) && programMessageKind(trace, id),
   );

@@ -29,10 +29,10 @@ import {
   drawKeyLabels,
   drawLabels,
   drawWithheld,
-  LANE_MIN,
+  LANE_WIDTH_MIN,
   messageLine,
   visibleMessages,
-  segment,
+  addSegment,
 } from './arrows.js';
 import { drawHistory } from './history.js';
 import { boxAt, NAME_ROW, NAME_ROWS, toDiagramCoordinates, pointAt } from './layout.js';
@@ -52,7 +52,7 @@ const NAME_SIZE = FONT_SIZE_MIN;
 /**
  * The radius of a node at scale 1, in px. Below `minRadius`, a node is drawn as its number only.
  */
-const NODE = { maxRadius: 14, minRadius: 8, gap: 8 };
+const NODE_SIZE = { maxRadius: 14, minRadius: 8, gap: 8 };
 /**
  * The width of a lifeline's highlight in px, which is also the minimum distance between node
  * numbers.
@@ -79,7 +79,7 @@ export function drawSpacetime(pen, scene, layout) {
   drawLifelines(pen, scene, layout);
   drawPlayhead(pen, scene, layout);
   drawMessages(pen, scene, layout, drawnIds, tallyBoxes);
-  if (layout.lane >= LANE_MIN) {
+  if (layout.lane >= LANE_WIDTH_MIN) {
     drawWithheld(pen, scene, layout);
     drawMarks(pen, scene, layout);
     drawHistory(pen, scene, layout);
@@ -179,7 +179,7 @@ function drawLifelines(pen, scene, layout) {
     const across = { start: layout.across(node) - half, end: layout.across(node) + half };
     if (node < n) addRect(pen, boxAt(layout, time, across)).paint('lane-near');
   }
-  if (lane < LANE_MIN) return;
+  if (lane < LANE_WIDTH_MIN) return;
   const start = Math.max(time.start, steps[0]?.along ?? 0);
   const end = Math.min(time.end, layout.along(ticks) + layout.padding / 2);
   for (let node = 0; node < n; node++) drawLifeline(pen, scene, layout, node, { start, end });
@@ -213,13 +213,13 @@ function drawLifeline(pen, scene, layout, node, { start, end }) {
   )) {
     const tick = events.time[event];
     const along = clamp(layout.along(tick), start, end);
-    if (along > from) segment(pen, at(from), at(along)).paint(style);
+    if (along > from) addSegment(pen, at(from), at(along)).paint(style);
     if (eventKind(scene.trace, event) === 'crash' && tick >= layout.from)
       pen.group(at(along), () => drawCross(pen, 6 * layout.scale, 'crashed'));
     from = along;
     style = faults.isOffline(tick, node) ? 'link-closed' : 'lifeline';
   }
-  segment(pen, at(from), at(end)).paint(style);
+  addSegment(pen, at(from), at(end)).paint(style);
 }
 
 /**
@@ -235,7 +235,7 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
   const breadth = layout.isSideways ? lanes : crossSpan(layout);
   const start = pointAt(layout, along, breadth.start);
   const end = pointAt(layout, along, breadth.end);
-  pen.group({ opacity: isOnStage ? 0.35 : 1 }, () => segment(pen, start, end).paint('playhead'));
+  pen.group({ opacity: isOnStage ? 0.35 : 1 }, () => addSegment(pen, start, end).paint('playhead'));
   // On the stage, omit the time label, because the timeline below already shows it.
   if (isOnStage) return;
   const fitsBefore = along > time.start + (layout.isSideways ? 60 : 24);
@@ -249,7 +249,7 @@ function drawPlayhead(pen, { now, isOnStage }, layout) {
  * @param {SpacetimeLayout} layout
  * @returns {number}
  */
-export const nodeRadius = ({ lane, scale }) => Math.min(scale * NODE.maxRadius, lane * 0.4);
+export const nodeRadius = ({ lane, scale }) => Math.min(scale * NODE_SIZE.maxRadius, lane * 0.4);
 
 /**
  * The centre of a node's circle, just before the start of its lifeline.
@@ -257,7 +257,7 @@ export const nodeRadius = ({ lane, scale }) => Math.min(scale * NODE.maxRadius, 
  * @param {number} node
  */
 export const nodePoint = (layout, node) =>
-  pointAt(layout, layout.time.start - nodeRadius(layout) - NODE.gap, layout.across(node));
+  pointAt(layout, layout.time.start - nodeRadius(layout) - NODE_SIZE.gap, layout.across(node));
 
 /**
  * Draws the nodes at the start of their lifelines. If the lanes are narrow, it draws only the
@@ -269,7 +269,7 @@ export const nodePoint = (layout, node) =>
 function drawNodeHeader(pen, scene, layout) {
   const head = boxAt(layout, { start: 0, end: layout.time.start }, crossSpan(layout));
   addRect(pen, head).paint(scene.isOnStage ? 'paper' : 'surface');
-  const isNumber = nodeRadius(layout) < NODE.minRadius;
+  const isNumber = nodeRadius(layout) < NODE_SIZE.minRadius;
   for (let node = 0; node < scene.trace.header.n; node++) {
     const isFocused = focusedIds(scene, 'node').includes(node);
     if (isNumber && node % Math.ceil(LANE_HIGHLIGHT_WIDTH / layout.lane) !== 0 && !isFocused)
@@ -294,7 +294,8 @@ function drawNode(pen, scene, layout, node) {
   const isByzantine = index.faults.isByzantine(now, node);
   const value = isByzantine ? null : valueName(trace.header, index.decision(now, node) ?? held);
   const size = clamp(r, FONT_SIZE_MIN, 13 * layout.scale);
-  const nameWidthMax = (layout.isSideways ? layout.time.start - NODE.gap : layout.lane) - NODE.gap;
+  const nameWidthMax =
+    (layout.isSideways ? layout.time.start - NODE_SIZE.gap : layout.lane) - NODE_SIZE.gap;
   const customName = shortenToFit(customNames(trace.header)[node] ?? '', nameWidthMax, size, 600);
   const hasName = customName !== '' && estimateTextWidth(customName, size, 600) <= nameWidthMax;
   const name = hasName ? customName : String(node);
@@ -325,7 +326,7 @@ function drawNode(pen, scene, layout, node) {
  * @param {SpacetimeLayout} layout
  */
 export const noArrowsText = (scene, layout) =>
-  t(layout.lane < LANE_MIN ? 'spacetime-lanes' : 'spacetime-too-many', {
+  t(layout.lane < LANE_WIDTH_MIN ? 'spacetime-lanes' : 'spacetime-too-many', {
     seen: estimateArrowCount(scene, layout),
   });
 
@@ -339,7 +340,7 @@ function drawFooter(pen, scene, layout, ids) {
   const { width, height } = layout.size;
   const top = height - layout.foot;
   pen.rect(0, top, width, layout.foot).paint('surface');
-  const advice = layout.lane < LANE_MIN ? '' : t('spacetime-zoom-advice');
+  const advice = layout.lane < LANE_WIDTH_MIN ? '' : t('spacetime-zoom-advice');
   const all = scene.index.messageCounts(Infinity).departed;
   const text = ids
     ? joinSentences(

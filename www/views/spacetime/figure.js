@@ -14,7 +14,7 @@ import { legendEntry, stageLegend, lineSymbol, withLegend } from '../stage/legen
 import { pointAt } from './layout.js';
 import { drawBlockName } from './marks.js';
 import { layOutWholeRun, spacetimeRenderer } from './renderer.js';
-import { segment } from './arrows.js';
+import { addSegment } from './arrows.js';
 
 /** @import { Box, Pen } from '../../draw/pen.js' */
 /** @import { Picture } from '../../ui/picture.js' */
@@ -22,7 +22,7 @@ import { segment } from './arrows.js';
 /** @import { SpacetimeLayout } from './layout.js' */
 
 /** The space for the time axis in px: its width if time runs downward, and its height otherwise. */
-const AXIS = { width: 70, height: 30 };
+const TIME_AXIS_SIZE = { width: 70, height: 30 };
 /** The least distance between two labels of the axis, in px. */
 const LABEL_GAP = 16;
 
@@ -53,11 +53,11 @@ function drawAxis(pen, { index, now }, layout) {
       return;
     drawnTexts.add(text);
     const [from, to] = [across, across + 5].map((side) => pointAt(layout, along, side));
-    segment(pen, from, to).paint('route-strong');
+    addSegment(pen, from, to).paint('route-strong');
     pen.text(text, at.x, at.y + 4, 'axis-text');
   }
   const [from, to] = [0, now].map((tick) => pointAt(layout, layout.along(tick), across));
-  segment(pen, from, to).paint('route-strong');
+  addSegment(pen, from, to).paint('route-strong');
   drawTick(0);
   drawTick(now);
   for (let along = layout.along(0); along < layout.along(now); along += LABEL_GAP)
@@ -77,7 +77,7 @@ const arrowSymbol = (value) => (/** @type {Pen} */ pen) => {
  */
 export function spacetimeFigure(scene) {
   const { header } = scene.trace;
-  const layout = layOutWholeRun(scene, FIGURE_SIZE.width - AXIS.width);
+  const layout = layOutWholeRun(scene, FIGURE_SIZE.width - TIME_AXIS_SIZE.width);
   const frame = buildFrame(scene, { renderer: spacetimeRenderer, layout });
   const hasBlocks = scene.trace.events.kind.includes(header.kinds.indexOf('mine'));
   const values = hasBlocks || header.program ? [] : valueNames(header);
@@ -86,12 +86,15 @@ export function spacetimeFigure(scene) {
     drawFrame(pen, frame);
     drawAxis(pen, scene, layout.start);
   }
-  return withLegend({ size: { ...FIGURE_SIZE, height: layout.size.height + AXIS.height }, draw }, [
-    { text: `${t('spacetime-title')}. ${t('spacetime-uneven')}` },
-    ...values.map((value) =>
-      legendEntry(plainText(valueMarkup(header, value)), arrowSymbol(value)),
-    ),
-    ...(hasBlocks ? [legendEntry(t('spacetime-block'), (pen) => drawBlockName(pen, '1'))] : []),
-    ...stageLegend(frame),
-  ]);
+  return withLegend(
+    { size: { ...FIGURE_SIZE, height: layout.size.height + TIME_AXIS_SIZE.height }, draw },
+    [
+      { text: `${t('spacetime-title')}. ${t('spacetime-uneven')}` },
+      ...values.map((value) =>
+        legendEntry(plainText(valueMarkup(header, value)), arrowSymbol(value)),
+      ),
+      ...(hasBlocks ? [legendEntry(t('spacetime-block'), (pen) => drawBlockName(pen, '1'))] : []),
+      ...stageLegend(frame),
+    ],
+  );
 }

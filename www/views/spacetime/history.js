@@ -18,18 +18,18 @@ import { lastDrawnTick } from './scene.js';
 /** @import { SpacetimeScene } from './scene.js' */
 
 /** The size of the text, and the height of one of its lines, at scale 1. */
-const TEXT = { size: 12, line: 13 };
+const TEXT_METRICS = { size: 12, line: 13 };
 /**
  * The maximum thickness of a bar at scale 1, in px. When time runs downward, the bar must be wide
  * enough for its text.
  */
-const THICKNESS = { sideways: 20, downward: 84 };
+const BAR_THICKNESS_MAX = { sideways: 20, downward: 84 };
 /**
  * A client's command is drawn as a bar on its lifeline. The bar may fill at most this fraction of
  * the distance between two lifelines.
  */
 const LANE_FRACTION_MAX = 0.94;
-const CORNER = 4;
+const CORNER_RADIUS = 4;
 /** A bar narrower than this, in px, is drawn without text. */
 const TEXT_WIDTH_MIN = 28;
 
@@ -39,7 +39,10 @@ const TEXT_WIDTH_MIN = 28;
  * @returns {number} how far a command bar extends on each side of its lifeline, in px
  */
 export const halfThickness = ({ isSideways, lane, scale }) =>
-  Math.min(LANE_FRACTION_MAX * lane, scale * THICKNESS[isSideways ? 'sideways' : 'downward']) / 2;
+  Math.min(
+    LANE_FRACTION_MAX * lane,
+    scale * BAR_THICKNESS_MAX[isSideways ? 'sideways' : 'downward'],
+  ) / 2;
 
 /**
  * Draws the bar of one command, styled by its state.
@@ -48,7 +51,7 @@ export const halfThickness = ({ isSideways, lane, scale }) =>
  * @param {'answered' | 'open' | 'violated'} state
  */
 export function drawBar(pen, box, state) {
-  const corner = Math.min(CORNER, box.width / 2, box.height / 2);
+  const corner = Math.min(CORNER_RADIUS, box.width / 2, box.height / 2);
   addRoundedRect(pen, box, corner).paint(`command-${state}`);
 }
 
@@ -112,8 +115,8 @@ function drawCommand(pen, scene, layout, command, coveredFrom) {
  * @param {number} scale
  */
 function drawLines(pen, lines, { x, y, width, height }, style, scale) {
-  const size = scale * TEXT.size;
-  const line = scale * TEXT.line;
+  const size = scale * TEXT_METRICS.size;
+  const line = scale * TEXT_METRICS.line;
   if (width < TEXT_WIDTH_MIN || height < lines.length * line) return;
   const top = y + (height - lines.length * line) / 2;
   lines.forEach((text, i) => {

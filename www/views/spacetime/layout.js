@@ -26,7 +26,7 @@ import { findPhases } from './phases.js';
  */
 
 /** The maximum zoom, as a power of two. */
-export const ZOOM_MAX = 7;
+export const ZOOM_EXPONENT_MAX = 7;
 /**
  * The length in px of one unit of the time axis, without zoom. The unit is one event, one round,
  * or, if the axis is proportional to time, the whole run, which then is twice as long as the
@@ -42,19 +42,19 @@ export const NAME_ROW = 15;
 export const NAME_ROWS = { above: 2, below: 1 };
 const FOOTER_HEIGHT = 44;
 const WINDOW_MIN = 60;
-const LANE_MAX = 140;
+const LANE_WIDTH_MAX = 140;
 /**
  * Margins in px for each orientation. `head` is the space for the nodes before time begins,
  * `gutter` is for the names of phases or rounds, and `padding` lies before the first and after the
  * last tick. Nodes with custom names need `namedHead`.
  */
-const DOWNWARD = { head: 54, padding: 18, gutter: 60, phaseGutter: 88, end: 12 };
-const SIDEWAYS = { head: 46, namedHead: 100, padding: 36 };
+const DOWNWARD_MARGINS = { head: 54, padding: 18, gutter: 60, phaseGutter: 88, end: 12 };
+const SIDEWAYS_MARGINS = { head: 46, namedHead: 100, padding: 36 };
 /**
  * Marks and text are enlarged, up to `max` times, when each node's strip is wider than `lane` px
  * and the picture is wider than `width` px.
  */
-const SCALE = { lane: 70, width: 620, max: 1.4 };
+const MARK_SCALING = { lane: 70, width: 620, max: 1.4 };
 
 /**
  * @param {Run} run
@@ -62,11 +62,12 @@ const SCALE = { lane: 70, width: 620, max: 1.4 };
  * @param {number} foot
  */
 function downwardAxes(run, size, foot) {
-  const gutter = findPhases(run).length > 0 ? DOWNWARD.phaseGutter : DOWNWARD.gutter;
+  const gutter =
+    findPhases(run).length > 0 ? DOWNWARD_MARGINS.phaseGutter : DOWNWARD_MARGINS.gutter;
   return {
-    time: { start: DOWNWARD.head, end: size.height - foot },
-    lanes: { start: gutter, end: size.width - DOWNWARD.end },
-    padding: DOWNWARD.padding,
+    time: { start: DOWNWARD_MARGINS.head, end: size.height - foot },
+    lanes: { start: gutter, end: size.width - DOWNWARD_MARGINS.end },
+    padding: DOWNWARD_MARGINS.padding,
     scale: 1,
   };
 }
@@ -78,18 +79,18 @@ function downwardAxes(run, size, foot) {
  */
 function sidewaysAxes(run, size, foot) {
   const { n, names } = run.trace.header;
-  const fit = Math.min(size.height / (n + 1) / SCALE.lane, size.width / SCALE.width);
-  const scale = clamp(fit, 1, SCALE.max);
+  const fit = Math.min(size.height / (n + 1) / MARK_SCALING.lane, size.width / MARK_SCALING.width);
+  const scale = clamp(fit, 1, MARK_SCALING.max);
   const top = scale * NAME_ROW * NAME_ROWS.above;
   const bottom = size.height - foot - scale * NAME_ROW * NAME_ROWS.below;
-  const spareHeight = Math.max(0, bottom - top - n * LANE_MAX);
+  const spareHeight = Math.max(0, bottom - top - n * LANE_WIDTH_MAX);
   return {
     time: {
-      start: scale * (names.some(Boolean) ? SIDEWAYS.namedHead : SIDEWAYS.head),
+      start: scale * (names.some(Boolean) ? SIDEWAYS_MARGINS.namedHead : SIDEWAYS_MARGINS.head),
       end: size.width,
     },
     lanes: { start: top + spareHeight / 2, end: bottom - spareHeight / 2 },
-    padding: scale * SIDEWAYS.padding,
+    padding: scale * SIDEWAYS_MARGINS.padding,
     scale,
   };
 }

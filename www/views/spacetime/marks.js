@@ -29,8 +29,8 @@ const FUTURE_OPACITY = 0.3;
 /**
  * The dimensions of a box with a vote count, and of a caption beside a lifeline, in px at scale 1.
  */
-const TALLY = { size: FONT_SIZE_MIN, height: 18, padding: 5 };
-const CAPTION = { size: FONT_SIZE_MIN, height: 13, gap: 10 };
+const TALLY_DIMENSIONS = { size: FONT_SIZE_MIN, height: 18, padding: 5 };
+const CAPTION_DIMENSIONS = { size: FONT_SIZE_MIN, height: 13, gap: 10 };
 /**
  * Vote counts and captions are drawn on the lifelines only if these are at least this far apart, in
  * px.
@@ -197,8 +197,8 @@ function boxInside({ x, y }, width, height, { size, time, isSideways }) {
  * @param {SpacetimeLayout} layout
  */
 function tallyBoxAt(at, text, layout) {
-  const width = estimateTextWidth(text, TALLY.size, 700) + 2 * TALLY.padding;
-  return boxInside(at, layout.scale * width, layout.scale * TALLY.height, layout);
+  const width = estimateTextWidth(text, TALLY_DIMENSIONS.size, 700) + 2 * TALLY_DIMENSIONS.padding;
+  return boxInside(at, layout.scale * width, layout.scale * TALLY_DIMENSIONS.height, layout);
 }
 
 /**
@@ -208,9 +208,9 @@ function tallyBoxAt(at, text, layout) {
  * @param {SpacetimeLayout} layout
  */
 function captionBoxesAt({ x, y }, lines, layout) {
-  const widths = lines.map(({ text }) => estimateTextWidth(text, CAPTION.size, 600));
-  const height = layout.scale * CAPTION.height * lines.length;
-  const distance = layout.scale * CAPTION.gap + height / 2;
+  const widths = lines.map(({ text }) => estimateTextWidth(text, CAPTION_DIMENSIONS.size, 600));
+  const height = layout.scale * CAPTION_DIMENSIONS.height * lines.length;
+  const distance = layout.scale * CAPTION_DIMENSIONS.gap + height / 2;
   return [y + distance, y - distance].map((middle) =>
     boxInside({ x, y: middle }, layout.scale * Math.max(...widths), height, layout),
   );
@@ -223,7 +223,7 @@ function captionBoxesAt({ x, y }, lines, layout) {
  * @param {Box} box
  */
 export function drawTally(pen, { text, value, isReached }, box) {
-  const size = (TALLY.size * box.height) / TALLY.height;
+  const size = (TALLY_DIMENSIONS.size * box.height) / TALLY_DIMENSIONS.height;
   addRoundedRect(pen, box).paint(`${isReached ? 'plate' : 'message'}.${value}`);
   const style = isReached ? 'flag-text' : `value-text.${value}`;
   drawCenteredText(pen, text, boxCenter(box), style, size);
@@ -241,8 +241,8 @@ export function drawNotes(pen, { tallies, captions }, { scale }) {
     pen.group({ data: { counted: tally.node } }, () => drawTally(pen, tally, tally.box));
   for (const { lines, box } of captions) {
     lines.forEach(({ text, value }, i) => {
-      const baseline = box.y + scale * CAPTION.height * (i + 0.85);
-      const size = scale * CAPTION.size;
+      const baseline = box.y + scale * CAPTION_DIMENSIONS.height * (i + 0.85);
+      const size = scale * CAPTION_DIMENSIONS.size;
       pen.text(text, box.x + box.width / 2, baseline, `change.${value}`, { size });
     });
   }

@@ -48,7 +48,7 @@ const FIGURE_LANE = 70;
  */
 const TRANSIT_SAMPLE_SIZE = 200;
 /** The playhead's position in the window while it scrolls, as a fraction of the window's length. */
-const PLAYHEAD_AT = 0.85;
+const PLAYHEAD_WINDOW_FRACTION = 0.85;
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const spacetimeRenderer = {
@@ -155,7 +155,8 @@ function layOutWindow(frame) {
     const zoom = Math.log2(step / UNIT_LENGTH.events(start.window));
     return layOutSpacetime(run, size, { ...request, zoom, scrollPosition: span.start * step });
   }
-  const scrollPosition = start.along(now) - start.time.start - PLAYHEAD_AT * start.window;
+  const scrollPosition =
+    start.along(now) - start.time.start - PLAYHEAD_WINDOW_FRACTION * start.window;
   return layOutSpacetime(run, size, { ...request, scrollPosition });
 }
 

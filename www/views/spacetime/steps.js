@@ -18,10 +18,10 @@ import { currentEntryIndex, displayedStory } from '../story/displayed.js';
 /** @typedef {import('../story/entries.js').Entry & { isCurrent: boolean }} Step */
 
 /**
- * The vertical gap between two steps of a counterexample in the list, in px: `event` for each event
+ * The vertical gap between two steps of a counterexample in the list, in px: `perEvent` for each event
  * between the steps, but no more than `max`.
  */
-const GAP = { event: 14, max: 130 };
+const STEP_GAP = { perEvent: 14, max: 130 };
 
 /**
  * Returns the steps of the checker's counterexample, with the one at the current tick marked.
@@ -44,16 +44,16 @@ export function counterexampleSteps(state, run) {
  */
 export const counterexampleHeading = (
   steps,
-  { violation, folded },
+  { violation, folded: omittedSteps },
 ) => html`<div class="check-heading"
   tabindex="0"><p>${entryText(steps[steps.length - 1])}</p>
   ${violation?.states.map(
     ({ node, fields }) =>
       html`<p class="small">${t('core-violation.state', { node, fields: fields.join(', ') })}</p>`,
   )}${
-    folded.length > 0
+    omittedSteps.length > 0
       ? html`<details class="small"><summary>${t('check-folded')}</summary>
-        ${folded.map((step) => html`<p>${counterexampleStepText(step)}</p>`)}</details>`
+        ${omittedSteps.map((step) => html`<p>${counterexampleStepText(step)}</p>`)}</details>`
       : nothing
   }</div>`;
 
@@ -67,6 +67,6 @@ export function stepList(store, steps, run) {
   const { position } = cachedTimeScale(run, 'events');
   return storyList(store, steps, (index) => {
     const events = position(steps[index].tick) - position(steps[index - 1]?.tick ?? 0);
-    return Math.min(GAP.event * events, GAP.max);
+    return Math.min(STEP_GAP.perEvent * events, STEP_GAP.max);
   });
 }

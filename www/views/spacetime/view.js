@@ -19,7 +19,7 @@ import {
   trackHover,
 } from '../../ui/view.js';
 import { drawSpacetime, hitTest } from './draw.js';
-import { layOutSpacetime, toDiagramCoordinates, ZOOM_MAX, zoomToFit } from './layout.js';
+import { layOutSpacetime, toDiagramCoordinates, ZOOM_EXPONENT_MAX, zoomToFit } from './layout.js';
 import { counterexampleHeading, stepList, counterexampleSteps } from './steps.js';
 
 /** @import { Pen } from '../../draw/pen.js' */
@@ -81,7 +81,7 @@ function toolbar({ timeScaleKind, zoom }, minZoom, hasRounds, set) {
   /** @type {(name: string, icon: unknown, to: number) => unknown} */
   const zoomButton = (name, icon, to) =>
     iconButton(name, icon, t(`spacetime-${name}`), () => set({ zoom: to }), {
-      disabled: to === zoom || to < minZoom || to > ZOOM_MAX,
+      disabled: to === zoom || to < minZoom || to > ZOOM_EXPONENT_MAX,
     });
   const scales = choiceButtons(
     t('spacetime-by'),
@@ -209,7 +209,8 @@ export const mount = defineView((host) => {
     if (!run || event.ctrlKey || event.metaKey || event.altKey || !(step || zoom)) return;
     event.preventDefault();
     event.stopPropagation();
-    if (zoom) setScale({ zoom: clamp(viewState.scale.zoom + zoom, minZoomFor(run), ZOOM_MAX) });
+    if (zoom)
+      setScale({ zoom: clamp(viewState.scale.zoom + zoom, minZoomFor(run), ZOOM_EXPONENT_MAX) });
     const id = step ? nextMessage(buildSpacetimeScene(store, run), step) : null;
     if (id === null) return;
     store.dispatch(selectAction('message', id));

@@ -56,10 +56,10 @@ import { defineView } from '../../ui/view.js';
  */
 
 /** The maximum number of buttons for changing a message's value. */
-const VALUES_MAX = 8;
+const VALUE_BUTTONS_MAX = 8;
 
 /** @type {GroupAction} */
-const SPLIT = {
+const PARTITION_ACTION = {
   name: 'split',
   edit(moment, picked) {
     const groups = moment.run.index.faults.partitionGroups(moment.now);
@@ -120,7 +120,7 @@ function nodeButtons(menu, node, isInLesson) {
       header.program &&
       canTimeOut(menu, node) &&
       faultButton(menu, { kind: 'timeout', node }),
-    menu.pickButton(SPLIT, node, timingNoteKey(menu, { kind: 'isolate' })),
+    menu.pickButton(PARTITION_ACTION, node, timingNoteKey(menu, { kind: 'isolate' })),
     isUp &&
       acceptsFreeTextRequests(run) &&
       actionButton(menu, { kind: 'request' }, () => menu.editRun(request)),
@@ -146,7 +146,7 @@ function messageButtons(menu, message) {
     >${withNote(html`${t('fault-label.alter')} ${letterLabel(value)}`, note)}</button>`;
   return [
     faultButton(menu, { kind: 'drop', message }),
-    ...otherValues.slice(0, VALUES_MAX).map(alter),
+    ...otherValues.slice(0, VALUE_BUTTONS_MAX).map(alter),
   ];
 }
 
@@ -190,7 +190,7 @@ function pickingRow(store, menu, { name, edit }, picked) {
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ el, store }, { commands }) => {
   /** The action for which the user picks nodes. */
-  let pendingAction = SPLIT;
+  let pendingAction = PARTITION_ACTION;
   function focusStage() {
     const stage = store.state().comparison ? '#worlds' : '.stage-canvas';
     /** @type {HTMLElement} */ (el.ownerDocument.querySelector(stage)).focus();

@@ -78,7 +78,7 @@ export function drawFrame(pen, frame) {
     drawRelayPath(pen, frame);
     (renderer.drawLinks ?? drawLinks)(pen, frame);
   }
-  drawFollowed(pen, frame);
+  markFollowedNode(pen, frame);
   // Messages that are drawn as dots go below the nodes, so that they do not hide small nodes. A
   // `isDetailed` renderer has large nodes that would hide the dots, so its dots are drawn after the
   // nodes.
@@ -100,7 +100,7 @@ export function drawFrame(pen, frame) {
  * @param {Pen} pen
  * @param {Frame} frame
  */
-function drawFollowed(pen, { followedNode, layout: { nodes, centers = nodes, outline } }) {
+function markFollowedNode(pen, { followedNode, layout: { nodes, centers = nodes, outline } }) {
   if (followedNode === null) return;
   const { x, y } = centers[followedNode];
   pen.ellipse(x, y, 1.15 * outline.ry + 6).paint('followed');
@@ -143,19 +143,19 @@ export function hitTest(frame, x, y) {
   /** @type {(center: Point, rx: number, ry: number) => number} at most 1 inside the box */
   const boxDistance = (center, rx, ry) =>
     Math.max(Math.abs(center.x - x) / rx, Math.abs(center.y - y) / ry);
-  const hitFigure = nearest(messages, ({ box }) =>
+  const hitFigure = nearestInRange(messages, ({ box }) =>
     box ? boxDistance(boxCenter(box), box.width / 2, box.height / 2) : Infinity,
   );
   if (hitFigure) return { kind: 'message', id: hitFigure.id };
   const targets = centers.map(({ x, y }, id) => ({ x, y, id }));
-  const hitNode = nearest(targets, (at) =>
+  const hitNode = nearestInRange(targets, (at) =>
     outline.isBox
       ? boxDistance(at, outline.rx, outline.ry)
       : distance(at, outline.rx + 3, outline.ry + 3),
   );
-  const message = !hitNode && nearest(messages, (at) => distance(at, HIT_DISTANCE.message));
+  const message = !hitNode && nearestInRange(messages, (at) => distance(at, HIT_DISTANCE.message));
   if (message) return { kind: 'message', id: message.id };
-  const node = hitNode ?? nearest(targets, (at) => distance(at, HIT_DISTANCE.node));
+  const node = hitNode ?? nearestInRange(targets, (at) => distance(at, HIT_DISTANCE.node));
   return node && { kind: 'node', id: node.id };
 }
 
@@ -166,7 +166,7 @@ export function hitTest(frame, x, y) {
  * @param {(item: T) => number} distanceOf
  * @returns {T | null} the nearest item; null if every distance exceeds 1
  */
-export function nearest(items, distanceOf) {
+export function nearestInRange(items, distanceOf) {
   let minDistance = 1;
   let nearestItem = null;
   for (const item of items) {

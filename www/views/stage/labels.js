@@ -12,10 +12,10 @@ import { nodeLabel } from '../../ui/names.js';
 /** @import { Pen } from '../../draw/pen.js' */
 /** @import { Frame } from './scene.js' */
 
-const HEIGHT = 16;
+const LABEL_HEIGHT = 16;
 const LABELS_MAX = 40;
 /** The distances from its message at which a label is tried, in px. */
-const GAPS = [2, 9];
+const LABEL_DISTANCES = [2, 9];
 
 /**
  * Places and draws the labels of the messages in a frame.
@@ -29,8 +29,11 @@ export function drawLabels(pen, frame) {
   const occupiedBoxes = [...renderer.obstacles(frame), ...messages.flatMap(({ box }) => box ?? [])];
   for (const { texts, style, anchor, required } of labels) {
     const candidates = (required ? texts.slice(0, 1) : texts).flatMap((text) => {
-      const size = { width: estimateTextWidth(text, FONT_SIZE_MIN, 700), height: HEIGHT };
-      return boxesBeside(anchor, size, layout.size, GAPS).map((box) => ({ ...box, text }));
+      const size = { width: estimateTextWidth(text, FONT_SIZE_MIN, 700), height: LABEL_HEIGHT };
+      return boxesBeside(anchor, size, layout.size, LABEL_DISTANCES).map((box) => ({
+        ...box,
+        text,
+      }));
     });
     const label =
       placeLabel(candidates, occupiedBoxes, layout.size) ??
@@ -47,13 +50,19 @@ function collectLabels(frame) {
   const { messages, isPaused, renderer, layout } = frame;
   const isDetailed = renderer.isDetailed && frame.form === 'figures';
   const others = (isPaused ? messages : []).filter(
-    (message) => !message.isHighlighted && (message.box || (message.isRelated && message.isFalse)),
+    (message) =>
+      !message.isHighlighted &&
+      (message.box || (message.touchesHighlight && message.carriesFalseValue)),
   );
   const labels = [];
   for (const message of [...messages.filter((candidate) => candidate.isHighlighted), ...others]) {
-    const { id, box, isHighlighted, isRelated, isFalse } = message;
-    const path = isHighlighted || (isDetailed && isRelated) ? pathText(frame, id) : '';
-    const [fault, ...shorterTexts] = faultTexts(frame, id, isFalse && (isDetailed || isRelated));
+    const { id, box, isHighlighted, touchesHighlight, carriesFalseValue } = message;
+    const path = isHighlighted || (isDetailed && touchesHighlight) ? pathText(frame, id) : '';
+    const [fault, ...shorterTexts] = faultTexts(
+      frame,
+      id,
+      carriesFalseValue && (isDetailed || touchesHighlight),
+    );
     if (!path && !fault) continue;
     labels.push({
       texts: [path && fault ? `${path}: ${fault}` : path || fault, ...shorterTexts],
@@ -96,17 +105,17 @@ function pathText({ trace, index, names }, id) {
  * The alternative labels for a message's faults or lie, from long to short; empty if it has none.
  * @param {Frame} frame
  * @param {number} id
- * @param {boolean} isFalse
+ * @param {boolean} carriesFalseValue
  * @returns {string[]}
  */
-function faultTexts({ trace, index }, id, isFalse) {
+function faultTexts({ trace, index }, id, carriesFalseValue) {
   if (finalOutcome(trace, id) === 'late') return [t('stage-late')];
   const faultKeys = index.faults
     .appliedTo(id)
     .map(({ kind }) => `stage-fault.${kind}`)
     .filter(hasTranslation);
   if (faultKeys.length > 0) return [Array.from(new Set(faultKeys), (key) => t(key)).join(', ')];
-  if (!isFalse || !index.isLie(id)) return [];
+  if (!carriesFalseValue || !index.isLie(id)) return [];
   const held = messageLabel(trace, id, trace.messages.held[id]);
   const args = { held, value: messageLabel(trace, id) };
   return [t('stage-lie-label', args), t('stage-lie-label.short', args)];

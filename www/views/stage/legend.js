@@ -9,7 +9,7 @@ import { hasTranslation, t, tFor } from '../../i18n/index.js';
 import { nonClientCount } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
-import { LINKS_MAX } from './links.js';
+import { DRAWN_LINKS_MAX } from './links.js';
 import { drawGroupMark, partitionGroups } from './partition.js';
 import { addCrossbar } from './route.js';
 import { reachedFraction } from './messages.js';
@@ -121,7 +121,7 @@ export function drawLegend(pen, entries, { width, height }) {
   const rows =
     wrapIntoRows(entries, maxRows, width) ??
     wrapIntoRows(requiredEntries, maxRows, width) ??
-    shorten(requiredEntries, maxRows, width);
+    shortenToRows(requiredEntries, maxRows, width);
   rows.forEach((row, i) => {
     const y = height / 2 + ROW_HEIGHT * (i - (rows.length - 1) / 2);
     row.forEach((item, position) => {
@@ -186,7 +186,7 @@ function wrapIntoRows(entries, maxRows, width) {
  * @param {number} width
  * @returns {Entry[][]}
  */
-function shorten(entries, maxRows, width) {
+function shortenToRows(entries, maxRows, width) {
   const shortEntries = entries.map((item) => ({ ...item, text: item.short ?? item.text }));
   const widestFirst = sort(shortEntries.slice(1), (item) => -rowWidth([item]));
   for (const item of widestFirst)
@@ -201,7 +201,7 @@ function overflowCaptions({ trace: { header }, form, inFlight }) {
   const count = inFlight.length;
   if (form !== 'hidden') {
     return [
-      links > LINKS_MAX && t('stage-many-links', { links }),
+      links > DRAWN_LINKS_MAX && t('stage-many-links', { links }),
       form !== 'figures' && t(`stage-many.${form}`, { count }),
     ];
   }

@@ -3,7 +3,7 @@
 
 import { pairs } from 'd3-array';
 import { groupBy } from '../../trace/binary-search.js';
-import { FAINT_MAX, reachedFraction } from './messages.js';
+import { UNCROWDED_MESSAGES_MAX, reachedFraction } from './messages.js';
 import { addPath, drawArrow } from '../../draw/arrow.js';
 import { addCrossbar } from './route.js';
 import { highlightStyle } from './scene.js';
@@ -13,14 +13,14 @@ import { highlightStyle } from './scene.js';
 /** @import { Frame, Scene } from './scene.js' */
 
 /** With more links than this, only the links of the highlighted node are drawn. */
-export const LINKS_MAX = 1500;
+export const DRAWN_LINKS_MAX = 1500;
 /**
  * Up to this many links are drawn dark. More are drawn faintly, so that they do not hide the
  * messages.
  */
 export const DARK_LINKS_MAX = 80;
-const LIES_MAX = 60;
-const ARROWS_MAX = 24;
+const FAINT_LIE_ROUTES_MAX = 60;
+const EMPHASIZED_ROUTES_MAX = 24;
 
 /**
  * Draws the network's links, the routes of messages in flight, and the routes of withheld messages.
@@ -31,7 +31,9 @@ const ARROWS_MAX = 24;
 export function drawLinks(pen, frame, styleOf = linkStyle) {
   const { edges } = frame.trace.header;
   const visibleEdges =
-    edges.length > LINKS_MAX ? edges.filter((edge) => isRelated(frame, edge)) : edges;
+    edges.length > DRAWN_LINKS_MAX
+      ? edges.filter((edge) => touchesHighlightedNode(frame, edge))
+      : edges;
   const uncutEdges = visibleEdges.filter((edge) => !frame.index.faults.isCut(frame.now, ...edge));
   for (const [style, links] of groupBy(uncutEdges, (edge) => styleOf(frame, edge))) {
     for (const ends of links) addPath(pen, linkPath(frame.layout, ends));
@@ -67,7 +69,8 @@ export function drawCuts(pen, { index, now, layout: { route } }) {
  * @param {Scene} scene
  * @param {number[]} ends
  */
-const isRelated = (scene, ends) => ends.some((id) => highlightStyle(scene, 'node', id));
+const touchesHighlightedNode = (scene, ends) =>
+  ends.some((id) => highlightStyle(scene, 'node', id));
 
 /**
  * The style name of a link: dotted if one end is offline, emphasized if one end is highlighted.
@@ -77,7 +80,7 @@ const isRelated = (scene, ends) => ends.some((id) => highlightStyle(scene, 'node
  */
 export function linkStyle(scene, ends) {
   if (ends.some((id) => scene.index.faults.isOffline(scene.now, id))) return 'link-closed';
-  if (isRelated(scene, ends)) return 'link-related';
+  if (touchesHighlightedNode(scene, ends)) return 'link-related';
   return scene.trace.header.edges.length > DARK_LINKS_MAX ? 'link' : 'link-dark';
 }
 
@@ -106,18 +109,22 @@ function drawRoutes(pen, frame) {
   const routedMessages = messages.filter(
     (message) =>
       (showsAllRoutes ||
-        message.isFalse ||
-        (message.isRelated ? !hasLinks : message.content === 'other')) &&
+        message.carriesFalseValue ||
+        (message.touchesHighlight ? !hasLinks : message.content === 'other')) &&
       reachedFraction(frame, message.id) === 1,
   );
-  const hasFewLies = routedMessages.filter(({ isFalse }) => isFalse).length <= LIES_MAX;
-  const hasFewRelated = routedMessages.filter(({ isRelated }) => isRelated).length <= ARROWS_MAX;
+  const hasFewLies =
+    routedMessages.filter(({ carriesFalseValue }) => carriesFalseValue).length <=
+    FAINT_LIE_ROUTES_MAX;
+  const hasFewEmphasized =
+    routedMessages.filter(({ touchesHighlight }) => touchesHighlight).length <=
+    EMPHASIZED_ROUTES_MAX;
   /** @param {Message} message */
-  const styleOf = ({ content, isFalse, isRelated }) => {
-    if (content === 'other') return messages.length > FAINT_MAX ? null : 'route-faint';
-    if (!showsAllRoutes && !isRelated) return hasFewLies ? 'lie-faint' : null;
-    if (isFalse) return showsAllRoutes && isRelated ? 'lie-strong' : 'lie';
-    return isRelated && hasFewRelated ? 'route-strong' : 'route';
+  const styleOf = ({ content, carriesFalseValue, touchesHighlight }) => {
+    if (content === 'other') return messages.length > UNCROWDED_MESSAGES_MAX ? null : 'route-faint';
+    if (!showsAllRoutes && !touchesHighlight) return hasFewLies ? 'lie-faint' : null;
+    if (carriesFalseValue) return showsAllRoutes && touchesHighlight ? 'lie-strong' : 'lie';
+    return touchesHighlight && hasFewEmphasized ? 'route-strong' : 'route';
   };
   for (const [style, group] of groupBy(routedMessages, styleOf)) {
     if (style === null) continue;

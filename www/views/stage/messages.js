@@ -25,9 +25,9 @@ import { highlightStyle, isMessageShown } from './scene.js';
  * @property {string} content how the message is drawn: `value` shows its value, `other` draws it
  *   faintly, and any other string is the style name of its dot
  * @property {string} value
- * @property {boolean} isFalse true if the message is a lie, or a fault altered or injected it
+ * @property {boolean} carriesFalseValue true if the message is a lie, or a fault altered or injected it
  * @property {boolean} isHighlighted true if the message is selected or under the pointer
- * @property {boolean} isRelated true if the message, its sender or its receiver is highlighted
+ * @property {boolean} touchesHighlight true if the message, its sender or its receiver is highlighted
  * @property {Box | null} box the box of the message's full picture, such as a flag; null if the
  *   message is drawn as a dot
  */
@@ -41,18 +41,18 @@ import { highlightStyle, isMessageShown } from './scene.js';
 
 const DOTS_MAX = 20_000;
 /** A message that is sent over a cut link stops after this fraction of its route. */
-const CUT_AT = 0.35;
-const WITHHELD_MAX = 120;
+const CUT_LINK_FRACTION = 0.35;
+const WITHHELD_MESSAGES_MAX = 120;
 /**
  * With more messages in flight than this, the unimportant ones (those with the content `other`)
  * shrink to specks, and their routes are not drawn.
  */
-export const FAINT_MAX = 600;
+export const UNCROWDED_MESSAGES_MAX = 600;
 /**
  * Messages that share sender, receiver and departure are drawn side by side, at most `count`
  * abreast. The other values are their distances in px.
  */
-const LANES = { count: 3, x: 24, y: 14, stacked: 24 };
+const PARALLEL_LANES = { count: 3, x: 24, y: 14, stacked: 24 };
 
 /**
  * Chooses how the stage shows `count` messages in flight: as full pictures (`figures`), as dots,
@@ -89,13 +89,13 @@ export function locateMessages(scene, layout, renderer) {
   const shareOf = (/** @type {number} */ id) =>
     renderer.routeFraction?.(scene, layout, id) ??
     Math.min(transitProgress(scene, id), reachedFraction(scene, id));
-  const messages = inFlight.map((id) => locate(scene, layout, renderer, id, shareOf(id)));
+  const messages = inFlight.map((id) => locateMessage(scene, layout, renderer, id, shareOf(id)));
   const prominentMessages = messages.filter(({ content }) => content !== 'other');
   const form = chooseMessageForm(prominentMessages.length, layout);
   if (form === 'figures') assignBoxes(scene, layout, renderer, prominentMessages);
   const withheld = [...recentlyWithheld(scene)]
     .filter(isShown)
-    .map((id) => locate(scene, layout, renderer, id, 0.35));
+    .map((id) => locateMessage(scene, layout, renderer, id, 0.35));
   return { inFlight, form, messages, withheld };
 }
 
@@ -119,13 +119,13 @@ export function transitProgress({ trace, now }, id) {
 export function reachedFraction({ trace, index }, id) {
   const { departed, from, to } = trace.messages;
   const isLost = recordedOutcome(trace, id) === 'lost';
-  return isLost && index.faults.isCut(departed[id], from[id], to[id]) ? CUT_AT : 1;
+  return isLost && index.faults.isCut(departed[id], from[id], to[id]) ? CUT_LINK_FRACTION : 1;
 }
 
 /** @param {Scene} scene */
 function recentlyWithheld({ trace, index, now }) {
   const span = Math.min(index.votes.roundEndTick(1) / 4, trace.header.ticks / 20);
-  return index.withheld(now, Math.max(1, Math.round(span))).slice(-WITHHELD_MAX);
+  return index.withheld(now, Math.max(1, Math.round(span))).slice(-WITHHELD_MESSAGES_MAX);
 }
 
 /**
@@ -136,7 +136,7 @@ function recentlyWithheld({ trace, index, now }) {
  * @param {number} fraction how far along its route the message is, from 0 to 1
  * @returns {Message}
  */
-function locate(scene, layout, renderer, id, fraction) {
+function locateMessage(scene, layout, renderer, id, fraction) {
   const { from, to } = scene.trace.messages;
   const route = routeOf(scene, layout, id);
   const { x, y, angle } = route.at(fraction);
@@ -150,9 +150,9 @@ function locate(scene, layout, renderer, id, fraction) {
     y,
     angle,
     ...(renderer.contentOf ?? defaultContent)(scene, id),
-    isFalse: scene.index.carriesFalseValue(id),
+    carriesFalseValue: scene.index.carriesFalseValue(id),
     isHighlighted,
-    isRelated: isHighlighted || endHighlight !== null,
+    touchesHighlight: isHighlighted || endHighlight !== null,
     box: null,
   };
 }
@@ -204,13 +204,14 @@ function moveToLane({ trace }, message, isWide) {
     if (to[i] === to[id]) earlierCount++;
   }
   if (isWide) {
-    message.y += (earlierCount % LANES.count) * LANES.stacked;
+    message.y += (earlierCount % PARALLEL_LANES.count) * PARALLEL_LANES.stacked;
     return;
   }
   const right = -Math.sin(angle);
   const down = Math.cos(angle);
   const offset =
-    (earlierCount % LANES.count) * (Math.abs(right) * LANES.x + Math.abs(down) * LANES.y);
+    (earlierCount % PARALLEL_LANES.count) *
+    (Math.abs(right) * PARALLEL_LANES.x + Math.abs(down) * PARALLEL_LANES.y);
   message.x += right * offset;
   message.y += down * offset;
 }
@@ -221,7 +222,7 @@ function moveToLane({ trace }, message, isWide) {
  * @param {Frame} frame
  */
 export function drawDots(pen, { messages, form }) {
-  const isCrowded = messages.length > FAINT_MAX;
+  const isCrowded = messages.length > UNCROWDED_MESSAGES_MAX;
   const r = messages.length > 3000 ? 2 : messages.length > 400 ? 3.2 : 4.2;
   const dots = form === 'dots' ? messages : messages.filter(({ box }) => !box);
   for (const { x, y } of dots.filter((dot) => dot.isHighlighted))
@@ -255,9 +256,10 @@ const DOT_RANKS = { speck: -3, 'dot-faint': -2, 'dot-related': -1, dot: 1, 'dot-
  * @param {boolean} isCrowded
  * @returns {string}
  */
-function dotStyle({ content, isFalse, isRelated }, isCrowded) {
-  if (content === 'value') return isFalse ? 'dot-lie' : 'dot';
-  if (content === 'other') return isCrowded ? 'speck' : isRelated ? 'dot-related' : 'dot-faint';
+function dotStyle({ content, carriesFalseValue, touchesHighlight }, isCrowded) {
+  if (content === 'value') return carriesFalseValue ? 'dot-lie' : 'dot';
+  if (content === 'other')
+    return isCrowded ? 'speck' : touchesHighlight ? 'dot-related' : 'dot-faint';
   return content;
 }
 
@@ -268,15 +270,15 @@ function dotStyle({ content, isFalse, isRelated }, isCrowded) {
  * @param {number} r
  */
 function paintDots(pen, group, style, r) {
-  const [{ content, value, isFalse, isRelated }] = group;
+  const [{ content, value, carriesFalseValue, touchesHighlight }] = group;
   const { shape } = valueStyle(value);
   for (const { x, y } of group) {
-    if (content === 'value') addShape(pen, shape, x, y, isFalse ? r + 0.8 : r);
+    if (content === 'value') addShape(pen, shape, x, y, carriesFalseValue ? r + 0.8 : r);
     else if (content !== 'other') pen.rect(x - 2.4, y - 2.4, 4.8, 4.8);
     else if (style === 'speck') pen.rect(x - 0.7, y - 0.7, 1.4, 1.4);
-    else pen.ellipse(x, y, isRelated ? 3.4 : 2.3);
+    else pen.ellipse(x, y, touchesHighlight ? 3.4 : 2.3);
   }
-  pen.paint(`${style}.${value}`, isFalse ? { width: r * 0.32 } : undefined);
+  pen.paint(`${style}.${value}`, carriesFalseValue ? { width: r * 0.32 } : undefined);
 }
 
 /**

@@ -13,19 +13,19 @@ import { boxAround, FONT_SIZE_MIN } from '../../draw/text-layout.js';
  * The letters of the values whose colours are borrowed to tint the groups of a network partition,
  * in order.
  */
-const HUES = ['g', 'd', 'e', 'c', 'h', 'f'];
+const GROUP_HUES = ['g', 'd', 'e', 'c', 'h', 'f'];
 const ROMAN_UNITS = ['', 'I', 'II', 'III', 'IV', 'V', 'VI', 'VII', 'VIII', 'IX'];
 /** How far the tint reaches beyond a node, and the radius of a mark, in px. */
-const MARGIN = 9;
+const TINT_MARGIN = 9;
 const MARK_RADIUS = 9;
 /**
  * The minimum node radius, in px, for showing a numeral. Smaller nodes get a dot, because a numeral
  * would hide them.
  */
-const NUMERAL_FROM = 9;
+const NUMERAL_RADIUS_MIN = 9;
 
 /** @param {number} group */
-const groupHue = (group) => HUES[group % HUES.length];
+const groupHue = (group) => GROUP_HUES[group % GROUP_HUES.length];
 
 /**
  * Lists the sets of nodes into which a network partition currently divides the run.
@@ -45,7 +45,7 @@ export function partitionGroups({ index: { faults }, now }) {
  */
 export function drawGroupTints(pen, frame) {
   const { nodes, centers = nodes, outline } = frame.layout;
-  const margin = Math.min(MARGIN, outline.rx / 2);
+  const margin = Math.min(TINT_MARGIN, outline.rx / 2);
   const rx = outline.rx + margin;
   const ry = outline.ry + margin;
   partitionGroups(frame).forEach((ids, group) => {
@@ -64,7 +64,7 @@ export function drawGroupTints(pen, frame) {
  */
 export function drawGroupMarks(pen, frame) {
   const { nodes, centers = nodes, outline } = frame.layout;
-  const hasNumerals = outline.rx >= NUMERAL_FROM && !frame.layout.columns;
+  const hasNumerals = outline.rx >= NUMERAL_RADIUS_MIN && !frame.layout.columns;
   const cornerFactor = outline.isBox ? 1 : 0.8;
   const clearance = outline.isBox ? 0 : outline.rx + MARK_RADIUS;
   partitionGroups(frame).forEach((ids, group) => {

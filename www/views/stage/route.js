@@ -21,7 +21,7 @@ const ARC_LENGTH_STEPS = 24;
  * A curved route is cut off in steps of about `step` px. At most the fraction `cutMax` is cut off
  * its end, and at least the fraction `keptMin` remains.
  */
-const TRIM = { step: 4, cutMax: 0.6, keptMin: 0.15 };
+const ROUTE_TRIMMING = { step: 4, cutMax: 0.6, keptMin: 0.15 };
 
 /**
  * Memoizes the routes between pairs of nodes.
@@ -75,11 +75,12 @@ export function curvedRoute(sender, receiver, city, offset) {
    */
   const blossom = (u, v = u) =>
     pointBetween(pointBetween(start, bend, u), pointBetween(bend, end, u), v);
-  const step = TRIM.step / (distanceBetween(from, to) || 1);
+  const step = ROUTE_TRIMMING.step / (distanceBetween(from, to) || 1);
   let last = 1;
-  while (last - step > 1 - TRIM.cutMax && receiver.covers(blossom(last))) last -= step;
+  while (last - step > 1 - ROUTE_TRIMMING.cutMax && receiver.covers(blossom(last))) last -= step;
   let first = 0;
-  while (first + step < last - TRIM.keptMin && sender.covers(blossom(first))) first += step;
+  while (first + step < last - ROUTE_TRIMMING.keptMin && sender.covers(blossom(first)))
+    first += step;
   return bentRoute(blossom(first), blossom(first, last), blossom(last));
 }
 
@@ -115,7 +116,7 @@ export function bentRoute(from, bend, to) {
  */
 export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) {
   const clearance = r + 6;
-  if (distanceBetween(from, to) === 0) return loop(from, center, clearance);
+  if (distanceBetween(from, to) === 0) return selfLoopRoute(from, center, clearance);
   const angle = angleBetween(from, to);
   const right = angle + Math.PI / 2;
   const start = pointAround(pointTowards(from, to, clearance), right, offset);
@@ -138,7 +139,7 @@ export function straightRoute(from, to, r, center, offset = Math.min(4, r / 3)) 
  * @param {number} clearance
  * @returns {Route}
  */
-function loop(node, center, clearance) {
+function selfLoopRoute(node, center, clearance) {
   const outwardAngle = angleBetween(center, node);
   const start = pointAround(node, outwardAngle - 0.6, clearance);
   const bend = pointAround(node, outwardAngle, 4 * clearance);

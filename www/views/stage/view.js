@@ -33,7 +33,7 @@ import { buildScene } from './scene.js';
 /** @import { Frame, Scene } from './scene.js' */
 
 /** With more nodes than this, the list box contains only the selected option. */
-const OPTIONS_MAX = 256;
+const LIST_BOX_OPTIONS_MAX = 256;
 
 /** @type {Mount} */
 export const mount = defineView((host) => {
@@ -71,7 +71,7 @@ export const mount = defineView((host) => {
     frame = null;
     if (scene) {
       frame = buildFrame(scene, cachedLayout(scene, measurePictureArea(canvas)));
-      paintCanvas(canvas, pictureOf(frame));
+      paintCanvas(canvas, frameToPicture(frame));
     } else canvas.width = 0;
     // Expose what was drawn, so that browser tests and benchmarks can compare it with the trace.
     Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [] });
@@ -146,7 +146,7 @@ function listBox(store, targetAt, columns) {
   /** @param {number} id */
   const option = (id) => html`<div id="stage-node-${id}" role="option" aria-setsize=${n}
     aria-posinset=${id + 1} aria-selected=${id === activeNode}>${id === activeNode ? description : id}</div>`;
-  const options = () => (n > OPTIONS_MAX ? [activeNode ?? 0] : range(n)).map(option);
+  const options = () => (n > LIST_BOX_OPTIONS_MAX ? [activeNode ?? 0] : range(n)).map(option);
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     aria-label=${scene ? tFor(scene.trace.header, 'stage-label.keys') : t('stage-label')}
     aria-activedescendant=${activeNode === null ? nothing : `stage-node-${activeNode}`}
@@ -176,7 +176,10 @@ export function selectionAfter(key, n, selection, columns = 1) {
  * @param {Frame} frame
  * @returns {Picture}
  */
-const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFrame(pen, frame) });
+const frameToPicture = (frame) => ({
+  size: frame.layout.size,
+  draw: (pen) => drawFrame(pen, frame),
+});
 
 /**
  * The stage with its legend, as a printable figure.
@@ -187,7 +190,7 @@ const pictureOf = (frame) => ({ size: frame.layout.size, draw: (pen) => drawFram
 export function stageFigure(scene, size) {
   const height = size.height - LEGEND_HEIGHT;
   const frame = buildFrame(scene, layOut(scene, { ...size, height }));
-  return withLegend(pictureOf(frame), stageLegend(frame));
+  return withLegend(frameToPicture(frame), stageLegend(frame));
 }
 
 /**

@@ -9,13 +9,13 @@ import { runningHonestNodes } from '../../trace/votes.js';
 import { eventText, joinSentences } from '../../ui/events.js';
 import { nodePhraseFor } from '../../ui/names.js';
 import { countsText, valueText } from '../../ui/values.js';
-import { eventEntry, firstEventEntry, participantsText, recordedRound } from './entries.js';
+import { eventEntry, firstEventEntries, participantsText, recordedRound } from './entries.js';
 
 /** @import { Run } from '../../trace/run.js' */
 /** @import { Entry } from './entries.js' */
 
 /** The story reports the first decision for at most this many different values. */
-const VALUES_MAX = 3;
+const REPORTED_VALUES_MAX = 3;
 /**
  * If the lies of a run are listed one by one in its schedule, rather than produced by a strategy,
  * the Story reports at most this many of them.
@@ -71,7 +71,7 @@ export function lieEntries(run, lies) {
       value: valueText(header, messages.value[id]),
       outcome: recordedOutcome(run.trace, id),
     }),
-    names: ['first-lie'],
+    momentNames: ['first-lie'],
     message: id,
   }));
 }
@@ -81,7 +81,7 @@ export function lieEntries(run, lies) {
  * @param {Run} run
  */
 export const silenceEntries = (run) =>
-  firstEventEntry(run, eventsByKind(run.trace).events('withhold'), ['first-silence']);
+  firstEventEntries(run, eventsByKind(run.trace).events('withhold'), ['first-silence']);
 
 /**
  * Lists the decisions that the Story may report.
@@ -113,10 +113,11 @@ export function decisionEntries(run, decisions, textOf = (event) => eventText(ru
   // A decision at the very end of the run is left to the story's final entry.
   const isLastReported =
     decisions.length > firstPerValue.length && time[last] < run.trace.header.ticks;
-  return [...firstPerValue.slice(0, VALUES_MAX), ...(isLastReported ? [last] : [])].map(
+  return [...firstPerValue.slice(0, REPORTED_VALUES_MAX), ...(isLastReported ? [last] : [])].map(
     (event) => ({
       ...eventEntry(run, event, textOf(event)),
-      names: time[event] === time[last] ? ['first-decision', 'last-decision'] : ['first-decision'],
+      momentNames:
+        time[event] === time[last] ? ['first-decision', 'last-decision'] : ['first-decision'],
     }),
   );
 }

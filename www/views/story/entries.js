@@ -32,7 +32,7 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
  *   is the headline instead
  * @property {string} [earlierFailure] the run's main failure, if an earlier entry has reported it.
  *   The last headline repeats it, but the Story does not
- * @property {string[]} [names] the names by which a link can refer to this moment, as in
+ * @property {string[]} [momentNames] the names by which a link can refer to this moment, as in
  *   `at=first-lie`
  * @property {number | null} [node] the node that the stage highlights during this entry
  * @property {number | null} [event] the trace event that the space-time diagram marks
@@ -47,15 +47,15 @@ import { verdictLabel, neutralLabel, reasonText } from '../verdicts.js';
  */
 const VIOLATION_MOMENT = 'first-wrong-decision';
 /** A story reports at most this many faults of one kind. */
-const FAULTS_MAX = 6;
+const REPORTED_FAULTS_MAX = 6;
 
 /**
  * The part of a run's Story that the algorithm's UI supplies. `defineStory` adds the faults, the
  * violations and the ending.
  * @typedef {object} Narrative
- * @property {string} start the text of the first entry
- * @property {Entry[]} events in any order; entries with the same tick keep their order
- * @property {string} end the text of the last entry. `defineStory` adds the violations, and any
+ * @property {string} startText the text of the first entry
+ * @property {Entry[]} entries in any order; entries with the same tick keep their order
+ * @property {string} endText the text of the last entry. `defineStory` adds the violations, and any
  *   limit that cut the run off
  * @property {string} [failure] a more precise headline for the violation at the end, if there is
  *   one
@@ -72,7 +72,7 @@ export const defineStory = (narrate) =>
   memoizeWeak((/** @type {Run} */ run) => completeStory(run, narrate(run)));
 
 /** @type {(run: Run, narrative: Narrative) => Entry[]} */
-function completeStory(run, { start, events, ...ending }) {
+function completeStory(run, { startText, entries: algorithmEntries, ...ending }) {
   const { ticks, settings } = run.trace.header;
   const faults = reportedFaults(run);
   // Within a tick, report crashes and message faults last: a message is sent before a fault hits
@@ -84,10 +84,10 @@ function completeStory(run, { start, events, ...ending }) {
       run,
       faults.filter((fault) => !comesLastInTick(fault)),
     ),
-    ...firstEventWithTotal(run, 'offline', ['first-crash']),
-    ...events,
+    ...firstLossOrOutageEntries(run, 'offline', ['first-crash']),
+    ...algorithmEntries,
     ...(Number(settings.loss) > 0 || Number(settings.miss) > 0
-      ? firstEventWithTotal(run, 'lose')
+      ? firstLossOrOutageEntries(run, 'lose')
       : []),
     ...faultEntries(run, faults.filter(comesLastInTick)),
   ];
@@ -99,8 +99,13 @@ function completeStory(run, { start, events, ...ending }) {
   // A violation belongs to the round of the event that causes it.
   for (const [before, entry] of pairs(entries))
     if (entry.failure && entry.tick === before.tick) entry.round = before.round;
-  const names = violations.length > 0 ? ['last-decision', VIOLATION_MOMENT] : ['last-decision'];
-  return [{ tick: 0, text: start }, ...entries, { ...lastEntry(run, ending, violations), names }];
+  const momentNames =
+    violations.length > 0 ? ['last-decision', VIOLATION_MOMENT] : ['last-decision'];
+  return [
+    { tick: 0, text: startText },
+    ...entries,
+    { ...lastEntry(run, ending, violations), momentNames },
+  ];
 }
 
 /**
@@ -123,7 +128,7 @@ function violationEntries(run) {
       tick,
       failure,
       text: joinSentences(text, ...otherFailures),
-      names: [VIOLATION_MOMENT],
+      momentNames: [VIOLATION_MOMENT],
     };
   });
 }
@@ -157,11 +162,11 @@ export function violationTexts({ trace: { header } }, violation) {
  * The final entry of a story: how the run ended, with its violations, errors, broken assumptions
  * and limit.
  * @param {Run} run
- * @param {Omit<Narrative, 'start' | 'events'>} ending
+ * @param {Omit<Narrative, 'startText' | 'entries'>} ending
  * @param {Entry[]} violations
  * @returns {Entry}
  */
-function lastEntry(run, { end, failure, notes }, violations) {
+function lastEntry(run, { endText, failure, notes }, violations) {
   const { report } = run;
   const { header } = run.trace;
   const tick = header.ticks;
@@ -178,7 +183,7 @@ function lastEntry(run, { end, failure, notes }, violations) {
   // first violation already names that limit.
   const isLimitReported = report.violations[0]?.end?.code === report.limit?.code;
   const text = joinSentences(
-    end,
+    endText,
     finalViolation?.text,
     assumptionsText(header),
     report.limit && !isLimitReported && limitText(report.limit),
@@ -239,8 +244,9 @@ function faultEntries(run, faults) {
     message === null ? event : `${kind} ${node} ${peer}`,
   );
   return [...groupBy(faultGroups.values(), ([{ kind }]) => kind).values()].flatMap((groupsOfKind) =>
-    groupsOfKind.slice(0, FAULTS_MAX).map(([{ event }, ...repeats], i) => {
-      const omitted = i === FAULTS_MAX - 1 ? groupsOfKind.slice(FAULTS_MAX).flat().length : 0;
+    groupsOfKind.slice(0, REPORTED_FAULTS_MAX).map(([{ event }, ...repeats], i) => {
+      const omitted =
+        i === REPORTED_FAULTS_MAX - 1 ? groupsOfKind.slice(REPORTED_FAULTS_MAX).flat().length : 0;
       const text = joinSentences(
         eventText(run, event),
         repeats.length > 0 && t('story-more', { count: repeats.length }),
@@ -255,12 +261,12 @@ function faultEntries(run, faults) {
  * A story entry for the first random loss or outage, with the total number in the run.
  * @param {Run} run
  * @param {'lose' | 'offline'} kind
- * @param {string[]} [names]
+ * @param {string[]} [momentNames]
  */
-function firstEventWithTotal(run, kind, names) {
+function firstLossOrOutageEntries(run, kind, momentNames) {
   const events = eventsByKind(run.trace).events(kind);
   const total = events.length > 1 && t(`story-more.${kind}`, { count: events.length });
-  return firstEventEntry(run, events, names).map((entry) => ({
+  return firstEventEntries(run, events, momentNames).map((entry) => ({
     ...entry,
     text: joinSentences(entry.text, total),
   }));
@@ -302,7 +308,7 @@ export const eventEntry = (run, event, text = eventText(run, event)) => ({
  */
 export function firstAfterEachFault(run, all, maxPerPeriod, entryOf) {
   const faults = reportedFaults(run).filter(({ message }) => message === null);
-  const firstFaults = faults.slice(0, FAULTS_MAX);
+  const firstFaults = faults.slice(0, REPORTED_FAULTS_MAX);
   const periods = groupBy(all, ({ tick }) =>
     firstFaults.findLastIndex((fault) => fault.tick <= tick),
   );
@@ -313,11 +319,11 @@ export function firstAfterEachFault(run, all, maxPerPeriod, entryOf) {
  * A story entry for the first of the given events; an empty array if there are none.
  * @param {Run} run
  * @param {Uint32Array} events
- * @param {string[]} [names]
+ * @param {string[]} [momentNames]
  * @returns {Entry[]}
  */
-export const firstEventEntry = (run, events, names) =>
-  Array.from(events.subarray(0, 1), (event) => ({ ...eventEntry(run, event), names }));
+export const firstEventEntries = (run, events, momentNames) =>
+  Array.from(events.subarray(0, 1), (event) => ({ ...eventEntry(run, event), momentNames }));
 
 /**
  * Sentences that say how many nodes take part, and which are Byzantine.

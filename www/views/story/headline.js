@@ -24,7 +24,7 @@ import { shownEntry } from './displayed.js';
  */
 
 /** How many notices are read aloud. A bad link may cause hundreds. */
-const NOTICES_MAX = 4;
+const ANNOUNCED_NOTICES_MAX = 4;
 /** Matches the boundary between two sentences, except inside the markup of a value. */
 const SENTENCE_END = /(?<=[.?!])(?=\s+[\p{Lu}\d“„{])(?![^{]*\})/u;
 
@@ -117,7 +117,7 @@ function noRunText(state) {
 function announcement(state, sentence) {
   if (state.lesson?.phase === 'asking') return t('narration-question');
   if (isReplaying(state)) return '';
-  const messages = state.notices.slice(0, NOTICES_MAX).map(({ message }) => message);
+  const messages = state.notices.slice(0, ANNOUNCED_NOTICES_MAX).map(({ message }) => message);
   return joinSentences(plainText(sentence), ...messages);
 }
 

@@ -313,7 +313,7 @@ function drawRowNames(pen, graph, round) {
 }
 
 /** The ways in which the messages of a run fail, such as `lost` and `rejected`. */
-const failedFates = memoizeWeak((/** @type {Graph['run']} */ run) => {
+const messageFailureKinds = memoizeWeak((/** @type {Graph['run']} */ run) => {
   const fates = new Set(Array.from(run.trace.messages.outcome, (_, id) => shownFate(run, id)));
   fates.delete('delivered');
   return fates;
@@ -336,7 +336,7 @@ function legendEntries({ run, trace: { header }, index, layout }) {
   const lie = layout.isMatrix
     ? symbol(lieText, (pen) => traceCorner(pen, square, square.width).paint('lie-corner'))
     : legendEntry(lieText, lineSymbol('lie-strong', 10));
-  const fates = failedFates(run);
+  const fates = messageFailureKinds(run);
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
     ...ORDERS.map((order) => symbol(orderName(order), sample(order))),

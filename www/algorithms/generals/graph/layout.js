@@ -8,7 +8,7 @@ import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { LEGEND_HEIGHT } from '../../../views/stage/legend.js';
 import { cacheRoutes, straightRoute } from '../../../views/stage/route.js';
-import { COMMANDER, isFlat, isOral, isSigned } from '../orders.js';
+import { COMMANDER, usesFlatMajority, isOral, isSigned } from '../orders.js';
 import { executionGraph } from './rounds.js';
 
 /** @import { Box, Size } from '../../../draw/pen.js' */
@@ -58,7 +58,7 @@ const SIGNED_SIZES = { lane: 11, side: 100 };
  * When the generals of a round are drawn on a ring, the ring's upper half has few arrows. Its
  * height is multiplied by this factor to save space.
  */
-const FLATTENING = 0.6;
+const UPPER_RING_HEIGHT_RATIO = 0.6;
 /** The height of a table row in px, when rounds are drawn as rings. */
 const TABLE_ROW_HEIGHT = 28;
 
@@ -67,7 +67,7 @@ const TABLE_ROW_HEIGHT = 28;
  * directly.
  * @param {Run} run
  */
-export const hasVotes = (run) => isOral(run) && !isFlat(run);
+export const hasVotes = (run) => isOral(run) && !usesFlatMajority(run);
 
 /**
  * The subtitle of a round's panel: what its messages say, or how many messages one square
@@ -107,7 +107,8 @@ function wrapPanels(run, width, side) {
   /** @param {Round | null} round */
   function panelSize(round) {
     if (!round) return { width: tableWidth, height: row * receivers.length + LINE_HEIGHT + 4 };
-    if (!isMatrix) return { width: side, height: (side * (1 + FLATTENING)) / 2 + NODE_RADIUS / 2 };
+    if (!isMatrix)
+      return { width: side, height: (side * (1 + UPPER_RING_HEIGHT_RATIO)) / 2 + NODE_RADIUS / 2 };
     const least = estimateTextWidth(roundSubtitle(run, round), FONT_SIZE_MIN);
     return { width: Math.max(side * round.senders.length, least), height: row * receivers.length };
   }
@@ -142,10 +143,10 @@ function wrapPanels(run, width, side) {
  */
 function layOutRing(n, side, lane) {
   const radius = side / 2 - NODE_RADIUS - 4;
-  const center = { x: side / 2, y: FLATTENING * radius + NODE_RADIUS + 2 };
+  const center = { x: side / 2, y: UPPER_RING_HEIGHT_RATIO * radius + NODE_RADIUS + 2 };
   const nodes = pointsOnUnitCircle(n).map(({ x, y }) => ({
     x: center.x - radius * x,
-    y: center.y + radius * Math.max(y, FLATTENING * y),
+    y: center.y + radius * Math.max(y, UPPER_RING_HEIGHT_RATIO * y),
   }));
   // Nobody sends to the commander, so its arrows need no sideways offset.
   const route = cacheRoutes(nodes, (from, to) =>

@@ -21,14 +21,18 @@ import { shownFate } from '../signatures.js';
  * The diagram of rounds shows at most this many generals. In a larger run it picks the commander,
  * then traitors for up to half of the places, then the lowest ids.
  */
-const GENERALS_MAX = 40;
+const SHOWN_GENERALS_MAX = 40;
 /** A custom name replaces a general's id only if it has at most this many characters. */
-const LETTERS_MAX = 2;
+const NAME_LENGTH_MAX = 2;
 
 /** @param {Run} run */
 function shownGenerals({ trace: { header } }) {
-  const byPriority = union([COMMANDER], header.faulty.slice(0, GENERALS_MAX / 2), range(header.n));
-  return sort([...byPriority].slice(0, GENERALS_MAX));
+  const byPriority = union(
+    [COMMANDER],
+    header.faulty.slice(0, SHOWN_GENERALS_MAX / 2),
+    range(header.n),
+  );
+  return sort([...byPriority].slice(0, SHOWN_GENERALS_MAX));
 }
 
 /**
@@ -102,7 +106,7 @@ export function messageOutcome(run, id) {
  * Caches the result of `summarizeBundle` for each bundle (the messages from one general to another in one
  * round). A bundle can have hundreds of messages, and in most frames no further one arrives.
  */
-const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
+const summaryCache = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({
     byOutcome: groupBy(ids.slice(0, count), (id) => messageOutcome(run, id)),
     hasFalse: ids.slice(0, count).some(run.index.carriesFalseValue),
@@ -116,7 +120,7 @@ const summaries = memoizeWeak((/** @type {Bundle} */ { ids }) =>
  * @param {Bundle} bundle
  */
 export const summarizeBundle = ({ run, now }, bundle) =>
-  summaries(bundle)(run, bisectRightBy(bundle.ids, executionGraph(run).ends, now));
+  summaryCache(bundle)(run, bisectRightBy(bundle.ids, executionGraph(run).ends, now));
 
 /**
  * Finds the group of messages (one sender, receiver and round) that the diagram highlights.
@@ -141,7 +145,7 @@ export function shortName({ names, trace }, id) {
   const prefixes = names.map((name) =>
     name
       .match(/\P{Cf}/gu)
-      ?.slice(0, LETTERS_MAX)
+      ?.slice(0, NAME_LENGTH_MAX)
       .join(''),
   );
   const own = prefixes[id];

@@ -7,7 +7,7 @@ import { boxAround, boxCenter, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { COMMANDER, heldOrder } from '../orders.js';
 import { ALL_ARROWS_GENERALS_MAX, buildArrows, boxesAlong, tipBox } from './arrows.js';
-import { drawSoldiers } from './figures.js';
+import { drawSoldiers } from './glyphs.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
 /** @import { Camp, Ring } from './layout.js' */
@@ -16,13 +16,13 @@ import { drawSoldiers } from './figures.js';
 /** @typedef {Box & { camp: Camp, value: string, label: string, scale: number }} Army */
 
 /** Armies are drawn only up to this many generals, because more would hide the city. */
-const GENERALS_MAX = 10;
+const DRAWN_ARMIES_MAX = 10;
 /** Many armies have room around the city only if the camps have at least this scale. */
 const ADVANCE_SCALE_MIN = 0.8;
 /** The font size of an army's label, in px. */
 const LABEL_SIZE = 13;
 /** The places at which an army may stand, relative to its camp, in px at scale 1. */
-const PLACES = cross(range(-154, 155, 14), range(-112, 127, 14), (x, y) => ({ x, y }));
+const ARMY_OFFSETS = cross(range(-154, 155, 14), range(-112, 127, 14), (x, y) => ({ x, y }));
 
 /**
  * Places the armies once the run has ended. If there is too little room, all of them go without
@@ -34,7 +34,8 @@ const PLACES = cross(range(-154, 155, 14), range(-112, 127, 14), (x, y) => ({ x,
 export function placeArmies(frame, obstacles) {
   const { trace, index, layout, now } = frame;
   const { n, ticks, values, faulty } = trace.header;
-  if (!frame.hasAnswers || now < ticks || n > GENERALS_MAX || layout.figure === 'disc') return [];
+  if (!frame.hasAnswers || now < ticks || n > DRAWN_ARMIES_MAX || layout.figure === 'disc')
+    return [];
   const scale = Math.max(0.5, layout.scale);
   const arrows = buildArrows(frame).flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
   for (const hasLabels of [true, false]) {
@@ -75,7 +76,7 @@ function candidatePlaces(camp, value, { nodes, city, ring, scale }) {
   const outside = { x: camp.x + aside.x * camp.side * scale, y: camp.y + aside.y * scale };
   const goal =
     value === 'a' && hasRoom ? pointAround(camp, angleBetween(camp, city), 100 * scale) : outside;
-  const places = PLACES.map(({ x, y }) => ({ x: camp.x + x * scale, y: camp.y + y * scale }));
+  const places = ARMY_OFFSETS.map(({ x, y }) => ({ x: camp.x + x * scale, y: camp.y + y * scale }));
   return sort(
     places.filter((at) => least(nodes, (other) => distanceBetween(other, at)) === camp),
     (at) => distanceBetween(at, goal),

@@ -36,7 +36,7 @@ import { parameterizeByArcLength, cacheRoutes, curvedRoute } from '../../../view
  * counts (the tally) beside the tents, and `half` is half the width without them. `heightAbove` and
  * `heightBelow` are the heights above and below the ground line. Routes aim at the height `middle`.
  */
-export const CAMP = Object.freeze({
+export const CAMP_DIMENSIONS = Object.freeze({
   width: 168,
   half: 54,
   heightAbove: 98,
@@ -45,7 +45,7 @@ export const CAMP = Object.freeze({
 });
 /** Half the width of a tally with its numbers, in px at any scale. */
 const TALLY_HALF_WIDTH = 24;
-const CITY = { half: 92, heightAbove: 92, heightBelow: 28 };
+const CITY_DIMENSIONS = { half: 92, heightAbove: 92, heightBelow: 28 };
 /** The height of a written set V, and half its width in each form, in px. */
 const ORDER_SET_SIZE = { height: 16, words: 74, letters: 32 };
 const SCALE_MAX = 1.2;
@@ -56,7 +56,8 @@ const SEPARATE_STARTS_MAX = 10;
  * The distance from the middle of a camp to the middle of its tally, in px.
  * @param {number} scale
  */
-export const tallyOffset = (scale) => CAMP.half * scale + Math.min(TALLY_HALF_WIDTH, 36 * scale);
+export const tallyOffset = (scale) =>
+  CAMP_DIMENSIONS.half * scale + Math.min(TALLY_HALF_WIDTH, 36 * scale);
 
 /**
  * The distance from the foot of a camp to the baseline of its set V, in px.
@@ -75,11 +76,15 @@ export function arrangeCamps(n, { width, height }, hasSets = false) {
   const { ring, scale } = fitRing(n, width, hasSets ? height - ORDER_SET_SIZE.height : height);
   const campBases = spreadOnRing(n, ring);
   const gap = n > 1 ? distanceBetween(campBases[1], campBases[0]) : Infinity;
-  const hasRoom = hasSets && gap > CAMP.heightAbove * scale + setBaseline(scale);
+  const hasRoom = hasSets && gap > CAMP_DIMENSIONS.heightAbove * scale + setBaseline(scale);
   const setForm = hasRoom && (gap > 3 * ORDER_SET_SIZE.words && scale > 0.7 ? 'words' : 'letters');
   const nodes = campBases.map((at, id) => campAt(at, id, ring, scale, setForm));
   const citySize = cityScale(ring, scale);
-  const city = { x: ring.x, y: ring.y + 32 * citySize - CAMP.middle * scale, scale: citySize };
+  const city = {
+    x: ring.x,
+    y: ring.y + 32 * citySize - CAMP_DIMENSIONS.middle * scale,
+    scale: citySize,
+  };
   const riderScale = clamp(scale, 0.55, 1);
   const route = routesBetween(nodes, cityObstacle(city), scale, riderScale);
   const figure = scale >= 0.4 ? 'tents' : scale >= 0.22 ? 'tent' : 'disc';
@@ -96,10 +101,14 @@ export function arrangeCamps(n, { width, height }, hasSets = false) {
  */
 function campAt({ x, y }, id, ring, scale, setForm) {
   const side = x < ring.x - ring.rx * 0.02 ? -1 : 1;
-  const tents = boxAround({ x, y: y - 36 * scale }, CAMP.half * scale, 48 * scale);
+  const tents = boxAround({ x, y: y - 36 * scale }, CAMP_DIMENSIONS.half * scale, 48 * scale);
   const name = boxAround({ x, y: y + 18 * scale + 6 }, Math.min(36, 70 * scale), 11);
   const tallyAt = { x: x + side * tallyOffset(scale), y: y - 5 - 20 * scale };
-  const tally = boxAround(tallyAt, tallyOffset(scale) - CAMP.half * scale, 12 + 20 * scale);
+  const tally = boxAround(
+    tallyAt,
+    tallyOffset(scale) - CAMP_DIMENSIONS.half * scale,
+    12 + 20 * scale,
+  );
   const set = setForm
     ? [boxAround({ x, y: y + setBaseline(scale) - 4 }, ORDER_SET_SIZE[setForm], 8)]
     : [];
@@ -122,7 +131,7 @@ function routesBetween(camps, city, scale, riderScale) {
    * @param {Box[]} boxes
    */
   const endAt = ({ x, y }, margin, boxes) => ({
-    at: { x, y: y - CAMP.middle * scale },
+    at: { x, y: y - CAMP_DIMENSIONS.middle * scale },
     covers: (/** @type {Point} */ at) => boxes.some((box) => overlaps(box, boxAround(at, margin))),
   });
   /** @type {Ring['route']} */
@@ -169,7 +178,7 @@ function fitRing(n, width, height) {
   let scale = limit;
   for (let i = 0; i < 8; i++) {
     const spacing = circumference(ringFor(scale, width, height)) / n;
-    scale = Math.min(limit, spacing / CAMP.width);
+    scale = Math.min(limit, spacing / CAMP_DIMENSIONS.width);
   }
   return { ring: ringFor(scale, width, height), scale };
 }
@@ -182,8 +191,8 @@ function fitRing(n, width, height) {
  */
 function ringFor(scale, width, height) {
   const across = tallyOffset(scale) + TALLY_HALF_WIDTH + 4;
-  const heightAbove = Math.max(CAMP.heightAbove * scale, 20) + 19;
-  const heightBelow = Math.max(CAMP.heightBelow * scale, 24) + 6;
+  const heightAbove = Math.max(CAMP_DIMENSIONS.heightAbove * scale, 20) + 19;
+  const heightBelow = Math.max(CAMP_DIMENSIONS.heightBelow * scale, 24) + 6;
   const rx = Math.max(20, width / 2 - across);
   const ry = Math.max(20, (height - heightAbove - heightBelow) / 2);
   return {
@@ -209,7 +218,11 @@ function circumference({ rx, ry }) {
  */
 function cityScale({ rx, ry }, camp) {
   return clamp(
-    Math.min((rx * 0.34) / CITY.half, (ry * 0.38) / CITY.heightAbove, camp * 1.5),
+    Math.min(
+      (rx * 0.34) / CITY_DIMENSIONS.half,
+      (ry * 0.38) / CITY_DIMENSIONS.heightAbove,
+      camp * 1.5,
+    ),
     0.2,
     1.05,
   );
@@ -223,9 +236,9 @@ function cityScale({ rx, ry }, camp) {
 function cityObstacle({ x, y, scale }) {
   return {
     x,
-    y: y - ((CITY.heightAbove - CITY.heightBelow) / 2) * scale,
-    rx: (CITY.half + 30) * scale,
-    ry: ((CITY.heightAbove + CITY.heightBelow) / 2 + 22) * scale,
+    y: y - ((CITY_DIMENSIONS.heightAbove - CITY_DIMENSIONS.heightBelow) / 2) * scale,
+    rx: (CITY_DIMENSIONS.half + 30) * scale,
+    ry: ((CITY_DIMENSIONS.heightAbove + CITY_DIMENSIONS.heightBelow) / 2 + 22) * scale,
   };
 }
 

@@ -9,7 +9,7 @@ import {
   drawMask,
 } from '../../../draw/glyphs.js';
 import { clamp } from '../../../trace/clamp.js';
-import { drawBanner, city, drawRider, drawTents } from './figures.js';
+import { drawBanner, drawCity, drawRider, drawTents } from './glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder, valueStyle } from '../../../draw/values.js';
@@ -50,7 +50,7 @@ import {
   isShown,
   layOutReceipts,
 } from './arrows.js';
-import { arrangeCamps, CAMP } from './layout.js';
+import { arrangeCamps, CAMP_DIMENSIONS } from './layout.js';
 import { drawOrderSet, drawSeal } from './seals.js';
 import { drawQueue, drawScrolls, drawTally, votesPerBrick } from './tally.js';
 
@@ -84,7 +84,7 @@ export const campRenderer = {
   layOut,
   obstacles: (frame) => placeAnnotations(frame).occupiedBoxes,
   isShown,
-  messageBox: (_, { riderScale }, message) => figureBox(message, riderScale, 52, 46, 6),
+  messageBox: (_, { riderScale }, message) => glyphBox(message, riderScale, 52, 46, 6),
   drawBackground,
   drawNodes,
   drawMessage,
@@ -110,13 +110,15 @@ function layOut(scene, size) {
     names,
     /** What tags, armies and labels must not cover: the city, the camps and their names. */
     scenery: [
-      figureBox(city, city.scale, 190, 94, city.scale >= CITY_NAME_SCALE_MIN ? 22 / city.scale : 4),
+      glyphBox(city, city.scale, 190, 94, city.scale >= CITY_NAME_SCALE_MIN ? 22 / city.scale : 4),
       ...nodes.flatMap(({ boxes }) => boxes),
       ...names.map(nameBox),
     ],
     outline: { rx: 50 * scale, ry: 56 * scale },
     centers:
-      figure === 'disc' ? nodes : nodes.map(({ x, y }) => ({ x, y: y - CAMP.middle * scale })),
+      figure === 'disc'
+        ? nodes
+        : nodes.map(({ x, y }) => ({ x, y: y - CAMP_DIMENSIONS.middle * scale })),
     nodesOnly: false,
     figuresMax: Math.min(
       (size.width * size.height) / (RIDER_AREA * riderScale ** 2),
@@ -149,7 +151,7 @@ function layOutNames(scene, arrangement) {
   const areDistinct = new Set(texts).size === texts.length;
   const allFit = !texts.includes(null) && areDistinct;
   const below = Math.max(18 * scale, 4) + size + 2;
-  const above = -Math.max(CAMP.heightAbove * scale, 20) - 3;
+  const above = -Math.max(CAMP_DIMENSIONS.heightAbove * scale, 20) - 3;
   return nodes.map(({ id, x, y }) => ({
     text: (allFit || id === COMMANDER ? texts[id] : null) ?? String(id),
     x,
@@ -161,7 +163,7 @@ function layOutNames(scene, arrangement) {
 
 /** @param {ReturnType<typeof layOutNames>[number]} name */
 const nameBox = ({ text, x, y, size }) =>
-  figureBox({ x, y }, 1, estimateTextWidth(text, size, 600), size, 2);
+  glyphBox({ x, y }, 1, estimateTextWidth(text, size, 600), size, 2);
 
 /**
  * The bounding box of a figure whose foot is at a point. The dimensions are given at scale 1.
@@ -172,7 +174,7 @@ const nameBox = ({ text, x, y, size }) =>
  * @param {number} below
  * @returns {Box}
  */
-function figureBox({ x, y }, scale, width, above, below) {
+function glyphBox({ x, y }, scale, width, above, below) {
   return {
     x: x - (width / 2) * scale,
     y: y - above * scale,
@@ -187,7 +189,7 @@ function figureBox({ x, y }, scale, width, above, below) {
  * @param {{ layout: Ring }} frame
  */
 export function drawBackground(pen, { layout }) {
-  pen.group(layout.city, () => pen.cached('city', CITY_BOX, city));
+  pen.group(layout.city, () => pen.cached('city', CITY_BOX, drawCity));
   if (layout.city.scale >= CITY_NAME_SCALE_MIN)
     pen.text(t('stage-city'), layout.city.x, layout.city.y + 18, 'caption-middle');
 }
@@ -211,7 +213,7 @@ function drawNodes(pen, frame) {
     const isCounting = camp.id !== COMMANDER && !isByzantine(frame, camp.id);
     if (isCounting && hasTallies(frame))
       pen.group({ data: { tally: camp.id } }, () => drawTally(pen, frame, layout, camp));
-    if (isCounting && hasSets(frame))
+    if (isCounting && showsOrderSets(frame))
       pen.group({ data: { set: camp.id } }, () => drawOrderSet(pen, frame, layout, camp));
     pen.group({ data: { queue: camp.id } }, () => drawQueue(pen, frame, layout, camp));
   }
@@ -260,7 +262,8 @@ const hasTallies = (scene) =>
  * Whether the lieutenants' sets V are drawn at their camps.
  * @param {CampFrame} frame
  */
-const hasSets = (frame) => frame.hasAnswers && isSigned(frame) && frame.layout.figure !== 'disc';
+const showsOrderSets = (frame) =>
+  frame.hasAnswers && isSigned(frame) && frame.layout.figure !== 'disc';
 
 /**
  * @param {Pen} pen
@@ -279,7 +282,7 @@ function drawCamp(pen, frame, { id, x, y }) {
   const highlight = highlightStyle(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
-    drawCampFigure(pen, frame.layout, { id, value, isTraitor });
+    drawCampGlyph(pen, frame.layout, { id, value, isTraitor });
   });
 }
 
@@ -289,7 +292,7 @@ function drawCamp(pen, frame, { id, x, y }) {
  * @param {Ring} layout
  * @param {{ id: number, value: string | null, isTraitor: boolean }} general
  */
-export function drawCampFigure(pen, { scale, figure }, { id, value, isTraitor }) {
+export function drawCampGlyph(pen, { scale, figure }, { id, value, isTraitor }) {
   const isCommander = id === COMMANDER;
   if (figure === 'disc') {
     drawDisc(pen, scale, value, isTraitor);
@@ -351,7 +354,7 @@ function drawEmptyRiders(pen, frame) {
  * @param {CampFrame} frame
  * @param {Message} message
  */
-function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighted }) {
+function drawMessage(pen, frame, { id, x, y, angle, value, carriesFalseValue, isHighlighted }) {
   const scale = frame.layout.riderScale / 2;
   const flagScale = Math.max(FLAG_LEGIBLE_SCALE, 1.5 * scale);
   const flip = Math.cos(angle) < 0;
@@ -360,14 +363,14 @@ function drawMessage(pen, frame, { id, x, y, angle, value, isFalse, isHighlighte
   const width = Math.max(104 * scale, 55 * scale + 35 * flagScale);
   const box = { x: x - 52 * scale, y: y - 94 * scale, width, height: 112 * scale };
   if (isHighlighted) pen.ellipse(x, y - 20 * scale, 44 * scale).paint('halo');
-  pen.cached(`rider ${value} ${flip} ${isFalse} ${scale}`, box, (pen) => {
+  pen.cached(`rider ${value} ${flip} ${carriesFalseValue} ${scale}`, box, (pen) => {
     pen
       .move(pole, y - 24 * scale)
       .line(pole, top)
       .paint('ink-line');
     pen.group({ x, y: y + 10 * scale, scale, flip }, () => {
       drawRider(pen, 'rider-rim');
-      drawRider(pen, isFalse ? 'rider-lie' : 'rider');
+      drawRider(pen, carriesFalseValue ? 'rider-lie' : 'rider');
     });
     pen.group({ x: pole, y: top, scale: flagScale }, () => drawFlag(pen, value, flagScale));
   });
@@ -394,7 +397,7 @@ function drawNames(pen, frame) {
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightStyle(frame, 'node', id)) return;
     // A generous box for the cached bitmap: it allows 1.5 times the font size per character.
-    const box = figureBox({ x, y }, size, 1.5 * text.length + 1, 1.4, 0.8);
+    const box = glyphBox({ x, y }, size, 1.5 * text.length + 1, 1.4, 0.8);
     const style = isByzantine(frame, id) ? 'name-traitor' : 'name';
     pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
   });
@@ -452,7 +455,7 @@ function legend(frame) {
       isSigned(frame) &&
         frame.messages.some(({ box }) => box) &&
         legendEntry(t('stage-signature'), drawSeal),
-      hasSets(frame) &&
+      showsOrderSets(frame) &&
         forgeryEvents(frame.trace).length > 0 &&
         legendEntry(t('stage-forgery'), (pen) => drawSeal(pen, true)),
       isMixed &&
@@ -463,7 +466,7 @@ function legend(frame) {
     captions: [
       figure !== 'disc' && bricks,
       tracedCaption,
-      hasSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
+      showsOrderSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
       isSigned(frame) && buildArrows(frame).length > 0 && t('stage-signature.chain'),
     ],
   };

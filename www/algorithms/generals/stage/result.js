@@ -5,7 +5,7 @@ import { t } from '../../../i18n/index.js';
 import { valueMarkup } from '../../../ui/values.js';
 import { COMMANDER } from '../orders.js';
 import { arrangeCamps } from './layout.js';
-import { drawBackground, drawCampFigure } from './renderer.js';
+import { drawBackground, drawCampGlyph } from './renderer.js';
 
 /** @type {NonNullable<import('../../../store/algorithm-ui.js').AlgorithmUi['resultWithoutRun']>} */
 export function resultWithoutRun(parsed) {
@@ -29,7 +29,7 @@ export function resultWithoutRun(parsed) {
           const isTraitor = faulty.includes(id);
           const value = id === COMMANDER && !isTraitor ? order : result.decisions[id];
           pen.group({ x, y, scale: layout.scale }, () =>
-            drawCampFigure(pen, layout, { id, value, isTraitor }),
+            drawCampGlyph(pen, layout, { id, value, isTraitor }),
           );
         }
       },

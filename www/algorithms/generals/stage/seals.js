@@ -10,7 +10,7 @@ import { setBaseline, tallyOffset } from './layout.js';
 /** @import { Camp, Ring } from './layout.js' */
 
 /** The crack through a broken seal, as an SVG path. */
-const CRACK = 'M 6 -8 L -1.5 -1.5 L 1.5 1.5 L -6 8';
+const CRACK_PATH = 'M 6 -8 L -1.5 -1.5 L 1.5 1.5 L -6 8';
 
 /**
  * Draws a seal at the pen's origin. That of a forged signature is broken.
@@ -21,7 +21,7 @@ export function drawSeal(pen, isBroken = false) {
     .ellipse(0, 0, 6)
     .ellipse(0, 0, 3)
     .paint(isBroken ? 'seal-broken' : 'seal');
-  if (isBroken) pen.shape(CRACK).paint('strike');
+  if (isBroken) pen.shape(CRACK_PATH).paint('strike');
 }
 
 /**

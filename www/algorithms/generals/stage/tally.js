@@ -3,7 +3,7 @@
 
 import { drawValueSymbol } from '../../../draw/glyphs.js';
 import { clamp } from '../../../trace/clamp.js';
-import { CAMP, tallyOffset } from './layout.js';
+import { CAMP_DIMENSIONS, tallyOffset } from './layout.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder } from '../../../draw/values.js';
@@ -19,7 +19,7 @@ const BRICKS_MAX = 7;
 /** Numbers are written beside the camps only if these have at least this scale. */
 const NUMBERS_SCALE_MIN = 0.5;
 /** Where the scrolls lie, relative to the foot of their camp, in px at scale 1. */
-const QUEUE_AT = { x: 46, y: -40 };
+const QUEUE_OFFSET = { x: 46, y: -40 };
 /** The box around five scrolls, at scale 1. */
 const QUEUE_BOX = { x: -9, y: -32, width: 18, height: 34 };
 const BRICK = { width: 14, height: 4.4, gap: 1.3 };
@@ -30,7 +30,7 @@ const BRICK = { width: 14, height: 4.4, gap: 1.3 };
  * @param {Scene} scene
  * @returns {number}  1, 2, 5, 10, 20, 50, ...
  */
-export const votesPerBrick = ({ trace }) => niceStep(votesOf(trace).most / BRICKS_MAX);
+export const votesPerBrick = ({ trace }) => roundUpToNiceNumber(votesOf(trace).most / BRICKS_MAX);
 
 /**
  * Draws the votes that a general has counted, beside its camp: a column of bricks for each order,
@@ -62,7 +62,7 @@ export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
     drawValueSymbol(pen, values[value], at, foot + 5.5, 2.8);
   });
   // If the numbers would touch the next camp, only a highlighted camp shows them.
-  const room = 2 * (gap - CAMP.half * scale - tallyOffset(scale));
+  const room = 2 * (gap - CAMP_DIMENSIONS.half * scale - tallyOffset(scale));
   const fits =
     scale >= NUMBERS_SCALE_MIN &&
     estimateTextWidth(`${most} < ${most}`, FONT_SIZE_MIN, 700) <= room;
@@ -100,8 +100,8 @@ function drawColumn(pen, style, { x, y, scale }, bricks) {
 export function drawQueue(pen, scene, { scale }, camp) {
   const count = scene.index.queuedAtSender(scene.now, camp.id).length;
   if (count === 0) return;
-  const x = camp.x + QUEUE_AT.x * scale;
-  const y = camp.y + QUEUE_AT.y * scale;
+  const x = camp.x + QUEUE_OFFSET.x * scale;
+  const y = camp.y + QUEUE_OFFSET.y * scale;
   const shownCount = Math.min(count, 5);
   pen.group({ x, y, scale: Math.max(0.5, scale) }, () =>
     pen.cached(`queue ${shownCount}`, QUEUE_BOX, (pen) => drawScrolls(pen, shownCount)),
@@ -132,7 +132,7 @@ export function drawScrolls(pen, count) {
  * @param {number} least
  * @returns {number}
  */
-function niceStep(least) {
+function roundUpToNiceNumber(least) {
   let step = 1;
   for (let i = 0; step < least; i++) step *= i % 3 === 1 ? 2.5 : 2;
   return step;

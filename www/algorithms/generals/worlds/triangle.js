@@ -12,7 +12,7 @@ import {
 import { distanceBetween, pointBetween } from '../../../draw/points.js';
 import { transitProgress } from '../../../views/stage/messages.js';
 import { orderName } from '../signatures.js';
-import { drawBanner, drawRider, drawTents } from '../stage/figures.js';
+import { drawBanner, drawRider, drawTents } from '../stage/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { FONT_SIZE_MIN, wrapText } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
@@ -34,7 +34,7 @@ import { straightRoute } from '../../../views/stage/route.js';
  */
 const MERGE_FRACTION = 0.3;
 /** The distance between the tents of a group, in px at scale 1. */
-const SPACING = 50;
+const TENT_SPACING = 50;
 /** The minimum picture width, in px, for writing names and values as words. */
 const WORDS_WIDTH_MIN = 250;
 /**
@@ -48,7 +48,7 @@ const SHORT_ARROW_MAX = 80;
  * The arrows of the triangle, as pairs of sender and receiver. Corner 0 is the commander, and
  * corners 1 and 2 are the lieutenants.
  */
-const SIDES = [
+const ARROW_ENDS = [
   [0, 1],
   [0, 2],
   [1, 2],
@@ -72,7 +72,7 @@ export const valueAsOrder = ({ trace }, value) => {
  */
 function layOut({ run, tick, groupSize }, { width, height }) {
   const { n, ticks } = run.trace.header;
-  const groupSpread = SPACING * (groupSize - 1);
+  const groupSpread = TENT_SPACING * (groupSize - 1);
   const hasWords = width >= WORDS_WIDTH_MIN;
   const scale = Math.min(1.15, width / ((hasWords ? 270 : 225) + 2.6 * groupSpread), height / 290);
   const text = textSize(scale);
@@ -101,7 +101,8 @@ function layOut({ run, tick, groupSize }, { width, height }) {
         top +
         (triangleHeight * (Math.cos(Math.PI / n) - Math.cos(angle))) / (1 + Math.cos(Math.PI / n)),
     };
-    const offset = (corner === 0 ? -1 : 1) * (SPACING * (id % groupSize) - groupSpread / 2) * scale;
+    const offset =
+      (corner === 0 ? -1 : 1) * (TENT_SPACING * (id % groupSize) - groupSpread / 2) * scale;
     return pointBetween(
       onRing,
       { x: corners[corner].x + offset, y: corners[corner].y },
@@ -149,7 +150,7 @@ function sideRoute({ corners, scale, text, half, groupSize, isClose }, from, to)
 export function drawTriangle(pen, moment, size) {
   const triangle = { ...moment, ...layOut(moment, size) };
   const { mergeProgress, nodes, groupSize, corners } = triangle;
-  if (mergeProgress === 1) for (const [from, to] of SIDES) drawSide(pen, triangle, from, to);
+  if (mergeProgress === 1) for (const [from, to] of ARROW_ENDS) drawSide(pen, triangle, from, to);
   if (groupSize > 1) {
     pen.group({ opacity: mergeProgress ** 4 }, () =>
       corners.forEach((_, i) => drawGroup(pen, triangle, i)),

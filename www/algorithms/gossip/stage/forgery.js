@@ -14,7 +14,7 @@ import { rejectedCopies } from './links.js';
 
 const LINE_HEIGHT = 18;
 /** The distances from the middle of its arrow at which a label is tried, in px. */
-const GAPS = [4, 20, 40];
+const LABEL_DISTANCES = [4, 20, 40];
 
 /**
  * The labels for the first rejected forgery and for the genuine payment that it was made from.
@@ -51,7 +51,7 @@ function layOutForgeryLabels(frame) {
       boxAround(middle, 0),
       { width, height: 2 * LINE_HEIGHT },
       layout.size,
-      GAPS,
+      LABEL_DISTANCES,
     );
     occupiedBoxes.push(boxAround(route.to, 7));
     const box = placeLabel(

@@ -14,7 +14,7 @@ import { countValues, toSegments } from '../../../views/stage/dots/tally.js';
 import { highlightStyle } from '../../../views/stage/scene.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { paymentName, versionLetter } from '../names.js';
-import { VERSIONS } from '../payments.js';
+import { STORABLE_VERSIONS } from '../payments.js';
 import { followedPayment, gossipQueries } from '../queries.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -30,7 +30,7 @@ import { followedPayment, gossipQueries } from '../queries.js';
  */
 const RIPPLE_MS = 900;
 /** How many straight lines approximate a circle. */
-const SEGMENTS = 40;
+const CIRCLE_SEGMENTS = 40;
 
 /**
  * A node's version of a payment.
@@ -51,7 +51,7 @@ function versionAt(scene, spread, id) {
  */
 function countVersions(scene, ids) {
   const held = ids.map((id) => gossipQueries(scene).payments.holds(scene.now, id).values);
-  return VERSIONS.flatMap((version, i) => {
+  return STORABLE_VERSIONS.flatMap((version, i) => {
     const count = sum(held, (counts) => counts[i]);
     return count > 0 ? [[versionLetter(version) ?? 'u', count]] : [];
   });
@@ -132,7 +132,7 @@ export function drawPie(pen, r, parts, total) {
   pen.ellipse(0, 0, r).paint('mark');
   let drawnCount = 0;
   for (const [value, count] of parts) {
-    const steps = Math.ceil((SEGMENTS * count) / Math.max(1, total));
+    const steps = Math.ceil((CIRCLE_SEGMENTS * count) / Math.max(1, total));
     pen.move(0, 0);
     for (let i = 0; i <= steps; i++) {
       const angle = (2 * Math.PI * (drawnCount + (count * i) / steps)) / Math.max(1, total);

@@ -23,17 +23,17 @@ import { drawPie, nodeLook, buildTally } from './nodes.js';
 /** @import { Scene, Renderer } from '../../../views/stage/scene.js' */
 
 /** A message shows at most this many payments, followed by a count of the rest. */
-const PAYMENTS_MAX = 4;
+const PAYMENTS_PER_MESSAGE_MAX = 4;
 
 /** @type {Renderer<DotLayout>} */
 export const gossipRenderer = {
   ...dotsRenderer,
-  contentOf,
+  contentOf: classifyMessage,
   messageBox(scene, layout, message) {
     if (message.content !== 'versions') return dotsRenderer.messageBox(scene, layout, message);
     const { length } = carriedVersions(scene.trace, message.id);
-    const box = boxAround(message, 4.5 + 4.5 * Math.min(PAYMENTS_MAX, length), 4.5);
-    return length > PAYMENTS_MAX ? { ...box, width: box.width + 16 } : box;
+    const box = boxAround(message, 4.5 + 4.5 * Math.min(PAYMENTS_PER_MESSAGE_MAX, length), 4.5);
+    return length > PAYMENTS_PER_MESSAGE_MAX ? { ...box, width: box.width + 16 } : box;
   },
   drawLinks(pen, frame) {
     drawLinks(pen, frame, connectionStyle);
@@ -62,7 +62,7 @@ export const gossipRenderer = {
  * @param {Scene} scene
  * @param {number} id
  */
-function contentOf(scene, id) {
+function classifyMessage(scene, id) {
   const { trace } = scene;
   const followed = followedPayment(scene);
   const versions = carriedVersions(trace, id);
@@ -82,13 +82,13 @@ function contentOf(scene, id) {
 function drawVersions(pen, { trace }, id) {
   const versions = carriedVersions(trace, id);
   const shownLetters = versions
-    .slice(0, PAYMENTS_MAX)
+    .slice(0, PAYMENTS_PER_MESSAGE_MAX)
     .map(({ value }) => valueName(trace.header, value) ?? 'u');
   const half = 4.5 * (shownLetters.length - 1);
   pen.rect(-half - 7, -7, 2 * half + 14, 14).paint('versions');
   shownLetters.forEach((value, i) => drawValueSymbol(pen, value, 9 * i - half, 0, 3.8));
-  if (versions.length > PAYMENTS_MAX)
-    pen.text(`+${versions.length - PAYMENTS_MAX}`, half + 9, 4, 'pack-more');
+  if (versions.length > PAYMENTS_PER_MESSAGE_MAX)
+    pen.text(`+${versions.length - PAYMENTS_PER_MESSAGE_MAX}`, half + 9, 4, 'pack-more');
 }
 
 /** @param {DotFrame} frame */

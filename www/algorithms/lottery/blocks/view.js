@@ -49,7 +49,7 @@ const field = (name, value, change, isInvalid = false) =>
  * @param {Store} store
  * @param {import('../../../pkg/types.js').HashedBlock} hashed
  */
-function verification(store, { line, hash }) {
+function hashCommandHint(store, { line, hash }) {
   const command = commandFor(line);
   const copy = async () =>
     store.dispatch(
@@ -97,7 +97,7 @@ function card({ store, run, copy, flaws }, block, arrow) {
       ><span>${t('hashes-field.hash')}</span> ${hashed && hashChip(hashed.hash)}
       <strong>${t(`hashes-verdict.${verdict}`, { name, max: String(NONCE_MAX) })}</strong>
       ${tries && t('hashes-tries', { tries })}</p>
-    ${hashed && verification(store, hashed)}</div>`;
+    ${hashed && hashCommandHint(store, hashed)}</div>`;
 }
 
 /**
@@ -184,15 +184,15 @@ const countChangesUntil = (run, now) =>
  * user switches tabs or lesson steps, or undoes a change to the scenario.
  * @type {Map<string, BlockCopy>}
  */
-const copies = new Map();
+const editableCopies = new Map();
 /** Announces that a copy has changed. The panel and a lesson can both show the same one. */
-const changes = new EventTarget();
+const copyChangeEvents = new EventTarget();
 
 /** @type {import('../../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store, update, signal }, { commands }) => {
-  const announce = () => changes.dispatchEvent(new Event('change'));
-  const copyOf = memoize(() => new BlockCopy(commands, announce), copies);
-  changes.addEventListener('change', update, { signal });
+  const announce = () => copyChangeEvents.dispatchEvent(new Event('change'));
+  const copyOf = memoize(() => new BlockCopy(commands, announce), editableCopies);
+  copyChangeEvents.addEventListener('change', update, { signal });
   return {
     reads: ['stage', 'isOpening', store.run, ({ now }) => countChangesUntil(store.run(), now)],
     render: (_, run) => (run ? blocksView(store, run, copyOf(run.report.digest)) : noRunNote()),

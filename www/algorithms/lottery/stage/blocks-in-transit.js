@@ -8,7 +8,7 @@ import { messageKind } from '../../../trace/fields.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { sentValue } from '../../../trace/votes.js';
 import { drawDots } from '../../../views/stage/messages.js';
-import { chainOf, GENESIS } from '../chain.js';
+import { chainOf, GENESIS_POSITION } from '../chain.js';
 import { chipBox, drawChip, blockStyles } from './blocks.js';
 import { placeTree } from './layout.js';
 
@@ -28,7 +28,7 @@ const UNLABELLED_HALF_SIDE = 4.5;
  * @param {number} id
  */
 const carriedBlock = (scene, id) =>
-  chainOf(scene).positionOf(scene.trace.messages.about[id]) ?? GENESIS;
+  chainOf(scene).positionOf(scene.trace.messages.about[id]) ?? GENESIS_POSITION;
 
 /**
  * The messages that are the first to bring a block to a miner, or would be if they were not lost.

@@ -8,10 +8,10 @@ import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { clamp } from '../../../trace/clamp.js';
 import { nodePhrase } from '../../../ui/names.js';
-import { GENESIS } from '../chain.js';
+import { GENESIS_POSITION } from '../chain.js';
 import { versionLetter } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
-import { drawShop } from './figures.js';
+import { drawShop } from './glyphs.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Block } from '../chain.js' */
@@ -21,7 +21,7 @@ import { drawShop } from './figures.js';
  * The letters of the values whose colours are borrowed to tell miners and branches apart. A and B
  * come last, because their colours already mark the two versions of a payment.
  */
-const HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
+const MINER_HUES = ['g', 'd', 'e', 'c', 'h', 'f', 'b', 'a'];
 /** The least height in px at which a block has a second line below its name. */
 const TWO_LINES_HEIGHT_MIN = 30;
 /** The distance between the symbols of two payments in a block, in px. */
@@ -34,7 +34,7 @@ const SYMBOL_SPACING = 11;
  * @param {number} miner
  */
 export const minerHue = ({ scene }, miner) =>
-  scene.trace.header.byzantine.length > 0 ? HUES[0] : HUES[miner % HUES.length];
+  scene.trace.header.byzantine.length > 0 ? MINER_HUES[0] : MINER_HUES[miner % MINER_HUES.length];
 
 /**
  * The styles of a block. It has its miner's colour, or its branch's colour when miners are drawn as
@@ -46,8 +46,8 @@ export const minerHue = ({ scene }, miner) =>
 export function blockStyles(tree, position) {
   const kind = classifyBlock(tree, position);
   if (kind !== 'honest') return { plate: `block-${kind}`, ink: `title-${kind}` };
-  if (position === GENESIS) return { plate: 'plate.u', ink: 'cell-text' };
-  const branchHue = HUES.at(tree.lanes.of(position) % HUES.length);
+  if (position === GENESIS_POSITION) return { plate: 'plate.u', ink: 'cell-text' };
+  const branchHue = MINER_HUES.at(tree.lanes.of(position) % MINER_HUES.length);
   const hue =
     tree.scene.layout.form === 'dots'
       ? branchHue
@@ -86,7 +86,7 @@ export function drawChip(pen, tree, position, box) {
  *   style names
  */
 function classifyBlock({ chain, isStale, isSecret }, position) {
-  if (position === GENESIS) return 'honest';
+  if (position === GENESIS_POSITION) return 'honest';
   if (isStale(position)) return 'stale';
   if (isSecret(position)) return 'secret';
   return chain.blocks[position].isByAttacker ? 'attacker' : 'honest';
@@ -118,11 +118,12 @@ export function drawTree(pen, tree) {
   const latestFirst = [...tree.blocks].reverse();
   const boxes = [];
   for (const [position, at] of tree.blocks) {
-    if (position === GENESIS) continue;
+    if (position === GENESIS_POSITION) continue;
     const [earlier, from] = latestFirst.find(
       ([other]) => other !== position && chain.isAncestorOrSelf(other, position),
     ) ?? [null, { x: at.x - 1.5 * grid.pitch, y: at.y }];
-    const skippedBlocks = chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS) - 1;
+    const skippedBlocks =
+      chain.heightOf(position) - chain.heightOf(earlier ?? GENESIS_POSITION) - 1;
     const isGap = skippedBlocks > 0 || earlier === null;
     traceLink(pen, from, at, half).paint(
       isGap ? 'block-gap' : `link-${classifyBlock(tree, position)}`,
@@ -140,7 +141,11 @@ export function drawTree(pen, tree) {
     // end here.
     const isLastShown =
       latestFirst.find(([other]) => chain.isAncestorOrSelf(position, other))?.[0] === position;
-    if (isLastShown && position !== GENESIS && tree.mined.some(({ parent }) => parent === position))
+    if (
+      isLastShown &&
+      position !== GENESIS_POSITION &&
+      tree.mined.some(({ parent }) => parent === position)
+    )
       pen
         .move(at.x + half, at.y)
         .line(at.x + grid.pitch / 2, at.y)

@@ -9,7 +9,7 @@ import { baseSpeed } from '../../../trace/playback-speed.js';
 import { arrangeAsSquares } from '../../../views/stage/dots/arrangements.js';
 import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/route.js';
 import { ledgerOf } from '../ledger.js';
-import { selectVisibleBlocks, assignLanes, steadyTick, buildTree } from './tree.js';
+import { selectVisibleBlocks, assignLanes, debouncedTreeTick, buildTree } from './tree.js';
 
 /** @import { Point, Size } from '../../../draw/pen.js' */
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
@@ -31,7 +31,7 @@ const RING_DOTS_MAX = 40;
 /** From this width of the stage on, in px, the tree has more columns and longer labels. */
 const WIDE_WIDTH_MIN = 540;
 /** The least height of the miners' strip, in px. */
-const STRIP_MIN = 104;
+const MINER_STRIP_HEIGHT_MIN = 104;
 /** The fraction of the stage's height that the miners get: normally, and with a merchant. */
 const MINERS_HEIGHT_SHARE = { usual: 0.38, merchant: 0.3 };
 /**
@@ -39,7 +39,7 @@ const MINERS_HEIGHT_SHARE = { usual: 0.38, merchant: 0.3 };
  * a chain tip.
  */
 const LABEL_SIZE = { line: 17, long: 110, short: 24 };
-const FIGURES_MAX = 60;
+const MESSAGE_GLYPHS_MAX = 60;
 /** How long the columns take to slide after a new block, in real milliseconds at speed 1x. */
 const SLIDE_MS = 300;
 
@@ -112,7 +112,7 @@ export function layOut(scene, size) {
   const count = nonClientCount(header);
   const preferredHeight =
     size.height * (header.clients > 0 ? MINERS_HEIGHT_SHARE.merchant : MINERS_HEIGHT_SHARE.usual);
-  const height = Math.max(preferredHeight, STRIP_MIN);
+  const height = Math.max(preferredHeight, MINER_STRIP_HEIGHT_MIN);
   const miners = (count > ROW_MINERS_MAX ? layOutMinerDots : layOutMinerRow)(count, {
     ...size,
     height,
@@ -137,7 +137,7 @@ export function layOut(scene, size) {
         : straightRoute(from, to, r - 6, client, 0),
     ),
     nodesOnly: count > RING_DOTS_MAX,
-    figuresMax: form === 'dots' ? 0 : FIGURES_MAX,
+    figuresMax: form === 'dots' ? 0 : MESSAGE_GLYPHS_MAX,
   };
 }
 
@@ -200,7 +200,7 @@ function foldAndSlide(scene, tree, capacity, now) {
 
 /** The block tree of a frame, with the position of every visible block; cached per frame. */
 export const placeTree = memoizeWeak((/** @type {LotteryFrame} */ frame) => {
-  const scene = { ...frame, now: steadyTick(frame) };
+  const scene = { ...frame, now: debouncedTreeTick(frame) };
   const tree = buildTree(scene);
   const { grid } = frame.layout;
   const { shown, columns } = foldAndSlide(scene, tree, grid.capacity, frame.now);

@@ -14,7 +14,7 @@ import { highlightStyle, isByzantine, nodeOpacity } from '../../../views/stage/s
 import { minersOf } from '../miners.js';
 import { ledgerOf } from '../ledger.js';
 import { chipBox, drawChip, drawPayee, minerHue, blockStyles } from './blocks.js';
-import { drawDie, DIE_SIDE } from './figures.js';
+import { drawDie, DIE_SIDE } from './glyphs.js';
 import { chainOf } from '../chain.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */

@@ -7,13 +7,13 @@ import { ORIGIN } from '../../../draw/points.js';
 import { boxAround, overlaps } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { legendEntry } from '../../../views/stage/legend.js';
-import { GENESIS } from '../chain.js';
+import { GENESIS_POSITION } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { drawUndelivered } from '../../gossip/stage/links.js';
 import { drawPayee, drawTree, isDoubleSpend } from './blocks.js';
 import { blocksInTransit } from './blocks-in-transit.js';
-import { drawDie } from './figures.js';
+import { drawDie } from './glyphs.js';
 import { layOut, placeTree } from './layout.js';
 import { drawMiners, panelBox } from './miners.js';
 import { drawConfirmation, drawTreeLabels } from './tree-labels.js';
@@ -56,7 +56,7 @@ function targetAt(frame, x, y) {
   const { blocks, mined, grid, chain } = placeTree(frame);
   const { width, height } = grid.block;
   const isHit = (/** @type {Box} */ box) => overlaps(box, boxAround({ x, y }, 0));
-  const [position = GENESIS] =
+  const [position = GENESIS_POSITION] =
     [...blocks].find(([, at]) => isHit(boxAround(at, width / 2, height / 2))) ?? [];
   const id =
     mined[position]?.miner ??

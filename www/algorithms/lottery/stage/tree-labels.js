@@ -8,7 +8,7 @@ import { paymentName } from '../../gossip/names.js';
 import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
 import { gossipQueries } from '../../gossip/queries.js';
-import { drawShop } from './figures.js';
+import { drawShop } from './glyphs.js';
 import { attackersShareText } from '../story.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
@@ -105,7 +105,7 @@ function attackerTexts({ scene, tipGroups, chain, publicHead, purchase, isSecret
  */
 function drawConfirmations(pen, { scene, blocks, chain, grid }, { block, end }) {
   if (block === null) return [];
-  const needed = ledgerOf(scene)?.confirmations ?? 0;
+  const needed = ledgerOf(scene)?.requiredConfirmations ?? 0;
   return [...blocks].flatMap(([position, { x, y }]) => {
     if (!chain.isAncestorOrSelf(block, position) || !chain.isAncestorOrSelf(position, end))
       return [];
@@ -135,18 +135,18 @@ export function drawConfirmation(pen, count) {
  * @returns {Box} the merchant's row
  */
 function drawMerchant(pen, { grid, scene, chain }, { entry }) {
-  const { payment, shipped, isUnpaid, isDiverted, depth } = entry;
+  const { payment, shipment, isReversed, isDiverted, depth } = entry;
   const { payments } = gossipQueries(scene);
   const ledger = ledgerOf(scene);
   const isDown = scene.index.faults.isOffline(scene.now, Number(ledger?.merchant));
   const unshipped = isDown ? 'down' : isDiverted ? 'diverted' : 'waits';
-  const state = isUnpaid ? 'lost' : shipped ? 'shipped' : unshipped;
+  const state = isReversed ? 'lost' : shipment ? 'shipped' : unshipped;
   const name =
     payments.list.length === 1 ? '' : `${t('blocks-payment', { name: paymentName(payment) })} `;
   // Use the actual depth at shipment, because a merchant that catches up may get more confirmations
   // at once than it needs.
-  const atShipment = shipped && chain.depthIn(payment.id, shipped.head)?.depth;
-  const args = { depth, confirmations: atShipment ?? ledger?.confirmations };
+  const atShipment = shipment && chain.depthIn(payment.id, shipment.head)?.depth;
+  const args = { depth, confirmations: atShipment ?? ledger?.requiredConfirmations };
   const short = t(`blocks-merchant-${state}.short`, args);
   const { margin, merchant: height } = grid;
   const { width } = grid.size;

@@ -5,7 +5,7 @@
 import { bisectRight, extent, greatest, sort, sum } from 'd3-array';
 import { groupBy } from '../../../trace/binary-search.js';
 import { eventsByKind } from '../../../trace/events-by-kind.js';
-import { chainOf, GENESIS } from '../chain.js';
+import { chainOf, GENESIS_POSITION } from '../chain.js';
 import { ledgerOf } from '../ledger.js';
 import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { minersOf } from '../miners.js';
@@ -85,7 +85,7 @@ const treeChangeTicks = memoizeWeak((/** @type {Run} */ { trace }) =>
  * @param {Scene} scene
  * @returns {number}
  */
-export function steadyTick({ run, now, isPaused, storyTick }) {
+export function debouncedTreeTick({ run, now, isPaused, storyTick }) {
   if (isPaused) return now;
   const ticks = treeChangeTicks(run);
   const flickerTicks = FLICKER_MS * baseSpeed(run.trace);
@@ -114,7 +114,7 @@ export function buildTree(scene) {
   const publicHead = publicTip(scene.now);
   const tips = [...tipGroups.map(({ tip }) => tip), publicHead];
   const purchase = choosePurchase(scene);
-  const highest = greatest(mined, (block) => block.height)?.position ?? GENESIS;
+  const highest = greatest(mined, (block) => block.height)?.position ?? GENESIS_POSITION;
   return {
     chain,
     lanes,
@@ -176,8 +176,8 @@ function choosePurchase(scene) {
   const entries = ledger?.entries(now) ?? [];
   const entry =
     entries.find(({ payment }) => payment.id === followed?.id) ??
-    entries.find(({ isUnpaid }) => isUnpaid) ??
-    entries.find(({ shipped, isDiverted }) => !shipped && !isDiverted) ??
+    entries.find(({ isReversed }) => isReversed) ??
+    entries.find(({ shipment, isDiverted }) => !shipment && !isDiverted) ??
     entries.at(-1);
   if (!entry) return null;
   const end = entry.head;
@@ -234,7 +234,7 @@ export function selectVisibleBlocks({ chain, lanes, mined, pinned }, capacity) {
   /** @type {Set<number>} */
   const heights = new Set();
   /** The shown blocks and their ancestors. */
-  const reached = new Set([GENESIS]);
+  const reached = new Set([GENESIS_POSITION]);
   /** @param {number} position */
   function add(position) {
     if (position >= mined.length) return;
@@ -252,7 +252,9 @@ export function selectVisibleBlocks({ chain, lanes, mined, pinned }, capacity) {
   }
   /** @param {number} height */
   const addAll = (height) =>
-    height === 0 ? add(GENESIS) : lanes.byHeight.get(height)?.forEach((one) => add(one.position));
+    height === 0
+      ? add(GENESIS_POSITION)
+      : lanes.byHeight.get(height)?.forEach((one) => add(one.position));
   pinned.forEach(add);
   // Where only one block height is hidden between two visible ones, show that height first, if
   // there is room.

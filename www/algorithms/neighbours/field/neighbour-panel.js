@@ -11,9 +11,9 @@ import { capitalize, t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { listNeighbours } from '../../../trace/run.js';
 import { nodePhrase } from '../../../ui/names.js';
-import { drawMasked } from '../../../views/stage/dots/nodes.js';
+import { drawMaskedDisc } from '../../../views/stage/dots/nodes.js';
 import { straightRoute } from '../../../views/stage/route.js';
-import { drawVote } from '../stage/figures.js';
+import { drawVote } from '../stage/glyphs.js';
 import { lastTurn, countDraws } from '../turns.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
@@ -26,9 +26,9 @@ const DRAWN_NEIGHBOURS_MAX = 8;
 const TITLE_HEIGHT = 20;
 const LINE_HEIGHT = 15;
 /** The distance of a neighbour from the central node, in disc radii. */
-const DISTANCE = 3.8;
+const NEIGHBOUR_DISTANCE = 3.8;
 /** The width and height of the whole figure, in disc radii. */
-const FIGURE_SIDE = 2 * DISTANCE + 2.4;
+const FIGURE_SIDE = 2 * NEIGHBOUR_DISTANCE + 2.4;
 const RADIUS = { least: 6, most: 19 };
 
 /**
@@ -107,7 +107,7 @@ export function drawNeighbourPanel(pen, { run, trace: { header }, now, layout },
   function drawNode(state, at) {
     pen.group(at, () => {
       if (state === 'crashed') return drawCross(pen, r / 2, 'crashed');
-      if (state === 'liar') drawMasked(pen, r);
+      if (state === 'liar') drawMaskedDisc(pen, r);
       else drawVote(pen, state, 0, 0, r);
     });
   }
@@ -116,7 +116,7 @@ export function drawNeighbourPanel(pen, { run, trace: { header }, now, layout },
       header.settings.graph === 'grid'
         ? angleBetween(nodes[node], nodes[from])
         : (2 * Math.PI * i) / neighbours.length;
-    const at = pointAround(center, angle, DISTANCE * r);
+    const at = pointAround(center, angle, NEIGHBOUR_DISTANCE * r);
     drawArrow(pen, straightRoute(at, center, r - 3, center, 0), 'link-dark');
     drawNode(squareState(run, tick, from), at);
     const beside = pointAround(at, angle + Math.PI / 2, r + 12);

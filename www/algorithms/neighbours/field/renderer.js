@@ -18,7 +18,7 @@ import { drawShares } from './shares.js';
 /** @typedef {Frame<ReturnType<typeof layOut>>} FieldFrame */
 
 /** The range of a panel's size, and the gap between the parts of the stage, in px. */
-const PANEL = { least: 96, most: 300, gap: 14 };
+const PANEL_DIMENSIONS = { least: 96, most: 300, gap: 14 };
 /** The minimum size of a square, in px, for drawing it individually with its letter. */
 const LETTER_SIDE_MIN = 15;
 /** @type {Record<string, string>} */
@@ -34,13 +34,13 @@ export const fieldRenderer = {
   obstacles: () => [],
   drawNodes(pen, frame) {
     if (hasLetters(frame)) dotsRenderer.drawNodes(pen, frame);
-    else drawRegions(pen, frame);
-    drawStroke(pen, frame);
+    else drawNodeSquares(pen, frame);
+    drawBrushPreview(pen, frame);
   },
   drawForeground(pen, frame) {
     const { selection, layout } = frame;
     const node = selection?.kind === 'node' ? selection.id : layout.middle;
-    drawFocus(pen, frame, node);
+    drawFocusFrame(pen, frame, node);
     drawShares(pen, frame, layout.shares);
     drawNeighbourPanel(pen, frame, node);
   },
@@ -65,12 +65,12 @@ export const fieldRenderer = {
 function splitIntoPanels({ x, y, width, height }) {
   const isWide = width > height;
   const size = {
-    width: Math.min(PANEL.most, isWide ? (width - PANEL.gap) / 2 : width),
-    height: Math.min(PANEL.most, isWide ? height : (height - PANEL.gap) / 2),
+    width: Math.min(PANEL_DIMENSIONS.most, isWide ? (width - PANEL_DIMENSIONS.gap) / 2 : width),
+    height: Math.min(PANEL_DIMENSIONS.most, isWide ? height : (height - PANEL_DIMENSIONS.gap) / 2),
   };
   const second = isWide
-    ? { x: x + size.width + PANEL.gap, y }
-    : { x, y: y + size.height + PANEL.gap };
+    ? { x: x + size.width + PANEL_DIMENSIONS.gap, y }
+    : { x, y: y + size.height + PANEL_DIMENSIONS.gap };
   return { shares: { x, y, ...size }, neighbourPanel: { ...second, ...size } };
 }
 
@@ -82,10 +82,16 @@ function splitIntoPanels({ x, y, width, height }) {
 function divideStage({ width, height }) {
   const margin = width < NARROW_STAGE_WIDTH ? MARGIN / 2 : MARGIN;
   const inner = width - 2 * margin;
-  const sideWithPanelsBeside = Math.min(height, inner - PANEL.gap - PANEL.least);
-  const sideWithPanelsBelow = Math.min(inner, height - PANEL.gap - PANEL.least);
+  const sideWithPanelsBeside = Math.min(
+    height,
+    inner - PANEL_DIMENSIONS.gap - PANEL_DIMENSIONS.least,
+  );
+  const sideWithPanelsBelow = Math.min(
+    inner,
+    height - PANEL_DIMENSIONS.gap - PANEL_DIMENSIONS.least,
+  );
   const side = Math.max(sideWithPanelsBeside, sideWithPanelsBelow, 1);
-  const usedLength = side + PANEL.gap;
+  const usedLength = side + PANEL_DIMENSIONS.gap;
   const rest =
     sideWithPanelsBeside >= sideWithPanelsBelow
       ? { x: margin + usedLength, y: 0, width: inner - usedLength, height }
@@ -124,7 +130,7 @@ function layOut({ trace: { header } }, size) {
     nodesOnly: true,
     names: [],
     bendOf: () => undefined,
-    tally: { top: size.height, bar: null },
+    tally: { nodesBottom: size.height, bar: null },
     outline: { rx: r, ry: r, isBox: true },
     route: (/** @type {number} */ from, /** @type {number} */ to) =>
       straightRoute(nodes[from], nodes[to], r, nodes[0]),
@@ -138,7 +144,7 @@ function layOut({ trace: { header } }, size) {
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */
-function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
+function drawNodeSquares(pen, { run, now, layout: { nodes, r, columns } }) {
   const states = nodes.map((_, id) => squareState(run, now, id));
   for (const state of new Set(states)) {
     for (let first = states.indexOf(state); first >= 0;) {
@@ -161,7 +167,7 @@ function drawRegions(pen, { run, now, layout: { nodes, r, columns } }) {
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */
-function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
+function drawBrushPreview(pen, { options: { stroke }, layout: { nodes, r } }) {
   if (!stroke) return;
   for (const id of stroke.nodes) addRect(pen, boxAround(nodes[id], r));
   pen.paint(`cell.${stroke.value}`);
@@ -174,7 +180,7 @@ function drawStroke(pen, { options: { stroke }, layout: { nodes, r } }) {
  * @param {FieldFrame} frame
  * @param {number} node
  */
-function drawFocus(pen, { layout: { nodes, r } }, node) {
+function drawFocusFrame(pen, { layout: { nodes, r } }, node) {
   const half = 2 * r >= LETTER_SIDE_MIN ? r - 1 : Math.max(3 * r, 7);
   addRect(pen, boxAround(nodes[node], half)).paint('field-focus');
 }

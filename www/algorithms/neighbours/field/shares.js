@@ -18,7 +18,7 @@ import { countFinishedRounds } from '../turns.js';
 const TITLE_HEIGHT = 20;
 const AXIS_HEIGHT = 16;
 /** The maximum number of rounds that the chart samples. */
-const POINTS_MAX = 100;
+const SAMPLED_ROUNDS_MAX = 100;
 /** The minimum height of a band at its right end, in px, for showing its label. */
 const LABEL_HEIGHT_MIN = 14;
 
@@ -53,7 +53,7 @@ export function drawShares(pen, { run, trace, now }, box) {
   const round = countFinishedRounds(run, now);
   const total = sum(countsByRound[round]);
   if (total === 0) return;
-  const steps = clamp(round, 1, POINTS_MAX);
+  const steps = clamp(round, 1, SAMPLED_ROUNDS_MAX);
   const points = range(steps + 1).map((step) => ({
     x: box.x + (box.width * step) / steps,
     counts: countsByRound[Math.round((round * step) / steps)],

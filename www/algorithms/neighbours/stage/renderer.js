@@ -11,7 +11,7 @@ import { boxAround, boxesBeside, boxCenter, placeLabel } from '../../../draw/tex
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
-import { findFlaw, lastSentValue, lastTurn, MIXED } from '../turns.js';
+import { findFlaw, lastSentValue, lastTurn, MIXED_VALUES_SYMBOL } from '../turns.js';
 import { runningHonestNodes, valueName } from '../../../trace/votes.js';
 import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
@@ -22,7 +22,7 @@ import { drawDots } from '../../../views/stage/messages.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
-import { drawVote } from './figures.js';
+import { drawVote } from './glyphs.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
@@ -34,9 +34,9 @@ import { drawVote } from './figures.js';
 /** If the table would leave the network less room than this, in px, it is left out. */
 const NETWORK_HEIGHT_MIN = 100;
 /** The radius of a vote on its way, and the distance between two votes in the bubble, in px. */
-const VOTE = { r: 8, pitch: 24 };
+const VOTE_DIMENSIONS = { r: 8, pitch: 24 };
 /** The distances from its node at which the bubble is tried, in px. */
-const GAPS = [4, 10, 24];
+const BUBBLE_DISTANCES = [4, 10, 24];
 
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const neighbourRenderer = {
@@ -48,32 +48,36 @@ export const neighbourRenderer = {
     const { clickedEdge } = frame.options;
     const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : frame.options.edge;
     // Only false votes get a line of their own. More lines would hide the edges and arrows.
-    drawLinks(pen, { ...frame, messages: frame.messages.filter(({ isFalse }) => isFalse) });
+    drawLinks(pen, {
+      ...frame,
+      messages: frame.messages.filter(({ carriesFalseValue }) => carriesFalseValue),
+    });
     if (edge) addPath(pen, edge).paint('relay-path');
   },
   drawNodes(pen, frame) {
-    const { focus, arrows, bubble } = layOutExplanation(frame);
+    const { focus, arrowMessageIds, bubble } = layOutExplanation(frame);
     const { nodes, r } = frame.layout;
     // The edges to the neighbours that were asked stay marked even if they have no arrow.
     if (focus)
       for (const asked of new Set(focus.turn.asked))
         addPath(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
-    for (const id of arrows) drawCountedVote(pen, frame, id);
+    for (const id of arrowMessageIds) drawCountedVote(pen, frame, id);
     if (bubble)
       addPath(pen, { from: nodes[bubble.node], to: boxCenter(bubble.box) }).paint('link-related');
     if (focus) pen.ellipse(nodes[focus.node].x, nodes[focus.node].y, r + 4).paint('selected');
     dotsRenderer.drawNodes(pen, frame);
-    drawClaims(pen, frame);
+    drawLiarsLastVotes(pen, frame);
   },
-  messageBox: (_scene, _layout, message) => boxAround(message, 0.7 * VOTE.r),
+  messageBox: (_scene, _layout, message) => boxAround(message, 0.7 * VOTE_DIMENSIONS.r),
   drawDots: (pen, frame) =>
     drawDots(pen, {
       ...frame,
       messages: frame.messages.filter(({ id }) => !opposesArrow(frame, id)),
     }),
-  drawMessage(pen, frame, { id, x, y, value, isFalse, isHighlighted }) {
-    if (isHighlighted) pen.ellipse(x, y, 2 * VOTE.r).paint('halo');
-    if (isHighlighted || !opposesArrow(frame, id)) drawVote(pen, value, x, y, VOTE.r, isFalse);
+  drawMessage(pen, frame, { id, x, y, value, carriesFalseValue, isHighlighted }) {
+    if (isHighlighted) pen.ellipse(x, y, 2 * VOTE_DIMENSIONS.r).paint('halo');
+    if (isHighlighted || !opposesArrow(frame, id))
+      drawVote(pen, value, x, y, VOTE_DIMENSIONS.r, carriesFalseValue);
   },
   drawForeground(pen, frame) {
     const { focus, bubble } = layOutExplanation(frame);
@@ -82,7 +86,9 @@ export const neighbourRenderer = {
   },
   legend(frame) {
     const { entries, captions } = dotsRenderer.legend(frame);
-    const mixed = legendEntry(t('votes-said'), (pen) => drawVote(pen, MIXED, 0, 0, 8));
+    const mixed = legendEntry(t('votes-said'), (pen) =>
+      drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8),
+    );
     return { entries: [...entries, frame.index.lies.length > 0 && mixed], captions };
   },
   targetAt({ layout }, x, y) {
@@ -97,17 +103,17 @@ export const neighbourRenderer = {
  */
 function layOut(scene, size) {
   const fullTable = layOutTable(scene, size);
-  const table = fullTable.rest.height >= NETWORK_HEIGHT_MIN ? fullTable : null;
-  const rest = table?.rest ?? size;
+  const table = fullTable.networkArea.height >= NETWORK_HEIGHT_MIN ? fullTable : null;
+  const networkArea = table?.networkArea ?? size;
   // Omit the usual bar that counts the nodes by value, because the table of rounds replaces it.
-  const network = layOutDots(scene, rest, false);
+  const network = layOutDots(scene, networkArea, false);
   // A vote starts at the centre of its sender. Its route bends sideways, so that it does not
   // overlap the vote that travels in the opposite direction.
   const alongEdge = cacheRoutes(network.nodes, (from, to) =>
-    bentRoute(from, network.bendOf(from, to) ?? pointBeside(from, to, 2 * VOTE.r), to),
+    bentRoute(from, network.bendOf(from, to) ?? pointBeside(from, to, 2 * VOTE_DIMENSIONS.r), to),
   );
   const route = scene.trace.header.complete ? network.route : alongEdge;
-  return { ...network, route, size, rest, table };
+  return { ...network, route, size, networkArea, table };
 }
 
 /**
@@ -124,14 +130,14 @@ const nodeBoxes = ({ nodes, names, r }) =>
  */
 const layOutExplanation = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
   const focus = chooseFocus(frame);
-  if (!focus) return { arrows: [] };
+  if (!focus) return { arrowMessageIds: [] };
   const { heard, tick } = focus.turn;
   const { heldValue } = frame.index.votes;
   const senders = heard.map((id) => frame.trace.messages.from[id]);
   const isCurrent = senders.every(
     (node) => heldValue(frame.now, node) === heldValue(tick - 1, node),
   );
-  return { focus, bubble: layOutBubble(frame, focus), arrows: isCurrent ? heard : [] };
+  return { focus, bubble: layOutBubble(frame, focus), arrowMessageIds: isCurrent ? heard : [] };
 });
 
 /**
@@ -141,7 +147,7 @@ const layOutExplanation = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
  */
 function opposesArrow(frame, id) {
   const { from, to } = frame.trace.messages;
-  return layOutExplanation(frame).arrows.some(
+  return layOutExplanation(frame).arrowMessageIds.some(
     (vote) => from[vote] === to[id] && to[vote] === from[id],
   );
 }
@@ -170,7 +176,7 @@ function chooseFocus(scene) {
  * @param {Scene} scene
  * @param {number | null} value
  */
-const nameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
+const valueNameOf = ({ trace }, value) => valueName(trace.header, value) ?? 'u';
 
 /**
  * Draws a vote that was counted as an arrow on its edge, which is dashed if the vote is false.
@@ -186,7 +192,7 @@ function drawCountedVote(pen, frame, id) {
   // straight line of twice the distance from its control point (`bend`) to that end.
   const length = (edge.bend ? 2 : 1) * distanceBetween(edge.bend ?? edge.from, edge.to);
   const share = 1 - (layout.r + 8) / (length || 1);
-  const value = nameOf(frame, trace.messages.value[id]);
+  const value = valueNameOf(frame, trace.messages.value[id]);
   const style = index.carriesFalseValue(id) ? 'lie-strong' : `ripple.${value}`;
   pen.group({ data: { heard: ends[0] } }, () =>
     drawArrow(pen, pathPrefix(edge, share), style, { width: Math.max(1.5, layout.r / 7) }),
@@ -198,7 +204,7 @@ function drawCountedVote(pen, frame, id) {
  * @param {Pen} pen
  * @param {NeighbourFrame} frame
  */
-function drawClaims(pen, frame) {
+function drawLiarsLastVotes(pen, frame) {
   const { nodes, r } = frame.layout;
   nodes.forEach(({ x, y }, node) => {
     const sentValue = isByzantine(frame, node) && lastSentValue(frame.run, frame.now, node);
@@ -215,36 +221,42 @@ function drawClaims(pen, frame) {
  * @param {Focus} focus
  */
 function layOutBubble(frame, { node, turn }) {
-  const { nodes, r, rest, route } = frame.layout;
+  const { nodes, r, networkArea, route } = frame.layout;
   const { asked, heard, before, after, outcome } = turn;
   const { from, value } = frame.trace.messages;
   const [name, ...names] = [node, ...asked].map((id) => nodeLabel(frame.names, id));
-  const who = names.join(', ');
-  const votes = who
+  const askedNames = names.join(', ');
+  const votes = askedNames
     ? asked.map((sender) => heard.find((id) => from[id] === sender))
     : sort(heard, (id) => value[id]);
   // There is no bubble at tick 0, because no vote has arrived, and it would cover the node's first
   // messages.
   if (votes.length === 0 || frame.now === 0) return;
-  const heading = t(who ? 'neighbours-asked' : 'neighbours-heard', { name, who });
-  const is = valueStyle(nameOf(frame, after)).letter;
-  const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', { is, outcome });
+  const heading = t(askedNames ? 'neighbours-asked' : 'neighbours-heard', {
+    name,
+    who: askedNames,
+  });
+  const resultLetter = valueStyle(valueNameOf(frame, after)).letter;
+  const result = t(before === after ? 'neighbours-keeps' : 'neighbours-takes', {
+    is: resultLetter,
+    outcome,
+  });
   const widths = [
     estimateTextWidth(heading, 12),
     estimateTextWidth(result, 14),
-    VOTE.pitch * votes.length,
+    VOTE_DIMENSIONS.pitch * votes.length,
   ];
   const size = { width: 14 + Math.max(...widths), height: 64 };
-  const senders = who ? asked : heard.map((id) => from[id]);
+  const senders = askedNames ? asked : heard.map((id) => from[id]);
   const onEdges = senders.flatMap((sender) => [0.3, 0.5, 0.7].map(route(sender, node).at));
   const occupiedBoxes = [
     ...nodeBoxes(frame.layout),
     ...onEdges.map((point) => boxAround(point, 4)),
   ];
   const box = placeLabel(
-    boxesBeside(boxAround(nodes[node], r), size, rest, GAPS),
+    boxesBeside(boxAround(nodes[node], r), size, networkArea, BUBBLE_DISTANCES),
     occupiedBoxes,
-    rest,
+    networkArea,
   );
   return box && { node, turn, votes, box, heading, result };
 }
@@ -261,10 +273,10 @@ function drawBubble(pen, frame, { node, turn, votes, box, heading, result }) {
     addRoundedRect(pen, box, 8).paint('bubble');
     pen.text(heading, center.x, box.y + 15, 'axis-text');
     votes.forEach((id, i, { length }) => {
-      const x = center.x + VOTE.pitch * (i - (length - 1) / 2);
+      const x = center.x + VOTE_DIMENSIONS.pitch * (i - (length - 1) / 2);
       if (id === undefined) return pen.ellipse(x, box.y + 31, 8).paint('silence');
       const isFlawed = findFlaw(frame.run, turn, id) !== null;
-      drawVote(pen, nameOf(frame, value[id]), x, box.y + 31, 9, isFlawed);
+      drawVote(pen, valueNameOf(frame, value[id]), x, box.y + 31, 9, isFlawed);
     });
     pen.text(result, center.x, box.y + 57, 'node-text');
   });

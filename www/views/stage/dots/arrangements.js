@@ -45,7 +45,7 @@ export function computePositions({ n, edges, settings: { graph, positions } }) {
   if (positions) return splitList(positions).map(Number);
   const isCircle = graph === 'ring' || graph === 'complete';
   const unitPoints =
-    graph === 'grid' ? lattice(n, edges) : arrangeByForces(n, isCircle ? [] : edges);
+    graph === 'grid' ? arrangeAsGrid(n, edges) : arrangeByForces(n, isCircle ? [] : edges);
   return unitPoints
     .flatMap(({ x, y }) => [x, y])
     .map((at) => Math.round(COORDINATE_CENTER * (at + 1)));
@@ -97,7 +97,7 @@ function arrangeByForces(n, edges) {
     .force('x', forceX(0).strength(0.07))
     .force('y', forceY(0).strength(0.09))
     .tick(FORCE_STEPS);
-  return normalize(nodes);
+  return normalizePositions(nodes);
 }
 
 /**
@@ -114,9 +114,9 @@ export const gridWidth = (n, edges) =>
  * @param {[number, number][]} edges
  * @returns {Point[]}
  */
-function lattice(n, edges) {
+function arrangeAsGrid(n, edges) {
   const width = gridWidth(n, edges);
-  return normalize(range(n).map((id) => ({ x: id % width, y: Math.floor(id / width) })));
+  return normalizePositions(range(n).map((id) => ({ x: id % width, y: Math.floor(id / width) })));
 }
 
 /**
@@ -124,7 +124,7 @@ function lattice(n, edges) {
  * @param {Point[]} points
  * @returns {Point[]} the points scaled to fill the range from -1 to 1 on both axes
  */
-export function normalize(points) {
+export function normalizePositions(points) {
   const fit = (/** @type {number[]} */ all) => {
     const [low = 0, high = 0] = extent(all);
     return (/** @type {number} */ at) =>

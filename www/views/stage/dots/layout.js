@@ -40,9 +40,9 @@ const NAME_HEIGHT = 15;
 /** In a network with more links than this, all links are straight. */
 const BENT_LINKS_MAX = 60;
 /** How far the control point of a link may move sideways, in node radii, the best first. */
-const BENDS = range(0.5, 16, 0.5).flatMap((bend) => [bend, -bend]);
+const BEND_OFFSETS = range(0.5, 16, 0.5).flatMap((bend) => [bend, -bend]);
 /** The distance that a link keeps from the centres of other nodes, in node radii. */
-const CLEARANCE = 1.35;
+const LINK_CLEARANCE = 1.35;
 
 /**
  * Lays out a network of discs, or of squares if there are many nodes.
@@ -57,7 +57,7 @@ export function layOut(scene, size, hasTally = true) {
     x: margin,
     y: margin / 2,
     width: Math.max(40, size.width - 2 * margin),
-    height: Math.max(40, tally.top - margin),
+    height: Math.max(40, tally.nodesBottom - margin),
   };
   const arrangement = nodesOnly
     ? arrangeAsSquares(scene.trace.header.n, area)
@@ -105,12 +105,13 @@ function bendLinks(edges, { nodes, r }, area) {
     const others = nodes.filter((node) => node !== from && node !== to);
     /** @param {Point} [bend] */
     const clearance = (bend) => distanceToPath({ from, bend, to }, others) / r;
-    if (clearance() >= CLEARANCE) continue;
-    const candidates = BENDS.map((radii) => pointBeside(from, to, radii * r)).filter((bend) =>
-      overlaps(boxAround(pathPrefix({ from, bend, to }, 0.5).to, 0), area),
+    if (clearance() >= LINK_CLEARANCE) continue;
+    const candidates = BEND_OFFSETS.map((radii) => pointBeside(from, to, radii * r)).filter(
+      (bend) => overlaps(boxAround(pathPrefix({ from, bend, to }, 0.5).to, 0), area),
     );
     const best =
-      candidates.find((bend) => clearance(bend) >= CLEARANCE) ?? greatest(candidates, clearance);
+      candidates.find((bend) => clearance(bend) >= LINK_CLEARANCE) ??
+      greatest(candidates, clearance);
     minClearance = Math.min(minClearance, r * clearance(best));
     bends.get(from)?.set(to, best);
     bends.get(to)?.set(from, best);

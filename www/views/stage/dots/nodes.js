@@ -24,7 +24,7 @@ import { LABEL_RADIUS_MIN } from './arrangements.js';
 /** The radius of the ring around a node that may crash, in radii of its disc. */
 const CRASH_RING_RADIUS = 1.24;
 /** The minimum half-width of a square, in px, for showing its letter. */
-const SQUARE_LETTER_FROM = 7.5;
+const LETTER_HALF_WIDTH_MIN = 7.5;
 
 /**
  * Functions that draw a node that is not Byzantine. An algorithm's UI can pass its own to
@@ -52,7 +52,7 @@ const DEFAULT_LOOK = {
   disc: (pen, frame, id) => drawDisc(pen, frame.layout.r, heldValueName(frame, id)),
   marks(pen, frame, id) {
     if (!isByzantine(frame, id) && frame.index.decision(frame.now, id) !== null)
-      drawDecided(pen, frame.layout.r);
+      drawDecidedMark(pen, frame.layout.r);
   },
   square: (scene, id) => (heldValueName(scene, id) ? `cell.${heldValueName(scene, id)}` : 'mark'),
 };
@@ -79,7 +79,7 @@ function drawDiscs(pen, frame, look) {
     const isUp = !isCrashed(frame, id);
     pen.group({ x, y, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
       if (highlight) pen.ellipse(0, 0, r + 4).paint(highlight);
-      if (fault === 'byzantine') drawMasked(pen, r);
+      if (fault === 'byzantine') drawMaskedDisc(pen, r);
       else look.disc(pen, frame, id);
       if (isUp && fault === 'crash') pen.ellipse(0, 0, r * CRASH_RING_RADIUS).paint('may-crash');
       look.marks(pen, frame, id);
@@ -112,14 +112,14 @@ export function drawDisc(pen, r, value, isSquare = false) {
  * @param {Pen} pen
  * @param {number} r the radius of the node's disc
  */
-const drawDecided = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
+const drawDecidedMark = (pen, r) => drawCheck(pen, Math.max(4, r * 0.42), r * 0.78);
 
 /**
  * Draws a disc with the mask of a Byzantine node.
  * @param {Pen} pen
  * @param {number} r
  */
-export function drawMasked(pen, r) {
+export function drawMaskedDisc(pen, r) {
   pen.ellipse(0, 0, r).paint('disc-faulty');
   pen.group({ scale: r / 17 }, drawMask);
 }
@@ -152,7 +152,7 @@ function drawSquares(pen, frame, look) {
     pen.paint(style, { width: r > 3 ? 1 : 0.5 });
     const [, value] = style.split(/\.(.*)/);
     const letter = value && valueStyle(value).letter;
-    if (!letter || r < SQUARE_LETTER_FROM || estimateTextWidth(letter, FONT_SIZE_MIN) > 2 * r)
+    if (!letter || r < LETTER_HALF_WIDTH_MIN || estimateTextWidth(letter, FONT_SIZE_MIN) > 2 * r)
       continue;
     for (const id of ids) drawCenteredText(pen, letter, nodes[id], 'disc-letter');
   }

@@ -11,7 +11,7 @@ import { literalOf, runningHonestNodes } from '../../../trace/votes.js';
 import { legendEntry } from '../legend.js';
 import { faultKind, hasByzantine, isCrashed } from '../scene.js';
 import { layOut } from './layout.js';
-import { drawCheck, drawMasked, drawNodes, heldValueName } from './nodes.js';
+import { drawCheck, drawMaskedDisc, drawNodes, heldValueName } from './nodes.js';
 import { countValues, drawTally, toSegments } from './tally.js';
 
 /** @import { Box, Pen } from '../../../draw/pen.js' */
@@ -47,7 +47,7 @@ export const dotsRenderer = {
  * @param {number} id
  * @param {string} value
  */
-const isTag = (trace, id, value) =>
+const isDrawnAsTag = (trace, id, value) =>
   programMessageKind(trace, id) || literalOf(value) || valueFieldText(trace, id);
 
 /**
@@ -57,7 +57,7 @@ const isTag = (trace, id, value) =>
  * @returns {Box}
  */
 function messageBox({ trace }, layout, { id, x, y, value }) {
-  if (isTag(trace, id, value)) {
+  if (isDrawnAsTag(trace, id, value)) {
     const width = estimateTextWidth(messageLabel(trace, id), FONT_SIZE_MIN, 700) + 10;
     const left = Math.max(0, Math.min(x - width / 2, layout.size.width - width));
     return { x: left, y: y - 14, width, height: 17 };
@@ -73,12 +73,12 @@ function messageBox({ trace }, layout, { id, x, y, value }) {
  * @param {Box} box
  */
 function drawMessage(pen, frame, message, box) {
-  const { id, x, y, value, isFalse } = message;
+  const { id, x, y, value, carriesFalseValue } = message;
   const center = boxCenter(box);
   if (message.isHighlighted) pen.ellipse(center.x, center.y, box.width / 2 + 10, 17).paint('halo');
-  if (isTag(frame.trace, id, value)) {
+  if (isDrawnAsTag(frame.trace, id, value)) {
     for (const style of ['flag-rim', `flag.${value}`]) addRect(pen, box).paint(style);
-    if (isFalse) addRect(pen, box).paint('flag-lie');
+    if (carriesFalseValue) addRect(pen, box).paint('flag-lie');
     pen.text(messageLabel(frame.trace, id), center.x, box.y + 12.5, 'flag-text');
   } else pen.group({ x, y, scale: FLAG_LEGIBLE_SCALE }, () => drawMessageFlag(pen, message));
 }
@@ -87,19 +87,19 @@ function drawMessage(pen, frame, message, box) {
  * @param {Pen} pen
  * @param {Message} message
  */
-function drawMessageFlag(pen, { value, isFalse }) {
+function drawMessageFlag(pen, { value, carriesFalseValue }) {
   pen.move(0, 2).line(0, -26).paint('pole');
   pen.ellipse(0, 2, 2.6).paint('rider');
   pen.rect(0, -26, 31, 18).paint('flag-rim');
   pen.group({ y: -26 }, () => drawFlag(pen, value, FLAG_LEGIBLE_SCALE));
-  if (isFalse) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
+  if (carriesFalseValue) pen.rect(0, -26, 31, 18).paint('flag-lie', { width: 3 });
 }
 
 /** @param {DotFrame} frame */
 function legend(frame) {
   const { trace, index, layout } = frame;
   /** @param {Pen} pen */
-  const drawByzantineSymbol = (pen) => drawMasked(pen, 9);
+  const drawByzantineSymbol = (pen) => drawMaskedDisc(pen, 9);
   const entries = [
     hasByzantine(frame) && legendEntry(tFor(trace.header, 'stage-byzantine'), drawByzantineSymbol),
     trace.header.faulty.some((id) => faultKind(frame, id) === 'crash' && !isCrashed(frame, id)) &&

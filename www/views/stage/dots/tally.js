@@ -26,19 +26,19 @@ const TEXT_PADDING_MIN = 4;
  * A coloured part of the bar also shows the symbol of its value, if more than this many px remain
  * on each side of its label.
  */
-const SHAPE_WIDTH = 17;
+const SYMBOL_PADDING_MIN = 17;
 
 /**
  * Reserves space below the nodes for the bar that counts them by value. Returns the bar's box (null
- * if the bar is hidden), and `top`, the y at which the nodes' area ends.
+ * if the bar is hidden), and `nodesBottom`, the y at which the nodes' area ends.
  * @param {Size} size
  * @param {boolean} hasTally
  */
 export function layOutTally(size, hasTally) {
-  if (!hasTally || size.height < STAGE_HEIGHT_MIN) return { top: size.height, bar: null };
+  if (!hasTally || size.height < STAGE_HEIGHT_MIN) return { nodesBottom: size.height, bar: null };
   const width = size.width - 2 * MARGIN;
   const bar = { x: MARGIN, y: size.height - HEIGHT.bar - 2, width, height: HEIGHT.bar };
-  return { top: bar.y - HEIGHT.title, bar };
+  return { nodesBottom: bar.y - HEIGHT.title, bar };
 }
 
 /** Sorts 9 before 10. */
@@ -93,10 +93,10 @@ export function drawTally(pen, { x, y, width: barWidth, height }, title, segment
       pen.rect(0, 0, width, height).paint(style);
       pen.move(0, 0).line(0, height).paint('bar-edge');
       if (padding < TEXT_PADDING_MIN) return;
-      const hasShape = value && padding > SHAPE_WIDTH;
-      if (hasShape) drawValueSymbol(pen, value, padding - 4, height / 2, 5, 'surface');
+      const hasSymbol = value && padding > SYMBOL_PADDING_MIN;
+      if (hasSymbol) drawValueSymbol(pen, value, padding - 4, height / 2, 5, 'surface');
       const textStyle = value ? 'bar-text' : 'tally-text';
-      pen.text(text, width / 2 + (hasShape ? 6 : 0), height / 2 + 5, textStyle);
+      pen.text(text, width / 2 + (hasSymbol ? 6 : 0), height / 2 + 5, textStyle);
     });
     x += width;
   }

@@ -7,7 +7,7 @@ import { boxAround } from '../../../draw/text-layout.js';
 /** @import { Pen } from '../../../draw/pen.js' */
 
 /** The pips of each face of a die, as cells of a grid of three by three. */
-const FACES = [[4], [0, 8], [0, 4, 8], [0, 2, 6, 8], [0, 2, 4, 6, 8], [0, 2, 3, 5, 6, 8]];
+const DIE_FACES = [[4], [0, 8], [0, 4, 8], [0, 2, 6, 8], [0, 2, 4, 6, 8], [0, 2, 3, 5, 6, 8]];
 const STAR =
   'M 0 -8 L 2 -2.6 L 7.6 -2.4 L 3.2 1.1 L 4.7 6.6 L 0 3.4 L -4.7 6.6 L -3.2 1.1 L -7.6 -2.4 L -2 -2.6 Z';
 /** The side of a die at scale 1, in px. */
@@ -24,7 +24,7 @@ export function drawDie(pen, face) {
     face === 'win' ? 'die-won' : 'scroll',
   );
   if (face === 'win') return pen.shape(STAR).paint('surface');
-  for (const cell of FACES[face % FACES.length])
+  for (const cell of DIE_FACES[face % DIE_FACES.length])
     pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);
   pen.paint('gate');
 }

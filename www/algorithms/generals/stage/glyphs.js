@@ -91,7 +91,7 @@ const GATE = 'M -11 0 L -11 -13 C -11 -24 11 -24 11 -13 L 11 0 Z';
  * The walled city, with its gate at the origin.
  * @param {Pen} pen
  */
-export function city(pen) {
+export function drawCity(pen) {
   pen.ellipse(0, 2, 104, 13).paint('ground');
   drawTower(pen, -34, -30, 22, 40);
   drawTower(pen, 34, -30, 22, 36);
