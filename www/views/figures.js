@@ -46,7 +46,7 @@ function withoutAnswers(scene) {
     decision: () => null,
     decisionTick: () => null,
     inFlight: () => [],
-    isFalse: () => false,
+    carriesFalseValue: () => false,
     falseMessages: noIds,
     lies: noIds,
   };
