@@ -34,8 +34,8 @@ import { requestErrorText } from '../i18n/core-texts.js';
 /** @import { Progress } from './progress.js' */
 
 /**
- * @typedef {{ commands: Commands, progress: Progress, prefersReducedMotion: () => boolean, loadLesson:
- *   (name: string) => Promise<Lesson> }} Services
+ * @typedef {{ commands: Commands, progress: Progress, prefersReducedMotion: () => boolean,
+ *   loadLesson: (name: string) => Promise<Lesson> }} Services
  */
 /** @typedef {ReturnType<typeof createLessonOpener>} Opener */
 

@@ -22,8 +22,8 @@ import { badges, summaryBadge } from './verdicts.js';
 /** @typedef {{ parsed: ParsedScenario, run: Run }} Side */
 
 /**
- * The title above a compared run names the settings that differ. It lists at most `TITLE_ITEMS_MAX` items
- * of a list, and cuts a value off after `VALUE_LENGTH_MAX` characters.
+ * The title above a compared run names the settings that differ. It lists at most `TITLE_ITEMS_MAX`
+ * items of a list, and cuts a value off after `VALUE_LENGTH_MAX` characters.
  */
 const TITLE_ITEMS_MAX = 3;
 const VALUE_LENGTH_MAX = 40;

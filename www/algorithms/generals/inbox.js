@@ -22,8 +22,8 @@ const LISTED_GENERALS_MAX = 13;
 /**
  * Renders an order (attack or retreat) as a chip, or an empty chip if there is no value.
  * @param {string | null | undefined} value
- * @param {{ isWord?: boolean, remark?: string | false }} [chipOptions] `isWord` shows the word instead of
- *   the letter, and `remark` says why the order is false
+ * @param {{ isWord?: boolean, remark?: string | false }} [chipOptions] `isWord` shows the word
+ *   instead of the letter, and `remark` says why the order is false
  */
 export function valueChip(value, { isWord, remark } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;

@@ -139,8 +139,8 @@ function measureTree(tree, height, isTraced) {
  * highlights one lieutenant's branch, the other branches are collapsed.
  * @param {Scene} scene
  * @param {ReportTree} tree
- * @param {Size & { isUnscrolled?: boolean }} maxSize the maximum size. `isUnscrolled` is true if the picture is
- *   seen without scrolling
+ * @param {Size & { isUnscrolled?: boolean }} maxSize the maximum size. `isUnscrolled` is true if
+ *   the picture is seen without scrolling
  * @returns {Picture}
  */
 export function treePicture(scene, tree, maxSize) {

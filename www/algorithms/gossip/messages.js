@@ -27,8 +27,8 @@ export const hasControlMessages = memoizeWeak((/** @type {Trace} */ trace) =>
  * Lists the payments that travel in a gossip message.
  * @param {Trace} trace
  * @param {number} id  a message
- * @returns {PaymentVersion[]} the payment versions that the message carries; none if it only lists payment
- *   ids
+ * @returns {PaymentVersion[]} the payment versions that the message carries; none if it only lists
+ *   payment ids
  */
 export function carriedVersions(trace, id) {
   const { messages } = trace;

@@ -10,8 +10,8 @@ import { indexIntervals, bisectRightBy, groupBy } from '../../trace/binary-searc
 /**
  * @typedef {Object} Links
  * @property {boolean} isRecorded  whether the trace records who listens to whom
- * @property {(tick: number, one: number, two: number) => number} directions  0 if neither listens to the
- *   other, 1 if one does, 2 if both do
+ * @property {(tick: number, one: number, two: number) => number} directions  0 if neither listens
+ *   to the other, 1 if one does, 2 if both do
  */
 /**
  * @typedef {Object} Network

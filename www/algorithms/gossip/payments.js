@@ -59,9 +59,9 @@ export const STORABLE_VERSIONS = [VERSION.a, VERSION.b, VERSION.tampered];
  * @property {number | null} from   null if the node made it itself
  */
 /**
- * @typedef {Payment & {receiptByNode: (Receipt | null)[], order: Receipt[]}} Spread how a payment spread. `receiptByNode`
- *   has each node's receipt, indexed by node id; `order` lists the receipts chronologically,
- *   without clients
+ * @typedef {Payment & {receiptByNode: (Receipt | null)[], order: Receipt[]}} Spread how a payment
+ *   spread. `receiptByNode` has each node's receipt, indexed by node id; `order` lists the receipts
+ *   chronologically, without clients
  */
 /**
  * @typedef {Object} Payments

@@ -55,9 +55,9 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  *   several blocks share that height (3a, 3b)
  * @property {(payment: number) => Placement[]} placements the blocks that contain any version of a
  *   payment, in the order of mining
- * @property {(payment: number, head: number) => ConfirmedPlacement | null} depthIn the block that contains a
- *   payment in the chain ending in `head`, with its number of confirmations; null if that chain
- *   lacks the payment
+ * @property {(payment: number, head: number) => ConfirmedPlacement | null} depthIn the block that
+ *   contains a payment in the chain ending in `head`, with its number of confirmations; null if
+ *   that chain lacks the payment
  * @property {Reorganisation[]} reorganisations every switch of a node to another branch, in
  *   chronological order
  */

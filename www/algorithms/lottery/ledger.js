@@ -27,14 +27,14 @@ import { chainOf } from './chain.js';
  * @property {SaleEvent | null} shipment
  * @property {number} head the tip of the merchant's chain; if unpaid, of its last chain that
  *   contained the payment
- * @property {boolean} isReversed true if the goods were shipped, and the payment has since been removed
- *   from the merchant's chain
+ * @property {boolean} isReversed true if the goods were shipped, and the payment has since been
+ *   removed from the merchant's chain
  */
 /**
  * @typedef {Object} Ledger
  * @property {number} merchant the merchant's node id
- * @property {number} requiredConfirmations how many confirmations the merchant waits for before shipping
- *   the goods
+ * @property {number} requiredConfirmations how many confirmations the merchant waits for before
+ *   shipping the goods
  * @property {SaleEvent[]} sales  by time
  * @property {(tick: number) => Entry[]} entries  every payment made up to the tick
  */

@@ -27,8 +27,8 @@ const USUAL_CONFIRMATIONS = 6;
  * The sweep axis for the number of confirmations. It extends until Rosenfeld's formula puts the
  * risk of a double spend below 1 %.
  * @param {number} power the attacker's share of the mining power
- * @param {number | null | undefined} safeCount the fewest confirmations with a risk below 1 %, if there
- *   is such a number
+ * @param {number | null | undefined} safeCount the fewest confirmations with a risk below 1 %, if
+ *   there is such a number
  * @param {(confirmations: number) => number} blocksFor
  * @returns {Axis}
  */

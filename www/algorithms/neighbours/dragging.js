@@ -36,8 +36,8 @@ import { neighbourRenderer } from './stage/renderer.js';
  * @typedef {object} Drag
  * @property {(to: Point) => StageOptions} move called when the pointer moves; returns the stage
  *   options that draw the unfinished stroke or edge
- * @property {() => ((moment: RunAtPlayhead) => EditedRun | null) | null} edit the edit to apply when
- *   the drag ends, if any
+ * @property {() => ((moment: RunAtPlayhead) => EditedRun | null) | null} edit the edit to apply
+ *   when the drag ends, if any
  */
 
 /** A pointer that moves less than this, in px, counts as a click rather than a drag. */

@@ -32,7 +32,9 @@ const LASTING_ROUNDS = 10;
 const PRECISE_SWEEP = { runs: 1000, nodesMax: 36 };
 /** The values of `n` in a sweep over the number of nodes. */
 export const SWEEP_NODE_COUNTS = [4, 6, 8, 11, 16, 21];
-/** The values of `n` in a sweep of a grid or a ring that is larger than all of `SWEEP_NODE_COUNTS`. */
+/**
+ * The values of `n` in a sweep of a grid or a ring that is larger than all of `SWEEP_NODE_COUNTS`.
+ */
 const FIELD_SIZES = [16, 64, 144, 256, 576, 1024];
 
 /**

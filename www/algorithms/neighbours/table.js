@@ -62,8 +62,8 @@ const NARROW_CELL_MAX = 14;
 const LETTER_WIDTH_MIN = 10;
 
 /**
- * Lays out the table on the stage: under the network, or beside it if the stage is flat. `networkArea` is
- * the size that remains for the network.
+ * Lays out the table on the stage: under the network, or beside it if the stage is flat.
+ * `networkArea` is the size that remains for the network.
  * @param {Scene} scene
  * @param {Size} size
  * @returns {Table & { networkArea: Size }}

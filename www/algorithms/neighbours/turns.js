@@ -147,7 +147,8 @@ const messagesBySender = memoizeWeak((/** @type {Run} */ { trace, index }) => {
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
- * @returns {string | null} the name of a value, or `MIXED_VALUES_SYMBOL`; null if it has been silent
+ * @returns {string | null} the name of a value, or `MIXED_VALUES_SYMBOL`; null if it has been
+ *   silent
  */
 export function lastSentValue(run, tick, node) {
   const { header, messages } = run.trace;

@@ -133,9 +133,9 @@ export const inconclusiveRunCount = ({ share, values, marked }) =>
   share && marked !== 'open' ? values.filter((value) => value === 'open').length : 0;
 
 /**
- * Whether a fraction leaves out the runs of `inconclusiveRunCount`. That is the case for the winner of a vote,
- * because an open run may never get a winner. Other fractions include them, and so are lower
- * bounds.
+ * Whether a fraction leaves out the runs of `inconclusiveRunCount`. That is the case for the winner
+ * of a vote, because an open run may never get a winner. Other fractions include them, and so are
+ * lower bounds.
  * @param {{ fact: string }} runs
  */
 export const omitsInconclusiveRuns = ({ fact }) => fact === 'winner';

@@ -18,8 +18,8 @@ import { currentEntryIndex, displayedStory } from '../story/displayed.js';
 /** @typedef {import('../story/entries.js').Entry & { isCurrent: boolean }} Step */
 
 /**
- * The vertical gap between two steps of a counterexample in the list, in px: `perEvent` for each event
- * between the steps, but no more than `max`.
+ * The vertical gap between two steps of a counterexample in the list, in px: `perEvent` for each
+ * event between the steps, but no more than `max`.
  */
 const STEP_GAP = { perEvent: 14, max: 130 };
 

@@ -25,9 +25,11 @@ import { highlightStyle, isMessageShown } from './scene.js';
  * @property {string} content how the message is drawn: `value` shows its value, `other` draws it
  *   faintly, and any other string is the style name of its dot
  * @property {string} value
- * @property {boolean} carriesFalseValue true if the message is a lie, or a fault altered or injected it
+ * @property {boolean} carriesFalseValue true if the message is a lie, or a fault altered or
+ *   injected it
  * @property {boolean} isHighlighted true if the message is selected or under the pointer
- * @property {boolean} touchesHighlight true if the message, its sender or its receiver is highlighted
+ * @property {boolean} touchesHighlight true if the message, its sender or its receiver is
+ *   highlighted
  * @property {Box | null} box the box of the message's full picture, such as a flag; null if the
  *   message is drawn as a dot
  */

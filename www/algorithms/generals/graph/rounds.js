@@ -103,8 +103,8 @@ export function messageOutcome(run, id) {
 }
 
 /**
- * Caches the result of `summarizeBundle` for each bundle (the messages from one general to another in one
- * round). A bundle can have hundreds of messages, and in most frames no further one arrives.
+ * Caches the result of `summarizeBundle` for each bundle (the messages from one general to another
+ * in one round). A bundle can have hundreds of messages, and in most frames no further one arrives.
  */
 const summaryCache = memoizeWeak((/** @type {Bundle} */ { ids }) =>
   memoizeLast((/** @type {Run} */ run, /** @type {number} */ count) => ({

@@ -50,14 +50,14 @@ export const ROWS_MAX = 120;
  * @property {boolean} isOverdrawn true if the balance is negative
  */
 /**
- * @typedef {{node: number, cells: Cell[], wrongCount: number, missingCount: number, balance: number,
- *   byzantine: boolean}} Row a node's row. `wrongCount` counts its wrong versions, and `missingCount` its
- *   missing payments
+ * @typedef {{node: number, cells: Cell[], wrongCount: number, missingCount: number, balance:
+ *   number, byzantine: boolean}} Row a node's row. `wrongCount` counts its wrong versions, and
+ *   `missingCount` its missing payments
  */
 /**
- * @typedef {{payment: Payment, wrongCount: number, missingCount: number, made: boolean, hasOverdraft: boolean}}
- *   ColumnHead a payment's column. `wrongCount` counts the nodes with a wrong version, and `missingCount` those
- *   without the payment
+ * @typedef {{payment: Payment, wrongCount: number, missingCount: number, made: boolean,
+ *   hasOverdraft: boolean}} ColumnHead a payment's column. `wrongCount` counts the nodes with a
+ *   wrong version, and `missingCount` those without the payment
  */
 /**
  * @typedef {object} TableModel
@@ -202,9 +202,9 @@ function buildCells({ list, columns, made, show, balance }, versionOf) {
 /** @typedef {{rank: number, payment: Payment, value: number, since: number}} Entry */
 /** @typedef {'same' | 'version' | 'place' | 'missing'} Difference */
 /**
- * @typedef {Entry & {differs: Difference, otherRank?: number}} ComparedEntry a payment that one node has
- *   stored, and how it differs at the node being compared. `otherRank` is its place in that other
- *   node's order of arrival
+ * @typedef {Entry & {differs: Difference, otherRank?: number}} ComparedEntry a payment that one
+ *   node has stored, and how it differs at the node being compared. `otherRank` is its place in
+ *   that other node's order of arrival
  */
 /**
  * A comparison of the payments that two nodes have stored. `both` counts the payments that both

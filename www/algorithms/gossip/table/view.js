@@ -226,7 +226,8 @@ function nodeAt({ target }) {
 
 /**
  * Creates the view of the payment table.
- * @param {boolean} hasConfirmations whether the algorithm confirms payments, as a chain of blocks does
+ * @param {boolean} hasConfirmations whether the algorithm confirms payments, as a chain of blocks
+ *   does
  * @returns {import('../../../store/algorithm-ui.js').View}
  */
 export const paymentTable = (hasConfirmations) =>
