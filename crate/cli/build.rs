@@ -6,22 +6,26 @@ use std::path::{Path, PathBuf};
 use std::{env, fs};
 
 /// The variable that names the folder of the built page.
-const SITE: &str = "BIVOUAC_SITE";
+const SITE_ENV_VAR: &str = "BIVOUAC_SITE";
 
 fn main() {
     let out = PathBuf::from(env::var_os("OUT_DIR").expect("Cargo names a folder"));
-    for (name, code) in [("examples.rs", examples()), ("en.ftl", english()), ("site.rs", site())] {
+    for (name, code) in [
+        ("examples.rs", examples_source()),
+        ("en.ftl", english_fluent_source()),
+        ("site.rs", site_source()),
+    ] {
         fs::write(out.join(name), code).expect("a new file");
     }
 }
 
 /// All files below `folder`, sorted. Also tells Cargo to rerun this script when one of them
 /// changes.
-fn files(folder: &Path) -> Vec<PathBuf> {
+fn files_below(folder: &Path) -> Vec<PathBuf> {
     println!("cargo::rerun-if-changed={}", folder.display());
     let entries = fs::read_dir(folder).unwrap_or_else(|it| panic!("{}: {it}", folder.display()));
     let paths = entries.map(|entry| entry.expect("an entry of a folder").path());
-    let expand = |path: PathBuf| if path.is_dir() { files(&path) } else { vec![path] };
+    let expand = |path: PathBuf| if path.is_dir() { files_below(&path) } else { vec![path] };
     let mut all: Vec<PathBuf> = paths.flat_map(expand).collect();
     all.sort();
     all
@@ -29,9 +33,11 @@ fn files(folder: &Path) -> Vec<PathBuf> {
 
 /// Concatenates the Fluent files with the core's English UI texts: the shared ones, and those of
 /// each algorithm.
-fn english() -> String {
-    let paths =
-        ["../core/translations", "../algorithms/src"].map(Path::new).into_iter().flat_map(files);
+fn english_fluent_source() -> String {
+    let paths = ["../core/translations", "../algorithms/src"]
+        .map(Path::new)
+        .into_iter()
+        .flat_map(files_below);
     paths.filter(|path| path.ends_with("en.ftl")).map(|path| read(&path)).collect()
 }
 
@@ -41,12 +47,12 @@ fn read(path: &Path) -> String {
 
 /// Generates the Rust source of a list with the name, English title and scenario text of each
 /// example.
-fn examples() -> String {
+fn examples_source() -> String {
     let stem = |path: &Path| path.file_stem().unwrap_or_default().to_string_lossy().into_owned();
     let mut translations = String::new();
     let mut texts = BTreeMap::new();
     for path in
-        ["../core/examples", "../programs/library"].map(Path::new).into_iter().flat_map(files)
+        ["../core/examples", "../programs/library"].map(Path::new).into_iter().flat_map(files_below)
     {
         if path.extension().is_some_and(|end| end == "bivouac") {
             texts.insert(stem(&path), read(&path).trim().to_owned());
@@ -72,9 +78,9 @@ fn examples() -> String {
 
 /// Generates the Rust expression for `Site`: the embedded files of the page for a release, and
 /// otherwise the path of the folder in which the page is built.
-fn site() -> String {
-    println!("cargo::rerun-if-env-changed={SITE}");
-    let Some(folder) = env::var_os(SITE).map(PathBuf::from) else {
+fn site_source() -> String {
+    println!("cargo::rerun-if-env-changed={SITE_ENV_VAR}");
+    let Some(folder) = env::var_os(SITE_ENV_VAR).map(PathBuf::from) else {
         let folder = env::current_dir().expect("the package has a folder").join("../../dist");
         return format!("Site {{ files: &[], folder: Some({:?}) }}", folder.to_string_lossy());
     };
@@ -82,6 +88,6 @@ fn site() -> String {
         let name = path.strip_prefix(&folder).expect("a file of the page").to_string_lossy();
         format!("({:?}, include_bytes!({:?}))", name.replace('\\', "/"), path.to_string_lossy())
     };
-    let entries: Vec<String> = files(&folder).iter().map(entry).collect();
+    let entries: Vec<String> = files_below(&folder).iter().map(entry).collect();
     format!("Site {{ files: &[{}], folder: None }}", entries.join(", "))
 }

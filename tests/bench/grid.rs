@@ -4,7 +4,7 @@
 #![allow(clippy::disallowed_types, reason = "a bench needs a clock")]
 
 use bivouac::REGISTRY;
-use bivouac::sweep::{Grid, results};
+use bivouac::sweep::{Grid, run_block};
 use std::time::Instant;
 
 const SIDE: usize = 32;
@@ -58,7 +58,7 @@ fn plain_loop() -> usize {
 fn sweep() -> usize {
     let text = format!("alg=neighbours&n={}&tie=random", SIDE * SIDE);
     let grid = Grid::new(&REGISTRY, &text, &[], RUNS).unwrap();
-    let runs = (0..grid.block_count()).flat_map(|block| results(&grid, &grid.block(block)));
+    let runs = (0..grid.block_count()).flat_map(|block| run_block(&grid, &grid.block(block)));
     runs.flatten().filter(|run| !run.terminated).count()
 }
 

@@ -16,7 +16,7 @@ fn route_message(network: &mut Network, now: Tick, to: NodeId) -> Route {
 }
 
 fn network(text: &str) -> Network {
-    Scenario::parse(&REGISTRY, text).expect("a valid scenario").network()
+    Scenario::parse(&REGISTRY, text).expect("a valid scenario").build_network()
 }
 
 #[test]
@@ -72,8 +72,8 @@ fn only_honest_nodes_go_offline_and_for_the_share_of_the_time_that_is_asked_for(
     for (network, churn, from) in [("p2psimpy", 0.2, 2_300_000), ("ideal", 0.6, 0)] {
         let text =
             format!("alg=gossip&n=25&t=5&network={network}&churn={churn}&until=60s&payments=0");
-        let run = Run::begin(&REGISTRY, &text).expect("a valid scenario").finish();
-        let (events, end) = (run.trace().events(), run.trace().ticks());
+        let run = Run::start_from_text(&REGISTRY, &text).expect("a valid scenario").finish();
+        let (events, end) = (run.trace().events(), run.trace().last_tick());
         let mut offline = 0.0;
         for (kind, event) in run.trace().events_of(&[EventKind::OFFLINE, EventKind::ONLINE]) {
             assert!(events.node[event] < 20, "the faulty and the client stay online: {text}");
@@ -87,7 +87,8 @@ fn only_honest_nodes_go_offline_and_for_the_share_of_the_time_that_is_asked_for(
 
 #[test]
 fn churn_that_would_never_end_stops_the_run_without_a_verdict() {
-    let run = Run::begin(&REGISTRY, "alg=gossip&n=9&churn=0.5&delay=1us&interval=1000s&seed=2");
+    let run =
+        Run::start_from_text(&REGISTRY, "alg=gossip&n=9&churn=0.5&delay=1us&interval=1000s&seed=2");
     let report = run.expect("a valid scenario").finish().report();
     assert_eq!(report.verdict["delivery"], bivouac::Verdict::Open);
     assert_eq!(report.limit, Some(bivouac::Limit::Churn));
@@ -164,7 +165,7 @@ fn random_edges_are_as_likely_as_asked_for() {
 
 fn groups_of(keys: &str) -> Option<Vec<Vec<NodeId>>> {
     let text = format!("alg=neighbours&{keys}");
-    Scenario::parse(&REGISTRY, &text).expect("a valid scenario").components()
+    Scenario::parse(&REGISTRY, &text).expect("a valid scenario").connected_components()
 }
 
 #[test]

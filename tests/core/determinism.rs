@@ -28,12 +28,12 @@ fn scenarios() -> BTreeMap<String, String> {
 
 /// A line of the file: name, digest, canonical text. A scenario refused for its cost has no digest.
 fn line(name: &str, text: &str) -> String {
-    let digest = match Run::begin(&REGISTRY, text) {
+    let digest = match Run::start_from_text(&REGISTRY, text) {
         Ok(run) => run.finish().report().digest,
         Err(errors) if errors.iter().all(|error| error.code == "E_COST") => "-".into(),
         Err(errors) => panic!("{name}: {errors:?}"),
     };
-    let canonical = Scenario::parse(&REGISTRY, text).expect("a valid scenario").text();
+    let canonical = Scenario::parse(&REGISTRY, text).expect("a valid scenario").canonical_text();
     format!("{name}\t{digest}\t{canonical}\n")
 }
 
@@ -55,7 +55,7 @@ fn the_digests_of_the_scenarios_do_not_change() {
 fn the_texts_of_the_scenarios_are_canonical() {
     for (name, text) in scenarios() {
         assert_eq!(
-            Scenario::parse(&REGISTRY, &text).expect("a valid scenario").text(),
+            Scenario::parse(&REGISTRY, &text).expect("a valid scenario").canonical_text(),
             text,
             "{name}"
         );
@@ -66,7 +66,7 @@ fn the_texts_of_the_scenarios_are_canonical() {
 #[test]
 fn scenarios_of_the_generals_end_as_the_theory_says() {
     let said = |name: &str| {
-        let run = Run::begin(&REGISTRY, &scenarios()[name]).expect("a run").finish();
+        let run = Run::start_from_text(&REGISTRY, &scenarios()[name]).expect("a run").finish();
         GeneralsExtension::of(&run.report()).expect("generals").clone()
     };
     let (held, violated) = (Verdict::Held, Verdict::Violated);
@@ -83,7 +83,9 @@ fn scenarios_of_the_generals_end_as_the_theory_says() {
 #[test]
 fn the_same_scenario_has_the_same_trace_each_time() {
     for text in scenarios().into_values() {
-        if let (Ok(one), Ok(two)) = (Run::begin(&REGISTRY, &text), Run::begin(&REGISTRY, &text)) {
+        if let (Ok(one), Ok(two)) =
+            (Run::start_from_text(&REGISTRY, &text), Run::start_from_text(&REGISTRY, &text))
+        {
             assert_eq!(buffer(&one.finish()), buffer(&two.finish()), "{text}");
         }
     }
@@ -94,8 +96,10 @@ fn the_same_scenario_has_the_same_trace_each_time() {
 #[test]
 fn a_run_does_not_change_the_next_one() {
     let text = "v=2&alg=om&n=4&t=1&rule=flat&tie=first";
-    let first = Run::begin(&REGISTRY, text).expect("a valid scenario").finish().report().digest;
-    let second = Run::begin(&REGISTRY, text).expect("a valid scenario").finish().report().digest;
+    let first =
+        Run::start_from_text(&REGISTRY, text).expect("a valid scenario").finish().report().digest;
+    let second =
+        Run::start_from_text(&REGISTRY, text).expect("a valid scenario").finish().report().digest;
     assert_eq!(first, second);
 }
 
@@ -115,8 +119,9 @@ fn random_numbers_use_libm_on_every_platform() {
 /// These keys describe the run for people and do not change it.
 #[test]
 fn titles_names_and_the_moment_do_not_change_the_digest() {
-    let digest =
-        |text: &str| Run::begin(&REGISTRY, text).expect("a valid text").finish().report().digest;
+    let digest = |text: &str| {
+        Run::start_from_text(&REGISTRY, text).expect("a valid text").finish().report().digest
+    };
     let plain = digest("v=2&alg=om&n=4&t=1");
     assert_eq!(plain, digest("v=2&alg=om&n=4&t=1&at=0.099ms&title=A&names=B,C&x_y=z"));
     assert_ne!(plain, digest("v=2&alg=om&n=4&t=1&seed=2"));
@@ -141,7 +146,7 @@ fn an_estimate_is_near_what_is_sent() {
     for text in texts.chain(others.map(String::from)) {
         let cost = preview(&REGISTRY, &text, Source::File).parsed.expect("a valid scenario").cost;
         let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
-        let Ok(run) = Run::of(scenario, Record::Totals) else {
+        let Ok(run) = Run::start(scenario, Record::Totals) else {
             assert!(cost.exact, "{text} is refused for {}", cost.messages);
             continue;
         };

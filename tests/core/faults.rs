@@ -5,7 +5,7 @@ use crate::support::repository;
 use bivouac::generals::{GeneralsExtension, GeneralsPreview};
 use bivouac::programs::Output;
 use bivouac::scenario::Allowed;
-use bivouac::trace::{EventKind, Events, Missed, OUTCOME_NAMES, Record, Trace};
+use bivouac::trace::{EventKind, Events, NotAppliedReason, OUTCOME_NAMES, Record, Trace};
 use bivouac::{REGISTRY, Run, RunReport, Scenario, Source, Verdict, preview};
 
 use crate::support::command::{call, reports};
@@ -95,7 +95,7 @@ struct Schedule {
 impl Schedule {
     /// Adds an entry, and returns its event and the message of that event. If the algorithm cannot
     /// have such an entry, checks that the run is unchanged.
-    fn add(&mut self, entry: &str, event_kind: &str) -> Result<(u32, usize), Missed> {
+    fn add(&mut self, entry: &str, event_kind: &str) -> Result<(u32, usize), NotAppliedReason> {
         let entries = [self.entries.clone(), vec![entry.into()]].concat();
         let run = finish(&format!("{}&schedule={}", self.base, entries.join(",")));
         let done = run.report().schedule.into_iter().find(|one| one.text == entry).unwrap();
@@ -184,14 +184,17 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
         };
         let injected = schedule.add(&format!("inject-{message}-at-0.005ms"), "inject");
         let injected = injected.map(|(_, id)| outcome(schedule.run.trace(), id));
-        assert_eq!(injected, if payments { Err(Missed::NotInjectable) } else { Ok("delivered") });
+        assert_eq!(
+            injected,
+            if payments { Err(NotAppliedReason::NotInjectable) } else { Ok("delivered") }
+        );
         let node = if payments { 5 } else { 3 };
         let requested = schedule.add(&format!("request-{node}-at-0.006ms('b')"), "request");
         let caused =
             requested.map(|(event, _)| schedule.run.trace().events().cause.contains(&event));
         assert_eq!(
             caused,
-            if payments || alg == "program" { Ok(true) } else { Err(Missed::NoRequests) }
+            if payments || alg == "program" { Ok(true) } else { Err(NotAppliedReason::NoRequests) }
         );
         let sent = |run: &Run| {
             let messages = run.trace().messages();
@@ -202,9 +205,9 @@ fn every_kind_of_fault_has_its_effect_in_every_algorithm_and_replays_from_its_li
             .add("timeout-1-at-0.007ms", "fire_early")
             .map(|_| sent(&schedule.run) != before);
         let no_timers = ["om", "sm", "ben-or"].contains(&alg);
-        assert_eq!(fired, if no_timers { Err(Missed::NoTimer) } else { Ok(true) });
+        assert_eq!(fired, if no_timers { Err(NotAppliedReason::NoTimer) } else { Ok(true) });
         schedule.change_messages();
-        let link = schedule.run.scenario().text();
+        let link = schedule.run.scenario().canonical_text();
         assert_eq!(preview(&REGISTRY, &link, Source::Link).parsed.expect("a link").scenario, link);
         assert_eq!(buffer(&finish(&link)), buffer(&schedule.run));
         links += &(link + "\n");
@@ -246,7 +249,10 @@ fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
             for (entry, kind) in entries {
                 schedule.add(&entry, kind).unwrap_or_else(|why| panic!("{alg} {entry}: {why:?}"));
             }
-            assert_eq!(buffer(&finish(&schedule.run.scenario().text())), buffer(&schedule.run));
+            assert_eq!(
+                buffer(&finish(&schedule.run.scenario().canonical_text())),
+                buffer(&schedule.run)
+            );
         }
     }
 }
@@ -255,7 +261,7 @@ fn every_kind_of_fault_is_in_the_trace_of_every_algorithm_of_the_library() {
 fn random_entries(pick: &mut Pick, plain: &Run) -> String {
     let (scenario, trace) = (plain.scenario(), plain.trace());
     let tick = trace.events().time.at(pick.between(0, length(trace) - 1) as usize);
-    let ticks = pick.between(1, trace.ticks() as u32 / 3);
+    let ticks = pick.between(1, trace.last_tick() as u32 / 3);
     let later = tick + u64::from(ticks);
     let id = pick.between(0, trace.messages().from.len() as u32 - 1) as usize;
     let (message, node, peer) =
@@ -267,7 +273,10 @@ fn random_entries(pick: &mut Pick, plain: &Run) -> String {
         3 => format!("corrupt-{peer}-at-{tick}us"),
         4 => format!("isolate-{node}-{peer}-at-{tick}us,heal-at-{later}us"),
         5 => {
-            format!("timeout-{node}-at-{tick}us,request-{}-at-{later}us('a')", scenario.nodes() - 1)
+            format!(
+                "timeout-{node}-at-{tick}us,request-{}-at-{later}us('a')",
+                scenario.node_and_client_count() - 1
+            )
         }
         6 if scenario.family() == bivouac::Family::Generals => {
             format!("inject-1-to-{peer}-round-2-says-a-at-{tick}us")
@@ -308,9 +317,10 @@ fn random_schedules_change_nothing_earlier_and_give_one_run_however_it_is_record
             assert_eq!(events(plain.trace().events(), until), events(run.trace().events(), until));
             assert!((0..time.len()).map(|event| time.at(event)).is_sorted());
             assert_crashed_nodes_do_nothing(run.trace());
-            let sums = Run::of(run.scenario().clone(), Record::Totals).expect("a run").finish();
+            let sums = Run::start(run.scenario().clone(), Record::Totals).expect("a run").finish();
             assert_eq!(run.trace().digest(), sums.trace().digest());
-            let mut sliced = Run::begin(&REGISTRY, &run.scenario().text()).expect("a run");
+            let mut sliced =
+                Run::start_from_text(&REGISTRY, &run.scenario().canonical_text()).expect("a run");
             while !sliced.advance(1).done {}
             assert!(buffer(&run) == buffer(&sliced));
         }
@@ -386,7 +396,7 @@ fn the_strategy_crash_gives_the_run_of_a_crash_in_the_schedule() {
 /// What node 1 of a program prints, each line after its tick.
 fn printed(text: &str, settings: &str) -> Vec<String> {
     let report = report(&format!("{}&{settings}", program(text)));
-    let output = Output::of(&report).expect("output");
+    let output = Output::in_report(&report).expect("output");
     assert_eq!(output.error, None);
     let own = output.printed.iter().filter(|line| line.node == 1);
     own.map(|line| format!("{} {}", line.tick, line.text)).collect()
@@ -488,7 +498,7 @@ fn a_node_with_a_given_disk_begins_with_recover() {
     assert_eq!(printed(DURABLE, &format!("disk={{1: {disk}}}"))[0], format!("0 {disk} []"));
     assert_eq!(printed(DURABLE, "disk={0: 1}"), ["1000 old"]);
     for wrong in ["{4: 1}", "[1]", "{1: len}", "{1: {[]: 1}}", "{1: 1e999}", "1)({1: 1}"] {
-        let error = Run::begin(&REGISTRY, &format!("alg=program&n=4&disk={wrong}"))
+        let error = Run::start_from_text(&REGISTRY, &format!("alg=program&n=4&disk={wrong}"))
             .expect_err(wrong)
             .remove(0);
         assert_eq!((&*error.got, error.allowed), (wrong, Allowed::Disks { max: 3 }));
@@ -778,23 +788,23 @@ fn the_others_still_agree_after_a_lieutenant_crashes() {
 #[test]
 fn an_entry_without_effect_has_a_reason() {
     for (list, why) in [
-        ("drop-0-to-1-msg-2", Missed::NoMessage),
-        ("crash-1-at-0.05ms&until=0.04ms", Missed::Unreached),
-        ("crash-2-at-0.003ms,crash-2-at-0.004ms", Missed::Already),
-        ("heal-at-0.003ms", Missed::Already),
-        ("restore-2-at-3us", Missed::Already),
-        ("drop-0-to-1-round-2", Missed::NoMessage),
-        ("alter-0-to-1-msg-1-says-a", Missed::Already),
-        ("alter-0-to-1-msg-1(term=1)", Missed::NoField),
-        ("crash-2-at-0.003ms,corrupt-2-at-0.004ms", Missed::Crashed),
-        ("restart-2-at-0.003ms", Missed::Running),
+        ("drop-0-to-1-msg-2", NotAppliedReason::NoMessage),
+        ("crash-1-at-0.05ms&until=0.04ms", NotAppliedReason::Unreached),
+        ("crash-2-at-0.003ms,crash-2-at-0.004ms", NotAppliedReason::NoChange),
+        ("heal-at-0.003ms", NotAppliedReason::NoChange),
+        ("restore-2-at-3us", NotAppliedReason::NoChange),
+        ("drop-0-to-1-round-2", NotAppliedReason::NoMessage),
+        ("alter-0-to-1-msg-1-says-a", NotAppliedReason::NoChange),
+        ("alter-0-to-1-msg-1(term=1)", NotAppliedReason::NoField),
+        ("crash-2-at-0.003ms,corrupt-2-at-0.004ms", NotAppliedReason::Crashed),
+        ("restart-2-at-0.003ms", NotAppliedReason::NotCrashed),
     ] {
         let last = report(&format!("{FOUR}&schedule={list}")).schedule.pop().unwrap();
         assert_eq!(last.missed, Some(why), "{list}");
     }
     let hello =
         report("alg=gossip&n=5&gossip=pull&schedule=alter-0-to-1-msg-1-says-b").schedule[0].missed;
-    assert_eq!(hello, Some(Missed::NoValue));
+    assert_eq!(hello, Some(NotAppliedReason::NoValue));
 }
 
 /// The values before an entry do not count when the engine looks for a vote that repeats.
@@ -814,7 +824,7 @@ fn a_vote_does_not_repeat_across_an_entry() {
 fn invalid_entries_are_refused() {
     let refusal = |algorithm: &str, entry: &str| {
         let text = format!("alg={algorithm}&n=4&schedule=crash-1-at-1us,{entry},heal-at-2us");
-        let error = Run::begin(&REGISTRY, &text).expect_err(entry).remove(0);
+        let error = Run::start_from_text(&REGISTRY, &text).expect_err(entry).remove(0);
         assert_eq!((&*error.key, &*error.got), ("schedule", entry));
         error.allowed
     };

@@ -1,8 +1,8 @@
 //! An algorithm with only the required methods of `Protocol`: node 0 sends its input to all others,
 //! and each of them decides what it receives. It is also a template for a new algorithm.
 
-use bivouac::scenario::params::groups::{COMPLETE_GRAPH, INPUTS, N, UNTIL, strategy};
-use bivouac::scenario::params::{Param, names};
+use bivouac::scenario::params::groups::{COMPLETE_GRAPH, INPUTS, N, UNTIL, strategy_param};
+use bivouac::scenario::params::{Param, choice_names};
 use bivouac::scenario::{Alphabet, ParamReader};
 use bivouac::trace::{EventKind, Record};
 use bivouac::{
@@ -11,10 +11,10 @@ use bivouac::{
 };
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, property_infos};
-use bivouac_protocol::properties::{Nodes, Replay, changes};
+use bivouac_protocol::properties::{Nodes, Replay, value_changes};
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
-    Algorithm, Config, EngineRun, Members, Protocol, ProtocolReport, ProtocolRun, Speed,
+    Algorithm, BasicSimulatedRun, Config, Members, Protocol, ProtocolReport, SimulatedRun, Speed,
 };
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::engine::Engine;
@@ -62,7 +62,7 @@ impl Node for Member {
 }
 
 const STRATEGIES: [(&str, Strategy); 1] = [("split", Strategy::SPLIT)];
-const PARAMS: &[Param] = &[N, UNTIL, strategy(&names(&STRATEGIES), "split")];
+const PARAMS: &[Param] = &[N, UNTIL, strategy_param(&choice_names(&STRATEGIES), "split")];
 
 struct Broadcast;
 
@@ -100,10 +100,13 @@ impl Protocol for Broadcast {
         Cost::exact(Some(u128::from(scenario.n) - 1))
     }
 
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {
         let member = |id| Member { id, n: scenario.n, input: scenario.inputs[id as usize] };
-        Box::new(EngineRun {
-            engine: Engine::new(scenario.setup(record), (0..scenario.n).map(member).collect()),
+        Box::new(BasicSimulatedRun {
+            engine: Engine::new(
+                scenario.engine_setup(record),
+                (0..scenario.n).map(member).collect(),
+            ),
             judge,
             report: |scenario, engine, _| ProtocolReport::from_trace(scenario, engine.trace()),
             columns: |_, _| Vec::new(),
@@ -113,14 +116,14 @@ impl Protocol for Broadcast {
 
 fn properties() -> Vec<Property<Nodes<Value>>> {
     vec![Property::always("agreement", "agreement", |nodes: &Nodes<Value>, is_over| {
-        nodes.agreement(is_over, &|value| Alphabet::Letters.name(value).into())
+        nodes.check_agreement(is_over, &|value| Alphabet::Letters.name(value).into())
     })]
 }
 
 fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
-    let replay = Replay::new(scenario, trace, Some(RunEnd::Rest));
-    replay.judge(properties(), Nodes::of(scenario), changes(trace, EventKind::DECIDE))
+    let replay = Replay::new(scenario, trace, Some(RunEnd::Quiescent));
+    replay.judge(properties(), Nodes::of(scenario), value_changes(trace, EventKind::DECIDE))
 }
 
 static REGISTRY: LazyLock<Registry> = LazyLock::new(|| Registry::new(&[&Broadcast], &[], None));
@@ -130,7 +133,7 @@ fn the_required_methods_suffice_for_a_preview_a_run_and_the_result_of_a_sweep() 
     for (liar, expected) in [(3, Verdict::Held), (0, Verdict::Violated)] {
         let text = format!("v=2&alg=broadcast&n=4&faulty={liar}");
         assert!(preview(&REGISTRY, &text, Source::File).ok, "{text}");
-        let run = Run::begin(&REGISTRY, &text).expect("a valid scenario").finish();
+        let run = Run::start_from_text(&REGISTRY, &text).expect("a valid scenario").finish();
         assert_eq!(run.report().verdict["agreement"], expected, "{text}");
         let result = RunResult::of(run.scenario().clone()).expect("a small run");
         assert_eq!((result.verdict["agreement"], result.sent), (expected, 3), "{text}");

@@ -27,7 +27,7 @@ impl CheckedNode for General {
 fn peers(inputs: &str) -> Vec<BenOrNode> {
     let text = format!("v=2&alg=ben-or&variant=crash&n=3&f=1&rounds=2&inputs={inputs}");
     let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
-    ben_or::nodes(&scenario)
+    ben_or::create_nodes(&scenario)
 }
 
 const STARTS: [&str; 8] = ["a,a,a", "a,a,b", "a,b,a", "a,b,b", "b,a,a", "b,a,b", "b,b,a", "b,b,b"];
@@ -78,10 +78,10 @@ fn generals_world(n: u32, traitor: NodeId) -> World<General> {
     let text = format!("v=2&alg=om&n={n}&m=1&faulty={traitor}");
     let scenario = Scenario::parse(&REGISTRY, &text).expect("a valid scenario");
     World {
-        starts: vec![generals::generals(&scenario)],
+        starts: vec![generals::create_generals(&scenario)],
         crashes: 0,
         traitor: Some(traitor),
-        rounds: generals::rounds(&scenario),
+        rounds: generals::round_count(&scenario),
         safe: interactively_consistent,
         judged: (1..n).filter(|&id| id != traitor).collect(),
     }

@@ -189,7 +189,7 @@ fn the_flat_count_needs_far_more_loyal_generals_than_oral_messages() {
 fn a_run_in_slices_equals_an_uninterrupted_one() {
     for seed in 0..60 {
         let text = random_scenario(&mut Pick::new(seed));
-        let mut sliced = Run::begin(&REGISTRY, &text).expect("a valid text");
+        let mut sliced = Run::start_from_text(&REGISTRY, &text).expect("a valid text");
         while !sliced.advance(1).done {}
         assert_eq!(buffer(&sliced), buffer(&finish(&text)), "{text}");
     }
@@ -287,7 +287,7 @@ fn a_run_that_keeps_only_sums_comes_to_the_same() {
         "alg=neighbours&n=20&graph=random&t=3&values=3&stop=decided",
     ] {
         let scenario = Scenario::parse(&REGISTRY, text).expect("a valid text");
-        let mut sums = Run::of(scenario, Record::Totals).expect("a run");
+        let mut sums = Run::start(scenario, Record::Totals).expect("a run");
         while !sums.advance(1_000).done {}
         let (sums, whole) = (sums.report(), report(text));
         assert_eq!(sums.digest, whole.digest, "{text}");

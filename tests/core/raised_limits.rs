@@ -78,7 +78,7 @@ fn a_later_until_changes_nothing_before_the_earlier_one() {
             let long = finish(&format!("{base}&until={}ms", 3 * until_ms));
             let end = Tick::from(until_ms) * 1_000;
             // A run that only waits for a later entry of its schedule ends with its last event.
-            let last = end.min(short.trace().ticks() + 1);
+            let last = end.min(short.trace().last_tick() + 1);
             assert_eq!(events_before(&short, last), events_before(&long, last), "{text}");
             if short.report().limit == Some(Limit::Until { tick: end }) {
                 ended += 1;
@@ -107,7 +107,7 @@ fn more_rounds_change_nothing_before_the_end_of_the_fewer() {
             let beyond = sends.find(|&(_, event)| events.round[event] > rounds);
             let end = match beyond {
                 Some((_, event)) if algorithm == "ben-or" => events.time.at(event),
-                _ => short.trace().ticks(),
+                _ => short.trace().last_tick(),
             };
             assert_eq!(events_before(&short, end), events_before(&long, end), "{text}");
             if short.report().limit == Some(Limit::Rounds { rounds }) {

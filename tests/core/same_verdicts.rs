@@ -6,7 +6,7 @@ use crate::support::repository;
 use crate::support::scenarios::{buffer, finish};
 use bivouac::check::Checker;
 use bivouac::scenario::escape;
-use bivouac::sweep::{Grid, results};
+use bivouac::sweep::{Grid, run_block};
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, Scenario, Violation, ViolationReason, questions};
 use rayon::prelude::*;
@@ -66,10 +66,10 @@ fn badges(name: &str, texts: &[String]) -> Vec<Value> {
 /// A sweep draws its own seeds. So its one run is compared with the run that has that seed.
 fn compare_sweep(text: &str) {
     let grid = Grid::new(&REGISTRY, text, &[], 1).unwrap();
-    let swept = results(&grid, &grid.block(0)).remove(0).unwrap();
+    let swept = run_block(&grid, &grid.block(0)).remove(0).unwrap();
     let seed = grid.seed(&grid.cells()[0], 0);
     let scenario = Scenario::parse(&REGISTRY, text).unwrap().with_seed(seed).unwrap();
-    let report = Run::of(scenario, Record::Everything).unwrap().finish().report();
+    let report = Run::start(scenario, Record::Everything).unwrap().finish().report();
     assert_eq!(swept.verdict, report.verdict, "{text}, seed {seed}");
 }
 
@@ -151,10 +151,13 @@ fn random_runs_with_faults_have_the_same_verdicts_everywhere() {
         let checker = Checker::new(&REGISTRY, text).unwrap();
         // Some schedules are too long for a text.
         let runs = (0..2_000)
-            .map(|run| checker.case(&bivouac::check::Origin::fresh(run)))
+            .map(|run| checker.execute_random_run(&bivouac::check::Origin::fresh(run)))
             .filter_map(|(case, violation)| {
                 let has_faults = !case.schedule.is_empty() || !case.byzantine.is_empty();
-                Some((checker.scenario(&case).ok().filter(|_| has_faults)?.text(), violation))
+                Some((
+                    checker.replay_scenario(&case).ok().filter(|_| has_faults)?.canonical_text(),
+                    violation,
+                ))
             });
         let runs: Vec<Checked> = runs.take(count).collect();
         assert_eq!(runs.len(), count, "{text}");

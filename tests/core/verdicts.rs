@@ -10,7 +10,7 @@ use serde_json::json;
 use std::fmt::Write;
 
 fn finish(settings: &str) -> Run {
-    let run = Run::begin(&REGISTRY, &format!("v=2&{settings}"));
+    let run = Run::start_from_text(&REGISTRY, &format!("v=2&{settings}"));
     run.unwrap_or_else(|errors| panic!("{settings}: {errors:?}")).finish()
 }
 
@@ -120,7 +120,7 @@ fn what_must_happen_eventually_says_by_when() {
     assert_eq!(end(tossing), Some(RunEnd::Rounds { rounds: 1, chance: true }));
     assert_eq!(
         end(program(IN_TURN, "n=5&inputs=a,a,a,a,a&problem=agreement&faulty=2")),
-        Some(RunEnd::Rest)
+        Some(RunEnd::Quiescent)
     );
     let waits = "def start(me): me.wake_in(1)\ndef wake(me, name): me.wake_in(1)";
     assert_eq!(end(program(waits, "n=1&deadline=9ms")), Some(RunEnd::Deadline { chance: false }));
@@ -137,7 +137,7 @@ fn gossip_fails_to_converge_at_its_end() {
         events(&run, ledger::STORE).into_iter().filter(|event| event.1 < 9).collect();
     let version = |node: u32| stores.iter().find(|event| event.1 == node).expect("it has one").2;
     let [(t, Violated, nodes)] = &changes(&run, "convergence")[..] else { panic!("one change") };
-    assert!(*t == run.trace().ticks() && version(nodes[0]) != version(nodes[1]));
+    assert!(*t == run.trace().last_tick() && version(nodes[0]) != version(nodes[1]));
     assert_eq!(changes(&run, "delivery"), [(stores[8].0, Held, vec![])]);
 }
 
@@ -211,7 +211,7 @@ fn each_run_has_the_properties_of_its_list_also_without_its_trace() {
             let (scenario, report) = (Scenario::parse(&REGISTRY, &text).unwrap(), run.report());
             let listed = scenario.properties().into_iter().map(|it| it.name);
             assert!(listed.eq(report.verdict.0.iter().map(|it| it.0.clone())), "{text}");
-            let sums = Run::of(scenario, Record::TotalsWithoutDigest).unwrap().finish();
+            let sums = Run::start(scenario, Record::TotalsWithoutDigest).unwrap().finish();
             let of_run =
                 |run: &Run| run.judgement().events.into_iter().filter(|it| it.subject.is_none());
             assert!(of_run(&sums).eq(of_run(&run)), "{text}");

@@ -120,7 +120,7 @@ const description = describe();
 const CODES = {
   errors: wordsOf('Reason', 'InputError'),
   notices: codesOf('Notice'),
-  missed: wordsOf('Missed', 'FaultReport'),
+  missed: wordsOf('NotAppliedReason', 'FaultReport'),
   allowed: [...codesOf('Allowed'), ...codesOf('ParamType'), ...codesOf('Problem')],
   algorithms: plain(
     description.algorithms.map(({ name }) => name).filter((name) => !description.library[name]),

@@ -13,7 +13,7 @@
 //! static REGISTRY: LazyLock<Registry> =
 //!     LazyLock::new(|| Registry::new(&[&OralMessages], &[], None));
 //!
-//! let report = Run::begin(&REGISTRY, "alg=om&n=3&t=1").unwrap().finish().report();
+//! let report = Run::start_from_text(&REGISTRY, "alg=om&n=3&t=1").unwrap().finish().report();
 //! assert_eq!(report.verdict["validity"], Verdict::Violated);
 //! assert_eq!(GeneralsExtension::of(&report).unwrap().plan, Some("r"));
 //! ```

@@ -25,16 +25,16 @@ macro_rules! sources {
 }
 
 /// The assignments that come with Bivouac: the name and the text of each.
-pub const SHIPPED: [(&str, &str); 4] =
+pub const BUILT_IN_ASSIGNMENTS: [(&str, &str); 4] =
     sources!("floodset" "double-spend" "raft-election" "replicated-store");
 
 /// The maximum size of an assignment file, in bytes.
 pub const SOURCE_MAX: usize = 65_536;
 const CASES_MAX: usize = 50;
-const RUNS: u32 = 2_000;
+const DEFAULT_RUNS: u32 = 2_000;
 /// The default limit on the work of all runs for one test case of an assignment, in millions of
 /// interpreter steps.
-const BUDGET: u32 = 100;
+const DEFAULT_BUDGET_MILLIONS: u32 = 100;
 /// A single run may use at most the step budget of its assignment's test case, divided by this
 /// number.
 const RUNS_IN_BUDGET: u32 = 20;
@@ -96,31 +96,35 @@ type Result<T> = std::result::Result<T, AssignmentError>;
 
 /// The assignments that come with Bivouac, each with its name.
 #[allow(clippy::missing_panics_doc, reason = "the tests read all of them")]
-pub fn shipped(registry: &'static Registry) -> Vec<(&'static str, Assignment)> {
-    SHIPPED.map(|(name, _)| (name, Assignment::read(registry, name).expect("it is valid"))).into()
+pub fn built_in_assignments(registry: &'static Registry) -> Vec<(&'static str, Assignment)> {
+    BUILT_IN_ASSIGNMENTS
+        .map(|(name, _)| (name, Assignment::read(registry, name).expect("it is valid")))
+        .into()
 }
 
 impl Assignment {
-    /// Parses an assignment. `source` is either TOML or the name of an assignment in [`SHIPPED`].
+    /// Parses an assignment. `source` is either TOML or the name of an assignment in
+    /// [`BUILT_IN_ASSIGNMENTS`].
     ///
     /// # Errors
     ///
     /// If the text is not valid TOML, has an invalid key or value, or has a case that cannot be
     /// checked.
     pub fn read(registry: &'static Registry, source: &str) -> Result<Self> {
-        let source = SHIPPED.iter().find(|(name, _)| *name == source).map_or(source, |it| it.1);
+        let source =
+            BUILT_IN_ASSIGNMENTS.iter().find(|(name, _)| *name == source).map_or(source, |it| it.1);
         let source = bivouac_interpreter::source_text(source);
         if source.len() > SOURCE_MAX {
             let error = InputError::too_long("assignment", source.len(), SOURCE_MAX);
             return Err(AssignmentError { line: 1, error });
         }
         let file = TomlTable::parse(&source, KEYS)?;
-        let title = file.get("title").translated(Entry::label)?;
-        let task = file.get("task").translated(Entry::string)?;
-        let start = file.get("start").string()?;
+        let title = file.get("title").read_translated(Entry::read_label)?;
+        let task = file.get("task").read_translated(Entry::read_string)?;
+        let start = file.get("start").read_string()?;
         let read = Scenario::parse(registry, &format!("alg=program&n=1&py={}", escape(&start)));
         read.map_err(|errors| file.get("start").refuse_code(errors[0].clone(), 0))?;
-        let tables = file.get("case").tables(CASE_KEYS, CASES_MAX)?;
+        let tables = file.get("case").read_tables(CASE_KEYS, CASES_MAX)?;
         let cases = tables.iter().map(|case| AssignmentCase::read(registry, &file, case));
         let cases = cases.collect::<Result<_>>()?;
         Ok(Self { source: source.clone(), title, task, start, cases })
@@ -138,22 +142,22 @@ impl AssignmentCase {
         };
         let [common, own] = both("model")?.map(|model| Pairs::from_model(&model));
         let properties = both("properties")?;
-        let model = own.clone().or(common.clone());
-        let budget = number("budget", RUNS_IN_BUDGET, 1_000, BUDGET)?;
+        let model = own.clone().with_defaults(common.clone());
+        let budget = number("budget", RUNS_IN_BUDGET, 1_000, DEFAULT_BUDGET_MILLIONS)?;
         let mut read = Self {
-            name: case.get("name").translated(Entry::label)?,
+            name: case.get("name").read_translated(Entry::read_label)?,
             points: case.get("points").int(0, 1_000)?,
             model: model.to_string().replace('&', " "),
             properties: properties.join(if properties[0].is_empty() { "" } else { "\n" }),
             schedule: case.get("schedule").string_or_empty()?.lines().map(str::trim).collect(),
-            runs: number("runs", 1, 1_000_000, RUNS)?,
+            runs: number("runs", 1, 1_000_000, DEFAULT_RUNS)?,
             budget,
             scenario: String::new(),
         };
         let reserved = model.iter().find(|(key, _)| is_reserved(registry, key));
         let scenario = match reserved {
             Some((key, value)) => {
-                Err(InputError::value("model", &format!("{key}={value}"), Allowed::Nothing))
+                Err(InputError::bad_value("model", &format!("{key}={value}"), Allowed::Nothing))
             }
             None => read.checked_scenario(registry),
         };
@@ -177,7 +181,9 @@ impl AssignmentCase {
         registry: &'static Registry,
     ) -> std::result::Result<String, InputError> {
         let limit = Pairs::from_iter([("steps_max", self.budget / RUNS_IN_BUDGET)]);
-        let pairs = Pairs::of("v=2&alg=program").or(Pairs::from_model(&self.model)).or(limit);
+        let pairs = Pairs::of("v=2&alg=program")
+            .with_defaults(Pairs::from_model(&self.model))
+            .with_defaults(limit);
         // Always set the key `properties`, even if the assignment defines none, because its
         // presence disables the student's own properties and `# bivouac:` line.
         let properties = if self.properties.is_empty() { "pass" } else { &self.properties };
@@ -190,7 +196,7 @@ impl AssignmentCase {
                 Notice::Unknown { key } => (key, model_keys(registry)),
                 _ => continue,
             };
-            return Err(InputError::value("model", &key, Allowed::OneOf { values }));
+            return Err(InputError::bad_value("model", &key, Allowed::OneOf { values }));
         }
         let checker = Checker::new(registry, &idle).and_then(|it| it.with_schedule(&self.schedule));
         let Err(mut errors) = checker else { return Ok(text) };

@@ -6,7 +6,7 @@ use crate::late::{self, NODES_MAX};
 use crate::period::UNIT_MAX;
 use crate::random::{Random, Stream};
 use crate::setup::DEADLINE_SLOWEST;
-use crate::{Case, Checker, swarm};
+use crate::{Case, Checker, random_faults};
 use bivouac_programs::LOG_COMMANDS;
 use bivouac_scenario::model::FaultKind;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
@@ -16,9 +16,9 @@ use bivouac_sim::{NodeId, Tick};
 /// before it belong to the runs of the module [`late`].
 const FIRST_RUN: u32 = late::FIRST_RUN + NODES_MAX + 1;
 
-/// The number of different network cuts that are tried for each entry of `VARIANTS`. With three
+/// The number of different network cuts that are tried for each entry of `CUT_VARIANTS`. With three
 /// nodes, that is enough to cut off each node and each link once.
-const CUTS: u32 = 6;
+const CUTS_PER_VARIANT: u32 = 6;
 
 /// For a program that serves client commands, the minimum duration of a network cut in message
 /// delays (30 s by default). Such a program can time out by counting client retries, so its timers
@@ -42,7 +42,7 @@ struct Variant {
 
 /// The ways in which a long network cut is staged. A program that serves no client commands is
 /// tested only with the first.
-const VARIANTS: [Variant; 4] = [
+const CUT_VARIANTS: [Variant; 4] = [
     Variant { is_later: true, loads_both_sides: false, crashes: false },
     Variant { is_later: false, loads_both_sides: true, crashes: false },
     Variant { is_later: true, loads_both_sides: true, crashes: false },
@@ -51,15 +51,17 @@ const VARIANTS: [Variant; 4] = [
 
 /// Builds the run with a long network cut for the run number `run`. Returns `None` if that number
 /// is not reserved for such a run.
-pub(crate) fn case(checker: &Checker, run: u32) -> Option<Case> {
+pub(crate) fn long_cut_case(checker: &Checker, run: u32) -> Option<Case> {
     let index = run.checked_sub(FIRST_RUN)?;
     let n = checker.base.n;
-    let has_log_client = checker.program()?.has_log_client;
-    let serves = has_log_client || checker.clients() > 0;
-    let variants = if serves { &VARIANTS[..] } else { &VARIANTS[..1] };
-    let variant = variants.get((index / CUTS) as usize).filter(|_| (2..=NODES_MAX).contains(&n))?;
+    let has_log_client = checker.program_config()?.has_log_client;
+    let serves = has_log_client || checker.client_count() > 0;
+    let variants = if serves { &CUT_VARIANTS[..] } else { &CUT_VARIANTS[..1] };
+    let variant = variants
+        .get((index / CUTS_PER_VARIANT) as usize)
+        .filter(|_| (2..=NODES_MAX).contains(&n))?;
     let mut random = Random::of_run(checker.base.seed, run, Stream::Cut);
-    let [near, far] = sides(n, index, &mut random);
+    let [near, far] = cut_sides(n, index, &mut random);
     let victim = near[0];
 
     let least = if serves { SERVING_DELAYS * checker.base.network.delay } else { 0 };
@@ -76,25 +78,25 @@ pub(crate) fn case(checker: &Checker, run: u32) -> Option<Case> {
         // Let the first client reach only the nodes in `near`, and the other clients only the
         // remaining nodes.
         let rest: Vec<NodeId> = (0..n).filter(|node| !near.contains(node)).collect();
-        let clients: Vec<NodeId> = (n..n + checker.clients()).collect();
+        let clients: Vec<NodeId> = (n..n + checker.client_count()).collect();
         if let [first, others @ ..] = &clients[..] {
             links.extend(links_between(&[*first], &rest));
             links.extend(links_between(others, &near));
         }
     }
-    schedule.extend(late::outage(checker, links, start..end)?);
+    schedule.extend(late::outage_entries(checker, links, start..end)?);
     let model = checker.model();
     let may_crash = model.t > 0 && model.faults != FaultKind::Byzantine;
     if variant.crashes && may_crash && !model.trusted.contains(&victim) {
         schedule.push(ScheduleEntry::At(end - 1, Action::Crash(victim)));
     }
-    schedule.sort_by_key(ScheduleEntry::order);
-    Some(Case { schedule, ..swarm::without_faults(checker, run) })
+    schedule.sort_by_key(ScheduleEntry::sort_key);
+    Some(Case { schedule, ..random_faults::draw_fault_free_case(checker, run) })
 }
 
 /// The two groups of nodes that network cut number `index` separates: the ends of one link for an
 /// even index, and otherwise a group of at most half the nodes and the rest.
-fn sides(n: u32, index: u32, random: &mut Random) -> [Vec<NodeId>; 2] {
+fn cut_sides(n: u32, index: u32, random: &mut Random) -> [Vec<NodeId>; 2] {
     let first = index / 2 % n;
     let mut near: Vec<NodeId> = (first..n).chain(0..first).collect();
     if index.is_multiple_of(2) {

@@ -10,8 +10,8 @@ use crate::{CheckReport, Checker, SERIES_RUNS, SERIES_WORK, Series, Shrinker};
 use bivouac_scenario::InputError;
 
 /// The default number of random runs in a check.
-pub const RUNS: u32 = 20_000;
-/// The limit on the [work](Checker::work) spent on shrinking a counterexample. The first
+pub const DEFAULT_RUNS: u32 = 20_000;
+/// The limit on the [work](Checker::total_steps) spent on shrinking a counterexample. The first
 /// simplifications remove the most, so more work would gain little.
 const SHRINK_WORK: u64 = SERIES_WORK;
 /// The limit on the work spent on shrinking after the user has stopped the check. Including the
@@ -60,13 +60,13 @@ impl Job {
 
     /// The number of random runs in the finished batches, counted up to the run that found a
     /// violation.
-    pub fn runs(&self) -> u32 {
+    pub fn run_count(&self) -> u32 {
         self.runs
     }
 
     /// How many random runs did not count, for example because a limit stopped them. Only finished
     /// batches without a violation are included.
-    pub fn unjudged(&self) -> u32 {
+    pub fn unjudged_count(&self) -> u32 {
         self.unjudged
     }
 
@@ -91,16 +91,17 @@ impl Job {
         let checker = &self.checker;
         if let Some(shrinker) = &mut self.shrinker {
             let most = if self.is_stopped { STOPPED_SHRINK_WORK } else { SHRINK_WORK };
-            return checker.work() - self.search_work >= most || shrinker.advance(checker, 1);
+            return checker.total_steps() - self.search_work >= most
+                || shrinker.advance(checker, 1);
         }
         let Some(series) = self.series.get_mut(self.index) else { return true };
         if !(self.is_stopped || series.is_over()) {
             series.advance(checker, 1);
         } else if let Some(finding) = &series.finding {
-            self.runs += finding.run() - series.first() + 1;
-            let shrinker = Shrinker::new(checker, checker.case(finding).0);
+            self.runs += finding.run() - series.first_run() + 1;
+            let shrinker = Shrinker::new(checker, checker.execute_random_run(finding).0);
             self.shrinker = Some(shrinker.expect("a run follows from its schedule"));
-            self.search_work = checker.work();
+            self.search_work = checker.total_steps();
         } else {
             self.runs += series.tried;
             self.unjudged += series.unjudged;
@@ -113,15 +114,16 @@ impl Job {
     ///
     /// # Errors
     ///
-    /// The errors of [`Checker::report`]: the program uses something that the model forbids, or the
-    /// counterexample is too long for a scenario's text.
+    /// The errors of [`Checker::build_report`]: the program uses something that the model forbids,
+    /// or the counterexample is too long for a scenario's text.
     pub fn finish(&mut self) -> Result<CheckReport, Vec<InputError>> {
         while !self.step() {}
-        let found = self.shrinker.as_ref().map(Shrinker::case);
-        let mut report = self.checker.report(self.runs, found)?;
+        let found = self.shrinker.as_ref().map(Shrinker::simplest_case);
+        let mut report = self.checker.build_report(self.runs, found)?;
         if found.is_none() {
             report.unjudged = self.unjudged;
-            report.next_run = self.series.last().and_then(|it| it.first().checked_add(SERIES_RUNS));
+            report.next_run =
+                self.series.last().and_then(|it| it.first_run().checked_add(SERIES_RUNS));
         }
         if self.is_stopped {
             report.early_end = Some("stopped");

@@ -4,7 +4,7 @@
 
 use crate::period::UNIT_MAX;
 use crate::setup::DEADLINE_USUAL;
-use crate::{Case, Checker, swarm};
+use crate::{Case, Checker, random_faults};
 use bivouac_scenario::model::{FaultKind, ProblemKind};
 use bivouac_sim::schedule::{Action, MessageFault, MessageFilter, ScheduleEntry, Selector};
 use bivouac_sim::{NodeId, Tick};
@@ -16,10 +16,10 @@ pub(crate) const FIRST_RUN: u32 = 40;
 /// The time at which the network starts working in a run with late faults, as a multiple of a run's
 /// usual duration. It equals the default deadline; if it were much later, a node that catches up
 /// would exceed its step limit.
-const STABILISATION: Tick = DEADLINE_USUAL;
+const STABILISATION_MULTIPLE: Tick = DEADLINE_USUAL;
 /// How long after stabilisation nodes crash, as a multiple of a run's usual duration. The other
 /// nodes have settled by then.
-const SETTLING: Tick = 5;
+const CRASH_DELAY_MULTIPLE: Tick = 5;
 /// The largest number of nodes for which the runs with long or late faults are tried. They need one
 /// schedule entry per link and one run per node.
 pub(crate) const NODES_MAX: u32 = 10;
@@ -28,20 +28,23 @@ pub(crate) const NODES_MAX: u32 = 10;
 /// not reserved for one. Each such run starts with a network blackout, and in all but the first, a
 /// different group of nodes then crashes. All share one seed and the same inputs, so a node with a
 /// special role, such as the leader, is the same in all of them, and one run crashes it.
-pub(crate) fn case(checker: &Checker, run: u32) -> Option<Case> {
+pub(crate) fn late_fault_case(checker: &Checker, run: u32) -> Option<Case> {
     let index = run.checked_sub(FIRST_RUN)?;
     if !checker.is_program() || checker.base.n > NODES_MAX || index > checker.base.n {
         return None;
     }
     let usual = checker.scale.usual.min(UNIT_MAX);
-    let stable = STABILISATION * usual;
-    let mut schedule = blackout(checker, stable);
+    let stable = STABILISATION_MULTIPLE * usual;
+    let mut schedule = blackout_entries(checker, stable);
     // If there is no blackout, crash before the deadline, because a run without earlier faults ends
     // there.
-    let deadline = checker.program()?.deadline?;
-    let late =
-        if schedule.is_empty() { stable.min(deadline) - 1 } else { stable + SETTLING * usual };
-    let victims = victims(checker);
+    let deadline = checker.program_config()?.deadline?;
+    let late = if schedule.is_empty() {
+        stable.min(deadline) - 1
+    } else {
+        stable + CRASH_DELAY_MULTIPLE * usual
+    };
+    let victims = crash_candidates(checker);
     let mut groups = [&[][..]].into_iter().chain(victims.chunks(checker.model().t.max(1) as usize));
     for &node in groups.nth(index as usize)? {
         schedule.push(ScheduleEntry::At(late, Action::Crash(node)));
@@ -49,22 +52,23 @@ pub(crate) fn case(checker: &Checker, run: u32) -> Option<Case> {
             schedule.push(ScheduleEntry::At(late + usual, Action::Restart(node)));
         }
     }
-    schedule.sort_by_key(ScheduleEntry::order);
-    (!schedule.is_empty()).then(|| Case { schedule, ..swarm::without_faults(checker, FIRST_RUN) })
+    schedule.sort_by_key(ScheduleEntry::sort_key);
+    (!schedule.is_empty())
+        .then(|| Case { schedule, ..random_faults::draw_fault_free_case(checker, FIRST_RUN) })
 }
 
 /// The entries that keep every message between nodes from arriving before the tick `stable`. Empty
 /// if the model does not allow that.
-fn blackout(checker: &Checker, stable: Tick) -> Vec<ScheduleEntry> {
+fn blackout_entries(checker: &Checker, stable: Tick) -> Vec<ScheduleEntry> {
     let n = checker.base.n;
     let links = (0..n).flat_map(|from| (0..n).map(move |to| (from, to)));
-    outage(checker, links.filter(|(from, to)| from != to), 0..stable).unwrap_or_default()
+    outage_entries(checker, links.filter(|(from, to)| from != to), 0..stable).unwrap_or_default()
 }
 
 /// The entries that keep every message sent on `links` during `period` from arriving before the
 /// period ends. Messages are dropped on lossy channels, and otherwise delayed. Returns `None` if
 /// the model allows neither.
-pub(crate) fn outage(
+pub(crate) fn outage_entries(
     checker: &Checker,
     links: impl IntoIterator<Item = (NodeId, NodeId)>,
     period: Range<Tick>,
@@ -83,11 +87,11 @@ pub(crate) fn outage(
 
 /// The nodes that a run may crash long after the start. Empty unless `problem=custom`, because the
 /// built-in problems are solved by then, so only a property written in Python could notice.
-fn victims(checker: &Checker) -> Vec<NodeId> {
+fn crash_candidates(checker: &Checker) -> Vec<NodeId> {
     let model = checker.model();
     let may_crash = model.t > 0 && model.faults != FaultKind::Byzantine;
     if !may_crash || checker.problem() != Some(ProblemKind::Custom) {
         return Vec::new();
     }
-    checker.untrusted()
+    checker.possibly_faulty_nodes()
 }

@@ -7,7 +7,7 @@
 //!
 //! The parts of the random search are:
 //!
-//! * `swarm.rs`: the engine's source of faults. It asks `period.rs` for network faults and
+//! * `random_faults.rs`: the engine's source of faults. It asks `period.rs` for network faults and
 //!   `lies.rs` for Byzantine messages.
 //! * `late.rs` and `cuts.rs`: a few planned runs with long or late faults.
 //! * `series.rs`: batches of runs with a work limit. Later runs fork from the unusual steps that
@@ -27,38 +27,38 @@ mod lies;
 mod novelty;
 mod period;
 mod random;
+mod random_faults;
 mod report;
 mod series;
 mod setup;
 mod shrink;
 mod story;
-mod swarm;
 mod unjudged;
 mod vocabulary;
 
-pub use job::{Job, RUNS};
+pub use job::{DEFAULT_RUNS, Job};
 pub use report::{CheckReport, CheckResult, ModelReport};
 pub use series::{SERIES_RUNS, SERIES_WORK, Series};
-pub use setup::{complete, of_run};
+pub use setup::{complete_scenario_text, of_run};
 pub use shrink::Shrinker;
 pub use story::StoryStep;
 
 use bivouac_interpreter::Data;
 use bivouac_programs::ProgramConfig;
 use bivouac_protocol::monitor::PropertyKind;
-use bivouac_protocol::scenario::{FaultSourceFactory, scenario};
+use bivouac_protocol::scenario::{FaultSourceFactory, build_scenario};
 use bivouac_protocol::violation::{RunEnd, Violation};
-use bivouac_protocol::{ProtocolRun, Scenario};
+use bivouac_protocol::{Scenario, SimulatedRun};
 use bivouac_scenario::model::{Model, ProblemKind};
-use bivouac_scenario::{InputError, ParamValue, Settings, entry_text};
+use bivouac_scenario::{InputError, ParamValue, Settings, format_entry};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::schedule::{Action, ScheduleEntry};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick, Value};
+use random_faults::RandomFaultSource;
 use serde::{Deserialize, Serialize};
 use std::sync::Arc;
 use std::sync::atomic::{AtomicU64, Ordering::Relaxed};
-use swarm::Swarm;
 
 /// For measuring work, one message counts as this many interpreter steps, which take about as long.
 const MESSAGE_STEPS: u64 = 20;
@@ -143,7 +143,7 @@ pub struct Checker {
 
 /// A finished run of the checker, with its result.
 struct Outcome {
-    run: Box<dyn ProtocolRun>,
+    run: Box<dyn SimulatedRun>,
     /// The violation found in the run. `None` if there is none, or if the run does not count, for
     /// example because a limit stopped it.
     violation: Option<Violation>,
@@ -157,26 +157,26 @@ impl Checker {
     }
 
     /// The work of all runs so far, in interpreter steps. Messages are counted as steps too.
-    pub fn steps(&self) -> u64 {
+    pub fn run_steps(&self) -> u64 {
         self.steps.load(Relaxed)
     }
 
     /// The steps that properties written in Python took in all runs so far. They are not included
-    /// in [`Self::steps`].
+    /// in [`Self::run_steps`].
     pub fn property_steps(&self) -> u64 {
         self.property_steps.load(Relaxed)
     }
 
     /// The total work so far: the steps of the runs plus those of their properties.
-    fn work(&self) -> u64 {
-        self.steps() + self.property_steps()
+    fn total_steps(&self) -> u64 {
+        self.run_steps() + self.property_steps()
     }
 
     /// Executes the random run that `origin` identifies. Returns a `Case` that reproduces the run,
     /// with all its faults written out as a schedule, and the run's violation, if any.
-    pub fn case(&self, origin: &Origin) -> (Case, Option<Violation>) {
-        let (case, swarm) = Swarm::draw(self, origin);
-        let (run, violation) = self.execute(&case, Some(swarm.into_factory()));
+    pub fn execute_random_run(&self, origin: &Origin) -> (Case, Option<Violation>) {
+        let (case, source) = RandomFaultSource::draw(self, origin);
+        let (run, violation) = self.execute(&case, Some(source.into_factory()));
         let entries = run.engine().faults().outcomes().map(|(entry, _)| entry);
         // Leave out the requests that the built-in client of a replicated log added during the run,
         // because a replay derives them from the seed again.
@@ -187,7 +187,7 @@ impl Checker {
     }
 
     /// Executes the run that `case` describes, and returns its violation, if any.
-    pub fn violation(&self, case: &Case) -> Option<Violation> {
+    pub fn find_violation(&self, case: &Case) -> Option<Violation> {
         self.execute(case, None).1
     }
 
@@ -198,26 +198,26 @@ impl Checker {
     /// # Errors
     ///
     /// If the schedule is too long for a scenario's text.
-    pub fn scenario(&self, case: &Case) -> Result<Scenario, Vec<InputError>> {
-        let mut settings = self.settings(case);
+    pub fn replay_scenario(&self, case: &Case) -> Result<Scenario, Vec<InputError>> {
+        let mut settings = self.case_settings(case);
         if let (run, Some(violation)) = self.execute(case, None)
             && run.has_failed()
-            && run.engine().is_open()
+            && run.engine().is_sending_allowed()
         {
             settings.set("until", ParamValue::Time(violation.tick + 1));
         }
         if !case.schedule.is_empty() {
             settings.set("schedule", ParamValue::Schedule(self.entries(case).join(",")));
         }
-        Scenario::parse(self.base.registry, &settings.canonical())
+        Scenario::parse(self.base.registry, &settings.canonical_text())
     }
 
     fn entries(&self, case: &Case) -> Vec<String> {
-        case.schedule.iter().map(|entry| entry_text(entry, self.base.alphabet())).collect()
+        case.schedule.iter().map(|entry| format_entry(entry, self.base.alphabet())).collect()
     }
 
     /// The configuration of the Python program, or `None` for a built-in algorithm.
-    fn program(&self) -> Option<&ProgramConfig> {
+    fn program_config(&self) -> Option<&ProgramConfig> {
         self.base.has_program().then(|| self.base.config())
     }
 
@@ -225,24 +225,24 @@ impl Checker {
     /// `end_round` handler, so that the limit cannot apply to it.
     fn ignores_round_limit(&self) -> bool {
         let limits_rounds = self.base.settings.has("rounds") && !self.model.asynchronous;
-        limits_rounds && self.program().is_some_and(|program| !program.has_rounds())
+        limits_rounds && self.program_config().is_some_and(|program| !program.has_rounds())
     }
 
     fn is_program(&self) -> bool {
-        self.program().is_some()
+        self.program_config().is_some()
     }
 
     fn problem(&self) -> Option<ProblemKind> {
-        self.program().map(|program| program.problem)
+        self.program_config().map(|program| program.problem)
     }
 
     /// The number of clients of a Python program, or 0 for a built-in algorithm.
-    fn clients(&self) -> u32 {
-        if self.is_program() { self.base.clients() } else { 0 }
+    fn client_count(&self) -> u32 {
+        if self.is_program() { self.base.client_count() } else { 0 }
     }
 
     /// The nodes that may be faulty, ascending.
-    fn untrusted(&self) -> Vec<NodeId> {
+    fn possibly_faulty_nodes(&self) -> Vec<NodeId> {
         (0..self.base.n).filter(|node| !self.model.trusted.contains(node)).collect()
     }
 
@@ -264,9 +264,13 @@ impl Checker {
         if run < GIVEN_RUNS && !self.given.is_empty() {
             let byzantine = self.model.required_liars(&self.given);
             let schedule = self.given.clone();
-            return Some(Case { byzantine, schedule, ..swarm::without_faults(self, run) });
+            return Some(Case {
+                byzantine,
+                schedule,
+                ..random_faults::draw_fault_free_case(self, run)
+            });
         }
-        late::case(self, run).or_else(|| cuts::case(self, run))
+        late::late_fault_case(self, run).or_else(|| cuts::long_cut_case(self, run))
     }
 
     /// Whether each run gets a different random graph, because the scenario does not fix
@@ -277,7 +281,7 @@ impl Checker {
 
     /// The scenario settings for the run that `case` describes: the base scenario with the case's
     /// seed, inputs and Byzantine nodes. The fault schedule is not included.
-    fn settings(&self, case: &Case) -> Settings {
+    fn case_settings(&self, case: &Case) -> Settings {
         let mut settings = self.base.settings.clone();
         settings.set("seed", ParamValue::Int(case.seed));
         if case.byzantine.is_empty() {
@@ -304,18 +308,18 @@ impl Checker {
         &self,
         case: &Case,
         source: Option<FaultSourceFactory>,
-    ) -> (Box<dyn ProtocolRun>, Option<Violation>) {
-        let Outcome { run, violation, .. } = self.observe(case, source, |_| true);
+    ) -> (Box<dyn SimulatedRun>, Option<Violation>) {
+        let Outcome { run, violation, .. } = self.run_case(case, source, |_| true);
         (run, violation)
     }
 
     /// Runs `case`, with further faults from `source`. For a Python program, `goes_on` is called
     /// after each event, and can end the run by returning `false`.
-    fn observe(
+    fn run_case(
         &self,
         case: &Case,
         source: Option<FaultSourceFactory>,
-        mut goes_on: impl FnMut(&dyn ProtocolRun) -> bool,
+        mut goes_on: impl FnMut(&dyn SimulatedRun) -> bool,
     ) -> Outcome {
         let is_random = source.is_some();
         let (mut run, scenario) = self.start(case, source);
@@ -331,12 +335,12 @@ impl Checker {
             }
         };
         let violation = run.judge(&scenario).failure().cloned();
-        let is_judged = has_ended && self.judges(&scenario, &*run, violation.as_ref());
+        let is_judged = has_ended && self.can_judge(&scenario, &*run, violation.as_ref());
         let violation = violation.filter(|it| is_judged && !holds_up_client(it, case));
         let violation = violation.filter(|it| self.is_program() || had_time(it, run.engine()));
         let violation = violation.filter(|it| !(is_random && may_be_slow(it, run.engine())));
         let messages = u64::from(run.engine().trace().tally().sent);
-        self.steps.fetch_add(run.steps() + MESSAGE_STEPS * messages, Relaxed);
+        self.steps.fetch_add(run.interpreter_steps() + MESSAGE_STEPS * messages, Relaxed);
         self.property_steps.fetch_add(run.property_steps(), Relaxed);
         Outcome { run, violation, is_judged }
     }
@@ -345,7 +349,7 @@ impl Checker {
         &self,
         case: &Case,
         source: Option<FaultSourceFactory>,
-    ) -> (Box<dyn ProtocolRun>, Scenario) {
+    ) -> (Box<dyn SimulatedRun>, Scenario) {
         // Clone the base scenario instead of rebuilding it, so that the Python program is parsed
         // only once.
         let mut scenario = if self.is_program() {
@@ -358,7 +362,7 @@ impl Checker {
             scenario.faulty.clone_from(&case.byzantine);
             scenario
         } else {
-            scenario(self.base.registry, self.settings(case), &mut Vec::new())
+            build_scenario(self.base.registry, self.case_settings(case), &mut Vec::new())
         };
         scenario.schedule.clone_from(&case.schedule);
         scenario.fault_source = source;
@@ -385,6 +389,6 @@ fn may_be_slow(violation: &Violation, engine: &Engine) -> bool {
 /// stopped soon after its last fault does not show that the algorithm would never terminate.
 fn had_time(violation: &Violation, engine: &Engine) -> bool {
     matches!(violation.end, None | Some(RunEnd::Cycle { .. }))
-        || engine.is_open()
+        || engine.is_sending_allowed()
         || 2 * engine.faults().stabilisation_tick() <= engine.now()
 }

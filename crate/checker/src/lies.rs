@@ -21,7 +21,7 @@ use std::sync::Arc;
 /// The maximum number of a run's messages that liars remember for replaying.
 const SEEN_MAX: usize = 32;
 /// The fields that a liar never changes when it nests one of its own messages inside another.
-const FIXED: [&str; 4] = ["sender", "signers", "round", "phase"];
+const PROTECTED_FIELDS: [&str; 4] = ["sender", "signers", "round", "phase"];
 
 // Each of the following arrays lists possible probabilities in per cent. At the start of a run, and
 // again wherever it diverges from an earlier run, one entry of each array is drawn. Every array
@@ -30,22 +30,22 @@ const FIXED: [&str; 4] = ["sender", "signers", "round", "phase"];
 
 /// Possible probabilities (%) that a liar changes a message's value. Equivocation is the basic
 /// attack, so this is usually enabled.
-const VALUE: [u64; 5] = [0, 0, 20, 60, 100];
+const VALUE_LIE_PERCENT_CHOICES: [u64; 5] = [0, 0, 20, 60, 100];
 /// Possible probabilities (%) that a liar changes a field. Each further field of the same message
 /// is half as likely to change.
-const FIELD: [u64; 4] = [0, 0, 20, 60];
+const FIELD_LIE_PERCENT_CHOICES: [u64; 4] = [0, 0, 20, 60];
 /// Possible probabilities (%) that a liar sends a message n times. The copies look like a quorum to
 /// a program that counts messages instead of distinct senders.
-const REPEAT: [u64; 5] = [0, 0, 0, 20, 60];
+const REPEAT_PERCENT_CHOICES: [u64; 5] = [0, 0, 0, 20, 60];
 /// Possible probabilities (%) that a liar sends a message late, so that the receiver has no time to
 /// pass it on.
-const LATE: [u64; 4] = [0, 0, 20, 60];
+const LATE_PERCENT_CHOICES: [u64; 4] = [0, 0, 20, 60];
 /// Possible probabilities (%) that a liar withholds a message. Crashes and network faults have much
 /// the same effect, so this is usually disabled.
-const SILENCE: [u64; 5] = [0, 0, 0, 20, 60];
+const WITHHOLD_PERCENT_CHOICES: [u64; 5] = [0, 0, 0, 20, 60];
 /// Possible probabilities (%) that a liar also replays an earlier message of any node. Most
 /// programs ignore such messages, so this is rarely enabled.
-const REPLAY: [u64; 4] = [0, 0, 0, 20];
+const REPLAY_PERCENT_CHOICES: [u64; 4] = [0, 0, 0, 20];
 /// The probability (%) that a message's value is changed, in parts of a run where that is the only
 /// kind of lie. Some messages stay true, so that the run makes progress.
 const ONLY_VALUES: u64 = 60;
@@ -101,7 +101,7 @@ const EARLIER_FIELD_PERCENT: u64 = 30;
 /// that it adds an offset instead of picking another value. The integer might be a counter.
 const AS_NUMBER_PERCENT: u64 = 30;
 /// The offsets that liars add to a number, besides n. Most faulty comparisons are off by one.
-const OFFSETS: [i64; 5] = [-1, -1, 1, 1, 2];
+const NUMBER_OFFSETS: [i64; 5] = [-1, -1, 1, 1, 2];
 /// The probability (%) that a liar rearranges a list instead of changing its items. This is the
 /// rarer case, because a wrong length is easy to detect.
 const REARRANGE_PERCENT: u64 = 30;
@@ -113,7 +113,7 @@ const REMOVE_PERCENT: u64 = 15;
 const INNER_FIELD_PERCENT: u64 = 25;
 /// Possible probabilities (%) that a liar changes each item of a collection that it does not
 /// rearrange or shorten: some of the items, or all.
-const PARTS: [u64; 2] = [40, 100];
+const ITEM_LIE_PERCENT_CHOICES: [u64; 2] = [40, 100];
 
 /// How coherent liars, which all claim the same false value, back up their claim.
 #[derive(Clone, Copy, Debug, Default, PartialEq, Eq)]
@@ -156,12 +156,12 @@ impl Strengths {
             0 => Self { value: ONLY_VALUES, ..Self::default() },
             1 | 2 => Self { field: random.one_of(&ONLY_FIELDS), ..Self::default() },
             _ => Self {
-                value: random.one_of(&VALUE),
-                field: random.one_of(&FIELD),
-                repeat: random.one_of(&REPEAT),
-                late: random.one_of(&LATE),
-                silence: random.one_of(&SILENCE),
-                replay: random.one_of(&REPLAY),
+                value: random.one_of(&VALUE_LIE_PERCENT_CHOICES),
+                field: random.one_of(&FIELD_LIE_PERCENT_CHOICES),
+                repeat: random.one_of(&REPEAT_PERCENT_CHOICES),
+                late: random.one_of(&LATE_PERCENT_CHOICES),
+                silence: random.one_of(&WITHHOLD_PERCENT_CHOICES),
+                replay: random.one_of(&REPLAY_PERCENT_CHOICES),
             },
         }
     }
@@ -216,7 +216,8 @@ impl Liars {
         let twin = |&node: &NodeId| {
             let other = 1 + random.below(u64::from(base.values) - 1);
             let input = (u64::from(case.inputs[node as usize].0) + other) % u64::from(base.values);
-            let role = if random.coin() { node } else { random.below(base.n.into()) as NodeId };
+            let role =
+                if random.toss_coin() { node } else { random.below(base.n.into()) as NodeId };
             Twin { node, role, input: Value(input as u8) }
         };
         let twins = case.byzantine.iter().filter(|_| has_twins).map(twin).collect();
@@ -235,10 +236,10 @@ impl Liars {
             known.extend(checker.vocabulary.messages().into_iter().cycle().take(SEEN_MAX));
             strengths.replay = VOCABULARY_REPLAY;
         }
-        let values = values(checker);
+        let values = scenario_values(checker);
         let proof = coherence.one_of(&[Proof::Current, Proof::Stale, Proof::Own]);
-        let splits = has_twins && random.coin();
-        let split = if random.coin() { Split::Round } else { Split::Period };
+        let splits = has_twins && random.toss_coin();
+        let split = if random.toss_coin() { Split::Round } else { Split::Period };
         Self {
             seed,
             nodes: case.byzantine.clone(),
@@ -255,7 +256,10 @@ impl Liars {
             // Late messages are late by up to a round trip, or by up to the length of a whole run.
             latest: random.one_of(&[2 * base.network.delay, checker.scale.usual]),
             round_length: base.network.delay.max(1),
-            last_round: checker.program().filter(|it| it.has_rounds()).map_or(0, |it| it.f + 1),
+            last_round: checker
+                .program_config()
+                .filter(|it| it.has_rounds())
+                .map_or(0, |it| it.f + 1),
             seen: known,
             random,
         }
@@ -274,7 +278,7 @@ impl Liars {
         }
     }
 
-    pub(crate) fn changes_words(&self) -> bool {
+    pub(crate) fn may_replace_strings(&self) -> bool {
         !self.words.is_empty()
     }
 
@@ -287,7 +291,7 @@ impl Liars {
         self.remember(message);
         let on = |fault| ScheduleEntry::On(message.id.into(), fault);
         if !self.nodes.contains(&message.id.from) {
-            return Vec::from_iter(self.echo(message));
+            return Vec::from_iter(self.echo_entry(message));
         } else if self.is_withheld(message, false) {
             return vec![on(MessageFault::Drop)];
         }
@@ -343,7 +347,7 @@ impl Liars {
 
     fn is_withheld(&mut self, message: &Outgoing, of_twin: bool) -> bool {
         let round = if self.split == Some(Split::Round) { message.view.key.round() } else { 0 };
-        let gets_twin = Random::new(self.seed, &[message.id.to.into(), round.into()]).coin();
+        let gets_twin = Random::new(self.seed, &[message.id.to.into(), round.into()]).toss_coin();
         (self.split.is_some() && gets_twin != of_twin) || self.random.chance(self.strengths.silence)
     }
 
@@ -356,38 +360,39 @@ impl Liars {
     }
 
     fn alter(&mut self, truth: &MessageContent) -> Option<MessageFault> {
-        let MessageContent { value, mut fields, .. } = self.distort(truth.clone());
+        let MessageContent { value, mut fields, .. } = self.apply_random_lies(truth.clone());
         fields.retain(|field| !truth.fields.contains(field));
-        let value = (value != truth.value).then(|| self.name(value, &mut fields)).flatten();
-        let fields = payload(fields)?;
+        let value =
+            (value != truth.value).then(|| self.nameable_value(value, &mut fields)).flatten();
+        let fields = format_fields(fields)?;
         (value.is_some() || !fields.is_empty()).then_some(MessageFault::Alter(value, fields))
     }
 
-    /// Schedule entries that send an extra message with an altered `content`. It goes to the receiver
-    /// of the message `beside`, `delay` ticks later.
+    /// Schedule entries that send an extra message with an altered `content`. It goes to the
+    /// receiver of the message `beside`, `delay` ticks later.
     fn inject(
         &mut self,
         beside: &Outgoing,
         content: MessageContent,
         delay: Tick,
     ) -> Vec<ScheduleEntry> {
-        let mut content = self.distort(content);
+        let mut content = self.apply_random_lies(content);
         // A liar can sign as often as it likes.
         if !content.signers.is_empty() && self.random.chance(self.strengths.repeat) {
-            let most = if self.random.coin() { self.nodes.len() } else { 2 * self.n as usize };
+            let most = if self.random.toss_coin() { self.nodes.len() } else { 2 * self.n as usize };
             content.signers.extend(vec![beside.id.from; 1 + self.random.index(most)]);
         }
         let mut key = beside.view.key;
         if let MessageKey::Step(step) = &mut key
             && delay > 0
-            && self.random.coin()
+            && self.random.toss_coin()
         {
             step.round = step.round.saturating_add(1);
         }
         let tick = beside.now + 1 + delay;
         let timely = self.signed_for_round(beside, &content, delay);
-        let timely = timely.and_then(|(key, it)| self.injection(tick, key, beside.id.to, it));
-        let entry = self.injection(tick, key, beside.id.to, content);
+        let timely = timely.and_then(|(key, it)| self.injection_entry(tick, key, beside.id.to, it));
+        let entry = self.injection_entry(tick, key, beside.id.to, content);
         let mut entries = entry.map_or_else(Vec::new, |entry| vec![entry; self.copies()]);
         entries.extend(timely);
         entries
@@ -422,7 +427,7 @@ impl Liars {
     /// If echoing is enabled and `message` goes to a liar, returns the entry by which the liar
     /// sends it back in its own name. Each honest node thus gets the liars' votes for whatever it
     /// proposes.
-    fn echo(&self, message: &Outgoing) -> Option<ScheduleEntry> {
+    fn echo_entry(&self, message: &Outgoing) -> Option<ScheduleEntry> {
         let MessageId { from: honest, to: liar, .. } = message.id;
         if !self.echoes || !self.nodes.contains(&liar) {
             return None;
@@ -433,11 +438,12 @@ impl Liars {
             *signer = liar;
         }
         let key = MessageKey::Step(StepKey { from: liar, ..step });
-        self.injection(message.now + 1, key, honest, content)
+        self.injection_entry(message.now + 1, key, honest, content)
     }
 
-    /// The entry that sends `content` at `tick`; `None` if it is too long or too late for a schedule.
-    fn injection(
+    /// The entry that sends `content` at `tick`; `None` if it is too long or too late for a
+    /// schedule.
+    fn injection_entry(
         &self,
         tick: Tick,
         key: MessageKey,
@@ -445,19 +451,19 @@ impl Liars {
         content: MessageContent,
     ) -> Option<ScheduleEntry> {
         let MessageContent { value, signers, mut fields } = content;
-        let value = self.name(value, &mut fields).unwrap_or(NO_PROPOSAL);
+        let value = self.nameable_value(value, &mut fields).unwrap_or(NO_PROPOSAL);
         if !signers.is_empty() {
             let signers = signers.into_iter().map(Data::from).collect();
             fields.push(("signers".into(), Data::List(signers)));
         }
-        let action = Action::Inject(key, to, value, payload(fields)?);
+        let action = Action::Inject(key, to, value, format_fields(fields)?);
         (tick <= TICKS_MAX).then_some(ScheduleEntry::At(tick, action))
     }
 
     /// Converts a message's `value` for a schedule entry, which can name values only by letter. If
     /// there is no letter for it, this adds it to `fields` under the name `value` and returns
     /// `None`.
-    fn name(&self, value: Data, fields: &mut Vec<(String, Data)>) -> Option<Value> {
+    fn nameable_value(&self, value: Data, fields: &mut Vec<(String, Data)>) -> Option<Value> {
         let mut named = self.values.iter().take(bivouac_sim::VALUES_MAX.into());
         let index = named.position(|known| *known == value).map(|index| Value(index as u8));
         let name = index.or((value == Data::None).then_some(NO_PROPOSAL));
@@ -480,7 +486,7 @@ impl Liars {
     }
 
     /// Returns `text` with every word that is one of the scenario's values replaced by `value`.
-    fn reworded(&self, text: &str, value: &Data) -> String {
+    fn replace_values_in_text(&self, text: &str, value: &Data) -> String {
         let piece = |piece: &str| match piece.trim_end_matches(is_separator) {
             word if self.values.contains(&word.into()) => piece.replacen(word, &value.to_text(), 1),
             _ => piece.into(),
@@ -490,7 +496,7 @@ impl Liars {
 
     /// Picks a random remembered message of the same kind as `content`, that is, with the same
     /// field names and the same labels such as `'prepare'`.
-    fn alike(&mut self, content: &MessageContent) -> Option<MessageContent> {
+    fn pick_similar_message(&mut self, content: &MessageContent) -> Option<MessageContent> {
         let is_alike = |other: &&MessageContent| {
             let same_tag = |one, two| one == two || !(self.is_tag(one) || self.is_tag(two));
             let mut pairs = content.fields.iter().zip(&other.fields);
@@ -504,10 +510,10 @@ impl Liars {
 
     /// Applies random lies to `content`, changing its value and fields with the currently drawn
     /// probabilities.
-    fn distort(&mut self, mut content: MessageContent) -> MessageContent {
+    fn apply_random_lies(&mut self, mut content: MessageContent) -> MessageContent {
         let can_sign = content.signers.iter().all(|node| self.nodes.contains(node));
         if self.proof == Proof::Stale
-            && let Some(earlier) = self.alike(&content)
+            && let Some(earlier) = self.pick_similar_message(&content)
         {
             let pairs = content.fields.iter_mut().zip(earlier.fields);
             for (field, old) in pairs.filter(|(field, _)| !matches!(field.1, Data::Int(_))) {
@@ -517,26 +523,27 @@ impl Liars {
         if let Some(claimed) = &self.claimed {
             let fields = content.fields.iter_mut().map(|(_, data)| data);
             for data in fields.chain(can_sign.then_some(&mut content.value)) {
-                self.claim(claimed, data);
+                self.replace_values(claimed, data);
             }
         }
         if let Some((_, data)) = content.fields.iter_mut().find(|(name, _)| name == "value") {
             if self.random.chance(self.strengths.value) {
-                self.change(data);
+                self.mutate(data);
             }
         } else if can_sign && self.random.chance(self.strengths.value) {
             if content.value == Data::None {
-                content.value = self.alike(&content).map_or(Data::None, |other| other.value);
+                content.value =
+                    self.pick_similar_message(&content).map_or(Data::None, |other| other.value);
             }
             if self.random.chance(NO_VALUE_PERCENT) {
                 content.value = Data::None;
             } else {
-                self.change(&mut content.value);
+                self.mutate(&mut content.value);
             }
         }
         self.change_fields(&mut content);
         self.change_members(&mut content.fields);
-        if can_sign && self.changes_words() {
+        if can_sign && self.may_replace_strings() {
             for word in words_in(&mut content, &self.values) {
                 if self.random.chance(WORD_PERCENT) {
                     *word = self.random.one_of(&self.words);
@@ -557,13 +564,13 @@ impl Liars {
         while !open.is_empty() && self.random.chance(likely) {
             let index = open.swap_remove(self.random.index(open.len()));
             let is_earlier = self.random.chance(EARLIER_FIELD_PERCENT);
-            let other = if is_earlier { self.alike(content) } else { None };
-            let changes = other.is_none() || self.random.coin();
+            let other = if is_earlier { self.pick_similar_message(content) } else { None };
+            let changes = other.is_none() || self.random.toss_coin();
             if let Some(mut other) = other {
                 content.fields[index] = other.fields.swap_remove(index);
             }
             if changes {
-                self.change(&mut content.fields[index].1);
+                self.mutate(&mut content.fields[index].1);
             }
             likely /= 2;
         }
@@ -571,20 +578,23 @@ impl Liars {
 
     /// Replaces each of the scenario's values inside `data` with `value`. Nested messages that an
     /// honest node has sent or signed are left alone, because liars cannot forge them.
-    fn claim(&self, value: &Data, data: &mut Data) {
+    fn replace_values(&self, value: &Data, data: &mut Data) {
         match data {
             _ if self.values.contains(data) => data.clone_from(value),
             Data::Record(_, fields) if self.is_own(fields) => {
-                let open = fields.iter_mut().filter(|(name, _)| !FIXED.contains(&name.as_str()));
-                open.for_each(|(_, data)| self.claim(value, data));
+                let open = fields
+                    .iter_mut()
+                    .filter(|(name, _)| !PROTECTED_FIELDS.contains(&name.as_str()));
+                open.for_each(|(_, data)| self.replace_values(value, data));
             }
             Data::Record(..) => {}
             Data::List(items) if self.proof == Proof::Own && is_certificate(items) => {
-                let mut own = self.adopted(&items[(self.seed % items.len() as u64) as usize]);
-                self.claim(value, &mut own);
+                let mut own =
+                    self.with_liar_as_sender(&items[(self.seed % items.len() as u64) as usize]);
+                self.replace_values(value, &mut own);
                 items.fill(own);
             }
-            _ => data.parts_mut().into_iter().for_each(|part| self.claim(value, part)),
+            _ => data.parts_mut().into_iter().for_each(|part| self.replace_values(value, part)),
         }
     }
 
@@ -621,13 +631,14 @@ impl Liars {
     }
 
     /// Mutates `data` into a similar value of the same type.
-    fn change(&mut self, data: &mut Data) {
+    fn mutate(&mut self, data: &mut Data) {
         let is_value = self.values.contains(data);
         match data {
             Data::Int(int) if !is_value || self.random.chance(AS_NUMBER_PERCENT) => {
                 // Besides small offsets, try adding n: with rotating leaders, that gives a ballot
                 // or view number with the same leader.
-                let offset = OFFSETS.get(self.random.index(OFFSETS.len() + 1)).copied();
+                let offset =
+                    NUMBER_OFFSETS.get(self.random.index(NUMBER_OFFSETS.len() + 1)).copied();
                 *int = int.saturating_add(offset.unwrap_or(self.n.into()));
             }
             _ if is_value => *data = self.random.one_of(&self.values),
@@ -635,14 +646,14 @@ impl Liars {
             Data::Float(number) => *number += self.random.one_of(&[-1.0, 1.0]),
             Data::Text(text) => {
                 let value = self.random.one_of(&self.values);
-                *text = self.reworded(text, &value);
+                *text = self.replace_values_in_text(text, &value);
             }
             // Only lists are rearranged, never tuples, because the length of a tuple is part of its
             // type.
             Data::List(items) if is_certificate(items) => {
                 self.rearrange(items);
                 for item in items {
-                    self.change(item);
+                    self.mutate(item);
                 }
             }
             Data::List(items) if !items.is_empty() && self.random.chance(REARRANGE_PERCENT) => {
@@ -656,18 +667,18 @@ impl Liars {
             }
             Data::Record(_, fields) if self.is_own(fields) => {
                 for (name, data) in fields {
-                    let is_fixed = FIXED.contains(&name.as_str());
+                    let is_fixed = PROTECTED_FIELDS.contains(&name.as_str());
                     if name == "value" || (!is_fixed && self.random.chance(INNER_FIELD_PERCENT)) {
-                        self.change(data);
+                        self.mutate(data);
                     }
                 }
             }
             Data::Record(..) => {}
             _ => {
-                let share = self.random.one_of(&PARTS);
+                let share = self.random.one_of(&ITEM_LIE_PERCENT_CHOICES);
                 for part in data.parts_mut() {
                     if self.random.chance(share) {
-                        self.change(part);
+                        self.mutate(part);
                     }
                 }
             }
@@ -685,13 +696,13 @@ impl Liars {
             2 => items.swap(0, index),
             3 => items.insert(index, item),
             4 => items.fill(item),
-            _ => items.fill(self.adopted(&item)),
+            _ => items.fill(self.with_liar_as_sender(&item)),
         }
     }
 
     /// A copy of the signed record `item` in which the first Byzantine node is the sender and every
     /// signer.
-    fn adopted(&self, item: &Data) -> Data {
+    fn with_liar_as_sender(&self, item: &Data) -> Data {
         let mut item = item.clone();
         let liar = Data::from(self.nodes[0]);
         let Data::Record(_, fields) = &mut item else { return item };
@@ -716,7 +727,7 @@ impl Liars {
 }
 
 /// The values of the scenario.
-fn values(checker: &Checker) -> Vec<Data> {
+fn scenario_values(checker: &Checker) -> Vec<Data> {
     let base = &checker.base;
     let table = bivouac_programs::value_table(base);
     (0..base.values).map(|index| table.data(Value(index))).collect()
@@ -724,12 +735,15 @@ fn values(checker: &Checker) -> Vec<Data> {
 
 /// The string constants of the program that liars may use. Empty if the program's messages have no
 /// string in which to put one.
-pub(crate) fn words(checker: &Checker) -> Vec<Data> {
-    let values = values(checker);
+pub(crate) fn string_constants(checker: &Checker) -> Vec<Data> {
+    let values = scenario_values(checker);
     let mut messages = checker.vocabulary.messages();
     let has_place = messages.iter_mut().any(|content| !words_in(content, &values).is_empty());
-    let strings =
-        checker.program().filter(|_| has_place).into_iter().flat_map(ProgramConfig::strings);
+    let strings = checker
+        .program_config()
+        .filter(|_| has_place)
+        .into_iter()
+        .flat_map(ProgramConfig::string_literals);
     strings.filter(|text| text.len() <= WORD_BYTES_MAX).map(Data::from).collect()
 }
 
@@ -759,7 +773,7 @@ fn names_kind(name: &str) -> bool {
 }
 
 /// Formats `fields` as the arguments of a schedule entry. Returns `None` if the text is too long.
-fn payload(fields: Vec<(String, Data)>) -> Option<String> {
+fn format_fields(fields: Vec<(String, Data)>) -> Option<String> {
     Some(write_fields(fields)).filter(|text| text.len() <= PAYLOAD_MAX)
 }
 

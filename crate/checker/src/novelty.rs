@@ -10,7 +10,7 @@ use crate::random::Random;
 use crate::{Fork, Origin};
 use bivouac_interpreter::Gauge;
 use bivouac_programs::{LastHandler, last_handler};
-use bivouac_protocol::ProtocolRun;
+use bivouac_protocol::SimulatedRun;
 use bivouac_sim::rng::DrawState;
 use bivouac_sim::{NodeId, Tick};
 use std::collections::BTreeMap;
@@ -27,7 +27,7 @@ const NOVELTIES_MAX: usize = 20_000;
 const VISIT_WEIGHT: u32 = 8;
 /// To choose where a new run branches off from an earlier one, this many known kinds of step are
 /// sampled, and the least explored is taken.
-const CANDIDATES: usize = 32;
+const FORK_CANDIDATE_COUNT: usize = 32;
 
 /// The probability (%) that a new run repeats an earlier run up to its first decision, and then
 /// gets new faults. That step is not rare, but most safety violations contradict a decision.
@@ -72,7 +72,7 @@ impl Sightings {
 
     /// Records the kinds of step that the latest handler of `run` took. Nothing is recorded once
     /// all honest nodes have decided.
-    pub(crate) fn note(&mut self, run: &dyn ProtocolRun) {
+    pub(crate) fn record_step_kinds(&mut self, run: &dyn SimulatedRun) {
         let Some(LastHandler { node, lines, gauges }) = last_handler(run) else { return };
         let engine = run.engine();
         let decisions = (0..).zip(&engine.trace().tally().decisions);
@@ -92,7 +92,7 @@ impl Sightings {
         let before = self.gauges.remove(&node).unwrap_or_default();
         for (index, gauge) in gauges.iter().enumerate() {
             if before.get(index) != Some(gauge)
-                && let Some(change) = self.change(&before, gauge)
+                && let Some(change) = self.classify_change(&before, gauge)
             {
                 self.first.entry(context.then_all(&change).bits()).or_insert(moment);
             }
@@ -103,7 +103,7 @@ impl Sightings {
     /// Classifies a change of `gauge`, a number that summarises one variable of a node: which
     /// variable moved in which direction, and how it now compares with the same variable at other
     /// nodes. Returns `None` if the variable is new, or unchanged from `before`.
-    fn change(&self, before: &[Gauge], gauge: &Gauge) -> Option<[u64; 5]> {
+    fn classify_change(&self, before: &[Gauge], gauge: &Gauge) -> Option<[u64; 5]> {
         let lead = |others: &[Gauge]| {
             let other = others.iter().find(|other| other.path == gauge.path)?;
             Some(gauge.level.saturating_sub(other.level))
@@ -134,7 +134,7 @@ struct Place {
 impl Place {
     /// Identifies the new run numbered `run`, which repeats the earlier run up to this moment and
     /// then gets its own faults.
-    fn fork(&self, run: u32) -> Origin {
+    fn forked_origin(&self, run: u32) -> Origin {
         let mut origin = self.origin.clone();
         origin.forks.push(Fork { tick: self.moment.tick, actor: self.moment.node, run });
         origin
@@ -172,20 +172,20 @@ impl Archive {
         if let Some(decision) = &self.decision
             && random.chance(DECISION_PERCENT)
         {
-            return Some(decision.fork(run));
+            return Some(decision.forked_origin(run));
         }
         let visits = |index: usize| self.novelties[index].visits;
         let (index, origin) = if !self.last_run.is_empty() && random.chance(LAST_RUN_PERCENT) {
             let steps = (0..LAST_RUN_CANDIDATES).map(|_| random.index(self.last_run.len()));
             let steps = steps.map(|step| &self.last_run[step]);
             let (index, place) = steps.min_by_key(|(index, _)| visits(*index))?;
-            (*index, place.fork(run))
+            (*index, place.forked_origin(run))
         } else if self.novelties.is_empty() {
             return None;
         } else {
-            let candidates = (0..CANDIDATES).map(|_| random.index(self.novelties.len()));
+            let candidates = (0..FORK_CANDIDATE_COUNT).map(|_| random.index(self.novelties.len()));
             let index = candidates.min_by_key(|&index| visits(index))?;
-            (index, self.novelties[index].place.fork(run))
+            (index, self.novelties[index].place.forked_origin(run))
         };
         self.novelties[index].visits += 1;
         Some(origin)

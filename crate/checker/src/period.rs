@@ -25,35 +25,35 @@ use std::collections::BTreeSet;
 // drawn at the start of a run, and again wherever it diverges from an earlier run.
 
 /// Possible probabilities (%) that a single message is delayed, which reorders similar messages.
-const SINGLE: [u64; 4] = [0, 0, 10, 40];
+const SINGLE_DELAY_PERCENT_CHOICES: [u64; 4] = [0, 0, 10, 40];
 /// Possible probabilities (%) that a whole [group](Grouping) of messages, such as all copies of one
 /// broadcast, is delayed. This is usually enabled, because a quorum masks single delays.
-const CLASS: [u64; 4] = [0, 30, 50, 70];
+const GROUP_DELAY_PERCENT_CHOICES: [u64; 4] = [0, 30, 50, 70];
 /// Possible probabilities (%) that a node is cut off when it first sends a message with new
 /// content, as a new leader does.
-const ISOLATION: [u64; 4] = [0, 0, 15, 40];
+const ISOLATION_PERCENT_CHOICES: [u64; 4] = [0, 0, 15, 40];
 /// Possible probabilities (%) that a delayed message is lost instead. They are high, because a node
 /// misses a phase only if all its messages are lost.
-const LOSS: [u64; 4] = [0, 50, 100, 100];
+const LOSS_PERCENT_CHOICES: [u64; 4] = [0, 50, 100, 100];
 /// Possible probabilities (%) that a message is duplicated. This is usually disabled, because
 /// duplicates multiply the work.
-const DUPLICATE: [u64; 3] = [0, 0, 20];
+const DUPLICATE_PERCENT_CHOICES: [u64; 3] = [0, 0, 20];
 /// Possible probabilities (%) that a faulty node crashes while it sends a message. A low
 /// probability gives late crashes.
-const CRASH: [u64; 4] = [0, 2, 10, 25];
-/// Used instead of `CRASH` if the fault model lets nodes restart. Permanent crashes are then
-/// usually disabled, so that the faulty nodes remain available for restarts.
+const CRASH_PERCENT_CHOICES: [u64; 4] = [0, 2, 10, 25];
+/// Used instead of `CRASH_PERCENT_CHOICES` if the fault model lets nodes restart. Permanent crashes
+/// are then usually disabled, so that the faulty nodes remain available for restarts.
 const CRASH_BESIDE_RESTARTS: [u64; 6] = [0, 0, 0, 0, 2, 20];
-/// Used instead of `CRASH` if the faulty nodes are Byzantine. Crashes are then rarely enabled,
-/// because a crashed node cannot lie.
+/// Used instead of `CRASH_PERCENT_CHOICES` if the faulty nodes are Byzantine. Crashes are then
+/// rarely enabled, because a crashed node cannot lie.
 const CRASH_BESIDE_LIES: [u64; 8] = [0, 0, 0, 0, 0, 0, 0, 10];
 /// Possible probabilities (%) that a faulty node crashes and restarts after a handler. A high
 /// probability hits the short window after a vote.
-const RESTART: [u64; 4] = [0, 0, 5, 30];
+const RESTART_PERCENT_CHOICES: [u64; 4] = [0, 0, 5, 30];
 /// Possible probabilities (%) that some timer fires early after a handler, which creates rival
 /// leaders. This is often disabled, because only a run without early timers can be blamed for
 /// missing the deadline.
-const EARLY: [u64; 5] = [0, 0, 10, 35, 35];
+const EARLY_TIMER_PERCENT_CHOICES: [u64; 5] = [0, 0, 10, 35, 35];
 /// The maximum number of timers that fire early in one part of a run. Each one triggers handlers,
 /// after which further timers could fire early without end.
 const EARLY_MAX: u64 = 8;
@@ -81,7 +81,7 @@ const BRIEF_UNIT_PERCENT: u64 = 30;
 const BRIEF_DIVISOR: Tick = 3;
 /// For how long new faults keep occurring, in multiples of a run's usual duration (the time unit).
 /// The choices allow one change of leader, a few, or many.
-const LENGTHS: [Tick; 3] = [2, 5, 12];
+const FAULT_DURATION_MULTIPLES: [Tick; 3] = [2, 5, 12];
 /// Possible maximum delays of a message, in thirds of a time unit: less than one timeout, about
 /// one, or several.
 const LONGEST_DELAY_THIRDS: [Tick; 3] = [1, 6, 27];
@@ -164,7 +164,8 @@ const FORK_RESTART_PERCENT: u64 = 25;
 /// from an earlier one, so that the same lies are combined with new timing.
 const KEEP_LIES_PERCENT: u64 = 25;
 /// If no timer has fired early in a run so far, the probability (%) that this stays so after the
-/// run branches off. Only such runs can prove a missed deadline; see [`EARLY`].
+/// run branches off. Only such runs can prove a missed deadline; see
+/// [`EARLY_TIMER_PERCENT_CHOICES`].
 const KEEP_TIMERS_PERCENT: u64 = 70;
 
 /// The probability of each kind of fault, in per cent, for one part of a run. Each field is drawn
@@ -187,26 +188,26 @@ impl Strengths {
     fn new(checker: &Checker, random: &mut Random) -> Self {
         let model = checker.model();
         let crash: &[u64] = match model.faults {
-            FaultKind::Crash => &CRASH,
+            FaultKind::Crash => &CRASH_PERCENT_CHOICES,
             FaultKind::Restart => &CRASH_BESIDE_RESTARTS,
             FaultKind::Byzantine => &CRASH_BESIDE_LIES,
         };
         let mut draw = |allowed, table: &[u64]| if allowed { random.one_of(table) } else { 0 };
         let mut strengths = Self {
-            single: draw(is_unreliable(model), &SINGLE),
-            class: draw(is_unreliable(model), &CLASS),
-            isolation: draw(is_unreliable(model), &ISOLATION),
+            single: draw(is_unreliable(model), &SINGLE_DELAY_PERCENT_CHOICES),
+            class: draw(is_unreliable(model), &GROUP_DELAY_PERCENT_CHOICES),
+            isolation: draw(is_unreliable(model), &ISOLATION_PERCENT_CHOICES),
             // A synchronous network can lose a message, but not delay it.
-            loss: if model.asynchronous { draw(model.lossy, &LOSS) } else { 100 },
-            duplicate: draw(model.lossy, &DUPLICATE),
+            loss: if model.asynchronous { draw(model.lossy, &LOSS_PERCENT_CHOICES) } else { 100 },
+            duplicate: draw(model.lossy, &DUPLICATE_PERCENT_CHOICES),
             crash: draw(true, crash),
-            restart: draw(model.faults == FaultKind::Restart, &RESTART),
+            restart: draw(model.faults == FaultKind::Restart, &RESTART_PERCENT_CHOICES),
             // The schedule can make a timer fire early only in a Python program, not in a built-in
             // algorithm.
-            early: draw(model.asynchronous && checker.is_program(), &EARLY),
+            early: draw(model.asynchronous && checker.is_program(), &EARLY_TIMER_PERCENT_CHOICES),
             spares_clients: false,
         };
-        let has_clients = checker.clients() > 0 && checker.base.n > 1;
+        let has_clients = checker.client_count() > 0 && checker.base.n > 1;
         if has_clients && is_unreliable(model) && random.chance(RARE_DELAYS_PERCENT) {
             (strengths.single, strengths.class, strengths.isolation) = random.one_of(&RARE_DELAYS);
             strengths.spares_clients = true;
@@ -306,7 +307,7 @@ impl Period {
         let unit = if is_slowest { checker.scale.slowest } else { checker.scale.usual };
         let is_brief = is_unreliable && random.chance(BRIEF_UNIT_PERCENT);
         let unit = unit.min(UNIT_MAX).div_ceil(if is_brief { BRIEF_DIVISOR } else { 1 });
-        let mut stable = start + unit * random.one_of(&LENGTHS);
+        let mut stable = start + unit * random.one_of(&FAULT_DURATION_MULTIPLES);
         let longest_delay = (unit * random.one_of(&LONGEST_DELAY_THIRDS)).div_ceil(3);
 
         let mut partition = Partition::default();
@@ -318,7 +319,7 @@ impl Period {
                 let usual = checker.scale.usual.min(UNIT_MAX);
                 stable = (DEADLINE_USUAL * usual).max(DEADLINE_SLOWEST * unit);
             }
-            let side = (0..n).filter(|_| random.coin()).collect();
+            let side = (0..n).filter(|_| random.toss_coin()).collect();
             partition = Partition { side, until: stable };
         }
 
@@ -331,7 +332,7 @@ impl Period {
         Self {
             seed,
             n,
-            clients: checker.clients(),
+            clients: checker.client_count(),
             asynchronous: checker.model().asynchronous,
             usual_delay,
             strengths,
@@ -370,7 +371,7 @@ impl Period {
             ForkKind::Freeze => period.freeze(checker, case, fork.actor, &mut random),
         }
         if kind != ForkKind::Redraw {
-            let loses = model.lossy && random.coin();
+            let loses = model.lossy && random.toss_coin();
             period.pending = if loses { Pending::Lost } else { Pending::Held };
         }
         if is_unreliable(model) && random.chance(CUT_OFF_ACTOR_PERCENT) {
@@ -387,7 +388,7 @@ impl Period {
             period.plan_crash(model, &mut random);
         }
         if model.faults != FaultKind::Byzantine {
-            period.suspects = random.shuffled(checker.untrusted());
+            period.suspects = random.shuffled(checker.possibly_faulty_nodes());
             if random.chance(SUSPECT_ACTOR_PERCENT) {
                 period.suspects.sort_by_key(|&node| node != fork.actor);
             }
@@ -414,7 +415,7 @@ impl Period {
         self.start += 1;
         self.strengths = Strengths { loss: self.strengths.loss, ..Strengths::default() };
         self.partition = Partition::default();
-        self.keeps_partition = random.coin();
+        self.keeps_partition = random.toss_coin();
         self.liars = Liars::new(checker, case, self.seed, lies::FROZEN_COHERENT_PERCENT);
         if random.chance(ONLY_ACTOR_PERCENT) {
             let in_flight = self.usual_delay * (1_000 + checker.base.network.jitter_pm) / 1_000;
@@ -448,7 +449,7 @@ impl Period {
     }
 
     /// Draws the extra delay of `message` in ticks, on top of its usual travel time.
-    pub(crate) fn delay(&mut self, message: &Outgoing) -> Tick {
+    pub(crate) fn draw_delay(&mut self, message: &Outgoing) -> Tick {
         let Outgoing { now, id: MessageId { from, to, .. }, .. } = *message;
         let is_client = |node| (self.n..self.n + self.clients).contains(&node);
         let is_between_nodes = !is_client(from) && !is_client(to);
@@ -483,16 +484,20 @@ impl Period {
     }
 
     /// Draws the fate of `message`: its extra delay in ticks, or `None` if it is lost.
-    pub(crate) fn fate(&mut self, message: &Outgoing) -> Option<Tick> {
-        let delay = self.delay(message);
+    pub(crate) fn draw_delay_or_loss(&mut self, message: &Outgoing) -> Option<Tick> {
+        let delay = self.draw_delay(message);
         let is_lost = delay > 0 && self.random.chance(self.strengths.loss);
         (!is_lost).then_some(delay)
     }
 
-    /// Reconsiders the [delay or loss](Self::fate) of a `message` that was sent before this part of
-    /// the run begins. If the message is still in transit then, it gets new faults, is held back or
-    /// is lost.
-    pub(crate) fn revise(&mut self, message: &Outgoing, fate: Option<Tick>) -> Option<Tick> {
+    /// Reconsiders the [delay or loss](Self::draw_delay_or_loss) of a `message` that was sent
+    /// before this part of the run begins. If the message is still in transit then, it gets new
+    /// faults, is held back or is lost.
+    pub(crate) fn revise_delay_or_loss(
+        &mut self,
+        message: &Outgoing,
+        fate: Option<Tick>,
+    ) -> Option<Tick> {
         let lag = self.lags.get(message.id.to as usize).copied().unwrap_or(0);
         let has_arrived = fate.is_some_and(|delay| message.now + delay + lag < self.start);
         if has_arrived || !self.asynchronous {
@@ -500,7 +505,7 @@ impl Period {
         }
         match self.pending {
             Pending::Redrawn => {
-                let delay = self.fate(&Outgoing { now: self.start, ..*message })?;
+                let delay = self.draw_delay_or_loss(&Outgoing { now: self.start, ..*message })?;
                 Some(self.start - message.now + delay)
             }
             Pending::Held => fate.map(|_| self.stable - message.now),
@@ -510,18 +515,18 @@ impl Period {
 
     /// Randomly decides to duplicate a message that is sent at `now`. The copy arrives right after
     /// the original, or much later.
-    pub(crate) fn duplicate(&mut self, now: Tick) -> Option<MessageFault> {
+    pub(crate) fn draw_duplicate(&mut self, now: Tick) -> Option<MessageFault> {
         if now >= self.stable || !self.random.chance(self.strengths.duplicate) {
             return None;
         }
-        let is_late = self.asynchronous && self.random.coin();
+        let is_late = self.asynchronous && self.random.toss_coin();
         let delay = if is_late { self.random.below(self.longest_delay) } else { 0 };
         Some(MessageFault::Duplicate(1 + delay))
     }
 
     /// Randomly decides to fire some node's timer early, within a round trip from `now`. Before
     /// stabilisation, clocks may run at any speed.
-    pub(crate) fn early_timer(&mut self, now: Tick) -> Option<ScheduleEntry> {
+    pub(crate) fn draw_early_timer(&mut self, now: Tick) -> Option<ScheduleEntry> {
         if now >= self.stable || self.early_left == 0 || !self.random.chance(self.strengths.early) {
             return None;
         }

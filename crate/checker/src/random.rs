@@ -47,7 +47,7 @@ impl Random {
     }
 
     /// A fair coin.
-    pub(crate) fn coin(&mut self) -> bool {
+    pub(crate) fn toss_coin(&mut self) -> bool {
         self.chance(50)
     }
 

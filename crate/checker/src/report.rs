@@ -1,11 +1,11 @@
 //! The result of a check.
 
-use crate::story::{StoryStep, story};
-use crate::swarm::Swarm;
+use crate::random_faults::RandomFaultSource;
+use crate::story::{StoryStep, build_story};
 use crate::{Case, Checker, Origin, SERIES_WORK};
 use bivouac_interpreter::Problem;
-use bivouac_programs::grace;
-use bivouac_programs::{SHUFFLED, problem_of};
+use bivouac_programs::grace_period;
+use bivouac_programs::{SHUFFLED_KEYWORD, problem_of};
 use bivouac_protocol::monitor::Name;
 use bivouac_protocol::report::as_optional_milliseconds;
 use bivouac_protocol::run::Run;
@@ -119,7 +119,11 @@ impl Checker {
     /// # Panics
     ///
     /// If the replayed counterexample violates no property.
-    pub fn report(&self, runs: u32, found: Option<&Case>) -> Result<CheckReport, Vec<InputError>> {
+    pub fn build_report(
+        &self,
+        runs: u32,
+        found: Option<&Case>,
+    ) -> Result<CheckReport, Vec<InputError>> {
         let nothing = CheckReport {
             result: CheckResult::NotFound,
             property: None,
@@ -136,7 +140,8 @@ impl Checker {
             folded: Vec::new(),
         };
         let Some(case) = found else { return Ok(nothing) };
-        let run = Run::of(self.scenario(case)?, Record::Everything).map_err(|error| vec![error])?;
+        let run = Run::start(self.replay_scenario(case)?, Record::Everything)
+            .map_err(|error| vec![error])?;
         let run = run.finish();
         let violation = run.judgement().failure().cloned();
         let violation = violation.expect("a counterexample replays from its text");
@@ -148,7 +153,7 @@ impl Checker {
         let changes_decision =
             matches!(violation.error.as_ref().and_then(problem_of), Some(Problem::Decided { .. }));
         let heading = if changes_decision { "irrevocability" } else { &violation.property };
-        let [story, folded] = story(&run, case, &violation);
+        let [story, folded] = build_story(&run, case, &violation);
         Ok(CheckReport {
             result: match violation.reason {
                 ViolationReason::PropertyError => CheckResult::PropertyError,
@@ -157,7 +162,7 @@ impl Checker {
             property: Some(violation.property.to_string()),
             heading: Some(heading.to_owned()),
             schedule: self.entries(case),
-            scenario: Some(run.scenario().text()),
+            scenario: Some(run.scenario().canonical_text()),
             story,
             folded,
             violation: Some(violation),
@@ -166,33 +171,33 @@ impl Checker {
     }
 
     fn uses_chance(&self, runs: u32, found: Option<&Case>) -> bool {
-        let end = self.work() + CHANCE_WORK;
-        let runs = (0..runs.min(CHANCE_RUNS)).take_while(|_| self.work() < end);
-        let drawn = runs.map(|run| Swarm::draw(self, &Origin::fresh(run)));
-        let drawn = drawn.map(|(case, swarm)| (case, Some(swarm.into_factory())));
+        let end = self.total_steps() + CHANCE_WORK;
+        let runs = (0..runs.min(CHANCE_RUNS)).take_while(|_| self.total_steps() < end);
+        let drawn = runs.map(|run| RandomFaultSource::draw(self, &Origin::fresh(run)));
+        let drawn = drawn.map(|(case, source)| (case, Some(source.into_factory())));
         let mut cases = found.map(|case| (case.clone(), None)).into_iter().chain(drawn);
         cases.any(|(case, source)| self.execute(&case, source).0.uses_chance())
     }
 
     fn model_report(&self, uses_chance: bool) -> ModelReport {
         let (base, model, is_program) = (&self.base, self.model(), self.is_program());
-        let deadline = self.program().and_then(|program| program.deadline);
+        let deadline = self.program_config().and_then(|program| program.deadline);
         let inputs = base.settings.get("inputs").filter(|_| base.settings.has("inputs"));
-        let inputs = inputs.map(|value| value.plain());
+        let inputs = inputs.map(|value| value.to_display_text());
         ModelReport {
             n: base.n,
             t: model.t,
             trusted: model.trusted.clone(),
-            inputs: inputs.filter(|text| text != SHUFFLED),
-            faults: base.settings.word("faults"),
-            timing: base.settings.word("timing"),
-            channels: base.settings.word("channels"),
-            signatures: base.settings.word("signatures"),
-            problem: base.settings.word("problem"),
+            inputs: inputs.filter(|text| text != SHUFFLED_KEYWORD),
+            faults: base.settings.choice("faults"),
+            timing: base.settings.choice("timing"),
+            channels: base.settings.choice("channels"),
+            signatures: base.settings.choice("signatures"),
+            problem: base.settings.choice("problem"),
             properties: base.properties().into_iter().map(|it| it.name).collect(),
             deadline,
             rounds: base.settings.int("rounds").filter(|_| !is_program || self.scale.has_rounds),
-            grace: deadline.map(grace),
+            grace: deadline.map(grace_period),
             uses_chance,
         }
     }

@@ -7,9 +7,9 @@
 use crate::novelty::{Archive, Sightings};
 use crate::period::UNIT_MAX;
 use crate::random::{Random, Stream};
-use crate::swarm::Swarm;
+use crate::random_faults::RandomFaultSource;
 use crate::{Checker, MESSAGE_STEPS, Origin, Outcome};
-use bivouac_protocol::ProtocolRun;
+use bivouac_protocol::SimulatedRun;
 use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::Tick;
 use serde::{Deserialize, Serialize};
@@ -36,7 +36,7 @@ const FRESH_EVERY: u32 = 4;
 const FURTHER_RUNS: u32 = 2_000;
 /// The latest moment at which a run may branch off from an earlier one, as a multiple of a run's
 /// usual duration. Branching later costs more, and mostly finds the same bugs.
-const HORIZON: Tick = 12;
+const LATEST_FORK_MULTIPLE: Tick = 12;
 /// The latest tick at which a run may branch off from an earlier one. It ensures that the new
 /// faults end within the largest time that a scenario allows.
 const HORIZON_MAX: Tick = 8 * UNIT_MAX;
@@ -46,7 +46,7 @@ const HORIZON_MAX: Tick = 8 * UNIT_MAX;
 const FULL_LENGTH_PERCENT: u64 = 6;
 /// How long a shortened run continues after its last fault, as a multiple of a run's usual
 /// duration: long enough for one recovery, or for several.
-const TAILS: [Tick; 2] = [4, 12];
+const TAIL_DURATION_MULTIPLES: [Tick; 2] = [4, 12];
 
 /// A batch of random runs, which are tried in order until none is left or [`SERIES_WORK`] is used
 /// up. Its JSON contains the result so far, but not the moments from which later runs could branch
@@ -77,14 +77,14 @@ pub struct Series {
 }
 
 /// The work of a run so far, in steps of a program.
-fn work(run: &dyn ProtocolRun) -> u64 {
+fn steps_so_far(run: &dyn SimulatedRun) -> u64 {
     let messages = u64::from(run.engine().trace().tally().sent);
-    run.steps() + run.property_steps() + MESSAGE_STEPS * messages
+    run.interpreter_steps() + run.property_steps() + MESSAGE_STEPS * messages
 }
 
 impl Series {
     /// Splits the run numbers `runs` into series of at most [`SERIES_RUNS`] runs.
-    pub fn all(runs: Range<u32>) -> Vec<Self> {
+    pub fn split_runs(runs: Range<u32>) -> Vec<Self> {
         let series = |start: u32| Self::new(start..runs.end.min(start.saturating_add(SERIES_RUNS)));
         runs.clone().step_by(SERIES_RUNS as usize).map(series).collect()
     }
@@ -104,7 +104,7 @@ impl Series {
     }
 
     /// The number of the first run in this series.
-    pub fn first(&self) -> u32 {
+    pub fn first_run(&self) -> u32 {
         self.runs.start - self.tried
     }
 
@@ -121,7 +121,7 @@ impl Series {
             if self.work >= SERIES_WORK {
                 self.runs.end = self.runs.start;
             }
-            let of_runs = self.tried as f32 / (self.runs.end - self.first()) as f32;
+            let of_runs = self.tried as f32 / (self.runs.end - self.first_run()) as f32;
             self.done = of_runs.max(self.work as f32 / SERIES_WORK as f32).min(1.0);
         }
         if self.is_over() {
@@ -133,7 +133,7 @@ impl Series {
     }
 
     fn try_one(&mut self, checker: &Checker, run: u32) {
-        let origin = self.origin(checker, run);
+        let origin = self.choose_origin(checker, run);
         let Some(violation) = self.execute(checker, &origin) else { return };
         let (tick, further) = if violation.is_liveness() {
             (Tick::MAX, FURTHER_RUNS)
@@ -149,7 +149,7 @@ impl Series {
 
     /// Chooses whether the run numbered `run` starts from scratch, or repeats an earlier run up to
     /// some moment and then gets new faults.
-    fn origin(&mut self, checker: &Checker, run: u32) -> Origin {
+    fn choose_origin(&mut self, checker: &Checker, run: u32) -> Origin {
         let is_early = self.tried < FRESH_RUNS && self.work < FRESH_WORK;
         if is_early || run.is_multiple_of(FRESH_EVERY) || checker.is_fixed(run) {
             return Origin::fresh(run);
@@ -161,31 +161,32 @@ impl Series {
     /// Executes the run that `origin` identifies, counts its work, and remembers its steps so that
     /// later runs can branch off from them. Returns its violation, if any.
     fn execute(&mut self, checker: &Checker, origin: &Origin) -> Option<Violation> {
-        let (case, swarm) = Swarm::draw(checker, origin);
-        let stable = swarm.stable();
+        let (case, source) = RandomFaultSource::draw(checker, origin);
+        let stable = source.stabilisation_tick();
         let tail = tail(checker, origin.run());
-        let horizon = (HORIZON * checker.scale.usual).min(HORIZON_MAX);
+        let horizon = (LATEST_FORK_MULTIPLE * checker.scale.usual).min(HORIZON_MAX);
         let has_goal = checker.has_goal();
-        let mut sightings = Sightings::new(has_goal && swarm.has_early_timers());
-        let goes_on = |run: &dyn ProtocolRun| {
+        let mut sightings = Sightings::new(has_goal && source.has_early_timers());
+        let goes_on = |run: &dyn SimulatedRun| {
             let now = run.engine().now();
             if now <= horizon {
-                sightings.note(run);
+                sightings.record_step_kinds(run);
             }
             let last_fault = stable.max(run.engine().faults().stabilisation_tick());
-            let is_waiting = has_goal && run.terminated().is_none();
+            let is_waiting = has_goal && run.liveness_met_at().is_none();
             is_waiting || tail.is_none_or(|tail| now <= last_fault + tail)
         };
-        let changes_words = swarm.changes_words();
+        let may_replace_strings = source.may_replace_strings();
         let Outcome { run, mut violation, is_judged } =
-            checker.observe(&case, Some(swarm.into_factory()), goes_on);
+            checker.run_case(&case, Some(source.into_factory()), goes_on);
         // Do not blame the program for an error if liars replaced strings in this run. A replaced
         // string may have named the message's kind, leaving a message without the fields of its new
         // kind, and programs are promised that this never happens.
-        let excused = violation.take_if(|it| changes_words && it.reason == ViolationReason::Error);
+        let excused =
+            violation.take_if(|it| may_replace_strings && it.reason == ViolationReason::Error);
         self.unjudged += u32::from(!is_judged || excused.is_some());
         self.tried += 1;
-        self.work += work(&*run);
+        self.work += steps_so_far(&*run);
         // Do not let later runs branch off from a run with a fixed schedule, because it has no
         // faulty nodes that new faults could use.
         if !checker.is_fixed(origin.first) {
@@ -202,5 +203,5 @@ fn tail(checker: &Checker, run: u32) -> Option<Tick> {
     if checker.is_fixed(run) || random.chance(FULL_LENGTH_PERCENT) {
         return None;
     }
-    Some(checker.scale.usual * random.one_of(&TAILS))
+    Some(checker.scale.usual * random.one_of(&TAIL_DURATION_MULTIPLES))
 }

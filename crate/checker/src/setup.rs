@@ -3,13 +3,13 @@
 
 use crate::unjudged::{EVENTS_MAX, is_out_of_budget};
 use crate::vocabulary::Vocabulary;
-use crate::{Case, Checker, lies, swarm};
-use bivouac_programs::SHUFFLED;
+use crate::{Case, Checker, lies, random_faults};
+use bivouac_programs::SHUFFLED_KEYWORD;
 use bivouac_programs::{ProgramConfig, Stop, USUAL_DELAYS};
 use bivouac_protocol::Registry;
 use bivouac_protocol::rewriting::plain_text;
-use bivouac_protocol::run::refusal;
-use bivouac_protocol::{ProtocolRun, Scenario};
+use bivouac_protocol::run::too_many_messages_error;
+use bivouac_protocol::{Scenario, SimulatedRun};
 use bivouac_scenario::model::Model;
 use bivouac_scenario::params::{Role, TICKS_MAX};
 use bivouac_scenario::{
@@ -21,13 +21,13 @@ use bivouac_sim::{NodeId, Tick};
 use std::sync::Arc;
 
 /// How many runs without faults are measured.
-const SAMPLES: u32 = 9;
+const CALIBRATION_RUNS: u32 = 9;
 /// To measure how long the algorithm takes to recover from a crash, the checker makes one extra run
 /// for each node with an id below this number, and for the last node, with that node crashed.
 const CRASHED_MAX: NodeId = 4;
 /// The minimum deadline for liveness properties, as a multiple of a run's usual duration. The
-/// [extra time](bivouac_programs::grace) for which a run continues after all nodes have finished is
-/// then one usual duration.
+/// [extra time](bivouac_programs::grace_period) for which a run continues after all nodes have
+/// finished is then one usual duration.
 pub(crate) const DEADLINE_USUAL: Tick = 100;
 /// The minimum deadline, as a multiple of the slowest measured run, which already includes a
 /// timeout.
@@ -56,7 +56,7 @@ pub(crate) struct Scale {
 /// Fills in the scenario text for a check. For a Python program, this adds the settings from its
 /// `# bivouac:` line. For a built-in algorithm that has no key `f`, it renames `f` to the
 /// algorithm's own key, such as `m`.
-pub fn complete(registry: &'static Registry, text: &str) -> String {
+pub fn complete_scenario_text(registry: &'static Registry, text: &str) -> String {
     let Some(scenario) = Scenario::read(registry, text, Source::File).scenario else {
         return text.into();
     };
@@ -76,8 +76,8 @@ pub fn complete(registry: &'static Registry, text: &str) -> String {
 }
 
 fn refuse<T>(settings: &Settings, key: &str, allowed: Allowed) -> Result<T, Errors> {
-    let got = settings.get(key).map(|value| value.plain()).unwrap_or_default();
-    Err(vec![InputError::value(key, &got, allowed)])
+    let got = settings.get(key).map(|value| value.to_display_text()).unwrap_or_default();
+    Err(vec![InputError::bad_value(key, &got, allowed)])
 }
 
 /// The strategies for Byzantine nodes from which each run draws one. A built-in algorithm faces its
@@ -88,7 +88,7 @@ fn strategies(given: &Scenario) -> Result<Vec<&'static str>, Errors> {
     let declared = settings.choices("strategy");
     match (given.has_program(), settings.has("strategy")) {
         (true, true) => refuse(settings, "strategy", Allowed::Unchosen),
-        (false, true) => Ok(settings.word("strategy").into_iter().collect()),
+        (false, true) => Ok(settings.choice("strategy").into_iter().collect()),
         (false, false) if !declared.is_empty() => {
             Ok(declared.iter().flat_map(|&name| [name, "honest"]).collect())
         }
@@ -103,7 +103,7 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
     if program.stop == Stop::Agreed {
         return refuse(settings, "stop", Allowed::Nothing);
     }
-    if settings.word("timing") == Some("async")
+    if settings.choice("timing") == Some("async")
         && (program.has_rounds() || program.detects_silence())
     {
         return refuse(settings, "timing", Allowed::Synchronous);
@@ -116,7 +116,7 @@ fn prepare_program(settings: &mut Settings, given: &Scenario) -> Result<(), Erro
     if !is_stated {
         settings.remove("requests");
     }
-    if settings.word("problem") == Some("log") && !settings.has("requests") {
+    if settings.choice("problem") == Some("log") && !settings.has("requests") {
         settings.set("requests", ParamValue::Word("on"));
     }
     if program.signatures.is_none() {
@@ -136,7 +136,7 @@ fn given_faults(settings: &Settings) -> impl Iterator<Item = &'static str> {
 
 /// Derives from `given` the scenario that all runs of a check start from. It has no faults, and
 /// explicitly sets everything that must be the same in all runs.
-fn base(given: &Scenario) -> Result<Scenario, Errors> {
+fn base_scenario(given: &Scenario) -> Result<Scenario, Errors> {
     let mut settings = given.settings.clone();
     if given.has_program() {
         prepare_program(&mut settings, given)?;
@@ -145,13 +145,19 @@ fn base(given: &Scenario) -> Result<Scenario, Errors> {
     if let Some(key) = given_faults(&settings).next().or((!is_count).then_some("t")) {
         return refuse(&settings, key, Allowed::Unchosen);
     }
-    let is_election = settings.word("problem") == Some("election") && given.literals.is_none();
+    let is_election = settings.choice("problem") == Some("election") && given.literals.is_none();
     let usual = ["faults", "timing"].into_iter().filter_map(|key| {
         let param = given.settings.params().find(|param| param.key == key)?;
-        Some((key, param.kind.read(key, &given.derived(key)?, given.registry.params.python).ok()?))
+        Some((
+            key,
+            param
+                .kind
+                .read(key, &given.derived_default(key)?, given.registry.params.python)
+                .ok()?,
+        ))
     });
     let defaults = usual.chain([("order", ParamValue::Word("random"))]);
-    let inputs = is_election.then(|| ("inputs", ParamValue::Text(SHUFFLED.into())));
+    let inputs = is_election.then(|| ("inputs", ParamValue::Text(SHUFFLED_KEYWORD.into())));
     for (key, value) in defaults.chain(inputs) {
         if settings.has_param(key) && !settings.has(key) {
             settings.set(key, value);
@@ -188,10 +194,10 @@ impl Checker {
     /// If the text is invalid, states no fault model, sets specific faults, or has too many
     /// messages.
     pub fn new(registry: &'static Registry, text: &str) -> Result<Self, Errors> {
-        let given = Scenario::parse(registry, &complete(registry, text))?;
-        let base = base(&given)?;
+        let given = Scenario::parse(registry, &complete_scenario_text(registry, text))?;
+        let base = base_scenario(&given)?;
         let strategies = strategies(&given)?;
-        if let Some(error) = refusal(&base, Record::Everything) {
+        if let Some(error) = too_many_messages_error(&base, Record::Everything) {
             return Err(vec![error]);
         }
         let Some(model) = Model::of(&base.settings).map(Arc::new) else {
@@ -208,7 +214,7 @@ impl Checker {
             steps: Arc::default(),
             property_steps: Arc::default(),
         };
-        let first = checker.sample(0, None);
+        let first = checker.calibration_run(0, None);
         if checker.model().asynchronous && first.engine().announces_rounds() {
             return refuse(&checker.base.settings, "timing", Allowed::Synchronous);
         }
@@ -219,7 +225,7 @@ impl Checker {
             checker.set_deadline(generous)?;
         }
         checker.scale = checker.measure(first.engine().announces_rounds());
-        checker.words = lies::words(&checker).into();
+        checker.words = lies::string_constants(&checker).into();
         if sets_deadline {
             let Scale { usual, slowest, .. } = checker.scale;
             let usual = usual.max(checker.time_without_deadline(generous)?);
@@ -238,10 +244,10 @@ impl Checker {
         if schedule.is_empty() {
             return Ok(self);
         }
-        let text = format!("{}&schedule={}", self.base.text(), escape(schedule));
+        let text = format!("{}&schedule={}", self.base.canonical_text(), escape(schedule));
         self.given = Scenario::parse(self.base.registry, &text)?.schedule;
         if !self.model.allows(&self.model.required_liars(&self.given), &self.given) {
-            return Err(vec![InputError::value("schedule", schedule, Allowed::WithinModel)]);
+            return Err(vec![InputError::bad_value("schedule", schedule, Allowed::WithinModel)]);
         }
         Ok(self)
     }
@@ -269,7 +275,7 @@ impl Checker {
             return Ok(0);
         }
         let now = run.engine().now();
-        let is_at_rest = now <= limit && run.engine().is_open();
+        let is_at_rest = now <= limit && run.engine().is_sending_allowed();
         let waits_for_rest = scenario.config::<ProgramConfig>().stop == Stop::Quiet;
         let counts = match run.judge(&scenario).failure() {
             Some(violation) if run.has_failed() => !is_out_of_budget(violation),
@@ -282,16 +288,18 @@ impl Checker {
     /// `crashed` never starting. A Python program is stopped once its nodes have finished.
     /// Otherwise timers that keep growing would lengthen the deadline, which would let them grow
     /// further.
-    fn sample(&self, run: u32, crashed: Option<NodeId>) -> Box<dyn ProtocolRun> {
+    fn calibration_run(&self, run: u32, crashed: Option<NodeId>) -> Box<dyn SimulatedRun> {
         let schedule =
             Vec::from_iter(crashed.map(|node| ScheduleEntry::At(0, Action::Crash(node))));
-        let case = Case { schedule, ..swarm::without_faults(self, run) };
-        let mut run = self.start(&case, self.is_program().then(|| self.vocabulary.listener())).0;
+        let case = Case { schedule, ..random_faults::draw_fault_free_case(self, run) };
+        let mut run = self
+            .start(&case, self.is_program().then(|| self.vocabulary.recording_fault_source()))
+            .0;
         let events = if self.is_program() { EVENTS_MAX } else { u32::MAX };
         for _ in 0..events {
             if run.advance(1)
                 || run.has_failed()
-                || (self.is_program() && run.terminated().is_some())
+                || (self.is_program() && run.liveness_met_at().is_some())
             {
                 break;
             }
@@ -302,13 +310,15 @@ impl Checker {
     fn measure(&self, has_rounds: bool) -> Scale {
         let mut times = Vec::new();
         let mut terminates = false;
-        for run in (0..SAMPLES).map(|run| self.sample(run, None)) {
+        for run in (0..CALIBRATION_RUNS).map(|run| self.calibration_run(run, None)) {
             let engine = run.engine();
-            let at_rest = (engine.is_open() && !run.has_failed()).then(|| engine.now());
-            terminates |= run.terminated().is_some();
+            let at_rest = (engine.is_sending_allowed() && !run.has_failed()).then(|| engine.now());
+            terminates |= run.liveness_met_at().is_some();
             // Add one tick to the longest timer, so that this timer can still fire in the extra
             // time for which a run continues after the nodes have finished.
-            times.push(run.terminated().or(at_rest).unwrap_or(0).max(engine.longest_timer() + 1));
+            times.push(
+                run.liveness_met_at().or(at_rest).unwrap_or(0).max(engine.longest_timer() + 1),
+            );
             // Stop measuring after an error, because a run that uses up its steps takes seconds.
             // The search will report the error.
             if run.has_failed() && run.judge(&self.base).error.is_some() {
@@ -320,7 +330,8 @@ impl Checker {
         let usual = times[times.len() / 2].max(2 * self.base.network.delay);
         let n = self.base.n;
         let crashed = (0..n).filter(|&node| terminates && (node < CRASHED_MAX || node == n - 1));
-        let crashed = crashed.filter_map(|node| self.sample(0, Some(node)).terminated());
+        let crashed =
+            crashed.filter_map(|node| self.calibration_run(0, Some(node)).liveness_met_at());
         let slowest = crashed.chain(times).fold(usual, Tick::max);
         Scale { usual, slowest, has_rounds }
     }
@@ -338,5 +349,5 @@ pub fn of_run(run: &Scenario) -> String {
     for key in given_faults(&run.settings).chain(["t", "strategy", "title"]) {
         settings.remove(key);
     }
-    settings.canonical()
+    settings.canonical_text()
 }

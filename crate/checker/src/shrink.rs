@@ -43,12 +43,12 @@ pub struct Shrinker {
 impl Shrinker {
     /// Starts shrinking `case`. Returns `None` if the case violates no property.
     pub fn new(checker: &Checker, case: Case) -> Option<Self> {
-        let violation = checker.violation(&case)?;
+        let violation = checker.find_violation(&case)?;
         Some(Self { case, violation, open: Vec::new(), has_shrunk: true })
     }
 
     /// The simplest counterexample found so far.
-    pub fn case(&self) -> &Case {
+    pub fn simplest_case(&self) -> &Case {
         &self.case
     }
 
@@ -57,12 +57,14 @@ impl Shrinker {
     pub fn advance(&mut self, checker: &Checker, runs: u32) -> bool {
         for _ in 0..runs {
             if self.open.is_empty() && std::mem::take(&mut self.has_shrunk) {
-                self.open = self.pass();
+                self.open = self.reductions_for_pass();
             }
             let Some(reduction) = self.open.pop() else { return true };
-            if let Some(case) = self.reduced(reduction)
+            if let Some(case) = self.apply_reduction(reduction)
                 && checker.model().allows(&case.byzantine, &case.schedule)
-                && checker.violation(&case).is_some_and(|it| it.is_same_failure(&self.violation))
+                && checker
+                    .find_violation(&case)
+                    .is_some_and(|it| it.is_same_failure(&self.violation))
             {
                 (self.case, self.has_shrunk) = (case, true);
             }
@@ -73,7 +75,7 @@ impl Shrinker {
     /// Lists the simplifications to try in one pass, with the first to try at the end. Removing
     /// long ranges of schedule entries is tried first and, among equally long ranges, the later
     /// ones.
-    fn pass(&self) -> Vec<Reduction> {
+    fn reductions_for_pass(&self) -> Vec<Reduction> {
         let length = self.case.schedule.len();
         let mut all: Vec<_> = (0..self.case.byzantine.len()).map(Reduction::Liar).collect();
         all.push(Reduction::Strategy);
@@ -93,7 +95,7 @@ impl Shrinker {
 
     /// Applies `reduction` to a copy of the counterexample. Returns `None` if it does not apply,
     /// for example because the entries that it refers to have been removed meanwhile.
-    fn reduced(&self, reduction: Reduction) -> Option<Case> {
+    fn apply_reduction(&self, reduction: Reduction) -> Option<Case> {
         let mut case = self.case.clone();
         let schedule = &mut case.schedule;
         match reduction {
@@ -106,11 +108,12 @@ impl Shrinker {
                     return None;
                 };
                 let link = |it: Selector| (it.from, it.to);
-                let is_on_link = |it: &mut ScheduleEntry| it.order().0.map(link) == Some(link(own));
+                let is_on_link =
+                    |it: &mut ScheduleEntry| it.sort_key().0.map(link) == Some(link(own));
                 (schedule.extract_if(.., is_on_link).count() >= JOINED_MIN).then_some(())?;
                 let which = MessageFilter::Period(0, TICKS_MAX.min(self.violation.tick + 1));
                 schedule.push(ScheduleEntry::On(Selector { which, ..own }, fault));
-                schedule.sort_by_key(ScheduleEntry::order);
+                schedule.sort_by_key(ScheduleEntry::sort_key);
             }
             Reduction::Receivers(index, range) => {
                 let ScheduleEntry::On(_, MessageFault::Crash(ids)) = schedule.get_mut(index)?

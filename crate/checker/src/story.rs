@@ -20,7 +20,7 @@ use causes::{BY_REPEAT, Step};
 use serde::Serialize;
 use std::cmp::Reverse;
 use std::collections::{BTreeMap, BTreeSet};
-use text::{MessageText, joined, message_in, name};
+use text::{MessageText, format_name, join_items, message_in};
 
 /// The maximum number of steps in the explanation of a counterexample. The violation itself, and
 /// faults that no other step mentions, are shown in addition.
@@ -36,7 +36,7 @@ const FAULT_IF_WAITING: u32 = 4;
 
 /// The kinds of event for faults that hit a single message, each with the code of the UI text that
 /// describes it.
-const FAULTS: [(EventKind, &str); 5] = [
+const MESSAGE_FAULT_KINDS: [(EventKind, &str); 5] = [
     (EventKind::DELAY, "delay"),
     (EventKind::DUPLICATE, "duplicate"),
     (EventKind::DROP, "drop"),
@@ -122,14 +122,15 @@ impl Candidate {
 
 /// Builds the explanation of a counterexample as `[main steps, collapsed steps]`, each in
 /// chronological order.
-pub(crate) fn story(run: &Run, case: &Case, violation: &Violation) -> [Vec<StoryStep>; 2] {
-    let mut all = candidates(run, violation);
+pub(crate) fn build_story(run: &Run, case: &Case, violation: &Violation) -> [Vec<StoryStep>; 2] {
+    let mut all = candidate_steps(run, violation);
     // Among steps at the same distance, prefer the later ones.
     all.sort_by_key(|it| (it.distance, Reverse(it.place)));
     all.truncate(STEPS_MAX + FOLDED_MAX);
-    let opening = opening(run, case);
+    let opening = opening_steps(run, case);
     let mut folded = all.split_off(all.len().min(STEPS_MAX - opening.len()));
-    let untold = faults::untold(run, &all.iter().map(|it| &it.step).collect::<Vec<_>>());
+    let untold =
+        faults::unmentioned_fault_steps(run, &all.iter().map(|it| &it.step).collect::<Vec<_>>());
     folded.retain(|it| untold.iter().all(|fault| fault.event != it.step.event));
     all.extend(untold.into_iter().map(|step| Candidate::at_event(0, step)));
     all.extend(folded.extract_if(.., |it| it.step.code.starts_with("crash")));
@@ -155,8 +156,8 @@ fn by_time(mut all: Vec<Candidate>) -> impl Iterator<Item = StoryStep> {
 
 /// Collects every step that the explanation of a counterexample might show: the handler calls that
 /// led to the violation, the faults on other messages, and the steps that are always shown.
-fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
-    let mut steps = causes::steps(run, violation);
+fn candidate_steps(run: &Run, violation: &Violation) -> Vec<Candidate> {
+    let mut steps = causes::relevant_steps(run, violation);
     let mut faults = faults_on_messages(run);
     for event in steps.iter().filter_map(|(_, step)| step.trigger) {
         faults.remove(&run.trace().events().message[event]);
@@ -167,7 +168,8 @@ fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
     // If the same fault hits several equal messages, keep only the last one.
     let mut told = BTreeSet::new();
     let faults = faults.filter(|it| told.insert((it.code, it.node, it.peer, it.message.clone())));
-    let mut all: Vec<_> = outline(run, violation).map(|it| Candidate::at_event(0, it)).collect();
+    let mut all: Vec<_> =
+        mandatory_steps(run, violation).map(|it| Candidate::at_event(0, it)).collect();
     for (later, fault) in (0..).zip(faults) {
         all.push(Candidate::at_event(nearest + BY_REPEAT * later, fault));
     }
@@ -179,11 +181,13 @@ fn candidates(run: &Run, violation: &Violation) -> Vec<Candidate> {
     all
 }
 
-/// For each message that a fault has hit, by its index: the code of the last such fault, and its event.
+/// For each message that a fault has hit, by its index: the code of the last such fault, and its
+/// event.
 fn faults_on_messages(run: &Run) -> BTreeMap<u32, (&'static str, usize)> {
     let events = run.trace().events();
     let fault = |event: usize| {
-        let &(_, code) = FAULTS.iter().find(|(kind, _)| kind.0 == events.kind[event])?;
+        let &(_, code) =
+            MESSAGE_FAULT_KINDS.iter().find(|(kind, _)| kind.0 == events.kind[event])?;
         Some((events.message[event], (code, event)))
     };
     (0..events.kind.len()).filter_map(fault).collect()
@@ -191,10 +195,10 @@ fn faults_on_messages(run: &Run) -> BTreeMap<u32, (&'static str, usize)> {
 
 /// The first steps in the explanation of a counterexample, which state the inputs and the Byzantine
 /// nodes.
-fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
+fn opening_steps(run: &Run, case: &Case) -> Vec<StoryStep> {
     let scenario = run.scenario();
-    let order = generals::order(scenario);
-    let problem = scenario.settings.word("problem");
+    let order = generals::commander_order(scenario);
+    let problem = scenario.settings.choice("problem");
     let has_sender = problem.is_some_and(|it| it == "generals" || it.ends_with("broadcast"));
     let inputs_matter = match problem {
         Some("log" | "store") => false,
@@ -204,13 +208,13 @@ fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
     let step = |code, value| StoryStep { code, value, ..StoryStep::default() };
     let mut steps = Vec::new();
     if let Some(input) = order.or_else(|| has_sender.then(|| case.inputs[0])) {
-        steps.push(step("input", name(run, input)));
+        steps.push(step("input", format_name(run, input)));
     } else if inputs_matter {
-        steps.push(step("inputs", joined(case.inputs.iter().map(|&it| name(run, it)))));
+        steps.push(step("inputs", join_items(case.inputs.iter().map(|&it| format_name(run, it)))));
     }
     if let [node, others @ ..] = &case.byzantine[..] {
         let code = if others.is_empty() { "byzantine" } else { "byzantines" };
-        steps.push(StoryStep { node: *node, ..step(code, joined(case.byzantine.iter())) });
+        steps.push(StoryStep { node: *node, ..step(code, join_items(case.byzantine.iter())) });
         let strategy = StoryStep { node: *node, ..step("strategy", case.strategy.into()) };
         steps.extend((case.strategy != "honest").then_some(strategy));
     } else if case.schedule.is_empty() {
@@ -222,7 +226,7 @@ fn opening(run: &Run, case: &Case) -> Vec<StoryStep> {
 /// The steps that the explanation of a counterexample always includes: permanent crashes, and a
 /// node that is left waiting. A built-in algorithm has no Python handlers to show, so its decisions
 /// are included too.
-fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> {
+fn mandatory_steps(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> {
     let (trace, events) = (run.trace(), run.trace().events());
     let crashes = run.faults().outcomes().filter_map(|(entry, outcome)| {
         let event = outcome.ok()?.0 as usize;
@@ -234,7 +238,7 @@ fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> 
         let code = if reached.is_empty() { "crash_before" } else { "crash_within" };
         Some(StoryStep {
             peer: Some(id.to),
-            value: joined(reached.iter()),
+            value: join_items(reached.iter()),
             // Add a note on how a crash inside a handler is modelled, because a property written in
             // Python may depend on the order of the handler's lines.
             ending: if is_in_python(&violation.property) { "model" } else { "" },
@@ -247,7 +251,7 @@ fn outline(run: &Run, violation: &Violation) -> impl Iterator<Item = StoryStep> 
     };
     let decisions = decisions.filter(|_| !run.scenario().has_program()).filter(shows_it);
     let decide = |event| StoryStep {
-        value: name(run, Value(events.value[event])),
+        value: format_name(run, Value(events.value[event])),
         ..of_event(run, "decide", event)
     };
     let waiting = violation.nodes.first().filter(|_| violation.is_liveness()).map(|&node| {
@@ -278,11 +282,11 @@ fn of_fault(run: &Run, code: &'static str, event: usize) -> Option<StoryStep> {
     let message = run.trace().events().message[event];
     let outcome = *run.trace().messages().outcome.get(message as usize)?;
     let is_missing = outcome != Outcome::Delivered as u8 && matches!(code, "drop" | "delay");
-    (is_missing || !run.scenario().has_program()).then(|| faults::step_of(run, code, event))
+    (is_missing || !run.scenario().has_program()).then(|| faults::fault_step(run, code, event))
 }
 
 fn of_handler(run: &Run, step: Step) -> StoryStep {
-    let ignores = step.ignores();
+    let ignores = step.ignores_message();
     let Step { handler, trigger, decision, fault, round, .. } = step;
     let code = match (handler.function.as_str(), trigger) {
         ("receive", _) => "receive",
@@ -298,10 +302,10 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
     let peer = received.as_ref().map(|message| message.from);
     let message = received.unwrap_or_default();
     let round_matters = message.has_round_or_signers || fault.is_some();
-    let mut changes = text::changes(&effects.changes, &message.short);
-    let results = handler.replies.iter().map(|(_, result)| text::value(result));
+    let mut changes = text::format_changes(&effects.changes, &message.short);
+    let results = handler.replies.iter().map(|(_, result)| text::format_value(result));
     changes.extend(results.map(|result| format!("reply → {result}")));
-    let decision = decision.map(|event| name(run, Value(run.trace().events().value[event])));
+    let decision = decision.map(|event| format_name(run, Value(run.trace().events().value[event])));
     changes.extend(decision.map(|value| format!("decision → {value}")));
     let ending = match effects.lines.len() {
         _ if ignores => "ignored",
@@ -318,7 +322,7 @@ fn of_handler(run: &Run, step: Step) -> StoryStep {
         node: handler.node,
         peer,
         round: round.filter(|_| round_matters).unwrap_or(0),
-        value: argument.as_ref().map(text::value).unwrap_or_default(),
+        value: argument.as_ref().map(text::format_value).unwrap_or_default(),
         fault: fault.unwrap_or_default(),
         changes,
         lines: effects.lines.into_iter().collect(),

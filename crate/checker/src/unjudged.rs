@@ -6,7 +6,7 @@ use crate::Checker;
 use bivouac_interpreter::Problem;
 use bivouac_programs::problem_of;
 use bivouac_protocol::violation::Violation;
-use bivouac_protocol::{ProtocolRun, Scenario};
+use bivouac_protocol::{Scenario, SimulatedRun};
 use bivouac_sim::Tick;
 use bivouac_sim::engine::Faults;
 use bivouac_sim::network::topology;
@@ -39,18 +39,18 @@ impl Checker {
     /// Whether `run` looks like a message storm: the program itself, rather than waiting clients,
     /// has caused these `events` within [`OWN_LENGTH`] usual durations. Such a run continues until
     /// its step budget ends it.
-    pub(crate) fn is_storm(&self, run: &dyn ProtocolRun, events: u32) -> bool {
+    pub(crate) fn is_storm(&self, run: &dyn SimulatedRun, events: u32) -> bool {
         run.engine().now() <= OWN_LENGTH * self.scale.usual
-            && run.steps() >= STORM_STEPS_PER_EVENT * u64::from(events)
+            && run.interpreter_steps() >= STORM_STEPS_PER_EVENT * u64::from(events)
     }
 
     /// Whether the result of `run` counts. It does not if it says nothing about the program, for
     /// example because the run hit the message limit. `violation` is the violation found in the
     /// run, if any.
-    pub(crate) fn judges(
+    pub(crate) fn can_judge(
         &self,
         scenario: &Scenario,
-        run: &dyn ProtocolRun,
+        run: &dyn SimulatedRun,
         violation: Option<&Violation>,
     ) -> bool {
         if self.varies_graph() && !connects_correct_nodes(scenario, run.faults()) {
@@ -72,6 +72,6 @@ fn connects_correct_nodes(scenario: &Scenario, faults: &Faults) -> bool {
     for (node, others) in (0..).zip(&mut neighbours) {
         others.retain(|&other| faults.is_correct(node) && faults.is_correct(other));
     }
-    let groups = topology::components(&neighbours, scenario.n);
+    let groups = topology::connected_components(&neighbours, scenario.n);
     groups.iter().filter(|group| faults.is_correct(group[0])).count() <= 1
 }

@@ -24,7 +24,7 @@ pub(crate) struct Vocabulary {
 impl Vocabulary {
     /// Creates a fault source that causes no faults, and only adds the messages of its run to this
     /// shared collection.
-    pub(crate) fn listener(&self) -> FaultSourceFactory {
+    pub(crate) fn recording_fault_source(&self) -> FaultSourceFactory {
         let shared = self.clone();
         FaultSourceFactory(Arc::new(move || Box::new(shared.clone())))
     }

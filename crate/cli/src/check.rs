@@ -8,7 +8,7 @@ use crate::style::{BAD, BOLD, paint};
 use crate::texts::{self, strip_control_characters, translate};
 use crate::threads::Threads;
 use bivouac::check::{self, CheckReport, Checker, Job, ModelReport, Series};
-use bivouac::{InputError, NodeFields, Notice, REGISTRY, Source, milliseconds, preview};
+use bivouac::{InputError, NodeFields, Notice, REGISTRY, Source, preview, to_milliseconds};
 use clap::{ValueEnum, value_parser};
 use rayon::prelude::*;
 use serde_json::{Value, json};
@@ -32,7 +32,8 @@ pub(crate) struct CheckArguments {
     #[command(flatten)]
     input: InputArguments,
     /// Try at most this many random runs.
-    #[arg(long, default_value_t = check::RUNS, value_parser = value_parser!(u32).range(1..=1_000_000_000))]
+    #[arg(long, default_value_t = check::DEFAULT_RUNS)]
+    #[arg(value_parser = value_parser!(u32).range(1..=1_000_000_000))]
     runs: u32,
     /// The number of the first random run. Use it to continue where an earlier check stopped.
     #[arg(long, default_value_t = 0, value_parser = value_parser!(u32).range(..=2_000_000_000))]
@@ -56,7 +57,7 @@ enum CheckFormat {
 /// Checks each program, or the one scenario. Returns the highest exit code.
 pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
     arguments.threads.start()?;
-    interrupt::catch()?;
+    interrupt::install_handler()?;
     let mut out = anstream::stdout();
     let mut exit_code = 0;
     for (file, input) in arguments.input.each_program() {
@@ -65,7 +66,8 @@ pub(crate) fn check(arguments: &CheckArguments) -> Result<u8> {
             Ok(report) => {
                 exit_code = exit_code.max(report.property.as_ref().map_or(0, |_| EXIT_VIOLATED));
                 let mut line = json!(report);
-                line["text"] = strip_control_characters(&text(&report, arguments.verbose)).into();
+                line["text"] =
+                    strip_control_characters(&format_report(&report, arguments.verbose)).into();
                 line
             }
             Err(errors) => {
@@ -108,7 +110,7 @@ fn write_text(
     let style = if line["property"].is_null() { BOLD } else { BAD };
     writeln!(out, "{label}{}\n{rest}", paint(style, result))?;
     if let Some(scenario) = line["scenario"].as_str() {
-        writeln!(out, "To watch it: bivouac open {}", input.replay(scenario))?;
+        writeln!(out, "To watch it: bivouac open {}", input.replay_arguments(scenario))?;
     }
     if let Some(run) = line["next_run"].as_u64() {
         writeln!(out, "To go on with further runs, add --from {run}")?;
@@ -120,8 +122,10 @@ fn check_one(
     input: &InputArguments,
     arguments: &CheckArguments,
 ) -> Result<CheckReport, Vec<Value>> {
-    let text = input.text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
-    let mut notices = preview(&REGISTRY, &check::complete(&REGISTRY, &text), Source::File).notices;
+    let text =
+        input.scenario_text().map_err(|error| vec![json!({ "message": error.to_string() })])?;
+    let mut notices =
+        preview(&REGISTRY, &check::complete_scenario_text(&REGISTRY, &text), Source::File).notices;
     let lost_notices: Vec<_> =
         input::notices_lost_by_rewriting(&text).filter(|it| !notices.contains(it)).collect();
     notices.extend(lost_notices);
@@ -130,18 +134,18 @@ fn check_one(
     let is_relevant =
         |notice: &&Notice| matches!(notice, Notice::Groups { .. } | Notice::Converted { .. });
     for notice in notices.iter().filter(is_relevant) {
-        eprintln!("bivouac: {}", texts::notice(notice));
+        eprintln!("bivouac: {}", texts::notice_message(notice));
     }
     notices.retain(input::is_error);
     if !notices.is_empty() {
         return Err(notices.iter().map(texts::notice_json).collect());
     }
-    let report = Checker::new(&REGISTRY, &text).and_then(|checker| report(checker, arguments));
+    let report = Checker::new(&REGISTRY, &text).and_then(|checker| run_check(checker, arguments));
     report.map_err(|errors| errors.iter().map(texts::error_json).collect())
 }
 
-fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, Vec<InputError>> {
-    let series = search(&checker, arguments.from..arguments.from + arguments.runs);
+fn run_check(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, Vec<InputError>> {
+    let series = search_in_parallel(&checker, arguments.from..arguments.from + arguments.runs);
     let mut job = Job::new(checker, series);
     loop {
         if is_interrupted() {
@@ -155,10 +159,10 @@ fn report(checker: Checker, arguments: &CheckArguments) -> Result<CheckReport, V
 
 /// Searches the random `runs` in batches, in parallel on all cores. Once a batch finds a violation,
 /// all later batches are abandoned.
-fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
+fn search_in_parallel(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
     let count = runs.len() as u64;
-    let mut batches = Series::all(runs);
-    let bar = progress::bar(count, "{wide_bar} {percent} %, {eta} left");
+    let mut batches = Series::split_runs(runs);
+    let bar = progress::create_bar(count, "{wide_bar} {percent} %, {eta} left");
     let share = count as f32 / batches.len() as f32;
     let first_violating = AtomicUsize::new(usize::MAX);
     // `par_bridge` hands out the batches in order, so that earlier ones are searched first.
@@ -178,17 +182,17 @@ fn search(checker: &Checker, runs: Range<u32>) -> Vec<Series> {
 }
 
 /// Formats a check's report: the result, the model, and the numbered steps of the counterexample.
-pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
+pub(crate) fn format_report(report: &CheckReport, verbose: bool) -> String {
     let placeholders = json!({
         "runs": report.runs,
         "unjudged": report.unjudged,
         "judged": report.runs - report.unjudged,
-        "property": report.heading.as_deref().map(texts::property),
+        "property": report.heading.as_deref().map(texts::property_title),
     });
     let result = json!(report.result);
     let mut head =
         vec![translate("check", result.as_str().expect("a result is a word"), &placeholders)];
-    head.push(model(&report.model, verbose));
+    head.push(format_model(&report.model, verbose));
     let warnings = [("no_faulty", report.model.t == 0), ("unjudged", report.unjudged > 0)];
     let warnings =
         warnings.into_iter().filter(|&(_, applies)| applies && report.violation.is_none());
@@ -203,7 +207,7 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
         head.push(translate("check", "folded", &Value::Null));
     }
     let story = steps.into_iter().map(|step| translate("story", step.code, &json!(step)));
-    let story = story.chain([texts::violation(violation)]);
+    let story = story.chain([texts::violation_message(violation)]);
     let story = story.zip(1..).map(|(sentence, number)| format!("{number:>3}. {sentence}"));
     let states = violation.states.iter().map(|NodeFields { node, fields }| {
         let placeholders = json!({ "node": node, "fields": fields.join(", ") });
@@ -212,11 +216,12 @@ pub(crate) fn text(report: &CheckReport, verbose: bool) -> String {
     head.into_iter().chain(story).chain(states).collect::<Vec<_>>().join("\n")
 }
 
-fn model(model: &ModelReport, verbose: bool) -> String {
+fn format_model(model: &ModelReport, verbose: bool) -> String {
     let mut placeholders = json!(model);
-    placeholders["properties"] = model.properties.iter().map(|it| texts::property(it)).collect();
-    placeholders["deadline"] = model.deadline.map(milliseconds).into();
-    placeholders["grace"] = model.grace.map(milliseconds).into();
+    placeholders["properties"] =
+        model.properties.iter().map(|it| texts::property_title(it)).collect();
+    placeholders["deadline"] = model.deadline.map(to_milliseconds).into();
+    placeholders["grace"] = model.grace.map(to_milliseconds).into();
     let line = |codes: &[(&str, bool)]| {
         let codes = codes.iter().filter(|(_, applies)| *applies);
         codes.map(|(code, _)| translate("check", code, &placeholders)).collect::<Vec<_>>()

@@ -1,9 +1,9 @@
 //! `bivouac describe`: everything that a scenario can contain, and the columns of a sweep's tables.
 
-use crate::runs::{ColumnType, RunColumn, identity_columns, result_columns};
+use crate::sweep_run_table::{ColumnType, RunColumn, identity_columns, result_columns};
 use crate::{list, texts};
 use bivouac::REGISTRY;
-use bivouac::sweep::{DISTRIBUTION, SHARE};
+use bivouac::sweep::{DISTRIBUTION_SUFFIXES, SHARE_SUFFIXES};
 use serde::Serialize;
 use serde_json::{Value, json};
 use std::io::{self, Write};
@@ -45,7 +45,7 @@ const KEY_HELP: &str = "A column for each key that varies. It has the name of th
 const NO_SUFFIX: &[&str] = &[""];
 
 const fn share_group(name: &'static str, help: &'static str) -> ColumnGroup {
-    ColumnGroup { name, ends: &SHARE, unit: "runs", help }
+    ColumnGroup { name, ends: &SHARE_SUFFIXES, unit: "runs", help }
 }
 
 const VERDICTS: [ColumnGroup; 3] = [
@@ -62,32 +62,33 @@ const VERDICTS: [ColumnGroup; 3] = [
 pub(crate) fn describe() -> io::Result<u8> {
     let described = bivouac::describe();
     let mut json = json!(described);
-    for (index, (_, title)) in list::algorithms().into_iter().enumerate() {
+    for (index, (_, title)) in list::algorithm_titles().into_iter().enumerate() {
         json["algorithms"][index]["title"] = title.into();
     }
     for (index, param) in described.params.iter().enumerate() {
-        explain(&mut json["params"][index], texts::help(param), param.unit);
+        explain(&mut json["params"][index], texts::param_help(param), param.unit);
     }
     for (index, measure) in described.measures.iter().enumerate() {
-        let help = texts::text("measures", measure.name);
+        let help = texts::static_text("measures", measure.name);
         explain(&mut json["measures"][index], help, measure.unit);
     }
-    json["columns"] = json!(tables());
+    json["columns"] = json!(describe_tables());
     writeln!(io::stdout(), "{json:#}").map(|()| 0)
 }
 
 fn explain(described: &mut Value, help: &str, unit: &str) {
     described["help"] = help.into();
-    described["unit"] = texts::unit(unit).into();
+    described["unit"] = texts::unit_name(unit).into();
 }
 
 /// The column suffixes for a measure that identifies one of the run's values, such as a vote's
 /// winner. Each column counts the runs with that letter.
-const LETTERS: [&str; 8] = ["_a", "_b", "_c", "_d", "_e", "_f", "_g", "_h"];
+const LETTER_SUFFIXES: [&str; 8] = ["_a", "_b", "_c", "_d", "_e", "_f", "_g", "_h"];
 
-fn tables() -> Tables {
+fn describe_tables() -> Tables {
     let single = |name, help| ColumnGroup { name, ends: NO_SUFFIX, unit: "runs", help };
-    let distribution = |name, unit, help| ColumnGroup { name, ends: &DISTRIBUTION, unit, help };
+    let distribution =
+        |name, unit, help| ColumnGroup { name, ends: &DISTRIBUTION_SUFFIXES, unit, help };
     let mut cell = vec![
         ColumnGroup { name: "KEY", ends: NO_SUFFIX, unit: "", help: KEY_HELP },
         single("runs", "How many runs there were."),
@@ -102,12 +103,12 @@ fn tables() -> Tables {
     let rounds = "The rounds of the runs in which no eventually-property is violated or open.";
     cell.push(distribution("rounds", "rounds", rounds));
     cell.push(distribution("messages", "messages", "The messages sent."));
-    cell.extend(bivouac::sweep::measures(&REGISTRY).map(|measure| {
-        let help = texts::text("measures", measure.name);
+    cell.extend(bivouac::sweep::all_measures(&REGISTRY).map(|measure| {
+        let help = texts::static_text("measures", measure.name);
         if measure.is_value() {
-            ColumnGroup { name: measure.name, ends: &LETTERS, unit: "runs", help }
+            ColumnGroup { name: measure.name, ends: &LETTER_SUFFIXES, unit: "runs", help }
         } else {
-            distribution(measure.name, texts::unit(measure.unit), help)
+            distribution(measure.name, texts::unit_name(measure.unit), help)
         }
     }));
     let key = "A column for each key that varies, with numbers or words. It has the name of the \
@@ -121,5 +122,5 @@ fn tables() -> Tables {
 
 fn run_column(RunColumn { name, kind, unit, help, algorithms }: RunColumn) -> DescribedColumn {
     let words = if let ColumnType::Text(words) = kind { words.to_vec() } else { Vec::new() };
-    DescribedColumn { name, kind: kind.name(), words, unit, help, algorithms }
+    DescribedColumn { name, kind: kind.python_dtype(), words, unit, help, algorithms }
 }

@@ -21,7 +21,7 @@ pub(crate) enum Error {
     /// An argument is wrong. The text says what is allowed.
     #[error("{0}")]
     Usage(String),
-    #[error("{}", texts::error(.0))]
+    #[error("{}", texts::error_message(.0))]
     Scenario(#[from] InputError),
     #[error(transparent)]
     System(#[from] io::Error),

@@ -10,7 +10,9 @@ use crate::texts::{self, one_line, strip_control_characters, translate};
 use crate::threads::Threads;
 use crate::{check, progress};
 use bivouac::REGISTRY;
-use bivouac::assignment::{Assignment, AssignmentCase, Grade, GradeResult, Grader, SHIPPED};
+use bivouac::assignment::{
+    Assignment, AssignmentCase, BUILT_IN_ASSIGNMENTS, Grade, GradeResult, Grader,
+};
 use bivouac::scenario::Pairs;
 use clap::ValueEnum;
 use rayon::prelude::*;
@@ -83,7 +85,7 @@ struct GradedCase<'a> {
 }
 
 /// Grades all submissions. Returns the exit code.
-pub(crate) fn grade(arguments: &GradeArguments) -> Result<u8> {
+pub(crate) fn grade_submissions(arguments: &GradeArguments) -> Result<u8> {
     let assignment = read_assignment(&arguments.assignment)?;
     let all = (1..).zip(&assignment.cases);
     let cases: Vec<NumberedCase> =
@@ -105,7 +107,7 @@ pub(crate) fn grade(arguments: &GradeArguments) -> Result<u8> {
     }
     let mut out = Output::open(arguments.out.as_deref(), &inputs)?;
     arguments.threads.start()?;
-    interrupt::catch()?;
+    interrupt::install_handler()?;
     let submissions = grade_all(&arguments.submissions, &cases);
     let is_partial = submissions.len() < count;
     if is_partial {
@@ -115,10 +117,10 @@ pub(crate) fn grade(arguments: &GradeArguments) -> Result<u8> {
         return Ok(EXIT_INTERRUPTED);
     }
     let write = match arguments.format {
-        GradeFormat::Table => formats::table,
-        GradeFormat::Csv => formats::csv,
-        GradeFormat::Json => formats::json,
-        GradeFormat::Gradescope => formats::gradescope,
+        GradeFormat::Table => formats::write_table,
+        GradeFormat::Csv => formats::write_csv,
+        GradeFormat::Json => formats::write_json,
+        GradeFormat::Gradescope => formats::write_gradescope,
     };
     // Ignore a closed output pipe, so that the exit code still reports the result.
     if let Err(error) = write(&submissions, &mut out).and_then(|()| out.finish())
@@ -140,17 +142,17 @@ pub(crate) fn grade(arguments: &GradeArguments) -> Result<u8> {
 
 /// Whether `name` is one of the assignments that the CLI contains, and so does not name a file.
 fn is_shipped(name: &str) -> bool {
-    SHIPPED.iter().any(|(shipped, _)| *shipped == name)
+    BUILT_IN_ASSIGNMENTS.iter().any(|(shipped, _)| *shipped == name)
 }
 
 fn read_assignment(name: &str) -> Result<Assignment> {
-    let names = SHIPPED.map(|(name, _)| name);
+    let names = BUILT_IN_ASSIGNMENTS.map(|(name, _)| name);
     let source = if is_shipped(name) { Ok(name.into()) } else { read_text(Path::new(name)) };
     let source = source.map_err(|error| {
         Error::Usage(format!("{name}: {error}. Allowed: a TOML file, or {}.", names.join(", ")))
     })?;
     Assignment::read(&REGISTRY, &source).map_err(|invalid| {
-        let sentence = strip_control_characters(&texts::error(&invalid.error));
+        let sentence = strip_control_characters(&texts::error_message(&invalid.error));
         Error::Usage(format!("{name}:{}: {sentence}", invalid.line))
     })
 }
@@ -175,7 +177,7 @@ fn read_submission(path: &Path) -> io::Result<String> {
 /// finished.
 fn grade_all<'a>(paths: &[PathBuf], cases: &[NumberedCase<'a>]) -> Vec<Submission<'a>> {
     let count = (paths.len() * cases.len()) as u64;
-    let bar = progress::bar(count, "{wide_bar} {pos} of {len} cases, {eta} left");
+    let bar = progress::create_bar(count, "{wide_bar} {pos} of {len} cases, {eta} left");
     let submission = |path: &PathBuf| {
         let graded = cases.par_iter().map(|&case| grade_one(path, case));
         let cases = graded.inspect(|_| bar.inc(1)).collect::<Option<_>>()?;
@@ -198,7 +200,7 @@ fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<Graded
             let mut grader = Grader::new(&REGISTRY, case, &program);
             while !grader.advance(1) && !is_interrupted() {}
             let grade = grader.grade();
-            (feedback(case, &grade), grade)
+            (format_feedback(case, &grade), grade)
         });
         attempt.map_err(|_| "Bivouac failed on this program. Please report this.".to_owned())
     });
@@ -206,21 +208,23 @@ fn grade_one<'a>(path: &Path, (number, case): NumberedCase<'a>) -> Option<Graded
     (!is_interrupted()).then_some(GradedCase { number, case, grade, feedback })
 }
 
-fn feedback(case: &AssignmentCase, grade: &Grade) -> String {
+fn format_feedback(case: &AssignmentCase, grade: &Grade) -> String {
     let report = grade.report.as_ref();
-    let property = report.and_then(|it| it.property.as_deref()).map(texts::property);
+    let property = report.and_then(|it| it.property.as_deref()).map(texts::property_title);
     let placeholders = json!({ "runs": grade.runs, "unjudged": grade.unjudged, "budget": case.budget, "property": property });
     let head = translate("grade", json!(grade.result).as_str().expect("a word"), &placeholders);
-    if let Some(text) = report.map(|report| strip_control_characters(&check::text(report, false))) {
+    if let Some(text) =
+        report.map(|report| strip_control_characters(&check::format_report(report, false)))
+    {
         let (_, counterexample) = text.split_once('\n').expect("a result, and then the model");
         let is_error = grade.result == GradeResult::PropertyError;
         return if is_error { format!("{head}\n{counterexample}") } else { text };
     }
-    grade.errors.iter().fold(head, |all, error| all + " " + &one_line(&texts::error(error)))
+    grade.errors.iter().fold(head, |all, error| all + " " + &one_line(&texts::error_message(error)))
 }
 
 /// The English text, or else the first one.
-fn english(texts: &BTreeMap<String, String>) -> &str {
+fn english_or_first(texts: &BTreeMap<String, String>) -> &str {
     texts.get("en").or(texts.values().next()).map_or("", String::as_str)
 }
 
@@ -251,7 +255,7 @@ impl GradedCase<'_> {
 
     /// The case's number and English name, such as `2. Crashes`.
     fn title(&self) -> String {
-        format!("{}. {}", self.number, english(&self.case.name))
+        format!("{}. {}", self.number, english_or_first(&self.case.name))
     }
 
     /// The feedback, and the command that replays the counterexample.

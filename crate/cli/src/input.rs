@@ -4,9 +4,9 @@
 use crate::error::{Error, Result};
 use crate::output::file_error;
 use crate::{edges, list, texts};
-use bivouac::check::complete;
+use bivouac::check::complete_scenario_text;
 use bivouac::scenario::params::{Param, Role};
-use bivouac::scenario::{Allowed, Pairs, ParamType, Reason, SCENARIO, escape, unescape};
+use bivouac::scenario::{Allowed, Pairs, ParamType, Reason, WHOLE_SCENARIO_KEY, escape, unescape};
 use bivouac::{
     InputError, Notice, Preview, REGISTRY, Scenario, Source, plain_text, with_constants,
 };
@@ -54,11 +54,12 @@ impl InputArguments {
     /// # Errors
     ///
     /// If a file cannot be read, or does not contain what it should.
-    pub(crate) fn text(&self) -> Result<String> {
+    pub(crate) fn scenario_text(&self) -> Result<String> {
         self.with_edges(scenario_from_words(self.words.iter().map(String::as_str))?)
     }
 
-    /// The moment that the arguments name, such as `first-lie`. [`Self::text`] leaves it out.
+    /// The moment that the arguments name, such as `first-lie`. [`Self::scenario_text`] leaves it
+    /// out.
     pub(crate) fn moment(&self) -> Option<String> {
         let at = |word: &String| Pairs::of(&extract_scenario(word)).get("at").map(String::from);
         self.words.iter().rev().find_map(at).filter(|name| names_moment(name))
@@ -79,11 +80,11 @@ impl InputArguments {
         let is_stale =
             |key: &str| ["graph", "positions", "title"].contains(&key) && !is_argument(key);
         let pairs = Pairs::of(&text).without(|key, _| is_stale(key));
-        Ok(pairs.or(Pairs::of("alg=neighbours")).to_string())
+        Ok(pairs.with_defaults(Pairs::of("alg=neighbours")).to_string())
     }
 
     /// The input files that the arguments name.
-    pub(crate) fn files(&self) -> Vec<&Path> {
+    pub(crate) fn input_files(&self) -> Vec<&Path> {
         let named = self.words.iter().filter(|word| is_program(word) || is_scenario_file(word));
         named.map(Path::new).chain(self.edges.as_deref()).collect()
     }
@@ -103,7 +104,7 @@ impl InputArguments {
     }
 
     /// The shell arguments with which the user can run `scenario` again.
-    pub(crate) fn replay(&self, scenario: &str) -> String {
+    pub(crate) fn replay_arguments(&self, scenario: &str) -> String {
         if !self.words.iter().any(|word| is_program(word)) {
             return shell_quote(scenario);
         }
@@ -114,18 +115,20 @@ impl InputArguments {
             .iter()
             .filter(|word| !is_program(word) && !is_scenario_file(word) && !word.contains('&'));
         let explicit = settings.fold(Pairs::default(), |all, word| all.with(Pairs::of(word)));
-        self.display(&Pairs::of(scenario).or(explicit.without(|key, _| key == "t")).to_string())
+        self.format_for_display(
+            &Pairs::of(scenario).with_defaults(explicit.without(|key, _| key == "t")).to_string(),
+        )
     }
 
     /// Combines one `line` of standard input with the settings from the command line into a
     /// scenario.
     pub(crate) fn text_of_line(&self, line: &str) -> Result<String> {
-        self.with_edges(combine(line, self.words[1..].iter().map(String::as_str))?)
+        self.with_edges(combine_into_scenario(line, self.words[1..].iter().map(String::as_str))?)
     }
 
     /// Formats `scenario` for display, without the source of its program. If the program came from
     /// a file, the result is the arguments that repeat the run.
-    pub(crate) fn display(&self, scenario: &str) -> String {
+    pub(crate) fn format_for_display(&self, scenario: &str) -> String {
         let pairs = Pairs::of(scenario);
         let has_role = |key: &str, role| REGISTRY.params.role(key) == Some(role);
         let Some(file) = self.words.iter().find(|word| is_program(word)) else {
@@ -158,29 +161,33 @@ fn scenario_from_words<'a>(words: impl Iterator<Item = &'a str>) -> Result<Strin
     }
     let mut others = others.into_iter().peekable();
     if let Some(file) = others.next_if(|word| is_scenario_file(word)) {
-        return combine(&read_scenario(file)?, others.chain(programs));
+        return combine_into_scenario(&read_scenario(file)?, others.chain(programs));
     }
     let is_scenario = |word: &&str| word.contains(['&', '#', '?']) || is_name(word);
     let scenario = others.next_if(is_scenario).unwrap_or_default();
     if !is_name(scenario) {
-        return combine(scenario, others.chain(programs));
+        return combine_into_scenario(scenario, others.chain(programs));
     }
     if let Some((.., text)) = list::EXAMPLES.iter().find(|(name, ..)| *name == scenario) {
-        return combine(text, others.chain(programs));
+        return combine_into_scenario(text, others.chain(programs));
     }
-    if list::names().all(|name| name != scenario) {
-        return Err(list::unknown(scenario, "no algorithm and no scenario", list::names()));
+    if list::algorithm_and_example_names().all(|name| name != scenario) {
+        return Err(list::unknown_name_error(
+            scenario,
+            "no algorithm and no scenario",
+            list::algorithm_and_example_names(),
+        ));
     }
-    let text = combine(&format!("alg={scenario}"), others.chain(programs))?;
+    let text = combine_into_scenario(&format!("alg={scenario}"), others.chain(programs))?;
     // For a library program, take the number of nodes from its `# bivouac:` line.
-    let size = Pairs::of(&complete(&REGISTRY, &text)).without(|key, _| key != "n");
-    Ok(Pairs::of(&text).or(size).or(Pairs::of(DEFAULT_N)).to_string())
+    let size = Pairs::of(&complete_scenario_text(&REGISTRY, &text)).without(|key, _| key != "n");
+    Ok(Pairs::of(&text).with_defaults(size).with_defaults(Pairs::of(DEFAULT_N)).to_string())
 }
 
 /// Whether a word names a file to read a scenario from. A file cannot hide an algorithm or example.
 fn is_scenario_file(word: &str) -> bool {
     let is_file = Path::new(word).is_file() || word.ends_with(".bivouac");
-    is_file && !word.contains('=') && list::names().all(|name| name != word)
+    is_file && !word.contains('=') && list::algorithm_and_example_names().all(|name| name != word)
 }
 
 /// Reads a file whose only line is a scenario or a share link.
@@ -222,7 +229,10 @@ fn is_name(word: &str) -> bool {
 
 /// Combines a scenario or link with the further settings in `words`, and with a program if one of
 /// the words is a Python file.
-fn combine<'a>(scenario: &str, words: impl Iterator<Item = &'a str>) -> Result<String> {
+fn combine_into_scenario<'a>(
+    scenario: &str,
+    words: impl Iterator<Item = &'a str>,
+) -> Result<String> {
     let (programs, settings): (Vec<&str>, Vec<&str>) = words.partition(|word| is_program(word));
     let text = with_settings(
         &without_moment(&extract_scenario(scenario)),
@@ -258,8 +268,8 @@ fn with_program(text: &str, file: &str) -> io::Result<String> {
     let named = |error| file_error(Path::new(file), &error);
     let program = read_text(Path::new(file)).map_err(named)?;
     let pairs = Pairs::of(&with_settings(text, &format!("py={}", escape(&program))));
-    let defaults = Pairs::of("alg=program").or(Pairs::of(DEFAULT_N));
-    Ok(pairs.or_first_line(&program).or(defaults).to_string())
+    let defaults = Pairs::of("alg=program").with_defaults(Pairs::of(DEFAULT_N));
+    Ok(pairs.or_first_line(&program).with_defaults(defaults).to_string())
 }
 
 /// Applies `settings` to the scenario `text`, and drops the digest and checksum, which no longer
@@ -271,7 +281,7 @@ pub(crate) fn with_settings(text: &str, settings: &str) -> String {
     let plain = plain_text(&REGISTRY, text);
     if plain != text {
         let notices = notices_lost_by_rewriting(text).filter(|notice| !is_error(notice));
-        notices.for_each(|notice| eprintln!("bivouac: {}", texts::notice(&notice)));
+        notices.for_each(|notice| eprintln!("bivouac: {}", texts::notice_message(&notice)));
     }
     let is_hash = |param: &Param| matches!(param.kind, ParamType::Checksum | ParamType::Digest);
     let is_stale = |key: &str| REGISTRY.params.all().iter().any(|it| it.key == key && is_hash(it));
@@ -300,7 +310,7 @@ pub(crate) fn is_error(notice: &Notice) -> bool {
 /// Prints the notices about a scenario. Returns whether none of them is an error.
 pub(crate) fn check(preview: &Preview, label: &str) -> bool {
     for notice in preview.notices.iter().cloned().chain(unused_strategy_notice(preview)) {
-        eprintln!("bivouac: {label}{}", texts::notice(&notice));
+        eprintln!("bivouac: {label}{}", texts::notice_message(&notice));
     }
     !preview.notices.iter().any(is_error)
 }
@@ -405,7 +415,7 @@ pub(crate) fn read_line(input: &mut impl BufRead) -> io::Result<Option<Line>> {
         if is_line_end {
             let is_too_long = buffer.len() < length;
             let line = if is_too_long {
-                Err(InputError::too_long(SCENARIO, length, limit))
+                Err(InputError::too_long(WHOLE_SCENARIO_KEY, length, limit))
             } else {
                 decode(buffer)
             };
@@ -421,6 +431,6 @@ fn decode(bytes: Vec<u8>) -> Line {
         let bytes = error.as_bytes();
         let at = error.utf8_error().valid_up_to();
         let got = String::from_utf8_lossy(&bytes[at.saturating_sub(CONTEXT_BYTES)..]).into_owned();
-        InputError::new(Reason::Unreadable, SCENARIO, &got, Allowed::Utf8)
+        InputError::new(Reason::Unreadable, WHOLE_SCENARIO_KEY, &got, Allowed::Utf8)
     })
 }

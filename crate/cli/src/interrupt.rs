@@ -12,7 +12,7 @@ static INTERRUPTED: LazyLock<Arc<AtomicBool>> = LazyLock::new(Arc::default);
 
 /// Installs the handler for Ctrl+C. The first Ctrl+C then only sets a flag, and a second one ends
 /// the process.
-pub(crate) fn catch() -> io::Result<()> {
+pub(crate) fn install_handler() -> io::Result<()> {
     flag::register_conditional_default(SIGINT, INTERRUPTED.clone())?;
     flag::register(SIGINT, INTERRUPTED.clone()).map(drop)
 }

@@ -5,7 +5,7 @@ use crate::style::{self, BOLD, paint};
 use crate::texts;
 use bivouac::REGISTRY;
 use bivouac::programs::LIBRARY;
-use bivouac::scenario::nearest;
+use bivouac::scenario::nearest_name;
 use bivouac::scenario::params::{Fallback, Role};
 use std::io::{self, Write};
 
@@ -29,33 +29,42 @@ pub(crate) struct ListArguments {
 }
 
 /// The name and the title of each algorithm.
-pub(crate) fn algorithms() -> Vec<(&'static str, &'static str)> {
+pub(crate) fn algorithm_titles() -> Vec<(&'static str, &'static str)> {
     let described = bivouac::describe();
     let title = |name| described.library.get(name).copied();
     let names = described.algorithms.iter().map(|algorithm| algorithm.name);
-    names.map(|it| (it, title(it).unwrap_or_else(|| texts::text("algorithms", it)))).collect()
+    names
+        .map(|it| (it, title(it).unwrap_or_else(|| texts::static_text("algorithms", it))))
+        .collect()
 }
 
 /// The names of all algorithms and examples.
-pub(crate) fn names() -> impl Iterator<Item = &'static str> {
-    algorithms().into_iter().map(|(name, _)| name).chain(EXAMPLES.iter().map(|(name, ..)| *name))
+pub(crate) fn algorithm_and_example_names() -> impl Iterator<Item = &'static str> {
+    algorithm_titles()
+        .into_iter()
+        .map(|(name, _)| name)
+        .chain(EXAMPLES.iter().map(|(name, ..)| *name))
 }
 
 /// The error for a `name` that is not in `names`, with a suggestion. `what` completes the message,
 /// as in "no algorithm".
-pub(crate) fn unknown(name: &str, what: &str, names: impl Iterator<Item = &'static str>) -> Error {
+pub(crate) fn unknown_name_error(
+    name: &str,
+    what: &str,
+    names: impl Iterator<Item = &'static str>,
+) -> Error {
     let synonym = SYNONYMS.iter().find(|(other, _)| name.eq_ignore_ascii_case(other));
-    let similar = synonym.map(|&(_, name)| name).or_else(|| nearest(name, names));
+    let similar = synonym.map(|&(_, name)| name).or_else(|| nearest_name(name, names));
     let advice = similar.map(|name| format!("; the most similar is {name}")).unwrap_or_default();
     Error::Usage(format!("“{name}” is {what}{advice}. `bivouac list` has all names."))
 }
 
 /// Prints what the arguments ask for.
-pub(crate) fn list(arguments: &ListArguments) -> Result<u8> {
+pub(crate) fn print_list(arguments: &ListArguments) -> Result<u8> {
     let Some(name) = arguments.algorithm.as_deref() else { return Ok(print_names()?) };
-    let names = || algorithms().into_iter().map(|(name, _)| name);
+    let names = || algorithm_titles().into_iter().map(|(name, _)| name);
     if names().all(|known| known != name) {
-        return Err(unknown(name, "no algorithm", names()));
+        return Err(unknown_name_error(name, "no algorithm", names()));
     }
     if arguments.program { print_program(name) } else { Ok(print_keys(name)?) }
 }
@@ -83,7 +92,7 @@ fn print_keys(name: &str) -> io::Result<u8> {
             }
             _ => String::new(),
         };
-        writeln!(out, "{}{default}\n    {}", paint(BOLD, param.key), texts::help(param))?;
+        writeln!(out, "{}{default}\n    {}", paint(BOLD, param.key), texts::param_help(param))?;
     }
     Ok(0)
 }
@@ -91,10 +100,10 @@ fn print_keys(name: &str) -> io::Result<u8> {
 fn print_names() -> io::Result<u8> {
     let mut out = anstream::stdout();
     let examples = EXAMPLES.iter().map(|&(name, title, _)| (name, title)).collect();
-    for (heading, entries) in [("Algorithms", algorithms()), ("Examples", examples)] {
+    for (heading, entries) in [("Algorithms", algorithm_titles()), ("Examples", examples)] {
         writeln!(out, "{}", paint(BOLD, heading))?;
         let rows = entries.iter().map(|(name, title)| vec![format!("  {name}"), (*title).into()]);
-        style::align(&rows.collect::<Vec<_>>(), &mut out)?;
+        style::write_aligned(&rows.collect::<Vec<_>>(), &mut out)?;
         writeln!(out)?;
     }
     writeln!(out, "For example: bivouac open seven-generals, or bivouac run raft n=5 loss=5%")

@@ -16,9 +16,9 @@ mod output;
 mod progress;
 mod report;
 mod run;
-mod runs;
 mod style;
 mod sweep;
+mod sweep_run_table;
 mod table;
 mod texts;
 mod threads;
@@ -86,7 +86,7 @@ enum Command {
 /// The command-line arguments. The Python package passes only `--from-python`, and writes the real
 /// arguments to standard input as a JSON list, because a scenario can be longer than a command
 /// line.
-fn words() -> io::Result<Vec<OsString>> {
+fn command_line_arguments() -> io::Result<Vec<OsString>> {
     let mut words: Vec<OsString> = std::env::args_os().collect();
     if words.len() == 2 && words.pop_if(|word| word == "--from-python").is_some() {
         progress::AS_LINES.store(true, Relaxed);
@@ -125,10 +125,10 @@ fn parse(words: Vec<OsString>) -> Result<Command> {
 
 /// Prints the completion script for `shell`. Bash completes algorithm names and falls back to
 /// files. The other shells have no such fallback, so they only complete files.
-fn completions(shell: Shell) -> io::Result<u8> {
+fn print_completions(shell: Shell) -> io::Result<u8> {
     let complete = |argument: clap::Arg| match argument.get_id().as_str() {
         "words" if shell == Shell::Bash => {
-            argument.value_parser(PossibleValuesParser::new(list::names()))
+            argument.value_parser(PossibleValuesParser::new(list::algorithm_and_example_names()))
         }
         "words" => argument.value_hint(ValueHint::FilePath),
         _ => argument,
@@ -147,17 +147,18 @@ fn main() -> ExitCode {
 }
 
 fn execute() -> ExitCode {
-    let result = words().map_err(Error::from).and_then(|words| match parse(words)? {
-        Command::Open(arguments) => open::open(&arguments),
-        Command::List(arguments) => list::list(&arguments),
-        Command::Run(arguments) => run::run(&arguments),
-        Command::Check(arguments) => check::check(&arguments),
-        Command::Grade(arguments) => grade::grade(&arguments),
-        Command::Sweep(arguments) => sweep::sweep(&arguments),
-        Command::Networkx { graph } => edges::convert(&graph),
-        Command::Describe => Ok(describe::describe()?),
-        Command::Completions { shell } => Ok(completions(shell)?),
-    });
+    let result =
+        command_line_arguments().map_err(Error::from).and_then(|words| match parse(words)? {
+            Command::Open(arguments) => open::serve_page(&arguments),
+            Command::List(arguments) => list::print_list(&arguments),
+            Command::Run(arguments) => run::run(&arguments),
+            Command::Check(arguments) => check::check(&arguments),
+            Command::Grade(arguments) => grade::grade_submissions(&arguments),
+            Command::Sweep(arguments) => sweep::run_sweep(&arguments),
+            Command::Networkx { graph } => edges::convert_and_print(&graph),
+            Command::Describe => Ok(describe::describe()?),
+            Command::Completions { shell } => Ok(print_completions(shell)?),
+        });
     ExitCode::from(match result {
         Ok(code) => code,
         Err(Error::System(error)) if is_closed_pipe(&error) => 0,

@@ -51,8 +51,10 @@ pub(crate) struct OpenArguments {
 }
 
 /// Serves the page until the process is stopped.
-pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
-    let Some(mut scenario) = scenario(&arguments.input.text()?) else { return Ok(EXIT_INPUT) };
+pub(crate) fn serve_page(arguments: &OpenArguments) -> Result<u8> {
+    let Some(mut scenario) = validated_scenario(&arguments.input.scenario_text()?) else {
+        return Ok(EXIT_INPUT);
+    };
     if let Some(moment) = arguments.input.moment() {
         scenario = Pairs::of(&scenario).with(Pairs::of(&format!("at={moment}"))).to_string();
     }
@@ -90,7 +92,7 @@ pub(crate) fn open(arguments: &OpenArguments) -> Result<u8> {
 
 /// Validates `text` and returns the scenario to put into the URL. If it is invalid, prints the
 /// errors and returns `None`.
-fn scenario(text: &str) -> Option<String> {
+fn validated_scenario(text: &str) -> Option<String> {
     if text.is_empty() {
         return Some(String::new());
     }
@@ -99,7 +101,7 @@ fn scenario(text: &str) -> Option<String> {
     // Let two kinds of error through, because the page handles them well: for a run that is too
     // large it shows the predicted decisions, and it shows a program's error in the editor.
     let errors = preview.errors.iter().filter(|it| !["E_COST", "E_PROGRAM"].contains(&it.code));
-    let errors: Vec<String> = errors.map(texts::error).collect();
+    let errors: Vec<String> = errors.map(texts::error_message).collect();
     for error in &errors {
         eprintln!("bivouac: {error}");
     }

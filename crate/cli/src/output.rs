@@ -77,7 +77,7 @@ impl Output {
 
     /// Calls `write` to produce coloured text. The colours are stripped unless the output is a
     /// terminal that shows them.
-    pub(crate) fn styled(
+    pub(crate) fn write_styled(
         &mut self,
         write: impl FnOnce(&mut dyn Write) -> io::Result<()>,
     ) -> io::Result<()> {

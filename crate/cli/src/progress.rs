@@ -11,7 +11,7 @@ use std::time::Duration;
 pub(crate) static AS_LINES: AtomicBool = AtomicBool::new(false);
 
 /// Creates a progress bar for `length` units of work. `template` is an `indicatif` template.
-pub(crate) fn bar(length: u64, template: &str) -> ProgressBar {
+pub(crate) fn create_bar(length: u64, template: &str) -> ProgressBar {
     let style = ProgressStyle::with_template(template).expect("a valid template");
     let bar = ProgressBar::new(length).with_style(style);
     if AS_LINES.load(Relaxed) {

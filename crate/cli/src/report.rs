@@ -1,7 +1,7 @@
 //! Prints a run: its result as human-readable text, or its trace as CSV.
 
 use crate::input::shell_quote;
-use crate::style::{self, BAD, BOLD, DIM, GOOD, OPEN, paint};
+use crate::style::{self, BAD, BOLD, DIM, GOOD, WARNING, paint};
 use crate::texts::{self, strip_control_characters};
 use bivouac::Family;
 use bivouac::generals::{GeneralsExtension, GeneralsPreview, RuleOutcome, SignedExtension};
@@ -10,7 +10,7 @@ use bivouac::lottery::proof_of_work::{BlockHashes, HEIGHT_MAX, HashedBlock, Hash
 use bivouac::programs::{Command, Output, Printed};
 use bivouac::trace::{CHANGE_NAMES, Changes, EventKind, NO_VALUE, NONE};
 use bivouac::{
-    FaultReport, NodeReport, Preview, REGISTRY, Run, RunReport, Value, Verdict, milliseconds,
+    FaultReport, NodeReport, Preview, REGISTRY, Run, RunReport, Value, Verdict, to_milliseconds,
 };
 use serde_json::{Value as Json, json};
 use std::collections::{BTreeMap, BTreeSet};
@@ -20,7 +20,7 @@ use std::io::{self, Write};
 const VALUE_MAX: usize = 200;
 
 /// Prints a finished run below a heading. If its program failed, there are no tables.
-pub(crate) fn text(
+pub(crate) fn print_run(
     heading: &str,
     report: &RunReport,
     run: &Run,
@@ -28,43 +28,43 @@ pub(crate) fn text(
 ) -> io::Result<()> {
     writeln!(out, "{}", paint(BOLD, heading))?;
     for Printed { node, tick, text } in
-        Output::of(report).into_iter().flat_map(|output| &output.printed)
+        Output::in_report(report).into_iter().flat_map(|output| &output.printed)
     {
         writeln!(
             out,
             "node {node}, {} ms: {}",
-            milliseconds(*tick),
+            to_milliseconds(*tick),
             strip_control_characters(text)
         )?;
     }
     if report.error.is_none() {
-        tables(report, run, out)?;
+        print_tables(report, run, out)?;
     }
     let all = report.verdict.0.iter().map(|(name, verdict)| (&**name, *verdict));
     writeln!(out)?;
     if !report.verdict.0.is_empty() {
-        writeln!(out, "{}", verdicts(all))?;
+        writeln!(out, "{}", format_verdicts(all))?;
     }
     if let Some(GeneralsExtension { recursive, flat, .. }) = GeneralsExtension::of(report)
         && recursive.decisions != flat.decisions
     {
-        rule_verdicts("by OM(m)", recursive, out)?;
-        rule_verdicts("by a flat count", flat, out)?;
+        print_rule_verdicts("by OM(m)", recursive, out)?;
+        print_rule_verdicts("by a flat count", flat, out)?;
     }
     for violation in &report.violations {
-        let head = format!("Violated: {}.", texts::property(&violation.property));
-        writeln!(out, "{} {}", paint(BAD, head), texts::violation(violation))?;
+        let head = format!("Violated: {}.", texts::property_title(&violation.property));
+        writeln!(out, "{} {}", paint(BAD, head), texts::violation_message(violation))?;
     }
     let conditions = bivouac::conditions(run.scenario(), &run.faults().made_faulty());
     if let Some(broken) = conditions.iter().find(|it| it.name == "f>=faulty" && !it.holds) {
         let sentence =
             format!("Faulty nodes: {}. That is more than f={}.", broken.right, broken.left);
-        writeln!(out, "{}", paint(OPEN, sentence))?;
+        writeln!(out, "{}", paint(WARNING, sentence))?;
     }
     if let Some(limit) = report.limit {
-        writeln!(out, "{}", paint(OPEN, texts::limit(limit)))?;
+        writeln!(out, "{}", paint(WARNING, texts::limit_message(limit)))?;
     }
-    if let Some(Output { timeouts, .. }) = Output::of(report)
+    if let Some(Output { timeout_constants: timeouts, .. }) = Output::in_report(report)
         && !timeouts.is_empty()
     {
         writeln!(
@@ -73,31 +73,30 @@ pub(crate) fn text(
             texts::translate("hint", "timeouts", &json!({ "timeouts": timeouts }))
         )?;
     }
-    writeln!(out, "{}", paint(DIM, totals(report, run)))
+    writeln!(out, "{}", paint(DIM, format_totals(report, run)))
 }
 
-fn tables(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
-    faults(report, out)?;
-    match bivouac::generals::order(run.scenario()) {
-        Some(_) => return generals(report, out),
-        None if run.scenario().family() == Family::Payments => payments(report, out)?,
-        None if run.trace().has_messages() => nodes(report, run, out)?,
-        None => holders(report, out)?,
+fn print_tables(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+    print_faults(report, out)?;
+    match bivouac::generals::commander_order(run.scenario()) {
+        Some(_) => return print_generals(report, out),
+        None if run.scenario().family() == Family::Payments => print_payments(report, out)?,
+        None if run.trace().has_messages() => print_nodes(report, run, out)?,
+        None => print_holders(report, out)?,
     }
-    history(report, out)?;
-    let declared = REGISTRY
-        .measures
-        .iter()
-        .filter_map(|it| Some(vec![it.name.into(), quantity(*report.measures.get(it.name)?, it)]));
+    print_history(report, out)?;
+    let declared = REGISTRY.measures.iter().filter_map(|it| {
+        Some(vec![it.name.into(), format_quantity(*report.measures.get(it.name)?, it)])
+    });
     let extra = run.scenario().extra_measures.clone().into_iter();
     let extra = extra
         .filter_map(|name| Some(vec![name.to_string(), report.measures.get(&name)?.to_string()]));
-    style::table(&["measure", "value"], &declared.chain(extra).collect::<Vec<_>>(), out)
+    style::write_table(&["measure", "value"], &declared.chain(extra).collect::<Vec<_>>(), out)
 }
 
 /// Prints the table of client commands, with their times and results.
-fn history(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
-    let time = |tick| format!("{} ms", milliseconds(tick));
+fn print_history(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
+    let time = |tick| format!("{} ms", to_milliseconds(tick));
     let row = |command: &Command| {
         let result = command.answered.map(|_| command.result.to_string());
         vec![
@@ -108,12 +107,12 @@ fn history(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
             texts::one_line(&result.unwrap_or_default()),
         ]
     };
-    let rows: Vec<_> = Command::all_of(report).iter().map(row).collect();
-    style::table(&["client", "operation", "requested", "answered", "result"], &rows, out)
+    let rows: Vec<_> = Command::history_in(report).iter().map(row).collect();
+    style::write_table(&["client", "operation", "requested", "answered", "result"], &rows, out)
 }
 
 /// Formats the summary line of a run: rounds, messages, duration and digest.
-fn totals(report: &RunReport, run: &Run) -> String {
+fn format_totals(report: &RunReport, run: &Run) -> String {
     // For a Python program, show the number of rounds only if the run really has rounds. For a
     // built-in algorithm, rely on the report, because OM(m) counts rounds but has no time spans for
     // them.
@@ -126,7 +125,7 @@ fn totals(report: &RunReport, run: &Run) -> String {
         if has_rounds { &rounds } else { "" },
         pluralize(report.messages.sent.into(), "message", "messages"),
         delivered.unwrap_or_default(),
-        milliseconds(report.duration),
+        to_milliseconds(report.duration),
         report.digest,
     )
 }
@@ -138,7 +137,7 @@ fn pluralize(count: u64, singular: &str, plural: &str) -> String {
 
 /// Formats the value of a measure with its unit. A plain count gets no unit, because the measure's
 /// name says what it counts.
-fn quantity(value: u64, measure: &bivouac::Measure) -> String {
+fn format_quantity(value: u64, measure: &bivouac::Measure) -> String {
     if let Some(letter) = measure.letter(value) {
         return letter.into();
     }
@@ -151,13 +150,13 @@ fn quantity(value: u64, measure: &bivouac::Measure) -> String {
 }
 
 /// Formats verdicts as in `agreement held, validity violated`, each in its colour.
-fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> String {
+fn format_verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> String {
     let named = |(name, verdict): (&str, Verdict)| {
         let style = match verdict {
             Verdict::Held => GOOD,
             Verdict::Violated => BAD,
             Verdict::Vacuous => DIM,
-            Verdict::Open => OPEN,
+            Verdict::Open => WARNING,
         };
         format!("{name} {}", paint(style, verdict.name()))
     };
@@ -165,14 +164,14 @@ fn verdicts<'a>(verdicts: impl IntoIterator<Item = (&'a str, Verdict)>) -> Strin
 }
 
 /// Prints the table of the schedule entries that had an effect.
-fn faults(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
+fn print_faults(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let applied = report.schedule.iter().filter(|it| it.missed.is_none());
-    let time = |entry: &FaultReport| format!("{} ms", milliseconds(entry.tick.unwrap_or(0)));
+    let time = |entry: &FaultReport| format!("{} ms", to_milliseconds(entry.tick.unwrap_or(0)));
     let rows = applied.map(|it| vec![time(it), strip_control_characters(&it.text)]);
-    style::table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)
+    style::write_table(&["time", "schedule"], &rows.collect::<Vec<_>>(), out)
 }
 
-fn generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
+fn print_generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let signed = report.extension.get::<SignedExtension>();
     let row = |node: &NodeReport| {
         let role = match (node.id, node.correct) {
@@ -194,10 +193,10 @@ fn generals(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let heard: &[_] =
         if signed.is_some() { &["valid orders V"] } else { &["heard attack", "heard retreat"] };
     let heading = [&["general", "role"], heard, &["decides"]].concat();
-    style::table(&heading, &report.nodes.iter().map(row).collect::<Vec<_>>(), out)
+    style::write_table(&heading, &report.nodes.iter().map(row).collect::<Vec<_>>(), out)
 }
 
-fn nodes(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
+fn print_nodes(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let row = |(node, state): (&NodeReport, String)| {
         let heard = node.heard.iter().map(|(value, &count)| (&**value, count));
         let decision = node.decision.as_deref().unwrap_or_default();
@@ -205,7 +204,7 @@ fn nodes(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         vec![
             node.id.to_string(),
             fault_label(node),
-            counts(heard),
+            format_counts(heard),
             holds.into(),
             decision.into(),
             state,
@@ -218,18 +217,18 @@ fn nodes(report: &RunReport, run: &Run, out: &mut dyn Write) -> io::Result<()> {
         .zip(last_states(run))
         .map(row)
         .collect();
-    style::table(&["node", "role", "heard", "holds", "decides", "last state"], &rows, out)
+    style::write_table(&["node", "role", "heard", "holds", "decides", "last state"], &rows, out)
 }
 
 /// Prints how many correct nodes hold each value, for a run that is too large for a table of nodes.
-fn holders(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
+fn print_holders(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let mut holders = BTreeMap::<&str, u32>::new();
     for value in report.nodes.iter().filter(|node| node.correct).flat_map(|node| &node.holds) {
         *holders.entry(value).or_default() += 1;
     }
     let row = |(value, count): (&str, u32)| vec![value.into(), count.to_string()];
     let rows: Vec<_> = holders.into_iter().map(row).collect();
-    style::table(&["value", "correct nodes that hold it"], &rows, out)?;
+    style::write_table(&["value", "correct nodes that hold it"], &rows, out)?;
     writeln!(out, "\nThe trace of so large a run has only the changes of values, and no messages.")
 }
 
@@ -239,7 +238,8 @@ fn last_states(run: &Run) -> impl Iterator<Item = String> {
     let changes = run.trace().changes();
     let is_known = run.scenario().has_program() && changes.truncated.is_none();
     let is_field = |&index: &usize| CHANGE_NAMES[usize::from(changes.kind[index])] == "field";
-    let mut states = vec![Vec::<(&str, &str)>::new(); run.scenario().nodes() as usize];
+    let mut states =
+        vec![Vec::<(&str, &str)>::new(); run.scenario().node_and_client_count() as usize];
     for index in (0..changes.kind.len()).filter(|_| is_known).filter(is_field) {
         let state = &mut states[changes.node[index] as usize];
         let name = changes.name.at(index);
@@ -289,7 +289,7 @@ fn python_literal(value: &Json) -> String {
 }
 
 /// Prints how many honest nodes end with each version of each payment.
-fn payments(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
+fn print_payments(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
     let honest: BTreeSet<usize> =
         report.nodes.iter().filter(|node| node.correct).map(|node| node.id as usize).collect();
     let row = |payment: &PaymentReport| {
@@ -298,19 +298,20 @@ fn payments(report: &RunReport, out: &mut dyn Write) -> io::Result<()> {
             *holders.entry(version).or_default() += 1;
         }
         let all = payment.verdict.0.iter().map(|(name, verdict)| (&**name, *verdict));
-        vec![payment.id.clone(), counts(holders), verdicts(all)]
+        vec![payment.id.clone(), format_counts(holders), format_verdicts(all)]
     };
-    let rows: Vec<_> = PaymentReport::all(report).iter().map(row).collect();
-    style::table(&["payment", "honest nodes by version", "verdicts"], &rows, out)?;
-    let contested =
-        PaymentReport::all(report).iter().find_map(|it| Some((&it.id, it.decide.get("ben-or")?)));
+    let rows: Vec<_> = PaymentReport::all_in_report(report).iter().map(row).collect();
+    style::write_table(&["payment", "honest nodes by version", "verdicts"], &rows, out)?;
+    let contested = PaymentReport::all_in_report(report)
+        .iter()
+        .find_map(|it| Some((&it.id, it.decide.get("ben-or")?)));
     let Some((id, scenario)) = contested else { return Ok(()) };
     writeln!(out, "\nTo decide payment {id} by Ben-Or: bivouac run {}", shell_quote(scenario))?;
     writeln!(out, "With --format json, `decide` has this for other payments and algorithms.")
 }
 
 /// Formats the non-zero counts by value, as in `a: 3, b: 1`.
-fn counts<'a>(counts: impl IntoIterator<Item = (&'a str, u32)>) -> String {
+fn format_counts<'a>(counts: impl IntoIterator<Item = (&'a str, u32)>) -> String {
     let counts = counts.into_iter().filter(|(_, count)| *count > 0);
     counts.map(|(value, count)| format!("{value}: {count}")).collect::<Vec<_>>().join(", ")
 }
@@ -319,13 +320,13 @@ fn fault_label(node: &NodeReport) -> String {
     if node.correct { String::new() } else { paint(BAD, "faulty") }
 }
 
-fn rule_verdicts(rule: &str, answer: &RuleOutcome, out: &mut dyn Write) -> io::Result<()> {
+fn print_rule_verdicts(rule: &str, answer: &RuleOutcome, out: &mut dyn Write) -> io::Result<()> {
     let both = [("agreement", answer.agreement), ("validity", answer.validity)];
-    writeln!(out, "{rule}: {}", verdicts(both))
+    writeln!(out, "{rule}: {}", format_verdicts(both))
 }
 
 /// Prints how a run that has too many messages would end, if there is a formula for it.
-pub(crate) fn forecast(preview: &Preview, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn print_forecast(preview: &Preview, out: &mut dyn Write) -> io::Result<()> {
     let Some(parsed) = &preview.parsed else { return Ok(()) };
     let Some(GeneralsPreview { forecast: Some(forecast), .. }) = parsed.extension.get() else {
         return Ok(());
@@ -338,8 +339,8 @@ pub(crate) fn forecast(preview: &Preview, out: &mut dyn Write) -> io::Result<()>
         let recursive = order_name(forecast.recursive.decisions[id]);
         writeln!(out, "{id:>7}  {}, {}; {flat}; {recursive}", heard.a, heard.r)?;
     }
-    rule_verdicts("OM(m)", &forecast.recursive, out)?;
-    rule_verdicts("flat count", &forecast.flat, out)
+    print_rule_verdicts("OM(m)", &forecast.recursive, out)?;
+    print_rule_verdicts("flat count", &forecast.flat, out)
 }
 
 fn order_name(value: Option<&str>) -> &'static str {
@@ -352,7 +353,7 @@ fn order_name(value: Option<&str>) -> &'static str {
 
 /// Writes the header and every event, with names instead of numbers. Missing values are empty.
 /// `docs/scenarios.md` explains the last four columns.
-pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     writeln!(
         out,
         "row,ms,kind,node,peer,message,cause,value,round,message_kind,fields,held,path,subject,parent"
@@ -361,12 +362,14 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     let names = run.value_names();
     let events = trace.events();
     let silences: BTreeMap<_, _> = trace.silences().iter().copied().collect();
-    let parents: BTreeMap<_, _> =
-        ledger::blocks(trace).into_iter().map(|(_, block)| (block.id, block.parent)).collect();
+    let parents: BTreeMap<_, _> = ledger::blocks_in_trace(trace)
+        .into_iter()
+        .map(|(_, block)| (block.id, block.parent))
+        .collect();
     let value_name = |&value: &u8| {
         (value != NO_VALUE).then(|| csv_field(&run.scenario().value_name(&names, Value(value))))
     };
-    let subject_name = |&id: &u32| (id < ledger::GENESIS).then(|| ledger::display_name(id));
+    let subject_name = |&id: &u32| (id < ledger::GENESIS_BLOCK).then(|| ledger::display_name(id));
     let number = |number: u32| if number == NONE { String::new() } else { number.to_string() };
     for event in 0..events.time.len() {
         let message = events.message[event];
@@ -383,7 +386,7 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
         writeln!(
             out,
             "{event},{},{},{},{},{},{},{},{},{},{},{},{},{},{}",
-            milliseconds(events.time.at(event)),
+            to_milliseconds(events.time.at(event)),
             REGISTRY.event_names[usize::from(events.kind[event])],
             number(events.node[event]),
             number(events.peer[event]),
@@ -403,11 +406,11 @@ pub(crate) fn events_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
 }
 
 /// Writes the blocks of a lottery with their hashes as CSV, in the order of mining.
-pub(crate) fn blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "block,height,line,hash")?;
     let mut hashes = BlockHashes::new(run.trace());
     let mut omitted = 0;
-    for (_, block) in ledger::blocks(run.trace()) {
+    for (_, block) in ledger::blocks_in_trace(run.trace()) {
         // The parent is older and has its hash, so one call suffices.
         if let Hashing::Done { blocks } = hashes.advance(&[block.id]) {
             let HashedBlock { line, hash, .. } = &blocks[0];
@@ -425,19 +428,19 @@ pub(crate) fn blocks_csv(run: &Run, out: &mut dyn Write) -> io::Result<()> {
 /// Writes every change of a node's state or timers as CSV, with a header. For a timer that is set,
 /// the value is the time at which it is due. If the trace stopped recording changes early, a final
 /// line says so.
-pub(crate) fn changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_changes_csv(changes: &Changes, out: &mut dyn Write) -> io::Result<()> {
     writeln!(out, "ms,node,kind,name,value")?;
     for (index, time) in changes.time.iter().enumerate() {
-        let ms = milliseconds(time);
+        let ms = to_milliseconds(time);
         let node = changes.node[index];
         let kind = CHANGE_NAMES[usize::from(changes.kind[index])];
         let name = csv_field(changes.name.at(index));
         let value = changes.value.at(index);
         let due = value.parse().ok().filter(|_| kind == "timer_set");
-        let value = due.map_or_else(|| csv_field(value), |due| milliseconds(due).to_string());
+        let value = due.map_or_else(|| csv_field(value), |due| to_milliseconds(due).to_string());
         writeln!(out, "{ms},{node},{kind},{name},{value}")?;
     }
-    changes.truncated.map_or(Ok(()), |time| writeln!(out, "{},,truncated,,", milliseconds(time)))
+    changes.truncated.map_or(Ok(()), |time| writeln!(out, "{},,truncated,,", to_milliseconds(time)))
 }
 
 /// Escapes a program's text as a CSV field. Text that a spreadsheet would take for a formula gets a

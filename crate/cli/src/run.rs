@@ -54,7 +54,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
              `bivouac open`, and then Share."
         )));
     }
-    let mut out = Output::open(arguments.out.as_deref(), &arguments.input.files())?;
+    let mut out = Output::open(arguments.out.as_deref(), &arguments.input.input_files())?;
     let mut exit_code = 0;
     if arguments.input.is_list() {
         let mut input = io::stdin().lock();
@@ -76,7 +76,7 @@ pub(crate) fn run(arguments: &RunArguments) -> Result<u8> {
         }
     } else {
         exit_code = run_one(
-            &with_random_seed(arguments.input.text()?, arguments)?,
+            &with_random_seed(arguments.input.scenario_text()?, arguments)?,
             None,
             arguments,
             &mut out,
@@ -128,21 +128,24 @@ fn run_one(
         return Ok(EXIT_INPUT);
     }
     if preview.ok && is_accepted {
-        let run = Run::begin(&REGISTRY, text).expect("a previewed scenario begins").finish();
+        let run =
+            Run::start_from_text(&REGISTRY, text).expect("a previewed scenario begins").finish();
         let report = run.report();
         write_run(&run, &report, arguments, out)?;
         out.flush()?;
-        let error = run.judgement().error.as_ref().map(texts::violation);
+        let error = run.judgement().error.as_ref().map(texts::violation_message);
         let code = if error.is_some() { EXIT_PROGRAM } else { 0 };
         let missed = report.schedule.iter().filter(|it| it.missed.is_some());
-        let notes = digest_mismatch(&run, &report).into_iter().chain(missed.map(texts::missed));
+        let notes = digest_mismatch(&run, &report)
+            .into_iter()
+            .chain(missed.map(texts::not_applied_message));
         for sentence in notes.chain(error) {
             eprintln!("bivouac: {label}{sentence}");
         }
         return Ok(code);
     }
     for error in &preview.errors {
-        eprintln!("bivouac: {label}{}", texts::error(error));
+        eprintln!("bivouac: {label}{}", texts::error_message(error));
     }
     if line.is_some() && arguments.format == RunFormat::Json {
         let errors = preview.errors.iter().map(texts::error_json);
@@ -153,7 +156,7 @@ fn run_one(
     if !is_only_too_large || !is_accepted {
         return Ok(EXIT_INPUT);
     }
-    report::forecast(&preview, &mut anstream::stderr())?;
+    report::print_forecast(&preview, &mut anstream::stderr())?;
     Ok(EXIT_COST)
 }
 
@@ -164,7 +167,7 @@ fn report_unreadable(
     format: RunFormat,
     out: &mut dyn Write,
 ) -> io::Result<u8> {
-    eprintln!("bivouac: line {number}: {}", texts::error(error));
+    eprintln!("bivouac: line {number}: {}", texts::error_message(error));
     if format == RunFormat::Json {
         writeln!(out, "{}", errors_json([texts::error_json(error)]))?;
     }
@@ -194,20 +197,20 @@ fn write_run(
 ) -> io::Result<()> {
     match arguments.format {
         RunFormat::Text => {
-            let heading = arguments.input.display(&report.scenario);
-            out.styled(|out| report::text(&heading, report, run, out))
+            let heading = arguments.input.format_for_display(&report.scenario);
+            out.write_styled(|out| report::print_run(&heading, report, run, out))
         }
         RunFormat::Json => {
             serde_json::to_writer(&mut *out, report)?;
             writeln!(out)
         }
-        RunFormat::States => report::changes_csv(run.trace().changes(), out),
-        RunFormat::Blocks => report::blocks_csv(run, out),
+        RunFormat::States => report::write_changes_csv(run.trace().changes(), out),
+        RunFormat::Blocks => report::write_blocks_csv(run, out),
         RunFormat::Trace => {
             let mut bytes = Vec::new();
             bivouac::trace::encode::encode(run, &mut bytes);
             out.write_all(&bytes)
         }
-        RunFormat::Csv => report::events_csv(run, out),
+        RunFormat::Csv => report::write_events_csv(run, out),
     }
 }

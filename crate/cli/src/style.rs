@@ -10,7 +10,7 @@ pub(crate) const BOLD: Style = Style::new().bold();
 pub(crate) const DIM: Style = Style::new().dimmed();
 pub(crate) const GOOD: Style = AnsiColor::Green.on_default();
 pub(crate) const BAD: Style = AnsiColor::Red.on_default().bold();
-pub(crate) const OPEN: Style = AnsiColor::Yellow.on_default();
+pub(crate) const WARNING: Style = AnsiColor::Yellow.on_default();
 
 /// Wraps `text` in the ANSI escape codes of `style`.
 pub(crate) fn paint(style: Style, text: impl Display) -> String {
@@ -18,7 +18,11 @@ pub(crate) fn paint(style: Style, text: impl Display) -> String {
 }
 
 /// Writes rows below a heading, without the columns that are empty in all rows.
-pub(crate) fn table(heading: &[&str], rows: &[Vec<String>], out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_table(
+    heading: &[&str],
+    rows: &[Vec<String>],
+    out: &mut dyn Write,
+) -> io::Result<()> {
     let is_used = |column: &usize| rows.iter().any(|row| !row[*column].is_empty());
     let columns: Vec<usize> = (0..heading.len()).filter(is_used).collect();
     if columns.is_empty() {
@@ -27,11 +31,11 @@ pub(crate) fn table(heading: &[&str], rows: &[Vec<String>], out: &mut dyn Write)
     let mut lines = vec![columns.iter().map(|&column| paint(BOLD, heading[column])).collect()];
     lines.extend(rows.iter().map(|row| columns.iter().map(|&it| row[it].clone()).collect()));
     writeln!(out)?;
-    align(&lines, out)
+    write_aligned(&lines, out)
 }
 
 /// Writes lines with aligned columns.
-pub(crate) fn align(lines: &[Vec<String>], out: &mut dyn Write) -> io::Result<()> {
+pub(crate) fn write_aligned(lines: &[Vec<String>], out: &mut dyn Write) -> io::Result<()> {
     let length = |cell: &str| strip_str(cell).map(|part| part.chars().count()).sum::<usize>();
     let width = |column: usize| lines.iter().map(|line| length(&line[column])).max();
     let widths: Vec<usize> = (0..lines[0].len()).filter_map(width).collect();

@@ -7,7 +7,9 @@ use crate::input::{self, InputArguments};
 use crate::table::{Destination, Each, TableWriter};
 use crate::threads::Threads;
 use crate::{progress, texts};
-use bivouac::sweep::{Cell, Columns, DURATION, Grid, SeedBlock, Share, results, results_by_engine};
+use bivouac::sweep::{
+    Cell, Columns, DURATION_MEASURE, Grid, SeedBlock, Share, run_block, run_block_in_engine,
+};
 use bivouac::{Notice, REGISTRY, Scenario, Source, plain_text, preview};
 use clap::builder::ArgPredicate;
 use rayon::prelude::*;
@@ -78,7 +80,7 @@ impl Shard {
 
     /// The range of the sweep's units of work (see `Grid::block`) that this shard computes. It may
     /// be empty.
-    fn blocks(self, grid: &Grid) -> Range<u64> {
+    fn block_range(self, grid: &Grid) -> Range<u64> {
         let all = u128::from(grid.block_count());
         let end = |part: u64| (all * u128::from(part)).div_ceil(self.count.into()) as u64;
         end(self.part - 1)..end(self.part)
@@ -86,14 +88,14 @@ impl Shard {
 }
 
 /// Runs the sweep. Returns the exit code.
-pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
-    let text = arguments.input.text()?;
-    let is_duration = |name: &String| name == DURATION.name;
+pub(crate) fn run_sweep(arguments: &SweepArguments) -> Result<u8> {
+    let text = arguments.input.scenario_text()?;
+    let is_duration = |name: &String| name == DURATION_MEASURE.name;
     if arguments.each == Each::Run && !arguments.measures.iter().all(is_duration) {
-        return Err(Error::Usage(texts::text("sweep", "measures_of_runs").into()));
+        return Err(Error::Usage(texts::static_text("sweep", "measures_of_runs").into()));
     }
     if arguments.each == Each::Cell && arguments.shard.is_some() {
-        return Err(Error::Usage(texts::text("sweep", "shard_of_cells").into()));
+        return Err(Error::Usage(texts::static_text("sweep", "shard_of_cells").into()));
     }
     let mut grid = Grid::new(&REGISTRY, &text, &arguments.vary, arguments.seeds)?;
     grid.needs_duration = arguments.measures.iter().any(is_duration);
@@ -101,20 +103,20 @@ pub(crate) fn sweep(arguments: &SweepArguments) -> Result<u8> {
         return Ok(EXIT_INPUT);
     }
     if let Some(unknown) = arguments.measures.iter().find(|name| !Columns::has(&grid, name)) {
-        let shares: Vec<_> = grid.properties().flat_map(Share::names).collect();
+        let shares: Vec<_> = grid.property_names().flat_map(Share::share_names).collect();
         let placeholders = json!({ "got": unknown, "shares": shares });
         return Err(Error::Usage(texts::translate("sweep", "unknown_measure", &placeholders)));
     }
     let shard = arguments.shard.unwrap_or(Shard::ALL);
-    let inputs = arguments.input.files();
+    let inputs = arguments.input.input_files();
     let mut table =
         TableWriter::open(&grid, arguments.each, &arguments.destination, &inputs, shard.part == 1)?;
-    compute(arguments, &grid, shard.blocks(&grid), &mut table)?;
+    compute(arguments, &grid, shard.block_range(&grid), &mut table)?;
     // A shard without valid runs is no error if another shard has some.
     let is_valid = |cell: &Cell| Scenario::parse(&REGISTRY, cell.text()).is_ok();
     if !(table.has_runs() || (shard.count > 1 && grid.cells().iter().any(is_valid))) {
         for error in &preview(&REGISTRY, grid.cells()[0].text(), Source::File).errors {
-            eprintln!("bivouac: {}", texts::error(error));
+            eprintln!("bivouac: {}", texts::error_message(error));
             if error.code == "E_VALUE" && (error.got.contains("..") || error.got.contains(',')) {
                 eprintln!("bivouac: for several values, write --vary {}={}", error.key, error.got);
             }
@@ -134,8 +136,9 @@ fn compute(
     table: &mut TableWriter,
 ) -> io::Result<()> {
     arguments.threads.start()?;
-    let results = if arguments.by_engine { results_by_engine } else { results };
-    let bar = progress::bar(numbers.end - numbers.start, "{wide_bar} {percent}%, {eta} left");
+    let results = if arguments.by_engine { run_block_in_engine } else { run_block };
+    let bar =
+        progress::create_bar(numbers.end - numbers.start, "{wide_bar} {percent}%, {eta} left");
     let format = table.formatter();
     while !numbers.is_empty() {
         let batch = numbers.by_ref().take(BLOCKS_PER_THREAD * rayon::current_num_threads());

@@ -4,9 +4,9 @@
 use crate::cells;
 use crate::error::{EXIT_PROGRAM, Error, Result};
 use crate::output::Output;
-use crate::runs::Schema;
-use crate::texts::{self, text};
-use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, csv, rows};
+use crate::sweep_run_table::Schema;
+use crate::texts::{self, static_text};
+use bivouac::sweep::{Columns, Grid, RunResult, SeedBlock, Sums, build_rows, to_csv};
 use bivouac::{REGISTRY, Run, Source, preview};
 use clap::ValueEnum;
 use std::io::{self, IsTerminal, Write};
@@ -88,7 +88,7 @@ impl<'a> TableWriter<'a> {
         let mut out = Output::open(to.out.as_deref(), inputs)?;
         match (each, format) {
             (Each::Run, TableFormat::Table) => {
-                return Err(Error::Usage(text("sweep", "table_of_runs").into()));
+                return Err(Error::Usage(static_text("sweep", "table_of_runs").into()));
             }
             (Each::Run, TableFormat::Csv) if has_header => {
                 writeln!(out, "{}", Schema::of(grid).names.join(","))?;
@@ -128,16 +128,16 @@ impl<'a> TableWriter<'a> {
         if self.each == Each::Run {
             return Ok(());
         }
-        let rows = rows(self.grid, &self.cells);
+        let rows = build_rows(self.grid, &self.cells);
         let mut columns = Columns::of(self.grid, &rows);
         if !measures.is_empty() {
-            columns = columns.only(measures);
+            columns = columns.retain_columns(measures);
         }
         match self.format {
             TableFormat::Table => {
-                self.out.styled(|out| cells::write(&columns, &rows, measures, out))
+                self.out.write_styled(|out| cells::write(&columns, &rows, measures, out))
             }
-            TableFormat::Csv => self.out.write_all(csv(&columns, &rows).as_bytes()),
+            TableFormat::Csv => self.out.write_all(to_csv(&columns, &rows).as_bytes()),
             TableFormat::Json => writeln!(self.out, "{}", serde_json::to_string(&rows)?),
         }
     }
@@ -164,8 +164,10 @@ fn print_refused(grid: &Grid, cells: &[Sums], runs: u64) {
     let Some(index) = cells.iter().position(|cell| cell.refused > 0) else { return };
     let cell = &grid.cells()[index];
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
-    let reason =
-        preview(&REGISTRY, &grid.text(cell, 0), Source::File).errors.first().map(texts::error);
+    let reason = preview(&REGISTRY, &grid.run_text(cell, 0), Source::File)
+        .errors
+        .first()
+        .map(texts::error_message);
     let details: Vec<String> = values.chain(reason).collect();
     let all = runs + refused;
     eprintln!("bivouac: {refused} of {all} runs were refused; first: {}", details.join(", "));
@@ -177,8 +179,8 @@ fn print_errors(grid: &Grid, cells: &[Sums], runs: u64) {
     let first =
         grid.cells().iter().zip(cells).find_map(|(cell, sums)| Some((cell, sums.first_error?)));
     let Some((cell, run)) = first else { return };
-    let rerun = Run::begin(&REGISTRY, &grid.text(cell, run)).ok().map(Run::finish);
-    let reason = rerun.and_then(|run| run.judgement().error.as_ref().map(texts::violation));
+    let rerun = Run::start_from_text(&REGISTRY, &grid.run_text(cell, run)).ok().map(Run::finish);
+    let reason = rerun.and_then(|run| run.judgement().error.as_ref().map(texts::violation_message));
     let reason = reason.unwrap_or_default();
     let values = cell.values.iter().map(|(key, value)| format!("{key}={value}"));
     let seed = format!("seed={}", grid.seed(cell, run));

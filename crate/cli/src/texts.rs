@@ -3,7 +3,7 @@
 
 use bivouac::edge_list::EdgeListError;
 use bivouac::scenario::params::Param;
-use bivouac::{FaultReport, InputError, Limit, Notice, Violation, milliseconds};
+use bivouac::{FaultReport, InputError, Limit, Notice, Violation, to_milliseconds};
 use fluent_bundle::concurrent::FluentBundle;
 use fluent_bundle::{FluentArgs, FluentAttribute, FluentResource, FluentValue};
 use serde::Serialize;
@@ -23,7 +23,7 @@ static ENGLISH: LazyLock<FluentBundle<FluentResource>> = LazyLock::new(|| {
 
 /// The English message for an input error: what is wrong and what would be allowed, with any Python
 /// traceback.
-pub(crate) fn error(error: &InputError) -> String {
+pub(crate) fn error_message(error: &InputError) -> String {
     let text = translate_tagged("errors", "reason", error);
     let allowed = json!(error.allowed);
     let Some(calls) = allowed["traceback"].as_array().filter(|calls| calls.len() > 1) else {
@@ -39,8 +39,8 @@ pub(crate) fn edge_list_error(error: &EdgeListError) -> String {
 }
 
 /// The title of the property with this name.
-pub(crate) fn property(name: &str) -> String {
-    if attribute("property", name).is_some() {
+pub(crate) fn property_title(name: &str) -> String {
+    if find_attribute("property", name).is_some() {
         return translate("property", name, &Value::Null);
     }
     let specific = name.strip_prefix("invariant_").or(name.strip_prefix("eventually_"));
@@ -48,19 +48,19 @@ pub(crate) fn property(name: &str) -> String {
 }
 
 /// The English message that says how a property was violated, or which error a run had.
-pub(crate) fn violation(violation: &Violation) -> String {
+pub(crate) fn violation_message(violation: &Violation) -> String {
     let Violation { nodes, values, .. } = violation;
-    let ms = milliseconds(violation.tick);
+    let ms = to_milliseconds(violation.tick);
     let placeholders = json!({
         "reason": violation.reason,
         "ms": ms,
-        "name": property(&violation.property),
+        "name": property_title(&violation.property),
         "nodes": nodes,
         "first": nodes.first(),
         "last": nodes.last(),
         "one": values.first(),
         "other": values.last(),
-        "error": violation.error.as_ref().map(error).unwrap_or_default(),
+        "error": violation.error.as_ref().map(error_message).unwrap_or_default(),
     });
     let mut text = translate_tagged("violation", "reason", &placeholders).trim_end().to_owned();
     if let Some(end) = violation.end {
@@ -72,7 +72,7 @@ pub(crate) fn violation(violation: &Violation) -> String {
 }
 
 /// The English message that says which limit ended a run.
-pub(crate) fn limit(limit: Limit) -> String {
+pub(crate) fn limit_message(limit: Limit) -> String {
     translate_tagged("limit", "code", &limit)
 }
 
@@ -90,17 +90,17 @@ pub(crate) fn one_line(text: &str) -> String {
 /// A notice as JSON for scripts: its code, its parameters, and the English message.
 pub(crate) fn notice_json(item: &Notice) -> Value {
     let mut json = json!(item);
-    json["message"] = notice(item).into();
+    json["message"] = notice_message(item).into();
     json
 }
 
 /// The English message for a notice.
-pub(crate) fn notice(notice: &Notice) -> String {
+pub(crate) fn notice_message(notice: &Notice) -> String {
     translate_tagged("notices", "code", notice)
 }
 
 /// The English message that says why a schedule entry had no effect.
-pub(crate) fn missed(entry: &FaultReport) -> String {
+pub(crate) fn not_applied_message(entry: &FaultReport) -> String {
     translate_tagged("missed", "missed", entry)
 }
 
@@ -108,27 +108,29 @@ pub(crate) fn missed(entry: &FaultReport) -> String {
 pub(crate) fn error_json(item: &InputError) -> Value {
     let InputError { code, key, got, allowed, .. } = item;
     let allowed = translate_tagged("allowed", "type", allowed);
-    json!({ "code": code, "key": key, "got": got, "allowed": allowed, "message": error(item) })
+    json!({ "code": code, "key": key, "got": got, "allowed": allowed, "message": error_message(item) })
 }
 
 /// The English help text for a parameter. An algorithm can override the general text for a key.
-pub(crate) fn help(param: &Param) -> &'static str {
+pub(crate) fn param_help(param: &Param) -> &'static str {
     let specific = param.algorithms.first().and_then(|algorithm| {
         ENGLISH.get_message(&format!("{algorithm}-help"))?.get_attribute(param.key)
     });
-    specific
-        .map_or_else(|| text("help", param.key), |specific| format(&specific, &Value::Null).leak())
+    specific.map_or_else(
+        || static_text("help", param.key),
+        |specific| format(&specific, &Value::Null).leak(),
+    )
 }
 
 /// The English UI text for `code` in the Fluent message `section`, for a text without placeholders.
 /// The string is leaked, so use this for headings and descriptions, not once per run.
-pub(crate) fn text(section: &str, code: &str) -> &'static str {
+pub(crate) fn static_text(section: &str, code: &str) -> &'static str {
     translate(section, code, &Value::Null).leak()
 }
 
 /// The English word for the unit `code`, or an empty string if there is no unit.
-pub(crate) fn unit(code: &str) -> &'static str {
-    if code.is_empty() { "" } else { text("units", code) }
+pub(crate) fn unit_name(code: &str) -> &'static str {
+    if code.is_empty() { "" } else { static_text("units", code) }
 }
 
 /// Turns `message` into English text. Its field named `tag` selects the UI text within the Fluent
@@ -142,7 +144,7 @@ fn translate_tagged(section: &str, tag: &str, message: &impl Serialize) -> Strin
 /// Formats the English UI text for `code` in the Fluent message `section`, with the fields of
 /// `record` in its placeholders.
 pub(crate) fn translate(section: &str, code: &str, record: &Value) -> String {
-    format(&attribute(section, code).expect("every code has a translation"), record)
+    format(&find_attribute(section, code).expect("every code has a translation"), record)
 }
 
 fn format(translation: &FluentAttribute<'static>, record: &Value) -> String {
@@ -160,7 +162,7 @@ fn format(translation: &FluentAttribute<'static>, record: &Value) -> String {
     text.into_owned()
 }
 
-fn attribute(section: &str, code: &str) -> Option<FluentAttribute<'static>> {
+fn find_attribute(section: &str, code: &str) -> Option<FluentAttribute<'static>> {
     ENGLISH.get_message(&format!("core-{section}"))?.get_attribute(code)
 }
 
@@ -174,7 +176,7 @@ fn field_text(value: &Value) -> Option<String> {
         }
         Value::Object(_) => {
             let code = value["type"].as_str()?;
-            attribute("allowed", code).map(|_| translate("allowed", code, value))
+            find_attribute("allowed", code).map(|_| translate("allowed", code, value))
         }
         // Format floats without a trailing `.0`, so that whole milliseconds look like integers.
         Value::Number(number) if number.is_f64() => number.as_f64().map(|it| it.to_string()),

@@ -90,7 +90,7 @@ pub struct Line {
 
 impl Line {
     /// The line that begins at the byte `offset` of `file`.
-    fn at(file: &str, offset: usize) -> Self {
+    fn at_offset(file: &str, offset: usize) -> Self {
         let (before, rest) = file.split_at(offset);
         let got = quote(rest.lines().next().unwrap_or_default());
         Self { line: before.matches('\n').count() + 1, got }
@@ -158,7 +158,7 @@ impl EdgeList {
         rows.sort_unstable_by_key(|row| row.index);
 
         let mut list = Self::from_rows(&rows, layout)?;
-        let [source, target] = layout.edge(rows[0])?.map(quote);
+        let [source, target] = layout.edge_labels(rows[0])?.map(quote);
         let header = layout.header.map(|row| quote(row.text())).unwrap_or_default();
         list.quotes = EdgeQuotes { header, source, target };
         list.counts.columns = rows.iter().filter(|&&row| layout.has_further_fields(row)).count();
@@ -184,7 +184,7 @@ impl EdgeList {
         let float_columns =
             layout.columns.map(|column| rows.iter().all(|row| is_float_id(row.field(column))));
         for &row in rows {
-            pairs.push(layout.edge(row)?.map(|mut label| {
+            pairs.push(layout.edge_labels(row)?.map(|mut label| {
                 if float_columns[0] != float_columns[1] && is_float_id(label) {
                     label = label.trim_end_matches(".0");
                 }
@@ -219,7 +219,8 @@ impl EdgeList {
         );
         let list = Vec::from_iter(distinct);
         let edges = list.len();
-        let mut settings = format!("n={n}&edges={}&names=", ParamValue::Edges(list.clone()).text());
+        let mut settings =
+            format!("n={n}&edges={}&names=", ParamValue::Edges(list.clone()).to_escaped_text());
         if edges == 0 {
             return Err(EdgeListError::NoEdges);
         } else if settings.len() > TEXT_MAX {
@@ -230,7 +231,7 @@ impl EdgeList {
         let mut shortened = 0;
         if labels.iter().enumerate().any(|(id, label)| *label != id.to_string()) {
             let (names, changed) = fit_names(&labels);
-            let names = ParamValue::Texts(names).text();
+            let names = ParamValue::Texts(names).to_escaped_text();
             if settings.len() + names.len() + RESERVED_BYTES <= TEXT_MAX {
                 notice.push("named");
                 settings += &names;
@@ -239,8 +240,8 @@ impl EdgeList {
                 notice.push("unnamed");
             }
         }
-        let neighbours = topology::neighbours(&topology::Graph::Listed(list), n, 0, 0);
-        let parts = topology::components(&neighbours, n).len();
+        let neighbours = topology::adjacency_lists(&topology::Graph::Listed(list), n, 0, 0);
+        let parts = topology::connected_components(&neighbours, n).len();
         let repeats = pairs.len() - loops - edges;
         let remarks = [
             ("shortened", shortened),

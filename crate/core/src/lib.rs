@@ -13,7 +13,7 @@
 //! ```
 //! use bivouac::{REGISTRY, Run};
 //!
-//! let run = Run::begin(&REGISTRY, "v=2&alg=om&n=4&m=1&faulty=2").unwrap().finish();
+//! let run = Run::start_from_text(&REGISTRY, "v=2&alg=om&n=4&m=1&faulty=2").unwrap().finish();
 //! let report = run.report();
 //! assert_eq!(report.messages.sent, 9);
 //! assert_eq!(report.decisions[1].as_deref(), Some("a"));
@@ -43,7 +43,7 @@ pub use bivouac_sim::network::{Network, Route, topology};
 pub use bivouac_sim::node::{Context, Effect, Message, Node, Randomness};
 pub use bivouac_sim::omissions::Omissions;
 pub use bivouac_sim::rng::{Draws, Purpose, below, draw};
-pub use bivouac_sim::{NodeId, Tick, Value, milliseconds};
+pub use bivouac_sim::{NodeId, Tick, Value, to_milliseconds};
 pub use describe::{Description, describe};
 pub use registry::{REGISTRY, REGISTRY_WITHOUT_PROGRAMS};
 pub use request::Request;

@@ -37,7 +37,7 @@ mod facts;
 
 use crate::check::{self, CheckReport, CheckResult, Checker, Job, Series};
 use crate::plain_text;
-use crate::sweep::{ERROR, RunSet};
+use crate::sweep::{ERROR_PLACEHOLDER, RunSet};
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::run::Run;
@@ -53,11 +53,11 @@ use serde::Serialize;
 const SMALLEST_RANGE: std::ops::RangeInclusive<u32> = 1..=40;
 
 /// The answer if there is no decision, or no smallest value.
-const NONE: &str = "none";
+const NO_ANSWER: &str = "none";
 
 /// The words with which a lesson's question can begin. A question may also begin with the name of a
 /// property or a measure.
-const SUBJECTS: &[&str] = &[
+const QUESTION_KEYWORDS: &[&str] = &[
     "decision of",
     "rounds",
     "messages",
@@ -117,7 +117,7 @@ impl Checks<'_> {
     /// Returns the result of checking the scenario `text` with `runs` random runs. If that check
     /// has not been run yet, this stores it in `missing` and returns `Err` with an empty list,
     /// which aborts the evaluation.
-    fn report(
+    fn check_report(
         &mut self,
         registry: &'static Registry,
         text: &str,
@@ -129,7 +129,7 @@ impl Checks<'_> {
         self.missing.get_or_insert_with(|| {
             let checker =
                 Checker::new(registry, &check::of_run(&Scenario::parse(registry, text)?))?;
-            Ok(Job::new(checker, Series::all(0..runs)))
+            Ok(Job::new(checker, Series::split_runs(0..runs)))
         });
         Err(Vec::new())
     }
@@ -193,11 +193,13 @@ fn evaluate(
     let text = apply_changes(registry, scenario, changes);
     refuse_unknown_keys(registry, &text, changes)?;
     if let Some(node) = subject.strip_prefix("same messages to ") {
-        let runs =
-            [Run::begin(registry, scenario)?.finish(), Run::begin(registry, &text)?.finish()];
+        let runs = [
+            Run::start_from_text(registry, scenario)?.finish(),
+            Run::start_from_text(registry, &text)?.finish(),
+        ];
         let node = node_id(node, &runs[0])?;
         if let Some(failed) = runs.iter().find(|run| run.judgement().error.is_some()) {
-            return Ok(QuestionAnswer::new(ERROR, &failed.scenario().text()));
+            return Ok(QuestionAnswer::new(ERROR_PLACEHOLDER, &failed.scenario().canonical_text()));
         }
         let is_same = messages_to(node, &runs[0]) == messages_to(node, &runs[1]);
         return Ok(QuestionAnswer::new(yes_or_no(is_same), scenario));
@@ -205,42 +207,43 @@ fn evaluate(
     if let Some((key, condition)) =
         subject.strip_prefix("smallest ").and_then(|rest| rest.split_once(" where "))
     {
-        return smallest(registry, checks, key, condition, &text);
+        return answer_smallest(registry, checks, key, condition, &text);
     }
     if let Some((subject, expected)) = subject.split_once(" is ") {
-        return compare(registry, checks, subject, expected, scenario, &text);
+        return answer_comparison(registry, checks, subject, expected, scenario, &text);
     }
     if let Some(runs) = subject.strip_prefix("percent of ") {
-        return facts::percent(registry, runs, &text);
+        return facts::answer_percent(registry, runs, &text);
     }
     if let Some(runs) = subject.strip_prefix("greatest ") {
-        return facts::greatest(registry, runs, &text);
+        return facts::answer_greatest(registry, runs, &text);
     }
     if let Some(runs) = subject.strip_prefix("mean ") {
-        return facts::mean(registry, runs, &text);
+        return facts::answer_mean(registry, runs, &text);
     }
     if let Some(tries) = subject.strip_prefix("breaks in ") {
-        return breaks(registry, checks, tries, &text);
+        return answer_breaks(registry, checks, tries, &text);
     }
     // Lessons for version 4 may ask this, but the checker cannot prove it.
     if subject == "holds in every run" {
-        let values = vec![format!("breaks in {} tries is no", check::RUNS)];
-        return Err(vec![InputError::value("question", subject, Allowed::OneOf { values })]);
+        let values = vec![format!("breaks in {} tries is no", check::DEFAULT_RUNS)];
+        return Err(vec![InputError::bad_value("question", subject, Allowed::OneOf { values })]);
     }
     let Some(node) = subject.strip_prefix("decision of ") else {
         return facts::single_run(registry, subject, &text);
     };
-    let run = Run::begin(registry, &text)?.finish();
+    let run = Run::start_from_text(registry, &text)?.finish();
     let decisions = run.report().decisions;
     let decision = &decisions[node_id(node, &run)? as usize];
     let has_error = run.judgement().error.is_some();
-    let decision = if has_error { ERROR } else { decision.as_deref().unwrap_or(NONE) };
+    let decision =
+        if has_error { ERROR_PLACEHOLDER } else { decision.as_deref().unwrap_or(NO_ANSWER) };
     Ok(QuestionAnswer::new(decision, &text))
 }
 
 /// Answers a question of the form `subject is expected` for the scenario `text`. `before` is the
 /// scenario without the settings after `with`, which `is less` compares against.
-fn compare(
+fn answer_comparison(
     registry: &'static Registry,
     checks: &mut Checks,
     subject: &str,
@@ -249,7 +252,8 @@ fn compare(
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let actual = evaluate(registry, checks, subject, text)?;
-    let expected = Answers::of(subject, &Scenario::parse(registry, text)?).expected(expected)?;
+    let expected =
+        Answers::of(subject, &Scenario::parse(registry, text)?).parse_expected(expected)?;
     let value = parse_number(&actual.answer);
     let (yes, wants_few) = match (expected, value) {
         (Expected::Exactly(answer), _) => (actual.answer == answer, answer == "0"),
@@ -266,8 +270,9 @@ fn compare(
     // Offer an example run that supports the answer. For instance, if the question asks whether few
     // runs meet a condition and the answer is yes, show a run that does not meet it.
     let example = actual.runs.first().filter(|runs| runs.statistic == "percent");
-    let scenario =
-        example.and_then(|runs| facts::example(runs, yes != wants_few)).or(actual.scenario);
+    let scenario = example
+        .and_then(|runs| facts::example_scenario(runs, yes != wants_few))
+        .or(actual.scenario);
     Ok(QuestionAnswer { answer: yes_or_no(yes).into(), scenario, ..actual })
 }
 
@@ -277,13 +282,13 @@ const fn yes_or_no(yes: bool) -> &'static str {
 
 /// The error for a text that is not a question.
 fn invalid_question(got: &str) -> Vec<InputError> {
-    vec![InputError::value("question", got, Allowed::one_of(SUBJECTS, got))]
+    vec![InputError::bad_value("question", got, Allowed::one_of(QUESTION_KEYWORDS, got))]
 }
 
 fn node_id(text: &str, run: &Run) -> Result<NodeId, Vec<InputError>> {
     let max = run.scenario().n - 1;
     let id = text.parse().ok().filter(|&id| id <= max);
-    id.ok_or_else(|| vec![InputError::value("question", text, Allowed::IdsUpTo { max })])
+    id.ok_or_else(|| vec![InputError::bad_value("question", text, Allowed::IdsUpTo { max })])
 }
 
 /// Applies `changes`, the `key=value` pairs after `with`, to the text of a scenario. An empty value
@@ -323,7 +328,7 @@ fn refuse_unknown_keys(
             _ => continue,
         };
         if Pairs::of(changes).has(&key) {
-            return Err(vec![InputError::value("question", &key, Allowed::OneOf { values })]);
+            return Err(vec![InputError::bad_value("question", &key, Allowed::OneOf { values })]);
         }
     }
     Ok(())
@@ -365,7 +370,7 @@ fn messages_to(node: NodeId, run: &Run) -> Vec<ReceivedMessage> {
 /// Answers `smallest key where condition`: the least value of `key` for which `condition` is
 /// answered with yes. Values that the scenario does not allow are skipped. If possible, the
 /// answer's scenario shows why the previous value is not enough.
-fn smallest(
+fn answer_smallest(
     registry: &'static Registry,
     checks: &mut Checks,
     key: &str,
@@ -383,9 +388,9 @@ fn smallest(
                 let scenario = failing.or(reply.scenario);
                 return Ok(QuestionAnswer::with_example(value.to_string(), scenario));
             }
-            Ok(reply) if ["no", ERROR].contains(&&*reply.answer) => {
+            Ok(reply) if ["no", ERROR_PLACEHOLDER].contains(&&*reply.answer) => {
                 failing = reply.scenario;
-                result = Ok(QuestionAnswer::with_example(NONE, None));
+                result = Ok(QuestionAnswer::with_example(NO_ANSWER, None));
             }
             // The condition is not a yes-or-no question.
             Ok(_) => return Err(invalid_question(condition)),
@@ -400,23 +405,25 @@ fn smallest(
 
 /// Answers `breaks in 500 tries`: whether the random search finds a counterexample. If so, the
 /// answer's scenario is that run.
-fn breaks(
+fn answer_breaks(
     registry: &'static Registry,
     checks: &mut Checks,
     tries: &str,
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let runs = tries.strip_suffix(" tries").and_then(|tries| tries.parse().ok());
-    let runs = runs.filter(|runs| (1..=check::RUNS).contains(runs));
+    let runs = runs.filter(|runs| (1..=check::DEFAULT_RUNS).contains(runs));
     let runs = runs.ok_or_else(|| invalid_question(tries))?;
-    let report = checks.report(registry, text, runs)?;
-    let answer = if has_error(&report) { ERROR } else { yes_or_no(report.property.is_some()) };
+    let report = checks.check_report(registry, text, runs)?;
+    let answer =
+        if has_error(&report) { ERROR_PLACEHOLDER } else { yes_or_no(report.property.is_some()) };
     Ok(QuestionAnswer::new(answer, report.scenario.as_deref().unwrap_or(text)))
 }
 
 /// Whether the counterexample is an error, of the program or of a property.
 fn has_error(report: &CheckReport) -> bool {
-    report.result == CheckResult::PropertyError || report.property.as_deref() == Some(ERROR)
+    report.result == CheckResult::PropertyError
+        || report.property.as_deref() == Some(ERROR_PLACEHOLDER)
 }
 
 #[cfg(test)]
@@ -535,7 +542,7 @@ mod tests {
             ),
         ] {
             let values = allowed.split(", ").map(String::from).collect();
-            let error = InputError::value("question", got, Allowed::OneOf { values });
+            let error = InputError::bad_value("question", got, Allowed::OneOf { values });
             assert_eq!(answer(&REGISTRY, question, THREE), Err(vec![error]), "{question}");
         }
     }
@@ -546,7 +553,7 @@ mod tests {
         let replacement = "breaks in 20000 tries is no";
         for question in ["Q", "Q is yes with n=4", "smallest n where Q"] {
             let allowed = Allowed::OneOf { values: vec![replacement.into()] };
-            let error = InputError::value("question", removed, allowed);
+            let error = InputError::bad_value("question", removed, allowed);
             assert_eq!(answer(&REGISTRY, &question.replace('Q', removed), THREE), Err(vec![error]));
         }
         assert_eq!(ask(replacement, THREE), "no");
@@ -571,7 +578,7 @@ mod tests {
             assert!(answer(&REGISTRY, question, THREE).is_err(), "{question}");
         }
         assert!(answer(&REGISTRY, "agreement with n=x", THREE).is_err());
-        let no_such_node = InputError::value("question", "3", Allowed::IdsUpTo { max: 2 });
+        let no_such_node = InputError::bad_value("question", "3", Allowed::IdsUpTo { max: 2 });
         assert_eq!(answer(&REGISTRY, "decision of 3", THREE), Err(vec![no_such_node]));
     }
 }

@@ -547,7 +547,7 @@ impl Program {
     }
 
     /// The names of the program's global variables, by slot.
-    pub(crate) fn globals(&self) -> &[Arc<str>] {
+    pub(crate) fn global_names(&self) -> &[Arc<str>] {
         &self.functions[0].variables
     }
 

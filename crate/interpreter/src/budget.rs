@@ -11,8 +11,8 @@ use std::rc::Rc;
 pub const MILLION_STEPS: u32 = 50;
 /// The memory limit of a run, in megabytes. The page has twice as much, and needs the rest to
 /// display the run.
-const MEGABYTES: u32 = 128;
-const BYTES_MAX: u64 = MEGABYTES as u64 * 1_000_000;
+const MEMORY_LIMIT_MEGABYTES: u32 = 128;
+const BYTES_MAX: u64 = MEMORY_LIMIT_MEGABYTES as u64 * 1_000_000;
 
 /// Counts the steps and memory that a run has used, and enforces their limits. Clones share the
 /// same counters.
@@ -36,7 +36,8 @@ impl Default for Budget {
 }
 
 impl Budget {
-    pub(crate) const OUT_OF_MEMORY: Problem = Problem::RunMemory { megabytes: MEGABYTES };
+    pub(crate) const OUT_OF_MEMORY: Problem =
+        Problem::RunMemory { megabytes: MEMORY_LIMIT_MEGABYTES };
 
     /// Creates a budget of `millions` million steps, with the standard memory limit.
     pub fn new(millions: u32) -> Self {
@@ -46,7 +47,7 @@ impl Budget {
     /// Creates a budget with the same limits but its own counters. Its steps also count towards
     /// [`Self::total_steps`].
     #[must_use]
-    pub fn sibling(&self) -> Self {
+    pub fn with_same_limits(&self) -> Self {
         let millions = self.0.millions;
         let total = self.0.total.clone();
         Self(Rc::new(Used { millions, total, ..Used::default() }))

@@ -92,7 +92,7 @@ impl Data {
 
     /// An estimate of the value's size in bytes. It is computed by fixed rules, so it is the same
     /// on every machine.
-    pub fn bytes(&self) -> u64 {
+    pub fn size_in_bytes(&self) -> u64 {
         DATA_BYTES
             + match self {
                 Self::None | Self::Bool(_) | Self::Int(_) | Self::Float(_) => 0,
@@ -100,22 +100,26 @@ impl Data {
                 Self::Instance(class, state) => {
                     DATA_BYTES
                         + class.len() as u64
-                        + state.values.iter().map(Self::bytes).sum::<u64>()
+                        + state.values.iter().map(Self::size_in_bytes).sum::<u64>()
                         + Self::bytes_of_fields(&state.named)
                 }
                 Self::List(items) | Self::Tuple(items) | Self::Set(items) => {
-                    items.iter().map(Self::bytes).sum()
+                    items.iter().map(Self::size_in_bytes).sum()
                 }
-                Self::Dict(pairs) => {
-                    pairs.iter().map(|(key, value)| key.bytes() + value.bytes()).sum()
-                }
+                Self::Dict(pairs) => pairs
+                    .iter()
+                    .map(|(key, value)| key.size_in_bytes() + value.size_in_bytes())
+                    .sum(),
                 Self::Record(_, fields) => Self::bytes_of_fields(fields),
             }
     }
 
     /// An estimate of the size of named `fields` in bytes, including their names.
     pub fn bytes_of_fields(fields: &[(String, Self)]) -> u64 {
-        fields.iter().map(|(name, data)| NAME_BYTES + name.len() as u64 + data.bytes()).sum()
+        fields
+            .iter()
+            .map(|(name, data)| NAME_BYTES + name.len() as u64 + data.size_in_bytes())
+            .sum()
     }
 }
 
@@ -150,7 +154,7 @@ impl Arguments {
     /// # Errors
     ///
     /// If one is left. The error names it.
-    pub fn end(&self, function: &str) -> Result<(), Problem> {
+    pub fn expect_end(&self, function: &str) -> Result<(), Problem> {
         let extra = (!self.values.is_empty()).then(|| self.values[0].to_string());
         let left = self.named.first().map(|(name, _)| name.clone()).or(extra);
         match left {

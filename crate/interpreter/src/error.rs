@@ -62,7 +62,7 @@ impl Error {
     }
 
     /// Adds a traceback entry, because the error propagates out of `function`.
-    pub(crate) fn unwind(&mut self, function: &str) {
+    pub(crate) fn add_traceback_entry(&mut self, function: &str) {
         let line = std::mem::take(&mut self.line);
         if line > 0 && self.traceback.len() < TRACEBACK_MAX {
             self.traceback.insert(0, TracebackEntry { function: function.into(), line });
@@ -505,13 +505,13 @@ impl Problem {
             Self::TooDeep => "RecursionError",
             Self::Changed => "RuntimeError",
             Self::UnknownName { .. } | Self::SimilarName { .. } => "NameError",
-            _ => self.catchable()?.0,
+            _ => self.catchable_exception()?.0,
         })
     }
 
     /// The class and the message of the exception that `except` sees; `None` if it cannot be
     /// caught.
-    pub(crate) fn catchable(&self) -> Option<(&str, String)> {
+    pub(crate) fn catchable_exception(&self) -> Option<(&str, String)> {
         let type_error = |message| ("TypeError", message);
         Some(match self {
             Self::Exception { name, message } => (name, message.clone()),
@@ -580,19 +580,19 @@ impl From<Problem> for Box<Error> {
 pub(crate) trait At {
     /// Sets the location of the error, if this is an error without one.
     #[must_use]
-    fn at(self, location: Location) -> Self;
+    fn with_default_location(self, location: Location) -> Self;
 }
 
 impl<T> At for Result<T> {
     #[inline]
-    fn at(self, location: Location) -> Self {
-        self.map_err(|error| located(error, location))
+    fn with_default_location(self, location: Location) -> Self {
+        self.map_err(|error| located_error(error, location))
     }
 }
 
 #[cold]
 #[inline(never)]
-fn located(mut error: Box<Error>, location: Location) -> Box<Error> {
+fn located_error(mut error: Box<Error>, location: Location) -> Box<Error> {
     if error.line == 0 {
         error.line = location.line;
         if error.location.line == 0 {

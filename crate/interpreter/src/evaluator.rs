@@ -89,7 +89,7 @@ const LINES_MAX: usize = 10_000;
 
 /// Clamps a Python integer to a count that fits into `usize` on every platform. Clamping is safe,
 /// because a greater count would exceed the limit on steps anyway.
-fn count(int: i64) -> usize {
+fn clamp_count(int: i64) -> usize {
     int.clamp(0, i32::MAX.into()) as usize
 }
 
@@ -148,7 +148,7 @@ impl<'a> Evaluator<'a> {
             return Err(too_many_steps());
         };
         self.steps = left;
-        if self.heap.bytes() > self.heap_bytes_max {
+        if self.heap.size_in_bytes() > self.heap_bytes_max {
             return Err(out_of_memory());
         }
         Ok(())
@@ -174,11 +174,11 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Runs the statements of a block, whose variables are in `frame`.
-    pub(crate) fn block(&mut self, block: &[Statement], frame: Handle) -> Result<Flow> {
+    pub(crate) fn run_block(&mut self, block: &[Statement], frame: Handle) -> Result<Flow> {
         for statement in block {
-            self.enter(statement)?;
-            let flow = self.nested(|inner| inner.statement(&statement.kind, frame));
-            match flow.at(statement.location)? {
+            self.enter_statement(statement)?;
+            let flow = self.nested(|inner| inner.run_statement(&statement.kind, frame));
+            match flow.with_default_location(statement.location)? {
                 Flow::Next => {}
                 other => return Ok(other),
             }
@@ -188,8 +188,8 @@ impl<'a> Evaluator<'a> {
 
     /// Charges the step for starting `statement`, and records its line.
     #[inline(always)]
-    fn enter(&mut self, statement: &Statement) -> Result<()> {
-        self.spend(1).at(statement.location)?;
+    fn enter_statement(&mut self, statement: &Statement) -> Result<()> {
+        self.spend(1).with_default_location(statement.location)?;
         if let Some(lines) = &mut self.lines
             && lines.len() < LINES_MAX
             && self.module == Module::MAIN
@@ -200,11 +200,11 @@ impl<'a> Evaluator<'a> {
     }
 
     /// Runs the frequent kinds of statements. The others are out of line, which keeps the stack
-    /// frame of [`Self::block`] small.
+    /// frame of [`Self::run_block`] small.
     #[inline(always)]
-    fn statement(&mut self, statement: &StatementKind, frame: Handle) -> Result<Flow> {
+    fn run_statement(&mut self, statement: &StatementKind, frame: Handle) -> Result<Flow> {
         match statement {
-            StatementKind::Expression(value) => self.discard(value, frame)?,
+            StatementKind::Expression(value) => self.eval_and_discard(value, frame)?,
             StatementKind::Assign(targets, value)
                 if let Some(values) = value.short_tuple_items()
                     && let [target] = &targets[..]
@@ -220,16 +220,16 @@ impl<'a> Evaluator<'a> {
                 }
             }
             StatementKind::AugAssign(target, operator, value) => {
-                self.augment(target, *operator, value, frame)?;
+                self.augmented_assign(target, *operator, value, frame)?;
             }
             StatementKind::If(branches, orelse) => {
                 for (condition, body) in branches {
-                    if self.test(condition, frame)? {
-                        return self.block(body, frame);
+                    if self.is_condition_true(condition, frame)? {
+                        return self.run_block(body, frame);
                     }
                 }
                 if !orelse.is_empty() {
-                    return self.block(orelse, frame);
+                    return self.run_block(orelse, frame);
                 }
             }
             StatementKind::Return(Some(value)) => return self.eval(value, frame).map(Flow::Return),
@@ -247,11 +247,11 @@ impl<'a> Evaluator<'a> {
         match statement {
             StatementKind::Delete(targets) => {
                 for target in targets {
-                    self.delete(target, frame).at(target.location)?;
+                    self.delete(target, frame).with_default_location(target.location)?;
                 }
             }
             StatementKind::FunctionDef(target, number) => {
-                self.define(target, *number, frame, |inner| inner.function(*number, frame))?;
+                self.define(target, *number, frame, |inner| inner.create_function(*number, frame))?;
             }
             StatementKind::ClassDef(class) => {
                 let create = |inner: &mut Self| inner.class_body(class, frame);
@@ -271,13 +271,13 @@ impl<'a> Evaluator<'a> {
             StatementKind::For(target, source, body, orelse) => {
                 let items = self.eval_iterator(source, frame)?;
                 return self.run_loop(body, orelse, frame, |inner| {
-                    inner.advance_for(target, items, frame).at(source.location)
+                    inner.advance_for(target, items, frame).with_default_location(source.location)
                 });
             }
             StatementKind::Try(statement) => return self.try_statement(statement, frame),
             StatementKind::Match(subject, cases) => {
                 let case = self.matching_case(subject, cases, frame)?;
-                return self.block(cases.get(case).map_or(&[], |case| &case.body), frame);
+                return self.run_block(cases.get(case).map_or(&[], |case| &case.body), frame);
             }
             StatementKind::With(manager, target, body) => {
                 return self.with_statement(manager, target.as_ref(), body, frame);
@@ -292,7 +292,7 @@ impl<'a> Evaluator<'a> {
 
     /// Whether a `while` loop runs once more.
     fn advance_while(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
-        let holds = self.test(condition, frame)?;
+        let holds = self.is_condition_true(condition, frame)?;
         self.spend(holds.into())?;
         Ok(holds)
     }
@@ -308,7 +308,7 @@ impl<'a> Evaluator<'a> {
     /// Evaluates `source`, and returns an iterator over the result.
     fn eval_iterator(&mut self, source: &Expression, frame: Handle) -> Result<Handle> {
         let items = self.eval(source, frame)?;
-        self.iterator(items).at(source.location)
+        self.create_iterator(items).with_default_location(source.location)
     }
 
     fn run_loop(
@@ -319,13 +319,13 @@ impl<'a> Evaluator<'a> {
         advance: impl Fn(&mut Self) -> Result<bool>,
     ) -> Result<Flow> {
         while advance(self)? {
-            match self.block(body, frame)? {
+            match self.run_block(body, frame)? {
                 Flow::Break => return Ok(Flow::Next),
                 Flow::Return(value) => return Ok(Flow::Return(value)),
                 Flow::Next | Flow::Continue => {}
             }
         }
-        self.block(orelse, frame)
+        self.run_block(orelse, frame)
     }
 
     /// Creates a function or a class, applies its decorators, and assigns it.
@@ -374,16 +374,17 @@ impl<'a> Evaluator<'a> {
     fn unpack(&mut self, targets: &[Expression], value: Value, frame: Handle) -> Result<()> {
         let star = targets.iter().position(Expression::is_starred);
         // A tuple is immutable, so its items can be assigned without copying them first.
-        if star.is_none() && self.tuple(value).is_some_and(|items| items.len() == targets.len()) {
+        if star.is_none() && self.as_tuple(value).is_some_and(|items| items.len() == targets.len())
+        {
             self.spend(targets.len())?;
             for (index, target) in targets.iter().enumerate() {
-                let item = self.tuple(value).expect("it stays a tuple")[index];
+                let item = self.as_tuple(value).expect("it stays a tuple")[index];
                 self.assign(target, item, frame)?;
             }
             return Ok(());
         }
-        let mut values = self.items(value)?;
-        if !self.gather(&mut values, targets.len(), star) {
+        let mut values = self.collect_items(value)?;
+        if !self.gather_starred(&mut values, targets.len(), star) {
             return Err(Problem::Unpack { names: targets.len(), values: values.len() }.into());
         }
         targets.iter().zip(values).try_for_each(|(target, value)| self.assign(target, value, frame))
@@ -391,7 +392,12 @@ impl<'a> Evaluator<'a> {
 
     /// Collects the values for the starred target at index `star` into one list. Returns whether
     /// there is then exactly one value for each of the `count` targets.
-    fn gather(&mut self, values: &mut Vec<Value>, count: usize, star: Option<usize>) -> bool {
+    fn gather_starred(
+        &mut self,
+        values: &mut Vec<Value>,
+        count: usize,
+        star: Option<usize>,
+    ) -> bool {
         if let (Some(star), Some(taken)) = (star, (values.len() + 1).checked_sub(count)) {
             let list = Object::List(values.drain(star..star + taken).collect());
             values.insert(star, self.add(list));
@@ -401,7 +407,7 @@ impl<'a> Evaluator<'a> {
 
     /// Evaluates an expression statement, and discards its value. A bare function name is an error,
     /// because the author has probably forgotten to call it.
-    fn discard(&mut self, expression: &Expression, frame: Handle) -> Result<()> {
+    fn eval_and_discard(&mut self, expression: &Expression, frame: Handle) -> Result<()> {
         let value = self.eval(expression, frame)?;
         match &expression.kind {
             ExpressionKind::Name(name, _) | ExpressionKind::Attribute(_, name)
@@ -416,10 +422,10 @@ impl<'a> Evaluator<'a> {
     /// Evaluates a condition. An uncalled method, as in `if me.toss:`, is an error, because it
     /// would always be true.
     #[inline]
-    fn condition(&mut self, condition: &Expression, frame: Handle) -> Result<Value> {
+    fn eval_condition(&mut self, condition: &Expression, frame: Handle) -> Result<Value> {
         let value = self.eval(condition, frame)?;
         if let ExpressionKind::Attribute(_, name) = &condition.kind
-            && let Some(Object::Method(_, method)) = self.object(value)
+            && let Some(Object::Method(_, method)) = self.as_object(value)
             && name == method
         {
             return not_called(condition, name);
@@ -433,7 +439,7 @@ impl<'a> Evaluator<'a> {
         message: Option<&Expression>,
         frame: Handle,
     ) -> Result<()> {
-        if self.test(condition, frame)? {
+        if self.is_condition_true(condition, frame)? {
             return Ok(());
         }
         let argument = message.map(|message| self.eval(message, frame)).transpose()?;
@@ -446,7 +452,11 @@ impl<'a> Evaluator<'a> {
 
     /// Whether a condition is true.
     #[inline(always)]
-    pub(crate) fn test(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
+    pub(crate) fn is_condition_true(
+        &mut self,
+        condition: &Expression,
+        frame: Handle,
+    ) -> Result<bool> {
         match &condition.kind {
             ExpressionKind::Compare(..) => self.eval_comparison(condition, frame),
             _ => self.test_value(condition, frame),
@@ -455,8 +465,8 @@ impl<'a> Evaluator<'a> {
 
     #[inline(never)]
     fn test_value(&mut self, condition: &Expression, frame: Handle) -> Result<bool> {
-        let value = self.condition(condition, frame)?;
-        self.truth(value)
+        let value = self.eval_condition(condition, frame)?;
+        self.is_truthy(value)
     }
 
     /// Assigns a value to a variable, a field or an entry, or its items to several of them.
@@ -469,10 +479,10 @@ impl<'a> Evaluator<'a> {
     ) -> Result<()> {
         match &target.kind {
             ExpressionKind::Name(_, binding) => {
-                *self.variable(*binding, frame) = Some(value);
+                *self.variable_slot(*binding, frame) = Some(value);
                 Ok(())
             }
-            _ => self.assign_compound(target, value, frame).at(target.location),
+            _ => self.assign_compound(target, value, frame).with_default_location(target.location),
         }
     }
 
@@ -503,7 +513,7 @@ impl<'a> Evaluator<'a> {
 
     /// `target += value` and the like. The parts of the target are evaluated once.
     #[inline(never)]
-    fn augment(
+    fn augmented_assign(
         &mut self,
         target: &Expression,
         operator: Operator,
@@ -514,24 +524,26 @@ impl<'a> Evaluator<'a> {
         match &target.kind {
             ExpressionKind::Attribute(object, name) => {
                 let object = self.eval(object, frame)?;
-                let old = self.cached_attribute(object, name, &target.cache).at(location)?;
+                let old = self
+                    .cached_attribute(object, name, &target.cache)
+                    .with_default_location(location)?;
                 let value = self.eval(value, frame)?;
-                let new = self.in_place(operator, old, value).at(location)?;
-                self.set_attribute(object, name, new, &target.cache).at(location)
+                let new = self.in_place(operator, old, value).with_default_location(location)?;
+                self.set_attribute(object, name, new, &target.cache).with_default_location(location)
             }
             ExpressionKind::Subscript(parts) => {
                 let [object, index] = &**parts;
                 let object = self.eval(object, frame)?;
                 let index = self.eval(index, frame)?;
-                let old = self.get_item(object, index).at(location)?;
+                let old = self.get_item(object, index).with_default_location(location)?;
                 let value = self.eval(value, frame)?;
-                let new = self.in_place(operator, old, value).at(location)?;
-                self.set_item(object, index, new).at(location)
+                let new = self.in_place(operator, old, value).with_default_location(location)?;
+                self.set_item(object, index, new).with_default_location(location)
             }
             _ => {
                 let old = self.eval(target, frame)?;
                 let value = self.eval(value, frame)?;
-                let new = self.in_place(operator, old, value).at(location)?;
+                let new = self.in_place(operator, old, value).with_default_location(location)?;
                 self.assign(target, new, frame)
             }
         }
@@ -540,7 +552,7 @@ impl<'a> Evaluator<'a> {
     fn delete(&mut self, target: &Expression, frame: Handle) -> Result<()> {
         match &target.kind {
             ExpressionKind::Name(name, binding) => {
-                let variable = self.variable(*binding, frame);
+                let variable = self.variable_slot(*binding, frame);
                 let removed = variable.take();
                 removed.map(drop).ok_or_else(|| Problem::NoValue { name: name.to_string() }.into())
             }
@@ -565,7 +577,7 @@ impl<'a> Evaluator<'a> {
     /// The storage of the variable that `binding` refers to. It holds `None` while the variable is
     /// unassigned.
     #[inline(always)]
-    pub(crate) fn variable(&mut self, binding: Binding, frame: Handle) -> &mut Option<Value> {
+    pub(crate) fn variable_slot(&mut self, binding: Binding, frame: Handle) -> &mut Option<Value> {
         match binding {
             Binding::Local(distance) => {
                 let index = self.locals.len() - distance as usize;
@@ -578,7 +590,7 @@ impl<'a> Evaluator<'a> {
 
     #[inline(never)]
     fn frame_variable(&mut self, frame: Handle, levels: u32, slot: u32) -> &mut Option<Value> {
-        let frame = self.frame(frame, levels);
+        let frame = self.enclosing_frame(frame, levels);
         match self.heap.get_mut(frame) {
             Object::Frame(slots, _) => &mut slots[slot as usize],
             _ => unreachable!("variables are in frames"),
@@ -587,7 +599,7 @@ impl<'a> Evaluator<'a> {
 
     /// The frame that encloses `frame` at a distance of `levels`.
     #[inline(always)]
-    pub(crate) fn frame(&self, mut frame: Handle, levels: u32) -> Handle {
+    pub(crate) fn enclosing_frame(&self, mut frame: Handle, levels: u32) -> Handle {
         for _ in 0..levels {
             if let Object::Frame(_, Some(parent)) = self.heap.get(frame) {
                 frame = *parent;

@@ -3,13 +3,13 @@
 
 use crate::ast::{Definition, Function, ParameterKind, Program, StatementKind};
 use crate::error::{Error, Problem};
-use crate::resolver::nearest;
+use crate::resolver::nearest_name;
 
 /// The name of a handler, and the names of its parameters.
 pub type Handler = (&'static str, &'static [&'static str]);
 
 /// The parameter name by which a property asks for the history of client commands.
-pub const HISTORY: &str = "history";
+pub const HISTORY_PARAMETER: &str = "history";
 
 fn signature(handler: &Handler) -> String {
     let (name, parameters) = handler;
@@ -17,7 +17,7 @@ fn signature(handler: &Handler) -> String {
 }
 
 /// Whether a function can be called with these positional arguments.
-fn accepts(function: &Function, arguments: &[&str]) -> bool {
+fn accepts_arguments(function: &Function, arguments: &[&str]) -> bool {
     let positional =
         function.parameters.iter().filter(|parameter| parameter.kind <= ParameterKind::Positional);
     let needed = positional.clone().filter(|parameter| parameter.default.is_none()).count();
@@ -72,7 +72,7 @@ impl Program {
     /// # Errors
     ///
     /// The first definition that looks like a property, but would not be called as one.
-    pub fn properties(&self, words: &[&str]) -> Result<Vec<String>, Error> {
+    pub fn property_names(&self, words: &[&str]) -> Result<Vec<String>, Error> {
         let mut names = Vec::new();
         for definition in &self.definitions {
             let name = definition.name.to_string();
@@ -85,8 +85,8 @@ impl Program {
             } else {
                 let function = definition.function.map(|number| &self.functions[number]);
                 let fits = |it: &Function| {
-                    accepts(it, &["nodes"])
-                        || matches!(self.required_parameters(&name)[..], [_, HISTORY])
+                    accepts_arguments(it, &["nodes"])
+                        || matches!(self.required_parameters(&name)[..], [_, HISTORY_PARAMETER])
                         || !it.decorators.is_empty()
                 };
                 names.push(name.clone());
@@ -130,7 +130,7 @@ impl Program {
         let parts = || name.split('_').filter(|part| !part.is_empty());
         let (word, part) = words.iter().find_map(|word| {
             let is_near = |part: &&str| {
-                part.starts_with(word) || nearest(part, [*word].into_iter()).is_some()
+                part.starts_with(word) || nearest_name(part, [*word].into_iter()).is_some()
             };
             Some((word, parts().find(is_near)?))
         })?;
@@ -161,7 +161,7 @@ impl Program {
         {
             return Some(Problem::HandlerYields { wanted: signature(handler) });
         }
-        let fits = accepts(function, handler.1) || !function.decorators.is_empty();
+        let fits = accepts_arguments(function, handler.1) || !function.decorators.is_empty();
         (!fits).then(|| Problem::HandlerParameters { wanted: signature(handler) })
     }
 
@@ -180,7 +180,9 @@ impl Program {
         }
         let mut missing = handlers.iter().filter(|(name, _)| !self.defines(name));
         let rare = rare.iter().filter(|(name, _)| !self.defines(name));
-        if let Some(nearest) = nearest(name, missing.clone().chain(rare).map(|(name, _)| *name)) {
+        if let Some(nearest) =
+            nearest_name(name, missing.clone().chain(rare).map(|(name, _)| *name))
+        {
             return Some(Problem::SimilarHandler { name: name.to_string(), nearest });
         }
         // Handlers return nothing, so a function that returns or yields a value is a helper.
@@ -193,7 +195,7 @@ impl Program {
         // author comments out its only call.
         let looks_like = |handler: &Handler| {
             let mut names = function.parameters.iter().zip(handler.1);
-            accepts(function, handler.1)
+            accepts_arguments(function, handler.1)
                 && names.all(|(own, wanted)| abbreviates(&own.name, wanted))
         };
         missing.any(looks_like).then(|| Problem::UnknownHandler {

@@ -166,12 +166,12 @@ pub(crate) enum Iter {
 
 impl Iter {
     /// The iterator itself, even if another generator delegates to it.
-    fn inner(&self) -> &Self {
+    fn undelegated(&self) -> &Self {
         if let Self::Delegated(inner) = self { inner } else { self }
     }
 
     fn cleanup_line(&self) -> Option<u32> {
-        let Self::Function(_, _, path) = self.inner() else { return None };
+        let Self::Function(_, _, path) = self.undelegated() else { return None };
         path.last()?.as_int().map(|line| line as u32)
     }
 }
@@ -229,7 +229,7 @@ impl Heap {
     #[inline]
     pub(crate) fn add(&mut self, mut object: Object) -> Handle {
         shrink(&mut object);
-        self.count_growth(size(&object));
+        self.count_growth(object_size(&object));
         if let Some(number) = self.free.pop() {
             // The slot is free, so there is nothing to drop.
             std::mem::forget(std::mem::replace(&mut self.objects[number as usize], object));
@@ -260,7 +260,7 @@ impl Heap {
     #[inline(always)]
     pub(crate) fn get_mut(&mut self, handle: Handle) -> &mut Object {
         let index = self.own_index(handle);
-        self.guard.touch(index);
+        self.guard.mark_borrowed_mutably(index);
         self.objects.get_mut(index).expect("the library does not change")
     }
 
@@ -272,7 +272,7 @@ impl Heap {
 
     /// The estimated size of the heap in bytes, including garbage that has not been collected yet.
     #[inline]
-    pub(crate) fn bytes(&self) -> u64 {
+    pub(crate) fn size_in_bytes(&self) -> u64 {
         self.bytes
     }
 
@@ -313,8 +313,8 @@ impl Heap {
             if !self.is_frozen(handle) && !std::mem::replace(&mut marked[handle.index()], true) {
                 let object = &mut self.objects[handle.index()];
                 shrink(object);
-                self.live += size(object);
-                trace(object, &mut open);
+                self.live += object_size(object);
+                push_references(object, &mut open);
             }
         }
         self.guard.retain(&marked);
@@ -336,10 +336,10 @@ impl Heap {
 
 #[cold]
 fn frozen_object(handle: Handle) -> &'static Object {
-    &handle.module().frozen().0[handle.index()]
+    &handle.module().frozen_objects().0[handle.index()]
 }
 
-/// Releases spare capacity, which [`size`] does not count.
+/// Releases spare capacity, which [`object_size`] does not count.
 fn shrink(object: &mut Object) {
     if let Object::List(values)
     | Object::Tuple(values)
@@ -351,7 +351,7 @@ fn shrink(object: &mut Object) {
 
 /// About how many bytes an object takes.
 #[inline]
-fn size(object: &Object) -> usize {
+fn object_size(object: &Object) -> usize {
     OBJECT_BYTES
         + match object {
             Object::Str(text) => text.len(),
@@ -373,7 +373,7 @@ fn size(object: &Object) -> usize {
                     + 4 * class.ancestors.len()
                     + size_of_attributes(&class.attributes)
             }
-            Object::Iterator(iterator) => match iterator.inner() {
+            Object::Iterator(iterator) => match iterator.undelegated() {
                 Iter::Set(_, _, left) | Iter::Function(_, _, left) => VALUE_BYTES * left.len(),
                 Iter::Zip(all) => VALUE_BYTES * all.len(),
                 Iter::Generator(code, ..) => VALUE_BYTES * code.clauses.len(),
@@ -388,7 +388,7 @@ fn size_of_attributes(attributes: &Attributes) -> usize {
 }
 
 /// Appends the values that `object` refers to directly to `out`.
-fn trace(object: &Object, out: &mut Vec<Value>) {
+fn push_references(object: &Object, out: &mut Vec<Value>) {
     match object {
         Object::Free | Object::Str(_) | Object::Big(_) | Object::Range(_) | Object::Module(_) => {}
         Object::Tuple(values) | Object::List(values) => out.extend(values),
@@ -396,7 +396,7 @@ fn trace(object: &Object, out: &mut Vec<Value>) {
             out.extend(dict.entries().flat_map(|(key, value)| [key, value]));
         }
         Object::View(_, source) | Object::Initializer(source) => out.push(Value::Object(*source)),
-        Object::Iterator(iterator) => match iterator.inner() {
+        Object::Iterator(iterator) => match iterator.undelegated() {
             Iter::Sequence(source, _)
             | Iter::Reversed(source, _)
             | Iter::Dict { source, .. }

@@ -9,11 +9,11 @@ use std::rc::Rc;
 /// Provides the functions of `me`, such as `me.send(1, "a")`.
 pub trait Host {
     /// The names of the methods of `me`.
-    fn methods(&self) -> &'static [&'static str] {
+    fn method_names(&self) -> &'static [&'static str] {
         &[]
     }
 
-    /// Calls `method`, which is one of [`Self::methods`].
+    /// Calls `method`, which is one of [`Self::method_names`].
     ///
     /// # Errors
     ///
@@ -24,7 +24,7 @@ pub trait Host {
 
     /// Whether `method` only compares its arguments. If so, it gets the built-in value inside an
     /// instance, such as `'a'` for a member of a `StrEnum`. [`Self::set`] always gets such values.
-    fn compares(&self, _method: &str) -> bool {
+    fn only_compares_arguments(&self, _method: &str) -> bool {
         false
     }
 
@@ -34,7 +34,7 @@ pub trait Host {
     }
 
     /// Whether [`Self::set`] is called when this field of `me` gets a value.
-    fn watches(&self, _field: &str) -> bool {
+    fn watches_field(&self, _field: &str) -> bool {
         false
     }
 

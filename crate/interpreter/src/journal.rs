@@ -70,7 +70,7 @@ pub struct Journal {
 impl Journal {
     /// Creates an empty journal for `program`.
     pub fn new(program: &Program) -> Self {
-        Self { lines: program.mentions(), ..Self::default() }
+        Self { lines: program.mentions_by_line(), ..Self::default() }
     }
 
     /// Adds the most recent call of `machine`, which must have recorded its lines, and returns its
@@ -129,8 +129,8 @@ struct Differences {
 }
 
 impl Differences {
-    /// Compares objects by their attributes, dictionaries that have lost no key by their entries, and
-    /// other values as a whole. The parameters are the fields of a [`Change`].
+    /// Compares objects by their attributes, dictionaries that have lost no key by their entries,
+    /// and other values as a whole. The parameters are the fields of a [`Change`].
     fn add(&mut self, path: &str, name: &str, old: Option<&Data>, new: &Data) {
         if old == Some(new) {
             return;

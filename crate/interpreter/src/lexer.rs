@@ -55,18 +55,18 @@ pub fn source_text(file: &str) -> String {
 }
 
 /// The tokens of a program.
-pub(crate) fn tokens(text: &str) -> Result<Vec<(Token, Location)>> {
+pub(crate) fn tokenize(text: &str) -> Result<Vec<(Token, Location)>> {
     let text = source_text(text);
     let mut lexer = Lexer::new(&text, Location { line: 1, column: 1 });
-    lexer.indentation()?;
-    while lexer.token()? {}
+    lexer.read_indentation()?;
+    while lexer.read_token()? {}
     if let Some(&(bracket, location)) = lexer.open.last() {
         return error(
             location,
-            Problem::Expected { wanted: closing(bracket), found: LINE_END.into() },
+            Problem::Expected { wanted: closing_bracket(bracket), found: LINE_END.into() },
         );
     }
-    lexer.newline();
+    lexer.end_line();
     for _ in 1..lexer.indents.len() {
         lexer.push(Token::Dedent);
     }
@@ -78,7 +78,7 @@ pub(crate) fn tokens(text: &str) -> Result<Vec<(Token, Location)>> {
 pub(crate) fn tokens_inside(text: &str, location: Location) -> Result<Vec<(Token, Location)>> {
     let mut lexer = Lexer::new(text, location);
     lexer.open.push(("", location));
-    while lexer.token()? {}
+    while lexer.read_token()? {}
     lexer.push(Token::End);
     Ok(lexer.tokens)
 }
@@ -96,7 +96,7 @@ fn unknown_character(found: char) -> Problem {
     Problem::Lookalike { code: format!("U+{:04X}", u32::from(found)), like: like.into() }
 }
 
-fn closing(bracket: &str) -> &'static str {
+fn closing_bracket(bracket: &str) -> &'static str {
     match bracket {
         "(" => ")",
         "[" => "]",
@@ -133,7 +133,7 @@ impl<'a> Lexer<'a> {
     }
 
     /// Ends a line, unless it is empty.
-    fn newline(&mut self) {
+    fn end_line(&mut self) {
         let ended = [Token::Newline, Token::Indent, Token::Dedent];
         if self.tokens.last().is_some_and(|(last, _)| !ended.contains(last)) {
             self.push(Token::Newline);
@@ -141,7 +141,7 @@ impl<'a> Lexer<'a> {
     }
 
     /// Reads the spaces at the start of a line. Lines without code do not count.
-    fn indentation(&mut self) -> Result<()> {
+    fn read_indentation(&mut self) -> Result<()> {
         loop {
             let length = self.rest.len() - self.rest.trim_start_matches([' ', '\t']).len();
             let after = |column, byte| {
@@ -156,7 +156,7 @@ impl<'a> Lexer<'a> {
             match self.rest.chars().next() {
                 Some('\n') => self.skip(1),
                 None => return Ok(()),
-                Some(_) => return self.indent(width, length),
+                Some(_) => return self.emit_indent_tokens(width, length),
             }
         }
     }
@@ -164,7 +164,7 @@ impl<'a> Lexer<'a> {
     /// Emits `Indent` or `Dedent` tokens for a line that is indented by `width` columns and
     /// `length` characters. As in Python, both measures must agree, or else tabs and spaces are
     /// mixed ambiguously.
-    fn indent(&mut self, width: usize, length: usize) -> Result<()> {
+    fn emit_indent_tokens(&mut self, width: usize, length: usize) -> Result<()> {
         let mut block = self.indents[self.indents.len() - 1];
         if width > block.0 {
             self.indents.push((width, length));
@@ -183,20 +183,20 @@ impl<'a> Lexer<'a> {
     }
 
     /// Reads the next token. Says whether there was one.
-    fn token(&mut self) -> Result<bool> {
+    fn read_token(&mut self) -> Result<bool> {
         let Some(first) = self.rest.chars().next() else { return Ok(false) };
         match first {
             '\n' if self.open.is_empty() => {
-                self.newline();
+                self.end_line();
                 self.skip(1);
-                self.indentation()?;
+                self.read_indentation()?;
             }
             ' ' | '\t' | '\n' => self.skip(1),
             '#' => self.skip(self.rest.find('\n').unwrap_or(self.rest.len())),
             '\\' if self.rest[1..].starts_with('\n') => self.skip(2),
             '0'..='9' => self.number()?,
             '.' if self.rest[1..].starts_with(|c: char| c.is_ascii_digit()) => self.number()?,
-            '"' | '\'' => self.text("")?,
+            '"' | '\'' => self.read_string("")?,
             _ if first.is_alphabetic() || first == '_' => self.word()?,
             _ => self.sign(first)?,
         }
@@ -211,7 +211,7 @@ impl<'a> Lexer<'a> {
             && !["if", "in", "is", "or"].contains(&word)
             && self.rest[end..].starts_with(['"', '\''])
         {
-            return self.text(word);
+            return self.read_string(word);
         }
         let name = self.names.get(word).cloned().unwrap_or_else(|| word.into());
         self.names.insert(name.clone());
@@ -227,7 +227,7 @@ impl<'a> Lexer<'a> {
         match sign {
             "(" | "[" | "{" => self.open.push((sign, self.location)),
             ")" | "]" | "}" => {
-                let wanted = self.open.pop().map(|(bracket, _)| closing(bracket));
+                let wanted = self.open.pop().map(|(bracket, _)| closing_bracket(bracket));
                 if wanted.is_none() {
                     return error(self.location, Problem::Unexpected { found: sign.into() });
                 }
@@ -279,7 +279,7 @@ impl<'a> Lexer<'a> {
     }
 
     /// Reads a string with its prefix, such as `f`.
-    fn text(&mut self, prefix: &str) -> Result<()> {
+    fn read_string(&mut self, prefix: &str) -> Result<()> {
         let kind = prefix.to_ascii_lowercase();
         if !["", "b", "f", "r", "u"].contains(&&*kind) {
             return error(self.location, unsupported(&format!("{prefix}\"…\"")));

@@ -56,7 +56,7 @@ pub use budget::{Budget, MILLION_STEPS};
 pub use constants::is_constant_name;
 pub use data::{Arguments, Data, shortened, shortened_at_differences};
 pub use error::{Error, Location, Problem, TracebackEntry};
-pub use handlers::{HISTORY, Handler};
+pub use handlers::{HISTORY_PARAMETER, Handler};
 pub use heap::Gauge;
 pub use host::Host;
 pub use journal::{Change, Effects, Journal};

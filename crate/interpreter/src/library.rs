@@ -39,7 +39,7 @@ impl Module {
     pub(crate) const BIVOUAC: Self = Self(5);
 
     /// The module that `import name` means.
-    pub(crate) fn named(name: &str) -> Result<Self> {
+    pub(crate) fn from_name(name: &str) -> Result<Self> {
         let mut names: Vec<_> = SOURCES[1..].iter().map(|source| source.0).collect();
         if let Some(index) = names.iter().position(|&known| known == name) {
             return Ok(Self(index as u8 + 2));
@@ -66,22 +66,23 @@ impl Module {
 
     /// The module's frozen objects, and the frame of its global variables. The first call runs the
     /// module.
-    pub(crate) fn frozen(self) -> &'static (Vec<Object>, Handle) {
-        OBJECTS[self.index()]
-            .get_or_init(|| Machine::freeze(self.program()).expect("the library is valid"))
+    pub(crate) fn frozen_objects(self) -> &'static (Vec<Object>, Handle) {
+        OBJECTS[self.index()].get_or_init(|| {
+            Machine::run_and_freeze_module(self.program()).expect("the library is valid")
+        })
     }
 
     pub(crate) fn public_names(self) -> impl Iterator<Item = &'static Arc<str>> {
-        self.program().globals().iter().filter(|name| !is_private(name))
+        self.program().global_names().iter().filter(|name| !is_private(name))
     }
 
     pub(crate) fn slot(self, name: &str) -> Option<usize> {
-        self.program().globals().iter().position(|known| **known == *name)
+        self.program().global_names().iter().position(|known| **known == *name)
     }
 
     /// The slot of the global variable `name`, for an import by the module `importer`. Fails if
     /// there is no such variable, or if the user's program asks for a private one.
-    pub(crate) fn export(self, name: &str, importer: Self) -> Result<usize> {
+    pub(crate) fn exported_slot(self, name: &str, importer: Self) -> Result<usize> {
         let slot = self.slot(name).filter(|_| importer != Self::MAIN || !is_private(name));
         slot.ok_or_else(|| {
             let mut known: Vec<&str> = self.public_names().map(|name| &**name).collect();
@@ -94,7 +95,7 @@ impl Module {
     }
 
     pub(crate) fn value(self, slot: usize) -> Value {
-        let (objects, globals) = self.frozen();
+        let (objects, globals) = self.frozen_objects();
         let Object::Frame(slots, _) = &objects[globals.index()] else {
             unreachable!("variables are in frames")
         };
@@ -107,6 +108,6 @@ pub(crate) fn is_private(name: &str) -> bool {
 }
 
 /// A definition of `builtins.py` that the evaluator relies on.
-pub(crate) fn builtin(name: &str) -> Value {
+pub(crate) fn builtin_definition(name: &str) -> Value {
     Module::BUILTINS.value(Module::BUILTINS.slot(name).expect(name))
 }

@@ -50,9 +50,9 @@ pub struct Machine {
 }
 
 /// The type of the record `me`, and of the nodes that a property gets.
-pub(crate) const NODE: &str = "node";
+pub(crate) const NODE_TYPE_NAME: &str = "node";
 /// The name of the function with which a program chooses what the page displays of its node.
-const SHOW: &str = "show";
+const SHOW_FUNCTION: &str = "show";
 
 /// The named values that the page displays for a node. A value that cannot be copied out of the
 /// program is an `Err` with its Python text.
@@ -91,9 +91,9 @@ impl Machine {
         for entry in &program.constants {
             heap.add(constant(entry));
         }
-        let slots = vec![None; program.globals().len()];
+        let slots = vec![None; program.global_names().len()];
         let globals = heap.add(Object::Frame(slots, None));
-        let me = heap.add(Object::Record(NODE, Vec::new()));
+        let me = heap.add(Object::Record(NODE_TYPE_NAME, Vec::new()));
         let mut machine = Self {
             program,
             heap,
@@ -110,28 +110,36 @@ impl Machine {
         let mut evaluator = machine.evaluator(&program, host);
         // Import the fields after the top-level code has run, because they may be instances of the
         // program's classes.
-        let result = evaluator.block(&program.functions[0].body, globals).and_then(|_| {
+        let result = evaluator.run_block(&program.functions[0].body, globals).and_then(|_| {
             fields.iter().try_for_each(|(name, data)| evaluator.import_field(name, data))
         });
-        evaluator.finish(result).at(Location { line: 1, column: 1 }).map_err(|error| *error)?;
+        evaluator
+            .finish(result)
+            .with_default_location(Location { line: 1, column: 1 })
+            .map_err(|error| *error)?;
         let steps = STEPS_MAX - evaluator.steps;
-        machine.settle_budget(steps).at(Location { line: 1, column: 1 }).map_err(|error| *error)?;
+        machine
+            .settle_budget(steps)
+            .with_default_location(Location { line: 1, column: 1 })
+            .map_err(|error| *error)?;
         Ok(machine)
     }
 
     /// Runs a module of the library. Returns its objects, and the frame of its global variables.
-    pub(crate) fn freeze(module: &Arc<Program>) -> Result<(Vec<Object>, Handle), Error> {
+    pub(crate) fn run_and_freeze_module(
+        module: &Arc<Program>,
+    ) -> Result<(Vec<Object>, Handle), Error> {
         let machine = Self::new(module.clone(), &[], Budget::default(), &mut ())?;
-        let roots = machine.roots();
+        let roots = machine.gc_roots();
         Ok((machine.heap.freeze(roots), machine.globals))
     }
 
     /// The values that the garbage collector must keep.
-    fn roots(&self) -> Vec<Value> {
+    fn gc_roots(&self) -> Vec<Value> {
         let module = self.program.module;
         let constants = (0..self.program.constants.len()).map(|index| Handle::new(module, index));
         let own = constants.chain([self.globals, self.me]).map(Value::Object);
-        own.chain(self.copies.iter().flat_map(|copies| copies.roots())).collect()
+        own.chain(self.copies.iter().flat_map(|copies| copies.gc_roots())).collect()
     }
 
     fn evaluator<'a>(&'a mut self, program: &'a Program, host: &'a mut dyn Host) -> Evaluator<'a> {
@@ -169,13 +177,13 @@ impl Machine {
     ) -> Result<Data, Error> {
         let result = self.try_call(name, arguments, host);
         let result = result.and_then(|(result, steps)| self.settle_budget(steps).map(|()| result));
-        self.located(name, result)
+        self.with_function_location(name, result)
     }
 
     /// Gives an error without a location that of the first statement of the function `name`.
-    fn located<T>(&self, name: &str, result: Result<T>) -> Result<T, Error> {
+    fn with_function_location<T>(&self, name: &str, result: Result<T>) -> Result<T, Error> {
         result
-            .or_else(|error| Err(error).at(self.program.location_of(name)))
+            .or_else(|error| Err(error).with_default_location(self.program.location_of(name)))
             .map_err(|error| *error)
     }
 
@@ -207,7 +215,7 @@ impl Machine {
     }
 
     fn global(&self, name: &str) -> Result<Value> {
-        let slot = self.program.globals().iter().position(|known| same_name(known, name));
+        let slot = self.program.global_names().iter().position(|known| same_name(known, name));
         let value = match self.heap.get(self.globals) {
             Object::Frame(slots, _) => slot.and_then(|slot| slots[slot]),
             _ => None,
@@ -220,10 +228,13 @@ impl Machine {
     /// own budget, so it does not affect the run.
     pub fn show(&self, names: &[&str], host: &mut dyn Host) -> (Result<Shown, Error>, u64) {
         let mut steps = 0;
-        if self.program.defines(SHOW) {
+        if self.program.defines(SHOW_FUNCTION) {
             let shown = self.on_copy(host, &mut steps, |evaluator| {
-                let result = evaluator.call(self.global(SHOW)?, &[Value::Object(self.me)], &[])?;
-                let Some(Object::Dict(dict)) = evaluator.object(evaluator.plain(result)) else {
+                let result =
+                    evaluator.call(self.global(SHOW_FUNCTION)?, &[Value::Object(self.me)], &[])?;
+                let Some(Object::Dict(dict)) =
+                    evaluator.as_object(evaluator.underlying_builtin(result))
+                else {
                     return Err(Problem::ShowResult { found: evaluator.class_name(result) }.into());
                 };
                 let entries: Vec<_> = dict.entries().take(SHOWN_MAX).collect();
@@ -232,7 +243,7 @@ impl Machine {
             });
             // If `show` fails and the program calls it itself, it is probably a helper with that
             // name, so fall back to the fields.
-            if shown.is_ok() || !self.program.used.iter().any(|name| **name == *SHOW) {
+            if shown.is_ok() || !self.program.used.iter().any(|name| **name == *SHOW_FUNCTION) {
                 return (shown, steps);
             }
         }
@@ -260,25 +271,27 @@ impl Machine {
             let mut data = |value| evaluator.export(value).map_err(|_| evaluator.preview(value));
             fields.into_iter().map(|(name, value)| (name, data(value))).collect()
         });
-        *steps += STEPS_MAX - evaluator.steps + self.heap.bytes() / ALLOCATED_BYTES_PER_STEP;
-        shown.at(self.program.location_of(SHOW)).map_err(|error| *error)
+        *steps +=
+            STEPS_MAX - evaluator.steps + self.heap.size_in_bytes() / ALLOCATED_BYTES_PER_STEP;
+        shown.with_default_location(self.program.location_of(SHOW_FUNCTION)).map_err(|error| *error)
     }
 
     /// Finishes a call: charges its steps and allocations to the budget, collects garbage if that
     /// is due, and enforces the memory limits.
     fn settle_budget(&mut self, steps: u64) -> Result<()> {
-        self.budget.spend(steps + (self.heap.bytes() - self.counted) / ALLOCATED_BYTES_PER_STEP)?;
+        self.budget
+            .spend(steps + (self.heap.size_in_bytes() - self.counted) / ALLOCATED_BYTES_PER_STEP)?;
         if self.heap.has_cleanup {
             self.refuse_dropped_cleanup()?;
         }
         if self.heap.needs_collection() {
-            self.heap.mark_and_sweep(self.roots());
+            self.heap.mark_and_sweep(self.gc_roots());
         }
         if self.heap.live_bytes() > LIVE_BYTES_MAX {
             return Err(Problem::TooMuchMemory { megabytes: LIVE_MEGABYTES_MAX }.into());
         }
         self.budget.free(self.counted);
-        self.counted = self.heap.bytes();
+        self.counted = self.heap.size_in_bytes();
         Ok(self.budget.allocate(self.counted)?)
     }
 
@@ -286,13 +299,13 @@ impl Machine {
     /// that code when the last reference disappears, but this interpreter counts no references.
     #[cold]
     fn refuse_dropped_cleanup(&mut self) -> Result<()> {
-        self.budget.spend(self.heap.bytes() / ALLOCATED_BYTES_PER_STEP)?;
-        let Some(line) = self.heap.dropped_cleanup(self.roots()) else { return Ok(()) };
+        self.budget.spend(self.heap.size_in_bytes() / ALLOCATED_BYTES_PER_STEP)?;
+        let Some(line) = self.heap.dropped_cleanup(self.gc_roots()) else { return Ok(()) };
         error(Location { line, column: 1 }, unsupported("GeneratorExit"))
     }
 
     /// Creates an independent copy. From its first call on, its memory is charged to `budget` until
-    /// [`Self::release`].
+    /// [`Self::release_memory`].
     fn copy(&self, budget: Budget) -> Self {
         Self {
             program: self.program.clone(),
@@ -307,7 +320,7 @@ impl Machine {
 
     /// Returns the machine's memory to its budget. Its fields can still be copied afterwards, but
     /// it must not be called.
-    pub fn release(&mut self) {
+    pub fn release_memory(&mut self) {
         self.budget.free(std::mem::take(&mut self.counted));
     }
 
@@ -336,12 +349,12 @@ impl Machine {
     }
 
     /// Appends a numeric summary ([`Gauge`]) for each small part of the node's fields.
-    pub fn gauges(&self, out: &mut Vec<Gauge>) {
-        self.heap.gauges(Value::Object(self.me), out);
+    pub fn append_gauges(&self, out: &mut Vec<Gauge>) {
+        self.heap.append_gauges(Value::Object(self.me), out);
     }
 
     /// An estimate of the machine's heap size in bytes.
-    pub fn bytes(&self) -> u64 {
-        self.heap.bytes()
+    pub fn size_in_bytes(&self) -> u64 {
+        self.heap.size_in_bytes()
     }
 }

@@ -10,7 +10,7 @@ use crate::ast::{
     Operator, Parameter, ParameterKind, Program, Statement, StatementKind, Storage, Try,
 };
 use crate::error::{At, Location, Problem, Result, error, unsupported};
-use crate::lexer::{Token, tokens};
+use crate::lexer::{Token, tokenize};
 use crate::library::Module;
 use std::sync::Arc;
 
@@ -24,7 +24,7 @@ const KEYWORDS: [&str; 35] = [
 
 /// Special methods that Python would call, and this interpreter would not.
 #[rustfmt::skip]
-const MISSING_METHODS: [&str; 11] = [
+const UNSUPPORTED_SPECIAL_METHODS: [&str; 11] = [
     "__del__", "__delattr__", "__delete__", "__divmod__", "__getattribute__", "__getstate__",
     "__index__", "__reduce__", "__set_name__", "__setstate__", "__trunc__",
 ];
@@ -38,7 +38,7 @@ const DEPTH_MAX: u32 = 40;
 #[derive(Default)]
 struct Scope {
     is_function: bool,
-    loops: u32,
+    loop_depth: u32,
     yields: bool,
     /// Whether the body defines a function, a class or a generator expression, which may capture
     /// its variables.
@@ -64,7 +64,7 @@ struct Parser {
 /// The syntax tree of a program. Its names are not resolved yet.
 pub(crate) fn parse(text: &str, module: Module) -> Result<Program> {
     let mut parser = Parser {
-        tokens: tokens(text)?,
+        tokens: tokenize(text)?,
         next: 0,
         depth: 0,
         module,
@@ -142,7 +142,7 @@ impl Parser {
     }
 
     /// Whether the next token is the symbol or keyword `wanted`.
-    fn check(&self, wanted: &str) -> bool {
+    fn next_is(&self, wanted: &str) -> bool {
         match self.peek() {
             Token::Symbol(sign) => *sign == wanted,
             Token::Name(name) => **name == *wanted && KEYWORDS.contains(&wanted),
@@ -152,21 +152,21 @@ impl Parser {
 
     /// Consumes the next token if it is the symbol or keyword `wanted`. Returns whether it was.
     fn eat(&mut self, wanted: &str) -> bool {
-        let is_next = self.check(wanted);
+        let is_next = self.next_is(wanted);
         self.next += usize::from(is_next);
         is_next
     }
 
     fn expect(&mut self, wanted: &'static str) -> Result<()> {
-        if self.eat(wanted) { Ok(()) } else { self.expected(wanted) }
+        if self.eat(wanted) { Ok(()) } else { self.expected_error(wanted) }
     }
 
-    fn expected<T>(&self, wanted: &'static str) -> Result<T> {
-        error(self.location(), Problem::Expected { wanted, found: self.found() })
+    fn expected_error<T>(&self, wanted: &'static str) -> Result<T> {
+        error(self.location(), Problem::Expected { wanted, found: self.next_token_text() })
     }
 
     /// The next token as text, for an error message.
-    fn found(&self) -> String {
+    fn next_token_text(&self) -> String {
         describe(self.peek())
     }
 
@@ -176,7 +176,7 @@ impl Parser {
                 self.next += 1;
                 Ok(self.mangle(name))
             }
-            _ => error(self.location(), Problem::NeedsName { found: self.found() }),
+            _ => error(self.location(), Problem::NeedsName { found: self.next_token_text() }),
         }
     }
 
@@ -199,7 +199,7 @@ impl Parser {
         let compound =
             ["if", "while", "for", "with", "try"].into_iter().find(|word| self.eat(word));
         let kind = match compound {
-            Some("if") => self.nested(Self::branches)?,
+            Some("if") => self.nested(Self::if_statement)?,
             Some("while") => {
                 let condition = self.expression()?;
                 let (body, orelse) = self.loop_blocks()?;
@@ -208,13 +208,13 @@ impl Parser {
             Some("for") => {
                 let target = self.targets()?;
                 self.expect("in")?;
-                let source = self.expressions()?;
+                let source = self.expression_list()?;
                 let (body, orelse) = self.loop_blocks()?;
                 StatementKind::For(target, source, body, orelse)
             }
             Some("with") => self.nested(Self::with_statement)?,
             Some(_) => self.nested(Self::try_statement)?,
-            None if ["@", "async", "def", "class"].iter().any(|word| self.check(word)) => {
+            None if ["@", "async", "def", "class"].iter().any(|word| self.next_is(word)) => {
                 self.nested(Self::definition)?
             }
             None if self.at_match() => self.nested(Self::match_statement)?,
@@ -229,7 +229,7 @@ impl Parser {
     fn with_statement(&mut self) -> Result<StatementKind> {
         let manager = self.expression()?;
         let target = self.eat("as").then(|| self.operand()).transpose()?;
-        target.iter().try_for_each(assignable)?;
+        target.iter().try_for_each(check_assignable)?;
         let body = if self.eat(",") {
             vec![Statement { location: self.location(), kind: self.nested(Self::with_statement)? }]
         } else {
@@ -243,7 +243,7 @@ impl Parser {
     }
 
     /// Parses an `if` statement after its keyword, including `elif` and `else`.
-    fn branches(&mut self) -> Result<StatementKind> {
+    fn if_statement(&mut self) -> Result<StatementKind> {
         let start = self.next;
         let condition = self.expression()?;
         let never_runs = match &self.tokens[start..self.next] {
@@ -284,9 +284,9 @@ impl Parser {
 
     /// Parses the body of a loop and its optional `else` block.
     fn loop_blocks(&mut self) -> Result<(Block, Block)> {
-        self.scope.loops += 1;
+        self.scope.loop_depth += 1;
         let body = self.nested(Self::block)?;
-        self.scope.loops -= 1;
+        self.scope.loop_depth -= 1;
         let orelse = self.block_after("else")?;
         Ok((body, orelse))
     }
@@ -320,7 +320,7 @@ impl Parser {
             }
         }
         if *self.peek() != Token::Newline {
-            return error(self.location(), Problem::Unexpected { found: self.found() });
+            return error(self.location(), Problem::Unexpected { found: self.next_token_text() });
         }
         self.advance();
         Ok(())
@@ -328,8 +328,8 @@ impl Parser {
 
     fn simple_statement(&mut self) -> Result<StatementKind> {
         let location = self.location();
-        if self.check("import") || self.check("from") {
-            return self.import().at(location);
+        if self.next_is("import") || self.next_is("from") {
+            return self.import().with_default_location(location);
         }
         let words =
             ["raise", "pass", "break", "continue", "return", "global", "nonlocal", "del", "assert"];
@@ -338,7 +338,7 @@ impl Parser {
         };
         Ok(match word {
             "pass" => StatementKind::Pass,
-            "break" | "continue" if self.scope.loops == 0 => {
+            "break" | "continue" if self.scope.loop_depth == 0 => {
                 return error(location, Problem::OutsideLoop { word });
             }
             "break" => StatementKind::Break,
@@ -347,7 +347,7 @@ impl Parser {
                 return error(location, Problem::OutsideFunction { word });
             }
             "return" if self.at_statement_end() => StatementKind::Return(None),
-            "return" => StatementKind::Return(Some(self.expressions()?)),
+            "return" => StatementKind::Return(Some(self.expression_list()?)),
             "raise" if self.at_statement_end() => StatementKind::Raise(Vec::new()),
             "raise" => {
                 let mut parts = vec![self.expression()?];
@@ -364,7 +364,7 @@ impl Parser {
             }
             "nonlocal" => StatementKind::Nonlocal(self.names()?),
             "del" => {
-                let targets = self.expressions()?;
+                let targets = self.expression_list()?;
                 StatementKind::Delete(match targets.kind {
                     ExpressionKind::Tuple(targets) => targets,
                     _ => vec![targets],
@@ -389,7 +389,7 @@ impl Parser {
     /// An assignment, or an expression by itself.
     fn assignment(&mut self) -> Result<StatementKind> {
         let first = self.yield_or_expressions()?;
-        if let Some(operator) = self.augmented() {
+        if let Some(operator) = self.augmented_operator() {
             let is_single_target = matches!(
                 first.kind,
                 ExpressionKind::Name(..)
@@ -406,7 +406,7 @@ impl Parser {
             if let ExpressionKind::Name(name, _) = &first.kind {
                 self.scope.annotations.push((name.clone(), annotation));
             }
-            if !self.check("=") {
+            if !self.next_is("=") {
                 return Ok(StatementKind::Pass);
             }
         }
@@ -422,14 +422,14 @@ impl Parser {
             }
             return Ok(StatementKind::Expression(value));
         }
-        all.iter().try_for_each(assignable)?;
+        all.iter().try_for_each(check_assignable)?;
         Ok(StatementKind::Assign(all, value))
     }
 
     /// The operator of `+=` and the like, if one comes next.
-    fn augmented(&mut self) -> Option<Operator> {
+    fn augmented_operator(&mut self) -> Option<Operator> {
         let Token::Symbol(sign) = self.peek() else { return None };
-        let operator = operator(sign.strip_suffix('=')?)?;
+        let operator = binary_operator(sign.strip_suffix('=')?)?;
         self.next += 1;
         Some(operator)
     }
@@ -441,7 +441,7 @@ impl Parser {
         let mut tuple = false;
         while self.eat(",") {
             tuple = true;
-            if self.check("in") {
+            if self.next_is("in") {
                 break;
             }
             targets.push(self.starred_or(Self::operand)?);
@@ -451,7 +451,7 @@ impl Parser {
         } else {
             targets.remove(0)
         };
-        assignable(&target).map(|()| target)
+        check_assignable(&target).map(|()| target)
     }
 }
 
@@ -464,7 +464,7 @@ fn is_named(expression: &Expression, wanted: &str) -> bool {
     matches!(&expression.kind, ExpressionKind::Name(name, _) | ExpressionKind::Attribute(_, name) if **name == *wanted)
 }
 
-fn assignable(target: &Expression) -> Result<()> {
+fn check_assignable(target: &Expression) -> Result<()> {
     match &target.kind {
         ExpressionKind::Name(..)
         | ExpressionKind::Attribute(..)
@@ -474,9 +474,9 @@ fn assignable(target: &Expression) -> Result<()> {
             let mut has_star = false;
             parts.iter().try_for_each(|part| match &part.kind {
                 ExpressionKind::Starred(inner) if !std::mem::replace(&mut has_star, true) => {
-                    assignable(inner)
+                    check_assignable(inner)
                 }
-                _ => assignable(part),
+                _ => check_assignable(part),
             })
         }
         _ => error(target.location, Problem::NotAssignable),
@@ -484,7 +484,7 @@ fn assignable(target: &Expression) -> Result<()> {
 }
 
 /// The binary operator that the symbol `sign` stands for.
-fn operator(sign: &str) -> Option<Operator> {
+fn binary_operator(sign: &str) -> Option<Operator> {
     Some(match sign {
         "+" => Operator::Add,
         "-" => Operator::Subtract,
@@ -509,7 +509,7 @@ impl Parser {
         while let Some(decorator) = self.expression_after("@")? {
             decorators.push(decorator);
             if *self.peek() != Token::Newline {
-                return self.expected(LINE_END);
+                return self.expected_error(LINE_END);
             }
             self.advance();
         }
@@ -517,12 +517,12 @@ impl Parser {
         if self.eat("class") {
             return self.class(location, decorators);
         }
-        if self.check("async") {
+        if self.next_is("async") {
             return error(location, unsupported("async"));
         }
         self.expect("def")?;
         let name = self.name()?;
-        if MISSING_METHODS.contains(&&*name) {
+        if UNSUPPORTED_SPECIAL_METHODS.contains(&&*name) {
             return error(location, unsupported(&name));
         }
         self.expect("(")?;
@@ -531,7 +531,8 @@ impl Parser {
             self.annotation()?;
         }
         let code = self.function_body(Self::def_block)?;
-        let number = self.function(Function { name: name.clone(), parameters, decorators, ..code });
+        let number =
+            self.add_function(Function { name: name.clone(), parameters, decorators, ..code });
         Ok(StatementKind::FunctionDef(variable(location, name)?, number))
     }
 
@@ -543,7 +544,7 @@ impl Parser {
         if !self.scope.yields {
             return Ok(body);
         }
-        let body = yields::hoist(body)?;
+        let body = yields::hoist_yields(body)?;
         Ok(vec![Statement { location, kind: StatementKind::Generator(self.functions.len(), body) }])
     }
 
@@ -580,7 +581,7 @@ impl Parser {
         let body = self.block()?;
         let annotations = std::mem::replace(&mut self.scope, outer).annotations;
         let target = self.declare(location, name.clone())?;
-        let body = self.function(Function { name, body, decorators, ..Function::default() });
+        let body = self.add_function(Function { name, body, decorators, ..Function::default() });
         Ok(StatementKind::ClassDef(Box::new(ClassDef {
             target,
             bases,
@@ -594,15 +595,15 @@ impl Parser {
         let body = self.block()?;
         let mut handlers = Vec::<Except>::new();
         while handlers.last().is_none_or(|last| last.class.is_some()) && self.eat("except") {
-            if self.check("*") {
+            if self.next_is("*") {
                 return error(self.location(), unsupported("except*"));
             }
-            let class = (!self.check(":")).then(|| self.expression()).transpose()?;
+            let class = (!self.next_is(":")).then(|| self.expression()).transpose()?;
             let target = self.eat("as").then(|| self.bound_name()).transpose()?;
             handlers.push(Except { class, target, body: self.block()? });
         }
-        if handlers.is_empty() && !self.check("finally") {
-            return self.expected("except");
+        if handlers.is_empty() && !self.next_is("finally") {
+            return self.expected_error("except");
         }
         let orelse = self.block_after("else")?;
         let finally = self.block_after("finally")?;
@@ -624,7 +625,7 @@ impl Parser {
         if from.as_deref() == Some("__future__") {
             return self.names().map(|_| StatementKind::Pass);
         }
-        let from = from.map(|name| Module::named(&name)).transpose()?;
+        let from = from.map(|name| Module::from_name(&name)).transpose()?;
         let names = match from {
             Some(module) if self.eat("*") => {
                 module.public_names().map(|name| (name.clone(), name.clone())).collect()
@@ -632,13 +633,13 @@ impl Parser {
             _ => self.aliases()?,
         };
         let import = |(name, mut alias): (Arc<str>, Arc<str>)| {
-            let mut module = from.map_or_else(|| Module::named(&name), Ok)?;
+            let mut module = from.map_or_else(|| Module::from_name(&name), Ok)?;
             // `import collections.abc` binds `collections`.
             if let Some((package, _)) = name.split_once('.').filter(|_| name == alias) {
-                module = Module::named(package)?;
+                module = Module::from_name(package)?;
                 alias = package.into();
             }
-            let slot = from.map(|module| module.export(&name, self.module)).transpose()?;
+            let slot = from.map(|module| module.exported_slot(&name, self.module)).transpose()?;
             Ok(Import { target: self.declare(location, alias)?, module, slot })
         };
         names.into_iter().map(import).collect::<Result<_>>().map(StatementKind::Import)
@@ -648,7 +649,7 @@ impl Parser {
     fn aliases(&mut self) -> Result<Vec<(Arc<str>, Arc<str>)>> {
         let parenthesized = self.eat("(");
         let mut names = Vec::new();
-        while names.is_empty() || (self.eat(",") && !self.check(")")) {
+        while names.is_empty() || (self.eat(",") && !self.next_is(")")) {
             let name = self.dotted_name()?;
             names.push((name.clone(), if self.eat("as") { self.name()? } else { name }));
         }
@@ -658,7 +659,7 @@ impl Parser {
         Ok(names)
     }
 
-    fn function(&mut self, function: Function) -> usize {
+    fn add_function(&mut self, function: Function) -> usize {
         self.scope.has_closure = true;
         self.functions.push(function);
         self.functions.len() - 1
@@ -671,7 +672,7 @@ impl Parser {
         while !self.eat(end) {
             let location = self.location();
             if next_kind == VarKeyword {
-                return self.expected(end);
+                return self.expected_error(end);
             }
             let mut kind = next_kind;
             if self.eat("**") {
@@ -685,7 +686,7 @@ impl Parser {
                 for parameter in &mut parameters {
                     parameter.kind = PositionalOnly;
                 }
-            } else if kind != VarPositional || !self.check(",") {
+            } else if kind != VarPositional || !self.next_is(",") {
                 let name = self.name()?;
                 if parameters.iter().any(|other| other.name == name) {
                     return error(location, Problem::Unexpected { found: name.to_string() });
@@ -701,11 +702,11 @@ impl Parser {
                     && default.is_none()
                     && parameters.iter().any(|other| other.default.is_some())
                 {
-                    return self.expected("=");
+                    return self.expected_error("=");
                 }
                 parameters.push(Parameter { name, default, kind, annotation });
             }
-            if !self.check(end) {
+            if !self.next_is(end) {
                 self.expect(",")?;
             }
         }

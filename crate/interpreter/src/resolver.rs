@@ -18,7 +18,7 @@ type Names = Vec<Arc<str>>;
 
 /// Built-in functions of Python that this interpreter does not have.
 #[rustfmt::skip]
-const MISSING: [&str; 13] = [
+const UNSUPPORTED_BUILTINS: [&str; 13] = [
     "ascii", "breakpoint", "compile", "complex", "dir", "eval", "exec", "exit",
     "globals", "input", "locals", "memoryview", "open",
 ];
@@ -70,14 +70,14 @@ struct Resolver {
 pub(crate) fn resolve(program: Program) -> Result<Program> {
     let Program { functions, constants, module, .. } = program;
     let mut resolver = Resolver { module, functions, ..Resolver::default() };
-    resolver.function(0, false)?;
+    resolver.resolve_function(0, false)?;
     let Resolver { functions, definitions, used, .. } = resolver;
     Ok(Program { functions, constants, module, definitions, used, assigned: Vec::new() })
 }
 
 impl Resolver {
     /// Resolves the names of a function or of the body of a class.
-    fn function(&mut self, number: usize, is_class: bool) -> Result<()> {
+    fn resolve_function(&mut self, number: usize, is_class: bool) -> Result<()> {
         let mut function = std::mem::take(&mut self.functions[number]);
         // Decorators and defaults belong to the scope around the definition.
         self.all(&mut function.decorators)?;
@@ -123,26 +123,28 @@ impl Resolver {
             StatementKind::Assign(targets, value) => {
                 self.expression(value)?;
                 let is_data = is_data(value);
-                targets.iter_mut().try_for_each(|target| self.define(target, None, is_data))
+                targets
+                    .iter_mut()
+                    .try_for_each(|target| self.resolve_definition(target, None, is_data))
             }
             StatementKind::AugAssign(target, _, value) => {
-                self.target(target)?;
+                self.resolve_target(target)?;
                 self.expression(value)
             }
             StatementKind::Delete(targets) => {
-                targets.iter_mut().try_for_each(|target| self.target(target))
+                targets.iter_mut().try_for_each(|target| self.resolve_target(target))
             }
             StatementKind::Raise(parts) => self.all(parts),
             StatementKind::Try(statement) => self.try_statement(statement),
             StatementKind::With(manager, target, body) => {
                 self.expression(manager)?;
-                target.iter_mut().try_for_each(|target| self.target(target))?;
+                target.iter_mut().try_for_each(|target| self.resolve_target(target))?;
                 self.block(body)
             }
             StatementKind::Generator(_, body) => self.block(body),
             StatementKind::Yield(statement) => {
                 self.expression(&mut statement.value)?;
-                statement.target.iter_mut().try_for_each(|target| self.target(target))
+                statement.target.iter_mut().try_for_each(|target| self.resolve_target(target))
             }
             StatementKind::Match(subject, cases) => {
                 self.expression(subject)?;
@@ -166,13 +168,13 @@ impl Resolver {
             }
             StatementKind::For(target, source, body, orelse) => {
                 self.expression(source)?;
-                self.target(target)?;
+                self.resolve_target(target)?;
                 self.block(body)?;
                 self.block(orelse)
             }
             StatementKind::FunctionDef(target, number) => {
-                self.function(*number, false)?;
-                self.define(target, Some(*number), false)
+                self.resolve_function(*number, false)?;
+                self.resolve_definition(target, Some(*number), false)
             }
             StatementKind::Assert(condition, message) => {
                 self.expression(condition)?;
@@ -188,14 +190,14 @@ impl Resolver {
     }
 
     fn class(&mut self, class: &mut ClassDef) -> Result<()> {
-        self.items(&mut class.bases)?;
+        self.resolve_items(&mut class.bases)?;
         self.all(class.keywords.iter_mut().map(|(_, argument)| argument))?;
-        self.function(class.body, true)?;
-        self.define(&mut class.target, None, true)
+        self.resolve_function(class.body, true)?;
+        self.resolve_definition(&mut class.target, None, true)
     }
 
     fn import(&mut self, import: &mut Import) -> Result<()> {
-        self.target(&mut import.target)?;
+        self.resolve_target(&mut import.target)?;
         if let (ExpressionKind::Name(name, _), None) = (&import.target.kind, import.slot) {
             self.scope().modules.insert(name.clone(), import.module);
         }
@@ -203,7 +205,7 @@ impl Resolver {
     }
 
     /// Resolves the target of an assignment.
-    fn target(&mut self, target: &mut Expression) -> Result<()> {
+    fn resolve_target(&mut self, target: &mut Expression) -> Result<()> {
         if self.scope().is_class {
             declare_target(target, self.scope());
         }
@@ -212,12 +214,12 @@ impl Resolver {
         };
         self.scope().modules.remove(name);
         *binding = self.binding(name, target.location)?;
-        target.operand = self.operand(&target.kind);
+        target.operand = self.choose_operand(&target.kind);
         Ok(())
     }
 
     /// Resolves the target of an assignment or a definition, and notes it if it may be a handler.
-    fn define(
+    fn resolve_definition(
         &mut self,
         target: &mut Expression,
         function: Option<usize>,
@@ -237,7 +239,7 @@ impl Resolver {
                 self.definitions.push(Definition { name, location, function, global, is_data });
             }
         }
-        self.target(target)
+        self.resolve_target(target)
     }
 
     fn all<'e>(&mut self, expressions: impl IntoIterator<Item = &'e mut Expression>) -> Result<()> {
@@ -245,7 +247,7 @@ impl Resolver {
     }
 
     /// Resolves a list of expressions, each of which may be starred.
-    fn items(&mut self, items: &mut [Expression]) -> Result<()> {
+    fn resolve_items(&mut self, items: &mut [Expression]) -> Result<()> {
         items.iter_mut().try_for_each(|item| match &mut item.kind {
             ExpressionKind::Starred(inner) => self.expression(inner),
             _ => self.expression(item),
@@ -264,7 +266,7 @@ impl Resolver {
                 call.arguments.push(Expression::new(call.function.location, name)?);
             }
         }
-        self.items(&mut call.arguments)?;
+        self.resolve_items(&mut call.arguments)?;
         self.all(call.named.iter_mut().map(|(_, argument)| argument))
     }
 
@@ -272,7 +274,7 @@ impl Resolver {
         self.block(&mut statement.body)?;
         for handler in &mut statement.handlers {
             self.all(&mut handler.class)?;
-            handler.target.iter_mut().try_for_each(|target| self.target(target))?;
+            handler.target.iter_mut().try_for_each(|target| self.resolve_target(target))?;
             self.block(&mut handler.body)?;
         }
         self.block(&mut statement.orelse)?;
@@ -291,7 +293,7 @@ impl Resolver {
             Pattern::Value(value) => self.expression(value),
             Pattern::As(inner, target) => {
                 self.pattern(inner)?;
-                self.target(target)
+                self.resolve_target(target)
             }
             Pattern::Or(parts) | Pattern::Sequence(parts, _) => {
                 parts.iter_mut().try_for_each(|part| self.pattern(part))
@@ -301,7 +303,7 @@ impl Resolver {
                     self.expression(key)?;
                     self.pattern(value)?;
                 }
-                rest.iter_mut().try_for_each(|rest| self.target(rest))
+                rest.iter_mut().try_for_each(|rest| self.resolve_target(rest))
             }
             Pattern::Class(class, arguments) => {
                 self.expression(class)?;
@@ -312,13 +314,13 @@ impl Resolver {
 
     fn expression(&mut self, expression: &mut Expression) -> Result<()> {
         self.names_in(expression)?;
-        expression.operand = self.operand(&expression.kind);
+        expression.operand = self.choose_operand(&expression.kind);
         Ok(())
     }
 
     /// Chooses the evaluator's fast path for an expression whose subexpressions are already
     /// resolved.
-    fn operand(&self, kind: &ExpressionKind) -> Operand {
+    fn choose_operand(&self, kind: &ExpressionKind) -> Operand {
         match *kind {
             ExpressionKind::Value(value) => Operand::Constant(value),
             ExpressionKind::Constant(number) => {
@@ -352,19 +354,19 @@ impl Resolver {
                 Ok(())
             }
             ExpressionKind::Yield { .. } => error(location, unsupported("yield")),
-            ExpressionKind::Lambda(number) => self.function(*number, false),
+            ExpressionKind::Lambda(number) => self.resolve_function(*number, false),
             ExpressionKind::Starred(_) => {
                 error(location, Problem::Unexpected { found: "*".into() })
             }
             ExpressionKind::Tuple(parts)
             | ExpressionKind::List(parts)
             | ExpressionKind::Set(parts)
-            | ExpressionKind::Dict(parts) => self.items(parts),
+            | ExpressionKind::Dict(parts) => self.resolve_items(parts),
             ExpressionKind::Call(call) => self.call(call),
             ExpressionKind::Walrus(parts) => {
                 let [target, value] = &mut **parts;
                 self.expression(value)?;
-                self.target(target)?;
+                self.resolve_target(target)?;
                 match target.kind {
                     ExpressionKind::Name(_, Binding::Local(_) | Binding::Variable(..)) => Ok(()),
                     _ => error(location, Problem::NotAssignable),
@@ -376,7 +378,7 @@ impl Resolver {
                     && let Lookup::Variable { scope, .. } = self.lookup(name)
                     && let Some(module) = self.scopes[scope].modules.get(name)
                 {
-                    module.export(attribute, self.module).at(location)?;
+                    module.exported_slot(attribute, self.module).with_default_location(location)?;
                 }
                 Ok(())
             }
@@ -387,7 +389,7 @@ impl Resolver {
                 };
                 let code = Arc::make_mut(code);
                 code.storage = storage;
-                self.comprehension(code)
+                self.resolve_comprehension(code)
             }
             _ => expression.each_child(&mut |child| self.expression(child)),
         }
@@ -395,7 +397,7 @@ impl Resolver {
 
     /// Resolves a comprehension in a scope of its own. As in Python, the iterable of its first
     /// `for` belongs to the enclosing scope.
-    fn comprehension(&mut self, comprehension: &mut Comprehension) -> Result<()> {
+    fn resolve_comprehension(&mut self, comprehension: &mut Comprehension) -> Result<()> {
         let Comprehension { elements, clauses, slots, storage, .. } = comprehension;
         let first = clauses.first_mut().expect("a comprehension has a clause");
         self.expression(&mut first.source)?;
@@ -408,7 +410,7 @@ impl Resolver {
             if index > 0 {
                 self.expression(source)?;
             }
-            self.target(target)?;
+            self.resolve_target(target)?;
             self.all(conditions)?;
         }
         self.all(elements)?;
@@ -437,7 +439,7 @@ impl Resolver {
 
     /// The [`Binding`] through which the current scope reaches the variable at `slot` of the scope
     /// with the index `scope`.
-    fn address(&self, scope: usize, slot: usize) -> Binding {
+    fn binding_for(&self, scope: usize, slot: usize) -> Binding {
         match self.scopes[scope].storage {
             Storage::Stack => {
                 let above: usize = self.scopes[scope..].iter().map(|other| other.names.len()).sum();
@@ -453,7 +455,7 @@ impl Resolver {
 
     fn binding(&self, name: &Arc<str>, location: Location) -> Result<Binding> {
         let is_declared = match self.lookup(name) {
-            Lookup::Variable { scope, slot } => return Ok(self.address(scope, slot)),
+            Lookup::Variable { scope, slot } => return Ok(self.binding_for(scope, slot)),
             Lookup::Missing { is_declared } => is_declared,
         };
         if !is_declared && (self.module != Module::MAIN || !is_private(name)) {
@@ -465,13 +467,13 @@ impl Resolver {
             {
                 return Ok(Binding::Library(slot as u32));
             }
-            if MISSING.contains(&&**name) {
+            if UNSUPPORTED_BUILTINS.contains(&&**name) {
                 return error(location, unsupported(name));
             }
         }
         let known = self.scopes.iter().flat_map(|scope| &scope.names).map(|name| &**name);
         let name = name.to_string();
-        match nearest(&name, known).or_else(|| nearest(&name, Builtin::names())) {
+        match nearest_name(&name, known).or_else(|| nearest_name(&name, Builtin::names())) {
             Some(nearest) => error(location, Problem::SimilarName { nearest, name }),
             None => error(location, Problem::UnknownName { name }),
         }
@@ -499,7 +501,7 @@ fn is_data(value: &Expression) -> bool {
 }
 
 /// The known name that was probably meant: at most a third of the letters differ.
-pub(crate) fn nearest<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<String> {
+pub(crate) fn nearest_name<'a>(name: &str, known: impl Iterator<Item = &'a str>) -> Option<String> {
     let lower = name.to_ascii_lowercase();
     let near = known.filter(|&other| other != name).filter_map(|other| {
         let distance = strsim::osa_distance(&lower, &other.to_ascii_lowercase());

@@ -8,7 +8,7 @@ use crate::error::Location;
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The methods that change a collection.
-const MUTATORS: &[&str] = &[
+const MUTATING_METHODS: &[&str] = &[
     "add",
     "append",
     "clear",
@@ -31,7 +31,7 @@ const MUTATORS: &[&str] = &[
 pub(crate) struct Mentions {
     pub(crate) all: BTreeSet<String>,
     /// The mentioned names that the line may modify: those in the target of an assignment or a
-    /// `del`, or in the receiver of one of [`MUTATORS`].
+    /// `del`, or in the receiver of one of [`MUTATING_METHODS`].
     pub(crate) changed: BTreeSet<String>,
 }
 
@@ -68,7 +68,7 @@ impl Program {
     }
 
     /// All string literals in the program.
-    pub fn strings(&self) -> BTreeSet<&str> {
+    pub fn string_literals(&self) -> BTreeSet<&str> {
         let constants = self.constants.iter();
         constants
             .filter_map(|it| if let Constant::Str(text) = it { Some(&**text) } else { None })
@@ -76,7 +76,7 @@ impl Program {
     }
 
     /// The names of all attributes that the program reads or assigns, on any object.
-    pub fn attributes(&self) -> BTreeSet<String> {
+    pub fn attribute_names(&self) -> BTreeSet<String> {
         let mut names = BTreeSet::new();
         self.visit_all(&mut |part| {
             if let ExpressionKind::Attribute(_, name) = &part.kind {
@@ -88,7 +88,7 @@ impl Program {
 
     /// The mentions of each line on which a statement begins. The conditions of `elif` are left
     /// out, because executing an `if` statement does not always evaluate them.
-    pub(crate) fn mentions(&self) -> BTreeMap<u32, Mentions> {
+    pub(crate) fn mentions_by_line(&self) -> BTreeMap<u32, Mentions> {
         let mut lines = BTreeMap::<u32, Mentions>::new();
         for Statement { location, kind } in self.functions.iter().flat_map(statements) {
             let mentions = lines.entry(location.line).or_default();
@@ -99,7 +99,7 @@ impl Program {
             for expression in expressions(kind).into_iter().take(most) {
                 self.add_names(expression, &mut mentions.all);
                 visit(expression, &mut |part| {
-                    if let Some(collection) = mutated(part) {
+                    if let Some(collection) = mutated_receiver(part) {
                         self.add_names(collection, &mut mentions.changed);
                     }
                 });
@@ -193,11 +193,11 @@ fn expressions(statement: &StatementKind) -> Vec<&Expression> {
     }
 }
 
-/// The receiver, if `expression` calls one of [`MUTATORS`].
-fn mutated(expression: &Expression) -> Option<&Expression> {
+/// The receiver, if `expression` calls one of [`MUTATING_METHODS`].
+fn mutated_receiver(expression: &Expression) -> Option<&Expression> {
     let ExpressionKind::Call(call) = &expression.kind else { return None };
     let ExpressionKind::Attribute(receiver, method) = &call.function.kind else { return None };
-    MUTATORS.contains(&&**method).then_some(receiver)
+    MUTATING_METHODS.contains(&&**method).then_some(receiver)
 }
 
 /// Shows `visitor` an expression and all expressions within it.
@@ -222,14 +222,14 @@ mod tests {
     fn attributes_come_from_code_and_not_from_comments_or_strings() {
         let text = "def f(a):\n 'a.doc'\n # a.comment\n a.set = f'{a.shown}'\n \
             if a: pass\n elif a.tested: return lambda: [b.inner for b in a]";
-        let attributes = Program::parse(text).unwrap().attributes();
+        let attributes = Program::parse(text).unwrap().attribute_names();
         assert_eq!(Vec::from_iter(attributes), ["inner", "set", "shown", "tested"]);
     }
 
     #[test]
     fn a_line_changes_its_targets_and_the_receivers_of_mutators() {
         let text = "def f(a, b):\n a.state['term'] = b.term\n a.votes.add(b.sender)\n c = a.log";
-        let mentions = Program::parse(text).unwrap().mentions();
+        let mentions = Program::parse(text).unwrap().mentions_by_line();
         let changed = |line| Vec::from_iter(&mentions[&line].changed);
         assert_eq!(changed(2), ["state", "term"]);
         assert_eq!(changed(3), ["votes"]);

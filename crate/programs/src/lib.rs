@@ -38,9 +38,9 @@
 //!
 //! let program = "def start(me):\n    print(me.id)\n    me.decide(me.input)\n";
 //! let text = format!("alg=program&n=2&inputs=a,b&py={}", bivouac_scenario::escape(program));
-//! let report = Run::begin(&REGISTRY, &text).unwrap().finish().report();
+//! let report = Run::start_from_text(&REGISTRY, &text).unwrap().finish().report();
 //! assert_eq!(report.verdict["agreement"], Verdict::Violated);
-//! assert_eq!(Output::of(&report).unwrap().printed[1].text, "1");
+//! assert_eq!(Output::in_report(&report).unwrap().printed[1].text, "1");
 //! ```
 
 mod clients;
@@ -65,17 +65,17 @@ pub use messages::message::MessageContent;
 pub use node::output::{Output, Printed, ProgramExtension};
 pub use node::recorder::{HandlerCall, ProgramCall, Variable};
 pub use parser::{Parser, problem_of};
-pub use properties::judge::{USUAL_DELAYS, grace};
-pub use run::handler_calls::{CallHistory, history, last_call};
+pub use properties::judge::{USUAL_DELAYS, grace_period};
+pub use run::handler_calls::{CallHistory, last_call, record_call_history};
 pub use run::{LastHandler, last_handler};
-pub use value_table::{SHUFFLED, ValueTable};
+pub use value_table::{SHUFFLED_KEYWORD, ValueTable};
 
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{PropertyInfo, property_infos};
 use bivouac_protocol::theorem::{Assumption, Condition, RunFaults, Theorem};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
-    ProtocolHeader, ProtocolPreview, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, Config, DEFAULT_STEP, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
+    ProtocolHeader, ProtocolPreview, Scenario, SimulatedRun, Speed,
 };
 use bivouac_scenario::model::ProblemKind;
 use bivouac_scenario::params::{Fallback, Param};
@@ -83,7 +83,7 @@ use bivouac_scenario::{Alphabet, Extension, ParamReader, ValueName, escape};
 use bivouac_sim::Value;
 use bivouac_sim::trace::{Record, RoundSpan, Trace};
 use config::params;
-use properties::problems::properties_of;
+use properties::problems::problem_properties;
 use python_properties::module::PROGRAM_KEY;
 use serde::Serialize;
 
@@ -107,15 +107,15 @@ pub static OWN_PROGRAM: InPython =
 pub static LIBRARY: &[InPython] = include!(concat!(env!("OUT_DIR"), "/library.rs"));
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "tell", kinds: MESSAGE_EVENT_KINDS, ..STEP },
+    AlgorithmStep { name: "tell", kinds: MESSAGE_EVENT_KINDS, ..DEFAULT_STEP },
     AlgorithmStep {
         name: "choose",
         kinds: &["hold", "toss"],
         rounds: (1, u16::MAX),
         weight: 4,
-        ..STEP
+        ..DEFAULT_STEP
     },
-    AlgorithmStep { name: "stop", kinds: &["decide"], weight: 9, ..STEP },
+    AlgorithmStep { name: "stop", kinds: &["decide"], weight: 9, ..DEFAULT_STEP },
 ];
 
 const ALGORITHM: Algorithm = Algorithm {
@@ -172,7 +172,7 @@ impl Protocol for InPython {
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
-        property_infos(properties_of(scenario))
+        property_infos(problem_properties(scenario))
     }
 
     fn params(&self) -> Vec<Param> {
@@ -208,12 +208,12 @@ impl Protocol for InPython {
         params::configure(reader, members, self.text)
     }
 
-    fn literals(&self, config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
+    fn literal_values_and_inputs(&self, config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
         let (table, inputs) = config.get::<ProgramConfig>()?.values.as_deref()?;
         Some((table.names(), inputs.clone()))
     }
 
-    fn adjust(&self, scenario: &mut Scenario) {
+    fn adjust_scenario(&self, scenario: &mut Scenario) {
         let module = scenario.config::<ProgramConfig>().properties.iter();
         let measures = module.flat_map(|it| &it.measures);
         scenario.extra_measures = measures.map(|name| name.clone().into()).collect();
@@ -222,15 +222,15 @@ impl Protocol for InPython {
 
     /// The number of messages is unknown before the program runs. The estimate assumes two rounds.
     fn cost(&self, scenario: &Scenario) -> Cost {
-        Cost::estimated(Some(2 * scenario.links()))
+        Cost::estimated(Some(2 * scenario.directed_link_count()))
     }
 
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {
         Box::new(run::ProgramRun::begin(scenario, record))
     }
 
     fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
-        let uncalled = scenario.config::<ProgramConfig>().uncalled();
+        let uncalled = scenario.config::<ProgramConfig>().uncalled_functions();
         let extension = Extension::new(ProgramPreview { uncalled });
         ProtocolPreview { extension, ..Default::default() }
     }
@@ -240,16 +240,16 @@ impl Protocol for InPython {
         let handlers =
             Handlers { wake: program.defines("wake"), request: program.defines("request") };
         ProtocolHeader {
-            rounds: rounds(scenario, trace),
+            rounds: round_spans(scenario, trace),
             extension: Extension::new(ProgramHeader { program: handlers }),
         }
     }
 
     fn theorem(&self) -> Option<Theorem> {
-        Some(Theorem { conditions, broken_assumptions })
+        Some(Theorem { conditions: theorem_conditions, broken_assumptions })
     }
 
-    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+    fn derived_default(&self, scenario: &Scenario, key: &str) -> Option<String> {
         let config: &ProgramConfig = scenario.config();
         match key {
             "f" => Some(config.f.to_string()),
@@ -270,7 +270,7 @@ impl Protocol for InPython {
     }
 }
 
-fn conditions(scenario: &Scenario) -> Vec<Condition> {
+fn theorem_conditions(scenario: &Scenario) -> Vec<Condition> {
     let f = u64::from(scenario.config::<ProgramConfig>().f);
     vec![Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
 }
@@ -281,17 +281,18 @@ fn broken_assumptions(scenario: &Scenario, _: &Trace, faults: &RunFaults) -> Vec
     let config: &ProgramConfig = scenario.config();
     let f = config.f;
     let count = faults.count();
-    let is_broken = count > f && config.program.attributes().contains("f");
+    let is_broken = count > f && config.program.attribute_names().contains("f");
     Vec::from_iter(is_broken.then(|| Extension::new(Assumption::FewFaulty { f, faulty: count })))
 }
 
 /// The time span of each round. Empty for a program that does not use rounds.
-fn rounds(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
+fn round_spans(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
     if scenario.config::<ProgramConfig>().stop != Stop::Agreed && !trace.has_rounds() {
         Vec::new()
     } else if scenario.family() == Family::Generals {
         trace.relay_round_spans()
     } else {
-        trace.node_round_spans(scenario.derived("problem").is_none_or(|it| it != "generals"))
+        trace
+            .node_round_spans(scenario.derived_default("problem").is_none_or(|it| it != "generals"))
     }
 }

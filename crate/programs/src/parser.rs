@@ -1,7 +1,7 @@
 //! Connects the interpreter to the scenario parser: parses the Python parts of a scenario, and
 //! converts the interpreter's errors into input errors.
 
-use crate::value_table::{SHUFFLED, letters_of, parse_list};
+use crate::value_table::{SHUFFLED_KEYWORD, parse_letters, parse_list};
 use bivouac_interpreter::{Arguments, Error, Location, Problem, is_constant_name, source_text};
 use bivouac_scenario::python::{self, PythonParser};
 use bivouac_scenario::{Allowed, Extension, InputError, Reason};
@@ -12,25 +12,25 @@ use bivouac_sim::Value;
 pub struct Parser;
 
 impl PythonParser for Parser {
-    fn arguments(&self, text: &str) -> Option<python::Arguments> {
+    fn parse_arguments(&self, text: &str) -> Option<python::Arguments> {
         let all = Arguments::parse(text)?;
         let text = all.to_string();
         Some(python::Arguments { text, positional: all.values.len(), named: all.named.len() })
     }
 
     fn is_list(&self, text: &str) -> bool {
-        ["", SHUFFLED].contains(&text) || parse_list(text).is_some()
+        ["", SHUFFLED_KEYWORD].contains(&text) || parse_list(text).is_some()
     }
 
     fn is_constant_name(&self, name: &str) -> bool {
         is_constant_name(name)
     }
 
-    fn letters(&self, list: &str) -> Option<Vec<Value>> {
-        letters_of(&parse_list(list)?)
+    fn parse_letters(&self, list: &str) -> Option<Vec<Value>> {
+        parse_letters(&parse_list(list)?)
     }
 
-    fn source(&self, key: &str, text: &str) -> Result<String, InputError> {
+    fn normalize_source(&self, key: &str, text: &str) -> Result<String, InputError> {
         let source = source_text(text);
         for (line, characters) in (1..).zip(source.lines().map(str::chars)) {
             if let Some((column, found)) =

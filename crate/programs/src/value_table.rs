@@ -18,7 +18,7 @@ const SENT_MAX: usize = 125;
 /// The maximum length of a value as a Python literal, in characters.
 const LENGTH_MAX: usize = 200;
 /// The keyword for a list of the numbers from 1 to n in random order, as in `inputs=shuffled`.
-pub const SHUFFLED: &str = "shuffled";
+pub const SHUFFLED_KEYWORD: &str = "shuffled";
 
 /// The distinct values of a run, by index. Values that are equal in Python, such as `1` and `1.0`,
 /// share one index.
@@ -32,7 +32,7 @@ pub struct ValueTable {
 
 impl ValueTable {
     /// Creates a table whose values are the first `count` letters.
-    pub fn letters(count: u8) -> Self {
+    pub fn with_letters(count: u8) -> Self {
         let letters = Alphabet::Letters.names()[..count.into()].iter();
         let values = letters.map(|&letter| letter.into()).collect();
         Self { values, given: count.into(), ..Self::default() }
@@ -69,7 +69,7 @@ impl ValueTable {
             Data::Text(_) => {
                 self.values.iter().position(|known| known == data).map(|it| Value(it as u8))
             }
-            _ => self.by_key.get(&key(data)?).copied(),
+            _ => self.by_key.get(&canonical_key(data)?).copied(),
         }
     }
 
@@ -94,7 +94,7 @@ impl ValueTable {
 
     fn add(&mut self, data: &Data) -> Result<Value, Problem> {
         let found = || labels::sanitize(&data.to_string(), 40);
-        let key = key(data)
+        let key = canonical_key(data)
             .ok_or_else(|| Problem::ValueType { found: found(), most: LENGTH_MAX as u32 })?;
         if let Some(&value) = self.by_key.get(&key) {
             return Ok(value);
@@ -159,7 +159,7 @@ impl ValueTable {
 }
 
 /// A canonical text that equal values share, or `None` if `data` is not allowed as a value.
-fn key(data: &Data) -> Option<String> {
+fn canonical_key(data: &Data) -> Option<String> {
     Some(normalized(data)?.to_string()).filter(|key| key.chars().count() <= LENGTH_MAX)
 }
 
@@ -258,12 +258,12 @@ fn compare(one: &Data, two: &Data) -> Ordering {
 }
 
 /// Makes up a value of the same type as `data` that differs from it.
-fn another(data: &Data) -> Data {
+fn different_value(data: &Data) -> Data {
     match data {
         Data::Bool(truth) => Data::Bool(!truth),
         Data::Text(text) => if text == "a" { "b" } else { "a" }.into(),
         Data::Tuple(items) => {
-            let first = another(items.first().unwrap_or(&Data::None));
+            let first = different_value(items.first().unwrap_or(&Data::None));
             Data::Tuple([first].into_iter().chain(items.iter().skip(1).cloned()).collect())
         }
         _ => Data::Int((normalized(data) == Some(Data::Int(0))).into()),
@@ -280,23 +280,24 @@ pub(crate) fn parse_list(text: &str) -> Option<Vec<Data>> {
     }
     let Arguments { values, named } = Arguments::parse(text)?;
     let Ok([Data::List(items)]) = <[Data; 1]>::try_from(values) else { return None };
-    let is_value = |item: &Data| *item != Data::None && is_plain(item) && key(item).is_some();
+    let is_value =
+        |item: &Data| *item != Data::None && is_plain(item) && canonical_key(item).is_some();
     (named.is_empty() && !items.is_empty() && items.iter().all(is_value)).then_some(items)
 }
 
 /// Converts `list` to the engine's values, if every item is one of the letters.
-pub(crate) fn letters_of(list: &[Data]) -> Option<Vec<Value>> {
+pub(crate) fn parse_letters(list: &[Data]) -> Option<Vec<Value>> {
     list.iter().map(letter).collect()
 }
 
 /// Builds the table from the values in `domain`, followed by any `inputs` that are not among them.
 /// Returns it with the index of each input, or `None` if there are too many values.
-fn table_of(mut domain: Vec<Data>, inputs: &[Data]) -> Option<(ValueTable, Vec<Value>)> {
+fn build_table(mut domain: Vec<Data>, inputs: &[Data]) -> Option<(ValueTable, Vec<Value>)> {
     let given = domain.len();
     domain.extend_from_slice(inputs);
     // If all values are equal, invent a second one, because lies and coin tosses need at least two.
     if domain.iter().all(|data| normalized(data) == normalized(&domain[0])) {
-        domain.push(another(&domain[0]));
+        domain.push(different_value(&domain[0]));
     }
     domain[given..].sort_by(compare);
     let mut table = ValueTable::default();
@@ -317,7 +318,7 @@ pub(crate) fn program_values(
 ) -> Option<(ValueTable, Vec<Value>)> {
     let domain = literals(reader, "values", n, seed);
     let inputs = literals(reader, "inputs", n, seed);
-    if domain.is_empty() && letters_of(&inputs).is_some() {
+    if domain.is_empty() && parse_letters(&inputs).is_some() {
         let letters = reader.settings.int("values").filter(|_| !inputs.is_empty())?;
         // If the listed inputs are rejected, read the values again, because the algorithm's default
         // may now apply.
@@ -325,23 +326,23 @@ pub(crate) fn program_values(
         return is_refused.then(|| program_values(reader, n, seed))?;
     }
     if ![0, n as usize].contains(&inputs.len()) {
-        reader.refuse("inputs", Allowed::OneValueEach { count: n });
+        reader.reject_value("inputs", Allowed::OneValueEach { count: n });
         return program_values(reader, n, seed);
     }
-    let Some((table, mut inputs)) = table_of(domain, &inputs) else {
+    let Some((table, mut inputs)) = build_table(domain, &inputs) else {
         let key = if reader.settings.string("values").is_some() { "values" } else { "inputs" };
-        reader.refuse(key, Allowed::Type(ParamType::Literals));
+        reader.reject_value(key, Allowed::Type(ParamType::Literals));
         return program_values(reader, n, seed);
     };
     if inputs.is_empty() {
-        inputs = reader.inputs(n, table.count(), seed);
+        inputs = reader.read_inputs(n, table.count(), seed);
     }
     Some((table, inputs))
 }
 
 fn literals(reader: &ParamReader, key: &str, n: u32, seed: u64) -> Vec<Data> {
     let Some(text) = reader.settings.string(key) else { return Vec::new() };
-    if text != SHUFFLED {
+    if text != SHUFFLED_KEYWORD {
         return parse_list(&text).expect("the table of parameters has checked it");
     }
     let mut numbers: Vec<u32> =

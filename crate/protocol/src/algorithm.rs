@@ -99,7 +99,7 @@ pub struct AlgorithmStep {
 }
 
 /// A step that matches every event, to use as a base: `AlgorithmStep { name, ..STEP }`.
-pub const STEP: AlgorithmStep = AlgorithmStep {
+pub const DEFAULT_STEP: AlgorithmStep = AlgorithmStep {
     name: "",
     kinds: &[],
     messages: &[],

@@ -78,7 +78,7 @@ impl Cost {
 
     /// Estimates the size of a run that sends `messages_per_round` messages per round. It assumes
     /// `USUAL_ROUNDS` rounds, or the scenario's limit `rounds` if that is lower.
-    pub fn rounds(messages_per_round: u128, rounds: u128) -> Self {
+    pub fn estimate_from_rounds(messages_per_round: u128, rounds: u128) -> Self {
         Self::estimated(Some(messages_per_round * rounds.min(USUAL_ROUNDS)))
     }
 
@@ -109,7 +109,8 @@ fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)>
     let smaller = |key: &'static str| {
         // Binary search for the largest value of `key` that is allowed to run. `smallest_refused`
         // is always refused as too large, and a smaller value never needs more messages.
-        let current = scenario.settings.int(key).or_else(|| scenario.derived(key)?.parse().ok());
+        let current =
+            scenario.settings.int(key).or_else(|| scenario.derived_default(key)?.parse().ok());
         let mut largest_allowed = 0;
         let mut smallest_refused = current?;
         while largest_allowed + 1 < smallest_refused {
@@ -127,12 +128,12 @@ fn smaller_values(scenario: &Scenario) -> Vec<(&'static str, u64, Option<u128>)>
 impl Scenario {
     /// The number of directed links in the graph, including those of the client. For a random
     /// graph, this is the expected number.
-    pub fn links(&self) -> u128 {
-        2 * (self.graph.edges(self.n) + u128::from(self.client_links))
+    pub fn directed_link_count(&self) -> u128 {
+        2 * (self.graph.max_edge_count(self.n) + u128::from(self.client_links))
     }
 
     /// How many other nodes a node can reach directly, on average.
-    pub fn degree(&self) -> f64 {
-        2.0 * self.graph.edges(self.n) as f64 / f64::from(self.n)
+    pub fn mean_degree(&self) -> f64 {
+        2.0 * self.graph.max_edge_count(self.n) as f64 / f64::from(self.n)
     }
 }

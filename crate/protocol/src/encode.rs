@@ -29,7 +29,7 @@ use std::borrow::Cow::{self, Borrowed};
 use std::collections::BTreeMap;
 
 /// The version of this format.
-pub const VERSION: u32 = 2;
+pub const FORMAT_VERSION: u32 = 2;
 const MAGIC: &[u8; 8] = b"BIVOUAC1";
 /// Columns start at multiples of this many bytes, as a `Float64Array` must.
 const ALIGNMENT: usize = 8;
@@ -171,8 +171,8 @@ pub fn encode(run: &Run, out: &mut impl Sink) {
     let mut columns = shared_columns(run.trace());
     columns.extend(crate::partitions::columns(run));
     columns.extend(run.columns());
-    let (tables, size) = layout(&columns);
-    let header = serde_json::to_vec(&header(run, tables));
+    let (tables, size) = compute_layout(&columns);
+    let header = serde_json::to_vec(&build_header(run, tables));
     write_buffer(&header.expect("a header is plain data"), &columns, size, out);
 }
 
@@ -180,7 +180,7 @@ pub fn encode(run: &Run, out: &mut impl Sink) {
 fn shared_columns(trace: &Trace) -> Vec<NamedColumn<'_>> {
     let events = trace.events();
     let messages = trace.messages();
-    let ticks = |ticks| Cells::ticks(Borrowed(ticks), trace);
+    let ticks = |ticks| Cells::from_tick_column(Borrowed(ticks), trace);
     let mut columns = vec![
         ("events", "time", ticks(&events.time)),
         ("events", "kind", Cells::U8(Borrowed(&events.kind))),
@@ -237,7 +237,7 @@ fn change_columns(changes: &Changes) -> Vec<NamedColumn<'_>> {
     columns
 }
 
-fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
+fn build_header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
     let scenario = run.scenario();
     let trace = run.trace();
     let regions = scenario.network.regions.as_ref();
@@ -245,23 +245,23 @@ fn header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
     let broken = judgement.violations().last().map(|_| broken_assumptions(scenario, trace));
     let ProtocolHeader { rounds, extension } = scenario.protocol.header(scenario, trace);
     Header {
-        version: VERSION,
-        scenario: scenario.text(),
+        version: FORMAT_VERSION,
+        scenario: scenario.canonical_text(),
         settings: scenario.values_by_key(),
         names: scenario.names.clone(),
         digest: trace.digest(),
-        n: scenario.nodes(),
+        n: scenario.node_and_client_count(),
         algorithm: scenario.algorithm_name(),
-        clients: scenario.clients(),
+        clients: scenario.client_count(),
         complete: scenario.graph == Graph::Complete,
         has_messages: trace.has_messages(),
         family: scenario.family(),
         faulty: faulty_nodes(scenario, trace),
         byzantine: scenario.faulty.clone(),
-        schedule: trace.details().to_vec(),
+        schedule: trace.fault_details().to_vec(),
         inputs: scenario.inputs.iter().map(|value| value.0).collect(),
-        edges: edges(scenario),
-        ticks: trace.ticks(),
+        edges: graph_edges(scenario),
+        ticks: trace.last_tick(),
         rounds: trace.tally().rounds.into(),
         round_spans: rounds,
         properties: scenario.properties(),
@@ -302,7 +302,7 @@ fn faulty_nodes(scenario: &Scenario, trace: &Trace) -> Vec<NodeId> {
 }
 
 /// The edges of the scenario's graph, or an empty list if the graph is complete.
-fn edges(scenario: &Scenario) -> Vec<(NodeId, NodeId)> {
+fn graph_edges(scenario: &Scenario) -> Vec<(NodeId, NodeId)> {
     if scenario.graph == Graph::Complete {
         return Vec::new();
     }
@@ -356,8 +356,12 @@ pub enum Cells<'a> {
 impl<'a> Cells<'a> {
     /// Wraps a column of ticks, which is written as u32, or as f64 if `trace` is too long for 32
     /// bits.
-    fn ticks(ticks: Cow<'a, Ticks>, trace: &Trace) -> Self {
-        if trace.ticks() < Tick::from(NONE) { Self::Ticks(ticks) } else { Self::WideTicks(ticks) }
+    fn from_tick_column(ticks: Cow<'a, Ticks>, trace: &Trace) -> Self {
+        if trace.last_tick() < Tick::from(NONE) {
+            Self::Ticks(ticks)
+        } else {
+            Self::WideTicks(ticks)
+        }
     }
 
     /// Builds a column of ticks. Ticks after the last event are clamped to it, because the page
@@ -365,9 +369,9 @@ impl<'a> Cells<'a> {
     pub fn from_ticks(ticks: impl IntoIterator<Item = Tick>, trace: &Trace) -> Self {
         let mut column = Ticks::default();
         for tick in ticks {
-            column.push(tick.min(trace.ticks()));
+            column.push(tick.min(trace.last_tick()));
         }
-        Self::ticks(Cow::Owned(column), trace)
+        Self::from_tick_column(Cow::Owned(column), trace)
     }
 
     fn length(&self) -> usize {
@@ -431,7 +435,7 @@ fn write_numbers<T, const N: usize>(
 pub type NamedColumn<'a> = (&'static str, &'static str, Cells<'a>);
 
 /// Builds the contents of a column by applying `cell` to each row.
-pub fn column<Row, T: Clone>(rows: &[Row], cell: impl Fn(&Row) -> T) -> Cow<'static, [T]> {
+pub fn collect_column<Row, T: Clone>(rows: &[Row], cell: impl Fn(&Row) -> T) -> Cow<'static, [T]> {
     rows.iter().map(cell).collect()
 }
 
@@ -450,7 +454,7 @@ fn text_columns<'a>(
 }
 
 /// Computes the offset of each column in the buffer, and the total size of the columns in bytes.
-fn layout(columns: &[NamedColumn]) -> (BTreeMap<&'static str, Table>, usize) {
+fn compute_layout(columns: &[NamedColumn]) -> (BTreeMap<&'static str, Table>, usize) {
     let mut tables: BTreeMap<&'static str, Table> = BTreeMap::new();
     let mut offset = 0_usize;
     for (table, name, cells) in columns {

@@ -17,7 +17,7 @@
 //! use bivouac_sim::Value;
 //!
 //! let agreement = Property::always("agreement", "agreement", |nodes: &Nodes<Value>, is_over| {
-//!     nodes.agreement(is_over, &|value| value.0.to_string())
+//!     nodes.check_agreement(is_over, &|value| value.0.to_string())
 //! });
 //! let mut monitor = Monitor::new(vec![agreement]);
 //! let mut nodes = Nodes {
@@ -52,12 +52,12 @@ pub mod scenario;
 pub mod theorem;
 pub mod violation;
 
-pub use algorithm::{Algorithm, AlgorithmStep, Family, MESSAGE_EVENT_KINDS, STEP, Speed};
+pub use algorithm::{Algorithm, AlgorithmStep, DEFAULT_STEP, Family, MESSAGE_EVENT_KINDS, Speed};
 pub use encode::ProtocolHeader;
 pub use preview::ProtocolPreview;
 pub use registry::Registry;
 pub use report::ProtocolReport;
-pub use run::{EngineRun, ProtocolRun, TracedRun};
+pub use run::{BasicSimulatedRun, RunBackend, SimulatedRun};
 pub use scenario::Scenario;
 pub use theorem::Theorem;
 
@@ -98,8 +98,8 @@ pub trait Protocol: Sync {
     fn algorithm(&self) -> &'static Algorithm;
 
     /// The protocol's own parameters, in addition to the shared ones. They must include `n` and
-    /// `until`. Add `groups::INPUTS` to give nodes inputs, and `groups::strategy` to let faulty
-    /// nodes lie.
+    /// `until`. Add `groups::INPUTS` to give nodes inputs, and `groups::strategy_param` to let
+    /// faulty nodes lie.
     fn params(&self) -> Vec<Param>;
 
     /// Reads the protocol's parameters into its own configuration type. Reports an error to
@@ -107,7 +107,7 @@ pub trait Protocol: Sync {
     /// `f >= n`.
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config;
 
-    /// The properties by which [`TracedRun::judge`] judges the run, in the same order.
+    /// The properties by which [`RunBackend::judge`] judges the run, in the same order.
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo>;
 
     /// The exact or estimated number of messages in the run, which decides whether the run is
@@ -115,7 +115,7 @@ pub trait Protocol: Sync {
     fn cost(&self, scenario: &Scenario) -> Cost;
 
     /// Creates the nodes and the engine for `scenario`, and runs the nodes' start handlers.
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun>;
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun>;
 
     // Optional: parsing a scenario.
 
@@ -126,18 +126,18 @@ pub trait Protocol: Sync {
 
     /// For protocols whose values are Python literals: the name of each value, and each node's
     /// input.
-    fn literals(&self, _config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
+    fn literal_values_and_inputs(&self, _config: &Config) -> Option<(Vec<ValueName>, Vec<Value>)> {
         None
     }
 
     /// Adjusts a freshly parsed scenario to the protocol's parameters, for example by setting a
     /// default time limit. The result must not depend on the seed, because sweeps reseed without
     /// calling this.
-    fn adjust(&self, _scenario: &mut Scenario) {}
+    fn adjust_scenario(&self, _scenario: &mut Scenario) {}
 
     /// The default of the protocol's parameter `key` as text, if it is computed from other keys.
     /// For example, `m` in OM(m) depends on the number of traitors.
-    fn derived(&self, _scenario: &Scenario, _key: &str) -> Option<String> {
+    fn derived_default(&self, _scenario: &Scenario, _key: &str) -> Option<String> {
         None
     }
 
@@ -168,7 +168,7 @@ pub trait Protocol: Sync {
 
     /// Starts a run that is computed without the engine, if the scenario is too large to record
     /// every message. The trace of such a run contains only the changes of the nodes' values.
-    fn start_evaluation(&self, _scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
+    fn start_evaluation(&self, _scenario: &Scenario) -> Option<Box<dyn RunBackend>> {
         None
     }
 

@@ -63,7 +63,7 @@ impl Limit {
         }
         // A run may run out of events before `until`. It still counts as ended by the time limit if
         // it is waiting for a schedule entry at or after that tick.
-        let awaited = engine.faults().next_tick().filter(|_| engine.is_open());
+        let awaited = engine.faults().next_tick().filter(|_| engine.is_sending_allowed());
         let next = awaited.unwrap_or(engine.now());
         scenario.until.filter(|&until| next >= until).map(|tick| Self::Until { tick })
     }

@@ -209,7 +209,7 @@ impl Judgement {
 
     /// Merges in `other`, the judgement on further properties of the same run.
     #[must_use]
-    pub fn and(mut self, other: Self) -> Self {
+    pub fn merged_with(mut self, other: Self) -> Self {
         self.verdicts.0.extend(other.verdicts.0);
         self.terminated &= other.terminated;
         self.events.extend(other.events);
@@ -284,7 +284,7 @@ impl Judgement {
 
     /// Records that the program failed with `error`. Earlier violations remain, and all other
     /// verdicts become open.
-    pub fn abandon(&mut self, error: Violation) {
+    pub fn record_program_error(&mut self, error: Violation) {
         let tick = self.events.last().map_or(error.tick, |last| last.tick.max(error.tick));
         for index in 0..self.verdicts.0.len() {
             if self.verdicts.0[index].1 != Verdict::Violated {

@@ -3,7 +3,7 @@
 
 use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::monitor::PropertyInfo;
-use crate::run::refusal;
+use crate::run::too_many_messages_error;
 use crate::scenario::ParseResult;
 use crate::theorem::{Condition, conditions};
 use crate::{Family, Registry, Scenario};
@@ -126,7 +126,7 @@ pub struct Nearest {
 
 /// Returns a notice if the graph splits the honest nodes into several connected components.
 fn disconnected_notice(scenario: &Scenario) -> Option<Notice> {
-    let mut groups = scenario.components()?;
+    let mut groups = scenario.connected_components()?;
     groups.retain(|group| group.iter().any(|&node| scenario.is_honest(node)));
     let key = if scenario.settings.has("edges") { "edges" } else { "graph" };
     (groups.len() > 1).then_some(Notice::Groups { key, groups: groups.len() as u32 })
@@ -142,25 +142,25 @@ pub fn preview(registry: &'static Registry, text: &str, source: Source) -> Previ
         if errors.is_empty() {
             notices.extend(shared_notices(&scenario).chain(protocol_preview.notices));
         }
-        errors.extend(refusal(&scenario, Record::Everything));
-        parsed(&scenario, protocol_preview.extension)
+        errors.extend(too_many_messages_error(&scenario, Record::Everything));
+        describe_scenario(&scenario, protocol_preview.extension)
     });
     let notices_are_harmless = notices.iter().all(Notice::is_harmless);
     Preview { ok: errors.is_empty(), errors, notices, notices_are_harmless, parsed }
 }
 
-fn parsed(scenario: &Scenario, extension: Extension) -> ParsedScenario {
+fn describe_scenario(scenario: &Scenario, extension: Extension) -> ParsedScenario {
     ParsedScenario {
-        scenario: scenario.text(),
+        scenario: scenario.canonical_text(),
         values: scenario.values_by_key(),
-        given: scenario.settings.keys(),
+        given: scenario.settings.explicit_keys(),
         algorithm: scenario.algorithm_name(),
         family: scenario.family(),
         has_program: scenario.has_program(),
         proposals: scenario.protocol.algorithm().proposals,
         properties: scenario.properties(),
         n: scenario.n,
-        clients: scenario.clients(),
+        clients: scenario.client_count(),
         faulty: scenario.faulty.clone(),
         schedule: scenario
             .schedule
@@ -173,13 +173,13 @@ fn parsed(scenario: &Scenario, extension: Extension) -> ParsedScenario {
         title: scenario.title.clone(),
         names: scenario.names.clone(),
         digest: scenario.expected_digest.clone(),
-        cost: cost(scenario),
+        cost: preview_cost(scenario),
         conditions: conditions(scenario, &scenario.made_faulty()),
         extension,
     }
 }
 
-fn cost(scenario: &Scenario) -> CostPreview {
+fn preview_cost(scenario: &Scenario) -> CostPreview {
     let cost = Cost::of(scenario);
     let suggestion =
         |(key, value, messages)| Nearest { key, value, messages: count_text(messages) };
@@ -207,9 +207,9 @@ fn unused_notices(scenario: &Scenario) -> impl Iterator<Item = Notice> {
     let params = settings.params().filter(|param| settings.has(param.key));
     params.filter_map(|param| {
         let is_chosen = |key: &str, choices: &[&str]| {
-            settings.word(key).is_none_or(|word| choices.contains(&word))
+            settings.choice(key).is_none_or(|word| choices.contains(&word))
         };
-        if param.key == "faulty" && settings.word("faulty").is_some() && !settings.has("t") {
+        if param.key == "faulty" && settings.choice("faulty").is_some() && !settings.has("t") {
             return Some(Notice::Unused { key: param.key, needs: vec!["t".into()] });
         }
         if param.key == "power" && excludes_miners(scenario) {

@@ -69,20 +69,20 @@ impl<T: Copy + PartialEq> Nodes<T> {
     }
 
     /// The nodes that are not Byzantine.
-    pub fn honest(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
+    pub fn honest_nodes(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
         self.with_status(|role| role != FaultStatus::Byzantine)
     }
 
     /// The id and value of each node that is required to terminate: the correct and the restarted
     /// ones.
-    pub fn correct(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
+    pub fn correct_nodes(&self) -> impl Iterator<Item = (NodeId, Option<T>)> {
         self.with_status(|role| matches!(role, FaultStatus::Correct | FaultStatus::Restarted))
     }
 
     /// The different values of the correct nodes, each with the first node that has it.
-    pub fn distinct(&self) -> Vec<(NodeId, Option<T>)> {
+    pub fn distinct_values(&self) -> Vec<(NodeId, Option<T>)> {
         let mut distinct: Vec<(NodeId, Option<T>)> = Vec::new();
-        for (node, value) in self.correct() {
+        for (node, value) in self.correct_nodes() {
             if distinct.iter().all(|(_, other)| *other != value) {
                 distinct.push((node, value));
             }
@@ -94,10 +94,11 @@ impl<T: Copy + PartialEq> Nodes<T> {
     /// termination property. A violation lists the nodes without a value, and has the reason
     /// `reason`.
     pub fn all_have_value(&self, reason: ViolationReason) -> Finding {
-        let waiting = self.correct().filter(|(_, value)| value.is_none()).map(|(node, _)| node);
+        let waiting =
+            self.correct_nodes().filter(|(_, value)| value.is_none()).map(|(node, _)| node);
         match waiting.collect::<Vec<_>>() {
             waiting if !waiting.is_empty() => Violation::new(reason, waiting, Vec::new()).into(),
-            _ if self.correct().next().is_none() => Finding::Vacuous,
+            _ if self.correct_nodes().next().is_none() => Finding::Vacuous,
             _ => Finding::Held,
         }
     }
@@ -106,9 +107,9 @@ impl<T: Copy + PartialEq> Nodes<T> {
     /// correct node may still get a value. After that it is held, or vacuous if no honest node has
     /// a value.
     fn unviolated_finding(&self, is_over: bool) -> Finding {
-        if !is_over && self.correct().any(|(_, value)| value.is_none()) {
+        if !is_over && self.correct_nodes().any(|(_, value)| value.is_none()) {
             Finding::Open
-        } else if self.honest().any(|(_, value)| value.is_some()) {
+        } else if self.honest_nodes().any(|(_, value)| value.is_some()) {
             Finding::Held
         } else {
             Finding::Vacuous
@@ -131,8 +132,8 @@ fn first_difference(
 impl Nodes<Value> {
     /// Checks uniform agreement (Lamport's IC1): no two non-Byzantine nodes decide differently,
     /// even if one of them crashes later.
-    pub fn agreement(&self, is_over: bool, name: ValueNamer) -> Finding {
-        first_difference(self.honest(), ViolationReason::Disagreement, name)
+    pub fn check_agreement(&self, is_over: bool, name: ValueNamer) -> Finding {
+        first_difference(self.honest_nodes(), ViolationReason::Disagreement, name)
             .unwrap_or_else(|| self.unviolated_finding(is_over))
     }
 
@@ -150,25 +151,25 @@ impl Nodes<Value> {
     }
 
     /// Checks that all correct nodes that hold a value hold the same one.
-    pub fn convergence(&self, is_over: bool, name: ValueNamer) -> Finding {
-        first_difference(self.correct(), ViolationReason::Different, name)
+    pub fn check_convergence(&self, is_over: bool, name: ValueNamer) -> Finding {
+        first_difference(self.correct_nodes(), ViolationReason::Different, name)
             .unwrap_or_else(|| self.unviolated_finding(is_over))
     }
 
     /// Checks the validity property. `check_decision` is called with each non-Byzantine node and
     /// its decision, and returns a violation if that decision is not allowed.
-    pub fn validity(
+    pub fn check_validity(
         &self,
         is_over: bool,
         check_decision: impl Fn(NodeId, Value) -> Option<Violation>,
     ) -> Finding {
-        let violation = self.honest().find_map(|(node, value)| check_decision(node, value?));
+        let violation = self.honest_nodes().find_map(|(node, value)| check_decision(node, value?));
         violation.map_or_else(|| self.unviolated_finding(is_over), Finding::from)
     }
 
     /// Checks Lamport's IC2: if the commander (node 0) is correct, every decision equals its
     /// `order`.
-    pub fn obeys(&self, order: Value, is_over: bool, name: ValueNamer) -> Finding {
+    pub fn check_commander_obeyed(&self, order: Value, is_over: bool, name: ValueNamer) -> Finding {
         if self.roles[0] != FaultStatus::Correct {
             return Finding::Vacuous;
         }
@@ -197,7 +198,7 @@ impl Nodes<Value> {
         is_over: bool,
         name: ValueNamer,
     ) -> Finding {
-        self.validity(is_over, |node, value| {
+        self.check_validity(is_over, |node, value| {
             let values = || vec![name(value), name(wanted)];
             (value != wanted).then(|| Violation::new(reason, vec![node], values()))
         })
@@ -220,7 +221,7 @@ pub fn judge_final_state<S>(
 pub type ValueChange<T> = (usize, NodeId, Option<T>);
 
 /// Extracts the value changes that events of `kind` make, for example all decisions.
-pub fn changes(trace: &Trace, kind: EventKind) -> Vec<ValueChange<Value>> {
+pub fn value_changes(trace: &Trace, kind: EventKind) -> Vec<ValueChange<Value>> {
     let events = trace.events();
     let change =
         |(_, event): (_, usize)| (event, events.node[event], Some(Value(events.value[event])));
@@ -283,14 +284,16 @@ impl<'a> Replay<'a> {
             let before = std::mem::replace(slot, value);
             let matters = match nodes.roles[node as usize] {
                 _ if nodes.has_commander && node == 0 => false,
-                FaultStatus::Correct | FaultStatus::Restarted => counts.replace(before, value),
+                FaultStatus::Correct | FaultStatus::Restarted => {
+                    counts.record_value_change(before, value)
+                }
                 role => role == FaultStatus::Crashed,
             };
             if matters {
                 monitor.observe(tick(event), &nodes, None);
             }
         }
-        monitor.observe(self.trace.ticks(), &nodes, self.end);
+        monitor.observe(self.trace.last_tick(), &nodes, self.end);
         monitor.judgement
     }
 }
@@ -302,7 +305,7 @@ struct ValueCounts<T>(Vec<(Option<T>, usize)>);
 impl<T: Copy + PartialEq> ValueCounts<T> {
     fn of(nodes: &Nodes<T>) -> Self {
         let mut counts = Self(Vec::new());
-        nodes.correct().for_each(|(_, value)| _ = counts.add(value));
+        nodes.correct_nodes().for_each(|(_, value)| _ = counts.add(value));
         counts
     }
 
@@ -318,7 +321,7 @@ impl<T: Copy + PartialEq> ValueCounts<T> {
 
     /// Records that one node changed its value from `before` to `value`. Returns `true` if a value
     /// thereby appeared for the first time or disappeared.
-    fn replace(&mut self, before: Option<T>, value: Option<T>) -> bool {
+    fn record_value_change(&mut self, before: Option<T>, value: Option<T>) -> bool {
         let is_new = self.add(value);
         let length = self.0.len();
         self.0.retain_mut(|(other, count)| {

@@ -3,11 +3,11 @@
 use crate::limit::Limit;
 use crate::monitor::{Name, Verdicts};
 use crate::violation::{Violation, ViolationReason};
-use crate::{Scenario, TracedRun};
-use bivouac_scenario::{Alphabet, Extension, InputError, Lie, ValueName, entry_text};
+use crate::{RunBackend, Scenario};
+use bivouac_scenario::{Alphabet, Extension, InputError, Lie, ValueName, format_entry};
 use bivouac_sim::engine::Faults;
-use bivouac_sim::trace::{Missed, Tally, Trace};
-use bivouac_sim::{NodeId, Round, Tick, Value, milliseconds};
+use bivouac_sim::trace::{NotAppliedReason, Tally, Trace};
+use bivouac_sim::{NodeId, Round, Tick, Value, to_milliseconds};
 use serde::ser::SerializeMap;
 use serde::{Serialize, Serializer};
 use std::collections::BTreeMap;
@@ -126,7 +126,7 @@ pub struct NodeReport {
 
 /// Reports on a finished run. A node that was Byzantine at any time, or is crashed at the end,
 /// counts as faulty.
-pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> RunReport {
+pub fn build_report(scenario: &Scenario, run: &dyn RunBackend) -> RunReport {
     let trace = run.trace();
     let faults = run.faults();
     let mut judgement = run.judge(scenario);
@@ -145,12 +145,12 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> RunReport {
     }
     let nodes = node_reports(scenario, trace, &decisions, &held_values, &run.value_names(scenario));
     RunReport {
-        scenario: scenario.text(),
+        scenario: scenario.canonical_text(),
         engine: crate::MAJOR_VERSION,
         digest: trace.digest(),
         messages: message_counts(trace),
         rounds,
-        duration: trace.ticks(),
+        duration: trace.last_tick(),
         limit: limit.or(judgement.limit),
         violations: judgement.violations().cloned().collect(),
         verdict: judgement.verdicts,
@@ -172,7 +172,7 @@ pub fn report(scenario: &Scenario, run: &dyn TracedRun) -> RunReport {
 /// If the serializer fails.
 #[allow(clippy::trivially_copy_pass_by_ref, reason = "the signature is serde's")]
 pub fn as_milliseconds<S: Serializer>(ticks: &Tick, out: S) -> Result<S::Ok, S::Error> {
-    out.serialize_f64(milliseconds(*ticks))
+    out.serialize_f64(to_milliseconds(*ticks))
 }
 
 /// Serializes ticks as milliseconds and `None` as null, for use with `serialize_with`.
@@ -185,7 +185,7 @@ pub fn as_optional_milliseconds<S: Serializer>(
     ticks: &Option<Tick>,
     out: S,
 ) -> Result<S::Ok, S::Error> {
-    ticks.map(milliseconds).serialize(out)
+    ticks.map(to_milliseconds).serialize(out)
 }
 
 /// Serializes measures as the tables of a sweep have them: the winner as a letter, the others as
@@ -204,7 +204,7 @@ fn with_winner_as_letter<S: Serializer>(measures: &Measures, out: S) -> Result<S
 
 /// Converts numeric `values` to the names that `scenario` shows for them, such as `a` and `b`. An
 /// entry that is `None` stays `None`.
-pub fn names(scenario: &Scenario, values: &[Option<Value>]) -> Vec<ValueLabel> {
+pub fn value_labels(scenario: &Scenario, values: &[Option<Value>]) -> Vec<ValueLabel> {
     values.iter().map(|value| value.map(|value| scenario.alphabet().name(value))).collect()
 }
 
@@ -254,7 +254,7 @@ pub struct FaultReport {
     #[cfg_attr(feature = "types", ts(type = "number | null"))]
     pub tick: Option<Tick>,
     /// If the entry had no effect, the reason.
-    pub missed: Option<Missed>,
+    pub missed: Option<NotAppliedReason>,
     /// The message in which a node lies. Omitted unless the entry is a lie.
     #[serde(skip_serializing_if = "Option::is_none")]
     #[cfg_attr(feature = "types", ts(optional))]
@@ -264,8 +264,8 @@ pub struct FaultReport {
 /// Reports the effect of each entry of the scenario's schedule, in order. Requests that the client
 /// of a replicated log added during the run are left out.
 fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
-    let report = |(entry, outcome): (_, Result<(u32, Tick), Missed>)| FaultReport {
-        text: entry_text(entry, scenario.alphabet()),
+    let report = |(entry, outcome): (_, Result<(u32, Tick), NotAppliedReason>)| FaultReport {
+        text: format_entry(entry, scenario.alphabet()),
         event: outcome.ok().map(|(event, _)| event),
         tick: outcome.ok().map(|(_, tick)| tick),
         missed: outcome.err(),
@@ -276,7 +276,8 @@ fn fault_reports(scenario: &Scenario, faults: &Faults) -> Vec<FaultReport> {
     entries.filter_map(|entry| outcomes.find(|(other, _)| *other == entry)).map(report).collect()
 }
 
-/// The protocol-specific part of the report on a run. [`report`] completes it into a [`RunReport`].
+/// The protocol-specific part of the report on a run. [`build_report`] completes it into a
+/// [`RunReport`].
 #[derive(Clone, Debug)]
 pub struct ProtocolReport {
     /// What each node decided, by id.

@@ -9,7 +9,7 @@ pub fn plain_text(registry: &'static Registry, text: &str) -> String {
     let pairs = Pairs::of(text);
     let needs_rewriting = pairs.get("v") == Some("1") || pairs.has("c") || pairs.has("z");
     let parsed = needs_rewriting.then(|| Scenario::parse(registry, text).ok()).flatten();
-    parsed.map_or_else(|| text.into(), |scenario| scenario.text())
+    parsed.map_or_else(|| text.into(), |scenario| scenario.canonical_text())
 }
 
 /// Moves pairs such as `TIMEOUT=200` into the key `constants`, where they replace entries of the

@@ -5,7 +5,7 @@ use crate::cost::{Band, Cost, MESSAGES_MAX, count_text};
 use crate::encode::NamedColumn;
 use crate::limit::Limit;
 use crate::monitor::Judgement;
-use crate::report::{RunReport, report};
+use crate::report::{RunReport, build_report};
 use crate::{ProtocolReport, Registry, Scenario};
 use bivouac_scenario::{Allowed, InputError, Reason, ValueName};
 use bivouac_sim::Tick;
@@ -17,10 +17,14 @@ use std::fmt;
 
 /// A run in progress. Each call of `advance` simulates a limited number of events, so the caller
 /// can stop in between.
+///
+/// `Run` is what callers use. It delegates to a [`RunBackend`], which a protocol supplies. A
+/// backend that uses the engine is also a [`SimulatedRun`], and most of those are a
+/// [`BasicSimulatedRun`].
 #[derive(Debug)]
 pub struct Run {
     scenario: Scenario,
-    inner: Box<dyn TracedRun>,
+    backend: Box<dyn RunBackend>,
     done: bool,
 }
 
@@ -44,8 +48,12 @@ impl Run {
     /// # Errors
     ///
     /// All errors in the text, or the error that the run would send too many messages.
-    pub fn begin(registry: &'static Registry, text: &str) -> Result<Self, Vec<InputError>> {
-        Self::of(Scenario::parse(registry, text)?, Record::Everything).map_err(|error| vec![error])
+    pub fn start_from_text(
+        registry: &'static Registry,
+        text: &str,
+    ) -> Result<Self, Vec<InputError>> {
+        Self::start(Scenario::parse(registry, text)?, Record::Everything)
+            .map_err(|error| vec![error])
     }
 
     /// Starts a run of `scenario`. `record` says how much of the trace is kept, although some
@@ -54,25 +62,25 @@ impl Run {
     /// # Errors
     ///
     /// An error with the code `E_COST` if the run would send more messages than a trace can hold.
-    pub fn of(scenario: Scenario, record: Record) -> Result<Self, InputError> {
-        if let Some(refusal) = refusal(&scenario, record) {
-            return Err(refusal);
+    pub fn start(scenario: Scenario, record: Record) -> Result<Self, InputError> {
+        if let Some(error) = too_many_messages_error(&scenario, record) {
+            return Err(error);
         }
         Ok(match scenario.protocol.start_evaluation(&scenario) {
-            Some(inner) => Self { scenario, inner, done: false },
-            None => Self::by_engine(scenario, record),
+            Some(backend) => Self { scenario, backend, done: false },
+            None => Self::start_in_engine_unchecked(scenario, record),
         })
     }
 
     /// Starts a run in the engine, message by message, without checking whether it is too large.
-    pub fn by_engine(scenario: Scenario, record: Record) -> Self {
-        let inner = scenario.protocol.start(&scenario, record);
-        Self { scenario, inner, done: false }
+    pub fn start_in_engine_unchecked(scenario: Scenario, record: Record) -> Self {
+        let backend = scenario.protocol.start(&scenario, record);
+        Self { scenario, backend, done: false }
     }
 
     /// Handles at most `budget` events.
     pub fn advance(&mut self, budget: u32) -> Progress {
-        self.done = self.done || self.inner.advance(budget);
+        self.done = self.done || self.backend.advance(budget);
         let cost = Cost::of(&self.scenario);
         let sent = self.trace().tally().sent;
         let expected = cost.messages.map(|messages| messages.min(MESSAGES_MAX) as u32);
@@ -94,23 +102,23 @@ impl Run {
 
     /// The faults and their effects so far.
     pub fn faults(&self) -> &Faults {
-        self.inner.faults()
+        self.backend.faults()
     }
 
     /// The trace so far.
     pub fn trace(&self) -> &Trace {
-        self.inner.trace()
+        self.backend.trace()
     }
 
     /// The name of each value, indexed by its number. A Python program can add values during the
     /// run.
     pub fn value_names(&self) -> Vec<ValueName> {
-        self.inner.value_names(&self.scenario)
+        self.backend.value_names(&self.scenario)
     }
 
     /// The verdicts on the properties of the finished run, with their history.
     pub fn judgement(&self) -> Judgement {
-        self.inner.judge(&self.scenario)
+        self.backend.judge(&self.scenario)
     }
 
     /// The time span of each round of a recorded run. Empty for gossip, lotteries, and programs
@@ -125,18 +133,18 @@ impl Run {
 
     /// The columns that the protocol adds to the encoded trace.
     pub(crate) fn columns(&self) -> Vec<NamedColumn<'static>> {
-        self.inner.columns(&self.scenario)
+        self.backend.columns(&self.scenario)
     }
 
     /// The report on the run.
     pub fn report(&self) -> RunReport {
-        report(&self.scenario, &*self.inner)
+        build_report(&self.scenario, &*self.backend)
     }
 }
 
 /// Returns an error if the scenario would send too many messages to run, with suggestions for
 /// smaller settings.
-pub fn refusal(scenario: &Scenario, record: Record) -> Option<InputError> {
+pub fn too_many_messages_error(scenario: &Scenario, record: Record) -> Option<InputError> {
     let cost = Cost::of(scenario);
     let fits_without_trace = record != Record::Everything
         && cost.messages.is_some_and(|all| all <= scenario.message_limit);
@@ -156,7 +164,7 @@ pub fn refusal(scenario: &Scenario, record: Record) -> Option<InputError> {
 
 /// A run in progress that writes a trace, whether the engine simulates it or it is computed
 /// directly.
-pub trait TracedRun {
+pub trait RunBackend {
     /// The trace so far.
     fn trace(&self) -> &Trace;
     /// The faults and their effects so far.
@@ -182,7 +190,7 @@ pub trait TracedRun {
 }
 
 /// A run in progress that the engine simulates, with the extra queries that the checker needs.
-pub trait ProtocolRun: TracedRun + Any {
+pub trait SimulatedRun: RunBackend + Any {
     /// The engine that simulates this run.
     fn engine(&self) -> &Engine;
     /// Whether the run is already known to violate a safety property or to have an error, so that
@@ -198,7 +206,7 @@ pub trait ProtocolRun: TracedRun + Any {
 
     /// The tick at which the correct nodes of the finished run had met its liveness properties, or
     /// `None` if they never did. By default this is the tick at which the run ended.
-    fn terminated(&self) -> Option<Tick> {
+    fn liveness_met_at(&self) -> Option<Tick> {
         Some(self.engine().now())
     }
     /// Whether a node has tossed a coin or drawn a random number so far.
@@ -206,7 +214,7 @@ pub trait ProtocolRun: TracedRun + Any {
         self.engine().trace().tally().tosses.iter().any(|&count| count > 0)
     }
     /// The number of interpreter steps that the nodes' Python programs have taken.
-    fn steps(&self) -> u64 {
+    fn interpreter_steps(&self) -> u64 {
         0
     }
     /// The number of interpreter steps spent on properties written in Python, including copying
@@ -216,27 +224,27 @@ pub trait ProtocolRun: TracedRun + Any {
     }
 }
 
-/// A ready-made [`ProtocolRun`] for protocols that need no state outside the engine. The protocol
+/// A ready-made [`SimulatedRun`] for protocols that need no state outside the engine. The protocol
 /// supplies three functions.
-pub struct EngineRun {
+pub struct BasicSimulatedRun {
     /// The engine with the protocol's nodes.
     pub engine: Box<Engine>,
-    /// Evaluates the properties of the finished run; see [`TracedRun::judge`].
+    /// Evaluates the properties of the finished run; see [`RunBackend::judge`].
     pub judge: fn(&Scenario, &Engine) -> Judgement,
-    /// Builds the protocol's part of the report; see [`TracedRun::report`]. If the engine reached a
-    /// limit, that limit is filled in afterwards.
+    /// Builds the protocol's part of the report; see [`RunBackend::report`]. If the engine reached
+    /// a limit, that limit is filled in afterwards.
     pub report: fn(&Scenario, &Engine, &Judgement) -> ProtocolReport,
-    /// Builds the protocol's extra trace columns; see [`TracedRun::columns`].
+    /// Builds the protocol's extra trace columns; see [`RunBackend::columns`].
     pub columns: fn(&Scenario, &Engine) -> Vec<NamedColumn<'static>>,
 }
 
-impl ProtocolRun for EngineRun {
+impl SimulatedRun for BasicSimulatedRun {
     fn engine(&self) -> &Engine {
         &self.engine
     }
 }
 
-impl TracedRun for EngineRun {
+impl RunBackend for BasicSimulatedRun {
     fn trace(&self) -> &Trace {
         self.engine.trace()
     }
@@ -263,7 +271,7 @@ impl TracedRun for EngineRun {
     }
 }
 
-impl fmt::Debug for dyn TracedRun {
+impl fmt::Debug for dyn RunBackend {
     fn fmt(&self, f: &mut fmt::Formatter) -> fmt::Result {
         fmt::Debug::fmt(self.trace(), f)
     }

@@ -6,7 +6,7 @@ use crate::Scenario;
 use crate::limit::Limit;
 use crate::monitor::{Judgement, Verdicts};
 use crate::report::{Measures, RunError, RunReport};
-use crate::run::{Run, refusal};
+use crate::run::{Run, too_many_messages_error};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{Round, Tick};
 
@@ -51,7 +51,7 @@ impl RunResult {
     /// Computes the result of `scenario` in the fastest way. Returns `None` if the run would send
     /// too many messages.
     pub fn of(scenario: Scenario) -> Option<Self> {
-        if refusal(&scenario, Record::Totals).is_some() {
+        if too_many_messages_error(&scenario, Record::Totals).is_some() {
             return None;
         }
         scenario.protocol.evaluate(&scenario).or_else(|| Self::by_engine(scenario))
@@ -60,11 +60,11 @@ impl RunResult {
     /// Computes the result with the engine, even if there is a faster way. Returns `None` if the
     /// run would send too many messages.
     pub fn by_engine(scenario: Scenario) -> Option<Self> {
-        if refusal(&scenario, Record::TotalsWithoutDigest).is_some() {
+        if too_many_messages_error(&scenario, Record::TotalsWithoutDigest).is_some() {
             return None;
         }
         Some(Self::from_report(
-            Run::by_engine(scenario, Record::TotalsWithoutDigest).finish().report(),
+            Run::start_in_engine_unchecked(scenario, Record::TotalsWithoutDigest).finish().report(),
         ))
     }
 
@@ -72,7 +72,7 @@ impl RunResult {
     /// [`Self::of`] may leave out. Returns `None` if the run would send too many messages.
     pub fn with_duration(scenario: Scenario) -> Option<Self> {
         Some(Self::from_report(
-            Run::of(scenario, Record::TotalsWithoutDigest).ok()?.finish().report(),
+            Run::start(scenario, Record::TotalsWithoutDigest).ok()?.finish().report(),
         ))
     }
 

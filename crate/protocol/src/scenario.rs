@@ -12,7 +12,7 @@ use bivouac_scenario::python::Python;
 use bivouac_scenario::schedule::Limits;
 use bivouac_scenario::{
     Alphabet, InputError, Notice, ParamReader, ParamValue, Settings, Source, TEXT_MAX, ValueName,
-    random_ids, repaired, without_double_escapes,
+    random_ids, repair_link, without_double_escapes,
 };
 use bivouac_sim::byzantine_strategies::{Adversary, Strategy};
 use bivouac_sim::engine::{FaultSource, Faults, Observer, Setup};
@@ -147,7 +147,7 @@ impl Scenario {
             return result;
         }
         let read = |text: &str| Self::read_without_repair(registry, text, source);
-        let repaired = repaired(text);
+        let repaired = repair_link(text);
         let mut repaired_result = repaired.as_deref().map_or_else(|| result.clone(), read);
         if repaired_result.has_wrong_checksum() {
             let texts = without_double_escapes(repaired.as_deref().unwrap_or(text));
@@ -169,7 +169,7 @@ impl Scenario {
             let errors = &mut errors;
             let protocol = registry.protocol(settings.algorithm());
             protocol.normalize(&mut ParamReader { settings: &mut settings, errors });
-            scenario(registry, settings, errors)
+            build_scenario(registry, settings, errors)
         });
         ParseResult { scenario, errors, notices }
     }
@@ -195,7 +195,7 @@ impl Scenario {
     /// Every conflict between the settings, such as a faulty node that does not exist.
     pub fn of(registry: &'static Registry, settings: Settings) -> Result<Self, Vec<InputError>> {
         let mut errors = Vec::new();
-        let scenario = scenario(registry, settings, &mut errors);
+        let scenario = build_scenario(registry, settings, &mut errors);
         if errors.is_empty() { Ok(scenario) } else { Err(errors) }
     }
 
@@ -219,16 +219,16 @@ impl Scenario {
 
     /// The text of the scenario in its one standard (canonical) form, with keys in a fixed order
     /// and defaults omitted.
-    pub fn text(&self) -> String {
-        self.settings.canonical()
+    pub fn canonical_text(&self) -> String {
+        self.settings.canonical_text()
     }
 
     /// All keys that have a value, with the value as text: given, by default, or derived from
     /// others.
     pub fn values_by_key(&self) -> BTreeMap<&'static str, String> {
         let value = |key: &'static str| {
-            let explicit = self.settings.get(key).map(|setting| setting.text());
-            Some((key, explicit.or_else(|| self.derived(key))?))
+            let explicit = self.settings.get(key).map(|setting| setting.to_escaped_text());
+            Some((key, explicit.or_else(|| self.derived_default(key))?))
         };
         self.settings.params().filter_map(|param| value(param.key)).collect()
     }
@@ -236,9 +236,9 @@ impl Scenario {
     /// The default of `key` as text, if that default is computed from other settings. The fault
     /// model's keys `faults` and `timing` have defaults for built-in algorithms, but none for a
     /// Python program.
-    pub fn derived(&self, key: &str) -> Option<String> {
+    pub fn derived_default(&self, key: &str) -> Option<String> {
         let is_program = self.has_program();
-        self.protocol.derived(self, key).or_else(|| match key {
+        self.protocol.derived_default(self, key).or_else(|| match key {
             "graph_seed" => Some(self.graph_seed.to_string()),
             "degree" => match self.graph {
                 Graph::Regular { degree } => Some(degree.to_string()),
@@ -309,13 +309,13 @@ impl Scenario {
     }
 
     /// How many clients there are. Their ids begin at `n`.
-    pub fn clients(&self) -> u32 {
+    pub fn client_count(&self) -> u32 {
         self.config.clients.count
     }
 
     /// How many nodes there are, with clients.
-    pub fn nodes(&self) -> u32 {
-        self.n + self.clients()
+    pub fn node_and_client_count(&self) -> u32 {
+        self.n + self.client_count()
     }
 
     /// Whether `node` is not among the scenario's faulty nodes. The schedule may still corrupt or
@@ -327,11 +327,15 @@ impl Scenario {
     /// Whether some node is faulty at the start, with this seed or, as with `t=random`, another
     /// one.
     pub fn may_have_faulty(&self) -> bool {
-        !self.faulty.is_empty() || self.settings.word("t").is_some()
+        !self.faulty.is_empty() || self.settings.choice("t").is_some()
     }
 
     /// A [`Notice::Ineffective`] with this `reason` for each of the `keys` that the text sets.
-    pub fn ineffective(&self, keys: &[&'static str], reason: &'static str) -> Vec<Notice> {
+    pub fn ineffective_key_notices(
+        &self,
+        keys: &[&'static str],
+        reason: &'static str,
+    ) -> Vec<Notice> {
         let explicit = keys.iter().filter(|key| self.settings.has(key));
         explicit.map(|&key| Notice::Ineffective { key, reason }).collect()
     }
@@ -366,7 +370,7 @@ const DRAWS_MAX: u64 = 10_000;
 
 /// Builds a scenario from `settings`. Invalid keys are added to `errors` and fall back to their
 /// defaults.
-pub fn scenario(
+pub fn build_scenario(
     registry: &'static Registry,
     mut settings: Settings,
     errors: &mut Vec<InputError>,
@@ -375,27 +379,34 @@ pub fn scenario(
     let mut reader = ParamReader { settings: &mut settings, errors };
     let n = reader.node_count();
     let seed = reader.int("seed");
-    let faulty = reader.faulty(n, seed);
+    let faulty = reader.read_faulty(n, seed);
     let config = protocol.configure(&mut reader, &Members { n, faulty: &faulty, seed });
     let Algorithm { alphabet, proposals, strategies, .. } = *protocol.algorithm();
-    let (literals, inputs) = protocol.literals(&config).unzip();
+    let (literals, inputs) = protocol.literal_values_and_inputs(&config).unzip();
     let letters = reader.settings.int("values").unwrap_or(2) as u8;
     let values = literals.as_ref().map_or(letters, |names| names.len() as u8);
-    let inputs = inputs.unwrap_or_else(|| reader.inputs(n, values, seed));
+    let inputs = inputs.unwrap_or_else(|| reader.read_inputs(n, values, seed));
     let clients = config.clients;
     let nodes = n + clients.count;
     // A client that is not a node of the network graph can reach every node, and the schedule may
     // not crash it or cut it off.
     let fallible = if clients.links > 0 { nodes } else { n };
-    let network = reader.network(n, nodes - n, seed);
+    let network = reader.read_network(n, nodes - n, seed);
     let message_error = &|key: &MessageKey, to| protocol.message_error(key, to, n, &config);
-    let schedule =
-        reader.schedule(&Limits { alphabet, proposals, message_error, n, nodes, fallible, values });
+    let schedule = reader.read_schedule(&Limits {
+        alphabet,
+        proposals,
+        message_error,
+        n,
+        nodes,
+        fallible,
+        values,
+    });
     let until = reader.settings.time("until");
     let strategy = reader.settings.choice_value("strategy", strategies).unwrap_or(Strategy::Honest);
-    let graph = reader.graph(n);
+    let graph = reader.read_graph(n);
     reader.check_model(n);
-    let names = reader.names(nodes);
+    let names = reader.read_names(nodes);
     let mut scenario = Scenario {
         n,
         faulty,
@@ -422,7 +433,7 @@ pub fn scenario(
         expected_digest: settings.string("d"),
         settings,
     };
-    protocol.adjust(&mut scenario);
+    protocol.adjust_scenario(&mut scenario);
     scenario
 }
 
@@ -437,7 +448,7 @@ fn is_valid_for_every_seed(original: &Scenario, settings: &Settings) -> bool {
 /// again, which would be slow, because a sweep changes the seed for every run.
 fn reseeded(original: &Scenario, mut settings: Settings, seed: u64) -> Scenario {
     let mut copy = original.clone();
-    if settings.word("faulty").is_some() {
+    if settings.choice("faulty").is_some() {
         copy.faulty = random_ids(original.n, original.faulty.len(), seed);
     }
     let members = Members { n: original.n, faulty: &copy.faulty, seed };
@@ -453,15 +464,15 @@ fn reseeded(original: &Scenario, mut settings: Settings, seed: u64) -> Scenario 
 impl Scenario {
     /// Builds the engine's [`Setup`] for this scenario. It has no rounds, observer or supervisor; a
     /// protocol that needs them sets those fields.
-    pub fn setup(&self, record: Record) -> Setup {
+    pub fn engine_setup(&self, record: Record) -> Setup {
         let cost = Cost::of(self);
         let capacity = cost.messages.filter(|_| cost.exact).unwrap_or(0) as usize;
         let omissions = Omissions::new(&self.network, self.n, &self.faulty, self.seed);
         Setup {
-            network: self.network(),
-            trace: Trace::new(record, self.nodes()).with_capacity(capacity),
+            network: self.build_network(),
+            trace: Trace::new(record, self.node_and_client_count()).with_capacity(capacity),
             faults: Faults::new(self.schedule.clone(), self.faulty.clone(), omissions),
-            adversary: self.adversary(),
+            adversary: self.build_adversary(),
             seed: self.seed,
             limit: self.message_limit as u32,
             until: self.until,
@@ -473,13 +484,13 @@ impl Scenario {
     }
 
     /// Builds the network in its initial state.
-    pub fn network(&self) -> Network {
-        Network::new(&self.network, self.nodes(), self.seed)
+    pub fn build_network(&self) -> Network {
+        Network::new(&self.network, self.node_and_client_count(), self.seed)
     }
 
     /// Builds the adversary, which chooses what the faulty nodes send.
-    pub fn adversary(&self) -> Adversary {
-        let faulty = (0..self.nodes()).map(|node| !self.is_honest(node)).collect();
+    pub fn build_adversary(&self) -> Adversary {
+        let faulty = (0..self.node_and_client_count()).map(|node| !self.is_honest(node)).collect();
         Adversary::new(faulty, self.strategy, self.values, self.seed).with_inputs(&self.inputs)
     }
 
@@ -491,20 +502,20 @@ impl Scenario {
 
     /// Creates an observer, which checks the nodes' values every `round_ticks`. It ends the run
     /// when all honest nodes hold the same value, or after `rounds` rounds.
-    pub fn observer(&self, round_ticks: Tick, rounds: Round) -> Observer {
+    pub fn build_observer(&self, round_ticks: Tick, rounds: Round) -> Observer {
         Observer::new(self.correct_nodes().collect(), &self.inputs, round_ticks, rounds)
     }
 
     /// The neighbours of each node and client.
     pub fn neighbours(&self) -> topology::Neighbours {
-        topology::neighbours(&self.graph, self.n, self.client_links, self.graph_seed)
+        topology::adjacency_lists(&self.graph, self.n, self.client_links, self.graph_seed)
     }
 
     /// The connected components of the graph. Returns `None` if the graph is complete, or too large
     /// to analyse quickly.
-    pub fn components(&self) -> Option<Vec<Vec<NodeId>>> {
+    pub fn connected_components(&self) -> Option<Vec<Vec<NodeId>>> {
         let is_small = topology::build_cost(&self.graph, self.n) <= DRAWS_MAX;
         (self.graph != Graph::Complete && is_small)
-            .then(|| topology::components(&self.neighbours(), self.n))
+            .then(|| topology::connected_components(&self.neighbours(), self.n))
     }
 }

@@ -94,10 +94,12 @@ pub struct RunFaults {
 
 impl RunFaults {
     fn new(scenario: &Scenario, trace: &Trace) -> Self {
-        let is_split = scenario.components().is_some_and(|groups| groups.len() > 1);
+        let is_split = scenario.connected_components().is_some_and(|groups| groups.len() > 1);
         let mut faults = Self {
-            byzantine: (0..scenario.nodes()).map(|node| !scenario.is_honest(node)).collect(),
-            crashed: vec![false; scenario.nodes() as usize],
+            byzantine: (0..scenario.node_and_client_count())
+                .map(|node| !scenario.is_honest(node))
+                .collect(),
+            crashed: vec![false; scenario.node_and_client_count() as usize],
             network: is_split.then_some(Assumption::Connected).into_iter().collect(),
         };
         // A node may miss its own message, which leaves no event.
@@ -138,7 +140,7 @@ impl RunFaults {
     /// Lists the broken assumptions. `assumptions` pairs each of the algorithm's assumptions with
     /// whether it holds. Those that do not hold come first, followed by the broken network
     /// assumptions.
-    pub fn broken<T>(&self, assumptions: &[(T, bool)]) -> Vec<Extension>
+    pub fn list_broken_assumptions<T>(&self, assumptions: &[(T, bool)]) -> Vec<Extension>
     where
         T: Copy + Serialize + Send + Sync + 'static,
     {

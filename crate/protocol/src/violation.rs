@@ -107,8 +107,9 @@ pub enum ViolationReason {
 #[serde(tag = "code", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
 pub enum RunEnd {
-    /// The run came to rest, because no event is left.
-    Rest,
+    /// No event is left to handle.
+    #[serde(rename = "rest")]
+    Quiescent,
     /// The nodes' values have entered a cycle, and would repeat forever.
     Cycle {
         /// The length of the cycle in rounds, which is 1 for a fixed point.

@@ -235,7 +235,7 @@ impl Allowed {
     /// Describes a choice among `values`. If one of them resembles the input `got`, it is
     /// suggested.
     pub fn one_of(values: &'static [&'static str], got: &str) -> Self {
-        match nearest(got, values.iter().copied()) {
+        match nearest_name(got, values.iter().copied()) {
             Some(nearest) if values.len() > 1 => Self::Nearest { values, nearest },
             _ => Self::Type(ParamType::Choice { values }),
         }
@@ -244,7 +244,7 @@ impl Allowed {
 
 /// The name with the smallest edit distance to `got`, for a "did you mean" hint. Returns `None` if
 /// more than half of the letters would have to change.
-pub fn nearest(got: &str, names: impl Iterator<Item = &'static str>) -> Option<&'static str> {
+pub fn nearest_name(got: &str, names: impl Iterator<Item = &'static str>) -> Option<&'static str> {
     let distance = |name: &&str| strsim::osa_distance(got, name);
     names.min_by_key(distance).filter(|name| 2 * distance(name) <= got.len().max(name.len()))
 }

@@ -14,7 +14,7 @@ macro_rules! choice {
 
             /// Looks up a variant by its name in a scenario. Panics on an unknown name, so pass
             /// only a value that the scenario parser has already accepted.
-            pub fn named(name: &str) -> Self {
+            pub fn from_name(name: &str) -> Self {
                 match name {
                     $($text => Self::$variant,)+
                     _ => unreachable!("the table accepted {name}, which is not in its list"),

@@ -15,7 +15,8 @@ pub struct InputError {
     pub reason: Reason,
     /// A stable code such as `E_VALUE`, for scripts that read the output; see [`Reason::code`].
     pub code: &'static str,
-    /// The key whose value is wrong, or [`SCENARIO`] if the error concerns the whole text.
+    /// The key whose value is wrong, or [`WHOLE_SCENARIO_KEY`] if the error concerns the whole
+    /// text.
     pub key: String,
     /// The wrong value, shortened so that it can be shown.
     pub got: String,
@@ -66,7 +67,7 @@ impl Reason {
 }
 
 /// The value of [`InputError::key`] for an error that concerns the whole text instead of one key.
-pub const SCENARIO: &str = "scenario";
+pub const WHOLE_SCENARIO_KEY: &str = "scenario";
 
 /// The maximum number of characters of the user's input that an error message quotes.
 pub(crate) const GOT_MAX: usize = 60;
@@ -80,7 +81,7 @@ impl InputError {
 
     /// Creates an error about a bad value, and infers whether it is missing, unknown or not
     /// allowed.
-    pub fn value(key: &str, got: &str, allowed: Allowed) -> Self {
+    pub fn bad_value(key: &str, got: &str, allowed: Allowed) -> Self {
         let reason = match allowed {
             _ if got.is_empty() => Reason::Missing,
             Allowed::Nearest { .. } => Reason::Unknown,
@@ -89,9 +90,10 @@ impl InputError {
         Self::new(reason, key, got, allowed)
     }
 
-    /// Like [`Self::value`], but takes the percent-encoded value `raw` and decodes it for display.
-    pub fn escaped(key: &str, raw: &str, allowed: Allowed) -> Self {
-        Self::value(key, unescape(raw).as_deref().unwrap_or(raw), allowed)
+    /// Like [`Self::bad_value`], but takes the percent-encoded value `raw` and decodes it for
+    /// display.
+    pub fn bad_escaped_value(key: &str, raw: &str, allowed: Allowed) -> Self {
+        Self::bad_value(key, unescape(raw).as_deref().unwrap_or(raw), allowed)
     }
 
     /// Creates the error for a text of `bytes` bytes, where at most `max` are allowed.

@@ -2,7 +2,7 @@
 //! must be short and is normalised to NFC. It must not contain invisible characters, or stacks of
 //! combining marks that would cover other lines. The page isolates its text direction.
 
-use crate::unicode::{composed, is_mark};
+use crate::unicode::{is_combining_mark, to_nfc};
 
 /// The maximum number of combining marks on one character. No writing system needs more.
 const MARKS_MAX: usize = 3;
@@ -16,7 +16,7 @@ pub fn validate(text: &str, max: usize) -> Option<String> {
     if text.chars().count() > max * 3 {
         return None;
     }
-    let text = composed(text);
+    let text = to_nfc(text);
     let fits = text.chars().count() <= max;
     let is_visible = visible_characters(&text).all(|c| c.is_some());
     (fits && is_visible && !has_too_many_marks(&text)).then_some(text)
@@ -67,7 +67,7 @@ pub fn sanitize(input: &str, max: usize) -> String {
 /// The number of combining marks on the current character after `c`, if there were `marks` before.
 fn count_marks(marks: usize, c: char) -> usize {
     match c {
-        _ if is_mark(c) => marks + 1,
+        _ if is_combining_mark(c) => marks + 1,
         _ if JOINERS.contains(&c) => marks,
         _ => 0,
     }

@@ -20,7 +20,7 @@
 //! let mut errors = Vec::new();
 //! let text = "seed=7&n=4&alg=echo&loss=lots";
 //! let settings = Settings::parse(&TABLE, text, Source::File, &mut errors, &mut Vec::new());
-//! assert_eq!(settings.unwrap().canonical(), "v=2&alg=echo&n=4&seed=7");
+//! assert_eq!(settings.unwrap().canonical_text(), "v=2&alg=echo&n=4&seed=7");
 //! assert_eq!(errors[0].key, "loss");
 //! ```
 
@@ -45,14 +45,14 @@ pub mod units;
 mod values;
 mod version_1;
 
-pub use allowed::{Allowed, nearest};
-pub use error::{InputError, Notice, Reason, SCENARIO};
+pub use allowed::{Allowed, nearest_name};
+pub use error::{InputError, Notice, Reason, WHOLE_SCENARIO_KEY};
 pub use extension::Extension;
 pub use network::{GraphKind, P2PSIMPY};
 pub use pairs::{CONSTANTS_KEY, PROPERTIES_KEY, Pairs};
 pub use param_reader::{ParamReader, random_ids};
 pub use param_types::{ParamType, ParamValue};
-pub use schedule::{Lie, ParsedEntry, text as entry_text};
+pub use schedule::{Lie, ParsedEntry, format_entry};
 pub use settings::Settings;
-pub use text::{Source, TEXT_MAX, checksum, escape, repaired, unescape, without_double_escapes};
+pub use text::{Source, TEXT_MAX, checksum, escape, repair_link, unescape, without_double_escapes};
 pub use values::{ATTACK, Alphabet, DISTINCT_VALUES_MAX, RETREAT, ValueName};

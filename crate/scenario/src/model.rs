@@ -84,11 +84,11 @@ impl Model {
     /// Reads the fault model from `settings`. Returns `None` if `faults` or `timing` is missing.
     pub fn of(settings: &Settings) -> Option<Self> {
         Some(Self {
-            faults: FaultKind::named(settings.word("faults")?),
+            faults: FaultKind::from_name(settings.choice("faults")?),
             t: settings.int("t_max").unwrap_or(0) as u32,
             trusted: settings.ids("trusted").unwrap_or_default(),
-            asynchronous: settings.word("timing")? == "async",
-            lossy: settings.word("channels") == Some("lossy"),
+            asynchronous: settings.choice("timing")? == "async",
+            lossy: settings.choice("channels") == Some("lossy"),
         })
     }
 
@@ -153,7 +153,7 @@ impl ParamReader<'_> {
         if self.settings.has("trusted")
             && self.settings.ids("trusted").is_some_and(|ids| ids.iter().any(|&id| id >= n))
         {
-            self.refuse("trusted", Allowed::IdsUpTo { max: n - 1 });
+            self.reject_value("trusted", Allowed::IdsUpTo { max: n - 1 });
         }
     }
 }

@@ -69,13 +69,13 @@ choice! {
 impl ParamReader<'_> {
     /// Builds the network configuration for `n` nodes and `clients` clients. Message validation is
     /// left off; a protocol that needs it sets it afterwards.
-    pub fn network(&mut self, n: u32, clients: u32, seed: u64) -> NetworkConfig {
+    pub fn read_network(&mut self, n: u32, clients: u32, seed: u64) -> NetworkConfig {
         self.at_most("miss", 0, n, "n");
-        let regions = self.regions(n, clients, seed);
-        let slowest = regions.iter().flat_map(|it| &it.table).map(|it| it.longest()).max();
+        let regions = self.read_regions(n, clients, seed);
+        let slowest = regions.iter().flat_map(|it| &it.table).map(|it| it.max_travel_time()).max();
         let delay = slowest.or(self.settings.time("delay")).unwrap_or_default();
         let share = |key| self.settings.share(key).unwrap_or(0);
-        let is_p2psimpy = self.word("network") == P2PSIMPY;
+        let is_p2psimpy = self.choice("network") == P2PSIMPY;
         let cycle = if is_p2psimpy { P2PSIMPY_CYCLE } else { CYCLE_DELAYS * delay };
         let down = cycle * share("churn") / MILLION;
         NetworkConfig {
@@ -83,8 +83,8 @@ impl ParamReader<'_> {
             jitter_pm: share("jitter") / 1_000,
             loss: share("loss"),
             miss: self.settings.int("miss").unwrap_or(0) as u32,
-            fifo: self.settings.word("channels") == Some(crate::model::FIFO),
-            messengers: match self.settings.word("messengers") {
+            fifo: self.settings.choice("channels") == Some(crate::model::FIFO),
+            messengers: match self.settings.choice("messengers") {
                 Some("own") => Some(Messengers::Own),
                 Some("each") => Some(Messengers::Each),
                 Some("lockstep") => Some(Messengers::Lockstep),
@@ -102,11 +102,11 @@ impl ParamReader<'_> {
 
     /// Builds the regions from the key `latency`, or else from the p2psimpy network. If the key
     /// `regions` lists the region of each node, clients are placed in the region of node 0.
-    fn regions(&mut self, n: u32, clients: u32, seed: u64) -> Option<Regions> {
+    fn read_regions(&mut self, n: u32, clients: u32, seed: u64) -> Option<Regions> {
         let p2psimpy =
             || (P2PSIMPY_REGIONS.map(String::from).to_vec(), P2PSIMPY_LATENCIES.to_vec());
         let Some((names, table)) =
-            self.latencies().or_else(|| (self.word("network") == P2PSIMPY).then(p2psimpy))
+            self.read_latencies().or_else(|| (self.choice("network") == P2PSIMPY).then(p2psimpy))
         else {
             if self.errors.iter().any(|error| error.key == "latency") {
                 self.settings.remove("regions");
@@ -122,7 +122,7 @@ impl ParamReader<'_> {
             }
             let first = "0".into();
             let last = (count - 1).to_string();
-            self.refuse("regions", Allowed::OneEach { count: n, first, last });
+            self.reject_value("regions", Allowed::OneEach { count: n, first, last });
         }
         let random_region =
             |node: u32| below(count.into(), draw(seed, Purpose::REGION, &[node.into()]));
@@ -135,11 +135,11 @@ impl ParamReader<'_> {
 
     /// Reads the key `latency` as region names and a latency matrix. Returns `None` if the key is
     /// missing, or if the matrix is not square or too large, which is reported as an error.
-    fn latencies(&mut self) -> Option<(Vec<String>, Vec<Latency>)> {
+    fn read_latencies(&mut self) -> Option<(Vec<String>, Vec<Latency>)> {
         let ParamValue::Times(times) = self.settings.get("latency")? else { return None };
         let count = times.len().isqrt();
         if count * count != times.len() || count > REGIONS_MAX {
-            self.refuse("latency", Allowed::Square { max: REGIONS_MAX as u32 });
+            self.reject_value("latency", Allowed::Square { max: REGIONS_MAX as u32 });
             return None;
         }
         let names = (0..count).map(|region| region.to_string()).collect();
@@ -148,18 +148,18 @@ impl ParamReader<'_> {
 
     /// Reads the topology for `n` nodes. An impossible graph is reported as an error, and replaced
     /// with the default.
-    pub fn graph(&mut self, n: u32) -> Graph {
+    pub fn read_graph(&mut self, n: u32) -> Graph {
         if let Some(ParamValue::Edges(edges)) = self.settings.get("edges") {
             if edges.iter().any(|&(_, higher)| higher >= n) {
-                self.refuse("edges", Allowed::IdsUpTo { max: n - 1 });
+                self.reject_value("edges", Allowed::IdsUpTo { max: n - 1 });
             } else {
                 if self.settings.has("graph") {
-                    self.refuse("graph", Allowed::Either { one: "graph", other: "edges" });
+                    self.reject_value("graph", Allowed::Either { one: "graph", other: "edges" });
                 }
                 return Graph::Listed(edges);
             }
         }
-        match self.settings.word("graph").map_or(GraphKind::Complete, GraphKind::named) {
+        match self.settings.choice("graph").map_or(GraphKind::Complete, GraphKind::from_name) {
             GraphKind::Complete => Graph::Complete,
             GraphKind::Ring => Graph::Ring,
             GraphKind::Grid => Graph::Grid,
@@ -175,7 +175,7 @@ impl ParamReader<'_> {
             return Graph::Regular { degree };
         }
         let up_to_max = Allowed::IntUpTo { min: 0, max: n - 1, formula: "n - 1" };
-        self.refuse(
+        self.reject_value(
             "degree",
             if n.is_multiple_of(2) { up_to_max } else { Allowed::EvenUpTo { max: n - 1 } },
         );

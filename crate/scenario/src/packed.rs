@@ -13,7 +13,7 @@ use miniz_oxide::inflate::core::inflate_flags::TINFL_FLAG_USING_NON_WRAPPING_OUT
 use miniz_oxide::inflate::core::{DecompressorOxide, decompress};
 
 /// The key whose value holds the compressed pairs.
-const KEY: &str = "z";
+const PACKED_KEY: &str = "z";
 /// Base64url without padding. The unused bits of the last character are ignored.
 const BASE64URL: GeneralPurpose =
     GeneralPurpose::new(&alphabet::URL_SAFE, NO_PAD.with_decode_allow_trailing_bits(true));
@@ -26,40 +26,40 @@ fn stays_uncompressed(table: &ParamTable, key: &str) -> bool {
 
 /// Removes the key `z` from `pairs` and returns its decompressed text. Returns `None` if there is
 /// no such key, or if decompression fails, which adds an error to `errors`.
-pub(super) fn extract(
+pub(super) fn take_packed_text(
     table: &ParamTable,
     pairs: &mut Vec<Pair>,
     errors: &mut Vec<InputError>,
 ) -> Option<String> {
-    let index = pairs.iter().position(|(key, _)| *key == KEY)?;
+    let index = pairs.iter().position(|(key, _)| *key == PACKED_KEY)?;
     let (_, packed) = pairs.remove(index);
     let unpacked = match pairs.iter().find(|(key, _)| !stays_uncompressed(table, key)) {
-        Some((key, _)) => Err(damaged(key, Allowed::UnpackedKeys)),
-        None => unpack(packed).map_err(|allowed| damaged(packed, allowed)),
+        Some((key, _)) => Err(damaged_link_error(key, Allowed::UnpackedKeys)),
+        None => unpack(packed).map_err(|allowed| damaged_link_error(packed, allowed)),
     };
     unpacked.map_err(|error| errors.push(error)).ok()
 }
 
 /// Splits the decompressed text into pairs. Keys that must not be compressed are dropped and
 /// reported as errors.
-pub(super) fn pairs<'a>(
+pub(super) fn split_unpacked_pairs<'a>(
     table: &ParamTable,
     unpacked: &'a str,
     errors: &mut Vec<InputError>,
 ) -> Vec<Pair<'a>> {
     let mut pairs = text::split(unpacked, errors);
     pairs.retain(|(key, _)| {
-        let is_allowed = *key != KEY && !stays_uncompressed(table, key);
+        let is_allowed = *key != PACKED_KEY && !stays_uncompressed(table, key);
         if !is_allowed {
-            errors.push(damaged(key, Allowed::UnpackedKeys));
+            errors.push(damaged_link_error(key, Allowed::UnpackedKeys));
         }
         is_allowed
     });
     pairs
 }
 
-fn damaged(got: &str, allowed: Allowed) -> InputError {
-    InputError::new(Reason::Damaged, KEY, got, allowed)
+fn damaged_link_error(got: &str, allowed: Allowed) -> InputError {
+    InputError::new(Reason::Damaged, PACKED_KEY, got, allowed)
 }
 
 /// Whether the compressed part of a link could not be decompressed, and the link has no other

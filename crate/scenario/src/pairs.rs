@@ -28,7 +28,7 @@ pub const CONSTANTS_KEY: &str = "constants";
 pub struct Pairs(Vec<String>);
 
 /// Splits a scenario's text at `&` into `key=value` pieces, skipping empty ones.
-pub(crate) fn pieces(text: &str) -> impl Iterator<Item = &str> {
+pub(crate) fn split_pairs(text: &str) -> impl Iterator<Item = &str> {
     text.split('&').filter(|piece| !piece.is_empty())
 }
 
@@ -47,7 +47,7 @@ pub(crate) fn first_line(program: &str) -> &str {
 impl Pairs {
     /// Splits a scenario's text, such as `alg=om&n=4`, into pairs.
     pub fn of(text: &str) -> Self {
-        Self(pieces(text).map(String::from).collect())
+        Self(split_pairs(text).map(String::from).collect())
     }
 
     /// Parses settings that are separated by spaces, such as `n=3 f=1`, as in a program's first
@@ -103,7 +103,7 @@ impl Pairs {
 
     /// Appends each pair of `defaults` whose key is not present yet.
     #[must_use]
-    pub fn or(mut self, defaults: Self) -> Self {
+    pub fn with_defaults(mut self, defaults: Self) -> Self {
         let missing = defaults.without(|key, _| self.has(key));
         self.0.extend(missing.0);
         self
@@ -113,7 +113,11 @@ impl Pairs {
     /// ignored if these pairs have the key `properties`, through which someone else sets the task.
     #[must_use]
     pub fn or_first_line(self, program: &str) -> Self {
-        if self.has(PROPERTIES_KEY) { self } else { self.or(Self::from_first_line(program)) }
+        if self.has(PROPERTIES_KEY) {
+            self
+        } else {
+            self.with_defaults(Self::from_first_line(program))
+        }
     }
 }
 

@@ -32,8 +32,8 @@ impl ParamReader<'_> {
     /// # Panics
     ///
     /// If the key is not set and the parameter table has no default for it.
-    pub fn word(&self, key: &str) -> &'static str {
-        self.settings.word(key).expect("the table has a default")
+    pub fn choice(&self, key: &str) -> &'static str {
+        self.settings.choice(key).expect("the table has a default")
     }
 
     /// Reports `error` and removes `key`, so that it falls back to its default.
@@ -43,14 +43,16 @@ impl ParamReader<'_> {
     }
 
     /// Reports the value of `key` as invalid and removes it. `allowed` says what would be valid.
-    pub fn refuse(&mut self, key: &'static str, allowed: Allowed) {
-        let got = self.settings.get(key).map_or_else(String::new, |setting| setting.plain());
+    pub fn reject_value(&mut self, key: &'static str, allowed: Allowed) {
+        let got =
+            self.settings.get(key).map_or_else(String::new, |setting| setting.to_display_text());
         self.refuse_value(key, &got, allowed);
     }
 
-    /// Like [`Self::refuse`], but the error quotes only `got`, the offending part of the value.
+    /// Like [`Self::reject_value`], but the error quotes only `got`, the offending part of the
+    /// value.
     pub fn refuse_value(&mut self, key: &'static str, got: &str, allowed: Allowed) {
-        self.errors.push(InputError::value(key, got, allowed));
+        self.errors.push(InputError::bad_value(key, got, allowed));
         self.settings.remove(key);
     }
 
@@ -58,7 +60,7 @@ impl ParamReader<'_> {
     /// `n - 1`) only appear in the error message.
     pub fn at_most(&mut self, key: &'static str, min: u32, max: u32, formula: &'static str) {
         if self.settings.int(key).is_some_and(|number| number > u64::from(max)) {
-            self.refuse(key, Allowed::IntUpTo { min, max, formula });
+            self.reject_value(key, Allowed::IntUpTo { min, max, formula });
         }
     }
 
@@ -66,17 +68,17 @@ impl ParamReader<'_> {
     /// `problem=generals`. Call this when none of them holds.
     pub fn only_with(&mut self, key: &'static str, needs: &[String]) {
         if self.settings.has(key) {
-            self.refuse(key, Allowed::OnlyWith { needs: needs.to_vec() });
+            self.reject_value(key, Allowed::OnlyWith { needs: needs.to_vec() });
         }
     }
 
     /// Reads `key` as a list of `count` integer weights. If the key is missing or invalid, every
     /// weight is 1.
-    pub fn weights(&mut self, key: &'static str, count: u32) -> Vec<u64> {
+    pub fn read_weights(&mut self, key: &'static str, count: u32) -> Vec<u64> {
         let equal = vec![1; count as usize];
         let Some(ParamValue::Weights(weights)) = self.settings.get(key) else { return equal };
         if weights.len() != count as usize || weights.iter().all(|&weight| weight == 0) {
-            self.refuse(key, Allowed::Shares { count });
+            self.reject_value(key, Allowed::Shares { count });
             // Removing the invalid weights made the key fall back to the algorithm's default, if
             // there is one. Set equal weights explicitly, so that the scenario's text matches the
             // weights returned here.
@@ -128,23 +130,23 @@ impl ParamReader<'_> {
             return n as u32;
         }
         if self.errors.iter().all(|error| error.key != "n") {
-            self.refuse("n", self.settings.allowed("n"));
+            self.reject_value("n", self.settings.allowed_values("n"));
         }
         self.settings.set("n", ParamValue::Int(4));
         4
     }
 
     /// Reads the ids of the faulty nodes, either from the list `faulty` or from the count `t`.
-    pub fn faulty(&mut self, n: u32, seed: u64) -> Vec<NodeId> {
+    pub fn read_faulty(&mut self, n: u32, seed: u64) -> Vec<NodeId> {
         if self.settings.ids("faulty").is_some_and(|ids| ids.iter().any(|&id| id >= n)) {
-            self.refuse("faulty", Allowed::IdsUpTo { max: n - 1 });
+            self.reject_value("faulty", Allowed::IdsUpTo { max: n - 1 });
         }
         if self.settings.int("t").is_some_and(|t| t > u64::from(n)) {
-            self.refuse("t", Allowed::Type(ParamType::Count { max: n }));
+            self.reject_value("t", Allowed::Type(ParamType::Count { max: n }));
         }
         if let Some(ids) = self.settings.ids("faulty") {
             if self.settings.has("t") {
-                self.refuse("t", Allowed::Either { one: "t", other: "faulty" });
+                self.reject_value("t", Allowed::Either { one: "t", other: "faulty" });
             }
             return ids;
         }
@@ -152,20 +154,20 @@ impl ParamReader<'_> {
     }
 
     /// Reads the display names of the nodes. More than `nodes` names are an error.
-    pub fn names(&mut self, nodes: u32) -> Vec<String> {
+    pub fn read_names(&mut self, nodes: u32) -> Vec<String> {
         if self.settings.strings("names").len() > nodes as usize {
-            self.refuse("names", Allowed::Entries { max: nodes as usize });
+            self.reject_value("names", Allowed::Entries { max: nodes as usize });
         }
         self.settings.strings("names")
     }
 
     /// Reads each node's input value from `inputs`, or draws it at random with the weights in
     /// `shares`. Returns an empty list if the protocol has no inputs.
-    pub fn inputs(&mut self, n: u32, values: u8, seed: u64) -> Vec<Value> {
+    pub fn read_inputs(&mut self, n: u32, values: u8, seed: u64) -> Vec<Value> {
         if !self.settings.has_param("inputs") {
             return Vec::new();
         }
-        let shares = self.weights("shares", values.into());
+        let shares = self.read_weights("shares", values.into());
         let random_input =
             |node: NodeId| pick_value(&shares, draw(seed, Purpose::INPUT, &[u64::from(node)]));
         self.listed_inputs(n, values).unwrap_or_else(|| (0..n).map(random_input).collect())
@@ -176,13 +178,13 @@ impl ParamReader<'_> {
     pub fn listed_inputs(&mut self, n: u32, values: u8) -> Option<Vec<Value>> {
         let listed = match self.settings.get("inputs")? {
             ParamValue::Values(listed) => listed,
-            ParamValue::Text(text) => self.settings.table.python?.letters(&text)?,
+            ParamValue::Text(text) => self.settings.table.python?.parse_letters(&text)?,
             _ => return None,
         };
         let fits = listed.len() == n as usize && listed.iter().all(|value| value.0 < values);
         if !fits {
             let last = Alphabet::Letters.name(Value(values - 1)).into();
-            self.refuse("inputs", Allowed::OneEach { count: n, first: "a".into(), last });
+            self.reject_value("inputs", Allowed::OneEach { count: n, first: "a".into(), last });
             return None;
         }
         Some(listed)

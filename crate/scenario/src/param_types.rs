@@ -6,14 +6,14 @@ use crate::error::GOT_MAX;
 use crate::error::{InputError, Reason};
 use crate::python::Python;
 use crate::text::{escape, escape_item, escape_schedule, unescape, with_safe_end};
-use crate::units::{millionths, millionths_text, time, time_text};
+use crate::units::{millionths_text, parse_duration, parse_millionths, time_text};
 use crate::{Alphabet, labels};
 use bivouac_sim::{MILLION, NodeId, Tick, VALUES_MAX, Value};
 use serde::Serialize;
 use std::ops::RangeInclusive;
 
 /// The keyword that lets the seed choose a count or ids, as in `t=random`.
-pub(crate) const RANDOM: &str = "random";
+pub(crate) const RANDOM_KEYWORD: &str = "random";
 /// The largest allowed latency in ticks (1,000 seconds).
 const LATENCY_MAX: Tick = 1_000_000_000;
 /// The maximum length of a list of Python literals, in characters.
@@ -179,17 +179,17 @@ impl ParamType {
             pieces.ok_or_else(|| InputError::new(Reason::Unreadable, key, raw, Allowed::Utf8))?;
         let value = match (*self, python) {
             (Self::Program { max }, Some(python)) => {
-                let source = python.source(key, &pieces[0])?;
+                let source = python.normalize_source(key, &pieces[0])?;
                 (source.chars().count() <= max).then_some(ParamValue::Text(source))
             }
             _ => self.parse_pieces(&pieces, python),
         };
         value.ok_or_else(|| {
             let got = pieces.join(",");
-            InputError::value(
+            InputError::bad_value(
                 key,
                 self.first_invalid_entry(&got, python).unwrap_or(&got),
-                self.allowed(&got),
+                self.allowed_values(&got),
             )
         })
     }
@@ -217,17 +217,17 @@ impl ParamType {
 
     fn parse_pieces(&self, pieces: &[String], python: Python) -> Option<ParamValue> {
         let input = pieces.first()?.as_str();
-        let share = |max: u64| millionths(input).filter(|&share| share <= max);
+        let share = |max: u64| parse_millionths(input).filter(|&share| share <= max);
         match *self {
             Self::Int { min, max } => parse_int(input, min, max).map(ParamValue::Int),
-            Self::Time { min, max } => {
-                time(input).filter(|ticks| (min..=max).contains(ticks)).map(ParamValue::Time)
-            }
+            Self::Time { min, max } => parse_duration(input)
+                .filter(|ticks| (min..=max).contains(ticks))
+                .map(ParamValue::Time),
             Self::Share { max, step } => {
                 share(max.into()).filter(|it| it.is_multiple_of(step.into())).map(ParamValue::Share)
             }
-            Self::Count { .. } | Self::IdsOrRandom if input == RANDOM => {
-                Some(ParamValue::Word(RANDOM))
+            Self::Count { .. } | Self::IdsOrRandom if input == RANDOM_KEYWORD => {
+                Some(ParamValue::Word(RANDOM_KEYWORD))
             }
             Self::Count { .. } if input.contains(['.', '%']) => share(MILLION)
                 .map(|it| if it == 0 { ParamValue::Int(0) } else { ParamValue::Share(it) }),
@@ -235,18 +235,20 @@ impl ParamType {
             Self::Choice { values } => {
                 values.iter().find(|&&name| name == input).map(|&name| ParamValue::Word(name))
             }
-            Self::Ids | Self::IdsOrRandom => ids(input).map(ParamValue::Ids),
+            Self::Ids | Self::IdsOrRandom => parse_ids(input).map(ParamValue::Ids),
             Self::Schedule => Some(ParamValue::Schedule(input.into())),
-            Self::Edges => list(input, edge).map(ParamValue::Edges),
+            Self::Edges => parse_list(input, parse_edge).map(ParamValue::Edges),
             Self::Times => {
-                let latency = |text: &str| time(text).filter(|it| (1..=LATENCY_MAX).contains(it));
-                list(input, latency).map(ParamValue::Times)
+                let latency =
+                    |text: &str| parse_duration(text).filter(|it| (1..=LATENCY_MAX).contains(it));
+                parse_list(input, latency).map(ParamValue::Times)
             }
             Self::Weights => {
-                let weight = |text: &str| millionths(text).filter(|&it| it <= MILLION * MILLION);
-                list(input, weight).map(ParamValue::Weights)
+                let weight =
+                    |text: &str| parse_millionths(text).filter(|&it| it <= MILLION * MILLION);
+                parse_list(input, weight).map(ParamValue::Weights)
             }
-            Self::Values => list(input, value).map(ParamValue::Values),
+            Self::Values => parse_list(input, parse_value_letter).map(ParamValue::Values),
             // Ignore spaces when testing for a number, because they are dropped when the scenario
             // is written out. Otherwise `1 2` could be accepted as a list now, and be read back as
             // the count 12.
@@ -260,20 +262,20 @@ impl ParamType {
             Self::Numbers { max } => {
                 let bounded =
                     |text: &str| parse_int(text, 0, max.into()).map(|number| number as u32);
-                list(input, bounded).map(ParamValue::Numbers)
+                parse_list(input, bounded).map(ParamValue::Numbers)
             }
             Self::Text { max } => labels::validate(input, max).map(ParamValue::Text),
             // A Python program is handled by `read` if a Python parser is available. Reaching this
             // arm means that there is none, so the program is rejected.
             Self::Program { .. } => None,
-            Self::Labels { max } => labels(pieces, max).map(ParamValue::Texts),
-            Self::Checksum => hexadecimal(input, 4..=4),
-            Self::Digest => hexadecimal(input, 8..=16),
+            Self::Labels { max } => validate_labels(pieces, max).map(ParamValue::Texts),
+            Self::Checksum => parse_hexadecimal(input, 4..=4),
+            Self::Digest => parse_hexadecimal(input, 8..=16),
         }
     }
 
     /// Describes the valid values of this type, for an error about the input `raw`.
-    pub fn allowed(&self, raw: &str) -> Allowed {
+    pub fn allowed_values(&self, raw: &str) -> Allowed {
         match self {
             Self::Choice { values } => Allowed::one_of(values, raw),
             _ => Allowed::Type(*self),
@@ -287,22 +289,22 @@ impl ParamValue {
         match self {
             Self::Int(_) | Self::Time(_) | Self::Share(_) | Self::Word(_) => false,
             Self::Text(text) | Self::Schedule(text) => text.is_empty(),
-            list => list.plain().is_empty(),
+            list => list.to_display_text().is_empty(),
         }
     }
 
     /// Formats the value for a scenario's text, with percent-encoding.
-    pub fn text(&self) -> String {
+    pub fn to_escaped_text(&self) -> String {
         match self {
             Self::Schedule(text) => escape_schedule(text),
             Self::Text(text) => with_safe_end(escape(text)),
-            Self::Texts(texts) => with_safe_end(joined(texts, |text| escape_item(text))),
-            _ => self.plain(),
+            Self::Texts(texts) => with_safe_end(join_items(texts, |text| escape_item(text))),
+            _ => self.to_display_text(),
         }
     }
 
     /// Formats the value for display, without percent-encoding.
-    pub fn plain(&self) -> String {
+    pub fn to_display_text(&self) -> String {
         match self {
             Self::Int(number) => number.to_string(),
             Self::Time(ticks) => time_text(*ticks),
@@ -310,22 +312,24 @@ impl ParamValue {
             Self::Share(MILLION) => "1.0".into(),
             Self::Share(share) => millionths_text(*share),
             Self::Word(word) => (*word).into(),
-            Self::Ids(numbers) | Self::Numbers(numbers) => joined(numbers, ToString::to_string),
-            Self::Edges(edges) => joined(edges, |(one, other)| format!("{one}-{other}")),
-            Self::Times(times) => joined(times, |&ticks| time_text(ticks)),
-            Self::Weights(weights) => joined(weights, |&weight| millionths_text(weight)),
-            Self::Values(values) => joined(values, |&value| Alphabet::Letters.name(value).into()),
+            Self::Ids(numbers) | Self::Numbers(numbers) => join_items(numbers, ToString::to_string),
+            Self::Edges(edges) => join_items(edges, |(one, other)| format!("{one}-{other}")),
+            Self::Times(times) => join_items(times, |&ticks| time_text(ticks)),
+            Self::Weights(weights) => join_items(weights, |&weight| millionths_text(weight)),
+            Self::Values(values) => {
+                join_items(values, |&value| Alphabet::Letters.name(value).into())
+            }
             Self::Text(text) | Self::Schedule(text) => text.clone(),
             Self::Texts(texts) => texts.join(","),
         }
     }
 }
 
-fn joined<T>(items: &[T], text: impl Fn(&T) -> String) -> String {
+fn join_items<T>(items: &[T], text: impl Fn(&T) -> String) -> String {
     items.iter().map(text).collect::<Vec<_>>().join(",")
 }
 
-fn hexadecimal(text: &str, length: RangeInclusive<usize>) -> Option<ParamValue> {
+fn parse_hexadecimal(text: &str, length: RangeInclusive<usize>) -> Option<ParamValue> {
     let is_all_digits = text.bytes().all(|byte| matches!(byte, b'0'..=b'9' | b'a'..=b'f'));
     (is_all_digits && length.contains(&text.len())).then(|| ParamValue::Text(text.into()))
 }
@@ -338,34 +342,34 @@ pub(crate) fn parse_int(text: &str, min: u64, max: u64) -> Option<u64> {
     (min..=max).contains(&number).then_some(number)
 }
 
-fn ids(text: &str) -> Option<Vec<NodeId>> {
-    let mut ids = list(text, id)?;
+fn parse_ids(text: &str) -> Option<Vec<NodeId>> {
+    let mut ids = parse_list(text, parse_id)?;
     ids.sort_unstable();
     ids.windows(2).all(|pair| pair[0] != pair[1]).then_some(ids)
 }
 
 /// Reads each item of a list, without the spaces around it. An empty text is an empty list.
-fn list<T>(text: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
+fn parse_list<T>(text: &str, read: impl Fn(&str) -> Option<T>) -> Option<Vec<T>> {
     text.split(',').filter(|_| !text.is_empty()).map(|item| read(item.trim())).collect()
 }
 
-pub(crate) fn id(text: &str) -> Option<NodeId> {
+pub(crate) fn parse_id(text: &str) -> Option<NodeId> {
     parse_int(text, 0, u64::from(NodeId::MAX)).map(|id| id as NodeId)
 }
 
-fn edge(text: &str) -> Option<(NodeId, NodeId)> {
+fn parse_edge(text: &str) -> Option<(NodeId, NodeId)> {
     let (one, other) = text.split_once('-')?;
-    let one = id(one)?;
-    let other = id(other)?;
+    let one = parse_id(one)?;
+    let other = parse_id(other)?;
     (one != other).then_some((one.min(other), one.max(other)))
 }
 
-fn value(text: &str) -> Option<Value> {
+fn parse_value_letter(text: &str) -> Option<Value> {
     Alphabet::Letters.value(text).filter(|value| value.0 < VALUES_MAX)
 }
 
 /// Validates each label and drops empty ones from the end. Returns `None` if any label is invalid.
-fn labels(pieces: &[String], max: usize) -> Option<Vec<String>> {
+fn validate_labels(pieces: &[String], max: usize) -> Option<Vec<String>> {
     let mut labels =
         pieces.iter().map(|piece| labels::validate(piece, max)).collect::<Option<Vec<_>>>()?;
     let named_count = labels.iter().rposition(|label| !label.is_empty()).map_or(0, |last| last + 1);

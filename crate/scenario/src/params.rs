@@ -117,7 +117,7 @@ pub const DURATION: ParamType = ParamType::Time { min: 1, max: TICKS_MAX };
 /// The parameter type for a general count that is at least 1.
 pub const POSITIVE_COUNT: ParamType = ParamType::Int { min: 1, max: 10_000 };
 /// The choices of a parameter that is either on or off.
-pub const SWITCH: &[&str] = &["on", "off"];
+pub const ON_OFF_CHOICES: &[&str] = &["on", "off"];
 
 /// The parameter type for a choice among the names in `values`.
 pub const fn choice(values: &'static [&'static str]) -> ParamType {
@@ -125,8 +125,11 @@ pub const fn choice(values: &'static [&'static str]) -> ParamType {
 }
 
 /// Extracts the names from a table of `(name, meaning)` pairs, for use with [`choice`].
-/// [`Settings::choice_value`](crate::Settings::choice_value) maps the chosen name back to its meaning.
-pub const fn names<T, const N: usize>(choices: &[(&'static str, T); N]) -> [&'static str; N] {
+/// [`Settings::choice_value`](crate::Settings::choice_value) maps the chosen name back to its
+/// meaning.
+pub const fn choice_names<T, const N: usize>(
+    choices: &[(&'static str, T); N],
+) -> [&'static str; N] {
     let mut names = [""; N];
     let mut index = 0;
     while index < N {
@@ -191,12 +194,12 @@ impl Param {
     /// Sets wrong names that users may try, such as `nodes` for `n`. The warning about such an
     /// unknown key then suggests this parameter.
     #[must_use]
-    pub const fn guesses(self, guesses: &'static [&'static str]) -> Self {
+    pub const fn with_misnomers(self, guesses: &'static [&'static str]) -> Self {
         Self { guesses, ..self }
     }
 
     /// Parses `text`, one of this parameter's defaults. Panics if the default is invalid.
-    pub(crate) fn value(&self, text: &str, python: Python) -> ParamValue {
+    pub(crate) fn parse_default(&self, text: &str, python: Python) -> ParamValue {
         self.kind.read(self.key, text, python).expect("a default is a value of its own type")
     }
 
@@ -239,12 +242,12 @@ impl ParamTable {
         suggested: Vec<&'static str>,
         python: Python,
     ) -> Self {
-        params.splice(0..0, groups::SHARED.iter().chain(crate::model::PARAMS).copied());
+        params.splice(0..0, groups::SHARED_PARAMS.iter().chain(crate::model::PARAMS).copied());
         let algorithm = param("alg", Role::Algorithm, choice(algorithms), Fallback::Required);
-        params.push(algorithm.guesses(&["algorithm", "protocol"]));
+        params.push(algorithm.with_misnomers(&["algorithm", "protocol"]));
         params.sort_by_key(|it| (it.role != Role::Text, it.key != "alg", it.key != "n", it.role));
         let default = |param: &Param| match param.default {
-            Fallback::Value(text) => Some(param.value(text, python)),
+            Fallback::Value(text) => Some(param.parse_default(text, python)),
             _ => None,
         };
         let mut sorted: Vec<_> = params.iter().map(|param| (*param, default(param))).collect();
@@ -259,12 +262,16 @@ impl ParamTable {
 
     /// Finds an algorithm's parameter by its key.
     pub fn find(&self, key: &str, algorithm: &str) -> Option<&Param> {
-        self.entry(key, algorithm).map(|(param, _)| param)
+        self.find_with_default(key, algorithm).map(|(param, _)| param)
     }
 
     /// Finds the parameter `key` of `algorithm`, together with its parsed default. Defaults that
     /// depend on other settings are not considered.
-    pub(crate) fn entry(&self, key: &str, algorithm: &str) -> Option<&(Param, Option<ParamValue>)> {
+    pub(crate) fn find_with_default(
+        &self,
+        key: &str,
+        algorithm: &str,
+    ) -> Option<&(Param, Option<ParamValue>)> {
         let start = self.sorted.partition_point(|(param, _)| sort_key(param.key) < sort_key(key));
         let mut declarations =
             self.sorted[start..].iter().take_while(|(param, _)| param.key == key);

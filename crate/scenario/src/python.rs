@@ -12,7 +12,7 @@ pub type Python = Option<&'static dyn PythonParser>;
 /// Reads the Python in a scenario. `bivouac_programs::Parser` is the implementation.
 pub trait PythonParser: Sync {
     /// Parses the text between the parentheses of a call; `None` unless all arguments are literals.
-    fn arguments(&self, text: &str) -> Option<Arguments>;
+    fn parse_arguments(&self, text: &str) -> Option<Arguments>;
 
     /// Whether `text` is a valid value of [`ParamType::Literals`](crate::ParamType::Literals).
     fn is_list(&self, text: &str) -> bool;
@@ -21,7 +21,7 @@ pub trait PythonParser: Sync {
     fn is_constant_name(&self, name: &str) -> bool;
 
     /// The values of a list such as `a,b` or `['a', 'b']`; `None` unless all are letters.
-    fn letters(&self, list: &str) -> Option<Vec<Value>>;
+    fn parse_letters(&self, list: &str) -> Option<Vec<Value>>;
 
     /// Normalises the source of a program: removes a byte order mark and converts to Unix line
     /// ends.
@@ -30,7 +30,7 @@ pub trait PythonParser: Sync {
     ///
     /// If the text contains a control character. The error is about `key` and points to the first
     /// one.
-    fn source(&self, key: &str, text: &str) -> Result<String, InputError>;
+    fn normalize_source(&self, key: &str, text: &str) -> Result<String, InputError>;
 
     /// Whether `error` is about an invisible character in a program.
     fn is_invisible_character(&self, error: &InputError) -> bool;

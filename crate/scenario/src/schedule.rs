@@ -2,10 +2,10 @@
 //! keywords label its numbers, as in `drop-0-to-1-msg-3`. `docs/scenarios.md` lists all forms.
 
 use crate::allowed::Allowed;
-use crate::param_types::{ParamValue, id, parse_int};
+use crate::param_types::{ParamValue, parse_id, parse_int};
 use crate::params::TICKS_MAX;
 use crate::python::{Arguments, Python};
-use crate::units::{time, time_text};
+use crate::units::{parse_duration, time_text};
 use crate::{Alphabet, ParamReader, labels};
 use bivouac_sim::message_key::{HOPS_MAX, MessageKey, Path, StepKey};
 use bivouac_sim::schedule::{
@@ -15,14 +15,14 @@ use bivouac_sim::{NO_PROPOSAL, NodeId, Round, Tick, Value};
 use serde::Serialize;
 use std::fmt::Display;
 
-const KEY: &str = "schedule";
+const SCHEDULE_KEY: &str = "schedule";
 /// The maximum number of entries in a schedule.
 const ENTRIES_MAX: usize = 20_000;
 /// The maximum number of characters between the parentheses of an entry.
 pub const PAYLOAD_MAX: usize = 4_096;
 
 /// Each verb of the schedule, with example entries that error messages show.
-const FORMS: [(&str, &str); 16] = [
+const EXAMPLES_BY_VERB: [(&str, &str); 16] = [
     ("crash", "crash-2-at-5ms, crash-0-to-1-msg-1-reaching-2"),
     ("restart", "restart-2-at-9ms"),
     ("corrupt", "corrupt-2-at-5ms"),
@@ -68,37 +68,39 @@ pub struct Limits<'a> {
 impl ParamReader<'_> {
     /// Parses the fault schedule and returns its entries in sorted order. If an entry is invalid,
     /// this reports the first such entry and returns an empty schedule.
-    pub fn schedule(&mut self, limits: &Limits) -> Vec<ScheduleEntry> {
-        let Some(source) = self.settings.string(KEY) else { return Vec::new() };
+    pub fn read_schedule(&mut self, limits: &Limits) -> Vec<ScheduleEntry> {
+        let Some(source) = self.settings.string(SCHEDULE_KEY) else { return Vec::new() };
         let alphabet = limits.alphabet;
         let mut schedule = Vec::new();
-        for entry in entries(&source, ',').map(str::trim) {
+        for entry in split_entries(&source, ',').map(str::trim) {
             let parsed =
                 read(entry, alphabet, self.settings.table.python).ok_or_else(|| syntax_hint(entry));
-            let allowed =
-                match parsed.and_then(|parsed| limits.error(&parsed).map_or(Ok(parsed), Err)) {
-                    Ok(_) if schedule.len() == ENTRIES_MAX => Allowed::Entries { max: ENTRIES_MAX },
-                    Ok(parsed) => {
-                        schedule.push(parsed);
-                        continue;
-                    }
-                    Err(allowed) => allowed,
-                };
-            self.refuse_value(KEY, entry, allowed);
+            let allowed = match parsed
+                .and_then(|parsed| limits.validation_error(&parsed).map_or(Ok(parsed), Err))
+            {
+                Ok(_) if schedule.len() == ENTRIES_MAX => Allowed::Entries { max: ENTRIES_MAX },
+                Ok(parsed) => {
+                    schedule.push(parsed);
+                    continue;
+                }
+                Err(allowed) => allowed,
+            };
+            self.refuse_value(SCHEDULE_KEY, entry, allowed);
             return Vec::new();
         }
         // At tick 0, entries that direct a miner come last. They start the nodes, and all entries
         // that add attackers to the pool must have been applied by then.
         let starts_miner = |it: &_| matches!(it, &ScheduleEntry::At(0, Action::Miner(..)));
-        schedule.sort_by_key(|entry| (entry.order(), starts_miner(entry)));
-        let texts: Vec<String> = schedule.iter().map(|parsed| text(parsed, alphabet)).collect();
-        self.settings.set(KEY, ParamValue::Schedule(texts.join(",")));
+        schedule.sort_by_key(|entry| (entry.sort_key(), starts_miner(entry)));
+        let texts: Vec<String> =
+            schedule.iter().map(|parsed| format_entry(parsed, alphabet)).collect();
+        self.settings.set(SCHEDULE_KEY, ParamValue::Schedule(texts.join(",")));
         schedule
     }
 }
 
 /// Splits a schedule at the separators that are outside parentheses.
-pub(crate) fn entries(source: &str, separator: char) -> impl Iterator<Item = &str> {
+pub(crate) fn split_entries(source: &str, separator: char) -> impl Iterator<Item = &str> {
     let mut depth = 0;
     let mut quote = None;
     let mut escaped = false;
@@ -119,9 +121,11 @@ pub(crate) fn entries(source: &str, separator: char) -> impl Iterator<Item = &st
 /// The hint for an entry that cannot be parsed: examples for its verb, or else the list of all
 /// verbs.
 fn syntax_hint(entry: &str) -> Allowed {
-    let known = |word| FORMS.iter().find(|(verb, _)| *verb == word);
+    let known = |word| EXAMPLES_BY_VERB.iter().find(|(verb, _)| *verb == word);
     let found = entry.split(['-', '(']).find_map(known);
-    let verbs = || Allowed::OneOf { values: FORMS.map(|(verb, _)| format!("{verb}-…")).to_vec() };
+    let verbs = || Allowed::OneOf {
+        values: EXAMPLES_BY_VERB.map(|(verb, _)| format!("{verb}-…")).to_vec(),
+    };
     found.map_or_else(verbs, |&(_, form)| Allowed::Form { form })
 }
 
@@ -137,27 +141,31 @@ impl Words<'_> {
 
     /// Consumes the keyword `word` and the value after it, such as `at` and `5ms`. Consumes nothing
     /// unless both match.
-    fn after<T>(&mut self, word: &str, read: impl FnOnce(&str) -> Option<T>) -> Option<T> {
+    fn take_value_after<T>(
+        &mut self,
+        word: &str,
+        read: impl FnOnce(&str) -> Option<T>,
+    ) -> Option<T> {
         let [first, second, rest @ ..] = self.0 else { return None };
         (*first == word).then(|| read(second))?.inspect(|_| self.0 = rest)
     }
 
     fn time(&mut self, word: &str) -> Option<Tick> {
-        self.after(word, |text| time(text).filter(|&ticks| ticks <= TICKS_MAX))
+        self.take_value_after(word, |text| parse_duration(text).filter(|&ticks| ticks <= TICKS_MAX))
     }
 
     fn count(&mut self, word: &str, max: u32) -> Option<u32> {
-        self.after(word, |text| parse_int(text, 1, max.into())).map(|count| count as u32)
+        self.take_value_after(word, |text| parse_int(text, 1, max.into())).map(|count| count as u32)
     }
 
     /// Returns `first` followed by all ids that come next, which are consumed.
-    fn ids(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
-        std::iter::successors(first, |_| self.take(id)).collect()
+    fn take_ids(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
+        std::iter::successors(first, |_| self.take(parse_id)).collect()
     }
 
-    /// Like [`Self::ids`], but returns the ids in ascending order and without duplicates.
+    /// Like [`Self::take_ids`], but returns the ids in ascending order and without duplicates.
     fn sorted_ids(&mut self, first: Option<NodeId>) -> Vec<NodeId> {
-        let mut ids = self.ids(first);
+        let mut ids = self.take_ids(first);
         ids.sort_unstable();
         ids.dedup();
         ids
@@ -165,7 +173,7 @@ impl Words<'_> {
 
     /// Parses the words that select messages of `sender`: `msg`, `round`, `via`, or `from` and
     /// `until`.
-    fn which(&mut self, sender: NodeId) -> Option<MessageFilter> {
+    fn parse_message_filter(&mut self, sender: NodeId) -> Option<MessageFilter> {
         if let Some(number) = self.count("msg", u32::MAX) {
             return Some(MessageFilter::Number(number));
         }
@@ -173,8 +181,8 @@ impl Words<'_> {
             let phase = self.count("phase", u8::MAX.into());
             return Some(MessageFilter::Round(round as Round, phase.map(|phase| phase as u8)));
         }
-        if let Some(origin) = self.after("via", id) {
-            return path(&self.ids(Some(origin)))
+        if let Some(origin) = self.take_value_after("via", parse_id) {
+            return parse_path(&self.take_ids(Some(origin)))
                 .filter(|it| it.sender() == sender)
                 .map(MessageFilter::Path);
         }
@@ -184,7 +192,7 @@ impl Words<'_> {
     }
 }
 
-fn path(hops: &[NodeId]) -> Option<Path> {
+fn parse_path(hops: &[NodeId]) -> Option<Path> {
     let fits = hops.len() <= HOPS_MAX && hops.iter().all(|&hop| hop <= Path::HOP_MAX.into());
     let (&origin, relays) = hops.split_first().filter(|_| fits)?;
     Some(relays.iter().fold(Path::from_origin(origin), |path, &hop| path.then(hop)))
@@ -192,25 +200,25 @@ fn path(hops: &[NodeId]) -> Option<Path> {
 
 fn read(entry: &str, alphabet: Alphabet, python: Python) -> Option<ScheduleEntry> {
     let (head, arguments) = match entry.split_once('(') {
-        Some((head, rest)) => (head, python?.arguments(rest.strip_suffix(')')?)?),
+        Some((head, rest)) => (head, python?.parse_arguments(rest.strip_suffix(')')?)?),
         None => (entry, Arguments::default()),
     };
     labels::validate(&arguments.text, PAYLOAD_MAX)?;
     let tokens: Vec<&str> = head.split('-').collect();
     let verb = tokens[0];
     let words = &mut Words(&tokens[1..]);
-    let node = words.take(id);
-    let entry = if let Some(to) = words.after("to", id) {
-        let selector = Selector { from: node?, to, which: words.which(node?)? };
+    let node = words.take(parse_id);
+    let entry = if let Some(to) = words.take_value_after("to", parse_id) {
+        let selector = Selector { from: node?, to, which: words.parse_message_filter(node?)? };
         parse_link_entry(verb, selector, words, &arguments, alphabet)?
     } else {
-        let action = action(verb, node, words, &arguments)?;
+        let action = parse_action(verb, node, words, &arguments)?;
         ScheduleEntry::At(words.time("at")?, action)
     };
     words.0.is_empty().then_some(entry)
 }
 
-fn action(
+fn parse_action(
     verb: &str,
     node: Option<NodeId>,
     words: &mut Words,
@@ -223,7 +231,7 @@ fn action(
         ("restore", Some(node), 0, 0) => Action::Restore(node),
         ("isolate", Some(_), 0, 0) => Action::Isolate(words.sorted_ids(node)),
         ("cut", Some(one), 0, 0) => {
-            let other = words.after("from", id)?;
+            let other = words.take_value_after("from", parse_id)?;
             Action::Cut(one.min(other), one.max(other))
         }
         ("win", Some(node), 0, 0) => Action::Miner(node, MinerAction::Win),
@@ -242,7 +250,7 @@ fn parse_link_entry(
     arguments: &Arguments,
     alphabet: Alphabet,
 ) -> Option<ScheduleEntry> {
-    let says = words.after("says", |name| alphabet.value(name));
+    let says = words.take_value_after("says", |name| alphabet.value(name));
     let fields = (arguments.positional == 0).then(|| arguments.text.clone())?;
     let mut by = || words.time("by").filter(|&ticks| ticks > 0);
     let fault = match (verb, says.is_some() || !fields.is_empty()) {
@@ -257,7 +265,7 @@ fn parse_link_entry(
         ("delay", false) => MessageFault::Delay(by()?),
         ("duplicate", false) => MessageFault::Duplicate(by()?),
         ("crash", false) => {
-            let first = words.after("reaching", id);
+            let first = words.take_value_after("reaching", parse_id);
             MessageFault::Crash(words.sorted_ids(first))
         }
         _ => return None,
@@ -273,8 +281,12 @@ fn injected_key(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> O
         (MessageFilter::Path(path), _) => Some(MessageKey::Path(path)),
         // A message of OM(m) is identified by its relay path. The sender and the round determine
         // that path only in rounds 1 and 2, so later rounds need an explicit path.
-        (MessageFilter::Round(1, None), Alphabet::Orders) => path(&[from]).map(MessageKey::Path),
-        (MessageFilter::Round(2, None), Alphabet::Orders) => path(&[0, from]).map(MessageKey::Path),
+        (MessageFilter::Round(1, None), Alphabet::Orders) => {
+            parse_path(&[from]).map(MessageKey::Path)
+        }
+        (MessageFilter::Round(2, None), Alphabet::Orders) => {
+            parse_path(&[0, from]).map(MessageKey::Path)
+        }
         (MessageFilter::Round(round, phase), Alphabet::Letters) => {
             Some(MessageKey::Step(StepKey { round, phase: phase.unwrap_or(1), from }))
         }
@@ -285,7 +297,7 @@ fn injected_key(Selector { from, which, .. }: Selector, alphabet: Alphabet) -> O
 impl Limits<'_> {
     /// Validates `entry`. If it names a node, value or message that does not exist, returns what
     /// would be valid.
-    fn error(&self, entry: &ScheduleEntry) -> Option<Allowed> {
+    fn validation_error(&self, entry: &ScheduleEntry) -> Option<Allowed> {
         match entry {
             ScheduleEntry::At(_, action) => self.action_error(action),
             &ScheduleEntry::On(Selector { from, to, which }, ref fault) => {
@@ -361,7 +373,7 @@ pub struct ParsedEntry {
 impl ParsedEntry {
     /// Describes `entry`, whose values are written in `alphabet`.
     pub fn new(entry: &ScheduleEntry, alphabet: Alphabet) -> Self {
-        let text = text(entry, alphabet);
+        let text = format_entry(entry, alphabet);
         let (tick, changes_side) = match *entry {
             ScheduleEntry::At(tick, Action::Corrupt(node) | Action::Restore(node)) => {
                 (Some(tick), Some(node))
@@ -400,7 +412,7 @@ impl Lie {
 }
 
 /// Formats a schedule entry as scenario text, such as `crash-2-at-5ms`, without percent-encoding.
-pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
+pub fn format_entry(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
     let says =
         |value: Option<Value>| keyword_and_value("says", value.map(|value| alphabet.name(value)));
     let (words, payload) = match entry {
@@ -410,7 +422,7 @@ pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
                 Action::Restart(node) => (format!("restart-{node}"), ""),
                 Action::Corrupt(node) => (format!("corrupt-{node}"), ""),
                 Action::Restore(node) => (format!("restore-{node}"), ""),
-                Action::Isolate(side) => (format!("isolate{}", list(side)), ""),
+                Action::Isolate(side) => (format!("isolate{}", format_list(side)), ""),
                 Action::Cut(one, other) => (format!("cut-{one}-from-{other}"), ""),
                 Action::Miner(node, MinerAction::Win) => (format!("win-{node}"), ""),
                 Action::Miner(node, MinerAction::Publish) => (format!("publish-{node}"), ""),
@@ -430,7 +442,7 @@ pub fn text(entry: &ScheduleEntry, alphabet: Alphabet) -> String {
             let by = |ticks: &Tick| keyword_and_value("by", Some(time_text(*ticks)));
             let (verb, rest, payload) = match fault {
                 MessageFault::Crash(ids) if ids.is_empty() => ("crash", String::new(), ""),
-                MessageFault::Crash(ids) => ("crash", format!("-reaching{}", list(ids)), ""),
+                MessageFault::Crash(ids) => ("crash", format!("-reaching{}", format_list(ids)), ""),
                 MessageFault::Alter(value, fields) => ("alter", says(*value), &**fields),
                 MessageFault::Duplicate(ticks) => ("duplicate", by(ticks), ""),
                 MessageFault::Delay(ticks) => ("delay", by(ticks), ""),
@@ -460,7 +472,7 @@ fn link(Selector { from, to, which }: Selector) -> String {
         MessageFilter::Round(round, phase) => {
             format!("-round-{round}{}", keyword_and_value("phase", phase))
         }
-        MessageFilter::Path(path) => format!("-via{}", list(path.hops())),
+        MessageFilter::Path(path) => format!("-via{}", format_list(path.hops())),
         MessageFilter::Period(from, until) => {
             time("from", from, 0) + &time("until", until, Tick::MAX)
         }
@@ -473,6 +485,6 @@ fn keyword_and_value(word: &str, value: Option<impl Display>) -> String {
     value.map(|value| format!("-{word}-{value}")).unwrap_or_default()
 }
 
-fn list(ids: &[impl Display]) -> String {
+fn format_list(ids: &[impl Display]) -> String {
     ids.iter().fold(String::new(), |text, id| format!("{text}-{id}"))
 }

@@ -41,22 +41,23 @@ impl Settings {
         if errors.iter().any(InputError::is_fatal) {
             return None;
         }
-        let is_version_1 = version_1::detect(&mut pairs);
-        let unpacked = packed::extract(table, &mut pairs, errors);
+        let is_version_1 = version_1::is_version_1(&mut pairs);
+        let unpacked = packed::take_packed_text(table, &mut pairs, errors);
         if let Some(inner) = &unpacked {
-            pairs.extend(packed::pairs(table, inner, errors));
+            pairs.extend(packed::split_unpacked_pairs(table, inner, errors));
         } else if packed::is_unusable(table, &pairs, errors) {
             return None;
         }
-        if !checksum_matches(table, &pairs, if is_version_1 { text::hash } else { checksum }) {
+        if !checksum_matches(table, &pairs, if is_version_1 { text::short_hash } else { checksum })
+        {
             notices.push(Notice::Cut);
         }
-        let converted = is_version_1.then(|| version_1::convert(&pairs, notices));
+        let converted = is_version_1.then(|| version_1::convert_to_version_2(&pairs, notices));
         if let Some(converted) = &converted {
             pairs = text::split(converted, errors);
         }
         if source == Source::Link && pairs.iter().all(|(key, _)| *key != "v") {
-            errors.push(InputError::value("v", "", Allowed::First));
+            errors.push(InputError::bad_value("v", "", Allowed::First));
         }
         let settings = Self::read(table, &pairs, errors, notices);
         settings.filter(|_| !errors.iter().any(InputError::is_fatal))
@@ -71,7 +72,7 @@ impl Settings {
         errors: &mut Vec<InputError>,
         notices: &mut Vec<Notice>,
     ) -> Option<Self> {
-        let algorithm = algorithm(table, pairs, errors)?;
+        let algorithm = read_algorithm(table, pairs, errors)?;
         let mut settings = Self {
             table,
             algorithm,
@@ -123,18 +124,18 @@ impl Settings {
             return self.add_unknown(key, raw);
         };
         if self.has(key) {
-            return Err(InputError::escaped(key, raw, Allowed::Once));
+            return Err(InputError::bad_escaped_value(key, raw, Allowed::Once));
         }
         if key == "v" && index != 0 {
-            return Err(InputError::escaped(key, raw, Allowed::First));
+            return Err(InputError::bad_escaped_value(key, raw, Allowed::First));
         }
         let value =
             param.kind.read(key, raw, self.table.python).map_err(|error| match param.kind {
                 _ if key == "v" && is_number(raw) => {
-                    InputError::new(Reason::Newer, key, raw, param.kind.allowed(""))
+                    InputError::new(Reason::Newer, key, raw, param.kind.allowed_values(""))
                 }
                 ParamType::Choice { values: [_] } if param.role == Role::Graph => {
-                    InputError::escaped(key, raw, Allowed::AllLinks)
+                    InputError::bad_escaped_value(key, raw, Allowed::AllLinks)
                 }
                 _ => error,
             })?;
@@ -162,7 +163,7 @@ impl Settings {
             None => renamed,
         };
         if let Some(allowed) = error_hint {
-            return Err(InputError::escaped(key, raw, allowed));
+            return Err(InputError::bad_escaped_value(key, raw, allowed));
         }
         // The value may be a percentage such as `5%`, where the final `%` does not start an escape.
         let value = normalize_escapes(raw)
@@ -189,8 +190,12 @@ impl Settings {
 
     /// Describes the valid values of `key`, for an error message. Panics if the algorithm has no
     /// such key.
-    pub(crate) fn allowed(&self, key: &str) -> Allowed {
-        self.table.find(key, self.algorithm).expect("a key of the algorithm").kind.allowed("")
+    pub(crate) fn allowed_values(&self, key: &str) -> Allowed {
+        self.table
+            .find(key, self.algorithm)
+            .expect("a key of the algorithm")
+            .kind
+            .allowed_values("")
     }
 
     /// Sets the value of `key`, replacing any previous value.
@@ -198,8 +203,9 @@ impl Settings {
         self.explicit.insert(key, value);
     }
 
-    /// Makes [`Self::canonical`] write `key` if it was given, even if its value equals the default.
-    pub fn pin(&mut self, key: &'static str) {
+    /// Makes [`Self::canonical_text`] write `key` if it was given, even if its value equals the
+    /// default.
+    pub fn keep_in_canonical_text(&mut self, key: &'static str) {
         if !self.pinned.contains(&key) {
             self.pinned.push(key);
         }
@@ -216,7 +222,7 @@ impl Settings {
     }
 
     /// The known keys that the scenario sets explicitly, in the order of the parameter table.
-    pub fn keys(&self) -> Vec<&'static str> {
+    pub fn explicit_keys(&self) -> Vec<&'static str> {
         self.params().map(|param| param.key).filter(|key| self.has(key)).collect()
     }
 
@@ -226,13 +232,14 @@ impl Settings {
     }
 
     fn default(&self, key: &str) -> Option<ParamValue> {
-        let (param, fixed_default) = self.table.entry(key, self.algorithm)?;
+        let (param, fixed_default) = self.table.find_with_default(key, self.algorithm)?;
         if param.overridden_by.is_some_and(|other| self.has(other)) {
             return None;
         }
-        let other = param.defaults_with.iter().find(|(key, word, _)| self.word(key) == Some(word));
+        let other =
+            param.defaults_with.iter().find(|(key, word, _)| self.choice(key) == Some(word));
         other
-            .map(|(.., text)| param.value(text, self.table.python))
+            .map(|(.., text)| param.parse_default(text, self.table.python))
             .or_else(|| fixed_default.clone())
     }
 
@@ -261,7 +268,7 @@ impl Settings {
     }
 
     /// The value or default of `key`, if that is the name of a choice.
-    pub fn word(&self, key: &str) -> Option<&'static str> {
+    pub fn choice(&self, key: &str) -> Option<&'static str> {
         match self.get(key) {
             Some(ParamValue::Word(word)) => Some(word),
             _ => None,
@@ -279,7 +286,7 @@ impl Settings {
     /// Looks up the name chosen for `key` in the table `choices`, and returns its meaning. Returns
     /// `None` if the name is not listed.
     pub fn choice_value<T: Copy>(&self, key: &str, choices: &[(&str, T)]) -> Option<T> {
-        let word = self.word(key)?;
+        let word = self.choice(key)?;
         choices.iter().find(|(name, _)| *name == word).map(|&(_, choice)| choice)
     }
 
@@ -310,12 +317,12 @@ impl Settings {
     /// Writes the settings as a scenario's text in its one standard (canonical) form: `v=2`, the
     /// known keys in the order of the parameter table, then unknown keys. Defaults and the checksum
     /// are omitted.
-    pub fn canonical(&self) -> String {
+    pub fn canonical_text(&self) -> String {
         let known = self.params().filter(|param| param.role != Role::Text).filter_map(|param| {
             let value = self.explicit.get(param.key)?;
             let is_default = self.default(param.key).as_ref() == Some(value);
             let is_written = !is_default || self.pinned.contains(&param.key);
-            is_written.then(|| format!("{}={}", param.key, value.text()))
+            is_written.then(|| format!("{}={}", param.key, value.to_escaped_text()))
         });
         let unknown = self.unknown.iter().map(|(key, raw)| format!("{key}={raw}"));
         ["v=2".into()].into_iter().chain(known).chain(unknown).collect::<Vec<_>>().join("&")
@@ -337,7 +344,7 @@ fn checksum_matches(table: &ParamTable, pairs: &[Pair], checksum: fn(&str) -> St
 }
 
 /// Reads the key `alg`. Reports an error and returns `None` if it is missing or unknown.
-fn algorithm(
+fn read_algorithm(
     table: &ParamTable,
     pairs: &[Pair],
     errors: &mut Vec<InputError>,

@@ -3,8 +3,8 @@
 //! the parameter table.
 
 use crate::allowed::Allowed;
-use crate::error::{InputError, SCENARIO};
-use crate::pairs::{key_and_value, pieces};
+use crate::error::{InputError, WHOLE_SCENARIO_KEY};
+use crate::pairs::{key_and_value, split_pairs};
 use std::fmt::Write;
 
 /// Where a scenario's text comes from, which determines whether it must state its version.
@@ -31,21 +31,25 @@ pub(crate) type Pair<'a> = (&'a str, &'a str);
 /// Splits a text into its pairs. A malformed pair becomes an error, the others remain.
 pub(crate) fn split<'a>(text: &'a str, errors: &mut Vec<InputError>) -> Vec<Pair<'a>> {
     if text.len() > TEXT_MAX {
-        errors.push(InputError::too_long(SCENARIO, text.len(), TEXT_MAX));
+        errors.push(InputError::too_long(WHOLE_SCENARIO_KEY, text.len(), TEXT_MAX));
         return Vec::new();
     }
     let mut pairs: Vec<Pair> = Vec::new();
-    for (index, piece) in pieces(text).enumerate() {
+    for (index, piece) in split_pairs(text).enumerate() {
         let (key, value) = key_and_value(piece);
         if index == PAIRS_MAX {
-            let count = pieces(text).count().to_string();
-            errors.push(InputError::value(SCENARIO, &count, Allowed::Entries { max: PAIRS_MAX }));
+            let count = split_pairs(text).count().to_string();
+            errors.push(InputError::bad_value(
+                WHOLE_SCENARIO_KEY,
+                &count,
+                Allowed::Entries { max: PAIRS_MAX },
+            ));
             break;
         }
         if !is_key(key) {
-            errors.push(InputError::escaped(SCENARIO, piece, Allowed::Pair));
+            errors.push(InputError::bad_escaped_value(WHOLE_SCENARIO_KEY, piece, Allowed::Pair));
         } else if pairs.iter().any(|(other, _)| *other == key) {
-            errors.push(InputError::escaped(key, value, Allowed::Once));
+            errors.push(InputError::bad_escaped_value(key, value, Allowed::Once));
         } else {
             pairs.push((key, value));
         }
@@ -68,7 +72,7 @@ pub fn unescape(raw: &str) -> Option<String> {
     while let [first, tail @ ..] = rest {
         if *first == b'%' {
             let [high, low, tail @ ..] = tail else { return None };
-            bytes.push(hex(*high)? << 4 | hex(*low)?);
+            bytes.push(parse_hex_digit(*high)? << 4 | parse_hex_digit(*low)?);
             rest = tail;
         } else {
             bytes.push(*first);
@@ -78,7 +82,7 @@ pub fn unescape(raw: &str) -> Option<String> {
     String::from_utf8(bytes).ok()
 }
 
-fn hex(digit: u8) -> Option<u8> {
+fn parse_hex_digit(digit: u8) -> Option<u8> {
     char::from(digit).to_digit(16).map(|digit| digit as u8)
 }
 
@@ -177,7 +181,7 @@ const LINK_DAMAGE: [(&str, &str); 13] = [
 
 /// Undoes the damage that chat and mail programs do to links. Returns `None` if nothing was
 /// changed.
-pub fn repaired(text: &str) -> Option<String> {
+pub fn repair_link(text: &str) -> Option<String> {
     let mut plain: String = text.lines().map(str::trim).collect();
     for (damaged, original) in LINK_DAMAGE {
         plain = plain.replace(damaged, original);
@@ -213,11 +217,11 @@ pub fn without_double_escapes(text: &str) -> [String; 2] {
 /// Computes the checksum of a link from its pairs other than `v` and `c`. The pairs are
 /// percent-decoded first, because browsers and other programs add escapes.
 pub fn checksum(pairs: &str) -> String {
-    hash(unescape(pairs).as_deref().unwrap_or(pairs))
+    short_hash(unescape(pairs).as_deref().unwrap_or(pairs))
 }
 
 /// The low 16 bits of FNV-1a-32, as four hex digits.
-pub(crate) fn hash(pairs: &str) -> String {
+pub(crate) fn short_hash(pairs: &str) -> String {
     let hash = pairs
         .bytes()
         .fold(0x811c_9dc5_u32, |hash, byte| (hash ^ u32::from(byte)).wrapping_mul(0x0100_0193));

@@ -1,23 +1,23 @@
 //! Unicode support for labels: NFC normalisation, and the test for combining marks.
 //!
-//! With the feature `characters`, both come from a crate whose tables take a quarter of a megabyte.
-//! The page is built without it, because browsers have the same tables, and must pass the browser's
-//! implementations to [`set_functions`].
+//! With the feature `unicode-tables`, both come from a crate whose tables take a quarter of a
+//! megabyte. The page is built without it, because browsers have the same tables, and must pass the
+//! browser's implementations to [`install_unicode_functions`].
 
-#[cfg(feature = "characters")]
+#[cfg(feature = "unicode-tables")]
 mod tables {
     use unicode_normalization::UnicodeNormalization;
 
-    pub(crate) fn composed(words: &str) -> String {
-        words.nfc().collect()
+    pub(crate) fn to_nfc(text: &str) -> String {
+        text.nfc().collect()
     }
 
-    pub(crate) fn is_mark(c: char) -> bool {
+    pub(crate) fn is_combining_mark(c: char) -> bool {
         unicode_normalization::char::is_combining_mark(c)
     }
 }
 
-#[cfg(not(feature = "characters"))]
+#[cfg(not(feature = "unicode-tables"))]
 mod tables {
     use std::sync::OnceLock;
 
@@ -28,23 +28,26 @@ mod tables {
 
     /// Installs the functions that normalise a text to NFC and test for a combining mark. Only the
     /// first call has an effect.
-    pub fn set_functions(composed: fn(&str) -> String, is_mark: fn(char) -> bool) {
-        FUNCTIONS.get_or_init(|| (composed, is_mark));
+    pub fn install_unicode_functions(
+        to_nfc: fn(&str) -> String,
+        is_combining_mark: fn(char) -> bool,
+    ) {
+        FUNCTIONS.get_or_init(|| (to_nfc, is_combining_mark));
     }
 
-    pub(crate) fn composed(words: &str) -> String {
+    pub(crate) fn to_nfc(text: &str) -> String {
         // ASCII text is already in NFC.
         match FUNCTIONS.get() {
-            Some((composed, _)) if !words.is_ascii() => composed(words),
-            _ => words.into(),
+            Some((to_nfc, _)) if !text.is_ascii() => to_nfc(text),
+            _ => text.into(),
         }
     }
 
-    pub(crate) fn is_mark(c: char) -> bool {
-        !c.is_ascii() && FUNCTIONS.get().is_some_and(|(_, is_mark)| is_mark(c))
+    pub(crate) fn is_combining_mark(c: char) -> bool {
+        !c.is_ascii() && FUNCTIONS.get().is_some_and(|(_, is_combining_mark)| is_combining_mark(c))
     }
 }
 
-#[cfg(not(feature = "characters"))]
-pub use tables::set_functions;
-pub(super) use tables::{composed, is_mark};
+#[cfg(not(feature = "unicode-tables"))]
+pub use tables::install_unicode_functions;
+pub(super) use tables::{is_combining_mark, to_nfc};

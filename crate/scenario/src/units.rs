@@ -9,7 +9,7 @@ const TIME_UNITS: [(&str, Tick); 4] =
 
 /// Parses a duration such as `1.5s` into ticks. Returns `None` if the unit is missing, or if the
 /// duration is not a whole number of microseconds.
-pub fn time(text: &str) -> Option<Tick> {
+pub fn parse_duration(text: &str) -> Option<Tick> {
     TIME_UNITS
         .into_iter()
         .find_map(|(unit, ticks)| parse_scaled(text.strip_suffix(unit)?.trim_end(), ticks))
@@ -19,15 +19,15 @@ pub fn time(text: &str) -> Option<Tick> {
 /// milliseconds, and otherwise in milliseconds.
 pub fn time_text(ticks: Tick) -> String {
     if ticks >= SECOND && ticks.is_multiple_of(MILLISECOND) {
-        format!("{}s", decimal(ticks, SECOND))
+        format!("{}s", format_decimal(ticks, SECOND))
     } else {
-        format!("{}ms", decimal(ticks, MILLISECOND))
+        format!("{}ms", format_decimal(ticks, MILLISECOND))
     }
 }
 
 /// Parses a number such as `0.05`, `5%` or `30` into millionths. Returns `None` if it is not a
 /// whole number of millionths.
-pub fn millionths(text: &str) -> Option<u64> {
+pub fn parse_millionths(text: &str) -> Option<u64> {
     match text.strip_suffix('%') {
         Some(percent) => parse_scaled(percent.trim_end(), MILLION / 100),
         None => parse_scaled(text, MILLION),
@@ -36,7 +36,7 @@ pub fn millionths(text: &str) -> Option<u64> {
 
 /// Formats millionths as a decimal number, for example 50,000 as `0.05`.
 pub fn millionths_text(millionths: u64) -> String {
-    decimal(millionths, MILLION)
+    format_decimal(millionths, MILLION)
 }
 
 /// Parses the decimal number `text` and multiplies it by `factor`. Returns `None` unless the
@@ -52,7 +52,7 @@ fn parse_scaled(text: &str, factor: u64) -> Option<u64> {
 
 /// Formats `number / divisor` as a decimal without trailing zeros. `divisor` must be a power of
 /// ten.
-fn decimal(number: u64, divisor: u64) -> String {
+fn format_decimal(number: u64, divisor: u64) -> String {
     let places = divisor.ilog10() as usize;
     let text = format!("{}.{:0places$}", number / divisor, number % divisor);
     text.trim_end_matches('0').trim_end_matches('.').into()
@@ -72,15 +72,15 @@ mod tests {
             ("1000001us", 1_000_001, "1000.001ms"),
             ("2min", 120_000_000, "120s"),
         ] {
-            assert_eq!((time(text), &*time_text(ticks)), (Some(ticks), written));
+            assert_eq!((parse_duration(text), &*time_text(ticks)), (Some(ticks), written));
         }
-        assert_eq!(["10", "ms", "0.5us", "-1s", "1h"].map(time), [None; 5]);
+        assert_eq!(["10", "ms", "0.5us", "-1s", "1h"].map(parse_duration), [None; 5]);
     }
 
     #[test]
     fn a_share_is_a_decimal_number_or_a_percentage() {
-        assert_eq!(["0.0005", "0.05%", ".0005"].map(millionths), [Some(500); 3]);
+        assert_eq!(["0.0005", "0.05%", ".0005"].map(parse_millionths), [Some(500); 3]);
         assert_eq!([500, 0, 30_000_000].map(millionths_text), ["0.0005", "0", "30"]);
-        assert_eq!(["0.0000001", "0,5", "%", "1e-3"].map(millionths), [None; 4]);
+        assert_eq!(["0.0000001", "0,5", "%", "1e-3"].map(parse_millionths), [None; 4]);
     }
 }

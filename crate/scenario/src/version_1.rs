@@ -6,7 +6,7 @@
 
 use crate::pairs::first_line;
 use crate::param_reader::choose_faulty_ids;
-use crate::schedule::entries;
+use crate::schedule::split_entries;
 use crate::text::{Pair, escape, unescape};
 use crate::units::{millionths_text, time_text};
 use crate::{Allowed, Notice, P2PSIMPY, ParamType};
@@ -68,7 +68,7 @@ pub(crate) fn rename_hint(key: &str) -> Option<Allowed> {
 
 /// Returns whether the pairs are in version 1. Early links also had a rules version `e`, which is
 /// removed here together with their checksum.
-pub(crate) fn detect(pairs: &mut Vec<Pair>) -> bool {
+pub(crate) fn is_version_1(pairs: &mut Vec<Pair>) -> bool {
     let is_version_1 = pairs.first() == Some(&("v", "1"));
     if is_version_1 && pairs.iter().any(|(key, _)| *key == "e") {
         pairs.retain(|(key, _)| !["e", "c"].contains(key));
@@ -78,21 +78,21 @@ pub(crate) fn detect(pairs: &mut Vec<Pair>) -> bool {
 
 /// Converts version 1 pairs to a version 2 text. If the run may differ from the original, this adds
 /// a notice that lists the affected settings.
-pub(crate) fn convert(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
+pub(crate) fn convert_to_version_2(pairs: &[Pair], notices: &mut Vec<Notice>) -> String {
     let pairs = pairs[1..].iter().filter(|(key, raw)| *key != "c" && !raw.is_empty());
     let pairs = pairs.map(|&(key, raw)| (key, raw.into())).collect();
     let mut conversion = Conversion { pairs, differences: Vec::new() };
-    let algorithm = conversion.algorithm();
+    let algorithm = conversion.convert_algorithm();
     conversion.graph(&algorithm);
     if ["gossip", "lottery"].contains(&&*algorithm) {
-        conversion.payments(algorithm == "lottery");
+        conversion.convert_payments(algorithm == "lottery");
     }
     // With `tie=random`, version 1 kept a vote running after its state had stopped changing, so the
     // converted run may differ. List the setting in the warning about differences.
     if conversion.get("tie") == Some("random") && algorithm != "om" {
         conversion.differences.push("tie=random".into());
     }
-    conversion.schedule(&algorithm);
+    conversion.convert_schedule(&algorithm);
     for key in REMOVED_KEYS.iter().chain(&["clients"]) {
         conversion.drop_unless(key, "", &[""]);
     }
@@ -206,25 +206,25 @@ impl<'a> Conversion<'a> {
 
     /// Sets `key` to `nearest`, the closest value that version 2 supports, and lists the old value
     /// in the warning that the converted run may differ.
-    fn replace(&mut self, key: &'a str, nearest: &str) {
+    fn replace_with_nearest(&mut self, key: &'a str, nearest: &str) {
         self.drop_unless(key, "", &[""]);
         self.set(key, nearest);
     }
 
     /// Converts the settings that select the algorithm, and resolves pairs of old keys that became
     /// one key in version 2. Returns the algorithm's name in version 1.
-    fn algorithm(&mut self) -> String {
+    fn convert_algorithm(&mut self) -> String {
         let name = self.get("alg").unwrap_or_default().to_owned();
         if let Ok(receipts @ 1..) = self.take("receipts", "0").parse::<u64>() {
             self.pairs.retain(|(key, _)| {
                 !["m", "order", "rule", "tie", "adv", "messengers"].contains(key)
             });
-            self.replace("alg", "two-generals");
+            self.replace_with_nearest("alg", "two-generals");
             self.set("rounds", &receipts.saturating_add(1).to_string());
         } else if name == "om" && self.get("adv") == Some("random") {
             self.set("adv", "equivocate");
         } else if REWRITTEN_PROGRAMS.contains(&&*name) {
-            self.replace("alg", &name);
+            self.replace_with_nearest("alg", &name);
         }
         // In version 1, a message could make several hops in one round, so programs with rounds may
         // differ.
@@ -263,13 +263,13 @@ impl<'a> Conversion<'a> {
                 return self.set("edges", if kind == "star" { &star } else { &edges });
             }
             "edges" | "star" => 0,
-            "ws" => return self.replace("topo", "regular"),
+            "ws" => return self.replace_with_nearest("topo", "regular"),
             "gnm" => self.number("links").unwrap_or(2 * n),
             "ba" => self.number("attach").unwrap_or(2).saturating_mul(n),
             _ => return,
         };
         if links > 0 {
-            self.replace("topo", "er");
+            self.replace_with_nearest("topo", "er");
         } else {
             self.set("topo", "er");
         }
@@ -282,7 +282,7 @@ impl<'a> Conversion<'a> {
 
     /// Converts the settings of gossip and the lottery. Many settings of their network and client
     /// became constants in version 2.
-    fn payments(&mut self, is_lottery: bool) {
+    fn convert_payments(&mut self, is_lottery: bool) {
         let is_course = self.get("loc") == Some("course");
         let for_network = |ideal, course| [if is_course { course } else { ideal }];
         let service = self.set_default("gossip", if is_lottery { "push" } else { "pull" });
@@ -298,7 +298,7 @@ impl<'a> Conversion<'a> {
             "sent",
             &for_network("sent", if is_read { "live" } else { "sent" }),
         );
-        let client = self.client(is_course, is_lottery);
+        let client = self.convert_client(is_course, is_lottery);
         let is_signed = self.take("sign", "on") == "on";
         let rejects = is_signed && self.get("validate").is_none_or(|it| it == "on");
         let validation = if rejects || is_lottery {
@@ -310,9 +310,9 @@ impl<'a> Conversion<'a> {
         };
         self.drop_unless("validate", "on", &for_network("skip", validation));
         if self.get("downtime") == Some("random") && !is_course {
-            self.replace("downtime", "random");
+            self.replace_with_nearest("downtime", "random");
         }
-        self.latency();
+        self.convert_latency();
         if is_lottery {
             return self.lottery(&service, client != "none");
         }
@@ -334,7 +334,7 @@ impl<'a> Conversion<'a> {
     }
 
     /// Converts the settings of the client that makes payments, and returns the kind of client.
-    fn client(&mut self, is_course: bool, is_lottery: bool) -> String {
+    fn convert_client(&mut self, is_course: bool, is_lottery: bool) -> String {
         if self.get("clients") == Some("0") || self.get("produce_count") == Some("0") {
             self.pairs.retain(|(key, _)| !key.starts_with("produce_") && *key != "ties");
             self.drop_unless("clients", "1", &["0", if is_course { "" } else { "1" }]);
@@ -345,7 +345,7 @@ impl<'a> Conversion<'a> {
         }
         let mut kind = self.set_default("client", "conflicting");
         if is_lottery && self.get("adv") == Some("private") && kind != "plain" {
-            self.replace("client", "plain");
+            self.replace_with_nearest("client", "plain");
             kind = "plain".into();
         }
         if kind != "none" {
@@ -382,7 +382,7 @@ impl<'a> Conversion<'a> {
             self.drop_unless("mine_sd", "300000", &[&fifth.unwrap_or_default()]);
         }
         if let Some("two_blocks" | "censor") = self.get("adv") {
-            self.replace("adv", "honest");
+            self.replace_with_nearest("adv", "honest");
         }
         // In version 2, payments and blocks share one fanout and one time to live.
         for (key, default, block_key, block_default) in
@@ -412,7 +412,7 @@ impl<'a> Conversion<'a> {
 
     /// Converts the round-trip distributions in `lat` to fixed latencies of half their mean. The
     /// client's region is dropped.
-    fn latency(&mut self) {
+    fn convert_latency(&mut self) {
         let trips = self.take("lat", "");
         let trips: Vec<Vec<u64>> = trips
             .split('.')
@@ -439,17 +439,17 @@ impl<'a> Conversion<'a> {
             &places.split('.').take(self.n() as usize).collect::<Vec<_>>().join("."),
         );
         if count > 0 || !places.is_empty() {
-            self.replace("loc", if count > 0 { "list" } else { "course" });
+            self.replace_with_nearest("loc", if count > 0 { "list" } else { "course" });
         }
     }
 
     /// Merges the four version 1 keys for faults (`do`, `say`, `part`, `down_list`) into one
     /// schedule.
-    fn schedule(&mut self, algorithm: &str) {
-        let mut faulty = self.faulty();
+    fn convert_schedule(&mut self, algorithm: &str) {
+        let mut faulty = self.initially_faulty();
         let mut list = |key| unescape(&self.take(key, "")).unwrap_or_default();
         let [old, lies, side, offline] = ["do", "say", "part", "down_list"].map(&mut list);
-        let mut old: Vec<&str> = entries(&old, '.').filter(|it| !it.is_empty()).collect();
+        let mut old: Vec<&str> = split_entries(&old, '.').filter(|it| !it.is_empty()).collect();
         sort_by_number(&mut old, |entry| {
             let tick = entry.split('-').next().and_then(|tick| tick.parse::<u64>().ok());
             // Entries without a tick come first.
@@ -483,7 +483,7 @@ impl<'a> Conversion<'a> {
     }
 
     /// The nodes that are faulty at the start.
-    fn faulty(&self) -> Vec<NodeId> {
+    fn initially_faulty(&self) -> Vec<NodeId> {
         if let Some(ids) = self.get("bad") {
             return ids.split('.').filter_map(|id| id.parse().ok()).collect();
         }

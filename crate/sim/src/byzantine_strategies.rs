@@ -42,7 +42,7 @@ pub enum Strategy {
     Stubborn,
     /// Lies like the `Same` strategy in phase 1 of a round, and like `Random` in later phases. This
     /// reproduces a course notebook from which Bivouac originates (see `docs/origins.md`).
-    Course,
+    CourseNotebook,
     /// Sends the true value until the node crashes, at a random point in the middle of a broadcast.
     Crash,
     /// Sends no messages.
@@ -92,7 +92,7 @@ impl Adversary {
     pub fn value_sent(&self, key: &MessageKey, to: NodeId, true_value: Value) -> Option<Value> {
         if self.is_honest(key.sender()) {
             Some(true_value)
-        } else if self.crashes() && self.has_crashed(key, to) {
+        } else if self.is_crash() && self.has_crashed(key, to) {
             None
         } else {
             self.strategy_value(key, to, true_value)
@@ -120,7 +120,7 @@ impl Adversary {
         let from = u64::from(key.sender());
         let receiver = u64::from(to);
         Some(match self.strategy {
-            Strategy::Tamper => return Self::tampered(key, true_value),
+            Strategy::Tamper => return Self::tampered_value(key, true_value),
             Strategy::Alternate if to.is_multiple_of(2) => true_value,
             Strategy::AlternateEven if !to.is_multiple_of(2) => true_value,
             Strategy::Honest | Strategy::Crash => true_value,
@@ -130,8 +130,8 @@ impl Adversary {
             }
             Strategy::Split(even, _) if to.is_multiple_of(2) => even,
             Strategy::Split(_, odd) => odd,
-            Strategy::Course if key.phase() == 1 => self.random_value(&[from]),
-            Strategy::Random | Strategy::Course => self.random_value(&[key_high, key_low]),
+            Strategy::CourseNotebook if key.phase() == 1 => self.random_value(&[from]),
+            Strategy::Random | Strategy::CourseNotebook => self.random_value(&[key_high, key_low]),
             Strategy::Equivocate => self.random_value(&[key_high, key_low, receiver]),
             Strategy::Same => self.random_value(&[from]),
             Strategy::Stubborn => self.inputs[key.sender() as usize],
@@ -141,7 +141,7 @@ impl Adversary {
 
     /// Whether the strategy is `Crash`, under which faulty nodes act honestly until they crash.
     #[inline]
-    pub fn crashes(&self) -> bool {
+    pub fn is_crash(&self) -> bool {
         self.strategy == Strategy::Crash
     }
 
@@ -159,7 +159,7 @@ impl Adversary {
 
     /// Implements `Strategy::Tamper`: the first half of the copies keep their value, and the second
     /// half become `TAMPERED`. If the number of copies is odd, the last one is withheld.
-    fn tampered(key: &MessageKey, true_value: Value) -> Option<Value> {
+    fn tampered_value(key: &MessageKey, true_value: Value) -> Option<Value> {
         let MessageKey::Sequence(sequence) = key else { return Some(true_value) };
         let copy = sequence.copy.0;
         let half = sequence.copy.1 / 2;

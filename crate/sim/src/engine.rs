@@ -333,7 +333,7 @@ impl Engine {
         let RoundObservation { unanimous, next_in } =
             observer.observe_round(&values.collect::<Vec<_>>(), hidden, self.decided_count);
         if let Some((value, round)) = unanimous {
-            self.trace.note(self.now, EventKind::UNANIMOUS, NONE, value, round, NONE);
+            self.trace.record_node_event(self.now, EventKind::UNANIMOUS, NONE, value, round, NONE);
         }
         match next_in {
             Some(ticks) => self.queue.push(self.now + ticks, QueuedEvent::Observe),
@@ -410,7 +410,7 @@ impl Engine {
                 DeliveryStep::Handle | DeliveryStep::Reject => {
                     trace.handle(now, row, Outcome::Cut, NONE)
                 }
-                _ => trace.end(now, row, Outcome::Cut, NONE),
+                _ => trace.record_direct_outcome(now, row, Outcome::Cut, NONE),
             };
             self.nodes.discard(delivery.slot);
         }

@@ -134,6 +134,6 @@ pub type SubjectId = u32;
 pub const VALUES_MAX: u8 = 8;
 
 /// Converts ticks (microseconds) to milliseconds.
-pub fn milliseconds(ticks: Tick) -> f64 {
+pub fn to_milliseconds(ticks: Tick) -> f64 {
     ticks as f64 / MILLISECOND as f64
 }

@@ -35,7 +35,7 @@ pub struct Route {
 /// The numbers that identify the message with `key` to the receiver `to`, for deriving random
 /// choices about that message, such as its jitter or loss.
 #[inline]
-pub(crate) fn counters(key: &MessageKey, to: NodeId) -> [u64; 3] {
+pub(crate) fn message_rng_counters(key: &MessageKey, to: NodeId) -> [u64; 3] {
     let [key_high, key_low] = key.counters();
     [key_high, key_low, u64::from(to)]
 }
@@ -106,7 +106,9 @@ impl Network {
     /// Puts a message into its receiver's inbox, and returns the tick at which the receiver will
     /// handle it. Without inboxes, that is `now`.
     pub fn enqueue(&mut self, now: Tick, key: &MessageKey, to: NodeId, meta: &MessageMeta) -> Tick {
-        self.inboxes.as_mut().map_or(now, |it| it.enqueue(now, to, meta, counters(key, to)))
+        self.inboxes
+            .as_mut()
+            .map_or(now, |it| it.enqueue(now, to, meta, message_rng_counters(key, to)))
     }
 
     /// Whether the receiver rejects a message as invalid or tampered with. `value` is the value
@@ -118,19 +120,20 @@ impl Network {
     /// Computes the departure and arrival of a message that is sent at `now`. If the sender has
     /// only one messenger, this also reserves the messenger for the round trip.
     pub fn route_message(&mut self, now: Tick, key: &MessageKey, to: NodeId) -> Route {
-        let travel_time = self.travel_time(key.sender(), to, &counters(key, to)).max(1);
+        let travel_time = self.travel_time(key.sender(), to, &message_rng_counters(key, to)).max(1);
         let departs = self.messengers.dispatch(key.sender(), now, travel_time);
         Route { departs, arrives: departs + travel_time, lost: false }
     }
 
     fn travel_time(&self, from: NodeId, to: NodeId, counters: &[u64]) -> Tick {
-        let base_delay = match self.regions.as_ref().map(|regions| regions.between(from, to)) {
-            None => self.base_delays[from.abs_diff(to) as usize],
-            Some(Latency::Fixed(ticks)) => ticks,
-            Some(random) => {
-                return random.sample(&mut Draws::new(self.seed, Purpose::LATENCY, counters));
-            }
-        };
+        let base_delay =
+            match self.regions.as_ref().map(|regions| regions.latency_between(from, to)) {
+                None => self.base_delays[from.abs_diff(to) as usize],
+                Some(Latency::Fixed(ticks)) => ticks,
+                Some(random) => {
+                    return random.sample(&mut Draws::new(self.seed, Purpose::LATENCY, counters));
+                }
+            };
         if self.jitter_pm == 0 {
             return base_delay;
         }

@@ -9,7 +9,7 @@ use crate::fields::{Fields, MessageKind};
 use crate::message_key::{MessageKey, Path};
 use crate::rng::{Draws, Purpose, draw};
 use crate::schedule::MinerAction;
-use crate::trace::{EventKind, Missed};
+use crate::trace::{EventKind, NotAppliedReason};
 use crate::{NodeId, Round, SubjectId, Tick, Value};
 use slab::Slab;
 use std::any::Any;
@@ -173,8 +173,8 @@ pub trait Node {
     /// # Errors
     ///
     /// The reason why the action would have no effect.
-    fn timer_for(&self, _action: MinerAction) -> Result<Timer, Missed> {
-        Err(Missed::NoMiner)
+    fn timer_for(&self, _action: MinerAction) -> Result<Timer, NotAppliedReason> {
+        Err(NotAppliedReason::NoMiner)
     }
 
     /// Called when the node crashes, with the effects of its current handler that did not happen.
@@ -384,7 +384,7 @@ impl<M> Context<M> {
     }
 
     /// Records that the node holds `value` from `round` on.
-    pub fn hold(&mut self, value: Value, round: Round) {
+    pub fn record_held_value(&mut self, value: Value, round: Round) {
         self.effects.push(Effect::Hold(value, round));
     }
 
@@ -396,7 +396,7 @@ impl<M> Context<M> {
 
     /// Tosses a fair coin, records the toss under `round`, and returns `Value(0)` or `Value(1)`.
     /// The same `counters` give the same result, so they must identify the toss.
-    pub fn toss(&mut self, counters: &[u64], round: Round) -> Value {
+    pub fn toss_coin(&mut self, counters: &[u64], round: Round) -> Value {
         let side = Value((self.draw(Purpose::COIN, counters) & 1) as u8);
         self.effects.push(Effect::Toss(side, round));
         side

@@ -5,7 +5,7 @@
 
 use crate::message_key::MessageKey;
 use crate::network::latency::normal_ticks;
-use crate::network::{Churn, NetworkConfig, counters};
+use crate::network::{Churn, NetworkConfig, message_rng_counters};
 use crate::rng::{Draws, Purpose, below, draw};
 use crate::{MILLION, NodeId, Tick};
 use std::collections::{BTreeMap, BTreeSet};
@@ -51,7 +51,7 @@ impl Omissions {
     /// message.
     #[inline]
     pub(crate) fn drops(&self, key: &MessageKey, to: NodeId) -> bool {
-        let bits = || draw(self.seed, Purpose::LOSS, &counters(key, to));
+        let bits = || draw(self.seed, Purpose::LOSS, &message_rng_counters(key, to));
         (self.loss > 0 && below(MILLION, bits()) < self.loss) || self.misses(key, to)
     }
 

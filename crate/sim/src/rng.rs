@@ -124,7 +124,7 @@ impl TryRng for Draws {
 
 /// Creates a conventional random number generator for `seed` and `purpose`. It gives the same
 /// numbers on every machine.
-fn generator(seed: u64, purpose: Purpose) -> ChaCha8Rng {
+fn seeded_generator(seed: u64, purpose: Purpose) -> ChaCha8Rng {
     let mut key = [0; 32];
     for (index, chunk) in key.chunks_exact_mut(8).enumerate() {
         chunk.copy_from_slice(&draw(seed, purpose, &[index as u64]).to_le_bytes());
@@ -139,7 +139,7 @@ pub struct Stream(ChaCha8Rng);
 impl Stream {
     /// Creates the stream for `seed` and `purpose`.
     pub fn new(seed: u64, purpose: Purpose) -> Self {
-        Self(generator(seed, purpose))
+        Self(seeded_generator(seed, purpose))
     }
 
     /// Draws a random integer in `0..limit`.

@@ -153,7 +153,7 @@ impl ScheduleEntry {
     /// The key by which a schedule is sorted: first the timed entries by tick, then the entries
     /// that select messages. Entries with equal keys are applied in the order in which they were
     /// given.
-    pub fn order(&self) -> (Option<Selector>, Tick) {
+    pub fn sort_key(&self) -> (Option<Selector>, Tick) {
         match self {
             Self::At(tick, _) => (None, *tick),
             Self::On(message, _) => (Some(*message), 0),
@@ -178,7 +178,7 @@ impl ScheduleEntry {
 
     /// Whether this entry injects or alters a message, so that a node receives something that the
     /// sender's algorithm did not send.
-    pub fn forges(&self) -> bool {
+    pub fn is_forgery(&self) -> bool {
         matches!(self, Self::At(_, Action::Inject(..)) | Self::On(_, MessageFault::Alter(..)))
     }
 

@@ -20,7 +20,7 @@ pub(crate) use changes::Change;
 pub use changes::{CHANGE_NAMES, Changes};
 pub use columns::{Events, MessageDetails, Messages, Texts};
 pub use descriptions::Descriptions;
-pub use event_kinds::{EventKind, Missed, OUTCOME_NAMES, Outcome};
+pub use event_kinds::{EventKind, NotAppliedReason, OUTCOME_NAMES, Outcome};
 pub use rounds::RoundSpan;
 pub use ticks::Ticks;
 pub use write::FaultDetail;
@@ -218,7 +218,7 @@ impl Trace {
     }
 
     /// Extra data for the events that scheduled faults caused, such as the sides of a partition.
-    pub fn details(&self) -> &[FaultDetail] {
+    pub fn fault_details(&self) -> &[FaultDetail] {
         &self.faults
     }
 
@@ -243,13 +243,13 @@ impl Trace {
     }
 
     /// The tick of the last event.
-    pub fn ticks(&self) -> Tick {
+    pub fn last_tick(&self) -> Tick {
         self.ticks
     }
 
     /// The digest of all events so far, as sixteen hexadecimal digits.
     pub fn digest(&self) -> String {
-        self.digest.text()
+        self.digest.to_hex()
     }
 }
 
@@ -272,7 +272,7 @@ pub struct Tally {
     /// only the rare values from `VALUES_MAX` on, which do not fit into the arrays of
     /// `heard_counts`.
     heard_rare: BTreeMap<(NodeId, Value), u32>,
-    /// The value that each node last reported with `Context::hold`.
+    /// The value that each node last reported with `Context::record_held_value`.
     pub held_values: Vec<Option<Value>>,
     /// What each node decided, and in which round.
     pub decisions: Vec<Option<(Value, Round)>>,

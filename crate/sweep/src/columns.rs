@@ -1,7 +1,7 @@
 //! Formats the result table of a sweep as CSV. The numbers are computed in the module `table`.
 
+use crate::all_measures;
 use crate::grid::Grid;
-use crate::measures;
 use crate::table::{Row, Share, Summary};
 use bivouac_protocol::Registry;
 use bivouac_protocol::rounding;
@@ -29,19 +29,19 @@ const RUN_LENGTH_COLUMNS: [&str; 2] = ["rounds", "messages"];
 
 /// The suffixes of the five columns for a share: the number of matching runs, the number of judged
 /// runs, the share, and the bounds of its 95 % Wilson interval.
-pub const SHARE: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
+pub const SHARE_SUFFIXES: [&str; 5] = ["", "_of", "_share", "_low", "_high"];
 /// The suffixes of the six columns for a distribution: the number of values, their mean, three
 /// quantiles and the maximum.
-pub const DISTRIBUTION: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
+pub const DISTRIBUTION_SUFFIXES: [&str; 6] = ["_n", "_mean", "_p50", "_p90", "_p99", "_max"];
 
 impl<'a> Columns<'a> {
-    /// Whether `name` is a column of the sweep `grid` that [`only`](Self::only) can select: a share
-    /// of runs such as `agreement_held`, or `rounds`, `messages` or a measure.
+    /// Whether `name` is a column of the sweep `grid` that [`retain_columns`](Self::retain_columns)
+    /// can select: a share of runs such as `agreement_held`, or `rounds`, `messages` or a measure.
     pub fn has(grid: &Grid, name: &str) -> bool {
         RUN_LENGTH_COLUMNS.contains(&name)
-            || measures(grid.registry).any(|measure| measure.name == name)
+            || all_measures(grid.registry).any(|measure| measure.name == name)
             || grid.extra_measures().any(|measure| measure == name)
-            || grid.properties().flat_map(Share::names).any(|share| share == name)
+            || grid.property_names().flat_map(Share::share_names).any(|share| share == name)
     }
 
     /// Chooses the columns for the result table of the sweep `grid`: those for all its properties,
@@ -55,7 +55,7 @@ impl<'a> Columns<'a> {
             registry: grid.registry,
             letters: letters.collect(),
             keys: keys.unwrap_or_default(),
-            shares: grid.properties().flat_map(Share::names).collect(),
+            shares: grid.property_names().flat_map(Share::share_names).collect(),
             lengths: RUN_LENGTH_COLUMNS.to_vec(),
             extra_measures: grid.extra_measures().collect(),
             measures: rows.iter().flat_map(|row| row.measures.keys().map(String::as_str)).collect(),
@@ -65,9 +65,9 @@ impl<'a> Columns<'a> {
     /// Keeps only the result columns that are listed in `names`, such as `agreement_held` or
     /// `rounds`. The columns of the varied settings stay.
     #[must_use]
-    pub fn only(self, names: &'a [String]) -> Self {
+    pub fn retain_columns(self, names: &'a [String]) -> Self {
         let is_chosen = |name: &&str| names.iter().any(|other| other == name);
-        let quantities = measures(self.registry).filter(|measure| !measure.is_value());
+        let quantities = all_measures(self.registry).filter(|measure| !measure.is_value());
         let declared = quantities.map(|measure| -> &'a str { measure.name });
         Self {
             registry: self.registry,
@@ -89,7 +89,7 @@ impl<'a> Columns<'a> {
     }
 
     /// The names of the columns that give a share of the runs, such as `agreement_held`.
-    pub fn shares(&self) -> &[String] {
+    pub fn share_names(&self) -> &[String] {
         &self.shares
     }
 
@@ -97,17 +97,18 @@ impl<'a> Columns<'a> {
         let first = self.keys.iter().chain(&["runs", "refused", "errors", "at_limit"]);
         let mut names: Vec<String> = first.map(ToString::to_string).collect();
         for name in &self.shares {
-            names.extend(SHARE.map(|suffix| format!("{name}{suffix}")));
+            names.extend(SHARE_SUFFIXES.map(|suffix| format!("{name}{suffix}")));
         }
         for name in self.lengths.iter().chain(&self.measures) {
-            names.extend(DISTRIBUTION.map(|suffix| format!("{name}{suffix}")));
+            names.extend(DISTRIBUTION_SUFFIXES.map(|suffix| format!("{name}{suffix}")));
         }
         names.extend(self.letters.iter().map(|(name, letter)| format!("{name}_{letter}")));
         names
     }
 
     fn fields(&self, row: &Row) -> Vec<String> {
-        let mut fields: Vec<String> = self.keys.iter().map(|&key| quoted(&row.cell[key])).collect();
+        let mut fields: Vec<String> =
+            self.keys.iter().map(|&key| quote_csv_field(&row.cell[key])).collect();
         let at_limit = row.limits.values().sum();
         fields.extend([row.runs, row.refused, row.errors, at_limit].map(|count| count.to_string()));
         for name in &self.shares {
@@ -132,19 +133,19 @@ fn summary(&Summary { n, mean, p50, p90, p99, max, .. }: &Summary) -> [String; 6
 }
 
 fn format_real(number: Option<f64>) -> String {
-    number.map(|it| rounding::decimal(it, 6, &[0.0, 1.0])).unwrap_or_default()
+    number.map(|it| rounding::format_decimal(it, 6, &[0.0, 1.0])).unwrap_or_default()
 }
 
 /// Formats the table as CSV. Real numbers have at least six decimal places, and fields that do not
 /// apply are empty.
-pub fn csv(columns: &Columns, rows: &[Row]) -> String {
+pub fn to_csv(columns: &Columns, rows: &[Row]) -> String {
     let lines = std::iter::once(columns.names()).chain(rows.iter().map(|row| columns.fields(row)));
     lines.map(|fields| fields.join(",") + "\n").collect()
 }
 
 /// A text as one field of CSV. If a spreadsheet would take it for a formula, it gets an apostrophe
 /// in front. Numbers stay as they are.
-pub fn quoted(text: &str) -> String {
+pub fn quote_csv_field(text: &str) -> String {
     let is_number = text.parse::<f64>().is_ok_and(f64::is_finite);
     let is_formula = !is_number && text.starts_with(['=', '+', '-', '@', '\t', '\r']);
     let text = if is_formula { format!("'{text}") } else { text.into() };
@@ -156,7 +157,7 @@ pub fn quoted(text: &str) -> String {
 
 #[cfg(test)]
 mod tests {
-    use super::quoted;
+    use super::quote_csv_field;
 
     #[test]
     fn no_field_becomes_a_formula_or_several_fields() {
@@ -172,7 +173,7 @@ mod tests {
             ("a \"b\"", "\"a \"\"b\"\"\""),
             ("", ""),
         ] {
-            assert_eq!(quoted(text), field);
+            assert_eq!(quote_csv_field(text), field);
         }
     }
 }

@@ -102,16 +102,16 @@ impl Grid {
     fn with_cells(mut self) -> Result<Self, InputError> {
         if !(1..=SEEDS_MAX).contains(&self.seeds) {
             let allowed = Allowed::Type(ParamType::Int { min: 1, max: SEEDS_MAX });
-            return Err(InputError::value("seeds", &self.seeds.to_string(), allowed));
+            return Err(InputError::bad_value("seeds", &self.seeds.to_string(), allowed));
         }
         let mut seen = BTreeSet::new();
-        if let Some((key, _)) = self.keys().into_iter().find(|(key, _)| !seen.insert(*key)) {
-            return Err(InputError::value("vary", key, Allowed::Once));
+        if let Some((key, _)) = self.varied_keys().into_iter().find(|(key, _)| !seen.insert(*key)) {
+            return Err(InputError::bad_value("vary", key, Allowed::Once));
         }
         let lengths = self.axes.iter().map(|axis| axis.values.len() as u128);
         let count = lengths.fold(1, u128::saturating_mul);
         if count > CELLS_MAX as u128 {
-            return Err(InputError::value("vary", &count.to_string(), CELL_LIMIT));
+            return Err(InputError::bad_value("vary", &count.to_string(), CELL_LIMIT));
         }
         let mut cells = vec![Vec::new()];
         for axis in &self.axes {
@@ -134,7 +134,7 @@ impl Grid {
     }
 
     /// The keys that vary, in the order of the axes, each with its values.
-    pub fn keys(&self) -> Vec<(&str, Vec<&str>)> {
+    pub fn varied_keys(&self) -> Vec<(&str, Vec<&str>)> {
         let mut keys = Vec::new();
         for axis in &self.axes {
             for (index, key) in axis.keys.iter().enumerate() {
@@ -147,7 +147,7 @@ impl Grid {
 
     /// The names of the algorithms that occur in the sweep. There are several if `alg` is one of
     /// the varied settings.
-    pub fn algorithms(&self) -> BTreeSet<String> {
+    pub fn algorithm_names(&self) -> BTreeSet<String> {
         let algorithm = |cell: &Cell| Pairs::of(&cell.text).get("alg").map(String::from);
         self.cells.iter().filter_map(algorithm).collect()
     }
@@ -160,19 +160,19 @@ impl Grid {
 
     /// The distinct names of the properties in all scenarios of the sweep, in the order of their
     /// first occurrence.
-    pub fn properties(&self) -> impl Iterator<Item = &str> {
-        self.names(|info| &info.properties)
+    pub fn property_names(&self) -> impl Iterator<Item = &str> {
+        self.distinct_names(|info| &info.properties)
     }
 
     /// The distinct names of the measures that the sweep's scenarios define themselves, in addition
     /// to those of their algorithms.
     pub fn extra_measures(&self) -> impl Iterator<Item = &str> {
-        self.names(|info| &info.extra_measures)
+        self.distinct_names(|info| &info.extra_measures)
     }
 
     /// Collects the names that `list` returns for each combination of settings, without
     /// repetitions.
-    fn names(&self, list: fn(&CellInfo) -> &Vec<Name>) -> impl Iterator<Item = &str> {
+    fn distinct_names(&self, list: fn(&CellInfo) -> &Vec<Name>) -> impl Iterator<Item = &str> {
         let mut seen = BTreeSet::new();
         let all = self.cells.iter().flat_map(move |cell| list(self.info(cell)));
         all.map(|name| &**name).filter(move |name| seen.insert(*name))
@@ -209,13 +209,13 @@ impl Grid {
         seeds.map(move |index| {
             let reseeded =
                 template.as_ref().and_then(|template| template.with_seed(self.seed(cell, index)));
-            reseeded.or_else(|| Scenario::parse(self.registry, &self.text(cell, index)).ok())
+            reseeded.or_else(|| Scenario::parse(self.registry, &self.run_text(cell, index)).ok())
         })
     }
 
     /// The scenario text, including the seed, of run number `index` for the combination of settings
     /// `cell`.
-    pub fn text(&self, cell: &Cell, index: u64) -> String {
+    pub fn run_text(&self, cell: &Cell, index: u64) -> String {
         format!("{}&seed={}", cell.text, self.seed(cell, index))
     }
 
@@ -270,7 +270,7 @@ impl Cell {
 
 /// Parses an axis such as `n=4..16`, `n=4,7,10`, `faulty=[0,1],[5,6]` or `n-t=9-3,4-2`.
 fn read_axis(registry: &Registry, text: &str) -> Result<Axis, InputError> {
-    let invalid = || InputError::value("vary", text, Allowed::Axis);
+    let invalid = || InputError::bad_value("vary", text, Allowed::Axis);
     let (keys, values) = text.split_once('=').ok_or_else(invalid)?;
     let keys: Vec<String> = keys.split('-').map(ToString::to_string).collect();
     // Validate the keys before the values, so that a long range is not expanded for a key that
@@ -283,9 +283,8 @@ fn read_axis(registry: &Registry, text: &str) -> Result<Axis, InputError> {
         return Err(invalid());
     }
     let cells = match values.split_once("..").filter(|_| !values.contains(['[', '('])) {
-        Some((low, high)) => {
-            range(low, high).map_err(|allowed| InputError::value("vary", text, allowed))?
-        }
+        Some((low, high)) => expand_range(low, high)
+            .map_err(|allowed| InputError::bad_value("vary", text, allowed))?,
         None => split_outside_brackets(values, ',').ok_or_else(invalid)?,
     };
     let value = |text: &String| {
@@ -322,7 +321,7 @@ fn split_outside_brackets(text: &str, separator: char) -> Option<Vec<String>> {
     (depth == 0).then_some(pieces)
 }
 
-fn range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
+fn expand_range(low: &str, high: &str) -> Result<Vec<String>, Allowed> {
     let read = |text: &str| text.parse::<u64>().map_err(|_| Allowed::Axis);
     let low = read(low)?;
     let high = read(high)?;
@@ -364,7 +363,7 @@ mod tests {
             ("schedule=x('a,]'),[y(a=1,b='..'),z]", &["x('a,]')", "y(a=1,b='..'),z"]),
             ("edges-n=[0-1,1-2]-3,[0-1]-2", &["0-1,1-2", "0-1"]),
         ] {
-            assert_eq!(grid(&[axis], 1).expect(axis).keys()[0].1, values);
+            assert_eq!(grid(&[axis], 1).expect(axis).varied_keys()[0].1, values);
         }
     }
 
@@ -394,7 +393,8 @@ mod tests {
             "v=2&alg=om&n=3&t=4",
         ] {
             let grid = Grid::new(&REGISTRY, text, &[], 40).expect("a grid");
-            let read = |index| Scenario::parse(&REGISTRY, &grid.text(&grid.cells()[0], index)).ok();
+            let read =
+                |index| Scenario::parse(&REGISTRY, &grid.run_text(&grid.cells()[0], index)).ok();
             let blocks_per_cell: Vec<_> = (0..40).map(read).collect();
             assert_eq!(
                 blocks_per_cell.iter().any(Option::is_some),
@@ -437,7 +437,7 @@ mod tests {
                 // The result must not depend on which method of a fresh grid is called first.
                 let reseeded = Grid::new(&REGISTRY, text, &axes, 3).expect("a grid");
                 assert_eq!(reseeded.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
-                assert_eq!((0..3).map(|i| grid.text(cell, i)).collect::<Vec<_>>(), texts);
+                assert_eq!((0..3).map(|i| grid.run_text(cell, i)).collect::<Vec<_>>(), texts);
                 assert_eq!(grid.scenarios(index, 0..3).collect::<Vec<_>>(), read, "{whole}");
                 cells += 1;
                 invalid += usize::from(read[0].is_none());

@@ -12,11 +12,11 @@ mod sums;
 mod table;
 
 pub use bivouac_protocol::run_result::RunResult;
-pub use columns::{Columns, DISTRIBUTION, SHARE, csv, quoted};
+pub use columns::{Columns, DISTRIBUTION_SUFFIXES, SHARE_SUFFIXES, quote_csv_field, to_csv};
 pub use grid::{Cell, Grid, SeedBlock};
-pub use sample::{ERROR, RunSet, fact, sample, sample_by};
+pub use sample::{ERROR_PLACEHOLDER, RunSet, look_up_result, sample, sample_by};
 pub use sums::Sums;
-pub use table::{Row, Share, Summary, rows};
+pub use table::{Row, Share, Summary, build_rows};
 
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
@@ -25,30 +25,30 @@ use bivouac_sim::MILLISECOND;
 
 /// The measure for the time of a run's last event, rounded to milliseconds. See
 /// [`Grid::has_duration`].
-pub const DURATION: Measure =
+pub const DURATION_MEASURE: Measure =
     Measure { name: "duration_ms", unit: "milliseconds", algorithms: &[] };
 
 /// Every measure that a sweep's table may contain: the duration of a run, and the measures that the
 /// algorithms report.
-pub fn measures(registry: &'static Registry) -> impl Iterator<Item = &'static Measure> {
-    std::iter::once(&DURATION).chain(&registry.measures)
+pub fn all_measures(registry: &'static Registry) -> impl Iterator<Item = &'static Measure> {
+    std::iter::once(&DURATION_MEASURE).chain(&registry.measures)
 }
 
 /// Executes the runs of `block`, and returns their results in seed order. A result is `None` if its
 /// scenario is invalid or too large. Messages are simulated only if there is no faster way, or if
 /// the sweep needs durations.
-pub fn results(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
+pub fn run_block(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
     let result = if grid.needs_duration { RunResult::with_duration } else { RunResult::of };
-    results_by(result, grid, block)
+    run_block_with(result, grid, block)
 }
 
-/// Like [`results`], but always uses the engine. Tests compare the two.
+/// Like [`run_block`], but always uses the engine. Tests compare the two.
 #[doc(hidden)]
-pub fn results_by_engine(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
-    results_by(RunResult::by_engine, grid, block)
+pub fn run_block_in_engine(grid: &Grid, block: &SeedBlock) -> Vec<Option<RunResult>> {
+    run_block_with(RunResult::by_engine, grid, block)
 }
 
-fn results_by(
+fn run_block_with(
     result: impl Fn(Scenario) -> Option<RunResult>,
     grid: &Grid,
     block: &SeedBlock,
@@ -58,7 +58,9 @@ fn results_by(
         let has_duration = grid.has_duration(scenario.protocol.algorithm());
         let mut result = result(scenario)?;
         if let Some(ticks) = result.duration.take().filter(|_| has_duration) {
-            result.measures.insert(DURATION.name.into(), (ticks + MILLISECOND / 2) / MILLISECOND);
+            result
+                .measures
+                .insert(DURATION_MEASURE.name.into(), (ticks + MILLISECOND / 2) / MILLISECOND);
         }
         Some(result)
     };

@@ -14,7 +14,7 @@ use serde::Serialize;
 use std::ops::Range;
 
 /// The text that stands in place of a run's verdict or number if the run had an error.
-pub const ERROR: &str = "error";
+pub const ERROR_PLACEHOLDER: &str = "error";
 
 /// Runs of one scenario with different seeds, and one result from each, such as a verdict or the
 /// number of rounds.
@@ -111,7 +111,7 @@ pub fn sample(
         if name == "shipped_lost" && is_cut_off && result.measures.get(name) == Some(&0) {
             return Some(Verdict::Open.name().into());
         }
-        fact(registry, result, name).or_else(|| Some(Verdict::Vacuous.name().into()))
+        look_up_result(registry, result, name).or_else(|| Some(Verdict::Vacuous.name().into()))
     })
 }
 
@@ -138,7 +138,11 @@ fn single_cell_grid(registry: &'static Registry, text: &str) -> Grid {
 
 /// Looks up the verdict or number called `name` in a run's `result`, as text. Returns `None` if the
 /// run has no such result.
-pub fn fact(registry: &'static Registry, result: &RunResult, name: &str) -> Option<String> {
+pub fn look_up_result(
+    registry: &'static Registry,
+    result: &RunResult,
+    name: &str,
+) -> Option<String> {
     if let Some(verdict) = result.verdict.get(name) {
         return Some(verdict_text(verdict, result));
     }
@@ -158,14 +162,14 @@ pub fn fact(registry: &'static Registry, result: &RunResult, name: &str) -> Opti
             value
         }
     };
-    if result.error.is_some() { Some(ERROR.into()) } else { text }
+    if result.error.is_some() { Some(ERROR_PLACEHOLDER.into()) } else { text }
 }
 
 /// The name of `verdict`, or `error` if the run had an error. A violation is reported even after an
 /// error.
 fn verdict_text(verdict: Verdict, result: &RunResult) -> String {
     let is_known = result.error.is_none() || verdict == Verdict::Violated;
-    if is_known { verdict.name() } else { ERROR }.into()
+    if is_known { verdict.name() } else { ERROR_PLACEHOLDER }.into()
 }
 
 /// The worst verdict among all properties of a run: violated, then open, then held, then vacuous.

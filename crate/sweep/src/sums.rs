@@ -54,20 +54,20 @@ impl Sums {
         };
         self.runs += 1;
         for (name, verdict) in &result.verdict.0 {
-            entry(&mut self.verdicts, name)[*verdict as usize] += 1;
+            entry_or_default(&mut self.verdicts, name)[*verdict as usize] += 1;
         }
         if let Some(limit) = result.limit {
-            *entry(&mut self.limits, limit.code()) += 1;
+            *entry_or_default(&mut self.limits, limit.code()) += 1;
         }
         if result.error.is_some() {
             self.errors += 1;
             self.first_error.get_or_insert(index);
         }
-        for (name, value) in numbers(result) {
+        for (name, value) in histogram_numbers(result) {
             let histogram = match name {
                 "rounds" => &mut self.rounds,
                 "messages" => &mut self.messages,
-                _ => entry(&mut self.measures, name),
+                _ => entry_or_default(&mut self.measures, name),
             };
             *histogram.entry(value).or_default() += 1;
         }
@@ -80,24 +80,24 @@ impl Sums {
         self.errors += other.errors;
         self.first_error = self.first_error.into_iter().chain(other.first_error).min();
         for (code, count) in &other.limits {
-            *entry(&mut self.limits, code) += count;
+            *entry_or_default(&mut self.limits, code) += count;
         }
         for (name, counts) in &other.verdicts {
-            for (sum, count) in entry(&mut self.verdicts, name).iter_mut().zip(counts) {
+            for (sum, count) in entry_or_default(&mut self.verdicts, name).iter_mut().zip(counts) {
                 *sum += count;
             }
         }
         add_all(&mut self.rounds, &other.rounds);
         add_all(&mut self.messages, &other.messages);
         for (name, histogram) in &other.measures {
-            add_all(entry(&mut self.measures, name), histogram);
+            add_all(entry_or_default(&mut self.measures, name), histogram);
         }
     }
 }
 
 /// The named numbers of a run that go into a sweep's histograms: its rounds (if it terminated), its
 /// messages and its measures. A run with an error has none.
-fn numbers(result: &RunResult) -> impl Iterator<Item = (&str, u64)> {
+fn histogram_numbers(result: &RunResult) -> impl Iterator<Item = (&str, u64)> {
     let rounds = result.terminated.then_some(("rounds", result.rounds.into()));
     let measures = result.measures.iter().map(|(name, &value)| (&**name, value));
     let all = rounds.into_iter().chain([("messages", result.sent)]).chain(measures);
@@ -106,7 +106,7 @@ fn numbers(result: &RunResult) -> impl Iterator<Item = (&str, u64)> {
 
 /// Returns the entry for `name`, inserting a default if needed. Unlike `BTreeMap::entry`, this
 /// allocates the key only for a new entry, which matters because few names are used very often.
-fn entry<'a, V: Default>(map: &'a mut BTreeMap<String, V>, name: &str) -> &'a mut V {
+fn entry_or_default<'a, V: Default>(map: &'a mut BTreeMap<String, V>, name: &str) -> &'a mut V {
     if !map.contains_key(name) {
         map.insert(name.into(), V::default());
     }

@@ -1,8 +1,8 @@
 //! Computes the result table of a sweep: the share of runs with each verdict, with confidence
 //! intervals, and the distributions of numbers such as rounds, with quantiles.
 
+use crate::all_measures;
 use crate::grid::Grid;
-use crate::measures;
 use crate::sums::{Histogram, Sums};
 use bivouac_protocol::monitor::Verdict;
 use bivouac_protocol::report::Measure;
@@ -25,7 +25,7 @@ pub struct Row {
     /// How many of the runs ended at each limit, by its code.
     pub limits: BTreeMap<String, u64>,
     /// The share of runs with each verdict on each property, keyed by names such as
-    /// `agreement_held`; see [`Share::names`]. Shares of zero are omitted.
+    /// `agreement_held`; see [`Share::share_names`]. Shares of zero are omitted.
     pub verdicts: BTreeMap<String, Share>,
     /// The distribution of rounds, over the runs that met all liveness properties.
     pub rounds: Summary,
@@ -78,7 +78,7 @@ pub struct Summary {
 }
 
 /// The 97.5 % point of the normal distribution.
-const Z: f64 = 1.959_963_984_540_054;
+const Z_SCORE_95: f64 = 1.959_963_984_540_054;
 
 /// The verdicts for which a sweep's table reports the share of runs. Runs in which the property is
 /// vacuous are left out of these shares.
@@ -90,7 +90,7 @@ impl Row {
     pub fn share(&self, name: &str) -> Share {
         let property = name.rsplit_once('_').map_or(name, |(property, _)| property);
         let count = |name: &str| self.verdicts.get(name).map_or(0, |share| share.count);
-        let of = Share::names(property).iter().map(|name| count(name)).sum();
+        let of = Share::share_names(property).iter().map(|name| count(name)).sum();
         Share::with_interval(count(name), of)
     }
 
@@ -107,7 +107,7 @@ impl Row {
 
 impl Share {
     /// The names of a property's shares: `NAME_held`, `NAME_violated` and `NAME_open`.
-    pub fn names(property: &str) -> [String; 3] {
+    pub fn share_names(property: &str) -> [String; 3] {
         REPORTED_VERDICTS.map(|verdict| format!("{property}_{}", verdict.name()))
     }
 
@@ -117,7 +117,7 @@ impl Share {
         let shares = sums.verdicts.iter().flat_map(|(property, counts)| {
             let counts = REPORTED_VERDICTS.map(|verdict| counts[verdict as usize]);
             let shares = counts.map(|count| Self::with_interval(count, counts.iter().sum()));
-            Self::names(property).into_iter().zip(shares)
+            Self::share_names(property).into_iter().zip(shares)
         });
         shares.filter(|(_, share)| share.count > 0).collect()
     }
@@ -126,10 +126,10 @@ impl Share {
     pub fn with_interval(count: u64, of: u64) -> Self {
         let n = of as f64;
         let share = count as f64 / of as f64;
-        let centre = share + Z * Z / (2.0 * n);
+        let centre = share + Z_SCORE_95 * Z_SCORE_95 / (2.0 * n);
         let variance = share * (1.0 - share) / n;
-        let margin = Z * (variance + Z * Z / (4.0 * n * n)).sqrt();
-        let denominator = 1.0 + Z * Z / n;
+        let margin = Z_SCORE_95 * (variance + Z_SCORE_95 * Z_SCORE_95 / (4.0 * n * n)).sqrt();
+        let denominator = 1.0 + Z_SCORE_95 * Z_SCORE_95 / n;
         let low = if count == 0 { 0.0 } else { (centre - margin) / denominator };
         let high = if count == of { 1.0 } else { (centre + margin) / denominator };
         Self { count, of, share, low, high }
@@ -166,7 +166,8 @@ fn histograms<'a>(
     grid: &Grid,
     sums: &'a Sums,
 ) -> impl Iterator<Item = (&'static Measure, &'a Histogram)> {
-    measures(grid.registry).filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
+    all_measures(grid.registry)
+        .filter_map(|measure| Some((measure, sums.measures.get(measure.name)?)))
 }
 
 /// If `measure` identifies one of the run's values, such as a vote's winner, returns its name and
@@ -181,8 +182,9 @@ fn by_letter(
 
 /// Builds the result table of the sweep `grid`, with one row for each combination of settings.
 /// `sums` holds the accumulated results of each combination, in the same order.
-pub fn rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
-    let is_value = |name: &str| measures(grid.registry).any(|it| it.name == name && it.is_value());
+pub fn build_rows(grid: &Grid, sums: &[Sums]) -> Vec<Row> {
+    let is_value =
+        |name: &str| all_measures(grid.registry).any(|it| it.name == name && it.is_value());
     grid.cells()
         .iter()
         .zip(sums)

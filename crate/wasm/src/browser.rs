@@ -11,7 +11,7 @@ use wasm_bindgen::prelude::wasm_bindgen;
 #[wasm_bindgen(start)]
 pub fn start() {
     std::panic::set_hook(Box::new(|panic| wasm_bindgen::throw_str(&panic.to_string())));
-    let composed = |text: &str| String::from(JsString::from(text).normalize("NFC"));
-    let is_mark = |c: char| RegExp::new("^\\p{M}", "u").test(c.encode_utf8(&mut [0; 4]));
-    unicode::set_functions(composed, is_mark);
+    let to_nfc = |text: &str| String::from(JsString::from(text).normalize("NFC"));
+    let is_combining_mark = |c: char| RegExp::new("^\\p{M}", "u").test(c.encode_utf8(&mut [0; 4]));
+    unicode::install_unicode_functions(to_nfc, is_combining_mark);
 }

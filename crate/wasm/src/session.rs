@@ -88,7 +88,7 @@ impl Session {
             _ if IS_SMALL => return Err(needs_full_core()),
             Request::EdgeList { text } => to_js(&EdgeList::parse(text.as_bytes())),
             Request::CheckPlan { from } => {
-                to_js(&Series::all(from..from.saturating_add(check::RUNS)))
+                to_js(&Series::split_runs(from..from.saturating_add(check::DEFAULT_RUNS)))
             }
             Request::CheckSeries { text, series } => {
                 self.work = Some(Work::Series { checker: Box::new(self.checker(text)?), series });
@@ -102,7 +102,7 @@ impl Session {
                 self.work = Some(Work::Check(Box::new(job)));
                 return Ok(None);
             }
-            Request::Assignments {} => to_js(&assignment::shipped(&REGISTRY)),
+            Request::Assignments {} => to_js(&assignment::built_in_assignments(&REGISTRY)),
             Request::Assignment { source } => to_js(&Assignment::read(&REGISTRY, &source)),
             Request::Grade { source, case, program } => {
                 return self.begin_grade(&source, case, &program);
@@ -131,7 +131,7 @@ impl Session {
     fn begin_run(&mut self, text: &str) -> Result<Option<JsValue>, Failure> {
         // Drop the previous run first, so that two traces are never in memory at the same time.
         *self = Self::new();
-        self.run = Some(Run::of(Scenario::parse(registry(), text)?, Record::Everything)?);
+        self.run = Some(Run::start(Scenario::parse(registry(), text)?, Record::Everything)?);
         self.work = Some(Work::Run);
         Ok(None)
     }
@@ -170,7 +170,7 @@ impl Session {
             Some(Work::Run) => {
                 let run = self.run()?;
                 #[cfg(feature = "sabotage")]
-                crate::sabotage::fail_as_asked(&run.scenario().text());
+                crate::sabotage::fail_as_asked(&run.scenario().canonical_text());
                 let progress = run.advance(events);
                 (to_js(&progress), progress.done.then(|| Ok(run_answer(run))))
             }
@@ -188,7 +188,7 @@ impl Session {
             }
             Some(Work::Grade(grader)) => {
                 let answer = grader.advance(slices).then(|| Ok(to_js(&grader.grade())));
-                (to_js(&grader.runs()), answer)
+                (to_js(&grader.run_count()), answer)
             }
             None => return Err(Failure::misuse("no run and no search is in progress")),
         };

@@ -2,7 +2,9 @@
 //! a paper, or which property it violates, by a run that was found by hand.
 
 use crate::support::repository;
-use bivouac::check::{Case, CheckReport, Checker, Origin, RUNS, SERIES_WORK, Series, Shrinker};
+use bivouac::check::{
+    Case, CheckReport, Checker, DEFAULT_RUNS, Origin, SERIES_WORK, Series, Shrinker,
+};
 use bivouac::scenario::{
     Action, Allowed, MessageFault, MessageFilter, MessageId, ScheduleEntry, escape,
 };
@@ -40,7 +42,7 @@ fn with_model(model: &str, program: &str) -> String {
 
 /// What a case violates when it is read from its text, without the checker's short cuts.
 fn replayed(checker: &Checker, case: &Case) -> Option<Violation> {
-    let run = Run::of(checker.scenario(case).unwrap(), Record::Events).unwrap().finish();
+    let run = Run::start(checker.replay_scenario(case).unwrap(), Record::Events).unwrap().finish();
     run.judgement().failure().cloned()
 }
 
@@ -48,12 +50,12 @@ fn replayed(checker: &Checker, case: &Case) -> Option<Violation> {
 fn check(text: &str, runs: u32) -> CheckReport {
     let checker = Checker::new(&REGISTRY, text).unwrap();
     let Some(finding) = search::best(&checker, runs) else {
-        return checker.report(runs, None).unwrap();
+        return checker.build_report(runs, None).unwrap();
     };
-    let (case, found) = checker.case(&finding);
+    let (case, found) = checker.execute_random_run(&finding);
     let mut shrinker = Shrinker::new(&checker, case).unwrap();
     while !shrinker.advance(&checker, 7) {}
-    let (case, found) = (shrinker.case(), found.unwrap());
+    let (case, found) = (shrinker.simplest_case(), found.unwrap());
     let violates =
         |case: &Case| replayed(&checker, case).is_some_and(|it| it.is_same_failure(&found));
     assert!(violates(case) && checker.model().allows(&case.byzantine, &case.schedule), "{text}");
@@ -62,10 +64,12 @@ fn check(text: &str, runs: u32) -> CheckReport {
         let entry = less.schedule.remove(index);
         assert!(!violates(&less), "{entry:?} is needless in {text}");
     }
-    let report = checker.report(finding.run() + 1, Some(case)).unwrap();
+    let report = checker.build_report(finding.run() + 1, Some(case)).unwrap();
     assert!(report.story.len() < 15 + case.schedule.len(), "{text}");
-    let of_link =
-        Run::begin(&REGISTRY, report.scenario.as_ref().unwrap()).unwrap().finish().judgement();
+    let of_link = Run::start_from_text(&REGISTRY, report.scenario.as_ref().unwrap())
+        .unwrap()
+        .finish()
+        .judgement();
     assert_eq!(report.violation.as_ref(), of_link.failure());
     assert_eq!(report.property.as_deref(), Some(&*found.property));
     report
@@ -123,7 +127,7 @@ fn no_partition_lasts_much_longer_than_the_deadline() {
     let checker = Checker::new(&REGISTRY, &text_of(&corpus("right-benor")[0].1)).unwrap();
     let is_long =
         |it: &ScheduleEntry| matches!(it, ScheduleEntry::On(_, MessageFault::Delay(2_000_000..)));
-    let mut runs = (0..5_000).map(|run| checker.case(&Origin::fresh(run)));
+    let mut runs = (0..5_000).map(|run| checker.execute_random_run(&Origin::fresh(run)));
     let long = runs.find(|(case, _)| case.schedule.iter().any(is_long));
     assert_eq!(long.unwrap().1, None);
 }
@@ -133,9 +137,9 @@ fn every_random_run_is_legal_and_follows_from_its_text() {
     for (path, program) in corpus("wrong-") {
         let checker = Checker::new(&REGISTRY, &text_of(&program)).unwrap();
         for run in 2..2 + long::cases(50) {
-            let (case, violation) = checker.case(&Origin::fresh(run));
+            let (case, violation) = checker.execute_random_run(&Origin::fresh(run));
             assert!(checker.model().allows(&case.byzantine, &case.schedule), "{path}, run {run}");
-            if checker.scenario(&case).is_err_and(|errors| errors[0].code == "E_LONG") {
+            if checker.replay_scenario(&case).is_err_and(|errors| errors[0].code == "E_LONG") {
                 continue;
             }
             // After an early timer, the search forgives a missed deadline.
@@ -210,10 +214,11 @@ def receive(me, m): pass
 ";
     let states = |property: &str, faults: &str| {
         let (text, model) = (text_of(&format!("{program}{property}")), CRASH.replace(' ', "&"));
-        let report = Run::begin(&REGISTRY, &format!("{text}&{model}&problem=custom{faults}"))
-            .unwrap()
-            .finish()
-            .report();
+        let report =
+            Run::start_from_text(&REGISTRY, &format!("{text}&{model}&problem=custom{faults}"))
+                .unwrap()
+                .finish()
+                .report();
         let states = report.violations[0].states.clone().into_iter();
         states.map(|it| format!("{}: {}", it.node, it.fields.join(" "))).collect::<Vec<_>>()
     };
@@ -394,7 +399,7 @@ def receive(me, m): assert not m.proof";
              phase=1, signers=[], proof=[])])"
         );
         let model = "n=3&faulty=2&faults=byzantine&timing=sync&signatures=on&problem=custom";
-        let run = Run::begin(
+        let run = Run::start_from_text(
             &REGISTRY,
             &format!("{}&{model}&schedule={}", text_of(program), escape(&fault)),
         );
@@ -475,8 +480,8 @@ fn oral_messages_among_3t_generals_are_broken_within_a_hundred_runs() {
         let checker = Checker::new(&REGISTRY, &format!("alg=om&n={}&t={t}", 3 * t)).unwrap();
         let finding =
             search::first(&checker, 100).unwrap_or_else(|| panic!("nothing found for t = {t}"));
-        let case = checker.case(&finding).0;
-        let property = checker.violation(&case).map(|it| it.property);
+        let case = checker.execute_random_run(&finding).0;
+        let property = checker.find_violation(&case).map(|it| it.property);
         assert!(matches!(property.as_deref(), Some("agreement" | "validity")), "{t}");
         assert!(case.byzantine.len() <= t);
     }
@@ -640,7 +645,7 @@ def receive(me, m):
 fn the_story_names_the_change_that_causes_the_violation_and_its_line() {
     let program = repository::read("tests/data/real-bugs/wrong-raft-forget-vote.py");
     let checker = Checker::new(&REGISTRY, &text_of(&program)).unwrap();
-    let story = search::first_report(&checker, RUNS).story;
+    let story = search::first_report(&checker, DEFAULT_RUNS).story;
     let erases = |change: &String| change.starts_with("voted_for") && change.ends_with("→ None");
     // Earlier terms have the same change, but it does no harm there.
     let mut steps = story.iter().rev().take(5).filter(|step| step.message.starts_with("append"));
@@ -661,14 +666,16 @@ def end_round(me, round):
     let drop =
         |count| ScheduleEntry::On(MessageId { from: 2, to: 0, count }.into(), MessageFault::Drop);
     let schedule = (1..=30).map(drop).collect();
-    let case = Case { byzantine: vec![2], schedule, ..checker.case(&Origin::fresh(0)).0 };
+    let case =
+        Case { byzantine: vec![2], schedule, ..checker.execute_random_run(&Origin::fresh(0)).0 };
     let mut shrinker = Shrinker::new(&checker, case).unwrap();
     while !shrinker.advance(&checker, 100) {}
-    let schedule = &shrinker.case().schedule[..];
+    let schedule = &shrinker.simplest_case().schedule[..];
     assert!(
         matches!(schedule, [ScheduleEntry::On(it, _)] if matches!(it.which, MessageFilter::Period(..)))
     );
-    let last = checker.report(1, Some(shrinker.case())).unwrap().story.pop().unwrap();
+    let last =
+        checker.build_report(1, Some(shrinker.simplest_case())).unwrap().story.pop().unwrap();
     assert_eq!((last.code, last.node, last.peer), ("waits", 0, Some(1)));
 }
 
@@ -683,10 +690,11 @@ def end_round(me, round): me.decide('b' if 3 in me.heard else 'a')";
     let checker = Checker::new(&REGISTRY, &with_model(model, program)).unwrap();
     let message = MessageId { from: 3, to: 0, count: 1 };
     let crash = |reached| vec![ScheduleEntry::On(message.into(), MessageFault::Crash(reached))];
-    let case = Case { schedule: crash(vec![1, 2]), ..checker.case(&Origin::fresh(0)).0 };
+    let case =
+        Case { schedule: crash(vec![1, 2]), ..checker.execute_random_run(&Origin::fresh(0)).0 };
     let mut shrinker = Shrinker::new(&checker, case).unwrap();
     while !shrinker.advance(&checker, 100) {}
-    assert_eq!(shrinker.case().schedule, crash(vec![1]));
+    assert_eq!(shrinker.simplest_case().schedule, crash(vec![1]));
 }
 
 #[test]
@@ -713,7 +721,7 @@ fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: 
             let checker =
                 Checker::new(&REGISTRY, &text_of(&fs::read_to_string(file.path()).unwrap()));
             let is_wrong = name.starts_with("wrong");
-            let found = first(&checker.unwrap(), if is_wrong { RUNS } else { 2_000 });
+            let found = first(&checker.unwrap(), if is_wrong { DEFAULT_RUNS } else { 2_000 });
             assert_eq!(found.is_some(), is_wrong && !is_among(missed), "{name}");
         }
     });

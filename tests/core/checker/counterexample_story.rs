@@ -1,5 +1,5 @@
-//! The story of a counterexample has its faulty step, in few words. Each test gives the failing run, so
-//! it does not depend on the search.
+//! The story of a counterexample has its faulty step, in few words. Each test gives the failing
+//! run, so it does not depend on the search.
 
 use crate::support::repository;
 use bivouac::check::{self, Case, Checker, StoryStep};
@@ -16,10 +16,10 @@ const TWO_NODES: &str = "n=2&f=0&faults=crash&timing=sync&problem=custom";
 /// The story of the run of `program` with these `settings` and `faults`.
 fn story(program: &str, settings: &str, faults: &str) -> Vec<StoryStep> {
     let text = format!("alg=program&{settings}&py={}", escape(program));
-    let run = check::complete(&REGISTRY, &format!("{text}&{faults}"));
+    let run = check::complete_scenario_text(&REGISTRY, &format!("{text}&{faults}"));
     let Scenario { seed, inputs, faulty, schedule, .. } = Scenario::parse(&REGISTRY, &run).unwrap();
     let case = Case { seed, inputs, byzantine: faulty, strategy: "honest", schedule };
-    Checker::new(&REGISTRY, &text).unwrap().report(1, Some(&case)).unwrap().story
+    Checker::new(&REGISTRY, &text).unwrap().build_report(1, Some(&case)).unwrap().story
 }
 
 fn wrong(name: &str) -> String {
@@ -129,7 +129,8 @@ def receive(me, m):
     assert!(story.iter().any(|it| (it.node, it.ending) == (0, "ignored")), "{story:#?}");
 }
 
-/// Liar 0 signs `b` alone, which is enough for round 1. It sends that after the first round has ended.
+/// Liar 0 signs `b` alone, which is enough for round 1. It sends that after the first round has
+/// ended.
 #[test]
 fn a_late_lie_shows_its_signers_the_round_that_it_claims_and_the_round_in_which_it_arrives() {
     let faults = "inputs=a,a,a&faulty=0&strategy=honest&\
@@ -215,7 +216,7 @@ def receive(me, m):
 /// The first violation in the run of `program` without faults.
 fn violation(program: &str, settings: &str) -> Violation {
     let text = format!("alg=program&{settings}&py={}", escape(program));
-    Run::begin(&REGISTRY, &text).unwrap().finish().report().violations.remove(0)
+    Run::start_from_text(&REGISTRY, &text).unwrap().finish().report().violations.remove(0)
 }
 
 #[test]

@@ -1,8 +1,8 @@
-//! The checker accuses nobody outside the stated model, and claims only what it has tried. A comment
-//! in each program of `tests/data/fairness` says why it is right or wrong.
+//! The checker accuses nobody outside the stated model, and claims only what it has tried. A
+//! comment in each program of `tests/data/fairness` says why it is right or wrong.
 
 use crate::support::repository;
-use bivouac::check::{CheckReport, Checker, Origin, RUNS};
+use bivouac::check::{CheckReport, Checker, DEFAULT_RUNS, Origin};
 use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Run};
 use rayon::prelude::*;
@@ -59,7 +59,7 @@ fn a_liar_tries_as_many_signatures_as_the_round_needs() {
     let program = read("fairness/repeated-signer");
     (1..=8).into_par_iter().for_each(|seed| {
         let checker = checker(&program, &format!("n=3&f=1&seed={seed}"));
-        assert!(search::first(&checker, RUNS).is_some(), "seed {seed}");
+        assert!(search::first(&checker, DEFAULT_RUNS).is_some(), "seed {seed}");
     });
 }
 
@@ -103,7 +103,7 @@ def wake(me, name):
     me.wake_in(1)
 ";
     let checker = checker(program, &format!("{ASYNCHRONOUS}&problem=consensus"));
-    assert!(checker.case(&Origin::fresh(0)).1.is_some_and(|it| it.error.is_some()));
+    assert!(checker.execute_random_run(&Origin::fresh(0)).1.is_some_and(|it| it.error.is_some()));
 }
 
 #[test]
@@ -123,7 +123,8 @@ class Nodes:
 ";
     let settings = format!("{ASYNCHRONOUS}&problem=consensus&inputs=a,a,a");
     assert_eq!(search::random(&checker(program, &settings), 10).scenario, None);
-    let report = Run::begin(&REGISTRY, "alg=floodset&n=4&requests=on").unwrap().finish().report();
+    let report =
+        Run::start_from_text(&REGISTRY, "alg=floodset&n=4&requests=on").unwrap().finish().report();
     assert_eq!(report.verdict.get("log_agreement"), None);
 }
 
@@ -163,7 +164,8 @@ fn a_story_tells_all_faults_and_an_empty_dictionary() {
 fn assert_unsafe(program: &str, settings: &str, expected: bool) {
     for seed in 1..=long::cases(3) {
         let checker = checker(program, &format!("{ASYNCHRONOUS}&{settings}&seed={seed}"));
-        let found = search::best(&checker, RUNS_WITH_CUTS).and_then(|it| checker.case(&it).1);
+        let found =
+            search::best(&checker, RUNS_WITH_CUTS).and_then(|it| checker.execute_random_run(&it).1);
         let is_unsafe = found.is_some_and(|it| !it.is_liveness() && it.error.is_none());
         assert_eq!(is_unsafe, expected, "{settings}&seed={seed}\n{program}");
     }

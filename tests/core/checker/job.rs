@@ -34,7 +34,11 @@ fn the_command_and_a_lesson_give_the_stored_results() {
         let report = report_of(&[&path, "--threads=3"]);
         let text = format!("alg=program&py={}", escape(&repository::read(&path)));
         // The run of a lesson has as many faulty nodes as its check.
-        let run = format!("{}&t={}", check::complete(&REGISTRY, &text), report["model"]["t"]);
+        let run = format!(
+            "{}&t={}",
+            check::complete_scenario_text(&REGISTRY, &text),
+            report["model"]["t"]
+        );
         let found = questions::answer(&REGISTRY, "breaks in 20000 tries is no", &run).unwrap();
         assert_eq!(found.answer, answer, "{name}");
         let schedule = report["scenario"].as_str().and_then(|it| it.split_once("&schedule="));
@@ -79,18 +83,18 @@ def end_round(me, round):
  assert me.count > 150"
     );
     let checker = checker(&program);
-    checker.case(&Origin::fresh(0));
-    let of_one_run = checker.steps();
+    checker.execute_random_run(&Origin::fresh(0));
+    let of_one_run = checker.run_steps();
     let mut job = Job::new(checker.clone(), (0..100).map(|it| Series::new(it..it + 1)).collect());
     while !job.is_shrinking() {
         assert!(!job.advance(1));
     }
     job.stop();
-    let before = checker.steps();
+    let before = checker.run_steps();
     let report = job.finish().unwrap();
     assert_eq!((report.result, report.early_end), (CheckResult::Violated, Some("stopped")));
     // To show that each of 50 losses is needed would take 50 runs.
-    assert!(checker.steps() - before < 10 * of_one_run, "{}", checker.steps() - before);
+    assert!(checker.run_steps() - before < 10 * of_one_run, "{}", checker.run_steps() - before);
 }
 
 #[test]

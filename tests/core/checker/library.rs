@@ -15,7 +15,7 @@ fn violated(text: &str, runs: u32) -> Value {
     let checker =
         Checker::new(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
     let found = on_all_cores(&checker, runs);
-    json!(found.and_then(|found| checker.case(&found).1).map(|it| it.property))
+    json!(found.and_then(|found| checker.execute_random_run(&found).1).map(|it| it.property))
 }
 
 fn expectation(name: &str) -> Value {
@@ -40,7 +40,9 @@ fn each_program_that_passes_fails_in_a_harder_model() {
                 panic!("{name} needs a harder model")
             };
             let checker = Checker::new(&REGISTRY, &format!("alg={name}&{settings}")).unwrap();
-            let property = |run| checker.case(&Origin::fresh(run)).1.map(|it| json!(it.property));
+            let property = |run| {
+                checker.execute_random_run(&Origin::fresh(run)).1.map(|it| json!(it.property))
+            };
             let mut found = (0..20_000).filter_map(property);
             assert!(found.any(|it| it == expected["harder"]["violates"]), "{name}, {settings}");
         }

@@ -3,7 +3,7 @@
 //! violation in each, unless `tests/data/surviving-mutants.txt` says why there is none.
 
 use crate::support::repository;
-use bivouac::check::{Checker, complete};
+use bivouac::check::{Checker, complete_scenario_text};
 use bivouac::scenario::escape;
 use bivouac::trace::Record;
 use bivouac::{REGISTRY, Run, Scenario};
@@ -127,7 +127,7 @@ fn harmless(name: &str) -> BTreeSet<String> {
 
 /// The number of the first run that violates any property.
 fn first_finding(program: &str, runs: u32) -> Option<u32> {
-    let text = complete(&REGISTRY, &format!("alg=program&py={}", escape(program)));
+    let text = complete_scenario_text(&REGISTRY, &format!("alg=program&py={}", escape(program)));
     let scenario = match Scenario::parse(&REGISTRY, &text) {
         Ok(scenario) => scenario,
         // The only assignment of a variable, or the only call of a function, is left out.
@@ -135,7 +135,7 @@ fn first_finding(program: &str, runs: u32) -> Option<u32> {
         Err(errors) => panic!("{program}: {errors:?}"),
     };
     // Most mutants fail without any fault. This one run is quicker than the checker's preparation.
-    if Run::of(scenario, Record::Events).unwrap().finish().judgement().failure().is_some() {
+    if Run::start(scenario, Record::Events).unwrap().finish().judgement().failure().is_some() {
         return Some(0);
     }
     let checker = Checker::new(&REGISTRY, &text).unwrap();

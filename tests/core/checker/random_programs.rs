@@ -166,10 +166,11 @@ fn is_broken(number: u64) -> bool {
     let checker = Checker::new(&REGISTRY, &format!("alg=program&py={}", escape(&program)));
     let checker = checker.unwrap_or_else(|errors| panic!("{errors:?}\n{program}"));
     let Some(origin) = search::first(&checker, RUNS) else { return false };
-    let (case, violation) = checker.case(&origin);
+    let (case, violation) = checker.execute_random_run(&origin);
     assert!(checker.model().allows(&case.byzantine, &case.schedule), "{case:?}\n{program}");
-    let text = checker.scenario(&case).unwrap().text();
-    let replayed = Run::begin(&REGISTRY, &text).unwrap().finish().judgement().failure().cloned();
+    let text = checker.replay_scenario(&case).unwrap().canonical_text();
+    let replayed =
+        Run::start_from_text(&REGISTRY, &text).unwrap().finish().judgement().failure().cloned();
     assert_eq!(replayed.map(|it| it.property), violation.map(|it| it.property), "{text}");
     true
 }

@@ -3,7 +3,7 @@
 use crate::support::program::scenario;
 use crate::support::{repository, search};
 use bivouac::REGISTRY;
-use bivouac::check::{Checker, RUNS};
+use bivouac::check::{Checker, DEFAULT_RUNS};
 
 fn library(name: &str) -> String {
     repository::read(&format!("crate/programs/library/{name}/program.py"))
@@ -24,7 +24,7 @@ fn passes(program: &str, settings: &str) -> bool {
 
 /// The property that the first counterexample violates.
 fn violated(program: &str, settings: &str) -> String {
-    search::first_report(&checker(program, settings), RUNS).property.unwrap()
+    search::first_report(&checker(program, settings), DEFAULT_RUNS).property.unwrap()
 }
 
 #[test]

@@ -478,11 +478,12 @@ fn a_setting_of_a_case_wins_over_that_of_the_assignment() {
     assert_eq!(graded[0]["points"], 3, "{}", graded[0]);
 }
 
-/// tests/page/programs/assignment.test.js compares the page with the same file. `BLESS=1` writes it.
+/// tests/page/programs/assignment.test.js compares the page with the same file. `BLESS=1` writes
+/// it.
 #[test]
 fn the_starting_code_gets_the_stored_grades() {
     let (folder, mut grades) = (Folder::new("start"), String::new());
-    for (name, assignment) in bivouac::assignment::shipped(&REGISTRY) {
+    for (name, assignment) in bivouac::assignment::built_in_assignments(&REGISTRY) {
         let files = write(&folder, &[assignment.start]);
         for case in cases(&lines(&grade(name, &files, &["--format=json"]))[0]) {
             let fields = ["number", "result", "runs", "steps"].map(|key| case[key].to_string());
@@ -509,7 +510,7 @@ fn submissions(folder: &str, name: &str) -> Vec<String> {
 #[test]
 fn all_styles_get_full_marks_and_no_cheat_on_one_assignment_does() {
     let is_long = long::is_on();
-    for (name, _) in bivouac::assignment::SHIPPED {
+    for (name, _) in bivouac::assignment::BUILT_IN_ASSIGNMENTS {
         let (right, cheats) = (submissions("solutions", name), submissions("cheats", name));
         assert!(right.len() >= 2 && !cheats.is_empty(), "{name}");
         let answer = grade(name, &right, if is_long { &[] } else { &["--case=1"] });
@@ -554,8 +555,8 @@ fn programs_that_give_up_after_some_time_fail() {
     }
 }
 
-/// Both programs remove 4,000 entries, and then read the first two 500 times. Gaps at the start take
-/// no time. Those between the two take 250 steps each time, which is too much for one call.
+/// Both programs remove 4,000 entries, and then read the first two 500 times. Gaps at the start
+/// take no time. Those between the two take 250 steps each time, which is too much for one call.
 #[test]
 fn passing_the_gaps_of_a_dictionary_takes_steps() {
     let passes = |kept: &str| {
@@ -567,7 +568,12 @@ def start(me):
  for _ in range(500): all = iter(d); next(all); next(all)"
         );
         let text = format!("alg=program&n=1&py={}", bivouac::scenario::escape(&program));
-        bivouac::Run::begin(&REGISTRY, &text).expect("a program").finish().report().error.is_none()
+        bivouac::Run::start_from_text(&REGISTRY, &text)
+            .expect("a program")
+            .finish()
+            .report()
+            .error
+            .is_none()
     };
     assert_eq!([passes("k - 1"), passes("k")], [true, false]);
 }

@@ -169,7 +169,7 @@ fn settings_take_units() {
         ("loss=100%&t=25%", "loss=1.0&t=0.25"),
     ] {
         let text = |settings| {
-            Scenario::parse(&REGISTRY, &format!("alg=om&n=4&{settings}")).unwrap().text()
+            Scenario::parse(&REGISTRY, &format!("alg=om&n=4&{settings}")).unwrap().canonical_text()
         };
         assert_eq!(text(with_units), text(plain));
     }
@@ -539,9 +539,12 @@ fn the_canonical_text_has_the_order_of_the_table_and_no_defaults() {
     let text = "seed=1&strategy=retreat&n=7&alg=om&order=attack&faulty=6,5&tie=first&v=2";
     assert_eq!(error_of(text)["key"], "v", "v stands first");
     let text = "seed=1&strategy=retreat&n=7&alg=om&order=attack&faulty=6,5&tie=first&title=a%20b";
-    let canonical = Scenario::parse(&REGISTRY, text).expect("a valid text").text();
+    let canonical = Scenario::parse(&REGISTRY, text).expect("a valid text").canonical_text();
     assert_eq!(canonical, "v=2&alg=om&n=7&faulty=5,6&tie=first&title=a%20b");
-    assert_eq!(Scenario::parse(&REGISTRY, &canonical).expect("canonical").text(), canonical);
+    assert_eq!(
+        Scenario::parse(&REGISTRY, &canonical).expect("canonical").canonical_text(),
+        canonical
+    );
 }
 
 /// The error names the key, its value and what is allowed.

@@ -12,7 +12,7 @@ use crate::support::long;
 use crate::support::scenarios::{Pick, choices, parse, random_scenario};
 
 fn report(text: &str) -> RunReport {
-    Run::begin(&REGISTRY, text)
+    Run::start_from_text(&REGISTRY, text)
         .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
         .finish()
         .report()
@@ -91,7 +91,7 @@ fn of_the_loyal(scenario: &Scenario) -> Vec<Option<Value>> {
 fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
     for m in 1..=5 {
         for n in m + 2..=16 {
-            let messages = generals::messages(n.into(), m.into()).expect("a count");
+            let messages = generals::message_count(n.into(), m.into()).expect("a count");
             for seed in 0..if messages > 300_000 { 3 } else { 24 } {
                 let mut pick = Pick::new(u64::from(1_000 * m + 50 * n + seed));
                 let faulty = pick.between(0, m + 1);
@@ -116,7 +116,7 @@ fn the_pruned_evaluation_decides_any_scenario_as_the_engine_does() {
         let scenario = parse(&text);
         assert_eq!(decisions(&scenario, u128::MAX), Some(of_the_loyal(&scenario)), "{text}");
     }
-    let paths = |scenario| Some(Evaluator::new(scenario)?.cost());
+    let paths = |scenario| Some(Evaluator::new(scenario)?.paths_to_visit());
     let large = parse("alg=om&n=64&t=5&m=11&strategy=equivocate");
     assert!(paths(&large).is_some_and(|paths| paths == 1), "a loyal commander is obeyed");
     let traitor = parse("alg=om&n=16&faulty=0,12,13,14,15&m=5&strategy=equivocate");

@@ -125,7 +125,7 @@ fn every_service_spreads_payments_as_in_p2psimpy() {
 }
 
 fn report(text: &str) -> RunReport {
-    Run::begin(&REGISTRY, text)
+    Run::start_from_text(&REGISTRY, text)
         .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
         .finish()
         .report()
@@ -142,7 +142,7 @@ fn decisions(
     let of_seed = |seed| {
         let faulty = format!("t={t}&faulty=random&strategy=honest");
         let gossip = report(&format!("{CRASH_GOSSIP}&payments=3&{faulty}&seed={seed}"));
-        let payments = PaymentReport::all(&gossip).to_vec();
+        let payments = PaymentReport::all_in_report(&gossip).to_vec();
         let contested = payments.into_iter().filter(|it| !it.decide.is_empty());
         contested
             .map(|it| (it.inputs, report(&format!("{}&strategy={strategy}", it.decide[algorithm]))))
@@ -196,7 +196,7 @@ fn neighbours_mostly_agree_on_a_contested_payment_in_the_graph_of_gossip() {
             all
         };
         let first = report(&gossip);
-        let payment = PaymentReport::all(&first).iter().find(|it| !it.decide.is_empty());
+        let payment = PaymentReport::all_in_report(&first).iter().find(|it| !it.decide.is_empty());
         let decide = &payment.expect("a contested payment").decide;
         for algorithm in ["neighbours", "program"] {
             assert_eq!(of_nodes(&decide[algorithm]), of_nodes(&gossip), "{gossip}");
@@ -214,7 +214,7 @@ fn majority_takes_one_round_and_random_agreement_takes_more() {
 #[test]
 fn only_a_payment_with_two_versions_is_offered_for_a_decision() {
     let offers = |text: &str| {
-        PaymentReport::all(&report(text))[0].decide.keys().copied().collect::<Vec<_>>()
+        PaymentReport::all_in_report(&report(text))[0].decide.keys().copied().collect::<Vec<_>>()
     };
     let all = ["ben-or", "majority", "neighbours", "om", "program"];
     assert_eq!(offers("alg=gossip&n=5&client=conflicting"), all);
@@ -247,7 +247,7 @@ fn only_the_client_of_the_conflicts_notebook_overdraws_its_account() {
 #[test]
 fn a_run_without_a_time_limit_ends_although_the_client_runs_out_of_money() {
     let run = report("alg=gossip&n=4&gossip=flood&client=conflicting&payments=120");
-    assert!(PaymentReport::all(&run).len() < 120);
+    assert!(PaymentReport::all_in_report(&run).len() < 120);
     assert_eq!(run.duration, 119 * 200_000, "its last try");
 }
 
@@ -265,7 +265,7 @@ fn the_earliest_half_of_the_links_hears_the_first_version() {
         let text = format!(
             "v=2&alg=gossip&n=12&network=p2psimpy&client=conflicting&payments=1&seed={seed}"
         );
-        let run = Run::begin(&REGISTRY, &text).expect("a valid scenario").finish();
+        let run = Run::start_from_text(&REGISTRY, &text).expect("a valid scenario").finish();
         let (events, messages) = (run.trace().events(), run.trace().messages());
         let link = ledger::LINK.0;
         let made = (0..events.kind.len())

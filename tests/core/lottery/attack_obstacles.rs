@@ -22,7 +22,7 @@ fn obstacle(text: &str) -> Option<String> {
 }
 
 fn run(text: &str) -> Option<Run> {
-    Some(Run::begin(&REGISTRY, text).ok()?.finish())
+    Some(Run::start_from_text(&REGISTRY, text).ok()?.finish())
 }
 
 fn spends_twice(run: &Run) -> bool {
@@ -48,10 +48,10 @@ fn forks_after_the_payments(run: &Run) -> bool {
     let heads = trace.events_of(&[ledger::HEAD, ledger::REORGANISE]).map(|(_, event)| event);
     let own = heads.filter(|&it| it < corruption && events.node[it] == events.node[corruption]);
     let blocks: BTreeMap<_, _> =
-        ledger::blocks(trace).into_iter().map(|(_, it)| (it.id, it)).collect();
+        ledger::blocks_in_trace(trace).into_iter().map(|(_, it)| (it.id, it)).collect();
     let head = own.last().map(|event| blocks[&events.subject_id[event]]);
     let chain = std::iter::successors(head, |block| blocks.get(&block.parent).copied());
-    chain.map(|block| block.payments.len()).sum::<usize>() == ledger::payments(trace).len()
+    chain.map(|block| block.payments.len()).sum::<usize>() == ledger::payments_in_trace(trace).len()
 }
 
 #[test]

@@ -1,7 +1,7 @@
 //! The schedule entries `win` and `publish`, in runs that were worked out by hand.
 
 use bivouac::gossip::ledger;
-use bivouac::trace::Missed;
+use bivouac::trace::NotAppliedReason;
 use bivouac::{Run, Verdict};
 
 use crate::support::scenarios::{choices, finish, with};
@@ -28,7 +28,7 @@ fn blocks(run: &Run) -> String {
             "+".repeat(block.payments.len())
         )
     };
-    ledger::blocks(run.trace()).iter().map(text).collect::<Vec<_>>().join(" ")
+    ledger::blocks_in_trace(run.trace()).iter().map(text).collect::<Vec<_>>().join(" ")
 }
 
 /// The blocks of miner 2 that it sends to the merchant, as `name@second`.
@@ -58,7 +58,7 @@ fn a_chosen_miner_wins_however_winners_are_drawn_and_even_without_power() {
 fn a_chosen_win_moves_no_random_win() {
     let ticks = |schedule: &str| {
         let run = finish(&format!("v=2&alg=lottery&n=4&until=20s&schedule={schedule}"));
-        ledger::blocks(run.trace()).iter().map(|&(tick, _)| tick).collect::<Vec<_>>()
+        ledger::blocks_in_trace(run.trace()).iter().map(|&(tick, _)| tick).collect::<Vec<_>>()
     };
     assert_eq!(ticks("win-2-at-1us"), [vec![1], ticks("")].concat());
 }
@@ -97,19 +97,19 @@ fn a_selfish_miner_follows_its_strategy_again_after_publishing() {
 #[test]
 fn an_entry_without_effect_says_why() {
     for (settings, moves, reason) in [
-        ("t=1", "publish-0", Missed::NoSecret),
-        ("t=1", "publish-2 publish-2", Missed::NoSecret),
-        ("strategy=withhold", "win-2 publish-2", Missed::NoSecret),
-        ("t=1", "win-3", Missed::NoMiner),
-        ("t=1", "crash-1 win-1", Missed::Crashed),
-        ("t=2", "crash-1 win-2", Missed::PoolCrashed),
-        ("until=1500ms", "win-0 win-0", Missed::Unreached),
+        ("t=1", "publish-0", NotAppliedReason::NoSecret),
+        ("t=1", "publish-2 publish-2", NotAppliedReason::NoSecret),
+        ("strategy=withhold", "win-2 publish-2", NotAppliedReason::NoSecret),
+        ("t=1", "win-3", NotAppliedReason::NoMiner),
+        ("t=1", "crash-1 win-1", NotAppliedReason::Crashed),
+        ("t=2", "crash-1 win-2", NotAppliedReason::PoolCrashed),
+        ("until=1500ms", "win-0 win-0", NotAppliedReason::Unreached),
     ] {
         let report = play(settings, moves).report();
         assert_eq!(report.schedule.last().unwrap().missed, Some(reason));
     }
     let generals = finish("v=2&alg=om&n=4&schedule=win-1-at-1ms").report();
-    assert_eq!(generals.schedule[0].missed, Some(Missed::NoMiner));
+    assert_eq!(generals.schedule[0].missed, Some(NotAppliedReason::NoMiner));
 }
 
 #[test]

@@ -12,7 +12,7 @@ use crate::support::scenarios::Pick;
 const SECOND: Tick = 1_000_000;
 
 fn finish(keys: &str) -> Run {
-    let run = Run::begin(&REGISTRY, &format!("v=2&alg=lottery&{keys}"));
+    let run = Run::start_from_text(&REGISTRY, &format!("v=2&alg=lottery&{keys}"));
     run.unwrap_or_else(|errors| panic!("{keys}: {errors:?}")).finish()
 }
 
@@ -25,7 +25,7 @@ fn chain(run: &Run, node: NodeId, tick: Tick) -> Vec<BlockId> {
     let trace = run.trace();
     let events = trace.events();
     let blocks: BTreeMap<BlockId, &Block> =
-        ledger::blocks(trace).into_iter().map(|(_, block)| (block.id, block)).collect();
+        ledger::blocks_in_trace(trace).into_iter().map(|(_, block)| (block.id, block)).collect();
     let changes = trace.events_of(&[ledger::HEAD, ledger::REORGANISE]).map(|(_, event)| event);
     let own = changes.filter(|&event| events.node[event] == node && events.time.at(event) <= tick);
     let head = own.last().map(|event| blocks[&events.subject_id[event]]);
@@ -175,9 +175,9 @@ fn raising_blocks_or_until_changes_nothing_before_the_old_end() {
         ] {
             let short = finish(&format!("{keys}&{low}"));
             let long = finish(&format!("{keys}&{high}"));
-            let end = short.trace().ticks();
+            let end = short.trace().last_tick();
             let is_same = events_before(&short, end) == events_before(&long, end);
-            assert!(is_same, "{} with {high}", short.scenario().text());
+            assert!(is_same, "{} with {high}", short.scenario().canonical_text());
         }
     }
 }

@@ -1,7 +1,7 @@
 //! What "Attacks on the lottery" in `docs/scenarios.md` says about each strategy and about the
 //! merchant, as invariants of the trace.
 
-use bivouac::gossip::ledger::{self, Block, BlockId, GENESIS, PaymentId};
+use bivouac::gossip::ledger::{self, Block, BlockId, GENESIS_BLOCK, PaymentId};
 use bivouac::trace::EventKind;
 use bivouac::{NodeId, Run, Tick, Value, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
@@ -47,8 +47,10 @@ impl Lottery {
             subject: columns.subject_id[row],
         };
         let events = (0..columns.kind.len()).map(event).collect();
-        let blocks =
-            ledger::blocks(run.trace()).iter().map(|&(_, it)| (it.id, it.clone())).collect();
+        let blocks = ledger::blocks_in_trace(run.trace())
+            .iter()
+            .map(|&(_, it)| (it.id, it.clone()))
+            .collect();
         let merchant = run.scenario().correct_nodes().next().expect("an honest miner");
         Self { text, run, events, blocks, merchant }
     }
@@ -213,7 +215,7 @@ fn check_double_spender(lottery: &Lottery) -> u32 {
     let text = &lottery.text;
     let pre_mined = lottery.of(lottery.attacker(), ledger::MINE).filter(|it| it.tick == 0);
     assert_eq!(pre_mined.count(), 1, "{text}");
-    let mut model = DoubleSpender { secret_tip: Some(GENESIS), ..DoubleSpender::default() };
+    let mut model = DoubleSpender { secret_tip: Some(GENESIS_BLOCK), ..DoubleSpender::default() };
     for events in lottery.events.chunk_by(|one, two| one.tick == two.tick) {
         assert!(model.due(lottery).is_empty(), "it still waits at {}: {text}", events[0].tick);
         for &event in events {
@@ -230,7 +232,7 @@ fn check_selfish_miner(lottery: &Lottery) {
     let attacker = lottery.attacker();
     let mut own = BTreeSet::new();
     let mut public = 0;
-    let mut head = GENESIS;
+    let mut head = GENESIS_BLOCK;
     for event in lottery.events.iter().filter(|it| it.node == attacker) {
         let height = lottery.height(event.subject);
         let is_sent =
@@ -256,7 +258,7 @@ fn check_selfish_miner(lottery: &Lottery) {
 fn check_relaying(lottery: &Lottery, node: NodeId) {
     let scenario = lottery.run.scenario();
     let miners = scenario.neighbours()[node as usize].iter().filter(|&&it| it < scenario.n).count();
-    if scenario.settings.word("gossip") != Some("flood") || miners < 2 {
+    if scenario.settings.choice("gossip") != Some("flood") || miners < 2 {
         return;
     }
     for event in lottery.of(node, ledger::STORE).chain(lottery.of(node, ledger::HEAD)) {

@@ -13,7 +13,7 @@ use crate::support::scenarios::{finish, parse, with};
 fn without_cycle_detection(text: &str, rounds: u16) -> Run {
     let mut scenario = parse(&with(text, &format!("rounds={rounds}&churn=0.1")));
     scenario.network.churn.as_mut().expect("churn is set").up.mean = 1 << 60;
-    Run::by_engine(scenario, Record::Events).finish()
+    Run::start_in_engine_unchecked(scenario, Record::Events).finish()
 }
 
 /// Returns whether the vote ends as stuck, and if so, checks that its values really repeat.

@@ -1,5 +1,6 @@
-//! Tests the table "Lying about values" in `docs/scenarios.md`. The examples are read from the table,
-//! so they cover each new strategy. `follows` adds what an example cannot show, such as later rounds.
+//! Tests the table "Lying about values" in `docs/scenarios.md`. The examples are read from the
+//! table, so they cover each new strategy. `follows` adds what an example cannot show, such as
+//! later rounds.
 
 use bivouac::trace::{EventKind, Outcome};
 use bivouac::{NodeId, Run, Value};
@@ -122,7 +123,7 @@ fn each_node_sends_what_the_guide_says_about_its_strategy() {
             let values = if algorithm == "neighbours" { "&values=3" } else { "" };
             let text = generator.scenario() + faults + values;
             let run = finish(&text);
-            let of_faulty = run.scenario().settings.word("strategy").expect("a strategy");
+            let of_faulty = run.scenario().settings.choice("strategy").expect("a strategy");
             for node in 0..generator.n {
                 let strategy = if run.scenario().is_honest(node) { "honest" } else { of_faulty };
                 assert!(follows(strategy, &run, node), "node {node} of {text}");

@@ -1,5 +1,5 @@
-//! Changes each key of the built-in algorithms, in each of their variants. Some run must change, or a
-//! notice must say that the key is unused, but not both.
+//! Changes each key of the built-in algorithms, in each of their variants. Some run must change, or
+//! a notice must say that the key is unused, but not both.
 
 use bivouac::{Notice, REGISTRY, Run, Scenario, Source, preview};
 use serde_json::{Value, json};
@@ -26,7 +26,7 @@ const OTHER_VALUES: &str = "n=7 m=1 t=1 faulty=1 delay=70ms jitter=0.7 regions=0
 
 /// The digest, the verdicts and the nodes that they are about; `None` if the text is refused.
 fn result(text: &str) -> Option<Value> {
-    let report = Run::begin(&REGISTRY, text).ok()?.finish().report();
+    let report = Run::start_from_text(&REGISTRY, text).ok()?.finish().report();
     let correct: Vec<_> = report.nodes.iter().map(|node| node.correct).collect();
     Some(json!([report.digest, report.verdict, correct]))
 }
@@ -186,7 +186,8 @@ fn the_cli_says_why_a_setting_has_no_effect() {
     }
 }
 
-/// `leader` and `gamma` apply to the miners that are faulty at the start, and not to corrupted ones.
+/// `leader` and `gamma` apply to the miners that are faulty at the start, and not to corrupted
+/// ones.
 #[test]
 fn keys_about_faulty_miners_have_a_notice_if_there_are_none() {
     let base = "alg=lottery&n=4&strategy=selfish&blocks=20&delay=300ms";

@@ -118,8 +118,8 @@ fn events_of_nodes(run: &Run) -> Vec<(Tick, u8, u32, u8)> {
 fn a_large_run_has_the_values_of_a_full_trace_at_the_same_ticks() {
     for seed in long::seeds(2_000) {
         let text = any_large_vote(seed);
-        let large = Run::begin(&REGISTRY, &text).expect("a scenario").finish();
-        let full = Run::by_engine(parse(&text), Record::Events).finish();
+        let large = Run::start_from_text(&REGISTRY, &text).expect("a scenario").finish();
+        let full = Run::start_in_engine_unchecked(parse(&text), Record::Events).finish();
         assert!(events_of_nodes(&large) == events_of_nodes(&full), "{text}");
         assert_eq!(large.trace().events().kind.len(), events_of_nodes(&large).len(), "{text}");
         let rounds = |run: &Run| {
@@ -163,7 +163,8 @@ fn a_network_without_a_trace_equals_a_run_with_one() {
     for seed in long::seeds(2_000) {
         let text = any_network(seed);
         let fast = RunResult::of(parse(&text)).expect("a small run");
-        let whole = bivouac::Run::begin(&REGISTRY, &text).expect("a small run").finish().report();
+        let whole =
+            bivouac::Run::start_from_text(&REGISTRY, &text).expect("a small run").finish().report();
         assert_eq!(
             (fast.verdict, fast.rounds, fast.sent, fast.measures),
             (whole.verdict, whole.rounds, whole.messages.sent.into(), whole.measures),

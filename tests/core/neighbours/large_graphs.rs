@@ -9,7 +9,7 @@ use crate::support::statistics::{histogram, mean};
 use crate::support::sweeps::cell;
 
 fn report(text: &str) -> RunReport {
-    Run::begin(&REGISTRY, text)
+    Run::start_from_text(&REGISTRY, text)
         .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
         .finish()
         .report()
@@ -73,8 +73,9 @@ fn the_default_of_rounds_lets_large_grids_finish() {
 #[test]
 fn a_run_with_liars_that_never_settles_has_few_events() {
     for (size, rounds) in [("n=25&t=8", 100), ("n=256&t=20", 100), ("n=400&t=20", 1_000)] {
-        let run =
-            Run::begin(&REGISTRY, &format!("alg=neighbours&{size}")).expect("a scenario").finish();
+        let run = Run::start_from_text(&REGISTRY, &format!("alg=neighbours&{size}"))
+            .expect("a scenario")
+            .finish();
         assert_eq!(run.report().limit, Some(Limit::Rounds { rounds }), "{size}");
         assert!(run.trace().events().kind.len() < 300_000, "{size}");
     }
@@ -91,7 +92,7 @@ fn only_a_large_run_on_a_reliable_network_has_no_messages() {
         ("n=257&schedule=crash-0-at-1s", true),
     ] {
         let text = format!("alg=neighbours&rounds=2&{keys}");
-        let run = Run::begin(&REGISTRY, &text).expect("a scenario").finish();
+        let run = Run::start_from_text(&REGISTRY, &text).expect("a scenario").finish();
         assert_eq!(!run.trace().messages().from.is_empty(), has_messages, "{text}");
         assert_eq!(run.report().messages.delivered.is_some(), has_messages, "{text}");
     }

@@ -6,7 +6,7 @@ use bivouac::{REGISTRY, Run};
 const RING: &str = "alg=neighbours&graph=ring&n=4&inputs=a,a,b,b&update=sync&tie=first";
 
 fn final_values(text: &str) -> serde_json::Value {
-    let report = Run::begin(&REGISTRY, text).expect("a valid scenario").finish().report();
+    let report = Run::start_from_text(&REGISTRY, text).expect("a valid scenario").finish().report();
     report.nodes.iter().map(|node| serde_json::json!(node.holds)).collect()
 }
 

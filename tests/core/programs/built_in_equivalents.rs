@@ -41,8 +41,9 @@ fn check_digests(name: &str, found: &[String]) {
 
 /// A run of a scenario to its end.
 fn run(text: &str) -> Run {
-    let run =
-        Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish();
+    let run = Run::start_from_text(&REGISTRY, text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .finish();
     let error = run.report().error;
     assert_eq!(error, None, "{text}");
     run

@@ -39,7 +39,7 @@ fn raft_with_local_reads() -> String {
 }
 
 fn run(text: &str) -> Run {
-    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{errors:?}")).finish()
+    Run::start_from_text(&REGISTRY, text).unwrap_or_else(|errors| panic!("{errors:?}")).finish()
 }
 
 fn report(text: &str) -> RunReport {
@@ -56,7 +56,7 @@ fn counterexample(checker: &Checker) -> CheckReport {
 
 fn assert_passes(checker: &Checker, runs: u32) {
     let found = first(checker, long::cases(runs));
-    assert_eq!(found.map(|it| checker.case(&it).1), None);
+    assert_eq!(found.map(|it| checker.execute_random_run(&it).1), None);
 }
 
 /// The checker finds `wrong` not linearizable, and nothing in `right`. Returns the counterexample's
@@ -68,7 +68,7 @@ fn named_commands(right: &str, wrong: &str, settings: &str) -> Vec<Command> {
     assert_eq!(violation.reason, ViolationReason::NotLinearizable);
     let replayed = report(&found.scenario.unwrap());
     assert_eq!(replayed.violations[0], violation);
-    let history = Command::all_of(&replayed);
+    let history = Command::history_in(&replayed);
     let named: Vec<_> = violation.commands.iter().map(|&it| history[it as usize].clone()).collect();
     assert!((1..=5).contains(&named.len()), "{named:?}");
     assert!(named.iter().all(|it| violation.values[0].contains(&it.operation.to_string())));
@@ -126,7 +126,7 @@ fn each_client_sends_its_commands_one_after_the_other() {
     let text =
         |seed| scenario(&program("one-server"), &format!("n=1&clients=2&commands=4&seed={seed}"));
     let report = report(&text(1));
-    let history = Command::all_of(&report);
+    let history = Command::history_in(&report);
     assert_eq!(history.len(), 8);
     for client in [1, 2] {
         let own: Vec<_> = history.iter().filter(|it| it.client == client).collect();
@@ -134,7 +134,7 @@ fn each_client_sends_its_commands_one_after_the_other() {
         assert!(own.windows(2).all(|pair| pair[0].answered.unwrap() < pair[1].requested));
     }
     assert!(report.verdict.0.iter().all(|(_, verdict)| *verdict == Verdict::Held));
-    assert_ne!(history, Command::all_of(&self::report(&text(2))));
+    assert_ne!(history, Command::history_in(&self::report(&text(2))));
 }
 
 #[test]
@@ -142,7 +142,7 @@ fn a_client_retries_at_another_node_across_a_partition() {
     let only_node_2 = "def request(me, command):\n    if me.id == 2: me.reply(command, None)\n";
     let settings = "n=3&problem=store&operations=put&schedule=isolate-2-at-0ms";
     let retried = report(&scenario(only_node_2, settings));
-    assert!(Command::all_of(&retried).iter().all(|it| it.answered_by == Some(2)));
+    assert!(Command::history_in(&retried).iter().all(|it| it.answered_by == Some(2)));
     assert_eq!(retried.verdict["termination"], Verdict::Held);
 
     // Without retries, the two silent nodes owe answers unless they crash.
@@ -151,8 +151,8 @@ fn a_client_retries_at_another_node_across_a_partition() {
     assert_eq!(once("").violations[0].reason, ViolationReason::Unanswered);
     let excused = once(",crash-0-at-0ms,crash-1-at-0ms");
     assert_eq!(excused.verdict["termination"], Verdict::Held);
-    assert_eq!(Command::all_of(&excused).len(), 15);
-    assert!(Command::all_of(&excused).iter().any(|it| it.answered.is_none()));
+    assert_eq!(Command::history_in(&excused).len(), 15);
+    assert!(Command::history_in(&excused).iter().any(|it| it.answered.is_none()));
 }
 
 /// The times are those of docs/clients.md.
@@ -168,7 +168,7 @@ def request(me, command):
 ";
     let settings = "n=1&problem=store&operations=put&clients=1&commands=1&jitter=0";
     let report = report(&scenario(answers_sixth, settings));
-    assert_eq!(Command::all_of(&report)[0].result.to_string(), "[100, 200, 400, 800, 800]");
+    assert_eq!(Command::history_in(&report)[0].result.to_string(), "[100, 200, 400, 800, 800]");
 }
 
 const ANSWERS: &str = "def request(me, command): me.reply(command, 'ok')\n";
@@ -179,8 +179,8 @@ const PUTS: &str = "n=1&problem=store&operations=put&jitter=0";
 fn a_run_reads_the_settings_of_clients_from_the_first_line() {
     let line = "# bivouac: problem=store clients=2 commands=3 operations=get";
     let report = report(&scenario(&format!("{line}\n{ANSWERS}"), "n=1"));
-    assert_eq!(Command::all_of(&report).len(), 2 * 3);
-    assert!(Command::all_of(&report).iter().all(is_read));
+    assert_eq!(Command::history_in(&report).len(), 2 * 3);
+    assert!(Command::history_in(&report).iter().all(is_read));
 }
 
 #[test]
@@ -189,7 +189,7 @@ fn a_client_takes_the_reply_that_arrives_first() {
     for (delayed, result) in [(1, "2"), (2, "1")] {
         let schedule = format!("schedule=delay-0-to-1-msg-{delayed}-by-1ms");
         let report = report(&scenario(twice, &format!("{PUTS}&clients=1&{schedule}")));
-        assert_eq!(Command::all_of(&report)[0].result.to_string(), result);
+        assert_eq!(Command::history_in(&report)[0].result.to_string(), result);
     }
 }
 
@@ -198,7 +198,7 @@ fn a_client_takes_the_reply_that_arrives_first() {
 fn without_retries_a_client_goes_on_after_its_time_out_and_a_late_reply_counts() {
     let settings = "clients=1&commands=2&retry=off&schedule=delay-0-to-1-msg-1-by-900ms";
     let report = report(&scenario(ANSWERS, &format!("{PUTS}&{settings}")));
-    let [first, second] = Command::all_of(&report) else { panic!("{report:?}") };
+    let [first, second] = Command::history_in(&report) else { panic!("{report:?}") };
     assert_eq!(first.answered, Some(first.requested + 920_000));
     assert!((100_000..920_000).contains(&(second.requested - first.requested)));
 }
@@ -261,7 +261,7 @@ def invariant_two(nodes):
     assert_eq!(report.error, None);
     assert!(report.verdict.0.iter().all(|(_, verdict)| *verdict == Verdict::Held));
     let has_own_number = |it: &Command| it.result == Data::List(vec![it.number.into()]);
-    assert!(Command::all_of(&report).iter().all(has_own_number));
+    assert!(Command::history_in(&report).iter().all(has_own_number));
 }
 
 #[test]
@@ -286,7 +286,8 @@ fn what_does_not_go_with_clients_is_refused() {
 /// The program and the properties of the counter in the guide.
 #[test]
 fn clients_are_refused_if_the_problem_of_the_program_has_none() {
-    let errors = Run::begin(&REGISTRY, "alg=program&n=3&clients=2").expect_err("it has no clients");
+    let errors = Run::start_from_text(&REGISTRY, "alg=program&n=3&clients=2")
+        .expect_err("it has no clients");
     assert_eq!(errors[0].key, "clients");
 }
 
@@ -326,7 +327,7 @@ fn a_property_sees_each_answer_in_the_history() {
         + "def invariant_few(nodes, history): return sum(it.answered_ms is not None for it in history) < 3";
     let report = report(&scenario(&program, "n=1"));
     let mut answers: Vec<_> =
-        Command::all_of(&report).iter().filter_map(|it| it.answered).collect();
+        Command::history_in(&report).iter().filter_map(|it| it.answered).collect();
     answers.sort_unstable();
     assert_eq!(report.violations[0].tick, answers[2]);
 }
@@ -400,7 +401,8 @@ fn cheats_and_usual_bugs_fail_a_case_of_the_replicated_store() {
         let case = &assignment.cases[number - 1];
         let checker =
             Checker::new(&REGISTRY, &format!("{}&py={}", case.scenario, escape(&program))).unwrap();
-        let failed = (0..case.runs).find(|&run| checker.case(&Origin::fresh(run)).1.is_some());
+        let failed =
+            (0..case.runs).find(|&run| checker.execute_random_run(&Origin::fresh(run)).1.is_some());
         println!("case {number}, run {failed:?}");
         assert!(failed.is_some(), "case {number}: {program}");
     }
@@ -424,7 +426,7 @@ def request(me, command):
 ";
     let requests = |schedule| {
         let report = report(&scenario(alone, &format!("n=1&problem=log&stop=quiet{schedule}")));
-        bivouac::programs::Output::of(&report).unwrap().printed.len()
+        bivouac::programs::Output::in_report(&report).unwrap().printed.len()
     };
     assert_eq!(requests("&schedule=crash-0-at-5s,restart-0-at-6s"), 2 * requests(""));
 }

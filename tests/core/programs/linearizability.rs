@@ -131,11 +131,11 @@ struct EveryOrderDiffers {
 impl Specification for EveryOrderDiffers {
     type State = u128;
 
-    fn initial(&self) -> u128 {
+    fn initial_state(&self) -> u128 {
         1
     }
 
-    fn step(&mut self, state: u128, index: usize, _: bool) -> Option<u128> {
+    fn apply_call(&mut self, state: u128, index: usize, _: bool) -> Option<u128> {
         (index != self.last).then(|| state * (self.last as u128 + 1) + index as u128)
     }
 }

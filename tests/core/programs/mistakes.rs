@@ -11,8 +11,8 @@ use crate::support::program::scenario;
 
 /// What a program prints, or the line and the problem of its error.
 fn printed(text: &str) -> Result<Vec<String>, Value> {
-    let run = Run::begin(&REGISTRY, text).map_err(|errors| json!(errors[0].allowed))?;
-    let output = Output::of(&run.finish().report()).expect("a program").clone();
+    let run = Run::start_from_text(&REGISTRY, text).map_err(|errors| json!(errors[0].allowed))?;
+    let output = Output::in_report(&run.finish().report()).expect("a program").clone();
     match output.error {
         Some(fault) => Err(json!(fault.error.allowed)),
         None => Ok(output.printed.into_iter().map(|line| line.text).collect()),
@@ -167,8 +167,10 @@ def start(me):
 
 #[test]
 fn a_single_raft_server_is_a_majority() {
-    let report =
-        Run::begin(&REGISTRY, "alg=raft&n=1&requests=on").expect("valid").finish().report();
+    let report = Run::start_from_text(&REGISTRY, "alg=raft&n=1&requests=on")
+        .expect("valid")
+        .finish()
+        .report();
     assert_eq!(report.verdict["termination"], bivouac::Verdict::Held);
 }
 
@@ -184,7 +186,7 @@ fn programs_in_ordinary_python_decide() {
         let text = std::fs::read_to_string(file.expect("a file").path()).expect("a program");
         let seed = if text.contains("decided too early") { "&seed=2" } else { "" };
         let settings = format!("n=5&f=1&t=0&inputs=a,a,b,a,b{seed}");
-        let run = Run::begin(&REGISTRY, &scenario(&text, &settings)).expect(&text);
+        let run = Run::start_from_text(&REGISTRY, &scenario(&text, &settings)).expect(&text);
         let report = run.finish().report();
         assert!(report.error.is_none(), "{text}");
         assert!(

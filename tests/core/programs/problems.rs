@@ -16,7 +16,7 @@ use crate::support::search;
 const MODEL: &str = "f=1&faults=crash&timing=async";
 
 fn report(program: &str, settings: &str) -> RunReport {
-    let run = Run::begin(&REGISTRY, &scenario(program, settings));
+    let run = Run::start_from_text(&REGISTRY, &scenario(program, settings));
     run.unwrap_or_else(|errors| panic!("{settings}: {errors:?}\n{program}")).finish().report()
 }
 
@@ -147,7 +147,8 @@ fn the_program_of_raft_takes_the_settings_of_raft() {
     let raft = read("crate/programs/library/raft/program.py");
     let model = "n=3&f=1&faults=restart&timing=async&channels=lossy&problem=log";
     let own = report(&raft, &format!("{model}&until=2s&requests=off"));
-    let library = Run::begin(&REGISTRY, "alg=raft&n=3&until=2s").unwrap().finish().report();
+    let library =
+        Run::start_from_text(&REGISTRY, "alg=raft&n=3&until=2s").unwrap().finish().report();
     assert_eq!((own.digest, own.verdict), (library.digest, library.verdict));
     assert_eq!(report(&raft, "n=3").verdict["termination"], Held);
 }
@@ -317,7 +318,7 @@ def end_round(me, round):
     if me.id == 0 and round == 1: print('end')";
     for (stop, order) in [("decided", ["end", "answer"]), ("agreed", ["answer", "end"])] {
         let report = report(program, &format!("n=2&inputs=a,b&rounds=2&stop={stop}"));
-        let printed = Output::of(&report).unwrap().printed.iter().map(|line| &line.text);
+        let printed = Output::in_report(&report).unwrap().printed.iter().map(|line| &line.text);
         assert_eq!(printed.collect::<Vec<_>>(), order, "{stop}");
     }
 }

@@ -13,7 +13,7 @@ use crate::support::search;
 const MODEL: &str = "n=2&f=0&faults=crash&timing=async&problem=custom";
 
 fn report(program: &str, settings: &str) -> RunReport {
-    let run = Run::begin(&REGISTRY, &scenario(program, settings));
+    let run = Run::start_from_text(&REGISTRY, &scenario(program, settings));
     run.unwrap_or_else(|errors| panic!("{errors:?}\n{program}")).finish().report()
 }
 

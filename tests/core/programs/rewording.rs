@@ -51,16 +51,16 @@ fn summary(report: &CheckReport) -> Value {
 fn results(program: &str) -> Value {
     let pairs = Pairs::of(&format!("alg=program&py={}", escape(program)));
     let text = pairs.or_first_line(program).or_first_line(MODEL).to_string();
-    let run = match Run::begin(&REGISTRY, &format!("{text}&until=1s")) {
+    let run = match Run::start_from_text(&REGISTRY, &format!("{text}&until=1s")) {
         Ok(run) => run.finish().report(),
         Err(errors) => return errors.iter().map(|error| json!([error.key, error.code])).collect(),
     };
     let run = json!([run.digest, run.verdict, run.error.is_some(), run.property_error.is_some()]);
     let Ok(checker) = Checker::new(&REGISTRY, &text) else { return run };
     let runs = long::cases(long::cases(RUNS));
-    let mut cases = (0..runs).map(|run| checker.case(&Origin::fresh(run)));
+    let mut cases = (0..runs).map(|run| checker.execute_random_run(&Origin::fresh(run)));
     let found = cases.find_map(|(case, violation)| violation.map(|_| case));
-    let random = checker.report(runs, found.as_ref()).ok();
+    let random = checker.build_report(runs, found.as_ref()).ok();
     json!([run, random.as_ref().map(summary)])
 }
 

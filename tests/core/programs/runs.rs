@@ -13,7 +13,7 @@ use crate::support::long;
 use crate::support::program::scenario;
 
 fn report(text: &str) -> RunReport {
-    Run::begin(&REGISTRY, text)
+    Run::start_from_text(&REGISTRY, text)
         .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
         .finish()
         .report()
@@ -91,15 +91,19 @@ fn an_algorithm_of_the_library_with_another_program_is_the_readers_own() {
         for (text, _) in scenarios_of(name).values() {
             let named = report(&format!("{text}&py={program}"));
             assert_eq!(named.scenario, report(text).scenario);
-            let edited =
-                Scenario::parse(&REGISTRY, &format!("{text}&py={program}%23")).unwrap().text();
+            let edited = Scenario::parse(&REGISTRY, &format!("{text}&py={program}%23"))
+                .unwrap()
+                .canonical_text();
             assert!(edited.starts_with("v=2&alg=program&"), "{edited}");
             let own = report(&edited);
             assert_eq!((own.digest, own.verdict), (named.digest, named.verdict), "{text}");
         }
     }
     let edited = Scenario::parse(&REGISTRY, "alg=raft&n=3&strategy=random&py=pass").unwrap();
-    assert_eq!(edited.text(), "v=2&alg=program&n=3&until=4s&stop=quiet&requests=off&py=pass");
+    assert_eq!(
+        edited.canonical_text(),
+        "v=2&alg=program&n=3&until=4s&stop=quiet&requests=off&py=pass"
+    );
 }
 
 #[test]
@@ -160,7 +164,8 @@ def receive(me, message):
 ";
     let printed = |signs_more: &str, settings: &str| -> Vec<String> {
         let program = program.replace("SIGNS_MORE", signs_more);
-        let output = Output::of(&report(&scenario(&program, settings))).expect("a program").clone();
+        let output =
+            Output::in_report(&report(&scenario(&program, settings))).expect("a program").clone();
         assert_eq!(output.error, None, "{settings}");
         output.printed.into_iter().map(|line| line.text).collect()
     };
@@ -241,7 +246,7 @@ def wake(me, name):
         me.decide('a')
 ";
     let report = report(&scenario(program, "n=3&jitter=0"));
-    let output = Output::of(&report).expect("a program");
+    let output = Output::in_report(&report).expect("a program");
     assert_eq!(output.error, None);
     let texts: Vec<&str> = output.printed.iter().map(|line| &*line.text).collect();
     assert!(texts.contains(&"1 0 hello [1, {'a': (2, None)}] 1 1"), "{texts:?}");
@@ -251,7 +256,7 @@ def wake(me, name):
 
 #[test]
 fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
-    let run = Run::begin(&REGISTRY, "v=2&alg=program&n=4&inputs=a,a,b,b")
+    let run = Run::start_from_text(&REGISTRY, "v=2&alg=program&n=4&inputs=a,a,b,b")
         .expect("the first program")
         .finish();
     let call = last_call(run.scenario(), 0, Some(2)).expect("a call");
@@ -272,10 +277,10 @@ fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
 fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_commit() {
     for seed in 1..=long::cases(100) {
         let text = format!("alg=raft&n=5&seed={seed}");
-        let run = Run::begin(&REGISTRY, &text).expect("a scenario").finish();
+        let run = Run::start_from_text(&REGISTRY, &text).expect("a scenario").finish();
         // The partition begins when the leader sends its first entry.
         let messages = run.trace().messages();
-        let fields = Output::of(&run.report()).unwrap().fields.clone();
+        let fields = Output::in_report(&run.report()).unwrap().message_fields_json.clone();
         let first = fields.iter().position(|fields| fields.contains("prev_log_index"));
         let first = first.expect("a leader");
         let (leader, follower) = (messages.from[first], messages.to[first]);
@@ -361,8 +366,9 @@ fn pbft_replaces_a_faulty_primary() {
 #[test]
 fn after_gossip_phase_king_settles_payments_that_one_round_of_votes_does_not() {
     let gossip = "alg=gossip&n=7&t=1&strategy=honest&graph=complete&client=conflicting&payments=2";
-    let payments = (0..100)
-        .flat_map(|seed| PaymentReport::all(&report(&format!("{gossip}&seed={seed}"))).to_vec());
+    let payments = (0..100).flat_map(|seed| {
+        PaymentReport::all_in_report(&report(&format!("{gossip}&seed={seed}"))).to_vec()
+    });
     let decisions: Vec<String> =
         payments.filter_map(|mut it| it.decide.remove("program")).collect();
     assert!(decisions.len() > 100);

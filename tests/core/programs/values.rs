@@ -1,6 +1,6 @@
 //! The values of programs and of their messages. Expected texts are those of Python.
 
-use bivouac::check::{Checker, complete};
+use bivouac::check::{Checker, complete_scenario_text};
 use bivouac::gossip::PaymentReport;
 use bivouac::programs::Output;
 use bivouac::scenario::escape;
@@ -10,7 +10,9 @@ use crate::support::program::scenario;
 use crate::support::search;
 
 fn run(text: &str) -> Run {
-    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+    Run::start_from_text(&REGISTRY, text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .finish()
 }
 
 /// The report of a program that runs this line at the start, and prints what others send.
@@ -30,7 +32,7 @@ def start(me):
 
 fn printed(report: &RunReport) -> Vec<String> {
     assert_eq!(report.error, None);
-    Output::of(report).unwrap().printed.iter().map(|line| line.text.clone()).collect()
+    Output::in_report(report).unwrap().printed.iter().map(|line| line.text.clone()).collect()
 }
 
 fn decisions(report: &RunReport) -> Vec<&str> {
@@ -210,7 +212,11 @@ fn a_run_records_the_lie_within_data() {
         "schedule=alter-1-to-0-msg-1(value=['b'])",
     ] {
         let report = report("if me.id == 1: me.send(0, ['a'])", &format!("n=2&{faults}"));
-        assert_eq!(Output::of(&report).unwrap().fields, [r#"{"value":["b"]}"#], "{faults}");
+        assert_eq!(
+            Output::in_report(&report).unwrap().message_fields_json,
+            [r#"{"value":["b"]}"#],
+            "{faults}"
+        );
     }
 }
 
@@ -235,7 +241,7 @@ fn a_wrong_program_keeps_the_settings_of_its_first_line() {
     let program = "# bivouac: n=3 t=1 faults=crash timing=sync problem=consensus\nunknown()";
     let errors = Scenario::parse(
         &REGISTRY,
-        &complete(&REGISTRY, &format!("alg=program&py={}", escape(program))),
+        &complete_scenario_text(&REGISTRY, &format!("alg=program&py={}", escape(program))),
     );
     assert_eq!(errors.unwrap_err().iter().map(|error| &*error.key).collect::<Vec<_>>(), ["py"]);
 }
@@ -304,7 +310,7 @@ fn a_ring_elects_the_greatest_number() {
 fn algorithms_of_the_library_settle_a_double_spend() {
     for name in ["floodset", "phase-king"] {
         let gossip = run("alg=gossip&n=7&t=1&strategy=honest&client=conflicting").report();
-        let text = PaymentReport::all(&gossip)[0].decide["program"]
+        let text = PaymentReport::all_in_report(&gossip)[0].decide["program"]
             .replace("=program", &format!("={name}"));
         let report = run(&format!("{text}&strategy=silent")).report();
         assert_eq!(report.error, None, "{name}");
@@ -319,7 +325,10 @@ fn a_node_can_use_thousands_of_names_for_timers() {
     let program = "\
 def start(me): wake(me, ('tick', 0))
 def wake(me, name): me.wake_in(1, ('tick', name[1] + 1)) if name[1] < 3000 else me.decide('a')";
-    let run =
-        bivouac::Run::begin(&REGISTRY, &format!("alg=program&n=1&py={}", escape(program))).unwrap();
+    let run = bivouac::Run::start_from_text(
+        &REGISTRY,
+        &format!("alg=program&n=1&py={}", escape(program)),
+    )
+    .unwrap();
     assert!(run.finish().judgement().terminated);
 }

@@ -128,8 +128,9 @@ fn a_scenario_that_opens_runs_and_keeps_its_text() {
         );
         assert_eq!(again.parsed.map(|parsed| parsed.scenario), Some(parsed.scenario.clone()));
         if again.ok {
-            let run =
-                Run::begin(&REGISTRY, &parsed.scenario).expect("a previewed scenario").finish();
+            let run = Run::start_from_text(&REGISTRY, &parsed.scenario)
+                .expect("a previewed scenario")
+                .finish();
             assert!(!run.trace().digest().is_empty());
         }
     }

@@ -22,7 +22,7 @@ fn meaning(scenario: &Scenario) -> String {
 fn survives_writing(text: &str) -> bool {
     let first = Scenario::read(&REGISTRY, text, Source::File);
     let Some(scenario) = first.scenario else { return false };
-    let canonical = scenario.text();
+    let canonical = scenario.canonical_text();
     let rest = canonical.strip_prefix("v=2&").expect("a version");
     let signed = format!("v=2&c={}&{rest}", checksum(rest));
     for written in [&canonical, &signed] {
@@ -34,7 +34,7 @@ fn survives_writing(text: &str) -> bool {
             .any(|notice| !matches!(notice, Notice::Unknown { .. } | Notice::Misspelt { .. }));
         assert!(!cut, "{text}\n{written}\n{:?}", again.notices);
         let same = again.scenario.expect("a scenario");
-        assert_eq!(same.text(), canonical, "{text}");
+        assert_eq!(same.canonical_text(), canonical, "{text}");
         assert!(written == &signed || meaning(&same) == meaning(&scenario), "{text}\n{written}");
     }
     let last = canonical.bytes().last().expect("a character");

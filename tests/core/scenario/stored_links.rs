@@ -38,8 +38,8 @@ fn scenario(link: &str) -> Scenario {
 /// The line of the table for a link, by the present engine.
 fn line(link: &str) -> String {
     let scenario = scenario(link);
-    let text = scenario.text();
-    let (digest, verdict) = match Run::of(scenario, Record::Everything) {
+    let text = scenario.canonical_text();
+    let (digest, verdict) = match Run::start(scenario, Record::Everything) {
         Ok(run) => {
             let report = run.finish().report();
             (report.digest, serde_json::to_string(&report.verdict).expect("plain data"))
@@ -79,7 +79,7 @@ fn every_link_has_the_same_text_and_run_as_before() {
 fn canonical_texts_do_not_change_when_read_and_written() {
     for golden in lines() {
         let text = golden.split('\t').nth(1).expect("a canonical text");
-        assert_eq!(scenario(text).text(), text);
+        assert_eq!(scenario(text).canonical_text(), text);
     }
 }
 
@@ -113,7 +113,7 @@ fn a_link_that_was_cut_is_flagged_at_every_length() {
         let (link, text) = (columns.next().expect("a link"), columns.next().expect("a text"));
         let rest = text.strip_prefix("v=2&").expect("a version");
         let signed = format!("v=2&c={}&{rest}", checksum(rest));
-        assert_eq!(scenario(&signed).text(), text);
+        assert_eq!(scenario(&signed).canonical_text(), text);
         assert_cuts_are_flagged(&signed);
         if link.contains("&c=") {
             assert_cuts_are_flagged(link);
@@ -157,7 +157,7 @@ fn only_error(text: &str) -> InputError {
 #[test]
 fn an_early_link_may_have_a_version_of_the_rules() {
     let link = format!("v=1&c={}&e=3&alg=om&n=4", checksum("e=3&alg=om&n=4"));
-    assert_eq!(scenario(&link).text(), "v=2&alg=om&n=4");
+    assert_eq!(scenario(&link).canonical_text(), "v=2&alg=om&n=4");
 }
 
 #[test]
@@ -166,7 +166,7 @@ fn a_packed_link_equals_its_text() {
         let text = golden.split('\t').nth(1).expect("a canonical text");
         let rest = text.strip_prefix("v=2&").expect("a version");
         let link = format!("v=2&c={}&z={}", checksum(rest), packed(rest));
-        assert_eq!(scenario(&link).text(), text);
+        assert_eq!(scenario(&link).canonical_text(), text);
     }
 }
 

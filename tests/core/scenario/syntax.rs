@@ -9,13 +9,15 @@ use std::collections::BTreeSet;
 use crate::support::sweeps::cell;
 
 fn canonical(text: &str) -> String {
-    Scenario::parse(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).text()
+    Scenario::parse(&REGISTRY, text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .canonical_text()
 }
 
 fn report(text: &str) -> RunReport {
     let opened = preview(&REGISTRY, text, Source::File);
     assert_eq!((opened.errors, opened.notices), (vec![], vec![]), "{text}");
-    Run::begin(&REGISTRY, text).expect("a valid scenario").finish().report()
+    Run::start_from_text(&REGISTRY, text).expect("a valid scenario").finish().report()
 }
 
 fn only_error(text: &str) -> InputError {
@@ -71,7 +73,11 @@ fn a_link_that_a_mail_filter_escaped_twice_is_repaired() {
             (vec![], vec![Notice::Repaired]),
             "{damaged}"
         );
-        assert_eq!(reading.scenario.map(|it| it.text()), Some(canonical(&link)), "{damaged}");
+        assert_eq!(
+            reading.scenario.map(|it| it.canonical_text()),
+            Some(canonical(&link)),
+            "{damaged}"
+        );
     }
 }
 
@@ -144,7 +150,8 @@ fn the_default_graph_is_connected() {
     for algorithm in bivouac::describe().algorithms {
         for (n, seed) in [2, 3, 5, 12].into_iter().zip(1..) {
             let text = format!("alg={}&n={n}&seed={seed}", algorithm.name);
-            let groups = Scenario::parse(&REGISTRY, &text).expect("a valid scenario").components();
+            let groups =
+                Scenario::parse(&REGISTRY, &text).expect("a valid scenario").connected_components();
             assert!(groups.is_none_or(|groups| groups.len() == 1), "{text}");
         }
     }
@@ -173,7 +180,10 @@ fn the_usual_experiments_need_at_most_five_settings() {
         report(text)
     };
     let rumour = run("alg=gossip&n=128");
-    assert_eq!((rumour.verdict["delivery"], PaymentReport::all(&rumour).len()), (Verdict::Held, 1));
+    assert_eq!(
+        (rumour.verdict["delivery"], PaymentReport::all_in_report(&rumour).len()),
+        (Verdict::Held, 1)
+    );
     assert!(rumour.duration < 2_500_000, "it ends when all have heard it");
     let spent_twice = run("alg=lottery&n=4&t=1&strategy=private&power=0.6&confirmations=2");
     assert_eq!(spent_twice.verdict["no_double_spend"], Verdict::Violated);
@@ -183,7 +193,9 @@ fn the_usual_experiments_need_at_most_five_settings() {
     assert!(raft.schedule.iter().all(|entry| entry.missed.is_none()) && raft.violations.is_empty());
     assert_eq!(raft.verdict["termination"], Verdict::Held);
     let conflicts = run("alg=gossip&n=25&network=p2psimpy&churn=0.2&client=conflicting");
-    assert!(PaymentReport::all(&conflicts).iter().any(|payment| !payment.decide.is_empty()));
+    assert!(
+        PaymentReport::all_in_report(&conflicts).iter().any(|payment| !payment.decide.is_empty())
+    );
 }
 
 #[test]
@@ -208,8 +220,8 @@ fn every_key_of_the_network_changes_the_run_of_every_algorithm() {
         let mut digests = BTreeSet::from([report(&base).digest]);
         for (key, value) in settings {
             let text = format!("{base}&{key}={value}");
-            let run =
-                Run::begin(&REGISTRY, &text).unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
+            let run = Run::start_from_text(&REGISTRY, &text)
+                .unwrap_or_else(|errors| panic!("{text}: {errors:?}"));
             assert!(digests.insert(run.finish().report().digest), "no effect: {text}");
         }
         for graph in ["graph=grid", "edges=0-1,1-2,2-3,3-4"] {

@@ -36,12 +36,16 @@ fn now(link: &str) -> (String, bool) {
     let reading = Scenario::read(&REGISTRY, link, Source::Link);
     assert_eq!(reading.errors, [], "{link}");
     let is_noticed = reading.notices.iter().any(|it| matches!(it, Notice::Converted { .. }));
-    let Ok(run) = Run::of(reading.scenario.expect("a scenario"), Record::Totals) else {
+    let Ok(run) = Run::start(reading.scenario.expect("a scenario"), Record::Totals) else {
         return ("refused".into(), is_noticed);
     };
     let report = run.finish().report();
     (
-        summary(&json!(report), &json!(report.duration), &json!(PaymentReport::all(&report))),
+        summary(
+            &json!(report),
+            &json!(report.duration),
+            &json!(PaymentReport::all_in_report(&report)),
+        ),
         is_noticed,
     )
 }
@@ -274,7 +278,10 @@ fn a_notice_names_what_has_no_successor() {
         let reading = Scenario::read(&REGISTRY, &format!("v=1&alg={settings}"), Source::Link);
         let differences = differences.iter().map(ToString::to_string).collect();
         assert_eq!(reading.notices, [Notice::Converted { differences }], "{settings}");
-        assert_eq!(reading.scenario.expect("a scenario").text(), format!("v=2&alg={new}"));
+        assert_eq!(
+            reading.scenario.expect("a scenario").canonical_text(),
+            format!("v=2&alg={new}")
+        );
     }
     let removed = Scenario::parse(&REGISTRY, "v=1&alg=local-majority&n=5").expect_err("it is gone");
     assert_eq!((&*removed[0].key, &*removed[0].got), ("alg", "local-majority"));

@@ -33,7 +33,7 @@ fn read(bytes: &[u8], source: Source) {
     let seen = preview(&REGISTRY, text, source);
     assert!(seen.errors.iter().all(|error| error.got.chars().count() <= 60), "{text:?}");
     let Some(scenario) = Scenario::read(&REGISTRY, text, source).scenario else { return };
-    let canonical = scenario.text();
+    let canonical = scenario.canonical_text();
     let rest = canonical.strip_prefix("v=2&").expect("a version");
     let signed = format!("v=2&c={}&{rest}", checksum(rest));
     for written in [canonical.as_str(), &signed] {
@@ -49,7 +49,11 @@ fn read(bytes: &[u8], source: Source) {
                 .all(|notice| matches!(notice, Notice::Unknown { .. } | Notice::Misspelt { .. })),
             "{text:?}"
         );
-        assert_eq!(again.scenario.map(|same| same.text()).as_ref(), Some(&canonical), "{text:?}");
+        assert_eq!(
+            again.scenario.map(|same| same.canonical_text()).as_ref(),
+            Some(&canonical),
+            "{text:?}"
+        );
     }
 }
 
@@ -69,8 +73,9 @@ pub(crate) fn edge_list(bytes: &[u8]) {
 /// Reads the other messages of a page: a moment of a run, or the axes of a sweep.
 pub(crate) fn message(bytes: &[u8]) {
     if let Some((t, node)) = moment(bytes) {
-        let run =
-            Run::begin(&REGISTRY, "alg=om&n=4&m=1&faulty=3").expect("a valid scenario").finish();
+        let run = Run::start_from_text(&REGISTRY, "alg=om&n=4&m=1&faulty=3")
+            .expect("a valid scenario")
+            .finish();
         assert_eq!(generals::report_tree(run.scenario(), run.trace(), t, node).is_some(), node < 4);
     }
     let Ok(text) = std::str::from_utf8(bytes) else { return };
@@ -95,15 +100,15 @@ pub(crate) fn run(bytes: &[u8]) {
     let Ok(text) = std::str::from_utf8(bytes) else { return };
     let Some(scenario) = Scenario::read(&REGISTRY, text, Source::File).scenario else { return };
     let cost = bivouac::scenario::cost::Cost::of(&scenario);
-    if scenario.nodes() > 40 || cost.messages.is_none_or(|all| all > MESSAGES_MAX) {
+    if scenario.node_and_client_count() > 40 || cost.messages.is_none_or(|all| all > MESSAGES_MAX) {
         return;
     }
-    let Ok(mut whole) = Run::of(scenario.clone(), Record::Everything) else { return };
+    let Ok(mut whole) = Run::start(scenario.clone(), Record::Everything) else { return };
     if !whole.advance(EVENTS_MAX).done {
         return;
     }
     let report = whole.report();
-    let mut sliced = Run::of(scenario, Record::Totals).expect("what ran with its trace");
+    let mut sliced = Run::start(scenario, Record::Totals).expect("what ran with its trace");
     while !sliced.advance(7).done {}
     assert_eq!(sliced.report().digest, report.digest, "{text:?}");
     let mut buffer = Vec::new();
@@ -118,7 +123,7 @@ pub(crate) fn python(bytes: &[u8]) {
     for byte in text.bytes() {
         write!(scenario, "%{byte:02X}").expect("a string takes all");
     }
-    if let Ok(mut run) = Run::begin(&REGISTRY, &scenario) {
+    if let Ok(mut run) = Run::start_from_text(&REGISTRY, &scenario) {
         run.advance(20);
         assert!(!run.report().digest.is_empty());
     }

@@ -11,7 +11,9 @@ pub(crate) fn parse(text: &str) -> Scenario {
 
 /// The finished run of a text that must be valid.
 pub(crate) fn finish(text: &str) -> Run {
-    Run::begin(&REGISTRY, text).unwrap_or_else(|errors| panic!("{text}: {errors:?}")).finish()
+    Run::start_from_text(&REGISTRY, text)
+        .unwrap_or_else(|errors| panic!("{text}: {errors:?}"))
+        .finish()
 }
 
 /// The values that `algorithm` declares for the choice `key`, such as all its strategies.

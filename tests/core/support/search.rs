@@ -5,7 +5,7 @@ use rayon::prelude::*;
 
 /// The first run that violates anything. It looks for no better one.
 pub(crate) fn first(checker: &Checker, runs: u32) -> Option<Origin> {
-    Series::all(0..runs).into_iter().find_map(|mut series| {
+    Series::split_runs(0..runs).into_iter().find_map(|mut series| {
         while !series.advance(checker, 1) && series.finding.is_none() {}
         series.finding
     })
@@ -21,12 +21,12 @@ pub(crate) fn first_report(checker: &Checker, runs: u32) -> CheckReport {
 
 /// The finding that a check with so many runs tells.
 pub(crate) fn best(checker: &Checker, runs: u32) -> Option<Origin> {
-    Series::all(0..runs).into_iter().find_map(|series| finding_of(checker, series))
+    Series::split_runs(0..runs).into_iter().find_map(|series| finding_of(checker, series))
 }
 
 /// The same result as [`best`].
 pub(crate) fn on_all_cores(checker: &Checker, runs: u32) -> Option<Origin> {
-    Series::all(0..runs).into_par_iter().find_map_first(|series| finding_of(checker, series))
+    Series::split_runs(0..runs).into_par_iter().find_map_first(|series| finding_of(checker, series))
 }
 
 fn finding_of(checker: &Checker, mut series: Series) -> Option<Origin> {
@@ -36,5 +36,5 @@ fn finding_of(checker: &Checker, mut series: Series) -> Option<Origin> {
 
 /// The result of a check with so many runs.
 pub(crate) fn random(checker: &Checker, runs: u32) -> CheckReport {
-    Job::new(checker.clone(), Series::all(0..runs)).finish().unwrap()
+    Job::new(checker.clone(), Series::split_runs(0..runs)).finish().unwrap()
 }

@@ -14,19 +14,19 @@ mod node;
 mod params;
 mod trace_tables;
 
-pub use node::{BenOrNode, nodes};
+pub use node::{BenOrNode, create_nodes};
 pub use params::{BenOrConfig, Coin, Variant};
 
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{Judgement, Property, PropertyInfo, property_infos};
-use bivouac_protocol::properties::{Nodes, Replay, changes};
+use bivouac_protocol::properties::{Nodes, Replay, value_changes};
 use bivouac_protocol::report::measure;
 use bivouac_protocol::theorem::{Assumption, Condition, RunFaults, Theorem};
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
-    ProtocolHeader, ProtocolReport, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, Family, MESSAGE_EVENT_KINDS,
+    Members, Protocol, ProtocolHeader, ProtocolReport, Scenario, SimulatedRun, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Alphabet, Extension, ParamReader};
@@ -39,11 +39,17 @@ use bivouac_sim::trace::{EventKind, Record, Trace};
 pub struct BenOr;
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "report", kinds: MESSAGE_EVENT_KINDS, phase: 1, ..STEP },
-    AlgorithmStep { name: "propose", kinds: MESSAGE_EVENT_KINDS, phase: 2, ..STEP },
-    AlgorithmStep { name: "adopt", kinds: &["hold"], rounds: (1, u16::MAX), weight: 4, ..STEP },
-    AlgorithmStep { name: "toss", kinds: &["toss"], weight: 6, ..STEP },
-    AlgorithmStep { name: "decide", kinds: &["decide"], weight: 9, ..STEP },
+    AlgorithmStep { name: "report", kinds: MESSAGE_EVENT_KINDS, phase: 1, ..DEFAULT_STEP },
+    AlgorithmStep { name: "propose", kinds: MESSAGE_EVENT_KINDS, phase: 2, ..DEFAULT_STEP },
+    AlgorithmStep {
+        name: "adopt",
+        kinds: &["hold"],
+        rounds: (1, u16::MAX),
+        weight: 4,
+        ..DEFAULT_STEP
+    },
+    AlgorithmStep { name: "toss", kinds: &["toss"], weight: 6, ..DEFAULT_STEP },
+    AlgorithmStep { name: "decide", kinds: &["decide"], weight: 9, ..DEFAULT_STEP },
 ];
 
 static ALGORITHM: Algorithm = Algorithm {
@@ -80,32 +86,37 @@ impl Protocol for BenOr {
 
     fn cost(&self, scenario: &Scenario) -> Cost {
         let n = u128::from(scenario.n);
-        Cost::rounds(2 * n * (n - 1), scenario.config::<BenOrConfig>().rounds.into())
+        Cost::estimate_from_rounds(2 * n * (n - 1), scenario.config::<BenOrConfig>().rounds.into())
     }
 
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        let mut nodes = nodes(scenario);
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {
+        let mut nodes = create_nodes(scenario);
         if record == Record::Everything {
             for node in &mut nodes {
                 node.log = Some(Box::default());
             }
         }
-        let mut engine = Engine::new(scenario.setup(record), nodes);
-        if scenario.config::<BenOrConfig>().variant == Variant::Course {
+        let mut engine = Engine::new(scenario.engine_setup(record), nodes);
+        if scenario.config::<BenOrConfig>().variant == Variant::CourseNotebook {
             engine.end_when_all_decided(scenario.n);
         }
-        Box::new(EngineRun { engine, judge, report, columns: trace_tables::columns })
+        Box::new(BasicSimulatedRun {
+            engine,
+            judge,
+            report: build_report,
+            columns: trace_tables::columns,
+        })
     }
 
     fn theorem(&self) -> Option<Theorem> {
-        Some(Theorem { conditions, broken_assumptions })
+        Some(Theorem { conditions: theorem_conditions, broken_assumptions })
     }
 
     fn header(&self, _: &Scenario, trace: &Trace) -> ProtocolHeader {
         ProtocolHeader { rounds: trace.node_round_spans(true), ..Default::default() }
     }
 
-    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+    fn derived_default(&self, scenario: &Scenario, key: &str) -> Option<String> {
         let config: &BenOrConfig = scenario.config();
         match key {
             "f" => Some(config.f.to_string()),
@@ -125,13 +136,13 @@ fn properties(scenario: &Scenario) -> Vec<Property<Decisions>> {
     let validity = if variant == Variant::Crash { "all-unanimous" } else { "unanimous" };
     vec![
         Property::always("agreement", "agreement", move |nodes: &Decisions, is_over| {
-            nodes.agreement(is_over, &name)
+            nodes.check_agreement(is_over, &name)
         }),
         Property::always("validity", validity, move |nodes: &Decisions, is_over| {
             if variant == Variant::Crash {
                 return nodes.unanimous_validity(inputs.iter().copied(), is_over, &name);
             }
-            let inputs = nodes.honest().map(|(node, _)| inputs[node as usize]);
+            let inputs = nodes.honest_nodes().map(|(node, _)| inputs[node as usize]);
             nodes.unanimous_validity(inputs, is_over, &name)
         }),
         Property::eventually("termination", "termination", |nodes: &Decisions, _| {
@@ -149,14 +160,15 @@ fn is_out_of_rounds(engine: &Engine) -> bool {
 fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
     let rounds = scenario.config::<BenOrConfig>().rounds;
-    let is_last = is_out_of_rounds(engine);
-    let end = if is_last { RunEnd::Rounds { rounds, chance: true } } else { RunEnd::Rest };
-    let is_over = engine.is_open() && Limit::of(scenario, engine).is_none();
+    let hit_round_limit = is_out_of_rounds(engine);
+    let end =
+        if hit_round_limit { RunEnd::Rounds { rounds, chance: true } } else { RunEnd::Quiescent };
+    let is_over = engine.is_sending_allowed() && Limit::of(scenario, engine).is_none();
     let replay = Replay::new(scenario, trace, is_over.then_some(end));
-    replay.judge(properties(scenario), Nodes::of(scenario), changes(trace, EventKind::DECIDE))
+    replay.judge(properties(scenario), Nodes::of(scenario), value_changes(trace, EventKind::DECIDE))
 }
 
-fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
+fn build_report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let mut report = ProtocolReport::from_trace(scenario, engine.trace());
     report.held_values.clone_from(&engine.trace().tally().held_values);
     let tosses = &engine.trace().tally().tosses;
@@ -170,20 +182,22 @@ fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport
     report
 }
 
-fn conditions(scenario: &Scenario) -> Vec<Condition> {
+fn theorem_conditions(scenario: &Scenario) -> Vec<Condition> {
     let ben_or: &BenOrConfig = scenario.config();
     let n = u64::from(scenario.n);
     let f = u64::from(ben_or.f);
-    let enough = match ben_or.variant {
+    let enough_nodes = match ben_or.variant {
         Variant::Crash => Condition::at_least("n>=2f+1", n, 2 * f + 1),
-        Variant::Byzantine | Variant::Course => Condition::at_least("n>=5f+1", n, 5 * f + 1),
+        Variant::Byzantine | Variant::CourseNotebook => {
+            Condition::at_least("n>=5f+1", n, 5 * f + 1)
+        }
     };
-    vec![enough, Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
+    vec![enough_nodes, Condition::at_least("f>=faulty", f, scenario.faulty.len() as u64)]
 }
 
 fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) -> Vec<Extension> {
     let &BenOrConfig { f, variant, .. } = scenario.config();
-    let enough = conditions(scenario)[0];
+    let enough_nodes = theorem_conditions(scenario)[0];
     let count = faults.count();
     let has_liars = if scenario.strategy == Strategy::Crash {
         let mut forged = trace.events_of(&[EventKind::ALTER, EventKind::INJECT]);
@@ -191,10 +205,10 @@ fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) ->
     } else {
         faults.byzantine.contains(&true)
     };
-    faults.broken(&[
-        (Assumption::EnoughNodes { f, needed: enough.right as u32 }, enough.holds),
+    faults.list_broken_assumptions(&[
+        (Assumption::EnoughNodes { f, needed: enough_nodes.right as u32 }, enough_nodes.holds),
         (Assumption::FewFaulty { f, faulty: count }, count <= f),
         (Assumption::NoLiars, variant != Variant::Crash || !has_liars),
-        (Assumption::DerivedThresholds, variant != Variant::Course),
+        (Assumption::DerivedThresholds, variant != Variant::CourseNotebook),
     ])
 }

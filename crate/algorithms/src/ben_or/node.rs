@@ -53,10 +53,10 @@ pub struct BenOrNode {
 }
 
 /// The nodes of a scenario, by id.
-pub fn nodes(scenario: &Scenario) -> Vec<BenOrNode> {
+pub fn create_nodes(scenario: &Scenario) -> Vec<BenOrNode> {
     let config: &BenOrConfig = scenario.config();
     let missing = match config.variant {
-        Variant::Course => scenario.network.miss,
+        Variant::CourseNotebook => scenario.network.miss,
         Variant::Crash | Variant::Byzantine => config.f,
     };
     let node = |me: NodeId| BenOrNode {
@@ -92,7 +92,7 @@ impl Node for BenOrNode {
     }
 
     fn start(&mut self, cx: &mut Context<Vote>) {
-        cx.hold(self.value, 0);
+        cx.record_held_value(self.value, 0);
         self.send(self.value, cx);
     }
 
@@ -154,19 +154,19 @@ impl BenOrNode {
     /// Completes the current phase with the values in `heard`, and starts the next phase.
     fn end_phase(&mut self, heard: &[Value], cx: &mut Context<Vote>) {
         if self.phase == 1 {
-            let proposal = self.proposal(heard);
+            let proposal = self.choose_proposal(heard);
             self.phase = 2;
             self.send(proposal, cx);
             return;
         }
-        if self.decided.is_none() || self.config.variant != Variant::Course {
-            self.conclude(heard, cx);
+        if self.decided.is_none() || self.config.variant != Variant::CourseNotebook {
+            self.conclude_round(heard, cx);
         }
         let done = self.decided.is_some_and(|decided| self.round > decided);
         self.round += 1;
         self.phase = 1;
         let alone = self.heard.is_empty();
-        self.silent = done && alone && self.config.variant != Variant::Course;
+        self.silent = done && alone && self.config.variant != Variant::CourseNotebook;
         if !self.silent && self.round <= self.config.rounds {
             self.send(self.value, cx);
         }
@@ -175,35 +175,37 @@ impl BenOrNode {
     /// Evaluates phase 1 and returns the value to propose. A value needs more than n/2 messages in
     /// the crash-tolerant variant, and more than (n + f)/2 in the others. Returns `NO_PROPOSAL` if
     /// no value has that many.
-    fn proposal(&self, heard: &[Value]) -> Value {
-        let counts = votes(heard);
+    fn choose_proposal(&self, heard: &[Value]) -> Value {
+        let counts = count_votes(heard);
         let enough = match self.config.variant {
             Variant::Crash => self.n,
-            Variant::Byzantine | Variant::Course => self.n + self.config.f,
+            Variant::Byzantine | Variant::CourseNotebook => self.n + self.config.f,
         };
-        let leader = counts.leaders().first().copied();
+        let leader = counts.leading_values().first().copied();
         leader.filter(|&value| 2 * counts.count(value) > enough).unwrap_or(NO_PROPOSAL)
     }
 
     /// Evaluates phase 2. The node adopts the most proposed value if its count reaches a first
     /// threshold, and decides it at a higher one. Below the first threshold, it tosses a coin for
     /// its next value.
-    fn conclude(&mut self, heard: &[Value], cx: &mut Context<Vote>) {
-        let counts = votes(heard);
+    fn conclude_round(&mut self, heard: &[Value], cx: &mut Context<Vote>) {
+        let counts = count_votes(heard);
         let unsure = heard.len() as u32 - counts.total();
-        let leader = counts.leaders().first().copied().unwrap_or(NO_PROPOSAL);
+        let leader = counts.leading_values().first().copied().unwrap_or(NO_PROPOSAL);
         let votes = if leader == NO_PROPOSAL { 0 } else { counts.count(leader) };
         let f = self.config.f;
         let (adopts, decides) = match self.config.variant {
             Variant::Byzantine => (votes > f, 2 * votes > self.n + f),
             Variant::Crash => (votes > 0, votes > f),
-            Variant::Course if no_proposal_leads(heard, unsure, votes, leader) => (false, false),
-            Variant::Course => (votes > COURSE_ADOPT, votes > COURSE_DECIDE),
+            Variant::CourseNotebook if no_proposal_leads(heard, unsure, votes, leader) => {
+                (false, false)
+            }
+            Variant::CourseNotebook => (votes > COURSE_ADOPT, votes > COURSE_DECIDE),
         };
         let before = self.value;
         self.value = if adopts { leader } else { self.toss(cx) };
         if self.value != before {
-            cx.hold(self.value, self.round);
+            cx.record_held_value(self.value, self.round);
         }
         if decides && self.decided.is_none() {
             self.decided = Some(self.round);
@@ -214,14 +216,14 @@ impl BenOrNode {
     fn toss(&self, cx: &mut Context<Vote>) -> Value {
         let round = u64::from(self.round);
         match self.config.coin {
-            Coin::Local => cx.toss(&[round, u64::from(self.me)], self.round),
-            Coin::Common => cx.toss(&[round], self.round),
+            Coin::Local => cx.toss_coin(&[round, u64::from(self.me)], self.round),
+            Coin::Common => cx.toss_coin(&[round], self.round),
         }
     }
 }
 
 /// Counts the values in `heard`, ignoring messages that propose nothing.
-fn votes(heard: &[Value]) -> VoteCounts {
+fn count_votes(heard: &[Value]) -> VoteCounts {
     VoteCounts::of(heard.iter().copied().filter(|&value| value != NO_PROPOSAL))
 }
 

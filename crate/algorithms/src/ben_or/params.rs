@@ -3,8 +3,8 @@
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Fault};
-use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS, strategy};
-use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, names, param};
+use bivouac_scenario::params::groups::{COMPLETE_GRAPH, INPUTS, SIZE_AND_LIMITS, strategy_param};
+use bivouac_scenario::params::{NODES_OR_NONE, Param, choice, choice_names, param};
 use bivouac_scenario::{ParamReader, choice};
 use bivouac_sim::Round;
 use bivouac_sim::byzantine_strategies::Strategy;
@@ -27,7 +27,7 @@ choice! {
     Variant {
         /// The version from a course notebook (see `docs/origins.md`), whose thresholds in phase 2
         /// are fixed numbers that do not depend on n or f.
-        Course = "course",
+        CourseNotebook = "course",
         /// Ben-Or's protocol B, against Byzantine nodes: n > 5f.
         Byzantine = "byzantine",
         /// Ben-Or's protocol A, against crashes: n > 2f.
@@ -53,7 +53,7 @@ pub(super) const STRATEGIES: [(&str, Strategy); 9] = [
     ("equivocate", Strategy::Equivocate),
     ("flip", Strategy::Flip),
     ("split", Strategy::SPLIT),
-    ("course", Strategy::Course),
+    ("course", Strategy::CourseNotebook),
     ("crash", Strategy::Crash),
     ("silent", Strategy::Silent),
 ];
@@ -63,7 +63,7 @@ const PARAMS: &[Param] = &[
     param("variant", Algorithm, choice(Variant::NAMES), Value("byzantine")).prominent(),
     param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty").prominent(),
     param("coin", Algorithm, choice(Coin::NAMES), Value("local")).prominent(),
-    strategy(&names(&STRATEGIES), "random"),
+    strategy_param(&choice_names(&STRATEGIES), "random"),
     param("miss", Fault, NODES_OR_NONE, Value("0")).unit("messages"),
 ];
 
@@ -78,9 +78,9 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> Config {
     reader.at_most("f", 0, n - 1, "n - 1");
     let f = reader.settings.int("f").map(|f| f as u32);
     Config::new(BenOrConfig {
-        variant: Variant::named(reader.word("variant")),
+        variant: Variant::from_name(reader.choice("variant")),
         f: f.unwrap_or((faulty.len() as u32).min(n - 1)),
-        coin: Coin::named(reader.word("coin")),
+        coin: Coin::from_name(reader.choice("coin")),
         rounds: reader.int("rounds") as Round,
     })
 }

@@ -9,8 +9,8 @@ use super::report::RuleOutcome;
 use super::ties::{RECURSIVE_TIE, majority};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Verdict, Verdicts};
-use bivouac_protocol::report::{ValueLabel, names};
-use bivouac_protocol::run::refusal;
+use bivouac_protocol::report::{ValueLabel, value_labels};
+use bivouac_protocol::run::too_many_messages_error;
 use bivouac_scenario::{ATTACK, RETREAT};
 use bivouac_sim::byzantine_strategies::Strategy;
 use bivouac_sim::trace::Record;
@@ -59,7 +59,7 @@ impl ResultWithoutRun {
         };
         let values: Vec<_> = decisions.iter().zip(0..).map(value).collect();
         Self {
-            decisions: names(scenario, &values),
+            decisions: value_labels(scenario, &values),
             verdict: judge_decisions(scenario, &values).verdicts,
         }
     }
@@ -68,7 +68,7 @@ impl ResultWithoutRun {
 impl GeneralsPreview {
     pub(super) fn new(scenario: &Scenario) -> Self {
         let om: &OmConfig = scenario.config();
-        let is_too_large = refusal(scenario, Record::Everything).is_some();
+        let is_too_large = too_many_messages_error(scenario, Record::Everything).is_some();
         let forecast = forecast(scenario);
         let loyal_decisions = if is_too_large { loyal_decisions(scenario) } else { None };
         let decisions = match (&forecast, om.rule) {
@@ -217,7 +217,7 @@ fn forecast_general(
 /// Computes the decisions of the loyal lieutenants without simulating messages. Returns `None` if
 /// the scenario needs the engine, or if too many relay paths would have to be evaluated.
 fn loyal_decisions(scenario: &Scenario) -> Option<LoyalDecisions> {
-    let paths = Evaluator::new(scenario)?.cost() as u64;
+    let paths = Evaluator::new(scenario)?.paths_to_visit() as u64;
     let RuleOutcome { decisions, agreement, validity } =
         rule_outcome(scenario, &fast_evaluation::decisions(scenario, PATHS_MAX)?);
     Some(LoyalDecisions { decisions, agreement, validity, paths })

@@ -63,7 +63,7 @@ pub struct General {
 }
 
 /// The generals of a scenario, by id.
-pub fn generals(scenario: &Scenario) -> Vec<General> {
+pub fn create_generals(scenario: &Scenario) -> Vec<General> {
     let om: &OmConfig = scenario.config();
     let general = |me| General {
         me,
@@ -79,7 +79,7 @@ pub fn generals(scenario: &Scenario) -> Vec<General> {
 }
 
 /// How many rounds of messages a scenario has.
-pub fn rounds(scenario: &Scenario) -> Round {
+pub fn round_count(scenario: &Scenario) -> Round {
     let om: &OmConfig = scenario.config();
     om.m as Round + 1
 }

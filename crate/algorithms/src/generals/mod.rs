@@ -27,8 +27,8 @@ mod ties;
 mod trace_tables;
 
 pub use forecast::{Forecast, GeneralsPreview, HeardCounts, LoyalDecisions, ResultWithoutRun};
-pub use general::{General, OralMessage, generals, rounds};
-pub use params::{OmConfig, Order, Rule, SIGNED_DEPTH_MAX, SIGNED_GENERALS_MAX, order};
+pub use general::{General, OralMessage, create_generals, round_count};
+pub use params::{OmConfig, Order, Rule, SIGNED_DEPTH_MAX, SIGNED_GENERALS_MAX, commander_order};
 pub use report::{GeneralsExtension, RuleOutcome};
 pub use report_tree::{Level, ReportTree, report_tree};
 pub use signed::{SignedExtension, SignedMessages};
@@ -40,8 +40,8 @@ use bivouac_protocol::monitor::{PropertyInfo, property_infos};
 use bivouac_protocol::report::measure;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
-    ProtocolHeader, ProtocolPreview, ProtocolRun, STEP, Scenario, Speed, Theorem,
+    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, Family, MESSAGE_EVENT_KINDS,
+    Members, Protocol, ProtocolHeader, ProtocolPreview, Scenario, SimulatedRun, Speed, Theorem,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, Alphabet, Extension, ParamReader};
@@ -58,16 +58,21 @@ pub const COMMANDER: NodeId = 0;
 pub struct OralMessages;
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "order", kinds: MESSAGE_EVENT_KINDS, rounds: (0, 1), ..STEP },
-    AlgorithmStep { name: "relay", kinds: MESSAGE_EVENT_KINDS, rounds: (2, Round::MAX), ..STEP },
+    AlgorithmStep { name: "order", kinds: MESSAGE_EVENT_KINDS, rounds: (0, 1), ..DEFAULT_STEP },
+    AlgorithmStep {
+        name: "relay",
+        kinds: MESSAGE_EVENT_KINDS,
+        rounds: (2, Round::MAX),
+        ..DEFAULT_STEP
+    },
     AlgorithmStep {
         name: "count",
         kinds: &["decide"],
         only_with: Some(("rule", "flat")),
         weight: 2,
-        ..STEP
+        ..DEFAULT_STEP
     },
-    AlgorithmStep { name: "fold", kinds: &["decide"], weight: 1, ..STEP },
+    AlgorithmStep { name: "fold", kinds: &["decide"], weight: 1, ..DEFAULT_STEP },
 ];
 
 static ALGORITHM: Algorithm = Algorithm {
@@ -96,7 +101,7 @@ impl Protocol for OralMessages {
     }
 
     fn params(&self) -> Vec<Param> {
-        params::oral()
+        params::oral_params()
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
@@ -109,28 +114,28 @@ impl Protocol for OralMessages {
 
     fn cost(&self, scenario: &Scenario) -> Cost {
         let om: &OmConfig = scenario.config();
-        Cost::exact(messages(scenario.n.into(), om.m.into()))
+        Cost::exact(message_count(scenario.n.into(), om.m.into()))
     }
 
     /// Starts the run. Every event is recorded even if `record` asks for less, because the run's
     /// report needs the events to compute the decisions under both the recursive and the flat rule.
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {
         let record = if record == Record::Everything { record } else { Record::Events };
-        let setup = Setup { rounds: rounds(scenario), ..scenario.setup(record) };
-        let engine = Engine::new(setup, generals(scenario));
-        Box::new(EngineRun {
+        let setup = Setup { rounds: round_count(scenario), ..scenario.engine_setup(record) };
+        let engine = Engine::new(setup, create_generals(scenario));
+        Box::new(BasicSimulatedRun {
             engine,
             judge: properties::judge,
-            report: report::report,
+            report: report::build_report,
             columns: trace_tables::columns,
         })
     }
 
     fn theorem(&self) -> Option<Theorem> {
-        Some(theorem::ORAL)
+        Some(theorem::ORAL_THEOREM)
     }
 
-    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+    fn derived_default(&self, scenario: &Scenario, key: &str) -> Option<String> {
         (key == "m").then(|| scenario.config::<OmConfig>().m.to_string())
     }
 
@@ -169,7 +174,7 @@ fn message_kind(path: &Path) -> MessageKind {
 
 /// The messages that OM(m) sends among `n` generals: the sum of (n-1)(n-2)...(n-k) over the rounds
 /// k = 1..=m+1 (Lamport, Shostak, Pease 1982, section 3). `None` beyond 128 bits.
-pub fn messages(n: u64, m: u64) -> Option<u128> {
+pub fn message_count(n: u64, m: u64) -> Option<u128> {
     let mut level = Some(1_u128);
     let mut sum = Some(0_u128);
     for round in 1..=(m + 1).min(n.saturating_sub(1)) {
@@ -198,9 +203,9 @@ mod tests {
             (2, 0, 1),
         ];
         for (n, m, count) in table {
-            assert_eq!(messages(n, m), Some(count), "n={n} m={m}");
+            assert_eq!(message_count(n, m), Some(count), "n={n} m={m}");
         }
-        assert_eq!(messages(1_000, 998), None);
+        assert_eq!(message_count(1_000, 998), None);
     }
 
     #[test]

@@ -4,8 +4,8 @@ use super::ties::Tie;
 use bivouac_protocol::{Config, Members, Scenario};
 use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Fault, Network, Size};
-use bivouac_scenario::params::groups::{COMPLETE_GRAPH, N, UNTIL, strategy};
-use bivouac_scenario::params::{Param, choice, names, param};
+use bivouac_scenario::params::groups::{COMPLETE_GRAPH, N, UNTIL, strategy_param};
+use bivouac_scenario::params::{Param, choice, choice_names, param};
 use bivouac_scenario::{
     ATTACK, Allowed, Notice, ParamReader, ParamType, ParamValue, RETREAT, choice,
 };
@@ -58,7 +58,7 @@ pub(super) struct SmConfig {
 }
 
 /// The commander's order before any lie, if the scenario's algorithm is OM(m) or SM(m).
-pub fn order(scenario: &Scenario) -> Option<bivouac_sim::Value> {
+pub fn commander_order(scenario: &Scenario) -> Option<bivouac_sim::Value> {
     let oral = scenario.config.get::<OmConfig>().map(|om| om.order);
     oral.or_else(|| scenario.config.get::<SmConfig>().map(|sm| sm.order))
 }
@@ -98,8 +98,8 @@ pub const SIGNED_DEPTH_MAX: u64 = HOPS_MAX as u64 - 1;
 
 /// The parameters of OM(m).
 #[rustfmt::skip]
-pub(super) fn oral() -> Vec<Param> {
-    params(ORAL_GENERALS_MAX, ORAL_GENERALS_MAX, &[
+pub(super) fn oral_params() -> Vec<Param> {
+    with_common_params(ORAL_GENERALS_MAX, ORAL_GENERALS_MAX, &[
         param("rule", Algorithm, choice(Rule::NAMES), Value("recursive")).prominent(),
         param("tie", Algorithm, choice(Tie::NAMES), Value("retreat")).needs(&[("rule", &["flat"])]),
         param("messengers", Network, choice(&["own", "each", "lockstep"]), Value("own")).prominent(),
@@ -107,18 +107,18 @@ pub(super) fn oral() -> Vec<Param> {
 }
 
 /// The parameters of SM(m).
-pub(super) fn signed() -> Vec<Param> {
+pub(super) fn signed_params() -> Vec<Param> {
     let messengers = param("messengers", Network, choice(&["lockstep"]), Value("lockstep"));
-    params(SIGNED_GENERALS_MAX, SIGNED_DEPTH_MAX, &[messengers])
+    with_common_params(SIGNED_GENERALS_MAX, SIGNED_DEPTH_MAX, &[messengers])
 }
 
 /// The parameters that both algorithms have, around the algorithm's `specific`.
-fn params(generals_max: u64, depth_max: u64, specific: &[Param]) -> Vec<Param> {
+fn with_common_params(generals_max: u64, depth_max: u64, specific: &[Param]) -> Vec<Param> {
     let depths = ParamType::Int { min: 0, max: depth_max };
     let common = [
         Param { kind: ParamType::Int { min: 1, max: generals_max }, unit: "generals", ..N },
         param("m", Size, depths, Derived("min(t, n - 2)")).unit("rounds").prominent(),
-        strategy(const { &names(&STRATEGIES) }, "retreat"),
+        strategy_param(const { &choice_names(&STRATEGIES) }, "retreat"),
         param("order", Algorithm, choice(Order::NAMES), Value("attack")).prominent(),
     ];
     // Here `until` is classed as a fault rather than an algorithm setting: the generals stop
@@ -131,8 +131,8 @@ pub(super) fn configure_oral(reader: &mut ParamReader, members: &Members) -> Con
     Config::new(OmConfig {
         m: read_depth(reader, members),
         order: read_order(reader, members),
-        rule: Rule::named(reader.word("rule")),
-        tie: Tie::named(reader.word("tie")),
+        rule: Rule::from_name(reader.choice("rule")),
+        tie: Tie::from_name(reader.choice("tie")),
     })
 }
 
@@ -155,7 +155,7 @@ fn read_depth(reader: &mut ParamReader, members: &Members) -> u32 {
 }
 
 fn read_order(reader: &ParamReader, members: &Members) -> bivouac_sim::Value {
-    match Order::named(reader.word("order")) {
+    match Order::from_name(reader.choice("order")) {
         Order::Attack => ATTACK,
         Order::Retreat => RETREAT,
         Order::Random => {
@@ -170,7 +170,7 @@ pub(super) fn notices(scenario: &Scenario, m: u32) -> Vec<Notice> {
     let warm_up = scenario.network.churn.and_then(|churn| churn.warm_up);
     let is_over = end.zip(warm_up).is_some_and(|(end, it)| end + 5 * it.sd < it.mean);
     if is_over && scenario.schedule.is_empty() {
-        scenario.ineffective(&["churn"], "warm_up")
+        scenario.ineffective_key_notices(&["churn"], "warm_up")
     } else {
         Vec::new()
     }

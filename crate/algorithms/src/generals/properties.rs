@@ -3,8 +3,8 @@
 use super::report::RuleOutcome;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Judgement, Property};
-use bivouac_protocol::properties::{Nodes, Replay, changes, judge_final_state};
-use bivouac_protocol::report::names;
+use bivouac_protocol::properties::{Nodes, Replay, judge_final_state, value_changes};
+use bivouac_protocol::report::value_labels;
 use bivouac_protocol::violation::{RunEnd, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
@@ -18,17 +18,19 @@ fn name(value: Value) -> String {
 }
 
 pub(super) fn properties(scenario: &Scenario) -> Vec<Property<GeneralsDecisions>> {
-    let order = super::order(scenario).expect("a scenario of generals");
+    let order = super::commander_order(scenario).expect("a scenario of generals");
     vec![
         Property::always(
             "agreement",
             "generals-agreement",
-            |generals: &GeneralsDecisions, is_over| generals.agreement(is_over, &name),
+            |generals: &GeneralsDecisions, is_over| generals.check_agreement(is_over, &name),
         ),
         Property::always(
             "validity",
             "generals-validity",
-            move |generals: &GeneralsDecisions, is_over| generals.obeys(order, is_over, &name),
+            move |generals: &GeneralsDecisions, is_over| {
+                generals.check_commander_obeyed(order, is_over, &name)
+            },
         ),
         Property::eventually(
             "termination",
@@ -38,23 +40,23 @@ pub(super) fn properties(scenario: &Scenario) -> Vec<Property<GeneralsDecisions>
     ]
 }
 
-fn generals(scenario: &Scenario) -> GeneralsDecisions {
+fn collect_decisions(scenario: &Scenario) -> GeneralsDecisions {
     Nodes { has_commander: true, ..Nodes::of(scenario) }
 }
 
 /// Evaluates the properties of a finished run. Reaching the time limit counts as a regular end,
 /// because the generals then stop waiting and decide.
 pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
-    let decisions = changes(engine.trace(), EventKind::DECIDE);
-    let replay = Replay::new(scenario, engine.trace(), Some(RunEnd::Rest));
-    replay.judge(properties(scenario), generals(scenario), decisions)
+    let decisions = value_changes(engine.trace(), EventKind::DECIDE);
+    let replay = Replay::new(scenario, engine.trace(), Some(RunEnd::Quiescent));
+    replay.judge(properties(scenario), collect_decisions(scenario), decisions)
 }
 
 /// Evaluates the properties of OM(m) on final `decisions` that were computed without simulating
 /// messages.
 pub(super) fn judge_decisions(scenario: &Scenario, decisions: &[Option<Value>]) -> Judgement {
-    let generals = generals(scenario).with(decisions.iter().copied());
-    judge_final_state(properties(scenario), &generals, Some(RunEnd::Rest))
+    let generals = collect_decisions(scenario).with(decisions.iter().copied());
+    judge_final_state(properties(scenario), &generals, Some(RunEnd::Quiescent))
 }
 
 /// Converts `decisions` to value names, and adds their verdicts on agreement and validity.
@@ -62,5 +64,5 @@ pub(super) fn rule_outcome(scenario: &Scenario, decisions: &[Option<Value>]) -> 
     let verdicts = judge_decisions(scenario, decisions).verdicts;
     let agreement = verdicts["agreement"];
     let validity = verdicts["validity"];
-    RuleOutcome { decisions: names(scenario, decisions), agreement, validity }
+    RuleOutcome { decisions: value_labels(scenario, decisions), agreement, validity }
 }

@@ -54,9 +54,9 @@ impl GeneralsExtension {
 }
 
 /// The report on a finished run.
-pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
+pub(super) fn build_report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let report = common_report(scenario, engine.trace());
-    let extension = Extension::new(extension(scenario, engine.trace(), &report.decisions));
+    let extension = Extension::new(build_extension(scenario, engine.trace(), &report.decisions));
     ProtocolReport { extension, ..report }
 }
 
@@ -66,17 +66,21 @@ pub(super) fn common_report(scenario: &Scenario, trace: &Trace) -> ProtocolRepor
     let heard = &trace.tally().heard_counts;
     let total =
         |value: Value| heard.iter().map(|counts| u64::from(counts[usize::from(value.0)])).sum();
-    report.measures = measures(total(ATTACK), total(RETREAT));
+    report.measures = compute_measures(total(ATTACK), total(RETREAT));
     report
 }
 
-fn measures(heard_attack: u64, heard_retreat: u64) -> Measures {
+fn compute_measures(heard_attack: u64, heard_retreat: u64) -> Measures {
     Measures::from([("heard_attack".into(), heard_attack), ("heard_retreat".into(), heard_retreat)])
 }
 
-fn extension(scenario: &Scenario, trace: &Trace, decisions: &[Option<Value>]) -> GeneralsExtension {
+fn build_extension(
+    scenario: &Scenario,
+    trace: &Trace,
+    decisions: &[Option<Value>],
+) -> GeneralsExtension {
     let om: &OmConfig = scenario.config();
-    let votes_by_rule = votes_by_rule(scenario, trace, trace.ticks());
+    let votes_by_rule = votes_by_rule(scenario, trace, trace.last_tick());
     let name = |value| scenario.alphabet().name(value);
     // A lieutenant that has received no message at all decides the default order, retreat.
     let outcome_under = |rule: fn(&VotesByRule) -> Option<Value>| {
@@ -111,6 +115,6 @@ pub(super) fn run_result(scenario: &Scenario, evaluation: &OmEvaluation) -> RunR
     let heard = |value: Value| {
         evaluation.heard_counts.iter().map(|counts| counts[usize::from(value.0)]).sum()
     };
-    let measures = measures(heard(ATTACK), heard(RETREAT));
+    let measures = compute_measures(heard(ATTACK), heard(RETREAT));
     RunResult::new(judgement, evaluation.rounds, evaluation.sent, measures)
 }

@@ -120,7 +120,7 @@ pub fn report_tree(
     let tree = tree_at(scenario, trace, tick, node);
     let votes = tree.resolve_all_levels();
     let messages = message_indices(&tree, trace, tick, node);
-    let complete = completeness(&tree);
+    let complete = completeness_by_level(&tree);
     let levels = (0..votes.len()).map(|depth| {
         let heard = &tree.levels()[depth];
         let is_last = depth + 1 == votes.len();
@@ -178,7 +178,7 @@ fn message_indices(
 
 /// For each level and relay path of `tree`, whether no message is still awaited for the path or any
 /// of its descendants.
-fn completeness(tree: &EigTree) -> Vec<Vec<bool>> {
+fn completeness_by_level(tree: &EigTree) -> Vec<Vec<bool>> {
     let mut levels: Vec<Vec<bool>> = Vec::new();
     for (depth, level) in tree.levels().iter().enumerate().rev() {
         let child_level = levels.last();
@@ -202,7 +202,7 @@ mod tests {
     use bivouac_protocol::run::Run;
 
     fn finished(text: &str) -> Run {
-        Run::begin(&crate::REGISTRY, text).expect("a valid scenario").finish()
+        Run::start_from_text(&crate::REGISTRY, text).expect("a valid scenario").finish()
     }
 
     #[test]
@@ -210,7 +210,7 @@ mod tests {
         let run = finished("v=2&alg=om&n=5&m=2&t=1");
         let at = |tick| report_tree(run.scenario(), run.trace(), tick, 2).unwrap();
         assert!(at(0).levels.iter().all(|level| !level.complete.contains('1')));
-        let end = at(run.trace().ticks());
+        let end = at(run.trace().last_tick());
         assert!(end.levels.iter().all(|level| !level.complete.contains('0')));
         assert!(end.levels.iter().all(|level| level.message.iter().all(Option::is_some)));
         assert_eq!(end.levels.iter().map(|level| level.from.len()).collect::<Vec<_>>(), [1, 3, 6]);

@@ -8,10 +8,10 @@ use bivouac_scenario::Extension;
 use bivouac_sim::trace::{EventKind, Trace};
 use serde::Serialize;
 
-pub(super) const ORAL: Theorem =
+pub(super) const ORAL_THEOREM: Theorem =
     Theorem { conditions: oral_conditions, broken_assumptions: broken_oral_assumptions };
 
-pub(super) const SIGNED: Theorem = Theorem {
+pub(super) const SIGNED_THEOREM: Theorem = Theorem {
     conditions: |scenario| vec![depth_condition(scenario, scenario.config::<SmConfig>().m)],
     broken_assumptions: broken_signed_assumptions,
 };
@@ -70,7 +70,7 @@ fn broken_oral_assumptions(
     } else {
         GeneralsAssumption::GeneralsForDepth { m, needed }
     };
-    faults.broken(&[
+    faults.list_broken_assumptions(&[
         (enough_generals, scenario.n >= needed),
         check_few_traitors(m, faults),
         (GeneralsAssumption::RecursiveRule, rule == Rule::Recursive),
@@ -85,7 +85,7 @@ fn broken_signed_assumptions(
     faults: &RunFaults,
 ) -> Vec<Extension> {
     let &SmConfig { m, .. } = scenario.config();
-    faults.broken(&[
+    faults.list_broken_assumptions(&[
         check_few_traitors(m, faults),
         check_timely(scenario, m, trace),
         check_in_round(trace, faults),

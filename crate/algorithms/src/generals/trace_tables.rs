@@ -10,7 +10,7 @@ use super::eig_tree::{EigTree, Received};
 use super::params::{OmConfig, Rule};
 use super::report_tree::for_each_report;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::encode::{Cells, NamedColumn, column};
+use bivouac_protocol::encode::{Cells, NamedColumn, collect_column};
 use bivouac_sim::Value;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::Trace;
@@ -30,26 +30,30 @@ struct Vote {
 pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
     let events = trace.events();
-    let votes = votes(scenario, trace);
+    let votes = collect_votes(scenario, trace);
     let ticks = votes.iter().map(|vote| events.time.at(vote.event as usize));
     vec![
         ("votes", "tick", Cells::from_ticks(ticks, trace)),
-        ("votes", "node", Cells::Nodes(column(&votes, |vote| events.node[vote.event as usize]))),
-        ("votes", "from", Cells::U16(column(&votes, |vote| vote.from))),
-        ("votes", "value", Cells::U8(column(&votes, |vote| vote.value.0))),
-        ("votes", "missing", Cells::U8(column(&votes, |vote| vote.is_missing.into()))),
+        (
+            "votes",
+            "node",
+            Cells::Nodes(collect_column(&votes, |vote| events.node[vote.event as usize])),
+        ),
+        ("votes", "from", Cells::U16(collect_column(&votes, |vote| vote.from))),
+        ("votes", "value", Cells::U8(collect_column(&votes, |vote| vote.value.0))),
+        ("votes", "missing", Cells::U8(collect_column(&votes, |vote| vote.is_missing.into()))),
     ]
 }
 
 /// The votes of all lieutenants, in the order of the run.
-fn votes(scenario: &Scenario, trace: &Trace) -> Vec<Vote> {
+fn collect_votes(scenario: &Scenario, trace: &Trace) -> Vec<Vote> {
     let om: &OmConfig = scenario.config();
     let mut trees: Vec<_> = (0..scenario.n).map(|me| EigTree::new(scenario.n, om.m, me)).collect();
     let mut votes = Vec::new();
     // For each lieutenant, and each first relay after the commander, the number of relay paths
     // recorded so far. That relay's vote is final when all of its paths are recorded.
     let mut recorded = vec![vec![0_u32; trees.len()]; trees.len()];
-    for_each_report(trace, trace.ticks(), |event, node, path, report| {
+    for_each_report(trace, trace.last_tick(), |event, node, path, report| {
         let tree = &mut trees[node as usize];
         let is_missing = report == Received::Silence;
         if !tree.record(path, report) || (om.rule == Rule::Flat && is_missing) {

@@ -1,7 +1,9 @@
 //! Estimates the number of messages in a gossip run. It depends on random choices, so it cannot be
 //! computed exactly in advance.
 
-use super::params::{BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PING_EVERY, until};
+use super::params::{
+    BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PING_EVERY, run_time_limit,
+};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::cost::Cost;
 use bivouac_sim::Tick;
@@ -12,15 +14,15 @@ const TIMERS_PER_MESSAGE: u128 = 4;
 const USUAL_INTERVALS: Tick = 20;
 
 /// About how many messages a run of gossip sends; saturates at `u128::MAX`.
-pub(super) fn messages(scenario: &Scenario) -> u128 {
+pub(super) fn estimate_message_count(scenario: &Scenario) -> u128 {
     let gossip: &GossipConfig = scenario.config();
     let delivered = Tick::from(gossip.client.count) * PAY_EVERY + USUAL_INTERVALS * gossip.interval;
     let duration = if gossip.ends_when_delivered { delivered } else { Tick::MAX };
-    payment_messages(scenario, gossip, duration.min(until(scenario)))
+    payment_messages(scenario, gossip, duration.min(run_time_limit(scenario)))
 }
 
 /// Wraps an estimated number of `messages` in a [`Cost`]. `u128::MAX` means too many to count.
-pub(crate) fn estimate(messages: u128) -> Cost {
+pub(crate) fn cost_from_estimate(messages: u128) -> Cost {
     Cost::estimated((messages < u128::MAX).then_some(messages))
 }
 
@@ -29,7 +31,7 @@ const COINS_PER_PAYMENT: u32 = 5;
 
 /// Estimates the number of payments within `duration` ticks. A cheating client stops when its money
 /// is spent.
-fn payments(gossip: &GossipConfig, duration: Tick) -> u128 {
+fn estimate_payment_count(gossip: &GossipConfig, duration: Tick) -> u128 {
     let client = &gossip.client;
     let times = duration.saturating_sub(client.from).div_ceil(PAY_EVERY);
     let covered = match client.kind {
@@ -48,7 +50,7 @@ pub(crate) fn forwarded_copies(first: f64, fanout: f64, hops: u32) -> f64 {
 /// How many copies of a payment are sent.
 fn payment_copies(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> f64 {
     let client = &gossip.client;
-    let degree = scenario.degree();
+    let degree = scenario.mean_degree();
     let n = f64::from(scenario.n);
     let first = f64::from(scenario.client_links.min(scenario.n));
     let fanout = f64::from(gossip.fanout);
@@ -69,7 +71,7 @@ fn payment_copies(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) ->
 /// links.
 fn link_messages(scenario: &Scenario, gossip: &GossipConfig, duration: Tick) -> u128 {
     let n = u128::from(scenario.n);
-    let links = scenario.links();
+    let links = scenario.directed_link_count();
     // The estimate stands for the work of a run, so it includes the ping timers, which fire even if
     // a node has no links.
     let checks = u128::from(duration / PING_EVERY) * (links / 2 + n / TIMERS_PER_MESSAGE);
@@ -87,8 +89,9 @@ pub(crate) fn payment_messages(scenario: &Scenario, gossip: &GossipConfig, durat
         GossipVariant::UniformPull | GossipVariant::UniformPushPull => 1.0,
         _ => 0.0,
     };
-    let messages_per_pull = 2.0 * asked.min(scenario.degree()) * f64::from(scenario.n);
+    let messages_per_pull = 2.0 * asked.min(scenario.mean_degree()) * f64::from(scenario.n);
     let pulled = (messages_per_pull * times(gossip.interval) as f64) as u128;
-    let copies = payments(gossip, duration) as f64 * payment_copies(scenario, gossip, duration);
+    let copies = estimate_payment_count(gossip, duration) as f64
+        * payment_copies(scenario, gossip, duration);
     (link_messages(scenario, gossip, duration) + pulled).saturating_add(copies as u128)
 }

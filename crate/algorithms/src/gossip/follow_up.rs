@@ -12,7 +12,10 @@ use std::collections::BTreeMap;
 /// Derives the inputs for a consensus run from `versions`, the version of a payment that each node
 /// has after gossip. Returns `None` unless both versions occur among correct nodes. A node with no
 /// version, or a tampered one, gets the version that more correct nodes hold, or `a` on a tie.
-pub(super) fn inputs(scenario: &Scenario, versions: &[Option<Value>]) -> Option<Vec<Value>> {
+pub(super) fn consensus_inputs(
+    scenario: &Scenario,
+    versions: &[Option<Value>],
+) -> Option<Vec<Value>> {
     let holders = |version| {
         scenario.correct_nodes().filter(|&it| versions[it as usize] == Some(version)).count()
     };
@@ -28,8 +31,11 @@ pub(super) fn inputs(scenario: &Scenario, versions: &[Option<Value>]) -> Option<
 /// versions of a payment in `inputs`. It keeps the nodes of the `gossip` run, and also the network
 /// graph if the algorithm supports one. In OM(m), node 0 orders its own version: `a` is attack and
 /// `b` retreat. Algorithms that reject the scenario are left out.
-pub(super) fn scenarios(gossip: &Scenario, inputs: &[Value]) -> BTreeMap<&'static str, String> {
-    let pair = |key: &str, value: ParamValue| format!("&{key}={}", value.text());
+pub(super) fn follow_up_scenarios(
+    gossip: &Scenario,
+    inputs: &[Value],
+) -> BTreeMap<&'static str, String> {
+    let pair = |key: &str, value: ParamValue| format!("&{key}={}", value.to_escaped_text());
     let names = gossip.names.iter().take(gossip.n as usize).cloned().collect();
     let nodes = format!("n={}&seed={}", gossip.n, gossip.seed)
         + &pair("faulty", ParamValue::Ids(gossip.faulty.clone()))
@@ -56,7 +62,7 @@ pub(super) fn scenarios(gossip: &Scenario, inputs: &[Value]) -> BTreeMap<&'stati
         if gossip.registry.protocols.iter().all(|protocol| protocol.name() != name) {
             return Some((name, text));
         }
-        Some((name, Scenario::parse(gossip.registry, &text).ok()?.text()))
+        Some((name, Scenario::parse(gossip.registry, &text).ok()?.canonical_text()))
     };
     algorithms.into_iter().filter_map(canonical).collect()
 }

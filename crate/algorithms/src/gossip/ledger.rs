@@ -15,7 +15,7 @@ pub type PaymentId = SubjectId;
 pub type BlockId = SubjectId;
 
 /// The block that every chain starts with.
-pub const GENESIS: BlockId = SubjectId::MAX - 1;
+pub const GENESIS_BLOCK: BlockId = SubjectId::MAX - 1;
 
 /// The number of low bits in a payment or block id that hold the sequence number.
 const SEQUENCE_BITS: u32 = 16;
@@ -87,7 +87,7 @@ pub struct PaymentVersions {
 impl PaymentVersions {
     /// The version that the client deducts from its own balance: `b` if there is one, and otherwise
     /// `a`.
-    pub fn recorded(&self) -> Payment {
+    pub fn deducted_version(&self) -> Payment {
         self.b.unwrap_or(self.a)
     }
 }
@@ -133,12 +133,12 @@ bivouac_sim::event_kinds! {
 }
 
 /// All payments that clients made during the run, each with its versions, read from the trace.
-pub fn payments(trace: &Trace) -> Vec<PaymentVersions> {
+pub fn payments_in_trace(trace: &Trace) -> Vec<PaymentVersions> {
     trace.attachments().map(|(_, payment)| *payment).collect()
 }
 
 /// All blocks that were mined during the run, each with the tick of its creation, read from the
 /// trace.
-pub fn blocks(trace: &Trace) -> Vec<(Tick, &Block)> {
+pub fn blocks_in_trace(trace: &Trace) -> Vec<(Tick, &Block)> {
     trace.attachments().collect()
 }

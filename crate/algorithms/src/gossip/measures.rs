@@ -1,7 +1,7 @@
 //! The measures of how far and how fast payments spread. Both gossip and the lottery report them.
 
 use super::ledger::{self, PaymentId, PaymentVersions};
-use super::{GossipNode, StoredPayment, until};
+use super::{GossipNode, StoredPayment, run_time_limit};
 use bivouac_protocol::report::{Measure, Measures, measure};
 use bivouac_protocol::{Scenario, rounding};
 use bivouac_sim::trace::Trace;
@@ -34,15 +34,19 @@ pub(crate) const PAYMENT_MEASURES: &[Measure] = &[
 const TIME_TO_SPREAD: Tick = 2_000_000;
 
 /// The measures of a finished run.
-pub(super) fn measures(scenario: &Scenario, nodes: &[GossipNode], trace: &Trace) -> Measures {
+pub(super) fn compute_measures(
+    scenario: &Scenario,
+    nodes: &[GossipNode],
+    trace: &Trace,
+) -> Measures {
     let mut measures = Measures::new();
     add_traffic(&mut measures, scenario, trace);
-    let payments = ledger::payments(trace);
+    let payments = ledger::payments_in_trace(trace);
     if !payments.is_empty() {
         let honest = nodes.iter().zip(0..).filter(|&(_, id)| scenario.is_honest(id));
         let honest: Vec<&GossipNode> = honest.map(|(node, _)| node).collect();
         add_version_shares(&mut measures, &honest, &payments);
-        add_spreading(&mut measures, until(scenario), &honest, &payments);
+        add_spreading(&mut measures, run_time_limit(scenario), &honest, &payments);
         add_money(&mut measures, &payments);
     }
     measures
@@ -53,7 +57,7 @@ fn whole_milliseconds(ticks: Tick) -> u64 {
 }
 
 fn per_mille(part: usize, total: usize) -> u64 {
-    rounding::scaled(part as u64, total as u64, 1_000)
+    rounding::scaled_ratio(part as u64, total as u64, 1_000)
 }
 
 /// Adds the measures `received` and `bytes`: the messages that honest nodes handled, and their
@@ -77,7 +81,8 @@ fn add_version_shares(
     let mut holder_count = 0;
     for payment in payments {
         for stored in nodes.iter().filter_map(|node| node.store().get(payment.a.id)) {
-            matching_count += usize::from(stored.payment.version == payment.recorded().version);
+            matching_count +=
+                usize::from(stored.payment.version == payment.deducted_version().version);
             holder_count += 1;
         }
     }
@@ -108,7 +113,7 @@ fn add_spreading(
     let mut full = 0;
     let mut unanimous = 0;
     for payment in &mature {
-        let recorded = payment.recorded().version;
+        let recorded = payment.deducted_version().version;
         let versions: Vec<_> = holders(payment.a.id).map(|stored| stored.payment.version).collect();
         matching_count += versions.iter().filter(|&&version| version == recorded).count();
         holder_count += versions.len();
@@ -161,7 +166,8 @@ fn add_delays<'a>(
 /// Adds the measures `payments`, the number of payments, and `overdraft`, how far the client's
 /// balance fell below zero.
 fn add_money(measures: &mut Measures, payments: &[PaymentVersions]) {
-    let lowest = payments.iter().map(|payment| payment.recorded().balance).min().unwrap_or(0);
+    let lowest =
+        payments.iter().map(|payment| payment.deducted_version().balance).min().unwrap_or(0);
     measures.insert("payments".into(), payments.len() as u64);
     measures.insert("overdraft".into(), u64::from((-lowest).max(0).unsigned_abs()));
 }

@@ -1,7 +1,7 @@
 //! The messages of gossip and lotteries, and their sizes.
 
 use super::ledger::{
-    Block, BlockId, GENESIS, Payment, PaymentId, creator, display_name, sequence_number,
+    Block, BlockId, GENESIS_BLOCK, Payment, PaymentId, creator, display_name, sequence_number,
 };
 use super::store::SharedIds;
 use bivouac_sim::fields::{Fields, MessageKind};
@@ -116,7 +116,7 @@ impl GossipMessage {
     }
 
     /// The number of hops that the content has travelled, including this one.
-    pub(crate) fn hop(&self) -> u16 {
+    pub(crate) fn hop_count(&self) -> u16 {
         self.key.hop
     }
 }
@@ -153,7 +153,7 @@ impl Message for GossipMessage {
             bytes: match self.content {
                 // This list of ids is shared with the sender and may have grown since the message
                 // was sent, so compute the size again.
-                Content::KnownIds(KnownIds::Live(_)) => self.content.bytes(),
+                Content::KnownIds(KnownIds::Live(_)) => self.content.size_in_bytes(),
                 _ => self.bytes,
             },
             validated: match &self.content {
@@ -185,7 +185,7 @@ impl Message for GossipMessage {
             Content::News(items) | Content::Request(items) => Fields::of("payments", ids(items)),
             Content::Response(payments) => Fields::of("payments", names(payments)),
             Content::Block(block, ttl) => Fields::of("block", display_name(block.id))
-                .with("parent", (block.parent != GENESIS).then(|| display_name(block.parent)))
+                .with("parent", (block.parent != GENESIS_BLOCK).then(|| display_name(block.parent)))
                 .with("height", block.height)
                 .with("payments", names(&block.payments))
                 .with("ttl", ttl),
@@ -214,7 +214,7 @@ impl Message for GossipMessage {
 
 impl Content {
     /// The size of the message in bytes, assuming that its data is encoded as text.
-    pub(crate) fn bytes(&self) -> u32 {
+    pub(crate) fn size_in_bytes(&self) -> u32 {
         let ids = |ids: &[PaymentId]| ids.iter().map(|&id| id_bytes(id)).sum::<u32>();
         match self {
             Self::Hello | Self::Ping | Self::Pong | Self::Bye => MESSAGE_BYTES + 4,
@@ -234,13 +234,13 @@ impl Content {
     }
 }
 
-fn digits(number: u32) -> u32 {
+fn digit_count(number: u32) -> u32 {
     number.checked_ilog10().unwrap_or(0) + 1
 }
 
 /// The size in bytes of a payment's id when written as text such as `"12_1"`, including the quotes.
 fn id_bytes(id: PaymentId) -> u32 {
-    digits(creator(id)) + digits(sequence_number(id)) + 3
+    digit_count(creator(id)) + digit_count(sequence_number(id)) + 3
 }
 
 fn block_bytes(block: &Block) -> u32 {
@@ -252,5 +252,5 @@ fn payment_bytes(payment: &Payment) -> u32 {
         return PAYMENT_BYTES + PLAIN_DATA_BYTES;
     }
     let sign = u32::from(payment.balance < 0);
-    PAYMENT_BYTES + DATA_BYTES + sign + digits(payment.balance.unsigned_abs())
+    PAYMENT_BYTES + DATA_BYTES + sign + digit_count(payment.balance.unsigned_abs())
 }

@@ -26,10 +26,12 @@ mod wallet;
 
 pub(crate) use message::{Content, GossipMessage};
 pub(crate) use node::{
-    BlockProducer, GossipNode, PUBLICATION, SCHEDULED_WIN, SHIPMENT, WIN, nodes,
+    BlockProducer, GossipNode, PUBLICATION_TIMER, SCHEDULED_WIN_TIMER, SHIPMENT_TIMER, WIN_TIMER,
+    create_nodes,
 };
 pub(crate) use params::{
-    BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PAYMENTS, adjust, configure, until,
+    BALANCE, Client, GossipConfig, GossipVariant, PAY_EVERY, PAYMENT_PARAMS, adjust_scenario,
+    configure, run_time_limit,
 };
 pub use report::{PaymentReport, PaymentsExtension, Settlement};
 pub(crate) use store::{Store, StoredPayment};
@@ -37,8 +39,8 @@ pub(crate) use store::{Store, StoredPayment};
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, Members, Protocol, ProtocolHeader,
-    ProtocolPreview, ProtocolRun, STEP, Scenario, Speed,
+    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, Family, Members, Protocol,
+    ProtocolHeader, ProtocolPreview, Scenario, SimulatedRun, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
@@ -67,21 +69,24 @@ pub(crate) const ALGORITHM: Algorithm = Algorithm {
 };
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "make", kinds: &["produce", "skip"], weight: 5, ..STEP },
-    AlgorithmStep { name: "keep", kinds: &["store", "reject"], ..STEP },
-    AlgorithmStep { name: "link", kinds: &["link", "unlink"], ..STEP },
-    AlgorithmStep { name: "pass", messages: &["item"], ..STEP },
+    AlgorithmStep { name: "make", kinds: &["produce", "skip"], weight: 5, ..DEFAULT_STEP },
+    AlgorithmStep { name: "keep", kinds: &["store", "reject"], ..DEFAULT_STEP },
+    AlgorithmStep { name: "link", kinds: &["link", "unlink"], ..DEFAULT_STEP },
+    AlgorithmStep { name: "pass", messages: &["item"], ..DEFAULT_STEP },
     ASK,
     LINK,
     SPREAD,
 ];
 
-pub(crate) const ASK: AlgorithmStep =
-    AlgorithmStep { name: "ask", messages: &["known", "news", "request", "response"], ..STEP };
+pub(crate) const ASK: AlgorithmStep = AlgorithmStep {
+    name: "ask",
+    messages: &["known", "news", "request", "response"],
+    ..DEFAULT_STEP
+};
 pub(crate) const LINK: AlgorithmStep =
-    AlgorithmStep { name: "link", messages: &["hello", "ping", "pong", "bye"], ..STEP };
+    AlgorithmStep { name: "link", messages: &["hello", "ping", "pong", "bye"], ..DEFAULT_STEP };
 pub(crate) const SPREAD: AlgorithmStep =
-    AlgorithmStep { name: "spread", messages: &["block", "block_request"], ..STEP };
+    AlgorithmStep { name: "spread", messages: &["block", "block_request"], ..DEFAULT_STEP };
 
 impl Protocol for Gossip {
     fn algorithm(&self) -> &'static Algorithm {
@@ -89,7 +94,7 @@ impl Protocol for Gossip {
     }
 
     fn params(&self) -> Vec<Param> {
-        [PAYMENTS, params::PARAMS, GRAPH_DETAILS].concat()
+        [PAYMENT_PARAMS, params::PARAMS, GRAPH_DETAILS].concat()
     }
 
     fn configure(&self, reader: &mut ParamReader, _: &Members) -> Config {
@@ -98,38 +103,39 @@ impl Protocol for Gossip {
     }
 
     fn properties(&self, _: &Scenario) -> Vec<PropertyInfo> {
-        properties::list()
+        properties::list_properties()
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
-        cost::estimate(cost::messages(scenario))
+        cost::cost_from_estimate(cost::estimate_message_count(scenario))
     }
 
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {
         let gossip: &GossipConfig = scenario.config();
-        let mut engine = Engine::new(scenario.setup(record), nodes(scenario, gossip, &|_| None));
+        let mut engine =
+            Engine::new(scenario.engine_setup(record), create_nodes(scenario, gossip, &|_| None));
         if gossip.ends_when_delivered {
             engine.end_when_all_decided(scenario.n);
         }
-        Box::new(EngineRun {
+        Box::new(BasicSimulatedRun {
             engine,
             judge: properties::judge,
-            report: report::report,
+            report: report::build_report,
             columns: trace_tables::columns,
         })
     }
 
-    fn adjust(&self, scenario: &mut Scenario) {
+    fn adjust_scenario(&self, scenario: &mut Scenario) {
         let gossip: &GossipConfig = scenario.config();
-        adjust(scenario, gossip.validation, gossip.time_limit());
+        adjust_scenario(scenario, gossip.validation, gossip.time_limit());
     }
 
     fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
         ProtocolPreview { notices: notices::notices(scenario), ..Default::default() }
     }
 
-    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
-        (key == "until").then(|| units::time_text(until(scenario)))
+    fn derived_default(&self, scenario: &Scenario, key: &str) -> Option<String> {
+        (key == "until").then(|| units::time_text(run_time_limit(scenario)))
     }
 
     fn header(&self, _: &Scenario, _: &Trace) -> ProtocolHeader {

@@ -16,7 +16,7 @@ use bivouac_sim::network::latency::normal_ticks;
 use bivouac_sim::node::{Context, Node, NodeEvent, Timer};
 use bivouac_sim::rng::{Purpose, below};
 use bivouac_sim::schedule::MinerAction;
-use bivouac_sim::trace::Missed;
+use bivouac_sim::trace::NotAppliedReason;
 use bivouac_sim::{NOTHING, NodeId, Round, Tick};
 use std::any::Any;
 use std::rc::Rc;
@@ -24,16 +24,16 @@ use std::rc::Rc;
 /// The RNG stream that chooses to whom a node gossips.
 const GOSSIP_DRAWS: Purpose = Purpose(20);
 
-const PING: Timer = 1;
-const PULL: Timer = 2;
-const PAY: Timer = 3;
-pub(crate) const WIN: Timer = 4;
-const ROUND: Timer = 5;
+const PING_TIMER: Timer = 1;
+const PULL_TIMER: Timer = 2;
+const PAY_TIMER: Timer = 3;
+pub(crate) const WIN_TIMER: Timer = 4;
+const ROUND_TIMER: Timer = 5;
 /// Wakes a double spender when the merchant ships. No node sets this timer.
-pub(crate) const SHIPMENT: Timer = 6;
+pub(crate) const SHIPMENT_TIMER: Timer = 6;
 /// Wake a miner for the schedule entries `win` and `publish`. No node sets these timers either.
-pub(crate) const SCHEDULED_WIN: Timer = 7;
-pub(crate) const PUBLICATION: Timer = 8;
+pub(crate) const SCHEDULED_WIN_TIMER: Timer = 7;
+pub(crate) const PUBLICATION_TIMER: Timer = 8;
 
 /// The mining part of a node, which makes and stores blocks. The gossip node only transports them.
 pub(crate) trait BlockProducer: Any {
@@ -43,7 +43,8 @@ pub(crate) trait BlockProducer: Any {
     fn set_byzantine(&mut self, now: Tick, byzantine: bool);
     /// The height of the node's chain.
     fn height(&self) -> u32;
-    /// Called for the timers [`WIN`], [`SHIPMENT`], [`SCHEDULED_WIN`] and [`PUBLICATION`] of
+    /// Called for the timers [`WIN_TIMER`], [`SHIPMENT_TIMER`], [`SCHEDULED_WIN_TIMER`] and
+    /// [`PUBLICATION_TIMER`] of
     /// `node`.
     fn wake(&mut self, timer: Timer, node: &mut GossipNode, cx: &mut Context<GossipMessage>);
     /// See [`Node::pool_miner`].
@@ -82,7 +83,7 @@ pub(crate) struct GossipNode {
 
 /// Creates the nodes and the client of a scenario, indexed by id. `miner` returns the mining part
 /// for a given node, or `None` if that node does not mine.
-pub(crate) fn nodes(
+pub(crate) fn create_nodes(
     scenario: &Scenario,
     gossip: &GossipConfig,
     miner: &dyn Fn(NodeId) -> Option<Box<dyn BlockProducer>>,
@@ -129,11 +130,11 @@ impl Node for GossipNode {
 
     fn timer_name(&self, timer: Timer) -> Option<String> {
         let name = match timer {
-            PING => "ping",
-            PULL => "pull",
-            PAY => "pay",
-            ROUND => "round",
-            SHIPMENT | SCHEDULED_WIN | PUBLICATION => return None,
+            PING_TIMER => "ping",
+            PULL_TIMER => "pull",
+            PAY_TIMER => "pay",
+            ROUND_TIMER => "round",
+            SHIPMENT_TIMER | SCHEDULED_WIN_TIMER | PUBLICATION_TIMER => return None,
             _ => "mine",
         };
         Some(name.into())
@@ -152,10 +153,10 @@ impl Node for GossipNode {
 
     fn receive(&mut self, from: NodeId, message: GossipMessage, cx: &mut Context<GossipMessage>) {
         self.links.note_message(from, cx.now);
-        let hop = message.hop();
+        let hop = message.hop_count();
         match message.content() {
             Content::Hello => {
-                if self.link(from, cx) {
+                if self.add_link(from, cx) {
                     self.send(&[from], 1, &Content::Hello, cx);
                 }
             }
@@ -185,10 +186,10 @@ impl Node for GossipNode {
 
     fn wake(&mut self, timer: Timer, cx: &mut Context<GossipMessage>) {
         match timer {
-            PING => self.check_links(cx),
-            PULL => self.pull(cx),
-            PAY => self.pay(true, cx),
-            ROUND => self.run_uniform_round(cx),
+            PING_TIMER => self.check_links(cx),
+            PULL_TIMER => self.request_missing_payments(cx),
+            PAY_TIMER => self.pay(true, cx),
+            ROUND_TIMER => self.run_uniform_round(cx),
             _ => self.with_miner(|miner, node| miner.wake(timer, node, cx)),
         }
     }
@@ -203,12 +204,12 @@ impl Node for GossipNode {
         self.miner.as_ref().map(|miner| miner.pool_miner())
     }
 
-    fn timer_for(&self, action: MinerAction) -> Result<Timer, Missed> {
-        let miner = self.miner.as_ref().ok_or(Missed::NoMiner)?;
+    fn timer_for(&self, action: MinerAction) -> Result<Timer, NotAppliedReason> {
+        let miner = self.miner.as_ref().ok_or(NotAppliedReason::NoMiner)?;
         match action {
-            MinerAction::Win => Ok(SCHEDULED_WIN),
-            MinerAction::Publish if miner.has_secret_chain() => Ok(PUBLICATION),
-            MinerAction::Publish => Err(Missed::NoSecret),
+            MinerAction::Win => Ok(SCHEDULED_WIN_TIMER),
+            MinerAction::Publish if miner.has_secret_chain() => Ok(PUBLICATION_TIMER),
+            MinerAction::Publish => Err(NotAppliedReason::NoSecret),
         }
     }
 
@@ -241,18 +242,18 @@ impl GossipNode {
         if self.links.need_maintenance() {
             let neighbours = self.neighbours.clone();
             self.send(&neighbours, 1, &Content::Hello, cx);
-            cx.wake_in(PING_EVERY, PING);
+            cx.wake_in(PING_EVERY, PING_TIMER);
         }
         if let Some(wallet) = &self.wallet {
             if wallet.has_periodic_payments_left() {
-                cx.wake_in(wallet.config().from, PAY);
+                cx.wake_in(wallet.config().from, PAY_TIMER);
             }
         } else if self.gossip.service.has_rounds() {
-            cx.wake_in(self.gossip.interval, ROUND);
+            cx.wake_in(self.gossip.interval, ROUND_TIMER);
         } else if self.pulls() {
             let mut draws = cx.draws(Purpose::TIMER, &[u64::from(self.me)]);
             let first = normal_ticks(PULL_AFTER, &mut draws);
-            cx.wake_in(first + self.gossip.interval, PULL);
+            cx.wake_in(first + self.gossip.interval, PULL_TIMER);
         }
     }
 
@@ -276,11 +277,11 @@ impl GossipNode {
             silent.extend(self.neighbours.iter().filter(|&&neighbour| !self.links.has(neighbour)));
         }
         self.send(&silent, 1, &Content::Ping, cx);
-        cx.wake_in(PING_EVERY, PING);
+        cx.wake_in(PING_EVERY, PING_TIMER);
     }
 
     /// Adds a link to `neighbour` and records that in the trace. Returns whether the link is new.
-    fn link(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) -> bool {
+    fn add_link(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) -> bool {
         let is_new = self.links.add(neighbour, cx.now);
         if is_new {
             cx.report(NodeEvent::new(ledger::LINK).peer(neighbour));
@@ -290,7 +291,7 @@ impl GossipNode {
 
     fn restore_link(&mut self, neighbour: NodeId, cx: &mut Context<GossipMessage>) {
         if self.gossip.restores_links {
-            self.link(neighbour, cx);
+            self.add_link(neighbour, cx);
         }
     }
 
@@ -306,11 +307,11 @@ impl GossipNode {
         let kind = wallet.config().kind;
         let payment = wallet.pay(cx.now, |purpose, counters| cx.draw(purpose, counters));
         if periodic && wallet.has_periodic_payments_left() {
-            cx.wake_in(PAY_EVERY, PAY);
+            cx.wake_in(PAY_EVERY, PAY_TIMER);
         }
         let Some(payment) = payment else { return cx.report(NodeEvent::new(ledger::SKIP)) };
         cx.attach(Rc::new(payment));
-        let recorded = payment.recorded();
+        let recorded = payment.deducted_version();
         cx.report(NodeEvent::new(ledger::PRODUCE).about(recorded.id).value(recorded.version));
         let ttl = self.gossip.ttl;
         match payment.b {
@@ -372,7 +373,7 @@ impl GossipNode {
 
     /// Sends the ids of this node's payments to a few random neighbours, which answer with the ids
     /// that it lacks.
-    fn pull(&mut self, cx: &mut Context<GossipMessage>) {
+    fn request_missing_payments(&mut self, cx: &mut Context<GossipMessage>) {
         let known = if self.gossip.is_p2psimpy && self.gossip.service != GossipVariant::Ranged {
             KnownIds::Live(self.store.shared_ids())
         } else {
@@ -380,7 +381,7 @@ impl GossipNode {
         };
         let asked = self.random_links(self.gossip.fanout, None, cx);
         self.send(&asked, 1, &Content::KnownIds(known), cx);
-        cx.wake_in(self.gossip.interval, PULL);
+        cx.wake_in(self.gossip.interval, PULL_TIMER);
     }
 
     fn known_ids(&self) -> Rc<[PaymentId]> {
@@ -420,7 +421,7 @@ impl GossipNode {
             for &id in peer_ids {
                 self.store.note_id(id);
             }
-            self.store.missing()
+            self.store.missing_ids()
         } else {
             peer_ids.iter().copied().filter(|&id| self.store.get(id).is_none()).collect()
         };
@@ -470,7 +471,7 @@ impl GossipNode {
         content: &Content,
         cx: &mut Context<GossipMessage>,
     ) {
-        let bytes = content.bytes();
+        let bytes = content.size_in_bytes();
         for (copy, &receiver) in to.iter().enumerate() {
             let copy = (copy.min(255) as u8, to.len().min(255) as u8);
             let key = SequenceKey { from: self.me, sequence: self.sent, hop, copy };
@@ -499,7 +500,7 @@ impl GossipNode {
     }
 
     /// The settings that say how this node forwards payments and blocks.
-    pub(crate) fn gossip(&self) -> &GossipConfig {
+    pub(crate) fn gossip_config(&self) -> &GossipConfig {
         &self.gossip
     }
 
@@ -525,7 +526,7 @@ impl GossipNode {
         if self.gossip.service != GossipVariant::UniformPush {
             self.send(&partner, 1, &Content::KnownIds(KnownIds::AsSent(self.known_ids())), cx);
         }
-        cx.wake_in(self.gossip.interval, ROUND);
+        cx.wake_in(self.gossip.interval, ROUND_TIMER);
     }
 
     /// Answers a pull from node `from` with the payments that are missing from its list `peer_ids`.

@@ -24,17 +24,17 @@ pub(super) fn notices(scenario: &Scenario) -> Vec<Notice> {
         scenario.schedule.iter().any(|it| matches!(it, ScheduleEntry::At(_, Action::Corrupt(_))));
     let tampers = scenario.strategy == Strategy::Tamper && (scenario.may_have_faulty() || corrupts);
     if !(tampers && relays_to_several(gossip)) {
-        notices.extend(scenario.ineffective(&["signatures"], "no_forgery"));
+        notices.extend(scenario.ineffective_key_notices(&["signatures"], "no_forgery"));
     }
     // A schedule can corrupt the client, or restart a node, which then greets its neighbours.
-    if !relays(gossip) && scenario.schedule.is_empty() {
-        notices.extend(scenario.ineffective(&KEYS_ABOUT_RELAYS, "no_relay"));
+    if !are_payments_relayed(gossip) && scenario.schedule.is_empty() {
+        notices.extend(scenario.ineffective_key_notices(&KEYS_ABOUT_RELAYS, "no_relay"));
     }
     notices
 }
 
 /// Whether a payment gets further than the nodes to which the client sends it.
-fn relays(gossip: &GossipConfig) -> bool {
+fn are_payments_relayed(gossip: &GossipConfig) -> bool {
     match gossip.service {
         GossipVariant::Direct => false,
         GossipVariant::Push => gossip.ttl > 0,

@@ -3,9 +3,9 @@
 use bivouac_protocol::{Clients, Scenario};
 use bivouac_scenario::params::Fallback::{Derived, Value};
 use bivouac_scenario::params::Role::{Algorithm, Model, Size};
-use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
+use bivouac_scenario::params::groups::{N, UNTIL, graph_param, strategy_param};
 use bivouac_scenario::params::{
-    DURATION, POSITIVE_COUNT, Param, SWITCH, TICKS_MAX, choice, names, param,
+    DURATION, ON_OFF_CHOICES, POSITIVE_COUNT, Param, TICKS_MAX, choice, choice_names, param,
 };
 use bivouac_scenario::{P2PSIMPY, ParamReader, ParamType, choice};
 use bivouac_sim::Tick;
@@ -157,7 +157,7 @@ choice! {
 
 /// Completes a gossip or lottery `scenario` with its message limit and the way in which receivers
 /// validate messages. `time_limit` becomes its time limit unless the scenario sets `until`.
-pub(crate) fn adjust(scenario: &mut Scenario, validation: Validation, time_limit: Tick) {
+pub(crate) fn adjust_scenario(scenario: &mut Scenario, validation: Validation, time_limit: Tick) {
     scenario.until.get_or_insert(time_limit.min(TICKS_MAX));
     scenario.network.validation = Some(validation);
     scenario.message_limit = MESSAGES_MAX;
@@ -165,17 +165,17 @@ pub(crate) fn adjust(scenario: &mut Scenario, validation: Validation, time_limit
 
 /// The time limit of a gossip or lottery run, in ticks. Such a scenario always has one, because
 /// `adjust` fills in a default.
-pub(crate) fn until(scenario: &Scenario) -> Tick {
+pub(crate) fn run_time_limit(scenario: &Scenario) -> Tick {
     scenario.until.expect("`adjust` has set a limit")
 }
 
 /// Builds a [`GossipConfig`] from the settings. With `network=ideal`, the client starts paying at
 /// once, and sends each version of a payment to a single node.
 pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
-    let is_p2psimpy = reader.word("network") == P2PSIMPY;
-    let kind = Client::named(reader.word("client"));
-    let rejects = reader.settings.word("signatures") != Some("off");
-    let service = GossipVariant::named(reader.word("gossip"));
+    let is_p2psimpy = reader.choice("network") == P2PSIMPY;
+    let kind = Client::from_name(reader.choice("client"));
+    let rejects = reader.settings.choice("signatures") != Some("off");
+    let service = GossipVariant::from_name(reader.choice("gossip"));
     let has_limit = reader.settings.time("until").is_some();
     GossipConfig {
         service,
@@ -204,7 +204,7 @@ pub(crate) fn configure(reader: &ParamReader) -> GossipConfig {
 
 /// The parameters of all protocols whose nodes pass on payments.
 #[rustfmt::skip]
-pub(crate) const PAYMENTS: &[Param] = &[
+pub(crate) const PAYMENT_PARAMS: &[Param] = &[
     N,
     param("payments", Size, ParamType::Int { min: 0, max: 65_535 }, Value("1")).unit("payments")
         .defaults_with(&[("network", P2PSIMPY, "21")])
@@ -213,7 +213,7 @@ pub(crate) const PAYMENTS: &[Param] = &[
         .defaults_with(&[("network", P2PSIMPY, "500ms")])
         .needs(&[("gossip", &["pull", "ranged", "push_pull", "uniform_push", "uniform_pull",
             "uniform_push_pull"])]),
-    graph("complete").defaults_with(&[("network", P2PSIMPY, "random")]),
+    graph_param("complete").defaults_with(&[("network", P2PSIMPY, "random")]),
 ];
 
 /// The strategies of Byzantine nodes, by their names in links.
@@ -223,7 +223,7 @@ pub(super) const STRATEGIES: [(&str, Strategy); 3] =
 /// The parameters of gossip without a lottery.
 #[rustfmt::skip]
 pub(crate) const PARAMS: &[Param] = &[
-    strategy(&names(&STRATEGIES), "tamper"),
+    strategy_param(&choice_names(&STRATEGIES), "tamper"),
     param("gossip", Algorithm, choice(GossipVariant::NAMES), Value("uniform_push"))
         .defaults_with(&[("network", P2PSIMPY, "pull")]).prominent(),
     param("fanout", Size, POSITIVE_COUNT, Value("3")).unit("nodes")
@@ -231,7 +231,7 @@ pub(crate) const PARAMS: &[Param] = &[
     param("ttl", Size, ParamType::Int { min: 0, max: 100 }, Value("4")).unit("hops")
         .needs(&[("gossip", &["push", "push_pull"])]),
     param("client", Algorithm, choice(Client::NAMES), Value("honest")).prominent(),
-    param("signatures", Model, choice(SWITCH), Value("on"))
+    param("signatures", Model, choice(ON_OFF_CHOICES), Value("on"))
         .defaults_with(&[("network", P2PSIMPY, "off")]),
     Param { default: Derived("the last payment + 200ms + 200 * interval"), ..UNTIL }
         .defaults_with(&[("network", P2PSIMPY, "5.2s")]),

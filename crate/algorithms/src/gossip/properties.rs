@@ -29,12 +29,12 @@ fn payment_properties() -> Vec<Property<Versions>> {
             nodes.all_have_value(ViolationReason::Missing)
         }),
         Property::eventually("convergence", "payments-convergence", |nodes: &Versions, is_over| {
-            nodes.convergence(is_over, &name)
+            nodes.check_convergence(is_over, &name)
         }),
     ]
 }
 
-pub(super) fn list() -> Vec<PropertyInfo> {
+pub(super) fn list_properties() -> Vec<PropertyInfo> {
     property_infos(payment_properties())
 }
 
@@ -44,18 +44,23 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let trace = engine.trace();
     let is_judged = matches!(Limit::of(scenario, engine), None | Some(Limit::Until { .. }));
     let replay = Replay::new(scenario, trace, is_judged.then_some(RunEnd::Stop));
-    let per_payment =
-        each_payment(scenario, &replay, changes(trace, &[ledger::STORE]), payment_properties);
-    Judgement::of_all(list(), per_payment)
+    let per_payment = each_payment(
+        scenario,
+        &replay,
+        version_changes(trace, &[ledger::STORE]),
+        payment_properties,
+    );
+    Judgement::of_all(list_properties(), per_payment)
 }
 
 /// For each payment, lists when each node's version of it changed. Only events of the given `kinds`
 /// are considered, and a `REVERSE` event leaves the node without a version.
-pub(crate) fn changes(
+pub(crate) fn version_changes(
     trace: &Trace,
     kinds: &[EventKind],
 ) -> BTreeMap<PaymentId, Vec<ValueChange<Value>>> {
-    let payments = ledger::payments(trace).into_iter().map(|payment| (payment.a.id, Vec::new()));
+    let payments =
+        ledger::payments_in_trace(trace).into_iter().map(|payment| (payment.a.id, Vec::new()));
     let events = trace.events();
     let mut by_payment = collect_map(payments);
     for (kind, event) in trace.events_of(kinds) {

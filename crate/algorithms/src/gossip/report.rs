@@ -2,10 +2,10 @@
 //! [`report_with`], too.
 
 use super::ledger::{self, PaymentId, PaymentVersions, creator, sequence_number};
-use super::measures::measures;
+use super::measures::compute_measures;
 use super::{GossipConfig, GossipNode, follow_up};
 use bivouac_protocol::monitor::{Judgement, Verdicts};
-use bivouac_protocol::report::{RunReport, ValueLabel, as_milliseconds, names};
+use bivouac_protocol::report::{RunReport, ValueLabel, as_milliseconds, value_labels};
 use bivouac_protocol::{ProtocolReport, Scenario};
 use bivouac_scenario::Extension;
 use bivouac_sim::engine::Engine;
@@ -71,7 +71,7 @@ pub struct Settlement {
 impl PaymentReport {
     /// Extracts the payments from `report`. Empty if the report is about an algorithm without
     /// payments.
-    pub fn all(report: &RunReport) -> &[Self] {
+    pub fn all_in_report(report: &RunReport) -> &[Self] {
         report.extension.get::<PaymentsExtension>().map_or(&[], |fields| &fields.payments)
     }
 }
@@ -88,7 +88,7 @@ pub(crate) struct Outcome {
 }
 
 /// The report on a finished run of gossip. Each node ends with the version that it received first.
-pub(super) fn report(
+pub(super) fn build_report(
     scenario: &Scenario,
     engine: &Engine,
     judgement: &Judgement,
@@ -104,9 +104,10 @@ pub(super) fn report(
             rounds.clone().max().zip(rounds.min()).filter(|_| gossip.service.has_rounds());
         let rounds =
             round_range.map_or(0, |(last, first)| (last - first).min(Round::MAX.into()) as Round);
-        let inputs =
-            follow_up::inputs(scenario, &decided).filter(|_| engine.trace().keeps_all_events());
-        let decide = inputs.map(|it| follow_up::scenarios(scenario, &it)).unwrap_or_default();
+        let inputs = follow_up::consensus_inputs(scenario, &decided)
+            .filter(|_| engine.trace().keeps_all_events());
+        let decide =
+            inputs.map(|it| follow_up::follow_up_scenarios(scenario, &it)).unwrap_or_default();
         Outcome { decided, rounds, decide, settled: None }
     })
 }
@@ -120,21 +121,21 @@ pub(crate) fn report_with(
     outcome: &dyn Fn(&[GossipNode], &PaymentVersions) -> Outcome,
 ) -> ProtocolReport {
     let nodes = &engine.nodes()[..scenario.n as usize];
-    let mut measures = measures(scenario, nodes, engine.trace());
+    let mut measures = compute_measures(scenario, nodes, engine.trace());
     let mut payments = Vec::new();
-    for payment in ledger::payments(engine.trace()) {
+    for payment in ledger::payments_in_trace(engine.trace()) {
         let id = payment.a.id;
         let versions = first_versions(nodes, id);
         let Outcome { decided, rounds, decide, settled } = outcome(nodes, &payment);
-        let is_contested = follow_up::inputs(scenario, &versions).is_some();
+        let is_contested = follow_up::consensus_inputs(scenario, &versions).is_some();
         let is_settled = common_version(scenario, &decided).is_some();
         *measures.entry("contested".into()).or_default() += u64::from(is_contested);
         *measures.entry("settled".into()).or_default() += u64::from(is_settled);
         payments.push(PaymentReport {
-            id: format!("{}_{}", name(scenario, creator(id)), sequence_number(id)),
+            id: format!("{}_{}", node_name(scenario, creator(id)), sequence_number(id)),
             subject: id,
-            inputs: names(scenario, &versions),
-            decisions: names(scenario, &decided),
+            inputs: value_labels(scenario, &versions),
+            decisions: value_labels(scenario, &decided),
             verdict: judgement.subjects.get(&id).cloned().unwrap_or_default(),
             rounds,
             decide,
@@ -142,7 +143,7 @@ pub(crate) fn report_with(
         });
     }
     let rounds = payments.iter().map(|payment| payment.rounds).max().unwrap_or(0);
-    let decisions = vec![None; scenario.nodes() as usize];
+    let decisions = vec![None; scenario.node_and_client_count() as usize];
     let extension = Extension::new(PaymentsExtension { payments });
     ProtocolReport { measures, extension, ..ProtocolReport::from_decisions(decisions, rounds) }
 }
@@ -159,7 +160,7 @@ pub(crate) fn common_version(scenario: &Scenario, decided: &[Option<Value>]) -> 
 }
 
 /// The name of a node.
-fn name(scenario: &Scenario, node: NodeId) -> String {
+fn node_name(scenario: &Scenario, node: NodeId) -> String {
     let custom = scenario.names.get(node as usize).filter(|name| !name.is_empty());
     custom.cloned().unwrap_or_else(|| node.to_string())
 }

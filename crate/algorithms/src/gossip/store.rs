@@ -90,7 +90,7 @@ impl Store {
 
     /// The ids of payments that are not stored but must exist, because a payment with the same or a
     /// higher number is known.
-    pub(crate) fn missing(&self) -> Vec<PaymentId> {
+    pub(crate) fn missing_ids(&self) -> Vec<PaymentId> {
         let all = self.highest.iter().flat_map(|(&client, &highest)| {
             (1..=highest).map(move |sequence| make_id(client, sequence))
         });

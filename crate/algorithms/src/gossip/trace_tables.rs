@@ -7,7 +7,7 @@
 
 use super::ledger::{self, PAYMENT_DRAWS, Payment, PaymentVersions, creator, sequence_number};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::encode::{Cells, NamedColumn, column};
+use bivouac_protocol::encode::{Cells, NamedColumn, collect_column};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::rng::{below, draw};
 use bivouac_sim::trace::Trace;
@@ -20,38 +20,45 @@ pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
     let trace = engine.trace();
     let contents = trace.contents();
     let mut columns = vec![
-        ("contents", "payment", Cells::U32(column(contents, |(id, _)| *id))),
-        ("contents", "value", Cells::U8(column(contents, |(_, version)| version.0))),
+        ("contents", "payment", Cells::U32(collect_column(contents, |(id, _)| *id))),
+        ("contents", "value", Cells::U8(collect_column(contents, |(_, version)| version.0))),
     ];
-    columns.extend(payments(trace, scenario.seed));
-    columns.extend(blocks(trace));
+    columns.extend(payment_columns(trace, scenario.seed));
+    columns.extend(block_columns(trace));
     columns
 }
 
-fn payments(trace: &Trace, seed: u64) -> Vec<NamedColumn<'static>> {
-    let all = &ledger::payments(trace);
+fn payment_columns(trace: &Trace, seed: u64) -> Vec<NamedColumn<'static>> {
+    let all = &ledger::payments_in_trace(trace);
     let versions = |payment: &PaymentVersions| 1 + u8::from(payment.b.is_some());
     let amount_b = |payment: &PaymentVersions| payment.b.map_or(0, |b| b.amount);
     let balance_b = |payment: &PaymentVersions| payment.b.map_or(0, |b| b.balance);
     let hashes = |payment: &PaymentVersions| {
-        [hash(seed, &payment.a), payment.b.map_or([0; HASH_LENGTH], |b| hash(seed, &b))]
+        [
+            display_hash(seed, &payment.a),
+            payment.b.map_or([0; HASH_LENGTH], |b| display_hash(seed, &b)),
+        ]
     };
     vec![
         ("payments", "tick", Cells::from_ticks(all.iter().map(|payment| payment.tick), trace)),
-        ("payments", "id", Cells::U32(column(all, |payment| payment.a.id))),
-        ("payments", "client", Cells::Nodes(column(all, |payment| creator(payment.a.id)))),
-        ("payments", "counter", Cells::U32(column(all, |payment| sequence_number(payment.a.id)))),
-        ("payments", "versions", Cells::U8(column(all, versions))),
-        ("payments", "amount_a", Cells::U32(column(all, |payment| payment.a.amount))),
-        ("payments", "balance_a", Cells::I32(column(all, |payment| payment.a.balance))),
-        ("payments", "amount_b", Cells::U32(column(all, amount_b))),
-        ("payments", "balance_b", Cells::I32(column(all, balance_b))),
+        ("payments", "id", Cells::U32(collect_column(all, |payment| payment.a.id))),
+        ("payments", "client", Cells::Nodes(collect_column(all, |payment| creator(payment.a.id)))),
+        (
+            "payments",
+            "counter",
+            Cells::U32(collect_column(all, |payment| sequence_number(payment.a.id))),
+        ),
+        ("payments", "versions", Cells::U8(collect_column(all, versions))),
+        ("payments", "amount_a", Cells::U32(collect_column(all, |payment| payment.a.amount))),
+        ("payments", "balance_a", Cells::I32(collect_column(all, |payment| payment.a.balance))),
+        ("payments", "amount_b", Cells::U32(collect_column(all, amount_b))),
+        ("payments", "balance_b", Cells::I32(collect_column(all, balance_b))),
         ("hashes", "letter", Cells::U8(all.iter().flat_map(hashes).flatten().collect())),
     ]
 }
 
-fn blocks(trace: &Trace) -> Vec<NamedColumn<'static>> {
-    let (mined_at, all): (Vec<_>, Vec<_>) = ledger::blocks(trace).into_iter().unzip();
+fn block_columns(trace: &Trace) -> Vec<NamedColumn<'static>> {
+    let (mined_at, all): (Vec<_>, Vec<_>) = ledger::blocks_in_trace(trace).into_iter().unzip();
     let mut starts = Vec::new();
     let mut payments: Vec<Payment> = Vec::new();
     for block in &all {
@@ -60,20 +67,24 @@ fn blocks(trace: &Trace) -> Vec<NamedColumn<'static>> {
     }
     vec![
         ("blocks", "tick", Cells::from_ticks(mined_at, trace)),
-        ("blocks", "id", Cells::U32(column(&all, |block| block.id))),
-        ("blocks", "parent", Cells::U32(column(&all, |block| block.parent))),
-        ("blocks", "height", Cells::U32(column(&all, |block| block.height))),
-        ("blocks", "miner", Cells::Nodes(column(&all, |block| creator(block.id)))),
+        ("blocks", "id", Cells::U32(collect_column(&all, |block| block.id))),
+        ("blocks", "parent", Cells::U32(collect_column(&all, |block| block.parent))),
+        ("blocks", "height", Cells::U32(collect_column(&all, |block| block.height))),
+        ("blocks", "miner", Cells::Nodes(collect_column(&all, |block| creator(block.id)))),
         ("blocks", "payments", Cells::U32(starts.into())),
-        ("blocks", "count", Cells::U16(column(&all, |block| block.payments.len() as u16))),
-        ("block_payments", "payment", Cells::U32(column(&payments, |payment| payment.id))),
-        ("block_payments", "value", Cells::U8(column(&payments, |payment| payment.version.0))),
+        ("blocks", "count", Cells::U16(collect_column(&all, |block| block.payments.len() as u16))),
+        ("block_payments", "payment", Cells::U32(collect_column(&payments, |payment| payment.id))),
+        (
+            "block_payments",
+            "value",
+            Cells::U8(collect_column(&payments, |payment| payment.version.0)),
+        ),
     ]
 }
 
 /// The string of capital letters that the page shows as the hash of one version of a payment. It is
 /// drawn from the seed, and is not a real hash.
-fn hash(seed: u64, payment: &Payment) -> [u8; HASH_LENGTH] {
+fn display_hash(seed: u64, payment: &Payment) -> [u8; HASH_LENGTH] {
     std::array::from_fn(|index| {
         let counters = [u64::from(payment.id), u64::from(payment.version.0), index as u64, 1];
         b'A' + below(26, draw(seed, PAYMENT_DRAWS, &counters)) as u8

@@ -110,7 +110,7 @@ mod tests {
                 assert!((1..=9).contains(&version.amount));
                 assert_eq!(version.balance, balance - version.amount.cast_signed());
             }
-            assert_eq!(payment.recorded(), b);
+            assert_eq!(payment.deducted_version(), b);
             assert!(payment.a.balance >= 0, "the first version is always covered");
             balance = b.balance;
         }
@@ -122,7 +122,7 @@ mod tests {
         let all = payments(wallet("&client=conflicting"), 60);
         let skipped = all.iter().position(Option::is_none).expect("no money is left");
         assert!((11..60).contains(&skipped));
-        let covered = |payment: &PaymentVersions| payment.recorded().balance >= 0;
+        let covered = |payment: &PaymentVersions| payment.deducted_version().balance >= 0;
         assert!(all.iter().flatten().all(covered), "refused overdrafts never happen");
         let later = all[skipped..].iter().flatten().next();
         let earlier = all[..skipped].iter().flatten().last().expect("some");

@@ -2,7 +2,7 @@
 //! valid if it contains no payment twice, in any version. A branch of equal length does not replace
 //! the main chain, unless `ties.rs` says so.
 
-use crate::gossip::ledger::{Block, BlockId, GENESIS, Payment, PaymentId};
+use crate::gossip::ledger::{Block, BlockId, GENESIS_BLOCK, Payment, PaymentId};
 use bivouac_sim::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -50,7 +50,7 @@ impl Chain {
 
     /// The id of the last block of the main chain.
     pub(crate) fn head(&self) -> BlockId {
-        self.main_ids.last().copied().unwrap_or(GENESIS)
+        self.main_ids.last().copied().unwrap_or(GENESIS_BLOCK)
     }
 
     /// The height of the main chain, which is its number of blocks after the genesis block.
@@ -75,7 +75,7 @@ impl Chain {
 
     /// Whether the parent of `block` is not in the tree.
     pub(crate) fn lacks_parent(&self, block: &Block) -> bool {
-        block.parent != GENESIS && self.block(block.parent).is_none()
+        block.parent != GENESIS_BLOCK && self.block(block.parent).is_none()
     }
 
     /// The block locator, as in Bitcoin: the ids of the blocks 1, 2, 4, 8, ... from the end of the
@@ -106,7 +106,7 @@ impl Chain {
 
     /// The version of payment `id` in the main chain, if it has at least `depth` confirmations. The
     /// block that contains the payment counts as the first.
-    pub(crate) fn version(&self, id: PaymentId, depth: u32) -> Option<Value> {
+    pub(crate) fn confirmed_version(&self, id: PaymentId, depth: u32) -> Option<Value> {
         let &(version, height) = self.included_payments.get(&id)?;
         (self.height() + 1 >= height + depth).then_some(version)
     }
@@ -225,29 +225,29 @@ mod tests {
     #[test]
     fn of_equally_long_chains_the_first_seen_counts_and_a_longer_one_takes_over() {
         let mut chain = Chain::new();
-        assert_eq!(chain.add(&block(1, GENESIS, 1, &[0])), AddOutcome::Attached(Some(0)));
-        assert_eq!(chain.add(&block(2, GENESIS, 1, &[1])), AddOutcome::Attached(None));
-        assert_eq!((chain.head(), chain.version(7, 1)), (1, Some(Value(0))));
+        assert_eq!(chain.add(&block(1, GENESIS_BLOCK, 1, &[0])), AddOutcome::Attached(Some(0)));
+        assert_eq!(chain.add(&block(2, GENESIS_BLOCK, 1, &[1])), AddOutcome::Attached(None));
+        assert_eq!((chain.head(), chain.confirmed_version(7, 1)), (1, Some(Value(0))));
         assert_eq!(chain.add(&block(3, 2, 2, &[])), AddOutcome::Attached(Some(1)));
-        assert_eq!((chain.head(), chain.version(7, 2)), (3, Some(Value(1))));
-        assert_eq!(chain.version(7, 3), None, "two deep is not three deep");
+        assert_eq!((chain.head(), chain.confirmed_version(7, 2)), (3, Some(Value(1))));
+        assert_eq!(chain.confirmed_version(7, 3), None, "two deep is not three deep");
     }
 
     #[test]
     fn a_block_waits_for_its_parent() {
         let mut chain = Chain::new();
         assert_eq!(chain.add(&block(2, 1, 2, &[])), AddOutcome::Orphaned);
-        assert_eq!(chain.add(&block(1, GENESIS, 1, &[])), AddOutcome::Attached(Some(0)));
+        assert_eq!(chain.add(&block(1, GENESIS_BLOCK, 1, &[])), AddOutcome::Attached(Some(0)));
         assert_eq!(chain.height(), 2);
     }
 
     #[test]
     fn a_payment_fits_in_a_chain_only_once_in_whichever_version() {
         let mut chain = Chain::new();
-        chain.add(&block(1, GENESIS, 1, &[0]));
+        chain.add(&block(1, GENESIS_BLOCK, 1, &[0]));
         assert_eq!(chain.add(&block(2, 1, 2, &[1])), AddOutcome::Nothing);
         assert_eq!(chain.add(&block(3, 1, 2, &[0])), AddOutcome::Nothing);
-        assert_eq!(chain.add(&block(4, GENESIS, 1, &[0, 1])), AddOutcome::Nothing);
+        assert_eq!(chain.add(&block(4, GENESIS_BLOCK, 1, &[0, 1])), AddOutcome::Nothing);
         assert_eq!(chain.height(), 1);
     }
 }

@@ -8,9 +8,9 @@ use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 use bivouac_sim::{NodeId, Tick};
 
 /// About how many messages a run sends; saturates at `u128::MAX`.
-pub(super) fn messages(scenario: &Scenario) -> u128 {
+pub(super) fn estimate_message_count(scenario: &Scenario) -> u128 {
     let lottery: &LotteryConfig = scenario.config();
-    let duration = estimated_duration(scenario, lottery).min(gossip::until(scenario));
+    let duration = estimated_duration(scenario, lottery).min(gossip::run_time_limit(scenario));
     let winners = match lottery.mining {
         DrawMode::Normal => scenario.n,
         DrawMode::Slots => lottery.winners,
@@ -54,7 +54,7 @@ fn estimated_duration(scenario: &Scenario, lottery: &LotteryConfig) -> Tick {
 
 /// How many copies of a block are sent.
 fn block_copies(scenario: &Scenario, gossip: &GossipConfig) -> u128 {
-    let degree = scenario.degree();
+    let degree = scenario.mean_degree();
     let fanout = f64::from(gossip.fanout);
     let others = (degree - 1.0).max(0.0);
     (match gossip.service {

@@ -50,7 +50,7 @@ impl EndCondition {
         let has_faults = faults.quiet_from() > 0 || faults.applied_count() > 0;
         let receives_blocks = miners.receives_blocks();
         let mut heights = BTreeMap::new();
-        for component in miners.components() {
+        for component in miners.active_miner_components() {
             let longest =
                 miners.longest_chain_miner(&component).map_or(0, |miner| miner.chain.height());
             let after_faults = if has_faults { longest + self.confirmations } else { 0 };
@@ -106,7 +106,7 @@ impl<'a> Miners<'a> {
     }
 
     /// All miners, also the crashed and Byzantine ones.
-    pub(super) fn all(self) -> impl Iterator<Item = &'a Miner> {
+    pub(super) fn all_miners(self) -> impl Iterator<Item = &'a Miner> {
         self.nodes().iter().filter_map(GossipNode::miner)
     }
 
@@ -133,7 +133,9 @@ impl<'a> Miners<'a> {
 
     /// The power with which `node` mines blocks that it publishes at once.
     fn public_power(self, node: NodeId) -> u64 {
-        self.get(node).filter(|miner| miner.policy == MinerPolicy::Publish).map_or(0, Miner::power)
+        self.get(node)
+            .filter(|miner| miner.policy == MinerPolicy::Publish)
+            .map_or(0, Miner::mining_power)
     }
 
     /// Breadth-first search from `sources`, over links that work in both directions. Returns the
@@ -167,7 +169,7 @@ impl<'a> Miners<'a> {
     }
 
     /// The connected components of the miners that are neither crashed nor silent.
-    fn components(self) -> Vec<Vec<NodeId>> {
+    fn active_miner_components(self) -> Vec<Vec<NodeId>> {
         let mut seen = vec![false; self.nodes().len()];
         let mut components = Vec::new();
         for node in self.active_nodes() {
@@ -181,7 +183,7 @@ impl<'a> Miners<'a> {
     /// For each node, whether it mines public blocks or is within forwarding distance of a node
     /// that does.
     fn receives_blocks(self) -> Vec<bool> {
-        let gossip = self.nodes()[0].gossip();
+        let gossip = self.nodes()[0].gossip_config();
         let hops = match gossip.service {
             GossipVariant::Direct => 1,
             GossipVariant::Flood => ANY_HOPS,
@@ -197,7 +199,7 @@ impl<'a> Miners<'a> {
     /// that they are all connected, and that each can receive blocks.
     pub(super) fn can_agree(self) -> bool {
         let receives_blocks = self.receives_blocks();
-        let mut components = self.components();
+        let mut components = self.active_miner_components();
         components.retain(|component| self.correct_nodes(component).next().is_some());
         match &components[..] {
             [component] => self.correct_nodes(component).all(|node| receives_blocks[node as usize]),
@@ -207,14 +209,14 @@ impl<'a> Miners<'a> {
 
     /// Lists the attacks that are still undecided. Each attacker whose chain is secret, or not yet
     /// accepted by all, races against the correct nodes that it is connected to.
-    pub(super) fn races(self) -> Vec<Race<'a>> {
+    pub(super) fn undecided_races(self) -> Vec<Race<'a>> {
         let mut races = Vec::new();
-        if self.all().all(|miner| {
+        if self.all_miners().all(|miner| {
             miner.attack.private_height() == 0 && miner.attack.published_block().is_none()
         }) {
             return races;
         }
-        for component in self.components() {
+        for component in self.active_miner_components() {
             let Some(public) = self.longest_chain_miner(&component).map(|miner| &miner.chain)
             else {
                 continue;
@@ -240,7 +242,8 @@ impl<'a> Miners<'a> {
         for &node in component {
             power[node as usize] = self.public_power(node);
         }
-        let blocks = ledger::blocks(self.engine.trace()).into_iter().map(|(_, block)| block);
+        let blocks =
+            ledger::blocks_in_trace(self.engine.trace()).into_iter().map(|(_, block)| block);
         let public = blocks.filter(|block| power[creator(block.id) as usize] > 0);
         let mut heights: Vec<u32> = public.map(|block| block.height).collect();
         let mined = heights.len();
@@ -269,7 +272,7 @@ impl Race<'_> {
         }
         let needed =
             (self.public.height() + 1).saturating_sub(self.attacker.attack.branch_height());
-        let ratio = self.attacker.power() as f64 / self.public_power;
+        let ratio = self.attacker.mining_power() as f64 / self.public_power;
         self.attacker.has_payment_to_replace()
             && libm::pow(ratio, needed.into()) > CATCH_UP_CHANCE_MAX
     }
@@ -292,6 +295,7 @@ impl Race<'_> {
 
 /// The longest chain of a selfish miner that is ahead of the correct nodes, if there is one.
 pub(crate) fn leading_secret_chain(engine: &Engine) -> Option<&Chain> {
-    let races = Miners { engine }.races().into_iter().filter(Race::is_led_by_selfish_miner);
+    let races =
+        Miners { engine }.undecided_races().into_iter().filter(Race::is_led_by_selfish_miner);
     races.map(|race| &race.attacker.chain).max_by_key(|chain| chain.height())
 }

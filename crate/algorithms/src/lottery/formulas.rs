@@ -2,7 +2,7 @@
 //! offered if the scenario meets its assumptions, so that it can be compared with the simulation.
 
 use super::params::{DrawMode, Leader, LotteryConfig, MinerPolicy};
-use crate::gossip::{Client, GossipVariant, until};
+use crate::gossip::{Client, GossipVariant, run_time_limit};
 use bivouac_protocol::Scenario;
 use bivouac_sim::MILLION;
 use serde::Serialize;
@@ -41,7 +41,7 @@ pub struct Formula {
 /// one attacker, and a complete network without faults and with short delays.
 pub fn formula(scenario: &Scenario, measure: &str) -> Option<Formula> {
     let lottery @ LotteryConfig { gossip, .. } = scenario.config.get()?;
-    let until = until(scenario);
+    let until = run_time_limit(scenario);
     if scenario.faulty.is_empty() {
         return None;
     }

@@ -70,7 +70,7 @@ impl Merchant {
             self.remove_replaced(chain, cx);
         }
         for sale in self.shipped.values_mut() {
-            let is_paid = chain.version(sale.payment, 1) == Some(A);
+            let is_paid = chain.confirmed_version(sale.payment, 1) == Some(A);
             if is_paid != sale.is_paid {
                 let head = if is_paid { chain.head() } else { old_head };
                 *sale = Sale { tick: cx.now, is_paid, head, ..*sale };
@@ -98,7 +98,8 @@ impl Merchant {
 
     /// Forgets the payments that a reorganisation has removed from the chain.
     fn remove_replaced(&mut self, chain: &Chain, cx: &mut Context<GossipMessage>) {
-        let is_included = |id: &PaymentId, version: &Value| chain.version(*id, 1) == Some(*version);
+        let is_included =
+            |id: &PaymentId, version: &Value| chain.confirmed_version(*id, 1) == Some(*version);
         self.included.retain(|id, (version, _)| is_included(id, version));
         let reversed: Vec<(PaymentId, Value)> = (self.confirmed.iter())
             .filter(|(id, version)| !is_included(id, version))

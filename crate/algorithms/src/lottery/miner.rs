@@ -12,10 +12,10 @@ use super::merchant::Merchant;
 use super::params::{DrawMode, LotteryConfig, MinerPolicy, PAYMENTS_PER_BLOCK_MAX};
 use super::records::Tip;
 use super::winners::Ticket;
-use crate::gossip::ledger::{self, Block, BlockId, GENESIS, Payment, make_id};
+use crate::gossip::ledger::{self, Block, BlockId, GENESIS_BLOCK, Payment, make_id};
 use crate::gossip::{
-    BlockProducer, Content, GossipMessage, GossipNode, GossipVariant, PUBLICATION, SCHEDULED_WIN,
-    SHIPMENT, Store,
+    BlockProducer, Content, GossipMessage, GossipNode, GossipVariant, PUBLICATION_TIMER,
+    SCHEDULED_WIN_TIMER, SHIPMENT_TIMER, Store,
 };
 use bivouac_protocol::Scenario;
 use bivouac_sim::node::{Context, NodeEvent, Timer};
@@ -57,9 +57,9 @@ impl BlockProducer for Miner {
 
     fn wake(&mut self, timer: Timer, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
         match timer {
-            SHIPMENT => self.release_secret_blocks(node, cx),
-            PUBLICATION => self.publish_now(node, cx),
-            SCHEDULED_WIN => self.win_by_schedule(node, cx),
+            SHIPMENT_TIMER => self.release_secret_blocks(node, cx),
+            PUBLICATION_TIMER => self.publish_now(node, cx),
+            SCHEDULED_WIN_TIMER => self.win_by_schedule(node, cx),
             _ => self.check_ticket(node, cx),
         }
         self.record_tip(cx.now);
@@ -80,10 +80,10 @@ impl BlockProducer for Miner {
         message: &GossipMessage,
         cx: &mut Context<GossipMessage>,
     ) {
-        let next_hop = message.hop().saturating_add(1);
+        let next_hop = message.hop_count().saturating_add(1);
         match message.content() {
             Content::Block(block, ttl) => self.receive_block(node, from, block, next_hop, *ttl, cx),
-            Content::BlockRequest(id, locator) if !self.attack.hides(*id) => {
+            Content::BlockRequest(id, locator) if !self.attack.is_secret(*id) => {
                 let missing = self.chain.ancestors(*id).take_while(|it| !locator.contains(&it.id));
                 let blocks: Rc<[_]> = missing.cloned().collect();
                 if !blocks.is_empty() {
@@ -113,7 +113,7 @@ impl Miner {
             lottery: Rc::clone(lottery),
             chain: Chain::new(),
             merchant: Merchant::new(&lottery.config, me),
-            ticket: Ticket { parent: GENESIS, draw_count: 0, due: None },
+            ticket: Ticket { parent: GENESIS_BLOCK, draw_count: 0, due: None },
             blocks_mined: 0,
             policy: MinerPolicy::Publish,
             attack: Attack::default(),
@@ -132,7 +132,7 @@ impl Miner {
             // That other attacker may have become honest, so choose this miner's behaviour again.
             self.choose_policy(cx.now, true);
         } else if self.wins(cx) {
-            self.win(node, cx);
+            self.on_win(node, cx);
         }
         self.schedule_next_win(cx);
     }
@@ -146,15 +146,15 @@ impl Miner {
             self.choose_policy(cx.now, true);
         }
         self.ticket.parent = self.chain.head();
-        self.win(node, cx);
+        self.on_win(node, cx);
         self.ticket.parent = self.chain.head();
     }
 
     /// Makes a block, and sends it to the neighbours unless the miner's strategy keeps it secret.
-    fn win(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
+    fn on_win(&mut self, node: &mut GossipNode, cx: &mut Context<GossipMessage>) {
         if !self.mine_in_secret(node.store(), cx) {
             let block = self.mine(node.store(), cx);
-            forward_block(node, None, 1, block, node.gossip().ttl, cx);
+            forward_block(node, None, 1, block, node.gossip_config().ttl, cx);
         }
         self.release_secret_blocks(node, cx);
     }
@@ -165,7 +165,7 @@ impl Miner {
     pub(super) fn tip(&self) -> BlockId {
         match self.policy {
             MinerPolicy::Private => self.attack.tip(),
-            _ if self.lottery.config.mining == DrawMode::Normal && self.power() > 0 => {
+            _ if self.lottery.config.mining == DrawMode::Normal && self.mining_power() > 0 => {
                 self.ticket.parent
             }
             _ => self.chain.head(),
@@ -239,7 +239,7 @@ impl Miner {
         cx: &mut Context<GossipMessage>,
     ) {
         let is_new = !self.chain.has_seen(block.id);
-        let is_forwarded = match node.gossip().service {
+        let is_forwarded = match node.gossip_config().service {
             GossipVariant::Direct => false,
             GossipVariant::Flood => is_new,
             _ => ttl > 0,
@@ -276,7 +276,7 @@ impl Miner {
         }
         if let Some(head) = self.chain.block(self.chain.head())
             && head.id != old_head
-            && node.gossip().service != GossipVariant::Direct
+            && node.gossip_config().service != GossipVariant::Direct
         {
             forward_block(node, Some(from), 1, Rc::clone(head), 0, cx);
         }
@@ -291,7 +291,7 @@ impl Miner {
             return;
         }
         let head = self.chain.head();
-        let old_head = self.tips.last().map_or(GENESIS, |last| last.head);
+        let old_head = self.tips.last().map_or(GENESIS_BLOCK, |last| last.head);
         let replaced = self.chain.reorg_depth(old_head);
         let new = Tip { tick, node: self.me, head, mines_on: self.tip(), replaced };
         if self.tips.last().is_none_or(|last| new.differs_from(last)) {
@@ -310,9 +310,9 @@ fn forward_block(
     ttl: u32,
     cx: &mut Context<GossipMessage>,
 ) {
-    let receivers = match node.gossip().service {
+    let receivers = match node.gossip_config().service {
         GossipVariant::Direct | GossipVariant::Flood => node.all_links(from),
-        _ => node.random_links(node.gossip().fanout, from, cx),
+        _ => node.random_links(node.gossip_config().fanout, from, cx),
     };
     node.send(&receivers, hop, &Content::Block(block, ttl), cx);
 }

@@ -34,8 +34,8 @@ use attacks::double_spend;
 use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Members, Protocol, ProtocolHeader,
-    ProtocolPreview, ProtocolRun, STEP, Scenario, Theorem,
+    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, Members, Protocol,
+    ProtocolHeader, ProtocolPreview, Scenario, SimulatedRun, Theorem,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::GRAPH_DETAILS;
@@ -64,11 +64,16 @@ static ALGORITHM: Algorithm = Algorithm {
 };
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "mine", kinds: &["mine"], weight: 7, ..STEP },
-    AlgorithmStep { name: "choose", kinds: &["head", "reorganise"], weight: 3, ..STEP },
-    AlgorithmStep { name: "confirm", kinds: &["confirm", "ship", "reverse"], weight: 10, ..STEP },
-    AlgorithmStep { name: "pay", kinds: &["produce", "store"], ..STEP },
-    AlgorithmStep { name: "pay", messages: &["item"], ..STEP },
+    AlgorithmStep { name: "mine", kinds: &["mine"], weight: 7, ..DEFAULT_STEP },
+    AlgorithmStep { name: "choose", kinds: &["head", "reorganise"], weight: 3, ..DEFAULT_STEP },
+    AlgorithmStep {
+        name: "confirm",
+        kinds: &["confirm", "ship", "reverse"],
+        weight: 10,
+        ..DEFAULT_STEP
+    },
+    AlgorithmStep { name: "pay", kinds: &["produce", "store"], ..DEFAULT_STEP },
+    AlgorithmStep { name: "pay", messages: &["item"], ..DEFAULT_STEP },
     gossip::ASK,
     gossip::LINK,
     gossip::SPREAD,
@@ -80,7 +85,7 @@ impl Protocol for Lottery {
     }
 
     fn params(&self) -> Vec<Param> {
-        [gossip::PAYMENTS, params::PARAMS, GRAPH_DETAILS].concat()
+        [gossip::PAYMENT_PARAMS, params::PARAMS, GRAPH_DETAILS].concat()
     }
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
@@ -89,43 +94,53 @@ impl Protocol for Lottery {
     }
 
     fn properties(&self, _: &Scenario) -> Vec<PropertyInfo> {
-        properties::list()
+        properties::list_properties()
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
-        gossip::cost::estimate(cost::messages(scenario))
+        gossip::cost::cost_from_estimate(cost::estimate_message_count(scenario))
     }
 
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {
         let config: &LotteryConfig = scenario.config();
         let lottery = SharedLottery::new(scenario, config, record);
         let miner = |me| Some(Box::new(Miner::new(scenario, &lottery, me)) as _);
         let supervisor =
             LotterySupervisor { lottery: Rc::clone(&lottery), ending: EndCondition::new(config) };
-        let setup = Setup { supervisor: Some(Box::new(supervisor)), ..scenario.setup(record) };
-        let mut engine = Engine::new(setup, gossip::nodes(scenario, &config.gossip, &miner));
+        let setup =
+            Setup { supervisor: Some(Box::new(supervisor)), ..scenario.engine_setup(record) };
+        let mut engine = Engine::new(setup, gossip::create_nodes(scenario, &config.gossip, &miner));
         engine.end_at_message_limit();
         let columns = |scenario: &Scenario, engine: &Engine| {
             let mut columns = gossip::trace_tables::columns(scenario, engine);
             columns.extend(trace_tables::columns(scenario, engine));
             columns
         };
-        Box::new(EngineRun { engine, judge: properties::judge, report: report::report, columns })
+        Box::new(BasicSimulatedRun {
+            engine,
+            judge: properties::judge,
+            report: report::build_report,
+            columns,
+        })
     }
 
-    fn adjust(&self, scenario: &mut Scenario) {
+    fn adjust_scenario(&self, scenario: &mut Scenario) {
         let lottery: &LotteryConfig = scenario.config();
-        gossip::adjust(scenario, lottery.gossip.validation, lottery.time_limit(&scenario.schedule));
+        gossip::adjust_scenario(
+            scenario,
+            lottery.gossip.validation,
+            lottery.time_limit(&scenario.schedule),
+        );
     }
 
     fn theorem(&self) -> Option<Theorem> {
         Some(theorem::THEOREM)
     }
 
-    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+    fn derived_default(&self, scenario: &Scenario, key: &str) -> Option<String> {
         match key {
             "blocks" => Some(scenario.config::<LotteryConfig>().blocks.to_string()),
-            _ => gossip::Gossip.derived(scenario, key),
+            _ => gossip::Gossip.derived_default(scenario, key),
         }
     }
 

@@ -32,7 +32,7 @@ fn unused_interval(scenario: &Scenario) -> Vec<Notice> {
     let LotteryConfig { gossip, .. } = scenario.config();
     let is_idle = gossip.service == GossipVariant::UniformPush && gossip.client.count == 0;
     if is_idle && scenario.schedule.is_empty() {
-        scenario.ineffective(&["interval"], "no_payment")
+        scenario.ineffective_key_notices(&["interval"], "no_payment")
     } else {
         Vec::new()
     }

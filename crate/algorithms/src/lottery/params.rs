@@ -4,8 +4,10 @@ use crate::gossip::{self, Client, GossipConfig, GossipVariant};
 use bivouac_protocol::Members;
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Size};
-use bivouac_scenario::params::groups::{UNTIL, strategy};
-use bivouac_scenario::params::{DURATION, POSITIVE_COUNT, Param, SHARE, choice, names, param};
+use bivouac_scenario::params::groups::{UNTIL, strategy_param};
+use bivouac_scenario::params::{
+    DURATION, POSITIVE_COUNT, Param, SHARE, choice, choice_names, param,
+};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::schedule::{self, Action, ScheduleEntry};
 use bivouac_sim::{MILLION, NodeId, Tick};
@@ -135,8 +137,8 @@ const FANOUT_SERVICES: &[(&str, &[&str])] = &[(
 /// The lottery's own parameters, in addition to those that it shares with gossip.
 #[rustfmt::skip]
 pub(super) const PARAMS: &[Param] = &[
-    strategy(&names(&STRATEGIES), "withhold"),
-    param("power", Algorithm, ParamType::Weights, Nothing).guesses(&["hashrate", "alpha"])
+    strategy_param(&choice_names(&STRATEGIES), "withhold"),
+    param("power", Algorithm, ParamType::Weights, Nothing).with_misnomers(&["hashrate", "alpha"])
         .needs(&[("draw", &["exponential", "slots"])]),
     param("blocks", Size, ParamType::Int { min: 1, max: BLOCKS_MAX }, Derived("confirmations + 14"))
         .unit("blocks"),
@@ -165,11 +167,14 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
     let is_private = strategy == MinerPolicy::Private;
     // In a double spend the attacker creates the second version of the payment, so the client must
     // be honest.
-    if is_private && reader.word("client") != "honest" {
-        reader.refuse("client", Allowed::Either { one: "client", other: "strategy=private" });
+    if is_private && reader.choice("client") != "honest" {
+        reader.reject_value("client", Allowed::Either { one: "client", other: "strategy=private" });
     }
     if is_private && reader.int("payments") == 0 {
-        reader.refuse("payments", Allowed::Either { one: "payments=0", other: "strategy=private" });
+        reader.reject_value(
+            "payments",
+            Allowed::Either { one: "payments=0", other: "strategy=private" },
+        );
     }
     let confirmations = reader.int("confirmations");
     let blocks = match reader.settings.int("blocks") {
@@ -180,8 +185,8 @@ pub(super) fn configure(reader: &mut ParamReader, members: &Members) -> LotteryC
         None if strategy == MinerPolicy::Selfish => 100,
         None => confirmations + if is_private { 34 } else { 14 },
     };
-    let mining = DrawMode::named(reader.word("draw"));
-    let leader = Leader::named(reader.word("leader"));
+    let mining = DrawMode::from_name(reader.choice("draw"));
+    let leader = Leader::from_name(reader.choice("leader"));
     let weight = |(power, node): (u64, NodeId)| match (leader, mining) {
         (Leader::Honest, _) if faulty.contains(&node) => 0,
         (_, DrawMode::Normal) => power.min(1),
@@ -226,6 +231,6 @@ fn read_power(reader: &mut ParamReader, &Members { n, faulty, .. }: &Members) ->
             reader.only_with("power", &["t".into(), "faulty".into()]);
             vec![1; n as usize]
         }
-        _ => reader.weights("power", n),
+        _ => reader.read_weights("power", n),
     }
 }

@@ -4,9 +4,9 @@
 //! demand, so they are no part of the trace. Each block is one line of text, whose SHA-256 anybody
 //! can check with `sha256sum`.
 
-use crate::gossip::ledger::{self, A, Block, BlockId, GENESIS, Payment};
+use crate::gossip::ledger::{self, A, Block, BlockId, GENESIS_BLOCK, Payment};
 use bivouac_sim::trace::Trace;
-use bivouac_sim::{NodeId, Tick, milliseconds};
+use bivouac_sim::{NodeId, Tick, to_milliseconds};
 use serde::{Deserialize, Serialize};
 use sha2::{Digest, Sha256};
 use std::collections::BTreeMap;
@@ -118,7 +118,7 @@ impl BlockHashes {
     /// Reads the blocks of a finished run, without mining any.
     pub fn new(trace: &Trace) -> Self {
         let mut blocks = BTreeMap::new();
-        for (tick, block) in ledger::blocks(trace) {
+        for (tick, block) in ledger::blocks_in_trace(trace) {
             if block.height <= HEIGHT_MAX {
                 blocks.insert(block.id, (tick, block.clone()));
             }
@@ -149,7 +149,7 @@ impl BlockHashes {
     /// The blocks without a hash in the chain that ends in `id`, the newest first.
     fn unmined_up_to(&self, mut id: BlockId) -> Vec<BlockId> {
         let mut unmined = Vec::new();
-        while id != GENESIS && !self.mined.contains_key(&id) {
+        while id != GENESIS_BLOCK && !self.mined.contains_key(&id) {
             unmined.push(id);
             id = self.blocks[&id].1.parent;
         }
@@ -164,7 +164,7 @@ impl BlockHashes {
             parent: self.mined.get(&block.parent).map_or("0".repeat(64), |it| it.hash.clone()),
             height: block.height,
             miner: ledger::creator(id),
-            time: format!("{}ms", milliseconds(*tick)),
+            time: format!("{}ms", to_milliseconds(*tick)),
             payments: if payments.is_empty() { "none".into() } else { payments.join(" + ") },
         }
     }

@@ -5,7 +5,7 @@ use super::ending::{Miners, Race};
 use super::miner::Miner;
 use super::params::{BLOCKS_MAX, LotteryConfig};
 use crate::gossip::ledger::{self, A, Block};
-use crate::gossip::properties::{Versions, changes, each_payment, name};
+use crate::gossip::properties::{Versions, each_payment, name, version_changes};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::{
@@ -78,7 +78,7 @@ impl CommonPrefix {
 
 /// Checks finality for one node: it never replaces a confirmed block, and its confirmed blocks
 /// match those of the others (common prefix: Garay, Kiayias, Leonardos 2015).
-fn finality(node: NodeId, head: Head) -> Option<Violation> {
+fn check_finality(node: NodeId, head: Head) -> Option<Violation> {
     if head.reverses {
         return Some(Violation::new(ViolationReason::Reversed, vec![node], Vec::new()));
     }
@@ -95,11 +95,11 @@ fn no_double_spend(node: NodeId, head: Head) -> Option<Violation> {
 fn properties(tree: BlockTree, confirmations: u32, can_agree: bool) -> Vec<Property<Nodes<Head>>> {
     let holds_for_all = |check: fn(NodeId, Head) -> Option<Violation>| {
         move |nodes: &Nodes<Head>, _| {
-            if nodes.honest().next().is_none() {
+            if nodes.honest_nodes().next().is_none() {
                 return Finding::Vacuous;
             }
             let violation = |(node, head): (_, Option<Head>)| check(node, head?);
-            nodes.correct().find_map(violation).map_or(Finding::Held, Finding::from)
+            nodes.correct_nodes().find_map(violation).map_or(Finding::Held, Finding::from)
         }
     };
     vec![
@@ -109,7 +109,7 @@ fn properties(tree: BlockTree, confirmations: u32, can_agree: bool) -> Vec<Prope
                 outcome => outcome,
             }
         }),
-        Property::always(FINALITY, "finality", holds_for_all(finality)),
+        Property::always(FINALITY, "finality", holds_for_all(check_finality)),
         Property::always(NO_DOUBLE_SPEND, "no-double-spend", holds_for_all(no_double_spend)),
     ]
 }
@@ -117,7 +117,7 @@ fn properties(tree: BlockTree, confirmations: u32, can_agree: bool) -> Vec<Prope
 /// Checks that every correct node has the confirmed blocks of the longest chain. The newest block
 /// never counts, because it may still be in transit when the run ends.
 fn same_chain(nodes: &Nodes<Head>, tree: &BlockTree, confirmations: u32, is_over: bool) -> Finding {
-    let heads = nodes.distinct();
+    let heads = nodes.distinct_values();
     let heads = || heads.iter().map(|&(node, head)| (node, head.map(|it| it.block)));
     let (first, longest) = heads().max_by_key(|&(_, head)| tree.height(head)).unwrap_or_default();
     let height = (tree.height(longest) + 1).saturating_sub(confirmations.max(2));
@@ -139,20 +139,20 @@ fn same_chain(nodes: &Nodes<Head>, tree: &BlockTree, confirmations: u32, is_over
 fn confirmation_properties() -> Vec<Property<Versions>> {
     vec![Property::eventually("confirmation", "confirmation", |nodes: &Versions, is_over| {
         match nodes.all_have_value(ViolationReason::Missing) {
-            Finding::Held => nodes.convergence(is_over, &name),
+            Finding::Held => nodes.check_convergence(is_over, &name),
             other => other,
         }
     })]
 }
 
-pub(super) fn list() -> Vec<PropertyInfo> {
+pub(super) fn list_properties() -> Vec<PropertyInfo> {
     property_infos(properties(BlockTree::default(), 0, false))
 }
 
 /// The limit that stopped the lottery before its chains reached their final height, such as the
 /// time limit. `None` if the run ended normally.
 fn early_limit(scenario: &Scenario, engine: &Engine) -> Option<Limit> {
-    let is_exhausted = Miners { engine }.all().any(Miner::is_exhausted);
+    let is_exhausted = Miners { engine }.all_miners().any(Miner::is_exhausted);
     Limit::of(scenario, engine).or(is_exhausted.then_some(Limit::Draws))
 }
 
@@ -164,22 +164,23 @@ pub(super) fn judge(scenario: &Scenario, engine: &Engine) -> Judgement {
     let replay = &Replay::new(scenario, trace, early_limit.is_none().then_some(RunEnd::Stop));
     let miners = Miners { engine };
     let mut judgement = judge_chains(scenario, lottery, trace, replay, miners.can_agree());
-    let races = miners.races();
+    let races = miners.undecided_races();
     let may_reverse = races.iter().any(|race| race.may_reverse(lottery.confirmations));
     if may_reverse {
-        judgement.leave_open(FINALITY, trace.ticks());
+        judgement.leave_open(FINALITY, trace.last_tick());
     }
     if races.iter().any(Race::may_double_spend) {
-        judgement.leave_open(NO_DOUBLE_SPEND, trace.ticks());
+        judgement.leave_open(NO_DOUBLE_SPEND, trace.last_tick());
     }
-    let is_too_long = miners.all().any(|miner| miner.chain.height() >= BLOCKS_MAX as u32);
+    let is_too_long = miners.all_miners().any(|miner| miner.chain.height() >= BLOCKS_MAX as u32);
     let is_cut_off = is_too_long || judgement.verdicts[SAME_CHAIN] == Verdict::Open;
     judgement.limit =
         early_limit.or(may_reverse.then_some(Limit::Race)).or(is_cut_off.then_some(Limit::Blocks));
     // Evaluate each payment separately only if the full trace is kept, since only the page needs
     // these verdicts. In a sweep they would take a sixth of the time.
-    let confirmed =
-        trace.keeps_all_events().then(|| changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
+    let confirmed = trace
+        .keeps_all_events()
+        .then(|| version_changes(trace, &[ledger::CONFIRM, ledger::REVERSE]));
     judgement.with_subjects(each_payment(
         scenario,
         replay,
@@ -196,7 +197,8 @@ fn judge_chains(
     replay: &Replay,
     can_agree: bool,
 ) -> Judgement {
-    let blocks: Vec<&Block> = ledger::blocks(trace).into_iter().map(|(_, block)| block).collect();
+    let blocks: Vec<&Block> =
+        ledger::blocks_in_trace(trace).into_iter().map(|(_, block)| block).collect();
     let indices = collect_map(blocks.iter().map(|it| it.id).zip(0..));
     let tree =
         BlockTree(blocks.iter().map(|it| (it.height, indices.get(&it.parent).copied())).collect());
@@ -207,7 +209,8 @@ fn judge_chains(
     let mut height = 0_u32;
     let mut prefix = CommonPrefix::default();
     let mut has_conflict = false;
-    let mut is_honest: Vec<bool> = (0..scenario.nodes()).map(|it| scenario.is_honest(it)).collect();
+    let mut is_honest: Vec<bool> =
+        (0..scenario.node_and_client_count()).map(|it| scenario.is_honest(it)).collect();
     let kinds = [ledger::HEAD, ledger::REORGANISE, ledger::SHIP, EventKind::CORRUPT];
     for (kind, event) in trace.events_of(&kinds) {
         let node = events.node[event];

@@ -29,15 +29,15 @@ pub(super) const CHAIN_MEASURES: &[Measure] = &[
 ];
 
 /// The report on a finished run.
-pub(super) fn report(
+pub(super) fn build_report(
     scenario: &Scenario,
     engine: &Engine,
     judgement: &Judgement,
 ) -> ProtocolReport {
     let block_ticks: Vec<Tick> =
-        ledger::blocks(engine.trace()).iter().map(|&(tick, _)| tick).collect();
+        ledger::blocks_in_trace(engine.trace()).iter().map(|&(tick, _)| tick).collect();
     let mut report = report_with(scenario, engine, judgement, &|nodes, payment| {
-        outcome(scenario, nodes, payment, &block_ticks)
+        payment_outcome(scenario, nodes, payment, &block_ticks)
     });
     let nodes = engine.nodes::<GossipNode>();
     let measures = &mut report.measures;
@@ -58,7 +58,7 @@ pub(super) fn report(
 
 /// The outcome of one payment, where each node ends with the version that its chain has confirmed.
 /// `block_ticks` holds the tick of every block in ascending order.
-fn outcome(
+fn payment_outcome(
     scenario: &Scenario,
     nodes: &[GossipNode],
     payment: &PaymentVersions,
@@ -67,7 +67,7 @@ fn outcome(
     let id = payment.a.id;
     let miners: Vec<&Miner> = nodes.iter().filter_map(GossipNode::miner).collect();
     let confirmations = scenario.config::<LotteryConfig>().confirmations;
-    let confirmed = |miner: &&Miner| miner.chain.version(id, confirmations);
+    let confirmed = |miner: &&Miner| miner.chain.confirmed_version(id, confirmations);
     let decided: Vec<_> = miners.iter().map(confirmed).collect();
     let heights = miners.iter().filter(|it| confirmed(it).is_some()).map(|it| it.chain.height());
     let rounds = Round::try_from(heights.max().unwrap_or(0)).unwrap_or(Round::MAX);
@@ -92,7 +92,7 @@ fn add_chain_measures(
     let honest = scenario.correct_nodes().filter_map(|id| nodes[id as usize].miner::<Miner>());
     let chains: Vec<_> = honest.map(|miner| &miner.chain).collect();
     let Some(longest) = chains.iter().max_by_key(|chain| chain.height()) else { return };
-    let all = ledger::blocks(engine.trace()).into_iter();
+    let all = ledger::blocks_in_trace(engine.trace()).into_iter();
     let blocks = collect_map(all.map(|(_, block)| (block.id, block)));
     // Ignore the last height, because a competing block could still win there.
     let settled_height = longest.height().saturating_sub(1);

@@ -12,7 +12,7 @@ use serde::Serialize;
 use std::collections::btree_map::Entry;
 use std::collections::{BTreeMap, BTreeSet};
 
-pub(super) const THEOREM: Theorem = Theorem { conditions, broken_assumptions };
+pub(super) const THEOREM: Theorem = Theorem { conditions: theorem_conditions, broken_assumptions };
 
 /// The block time should be at least this many message delays. At that ratio, about one height in
 /// ten has a fork.
@@ -36,7 +36,7 @@ pub enum LotteryAssumption {
 
 /// The conditions under which Nakamoto consensus is safe: honest miners have most of the mining
 /// power, and the time between blocks is long compared with the message delay.
-fn conditions(scenario: &Scenario) -> Vec<Condition> {
+fn theorem_conditions(scenario: &Scenario) -> Vec<Condition> {
     let lottery: &LotteryConfig = scenario.config();
     let attackers = lottery.attackers(&scenario.schedule);
     let is_attacker = |node| attackers.binary_search(&node).is_ok();
@@ -67,8 +67,9 @@ fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) ->
 /// The longest time for which some of `miners` knew of a block and others did not. A miner that
 /// receives a block also learns of its ancestors, because it can then request them.
 fn longest_spread(trace: &Trace, miners: &BTreeSet<NodeId>) -> Tick {
-    let parents =
-        collect_map(ledger::blocks(trace).into_iter().map(|(_, block)| (block.id, block.parent)));
+    let parents = collect_map(
+        ledger::blocks_in_trace(trace).into_iter().map(|(_, block)| (block.id, block.parent)),
+    );
     let events = trace.events();
     let mut learned = BTreeMap::<BlockId, BTreeMap<NodeId, Tick>>::new();
     for (_, event) in trace.events_of(&[ledger::MINE, EventKind::ARRIVE]) {
@@ -84,7 +85,7 @@ fn longest_spread(trace: &Trace, miners: &BTreeSet<NodeId>) -> Tick {
     }
     let spread = |ticks: &BTreeMap<NodeId, Tick>| {
         let last =
-            if ticks.len() < miners.len() { trace.ticks() } else { *ticks.values().max()? };
+            if ticks.len() < miners.len() { trace.last_tick() } else { *ticks.values().max()? };
         Some(last - ticks.values().min()?)
     };
     learned.values().filter_map(spread).max().unwrap_or(0)

@@ -7,7 +7,7 @@ use super::miner::Miner;
 use super::records::Tip;
 use crate::gossip::ledger::{self, BlockId, creator};
 use bivouac_protocol::Scenario;
-use bivouac_protocol::encode::{Cells, NamedColumn, column};
+use bivouac_protocol::encode::{Cells, NamedColumn, collect_column};
 use bivouac_sim::MILLION;
 use bivouac_sim::engine::Engine;
 use bivouac_sim::sorting::collect_map;
@@ -17,7 +17,7 @@ use std::collections::BTreeMap;
 /// Builds the columns of the lottery's tables. Empty if the run has no miners.
 pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let trace = engine.trace();
-    let miners: Vec<&Miner> = Miners { engine }.all().collect();
+    let miners: Vec<&Miner> = Miners { engine }.all_miners().collect();
     let Some(lottery) = miners.first().map(|miner| &miner.lottery) else { return Vec::new() };
     let powers = &lottery.pool.borrow().changes;
     let share =
@@ -26,18 +26,18 @@ pub(crate) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'
     let sales = &miners[lottery.config.merchant as usize].merchant.sales;
     let mut columns = vec![
         ("powers", "tick", Cells::from_ticks(powers.iter().map(|it| it.tick), trace)),
-        ("powers", "node", Cells::Nodes(column(powers, |it| it.node))),
-        ("powers", "millionths", Cells::U32(column(powers, |it| share(it.power)))),
-        ("powers", "relay", Cells::U8(column(powers, |it| it.is_relay.into()))),
+        ("powers", "node", Cells::Nodes(collect_column(powers, |it| it.node))),
+        ("powers", "millionths", Cells::U32(collect_column(powers, |it| share(it.power)))),
+        ("powers", "relay", Cells::U8(collect_column(powers, |it| it.is_relay.into()))),
         ("tips", "tick", Cells::from_ticks(tips.iter().map(|tip| tip.tick), trace)),
-        ("tips", "node", Cells::Nodes(column(&tips, |tip| tip.node))),
-        ("tips", "head", Cells::U32(column(&tips, |tip| tip.head))),
-        ("tips", "mines_on", Cells::U32(column(&tips, |tip| tip.mines_on))),
-        ("tips", "replaced", Cells::U32(column(&tips, |tip| tip.replaced))),
+        ("tips", "node", Cells::Nodes(collect_column(&tips, |tip| tip.node))),
+        ("tips", "head", Cells::U32(collect_column(&tips, |tip| tip.head))),
+        ("tips", "mines_on", Cells::U32(collect_column(&tips, |tip| tip.mines_on))),
+        ("tips", "replaced", Cells::U32(collect_column(&tips, |tip| tip.replaced))),
         ("sales", "tick", Cells::from_ticks(sales.iter().map(|sale| sale.tick), trace)),
-        ("sales", "payment", Cells::U32(column(sales, |sale| sale.payment))),
-        ("sales", "paid", Cells::U8(column(sales, |sale| sale.is_paid.into()))),
-        ("sales", "head", Cells::U32(column(sales, |sale| sale.head))),
+        ("sales", "payment", Cells::U32(collect_column(sales, |sale| sale.payment))),
+        ("sales", "paid", Cells::U8(collect_column(sales, |sale| sale.is_paid.into()))),
+        ("sales", "head", Cells::U32(collect_column(sales, |sale| sale.head))),
     ];
     columns.extend(origin_columns(scenario, &miners, trace));
     columns.extend(secrecy_columns(&miners, trace));
@@ -78,8 +78,8 @@ fn origin_columns(
 /// The columns of `blocks` that say whether each block was mined in `secret` and, if so, which
 /// message was its `publication`. That cell is empty for a block that stays secret.
 fn secrecy_columns(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 2] {
-    let first_messages = publications(trace);
-    let blocks = ledger::blocks(trace);
+    let first_messages = first_message_by_block(trace);
+    let blocks = ledger::blocks_in_trace(trace);
     let mut secrets = BTreeMap::new();
     for (tick, block) in &blocks {
         let miner = miners[creator(block.id) as usize];
@@ -93,16 +93,16 @@ fn secrecy_columns(miners: &[&Miner], trace: &Trace) -> [NamedColumn<'static>; 2
             secrets.insert(block.id, message);
         }
     }
-    let cells = column(&blocks, |(_, block)| secrets.get(&block.id).copied());
+    let cells = collect_column(&blocks, |(_, block)| secrets.get(&block.id).copied());
     [
-        ("blocks", "secret", Cells::U8(column(&cells, |it| it.is_some().into()))),
-        ("blocks", "publication", Cells::U32(column(&cells, |it| it.unwrap_or(NONE)))),
+        ("blocks", "secret", Cells::U8(collect_column(&cells, |it| it.is_some().into()))),
+        ("blocks", "publication", Cells::U32(collect_column(&cells, |it| it.unwrap_or(NONE)))),
     ]
 }
 
 /// For each block that is published, the first message about it or about one of its descendants.
-fn publications(trace: &Trace) -> BTreeMap<BlockId, u32> {
-    let blocks = ledger::blocks(trace).into_iter();
+fn first_message_by_block(trace: &Trace) -> BTreeMap<BlockId, u32> {
+    let blocks = ledger::blocks_in_trace(trace).into_iter();
     let mut unpublished = collect_map(blocks.map(|(_, it)| (it.id, it.parent)));
     let mut published = BTreeMap::new();
     let messages = trace.messages();

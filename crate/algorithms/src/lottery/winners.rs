@@ -3,7 +3,7 @@
 use super::miner::Miner;
 use super::params::{DrawMode, LotteryConfig};
 use crate::gossip::ledger::{BlockId, SEQUENCE_MAX};
-use crate::gossip::{GossipMessage, WIN};
+use crate::gossip::{GossipMessage, WIN_TIMER};
 use bivouac_sim::network::Normal;
 use bivouac_sim::network::latency::normal_ticks;
 use bivouac_sim::node::Context;
@@ -31,7 +31,7 @@ pub(super) fn normal_wait(lottery: &LotteryConfig, miners: u64, draws: &mut Draw
 /// Draws the `count` distinct miners that win time slot number `slot`, each with a probability
 /// proportional to its power among those not yet drawn. Every node computes the same winners from
 /// the seed.
-pub(super) fn winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<NodeId> {
+pub(super) fn draw_winners(seed: u64, slot: u64, power: &[u64], count: u32) -> Vec<NodeId> {
     let mut remaining_power = power.to_vec();
     let mut winners = Vec::new();
     for index in 0..u64::from(count) {
@@ -72,7 +72,7 @@ pub(super) struct Ticket {
 
 impl Miner {
     /// The miner's weight in the lottery.
-    pub(super) fn power(&self) -> u64 {
+    pub(super) fn mining_power(&self) -> u64 {
         self.lottery.pool.borrow().power[self.me as usize]
     }
 
@@ -83,7 +83,7 @@ impl Miner {
         self.ticket.due =
             self.draw_next_win(cx).filter(|&due| redraw.is_none_or(|redraw| due <= redraw));
         if let Some(tick) = self.ticket.due.or(redraw) {
-            cx.wake_in(tick - cx.now, WIN);
+            cx.wake_in(tick - cx.now, WIN_TIMER);
         }
         self.record_tip(cx.now);
     }
@@ -91,7 +91,7 @@ impl Miner {
     /// Draws the tick of the miner's next win or, with slots, returns the start of the next slot.
     /// Returns `None` if the miner has no power.
     fn draw_next_win(&mut self, cx: &Context<GossipMessage>) -> Option<Tick> {
-        let power = self.power();
+        let power = self.mining_power();
         if power == 0 {
             return None;
         }
@@ -130,7 +130,7 @@ impl Miner {
             let slot = cx.now / self.lottery.config.block_time;
             let seed = cx.draw(LOTTERY_DRAWS, &[]);
             let pool = self.lottery.pool.borrow();
-            winners(seed, slot, &pool.power, self.lottery.config.winners).contains(&self.me)
+            draw_winners(seed, slot, &pool.power, self.lottery.config.winners).contains(&self.me)
         }
     }
 }
@@ -143,7 +143,7 @@ mod tests {
     fn a_slot_has_as_many_different_winners_as_asked_for_in_proportion_to_their_power() {
         let mut first = [0_u32; 3];
         for slot in 0..30_000 {
-            let winners = winners(5, slot, &[1, 2, 0], 2);
+            let winners = draw_winners(5, slot, &[1, 2, 0], 2);
             assert_eq!(winners.len(), 2);
             assert_ne!(winners[0], winners[1]);
             first[winners[0] as usize] += 1;

@@ -11,7 +11,7 @@ use super::params::{Stop, Update, VotingConfig};
 use super::records::{CountResult, Turn};
 use super::sampling::Sampler;
 use super::vote_counts::VoteCounts;
-use super::voter::{TIE_BREAK_DRAWS, observer, turn_order};
+use super::voter::{TIE_BREAK_DRAWS, create_observer, turn_order};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
 use bivouac_sim::byzantine_strategies::Adversary;
@@ -204,8 +204,8 @@ impl VoteEvaluation {
             drawn: Vec::new(),
             copies_values_directly: trace.is_none() && is_plain_voter_model(scenario),
             voting: voting.clone(),
-            adversary: scenario.adversary(),
-            observer: observer(scenario),
+            adversary: scenario.build_adversary(),
+            observer: create_observer(scenario),
             slot_ticks: scenario.slot_ticks(),
             until: scenario.until.unwrap_or(Tick::MAX),
             links,
@@ -458,7 +458,7 @@ impl VoteEvaluation {
                 self.deliver(link, vote.unwrap_or(NOTHING));
             }
             let voter = &mut self.voters[from as usize];
-            if vote.is_none() && self.adversary.crashes() && !voter.is_crashed {
+            if vote.is_none() && self.adversary.is_crash() && !voter.is_crashed {
                 voter.is_crashed = true;
                 self.record_event(EventKind::CRASH, from, NOTHING);
             }
@@ -489,7 +489,7 @@ impl VoteEvaluation {
 
     fn record_event(&mut self, kind: EventKind, node: NodeId, value: Value) {
         if let Some(trace) = &mut self.trace {
-            trace.note(self.now, kind, node, value, self.round, NONE);
+            trace.record_node_event(self.now, kind, node, value, self.round, NONE);
         }
     }
 }

@@ -5,14 +5,14 @@ use super::fast_evaluation::VoteEvaluation;
 use super::{properties, report, trace_tables};
 use bivouac_protocol::encode::NamedColumn;
 use bivouac_protocol::monitor::Judgement;
-use bivouac_protocol::{ProtocolReport, Scenario, TracedRun};
+use bivouac_protocol::{ProtocolReport, RunBackend, Scenario};
 use bivouac_sim::engine::Faults;
 use bivouac_sim::trace::Trace;
 
 /// A large vote in progress, which is computed round by round without the engine.
 pub(super) struct LargeRun {
     vote: VoteEvaluation,
-    /// An empty fault schedule, which `TracedRun::faults` has to return. A run with scheduled
+    /// An empty fault schedule, which `RunBackend::faults` has to return. A run with scheduled
     /// faults is simulated in the engine instead.
     faults: Faults,
 }
@@ -24,7 +24,7 @@ impl LargeRun {
     }
 }
 
-impl TracedRun for LargeRun {
+impl RunBackend for LargeRun {
     fn trace(&self) -> &Trace {
         self.vote.trace.as_ref().expect("it was made with a trace")
     }

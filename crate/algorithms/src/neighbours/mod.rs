@@ -29,14 +29,14 @@ use report::MEASURES;
 pub use ties::Tie;
 pub(crate) use trace_tables::received_messages;
 pub use vote_counts::VoteCounts;
-pub use voter::{Vote, Voter, voters};
+pub use voter::{Vote, Voter, create_voters};
 
 use bivouac_protocol::cost::{Cost, MESSAGES_MAX};
 use bivouac_protocol::monitor::PropertyInfo;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, Family, MESSAGE_EVENT_KINDS, Members, Protocol,
-    ProtocolHeader, ProtocolPreview, ProtocolRun, STEP, Scenario, Speed, TracedRun,
+    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, Family, MESSAGE_EVENT_KINDS,
+    Members, Protocol, ProtocolHeader, ProtocolPreview, RunBackend, Scenario, SimulatedRun, Speed,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::params::groups::{COMPLETE_GRAPH, GRAPH_DETAILS, INPUTS, SIZE_AND_LIMITS};
@@ -86,15 +86,15 @@ pub static MAJORITY: MajorityVote = MajorityVote {
 
 /// The steps of a majority vote.
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "tell", kinds: MESSAGE_EVENT_KINDS, ..STEP },
+    AlgorithmStep { name: "tell", kinds: MESSAGE_EVENT_KINDS, ..DEFAULT_STEP },
     AlgorithmStep {
         name: "choose",
         kinds: &["hold", "toss"],
         rounds: (1, u16::MAX),
         weight: 3,
-        ..STEP
+        ..DEFAULT_STEP
     },
-    AlgorithmStep { name: "stop", kinds: &["decide", "unanimous"], weight: 8, ..STEP },
+    AlgorithmStep { name: "stop", kinds: &["decide", "unanimous"], weight: 8, ..DEFAULT_STEP },
 ];
 
 impl Protocol for MajorityVote {
@@ -107,7 +107,7 @@ impl Protocol for MajorityVote {
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
-        properties::list(scenario)
+        properties::list_properties(scenario)
     }
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
@@ -116,36 +116,42 @@ impl Protocol for MajorityVote {
     }
 
     fn cost(&self, scenario: &Scenario) -> Cost {
-        Cost::rounds(scenario.links(), scenario.config::<VotingConfig>().rounds.into())
+        Cost::estimate_from_rounds(
+            scenario.directed_link_count(),
+            scenario.config::<VotingConfig>().rounds.into(),
+        )
     }
 
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
-        let setup = Setup { observer: Some(voter::observer(scenario)), ..scenario.setup(record) };
-        let mut engine = Engine::new(setup, voters(scenario, record));
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {
+        let setup = Setup {
+            observer: Some(voter::create_observer(scenario)),
+            ..scenario.engine_setup(record)
+        };
+        let mut engine = Engine::new(setup, create_voters(scenario, record));
         engine.end_at_message_limit();
-        Box::new(EngineRun {
+        Box::new(BasicSimulatedRun {
             engine,
             judge: properties::judge,
-            report: report::report,
+            report: report::build_report,
             columns: trace_tables::columns,
         })
     }
 
-    fn start_evaluation(&self, scenario: &Scenario) -> Option<Box<dyn TracedRun>> {
+    fn start_evaluation(&self, scenario: &Scenario) -> Option<Box<dyn RunBackend>> {
         self.is_large(scenario).then(|| Box::new(LargeRun::new(scenario)) as _)
     }
 
     fn preview(&self, scenario: &Scenario) -> ProtocolPreview {
         let mut preview = ProtocolPreview::default();
         if full_majority::ends_in_one_round(scenario) {
-            preview.notices = scenario.ineffective(&["rounds", "churn"], "one_round");
+            preview.notices = scenario.ineffective_key_notices(&["rounds", "churn"], "one_round");
         } else if scenario.config::<VotingConfig>().is_voter_model() {
-            preview.notices = scenario.ineffective(&["rule", "tie"], "one_vote");
+            preview.notices = scenario.ineffective_key_notices(&["rule", "tie"], "one_vote");
         }
         preview
     }
 
-    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+    fn derived_default(&self, scenario: &Scenario, key: &str) -> Option<String> {
         (key == "rounds").then(|| scenario.config::<VotingConfig>().rounds.to_string())
     }
 

@@ -4,8 +4,8 @@ use super::ties::Tie;
 use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Label};
-use bivouac_scenario::params::groups::{N, UNTIL, graph, strategy};
-use bivouac_scenario::params::{Param, ROUNDS, SWITCH, choice, names, param};
+use bivouac_scenario::params::groups::{N, UNTIL, graph_param, strategy_param};
+use bivouac_scenario::params::{ON_OFF_CHOICES, Param, ROUNDS, choice, choice_names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::Round;
 use bivouac_sim::byzantine_strategies::Strategy;
@@ -121,7 +121,7 @@ pub(crate) const MAJORITY_VOTES: &[Param] = &[
     param("stop", Algorithm, choice(Stop::NAMES), Value("agreed")),
     param("stable", Algorithm, ParamType::Int { min: 0, max: 10_000 }, Value("0")).unit("rounds")
         .defaults_with(&[("stop", "decided", "3")]),
-    strategy(&names(&STRATEGIES), "random"),
+    strategy_param(&choice_names(&STRATEGIES), "random"),
 ];
 
 /// The parameters that only the vote among neighbours has, and not the vote among all nodes.
@@ -131,10 +131,10 @@ pub(super) const PARAMS: &[Param] = &[
     param("tie", Algorithm, choice(Tie::NAMES), Value("first"))
         .needs(&[("rule", &["plurality"])]).prominent(),
     param("update", Algorithm, choice(Update::NAMES), Value("in_place")).prominent(),
-    param("own_vote", Algorithm, choice(SWITCH), Value("off")).prominent(),
+    param("own_vote", Algorithm, choice(ON_OFF_CHOICES), Value("off")).prominent(),
     param("sample", Algorithm, ParamType::Int { min: 1, max: 100 }, Nothing).unit("neighbours")
         .prominent(),
-    graph("grid").prominent(),
+    graph_param("grid").prominent(),
     param("positions", Label, ParamType::Numbers { max: POSITION_MAX }, Nothing),
 ];
 
@@ -150,7 +150,7 @@ const POSITIONED_NODES_MAX: u32 = 60;
 pub(super) fn check_positions(reader: &mut ParamReader, n: u32) {
     let Some(ParamValue::Numbers(numbers)) = reader.settings.get("positions") else { return };
     if numbers.len() != 2 * n as usize || n > POSITIONED_NODES_MAX {
-        reader.refuse("positions", Allowed::Points { count: n, max: POSITIONED_NODES_MAX });
+        reader.reject_value("positions", Allowed::Points { count: n, max: POSITIONED_NODES_MAX });
     }
 }
 
@@ -159,12 +159,12 @@ pub(super) fn check_positions(reader: &mut ParamReader, n: u32) {
 pub(crate) fn configure(reader: &ParamReader, members: &Members, among_all: bool) -> Config {
     let rounds = reader.settings.int("rounds").map(|rounds| rounds as Round);
     Config::new(VotingConfig {
-        rule: VoteRule::named(reader.word("rule")),
-        tie: Tie::named(reader.word("tie")),
-        update: if among_all { Update::Sync } else { Update::named(reader.word("update")) },
-        own_vote: among_all || reader.word("own_vote") == "on",
+        rule: VoteRule::from_name(reader.choice("rule")),
+        tie: Tie::from_name(reader.choice("tie")),
+        update: if among_all { Update::Sync } else { Update::from_name(reader.choice("update")) },
+        own_vote: among_all || reader.choice("own_vote") == "on",
         sample: reader.settings.int("sample").map(|size| size as u8),
-        stop: Stop::named(reader.word("stop")),
+        stop: Stop::from_name(reader.choice("stop")),
         stable: reader.int("stable") as Round,
         rounds: rounds.unwrap_or_else(|| default_rounds(members)),
     })

@@ -6,7 +6,7 @@ use super::params::{Stop, VotingConfig};
 use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::{Finding, Judgement, Property, PropertyInfo, property_infos};
-use bivouac_protocol::properties::{Nodes, Replay, changes, judge_final_state};
+use bivouac_protocol::properties::{Nodes, Replay, judge_final_state, value_changes};
 use bivouac_protocol::violation::{RunEnd, Violation, ViolationReason};
 use bivouac_scenario::Alphabet;
 use bivouac_sim::Value;
@@ -25,10 +25,10 @@ fn value_properties(scenario: &Scenario) -> Vec<Property<Values>> {
     let kind = if is_sampled { "some_input" } else { "majority" };
     vec![
         Property::eventually("convergence", "convergence", |nodes: &Values, is_over| {
-            nodes.convergence(is_over, &name)
+            nodes.check_convergence(is_over, &name)
         }),
         Property::always("validity", kind, move |nodes, is_over| {
-            validity(nodes, &inputs, is_sampled, is_over)
+            check_validity(nodes, &inputs, is_sampled, is_over)
         }),
     ]
 }
@@ -36,12 +36,12 @@ fn value_properties(scenario: &Scenario) -> Vec<Property<Values>> {
 /// Checks validity: the value on which the correct nodes end must have been among the most common
 /// of their inputs. In a sampled vote, a rare value wins now and then by design, so it only must
 /// have been one of their inputs.
-fn validity(nodes: &Values, inputs: &[Value], is_sampled: bool, is_over: bool) -> Finding {
-    let [(_, Some(value))] = nodes.distinct()[..] else {
+fn check_validity(nodes: &Values, inputs: &[Value], is_sampled: bool, is_over: bool) -> Finding {
+    let [(_, Some(value))] = nodes.distinct_values()[..] else {
         return if is_over { Finding::Vacuous } else { Finding::Open };
     };
-    let counts = VoteCounts::of(nodes.correct().map(|(node, _)| inputs[node as usize]));
-    let leaders = counts.leaders();
+    let counts = VoteCounts::of(nodes.correct_nodes().map(|(node, _)| inputs[node as usize]));
+    let leaders = counts.leading_values();
     if leaders.contains(&value) || (is_sampled && counts.count(value) > 0) {
         Finding::Held
     } else if !is_over {
@@ -55,12 +55,12 @@ fn validity(nodes: &Values, inputs: &[Value], is_sampled: bool, is_over: bool) -
 }
 
 fn decision_properties(scenario: &Scenario) -> Option<Vec<Property<Values>>> {
-    let agreement = |nodes: &Values, is_over| nodes.agreement(is_over, &name);
+    let agreement = |nodes: &Values, is_over| nodes.check_agreement(is_over, &name);
     let nodes_decide = scenario.config::<VotingConfig>().stop == Stop::Decided;
     nodes_decide.then(|| vec![Property::always("agreement", "agreement", agreement)])
 }
 
-pub(super) fn list(scenario: &Scenario) -> Vec<PropertyInfo> {
+pub(super) fn list_properties(scenario: &Scenario) -> Vec<PropertyInfo> {
     property_infos(
         value_properties(scenario)
             .into_iter()
@@ -96,9 +96,11 @@ pub(super) fn judge_trace(
     observation: &Observation,
 ) -> Judgement {
     let replay = Replay::new(scenario, trace, run_end(scenario, observation));
-    let judge_on = |list, kind| replay.judge(list, Nodes::of(scenario), changes(trace, kind));
+    let judge_on = |list, kind| replay.judge(list, Nodes::of(scenario), value_changes(trace, kind));
     let decided = decision_properties(scenario).map(|list| judge_on(list, EventKind::DECIDE));
-    decided.into_iter().fold(judge_on(value_properties(scenario), EventKind::HOLD), Judgement::and)
+    decided
+        .into_iter()
+        .fold(judge_on(value_properties(scenario), EventKind::HOLD), Judgement::merged_with)
 }
 
 /// Evaluates the properties on the final state of a `vote` that was computed without a trace.
@@ -111,5 +113,5 @@ pub(super) fn judge_evaluation(scenario: &Scenario, vote: &VoteEvaluation) -> Ju
     });
     decided
         .into_iter()
-        .fold(judge_final_state(value_properties(scenario), &held, end), Judgement::and)
+        .fold(judge_final_state(value_properties(scenario), &held, end), Judgement::merged_with)
 }

@@ -22,7 +22,7 @@ pub(crate) const MEASURES: &[Measure] = &[
 ];
 
 /// The report on a finished run.
-pub(super) fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
+pub(super) fn build_report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let observation = engine.observation().expect("an observer watches each vote");
     let tally = engine.trace().tally();
     let report = from_final_state(scenario, observation, &engine.held_values(), &tally.decisions);
@@ -61,12 +61,12 @@ fn from_final_state(
     let rounds = observation.goal_round.unwrap_or(observation.rounds);
     ProtocolReport {
         limit: observation.is_out_of_rounds.then_some(Limit::Rounds { rounds: observation.rounds }),
-        measures: measures(scenario, observation, held_values, decided),
+        measures: compute_measures(scenario, observation, held_values, decided),
         ..ProtocolReport::from_decisions(decisions, rounds)
     }
 }
 
-fn measures(
+fn compute_measures(
     scenario: &Scenario,
     observation: &Observation,
     held_values: &[Option<Value>],
@@ -82,7 +82,7 @@ fn measures(
     }
     let counts =
         VoteCounts::of(scenario.correct_nodes().filter_map(|node| held_values[node as usize]));
-    let leaders = counts.leaders();
+    let leaders = counts.leading_values();
     // In a sampled vote the lead changes by chance, so the leader of an unfinished run has not won.
     let is_open =
         scenario.config::<VotingConfig>().sample.is_some() && observation.goal_round.is_none();
@@ -90,7 +90,8 @@ fn measures(
         measures.insert("winner".into(), winner.0.into());
     }
     if let Some(&leader) = leaders.first() {
-        let share = rounding::scaled(counts.count(leader).into(), counts.total().into(), 1_000);
+        let share =
+            rounding::scaled_ratio(counts.count(leader).into(), counts.total().into(), 1_000);
         measures.insert("winner_pm".into(), share);
     }
     if decided.iter().any(Option::is_some) {

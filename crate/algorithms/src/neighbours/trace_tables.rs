@@ -7,7 +7,7 @@ use super::records::Turn;
 use super::sampling::Sampler;
 use super::voter::Voter;
 use bivouac_protocol::Scenario;
-use bivouac_protocol::encode::{Cells, NamedColumn, column};
+use bivouac_protocol::encode::{Cells, NamedColumn, collect_column};
 use bivouac_sim::engine::Engine;
 use bivouac_sim::trace::{EventKind, NONE, Trace};
 
@@ -53,13 +53,13 @@ pub(super) fn turn_columns(
 ) -> Vec<NamedColumn<'static>> {
     let mut columns = vec![
         ("turns", "tick", Cells::from_ticks(turns.iter().map(|turn| turn.tick), trace)),
-        ("turns", "node", Cells::Nodes(column(turns, |turn| turn.node))),
-        ("turns", "round", Cells::U16(column(turns, |turn| turn.round))),
-        ("turns", "before", Cells::U8(column(turns, |turn| turn.before.0))),
-        ("turns", "after", Cells::U8(column(turns, |turn| turn.after.0))),
-        ("turns", "outcome", Cells::U8(column(turns, |turn| turn.count.outcome as u8))),
-        ("turns", "most", Cells::U16(column(turns, |turn| turn.count.leader_votes))),
-        ("turns", "total", Cells::U16(column(turns, |turn| turn.count.total))),
+        ("turns", "node", Cells::Nodes(collect_column(turns, |turn| turn.node))),
+        ("turns", "round", Cells::U16(collect_column(turns, |turn| turn.round))),
+        ("turns", "before", Cells::U8(collect_column(turns, |turn| turn.before.0))),
+        ("turns", "after", Cells::U8(collect_column(turns, |turn| turn.after.0))),
+        ("turns", "outcome", Cells::U8(collect_column(turns, |turn| turn.count.outcome as u8))),
+        ("turns", "most", Cells::U16(collect_column(turns, |turn| turn.count.leader_votes))),
+        ("turns", "total", Cells::U16(collect_column(turns, |turn| turn.count.total))),
     ];
     if let Some(size) = scenario.config::<VotingConfig>().sample {
         columns.extend(asked_columns(scenario, turns, size));

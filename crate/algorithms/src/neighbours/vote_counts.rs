@@ -42,7 +42,7 @@ impl VoteCounts {
     }
 
     /// The values with the most votes, in the order in which they first came up.
-    pub fn leaders(&self) -> Vec<Value> {
+    pub fn leading_values(&self) -> Vec<Value> {
         self.iter_leaders().collect()
     }
 

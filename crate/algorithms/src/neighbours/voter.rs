@@ -104,7 +104,7 @@ struct VoterConfig {
 }
 
 /// The voters of a scenario, by id.
-pub fn voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
+pub fn create_voters(scenario: &Scenario, record: Record) -> Vec<Voter> {
     let voting: &VotingConfig = scenario.config();
     let mut turns = vec![0; scenario.n as usize];
     for (turn, node) in (0..).zip(turn_order(scenario)) {
@@ -179,7 +179,7 @@ fn can_detect_cycles(scenario: &Scenario) -> bool {
 
 /// Creates the observer that checks the nodes' values after each round, and ends the vote when they
 /// agree, have decided, or are stuck in a cycle.
-pub(super) fn observer(scenario: &Scenario) -> Observer {
+pub(super) fn create_observer(scenario: &Scenario) -> Observer {
     let voting: &VotingConfig = scenario.config();
     let slot_ticks = scenario.slot_ticks();
     let (first_round_end, round_ticks) = match voting.update {
@@ -195,7 +195,7 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
         extra_rounds: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
         detects_cycles: can_detect_cycles(scenario),
         constant_lies: has_constant_lies(scenario),
-        ..scenario.observer(round_ticks, voting.rounds)
+        ..scenario.build_observer(round_ticks, voting.rounds)
     }
 }
 
@@ -203,11 +203,11 @@ pub(super) fn observer(scenario: &Scenario) -> Observer {
 /// fall behind after a restart. A round ends one tick before the next begins, and the last round
 /// ends with the run.
 pub(super) fn round_spans(scenario: &Scenario, trace: &Trace) -> Vec<RoundSpan> {
-    let Observer { first_round_end, round_ticks, .. } = observer(scenario);
+    let Observer { first_round_end, round_ticks, .. } = create_observer(scenario);
     let round_ends = (0..)
         .map(|round| first_round_end + round * round_ticks)
-        .take_while(|&end| end < trace.ticks());
-    trace.spans(&round_ends.map(|end| end - 1).chain([trace.ticks()]).collect::<Vec<_>>())
+        .take_while(|&end| end < trace.last_tick());
+    trace.round_spans(&round_ends.map(|end| end - 1).chain([trace.last_tick()]).collect::<Vec<_>>())
 }
 
 impl Node for Voter {
@@ -231,7 +231,7 @@ impl Node for Voter {
     }
 
     fn start(&mut self, cx: &mut Context<Vote>) {
-        cx.hold(self.value, 0);
+        cx.record_held_value(self.value, 0);
         self.send_vote(cx);
         let config = &self.config;
         let until_first_vote = match config.voting.update {
@@ -348,7 +348,7 @@ impl Voter {
         } else {
             self.value = value;
             self.stable_rounds = 0;
-            cx.hold(value, self.round);
+            cx.record_held_value(value, self.round);
         }
         if voting.stop == Stop::Decided && self.stable_rounds >= voting.stable {
             self.has_decided = true;

@@ -73,8 +73,8 @@ pub struct Grader {
 const FIRST_UNJUDGED_MAX: u32 = 20;
 
 fn is_mostly_unjudged(job: &Job, case: &AssignmentCase) -> bool {
-    let judged_none = job.unjudged() == job.runs();
-    2 * job.unjudged() > case.runs || (judged_none && job.runs() >= FIRST_UNJUDGED_MAX)
+    let judged_none = job.unjudged_count() == job.run_count();
+    2 * job.unjudged_count() > case.runs || (judged_none && job.run_count() >= FIRST_UNJUDGED_MAX)
 }
 
 impl Grade {
@@ -102,7 +102,7 @@ impl Grader {
             // Reject an empty program, because a scenario without a program would run the default
             // one.
             let allowed = Allowed::Type(ParamType::Program { max: PROGRAM_MAX });
-            Err(vec![InputError::value("py", "", allowed)])
+            Err(vec![InputError::bad_value("py", "", allowed)])
         } else {
             Checker::new(registry, &format!("{}&py={}", case.scenario, escape(&program)))
                 .and_then(|checker| checker.with_schedule(&case.schedule))
@@ -119,8 +119,8 @@ impl Grader {
     }
 
     /// The number of runs tried so far.
-    pub fn runs(&self) -> u32 {
-        self.job.as_ref().map_or(0, Job::runs)
+    pub fn run_count(&self) -> u32 {
+        self.job.as_ref().map_or(0, Job::run_count)
     }
 
     fn budget(&self) -> u64 {
@@ -137,7 +137,7 @@ impl Grader {
         let budget = self.budget();
         let Ok(job) = &mut self.job else { return true };
         let is_over = job.advance(1);
-        let steps = job.checker().steps();
+        let steps = job.checker().run_steps();
         let property_steps = job.checker().property_steps();
         let is_used_up = if job.is_shrinking() {
             // Shrinking the counterexample may use half of the test case's step budget. After that,
@@ -156,9 +156,13 @@ impl Grader {
 
     /// The grade of the case. Call this after [`Self::advance`] has returned `true`.
     pub fn grade(&mut self) -> Grade {
-        let unjudged = self.job.as_ref().map_or(0, Job::unjudged);
-        let tried =
-            Grade { runs: self.runs(), unjudged, steps: self.steps, ..Grade::refused(Vec::new()) };
+        let unjudged = self.job.as_ref().map_or(0, Job::unjudged_count);
+        let tried = Grade {
+            runs: self.run_count(),
+            unjudged,
+            steps: self.steps,
+            ..Grade::refused(Vec::new())
+        };
         let budget = self.budget();
         let found = match &mut self.job {
             Err(grade) => return grade.clone(),

@@ -47,7 +47,8 @@ impl<'a> TomlTable<'a> {
     fn with_only(self, name: &str, keys: &'static [&'static str]) -> Result<Self> {
         let unknown = self.entries.keys().find(|key| !keys.contains(&key.get_ref().as_ref()));
         let Some(key) = unknown else { return Ok(self) };
-        let error = InputError::value(name, key.get_ref(), Allowed::one_of(keys, key.get_ref()));
+        let error =
+            InputError::bad_value(name, key.get_ref(), Allowed::one_of(keys, key.get_ref()));
         Err(AssignmentError { line: line_at(self.source, key.span().start), error })
     }
 
@@ -83,7 +84,7 @@ impl<'a> Entry<'a> {
     }
 
     fn wrong(&self, allowed: Allowed) -> AssignmentError {
-        self.refuse(InputError::value(self.key, &self.source[self.span.clone()], allowed))
+        self.refuse(InputError::bad_value(self.key, &self.source[self.span.clone()], allowed))
     }
 
     fn inner(&self, value: &'a Spanned<DeValue<'a>>) -> Self {
@@ -98,18 +99,18 @@ impl<'a> Entry<'a> {
     }
 
     /// Reads the value as a string, which must not be blank.
-    pub(super) fn string(&self) -> Result<String> {
+    pub(super) fn read_string(&self) -> Result<String> {
         let text = self.value.and_then(DeValue::as_str).filter(|it| !it.trim().is_empty());
         text.map(Into::into).ok_or_else(|| self.wrong(Allowed::TomlString))
     }
 
     pub(super) fn string_or_empty(&self) -> Result<String> {
-        if self.is_given() { self.string() } else { Ok(String::new()) }
+        if self.is_given() { self.read_string() } else { Ok(String::new()) }
     }
 
     /// Reads the value as a short single-line string, such as a title.
-    pub(super) fn label(&self) -> Result<String> {
-        let text = self.string()?;
+    pub(super) fn read_label(&self) -> Result<String> {
+        let text = self.read_string()?;
         let kind = ParamType::Text { max: LABEL_MAX };
         kind.read(self.key, &escape(&text), None).map_err(|_| self.wrong(Allowed::Type(kind)))?;
         Ok(text)
@@ -117,7 +118,7 @@ impl<'a> Entry<'a> {
 
     /// Reads a translatable text, which is either one English string or a table with a string per
     /// language.
-    pub(super) fn translated(
+    pub(super) fn read_translated(
         &self,
         read: fn(&Self) -> Result<String>,
     ) -> Result<BTreeMap<String, String>> {
@@ -130,7 +131,7 @@ impl<'a> Entry<'a> {
     }
 
     /// Reads the value as an array of one to `max` tables, which may only have the given `keys`.
-    pub(super) fn tables(
+    pub(super) fn read_tables(
         &self,
         keys: &'static [&'static str],
         max: usize,

@@ -10,7 +10,7 @@
 use super::faults_on_messages;
 use crate::unjudged::is_out_of_budget;
 use bivouac_interpreter::Data;
-use bivouac_programs::{CallHistory, HandlerCall, ProgramConfig, history};
+use bivouac_programs::{CallHistory, HandlerCall, ProgramConfig, record_call_history};
 use bivouac_protocol::run::Run;
 use bivouac_protocol::violation::{Violation, ViolationReason};
 use bivouac_sim::trace::EventKind;
@@ -41,7 +41,7 @@ const BY_MARK: u32 = 2;
 /// steps.
 pub(super) const BY_REPEAT: u32 = 3;
 /// The kinds of event that start a handler.
-const TRIGGERS: [EventKind; 4] =
+const HANDLER_TRIGGER_KINDS: [EventKind; 4] =
     [EventKind::ARRIVE, EventKind::REQUEST, EventKind::FIRE_EARLY, EventKind::RESTART];
 
 /// One step of a counterexample: a handler call, merged with the calls that handle the node's
@@ -92,7 +92,7 @@ impl Step {
     }
 
     /// Whether this step receives a message and does nothing in response.
-    pub(super) fn ignores(&self) -> bool {
+    pub(super) fn ignores_message(&self) -> bool {
         self.handler.function == "receive" && self.changes_nothing() && !self.sends && !self.fails
     }
 
@@ -112,15 +112,17 @@ impl Step {
 
 /// The handler steps that are worth showing, each with its distance from the violation. Empty for a
 /// built-in algorithm.
-pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
+pub(super) fn relevant_steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
     // If the run used up its interpreter steps or memory, no single handler is to blame, and
     // recording all of them would take hundreds of MB.
     if is_out_of_budget(violation) {
         return Vec::new();
     }
-    let Some(history) = history(run.scenario(), &violation.property) else { return Vec::new() };
+    let Some(history) = record_call_history(run.scenario(), &violation.property) else {
+        return Vec::new();
+    };
     let CallHistory { handlers, writers, read } = history;
-    let (mut steps, indices) = linked(run, handlers);
+    let (mut steps, indices) = link_steps_to_causes(run, handlers);
     if let Some(&last) = indices.last() {
         steps[last].fails = violation.reason == ViolationReason::Error;
     }
@@ -138,15 +140,15 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
     let is_missed = |step: &Step| {
         let HandlerCall { node, argument: sender, .. } = &step.handler;
         let takes_part = |&waiting: &NodeId| waiting == *node || *sender == Some(waiting.into());
-        violation.is_liveness() && step.ignores() && violation.nodes.iter().any(takes_part)
+        violation.is_liveness() && step.ignores_message() && violation.nodes.iter().any(takes_part)
     };
     for step in steps.iter_mut().filter(|step| is_missed(step)) {
         step.distance = Some(BY_PROPERTY);
     }
-    for index in witnesses(&steps, &indices, violation) {
+    for index in witness_steps(&steps, &indices, violation) {
         steps[index].distance = Some(0);
     }
-    spread(run, &mut steps);
+    propagate_distances(run, &mut steps);
     steps.retain(|step| {
         let is_fault = step.fault.is_some_and(|it| it != "delay") || step.is_node_fault();
         !step.changes_nothing() || step.distance == Some(0) || is_fault || is_missed(step)
@@ -156,7 +158,7 @@ pub(super) fn steps(run: &Run, violation: &Violation) -> Vec<(u32, Step)> {
 
 /// The indices of the steps in which the violation becomes visible: the decisions and replies that
 /// it names, or else the last step. `indices` maps each handler call to the index of its step.
-fn witnesses(steps: &[Step], indices: &[usize], violation: &Violation) -> Vec<usize> {
+fn witness_steps(steps: &[Step], indices: &[usize], violation: &Violation) -> Vec<usize> {
     let is_named = |&index: &usize| {
         let Step { handler, decision, .. } = &steps[index];
         let replies =
@@ -175,7 +177,7 @@ fn witnesses(steps: &[Step], indices: &[usize], violation: &Violation) -> Vec<us
 
 /// Computes how far each step is from the violation, by working backwards from the steps that
 /// already have a distance to the steps that caused them.
-fn spread(run: &Run, steps: &mut [Step]) {
+fn propagate_distances(run: &Run, steps: &mut [Step]) {
     let mut counts = BTreeMap::<Mark, u32>::new();
     for mark in steps.iter().flat_map(Step::marks) {
         *counts.entry(mark).or_default() += 1;
@@ -204,7 +206,10 @@ fn without_routine(steps: Vec<Step>) -> Vec<(u32, Step)> {
     slice.sort_by_key(|(distance, step)| (*distance, Reverse(step.handler.events)));
     let mut alike = BTreeMap::<_, Vec<&mut u32>>::new();
     for (distance, step) in slice.iter_mut().filter(|(distance, _)| *distance > 0) {
-        alike.entry((&step.handler.effects.executed, step.ignores())).or_default().push(distance);
+        alike
+            .entry((&step.handler.effects.executed, step.ignores_message()))
+            .or_default()
+            .push(distance);
     }
     for ((_, ignores), distances) in alike {
         let routine = if ignores { 0 } else { distances.len().ilog2() };
@@ -217,7 +222,7 @@ fn without_routine(steps: Vec<Step>) -> Vec<(u32, Step)> {
 
 /// Groups the `handlers` into steps, and links each step to the steps that caused it. Also returns,
 /// for each handler call, the index of its step.
-fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
+fn link_steps_to_causes(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
     let events = run.trace().events();
     let faults = faults_on_messages(run);
     let mut steps = Vec::<Step>::new();
@@ -249,7 +254,8 @@ fn linked(run: &Run, handlers: Vec<HandlerCall>) -> (Vec<Step>, Vec<usize>) {
             first.effects.lines.extend(handler.effects.lines);
             first.replies.extend(handler.replies);
         } else {
-            let trigger = of(&TRIGGERS).next_back().filter(|_| handler.function != "end_round");
+            let trigger =
+                of(&HANDLER_TRIGGER_KINDS).next_back().filter(|_| handler.function != "end_round");
             let message = trigger.map(|event| events.message[event]);
             let sender = message.and_then(|message| senders.get(&message));
             causes.extend(sender.map(|&sender| (sender, BY_MESSAGE)));

@@ -1,8 +1,8 @@
 //! Finds the faults of a counterexample that its explanation does not mention yet. Shrinking has
 //! left only the faults that are necessary, so the explanation must show all of them.
 
-use super::text::{joined, message_in};
-use super::{FAULTS, StoryStep, of_event};
+use super::text::{join_items, message_in};
+use super::{MESSAGE_FAULT_KINDS, StoryStep, of_event};
 use bivouac_protocol::run::Run;
 use bivouac_sim::trace::{EventKind, NONE};
 use std::collections::{BTreeMap, BTreeSet};
@@ -21,11 +21,11 @@ const OTHER_FAULTS: [(EventKind, &str); 5] = [
 ];
 
 /// Builds steps for all faults of `run` that none of the steps in `told` mentions.
-pub(super) fn untold(run: &Run, told: &[&StoryStep]) -> Vec<StoryStep> {
+pub(super) fn unmentioned_fault_steps(run: &Run, told: &[&StoryStep]) -> Vec<StoryStep> {
     let events = run.trace().events();
     let mut by_code = BTreeMap::<_, Vec<StoryStep>>::new();
     for (event, &kind) in events.kind.iter().enumerate() {
-        let mut kinds = FAULTS.iter().chain(&OTHER_FAULTS);
+        let mut kinds = MESSAGE_FAULT_KINDS.iter().chain(&OTHER_FAULTS);
         let Some(&(_, code)) = kinds.find(|(known, _)| known.0 == kind) else { continue };
         let message = events.message[event];
         let mentions = |step: &&StoryStep| {
@@ -34,15 +34,15 @@ pub(super) fn untold(run: &Run, told: &[&StoryStep]) -> Vec<StoryStep> {
                 || (message != NONE && events.message[own] == message && step.fault == code)
         };
         if !told.iter().any(mentions) {
-            let step = step_of(run, code, event);
+            let step = fault_step(run, code, event);
             by_code.entry(step.code).or_default().push(step);
         }
     }
-    by_code.into_values().flat_map(grouped).collect()
+    by_code.into_values().flat_map(summary_step).collect()
 }
 
 /// Builds the step that describes the fault at `event`.
-pub(super) fn step_of(run: &Run, code: &'static str, event: usize) -> StoryStep {
+pub(super) fn fault_step(run: &Run, code: &'static str, event: usize) -> StoryStep {
     let step = of_event(run, code, event);
     let Some(message) = message_in(run, event, None) else { return step };
     let node = message.from;
@@ -52,7 +52,7 @@ pub(super) fn step_of(run: &Run, code: &'static str, event: usize) -> StoryStep 
 
 /// Summarises many faults of one kind in a single step, at the time of the first. Partitions and
 /// heals are never summarised.
-fn grouped(mut steps: Vec<StoryStep>) -> Vec<StoryStep> {
+fn summary_step(mut steps: Vec<StoryStep>) -> Vec<StoryStep> {
     if matches!(steps[0].code, "partition" | "heal") {
         steps.dedup_by_key(|step| step.tick);
         return steps;
@@ -65,7 +65,7 @@ fn grouped(mut steps: Vec<StoryStep>) -> Vec<StoryStep> {
         Some(peer) => format!("{node} → {peer}"),
         None => node.to_string(),
     };
-    let value = joined(places.into_iter().map(text));
+    let value = join_items(places.into_iter().map(text));
     let count = steps.len() as u32;
     let first = steps.swap_remove(0);
     vec![StoryStep { code: "many", fault: first.code, count, value, ..first }]

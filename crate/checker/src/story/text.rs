@@ -52,8 +52,8 @@ pub(super) fn message_in(run: &Run, event: usize, arrival: Option<Round>) -> Opt
     let fields = fields.filter(|(name, _)| *name != "kind" || kind.is_empty());
     let value = Some(Value(messages.value[index])).filter(|&value| value < NO_PROPOSAL);
     let mut arguments = Arguments {
-        values: Vec::from_iter(value.map(|value| Data::Name(name(run, value)))),
-        named: fields.map(|(name, json)| (name.clone(), data_of(json))).collect(),
+        values: Vec::from_iter(value.map(|value| Data::Name(format_name(run, value)))),
+        named: fields.map(|(name, json)| (name.clone(), data_from_json(json))).collect(),
     };
     let own_fields = arguments.named.len();
     let round = messages.round[index];
@@ -75,8 +75,8 @@ pub(super) fn message_in(run: &Run, event: usize, arrival: Option<Round>) -> Opt
     Some(MessageText {
         from: messages.from[index],
         to: messages.to[index],
-        short: fitted(&call, MESSAGE_MAX),
-        whole: written(&call, None),
+        short: format_to_fit(&call, MESSAGE_MAX),
+        whole: format_as_python(&call, None),
         has_round_or_signers,
     })
 }
@@ -104,8 +104,8 @@ pub(super) fn distinguish_messages(steps: &mut [Vec<StoryStep>]) {
 }
 
 /// Converts a JSON field of the trace back into [`Data`], undoing its serialization.
-fn data_of(json: &Json) -> Data {
-    let items = |list: &Json| list.as_array().into_iter().flatten().map(data_of).collect();
+fn data_from_json(json: &Json) -> Data {
+    let items = |list: &Json| list.as_array().into_iter().flatten().map(data_from_json).collect();
     let (tag, inner) = match json {
         Json::Null => return Data::None,
         Json::Bool(truth) => return Data::Bool(*truth),
@@ -115,7 +115,7 @@ fn data_of(json: &Json) -> Data {
         _ => return Data::Name(json.to_string()),
     };
     let pairs = inner.as_array().into_iter().flatten();
-    let pairs = pairs.map(|pair| (data_of(&pair[0]), data_of(&pair[1])));
+    let pairs = pairs.map(|pair| (data_from_json(&pair[0]), data_from_json(&pair[1])));
     match (tag.as_str(), inner.as_str()) {
         ("tuple", _) => Data::Tuple(items(inner)),
         ("set", _) => Data::Set(items(inner)),
@@ -133,7 +133,7 @@ fn data_of(json: &Json) -> Data {
 
 /// Formats the variable changes of a step that receives `message`, such as `term 3 → 4`. If they do
 /// not all fit, changes that decrease or shrink a variable take priority.
-pub(super) fn changes(all: &[Change], message: &str) -> Vec<String> {
+pub(super) fn format_changes(all: &[Change], message: &str) -> Vec<String> {
     // A change to `me.disk` usually just saves a change to another variable, so leave out such
     // duplicates.
     let is_on_disk = |change: &Change| change.path.split(['.', '[']).next() == Some("disk");
@@ -162,13 +162,16 @@ pub(super) fn changes(all: &[Change], message: &str) -> Vec<String> {
 /// Formats the change of a variable without the variable's name, such as `3 → 4` or `+= [5]`.
 fn difference(Change { old, new, .. }: &Change) -> String {
     match (old, new) {
-        (None, _) => format!("→ {}", value(new)),
+        (None, _) => format!("→ {}", format_value(new)),
         (Some(Data::List(old)), Data::List(new)) if new.starts_with(old) => {
-            format!("+= {}", value(&Data::List(new[old.len()..].into())))
+            format!("+= {}", format_value(&Data::List(new[old.len()..].into())))
         }
-        (Some(old), _) if fits(old) && fits(new) => format!("{} → {}", value(old), value(new)),
+        (Some(old), _) if fits(old) && fits(new) => {
+            format!("{} → {}", format_value(old), format_value(new))
+        }
         (Some(old), _) => {
-            let both = [without(old, new), without(new, old)].map(|data| written(&data, None));
+            let both = [elide_common_items(old, new), elide_common_items(new, old)]
+                .map(|data| format_as_python(&data, None));
             both.each_ref().map(|text| shortened_at_differences(text, &both, VALUE_MAX)).join(" → ")
         }
     }
@@ -176,7 +179,7 @@ fn difference(Change { old, new, .. }: &Change) -> String {
 
 /// Returns `data` with an ellipsis in place of the items that it has in common with `other`, so
 /// that only the differences remain.
-fn without(data: &Data, other: &Data) -> Data {
+fn elide_common_items(data: &Data, other: &Data) -> Data {
     let ellipsis = || Data::Name(ELLIPSIS.into());
     let own = |items: &[Data], is_common: &dyn Fn(usize) -> bool| {
         let item = |index| if is_common(index) { ellipsis() } else { items[index].clone() };
@@ -195,7 +198,8 @@ fn without(data: &Data, other: &Data) -> Data {
             Data::Set(own(items, &|index| others.contains(&items[index])))
         }
         (Data::Dict(pairs), Data::Dict(others)) if !pairs.is_empty() => {
-            let entries: Vec<_> = pairs.iter().map(|pair| Data::Name(entry(pair, None))).collect();
+            let entries: Vec<_> =
+                pairs.iter().map(|pair| Data::Name(format_entry(pair, None))).collect();
             Data::Set(own(&entries, &|index| others.contains(&pairs[index])))
         }
         _ => data.clone(),
@@ -203,26 +207,27 @@ fn without(data: &Data, other: &Data) -> Data {
 }
 
 /// Formats the value of a variable, argument or result, shortened to `VALUE_MAX` characters.
-pub(super) fn value(data: &Data) -> String {
-    fitted(data, VALUE_MAX)
+pub(super) fn format_value(data: &Data) -> String {
+    format_to_fit(data, VALUE_MAX)
 }
 
 fn fits(data: &Data) -> bool {
-    written(data, None).chars().count() <= VALUE_MAX
+    format_as_python(data, None).chars().count() <= VALUE_MAX
 }
 
 /// The most detailed text of `data` that has at most `most` characters.
-fn fitted(data: &Data, most: usize) -> String {
+fn format_to_fit(data: &Data, most: usize) -> String {
     let depths = [None].into_iter().chain((2..=DEPTH_MAX).rev().map(Some));
-    let fitting = depths.map(|depth| written(data, depth)).find(|it| it.chars().count() <= most);
-    fitting.unwrap_or_else(|| shortened(written(data, Some(1)), most))
+    let fitting =
+        depths.map(|depth| format_as_python(data, depth)).find(|it| it.chars().count() <= most);
+    fitting.unwrap_or_else(|| shortened(format_as_python(data, Some(1)), most))
 }
 
 /// Formats `data` in Python syntax. If `depth` is set, only that many levels of nested collections
 /// are written, and long collections show only their first and last item.
-fn written(data: &Data, depth: Option<usize>) -> String {
+fn format_as_python(data: &Data, depth: Option<usize>) -> String {
     let inner = depth.map(|depth| depth.saturating_sub(1));
-    let item = |data: &Data| written(data, inner);
+    let item = |data: &Data| format_as_python(data, inner);
     let field = |(name, data): &(String, Data)| format!("{name}={}", item(data));
     let ends = |mut items: Vec<String>| {
         if depth.is_some() && items.len() > ITEMS_MAX {
@@ -236,7 +241,7 @@ fn written(data: &Data, depth: Option<usize>) -> String {
             ("{".into(), ends(items.iter().map(item).collect()), "}")
         }
         Data::Dict(pairs) => {
-            ("{".into(), ends(pairs.iter().map(|pair| entry(pair, inner)).collect()), "}")
+            ("{".into(), ends(pairs.iter().map(|pair| format_entry(pair, inner)).collect()), "}")
         }
         Data::Tuple(items) => {
             let close = if items.len() == 1 { ",)" } else { ")" };
@@ -251,7 +256,7 @@ fn written(data: &Data, depth: Option<usize>) -> String {
             if class == "defaultdict"
                 && let [entries] = &state.values[..] =>
         {
-            return written(entries, depth);
+            return format_as_python(entries, depth);
         }
         Data::Instance(class, state) if class != "int" => {
             let items = state.values.iter().map(item).chain(state.named.iter().map(field));
@@ -264,8 +269,8 @@ fn written(data: &Data, depth: Option<usize>) -> String {
     format!("{open}{}{close}", if is_too_deep { ELLIPSIS.into() } else { items.join(", ") })
 }
 
-fn entry((key, data): &(Data, Data), depth: Option<usize>) -> String {
-    format!("{}: {}", written(key, depth), written(data, depth))
+fn format_entry((key, data): &(Data, Data), depth: Option<usize>) -> String {
+    format!("{}: {}", format_as_python(key, depth), format_as_python(data, depth))
 }
 
 /// Formats the fields of a message that is nested in a value, leaving out those that rarely matter.
@@ -278,16 +283,16 @@ fn of_message(fields: &[(String, Data)], depth: Option<usize>) -> Vec<String> {
         "sender" if is_signed => None,
         "signers" if !is_signed => None,
         "value" if *data == Data::None => None,
-        "value" => Some(written(data, depth)),
-        _ => Some(format!("{name}={}", written(data, depth))),
+        "value" => Some(format_as_python(data, depth)),
+        _ => Some(format!("{name}={}", format_as_python(data, depth))),
     };
     fields.iter().filter_map(text).collect()
 }
 
-pub(super) fn name(run: &Run, value: Value) -> String {
+pub(super) fn format_name(run: &Run, value: Value) -> String {
     run.scenario().value_name(&run.value_names(), value).into()
 }
 
-pub(super) fn joined(parts: impl Iterator<Item = impl ToString>) -> String {
+pub(super) fn join_items(parts: impl Iterator<Item = impl ToString>) -> String {
     parts.map(|part| part.to_string()).collect::<Vec<_>>().join(", ")
 }

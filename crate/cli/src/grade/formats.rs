@@ -1,15 +1,15 @@
 //! Writes grades: for people, for spreadsheets, and for the systems that courses use. There is at
 //! least one submission, and all have the same cases.
 
-use super::{GradedCase, Submission, english};
+use super::{GradedCase, Submission, english_or_first};
 use bivouac::assignment::GradeResult;
-use bivouac::sweep::quoted;
+use bivouac::sweep::quote_csv_field;
 use serde_json::{Value, json};
 use std::io::{Result, Write};
 
 /// Writes the feedback on failed cases, then the table of points. The table comes last so that it
 /// stays visible in a terminal.
-pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+pub(super) fn write_table(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
     for submission in submissions {
         for case in submission.failed() {
             writeln!(out, "{}, case {}", submission.file, case.title())?;
@@ -44,10 +44,10 @@ pub(super) fn table(submissions: &[Submission], out: &mut dyn Write) -> Result<(
     Ok(())
 }
 
-pub(super) fn csv(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+pub(super) fn write_csv(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
     // Remove semicolons and line breaks. A spreadsheet that splits at semicolons ignores the
     // quotes, so a submission could otherwise start a cell with a formula.
-    let quoted = |text: &str| quoted(&text.replace(';', ",").replace(['\n', '\r'], " "));
+    let quoted = |text: &str| quote_csv_field(&text.replace(';', ",").replace(['\n', '\r'], " "));
     let titles: Vec<_> = submissions[0].cases.iter().map(|it| quoted(&it.title())).collect();
     writeln!(out, "file,points,max_points,{},feedback", titles.join(","))?;
     for it in submissions {
@@ -59,12 +59,12 @@ pub(super) fn csv(submissions: &[Submission], out: &mut dyn Write) -> Result<()>
     Ok(())
 }
 
-pub(super) fn json(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+pub(super) fn write_json(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
     let case = |it: &GradedCase| {
         let report = it.grade.report.as_ref();
         json!({
             "number": it.number,
-            "name": english(&it.case.name),
+            "name": english_or_first(&it.case.name),
             "result": it.grade.result,
             "points": it.grade.points,
             "max_points": it.case.points,
@@ -87,11 +87,11 @@ pub(super) fn json(submissions: &[Submission], out: &mut dyn Write) -> Result<()
     Ok(())
 }
 
-pub(super) fn gradescope(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
+pub(super) fn write_gradescope(submissions: &[Submission], out: &mut dyn Write) -> Result<()> {
     let test = |it: &GradedCase| {
         json!({
             "number": it.number.to_string(),
-            "name": english(&it.case.name),
+            "name": english_or_first(&it.case.name),
             "score": it.grade.points,
             "max_score": it.case.points,
             "status": if it.has_passed() { "passed" } else { "failed" },

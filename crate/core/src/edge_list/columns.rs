@@ -6,7 +6,9 @@ use super::header::{
     self, ATTRIBUTE_NAMES, INDEX_NAMES, PATTERN_ROWS_MIN, are_numbered, column_names, is_header,
     lacks_index_name, normalise,
 };
-use super::table::{MISSING, Row, distinct, is_dictionary, is_number, is_value};
+use super::table::{
+    MISSING_VALUE_SPELLINGS, Row, distinct_fields, is_dictionary, is_edge_data, is_number,
+};
 use std::collections::BTreeSet;
 
 /// An edge without a header rarely has more fields than two nodes, a weight and a time.
@@ -35,7 +37,7 @@ impl<'a> Layout<'a> {
     ///
     /// If the first row may or may not be an edge, or other columns seem to have the nodes.
     pub(super) fn from_shape(rows: &[Row<'a>]) -> Result<Self, EdgeListError> {
-        if rows.iter().all(|row| is_arrow(row.field(1)) && row.fields().skip(3).all(is_value)) {
+        if rows.iter().all(|row| is_arrow(row.field(1)) && row.fields().skip(3).all(is_edge_data)) {
             return Ok(Self { header: None, columns: [0, 2] });
         }
         let header = is_header(rows[0], &rows[1..])?.then_some(rows[0]);
@@ -62,7 +64,7 @@ impl<'a> Layout<'a> {
     fn is_other_notation(self, body: &[Row]) -> bool {
         let [source, target] = self.columns;
         let has_marks = |row: &Row| {
-            row.fields().take(row.width() - 1).any(is_arrow)
+            row.fields().take(row.field_count() - 1).any(is_arrow)
                 || self.columns.iter().any(|&column| row.field(column).ends_with(':'))
         };
         let is_pair_and_weight = |row: &Row| {
@@ -71,10 +73,10 @@ impl<'a> Layout<'a> {
         };
         body.iter().all(has_marks)
             || (body.iter().all(is_pair_and_weight)
-                && distinct(body, &[source]).len() == body.len())
+                && distinct_fields(body, &[source]).len() == body.len())
             || (self.header.is_none()
                 && body.len() < PATTERN_ROWS_MIN
-                && body[0].width() > USUAL_WIDTH_MAX)
+                && body[0].field_count() > USUAL_WIDTH_MAX)
     }
 
     /// Whether the table looks like `1,x,y` (an id first), `x knows y` (a relation in the middle),
@@ -82,12 +84,13 @@ impl<'a> Layout<'a> {
     fn has_nodes_elsewhere(self, body: &[Row]) -> bool {
         let [source, target] = self.columns;
         let has_third = body.iter().all(|row| !row.field(target + 1).is_empty());
-        let has_third_label = has_third && body.iter().any(|row| !is_value(row.field(target + 1)));
+        let has_third_label =
+            has_third && body.iter().any(|row| !is_edge_data(row.field(target + 1)));
         if !has_third_label && self.header.is_none() {
             return false;
         }
         let [sources, targets, thirds] =
-            [source, target, target + 1].map(|it| distinct(body, &[it]));
+            [source, target, target + 1].map(|it| distinct_fields(body, &[it]));
         let are_apart = sources.is_disjoint(&targets);
         let is_key = self.header.is_some() && sources.len() == body.len();
         let is_shared = |label: &&str| sources.contains(label) || targets.contains(label);
@@ -108,7 +111,7 @@ impl<'a> Layout<'a> {
     /// # Errors
     ///
     /// If one of them is missing.
-    pub(super) fn edge(self, row: Row<'a>) -> Result<[&'a str; 2], EdgeListError> {
+    pub(super) fn edge_labels(self, row: Row<'a>) -> Result<[&'a str; 2], EdgeListError> {
         let labels = self.columns.map(|column| row.field(column));
         if labels.iter().any(|label| label.is_empty() || is_dictionary(label)) {
             return Err(EdgeListError::NoPair(row.line()));
@@ -116,8 +119,9 @@ impl<'a> Layout<'a> {
         // Beside another code of two capitals, NA is a country or a continent.
         let is_code =
             |label: &&str| label.len() == 2 && label.bytes().all(|it| it.is_ascii_uppercase());
-        let is_missing =
-            |label: &&str| MISSING.contains(label) && !row.text().contains(&format!("\"{label}\""));
+        let is_missing = |label: &&str| {
+            MISSING_VALUE_SPELLINGS.contains(label) && !row.text().contains(&format!("\"{label}\""))
+        };
         if labels.iter().any(is_missing) && !labels.iter().all(is_code) {
             return Err(EdgeListError::MissingValue(row.line()));
         }
@@ -127,7 +131,7 @@ impl<'a> Layout<'a> {
     /// Whether a row has more than its two labels. networkx writes `{}` for no attributes.
     pub(super) fn has_further_fields(self, row: Row) -> bool {
         let mut fields = row.fields().enumerate();
-        row.width() > 2
+        row.field_count() > 2
             && fields.any(|(column, field)| {
                 !self.columns.contains(&column) && !matches!(field, "" | "{}") && !is_arrow(field)
             })
@@ -139,31 +143,31 @@ impl<'a> Layout<'a> {
     ///
     /// If a row of `body` lacks a label, or has fields that are unlike those of the other rows.
     pub(super) fn check_widths(self, body: &[Row<'a>]) -> Result<(), EdgeListError> {
-        let widths: BTreeSet<_> = body.iter().map(|row| row.width()).collect();
+        let widths: BTreeSet<_> = body.iter().map(|row| row.field_count()).collect();
         let Some(&shortest) = widths.first() else { return Ok(()) };
-        if let Some(row) = body.iter().find(|row| row.width() <= self.columns[1]) {
+        if let Some(row) = body.iter().find(|row| row.field_count() <= self.columns[1]) {
             return Err(EdgeListError::NoPair(row.line()));
         }
         let named = self
             .header
             .filter(|it| !it.fields().all(is_number) || self.columns != [0, 1])
-            .map(|it| it.width() + usize::from(lacks_index_name(it, body)));
+            .map(|it| it.field_count() + usize::from(lacks_index_name(it, body)));
         let width = named.unwrap_or(shortest);
         // Below `from to`, the row `1 2 3` could have a row number or a weight.
         let has_three_ids = |row: &Row| row.field(2).parse::<u64>().is_ok();
         if shortest > width
             && body.iter().all(has_three_ids)
-            && distinct(body, &[0]).len() == body.len()
+            && distinct_fields(body, &[0]).len() == body.len()
         {
             return Err(EdgeListError::Uneven(body[0].line()));
         }
         let is_uneven = |row: &&Row| {
             let is_weight =
-                |field: &str| self.columns == [0, 1] && widths.len() <= 2 && is_value(field);
+                |field: &str| self.columns == [0, 1] && widths.len() <= 2 && is_edge_data(field);
             let has_late_dictionary = named.is_none() && row.fields().skip(3).any(is_dictionary);
             let is_padding = |field: &str| field.is_empty();
             has_late_dictionary
-                || (row.width() < width && self.columns != [0, 1])
+                || (row.field_count() < width && self.columns != [0, 1])
                 || !row.fields().skip(width).all(|field| is_padding(field) || is_weight(field))
         };
         body.iter().find(is_uneven).map_or(Ok(()), |row| Err(EdgeListError::Uneven(row.line())))

@@ -2,7 +2,7 @@
 
 use super::EdgeListError;
 use super::columns::Layout;
-use super::table::{COMMENT_MARKERS, Row, distinct, is_number, is_value};
+use super::table::{COMMENT_MARKERS, Row, distinct_fields, is_edge_data, is_number};
 use std::cell::LazyCell;
 use std::collections::BTreeSet;
 
@@ -18,14 +18,15 @@ pub(super) fn find_edges<'a>(
     body: &[Row<'a>],
     is_csv: bool,
 ) -> Result<Vec<Row<'a>>, EdgeListError> {
-    let widths: BTreeSet<_> = body.iter().chain(&layout.header).map(|row| row.width()).collect();
-    let labels = LazyCell::new(|| distinct(body, &layout.columns));
+    let widths: BTreeSet<_> =
+        body.iter().chain(&layout.header).map(|row| row.field_count()).collect();
+    let labels = LazyCell::new(|| distinct_fields(body, &layout.columns));
     let is_numeric = LazyCell::new(|| labels.iter().all(|label| is_number(label)));
     let is_below_header = |row: &&Row| layout.header.is_none_or(|it| it.index < row.index);
     let mut first_words = BTreeSet::new();
     let mut edges = Vec::new();
     for &row in marked.iter().filter(is_below_header) {
-        if !widths.contains(&row.width())
+        if !widths.contains(&row.field_count())
             || layout.columns.iter().any(|&column| row.field(column).is_empty())
         {
             continue;
@@ -38,7 +39,7 @@ pub(super) fn find_edges<'a>(
         let is_in_csv_body = is_csv && layout.header.is_some();
         // As `#my network` above the edges. A first word that repeats is more likely a node.
         let is_title = body.first().is_some_and(|it| row.index < it.index)
-            && !row.fields().any(is_value)
+            && !row.fields().any(is_edge_data)
             && !labels.contains(second)
             && (*is_numeric || first_words.insert(first));
         let is_comment = if is_prose {

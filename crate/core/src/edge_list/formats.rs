@@ -3,7 +3,9 @@
 //! converts the file, and `crate/python/test_network_files.py` runs these lines.
 
 use super::EdgeListError;
-use super::table::{Row, Table, data_lines, distinct, is_dictionary, is_number, parse_number};
+use super::table::{
+    Row, Table, data_lines, distinct_fields, is_dictionary, is_number, parse_number,
+};
 use std::collections::BTreeSet;
 
 /// A square of numbers with at least this many columns is a matrix, whatever the numbers are.
@@ -11,7 +13,7 @@ const MATRIX_SIZE_MIN: usize = 6;
 
 /// The error for a format that the Python expression `reader` reads into a graph of networkx.
 /// `imports` lists the further modules that the expression needs, each after a comma.
-fn convertible(format: &'static str, imports: &str, reader: &str) -> EdgeListError {
+fn convertible_format_error(format: &'static str, imports: &str, reader: &str) -> EdgeListError {
     // The attributes are left out, because one of them may be called `source`.
     let write = "nx.to_pandas_edgelist(nx.Graph(g.edges())).to_csv('edges.csv', index=False)";
     let python = format!("import networkx as nx{imports}; g = {reader}; {write}");
@@ -28,7 +30,7 @@ pub(super) fn detect_by_keywords(file: &str) -> Option<EdgeListError> {
         let mut starts = lines.clone().filter_map(|line| line.get(..keyword.len()));
         file.contains(&keyword[..1]) && starts.any(|start| start.eq_ignore_ascii_case(keyword))
     };
-    let networkx = |format, reader| Some(convertible(format, "", reader));
+    let networkx = |format, reader| Some(convertible_format_error(format, "", reader));
     let other = |format| Some(EdgeListError::OtherFormat { format });
 
     if has_line("*edgeslist") || has_line("*arcslist") {
@@ -40,7 +42,7 @@ pub(super) fn detect_by_keywords(file: &str) -> Option<EdgeListError> {
         let label = if file.contains("label") { "label" } else { "id" };
         // Many published files repeat an edge, which networkx accepts only in a multigraph.
         let text = "open('FILE').read().replace('[', '[ multigraph 1 ', 1)";
-        Some(convertible("GML", "", &format!("nx.parse_gml({text}, label='{label}')")))
+        Some(convertible_format_error("GML", "", &format!("nx.parse_gml({text}, label='{label}')")))
     } else if begins(&["<"]) && file.contains("<graphml") {
         networkx("GraphML", "nx.read_graphml('FILE')")
     } else if begins(&["<"]) && file.contains("<gexf") {
@@ -54,7 +56,11 @@ pub(super) fn detect_by_keywords(file: &str) -> Option<EdgeListError> {
     } else if last == '}' && begins(&["graph", "digraph", "strict", "/*"]) && is_dot(file) {
         networkx("DOT", "nx.nx_pydot.read_dot('FILE')")
     } else if is_matrix_market(file) && !is_coordinate_list(file) {
-        Some(convertible("Matrix Market", ", scipy", "nx.Graph(scipy.io.mmread('FILE'))"))
+        Some(convertible_format_error(
+            "Matrix Market",
+            ", scipy",
+            "nx.Graph(scipy.io.mmread('FILE'))",
+        ))
     } else if lines.clone().find(|line| !line.starts_with('c')).is_some_and(is_dimacs_problem) {
         networkx("DIMACS", "nx.Graph([s.split()[1:3] for s in open('FILE') if s[0] in 'ae'])")
     } else if is_json(file) {
@@ -124,7 +130,7 @@ fn json_error(file: &str) -> EdgeListError {
         Some(key) => format!("nx.node_link_graph({data}, edges='{key}')"),
         None => return EdgeListError::OtherFormat { format: "JSON" },
     };
-    convertible("JSON", ", json", &reader)
+    convertible_format_error("JSON", ", json", &reader)
 }
 
 /// In LGL, a line `# a` is followed by the neighbours of a, each with an optional weight. Such a
@@ -145,7 +151,8 @@ fn is_lgl(file: &str) -> bool {
 /// marker, and there is at least one.
 pub(super) fn detect_matrix(table: &Table, rows: &[Row]) -> Option<EdgeListError> {
     // The label of a row may begin like a comment.
-    let full_rows: Vec<_> = table.rows().filter(|row| row.width() >= rows[0].width()).collect();
+    let full_rows: Vec<_> =
+        table.rows().filter(|row| row.field_count() >= rows[0].field_count()).collect();
     let layouts = [(true, true), (false, false), (true, false), (false, true)];
     let (header, index) = layouts.into_iter().find(|&(header, index)| {
         is_matrix(rows, header, index) || (index && is_matrix(&full_rows, header, index))
@@ -156,10 +163,11 @@ pub(super) fn detect_matrix(table: &Table, rows: &[Row]) -> Option<EdgeListError
     let read = format!("pd.read_csv('FILE', sep={sep}, header={header}, index_col={index})");
     let reader =
         format!("nx.from_numpy_array((m := {read}).fillna(0).values, nodelist=list(m.{labels}))");
-    Some(convertible("matrix", ", pandas as pd", &reader))
+    Some(convertible_format_error("matrix", ", pandas as pd", &reader))
 }
 
-/// The error for an adjacency list, or `None` if `table` is not one. `rows` is as in [`detect_matrix`].
+/// The error for an adjacency list, or `None` if `table` is not one. `rows` is as in
+/// [`detect_matrix`].
 pub(super) fn detect_adjacency_list(table: &Table, rows: &[Row]) -> Option<EdgeListError> {
     let delimiter = table.delimiter.map(|it| format!(", delimiter={it:?}")).unwrap_or_default();
     // networkx puts this comment into both kinds of adjacency list, and not into edge lists.
@@ -176,7 +184,7 @@ pub(super) fn detect_adjacency_list(table: &Table, rows: &[Row]) -> Option<EdgeL
     } else {
         return None;
     };
-    Some(convertible("adjacency_list", "", &reader))
+    Some(convertible_format_error("adjacency_list", "", &reader))
 }
 
 /// Whether `rows` are a matrix, with labels in the first row (`has_header`) and in the first column
@@ -186,21 +194,21 @@ fn is_matrix(rows: &[Row], has_header: bool, has_index: bool) -> bool {
     let body = &rows[usize::from(has_header)..];
     let size = body.len();
     let start = usize::from(has_index);
-    let Some(width) = body.first().map(|row| row.width() - start) else { return false };
+    let Some(width) = body.first().map(|row| row.field_count() - start) else { return false };
     let cell = |row: usize, column: usize| match body[row].field(start + column) {
         "" => Some(0.0),
         field => parse_number(field),
     };
     let mut positions = (0..size).flat_map(|row| (0..width).map(move |column| (row, column)));
-    if size < 2 || body.iter().any(|row| row.width() != start + width) {
+    if size < 2 || body.iter().any(|row| row.field_count() != start + width) {
         return false;
     }
     if has_header && has_index && width == size {
         // With a number in the corner, the first row and column belong to a larger matrix.
-        if rows[0].width() > size && is_number(rows[0].field(0)) {
+        if rows[0].field_count() > size && is_number(rows[0].field(0)) {
             return false;
         }
-        let labels = rows[0].fields().skip(rows[0].width().saturating_sub(size));
+        let labels = rows[0].fields().skip(rows[0].field_count().saturating_sub(size));
         if labels.eq(body.iter().map(|row| row.field(0))) {
             return true;
         }
@@ -226,7 +234,8 @@ fn filled_width(row: &Row) -> usize {
 /// Whether the rows differ in length, and some of them are longer than an edge.
 fn has_ragged_rows(rows: &[Row]) -> bool {
     let width = filled_width(&rows[0]);
-    rows.iter().any(|row| row.width() > 2) && rows.iter().any(|row| filled_width(row) != width)
+    rows.iter().any(|row| row.field_count() > 2)
+        && rows.iter().any(|row| filled_width(row) != width)
 }
 
 /// Whether each row has a node of its own, followed by any number of neighbours.
@@ -242,7 +251,7 @@ fn is_adjacency_list(rows: &[Row]) -> bool {
     };
     has_ragged_rows(rows)
         && rows.iter().all(is_like_labels)
-        && distinct(rows, &[0]).len() == rows.len()
+        && distinct_fields(rows, &[0]).len() == rows.len()
 }
 
 /// Whether the rows are like `a: b, c`, where some neighbour has a row of its own.

@@ -2,7 +2,7 @@
 //! the possible header, without the comments.
 
 use super::EdgeListError;
-use super::table::{Row, distinct, is_number, is_value};
+use super::table::{Row, distinct_fields, is_edge_data, is_number};
 use std::collections::BTreeSet;
 
 /// Names for source and target that always make a row a header, in any two columns.
@@ -77,8 +77,10 @@ pub(super) fn column_names(header: Row, body: &[Row]) -> Vec<String> {
 pub(super) fn lacks_index_name(header: Row, body: &[Row]) -> bool {
     header.text().starts_with([' ', '\t', '"'])
         && !body.is_empty()
-        && body.iter().all(|row| row.width() > header.width() && is_number(row.field(0)))
-        && distinct(body, &[0]).len() == body.len()
+        && body
+            .iter()
+            .all(|row| row.field_count() > header.field_count() && is_number(row.field(0)))
+        && distinct_fields(body, &[0]).len() == body.len()
 }
 
 /// Whether a label that `row` has in `columns` occurs in these columns of `body`.
@@ -108,7 +110,7 @@ pub(super) fn are_numbered(names: &[String], body: &[Row], at: usize) -> bool {
 /// If the row looks like a header, but could be an edge too.
 pub(super) fn is_header(first: Row, body: &[Row]) -> Result<bool, EdgeListError> {
     let unclear = || Err(EdgeListError::UnclearHeader(first.line()));
-    if body.is_empty() || first.width() < 2 {
+    if body.is_empty() || first.field_count() < 2 {
         return Ok(false);
     }
     if first.field(0).is_empty() || lacks_index_name(first, body) {
@@ -122,20 +124,20 @@ pub(super) fn is_header(first: Row, body: &[Row]) -> Result<bool, EdgeListError>
         let Some((nodes, edges)) = stated_sizes(first, body) else {
             return Ok(counts_columns && !has_numbers);
         };
-        let is_exact = edges == body.len() && first.width() == 2;
+        let is_exact = edges == body.len() && first.field_count() == 2;
         // No node has an id above the number of nodes.
         let is_no_edge = edges > nodes || !has_numbers;
         return if is_exact == is_no_edge { Ok(is_exact) } else { unclear() };
     }
-    if first.fields().any(|field| !field.is_empty() && is_value(field)) {
+    if first.fields().any(|field| !field.is_empty() && is_edge_data(field)) {
         // As `p tw 5 6` above ids.
         return Ok([0, 1]
             .into_iter()
-            .all(|column| !is_value(first.field(column)) && is_numeric(column))
-            && first.width() != body[0].width());
+            .all(|column| !is_edge_data(first.field(column)) && is_numeric(column))
+            && first.field_count() != body[0].field_count());
     }
     let names_numbers = |column| !first.field(column).is_empty() && is_numeric(column);
-    let names_weights = (2..first.width()).any(names_numbers);
+    let names_weights = (2..first.field_count()).any(names_numbers);
     if has_nodes_of(first, body, [0, 1]) {
         return if names_weights { unclear() } else { Ok(false) };
     }

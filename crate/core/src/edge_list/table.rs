@@ -12,7 +12,8 @@ pub(super) const COMMENT_MARKERS: [char; 2] = ['#', '%'];
 /// The separators of CSV besides the tab. The comma is last, because it also occurs in names.
 const DELIMITERS: [char; 3] = [';', '|', ','];
 /// How R, Python and databases write a missing value.
-pub(super) const MISSING: [&str; 7] = ["NA", "nan", "NaN", "None", "null", "NULL", "\\N"];
+pub(super) const MISSING_VALUE_SPELLINGS: [&str; 7] =
+    ["NA", "nan", "NaN", "None", "null", "NULL", "\\N"];
 
 /// The fields of a file.
 pub(super) struct Table<'a> {
@@ -43,7 +44,7 @@ impl<'a> Table<'a> {
                 if line.bytes().all(|it| it.is_ascii_alphanumeric() || it.is_ascii_whitespace()) {
                     table.push(offset, line.split_ascii_whitespace());
                 } else {
-                    table.push(offset, words(line).map(unquote));
+                    table.push(offset, split_at_whitespace(line).map(unquote));
                 }
                 offset += line.len();
             }
@@ -65,9 +66,9 @@ impl<'a> Table<'a> {
             let offset = end - text.len();
             let spans_lines = text.trim_end().contains('\n');
             if spans_lines && (has_comment_marker(text) || !is_quoted_properly(text, &record)) {
-                return Err(EdgeListError::OpenQuote(Line::at(self.file, offset)));
+                return Err(EdgeListError::OpenQuote(Line::at_offset(self.file, offset)));
             }
-            if is_loose_csv(text, &record, delimiter) {
+            if needs_lenient_split(text, &record, delimiter) {
                 self.push(offset, split_outside_groups(text, |it| it == delimiter).map(unquote));
             } else {
                 self.push(offset, record.iter().map(str::trim));
@@ -105,7 +106,7 @@ impl<'a> Row<'a> {
     }
 
     /// The number of fields.
-    pub(super) fn width(self) -> usize {
+    pub(super) fn field_count(self) -> usize {
         self.field_indices().len()
     }
 
@@ -130,12 +131,12 @@ impl<'a> Row<'a> {
 
     /// The row's first line, for an error.
     pub(super) fn line(self) -> Line {
-        Line::at(self.table.file, self.table.spans[self.index].0)
+        Line::at_offset(self.table.file, self.table.spans[self.index].0)
     }
 }
 
 /// The different fields that `rows` have in `columns`.
-pub(super) fn distinct<'a>(rows: &[Row<'a>], columns: &[usize]) -> BTreeSet<&'a str> {
+pub(super) fn distinct_fields<'a>(rows: &[Row<'a>], columns: &[usize]) -> BTreeSet<&'a str> {
     let mut fields = BTreeSet::new();
     fields.extend(rows.iter().flat_map(|row| columns.iter().map(|&column| row.field(column))));
     fields
@@ -165,8 +166,11 @@ pub(super) fn is_dictionary(field: &str) -> bool {
 }
 
 /// Whether a field can be the weight or the attributes of an edge, or says that they are missing.
-pub(super) fn is_value(field: &str) -> bool {
-    is_number(field) || is_dictionary(field) || field.is_empty() || MISSING.contains(&field)
+pub(super) fn is_edge_data(field: &str) -> bool {
+    is_number(field)
+        || is_dictionary(field)
+        || field.is_empty()
+        || MISSING_VALUE_SPELLINGS.contains(&field)
 }
 
 /// Chooses the separator of a file. Returns `None` for any mix of spaces and tabs.
@@ -181,7 +185,8 @@ fn detect_delimiter(file: &str) -> Option<char> {
     if lines.clone().all(|line| line.contains('\t')) {
         return Some('\t');
     }
-    let count_lines = |delimiter| lines.clone().filter(|line| separates(delimiter, line)).count();
+    let count_lines =
+        |delimiter| lines.clone().filter(|line| is_separator_in(delimiter, line)).count();
     let counts = DELIMITERS.map(|it| (it, if file.contains(it) { count_lines(it) } else { 0 }));
     let max_count = counts.iter().map(|&(_, count)| count).max().filter(|&count| count > 0)?;
     // Half of the lines are enough, so that a broken line gets an error of its own.
@@ -200,7 +205,7 @@ fn detect_delimiter(file: &str) -> Option<char> {
 }
 
 /// Whether `delimiter` seems to separate the fields of `line`, instead of being part of a field.
-fn separates(delimiter: char, line: &str) -> bool {
+fn is_separator_in(delimiter: char, line: &str) -> bool {
     let line = line.split_once(" # ").map_or(line, |(edge, _comment)| edge);
     let mut fields = split_outside_groups(line, |it| it == delimiter);
     let (Some(first), Some(last)) = (fields.next(), fields.last()) else { return false };
@@ -209,7 +214,7 @@ fn separates(delimiter: char, line: &str) -> bool {
         first.split(other).nth(2).is_some() && line.split(other).skip(2).all(is_number)
     });
     // As in `a,b c {}`.
-    let is_in_label = last.ends_with('}') && words(last).skip(1).any(is_dictionary);
+    let is_in_label = last.ends_with('}') && split_at_whitespace(last).skip(1).any(is_dictionary);
     !(is_in_weight || is_in_label)
 }
 
@@ -224,19 +229,20 @@ fn is_quoted_properly(text: &str, record: &StringRecord) -> bool {
 
 /// Whether a line needs more than the rules of CSV: networkx writes tuples and dictionaries without
 /// quotes, and people type a space before a quoted label.
-fn is_loose_csv(text: &str, record: &StringRecord, delimiter: char) -> bool {
-    let is_cut = |(field, next): (&str, &str)| {
+fn needs_lenient_split(text: &str, record: &StringRecord, delimiter: char) -> bool {
+    let splits_bracket_group = |(field, next): (&str, &str)| {
         field.trim_start().starts_with(['(', '[', '{'])
             && !field.ends_with([')', ']', '}'])
             && next.starts_with(|it: char| it == ' ' || it.is_ascii_digit())
     };
-    let has_cut_group = delimiter == ',' && record.iter().zip(record.iter().skip(1)).any(is_cut);
-    (has_cut_group && text.contains([')', ']', '}']))
+    let has_split_group =
+        delimiter == ',' && record.iter().zip(record.iter().skip(1)).any(splits_bracket_group);
+    (has_split_group && text.contains([')', ']', '}']))
         || record.iter().any(|field| field.starts_with(' ') && field.trim_start().starts_with('"'))
 }
 
 /// Splits a line at white space, up to a comment that follows an edge.
-fn words(line: &str) -> impl Iterator<Item = &str> {
+fn split_at_whitespace(line: &str) -> impl Iterator<Item = &str> {
     let words = split_outside_groups(line, char::is_whitespace).filter(|word| !word.is_empty());
     words.enumerate().map_while(|(column, word)| (column < 2 || word != "#").then_some(word))
 }
@@ -247,13 +253,13 @@ fn split_outside_groups(
     is_separator: impl Fn(char) -> bool,
 ) -> impl Iterator<Item = &str> {
     // A quote or a bracket that is never closed belongs to a label, as in `12"`.
-    let has_quotes = line.matches('"').count().is_multiple_of(2);
+    let quotes_are_balanced = line.matches('"').count().is_multiple_of(2);
     let has_brackets = line.contains([')', ']', '}']);
     let mut is_quoted = false;
     let mut depth = 0_u32;
     let ends_field = move |character: char| {
         match character {
-            '"' if has_quotes => is_quoted = !is_quoted,
+            '"' if quotes_are_balanced => is_quoted = !is_quoted,
             '(' | '[' | '{' if has_brackets && !is_quoted => depth += 1,
             ')' | ']' | '}' if !is_quoted => depth = depth.saturating_sub(1),
             _ => {}

@@ -1,7 +1,7 @@
 //! Parses the expected answer after `is` in a lesson's question, as in `agreement is held`. An
 //! impossible answer is rejected, because the question would then always be answered with no.
 
-use super::{ERROR, NONE};
+use super::{ERROR_PLACEHOLDER, NO_ANSWER};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::Verdict;
 use bivouac_scenario::{Allowed, InputError};
@@ -35,7 +35,9 @@ impl Answers {
             Some("decision") if scenario.has_program() => Self::Any,
             Some("decision") => {
                 let values = scenario.value_names();
-                Self::Words(values.iter().map(ToString::to_string).chain([NONE.into()]).collect())
+                Self::Words(
+                    values.iter().map(ToString::to_string).chain([NO_ANSWER.into()]).collect(),
+                )
             }
             _ if scenario.properties().iter().any(|it| it.name == subject) => {
                 words(&Verdict::ALL.map(Verdict::name))
@@ -45,14 +47,14 @@ impl Answers {
     }
 
     /// Parses `text`, the part of a question after `is`, as an exact answer or a comparison.
-    pub(super) fn expected(&self, text: &str) -> Result<Expected, Vec<InputError>> {
+    pub(super) fn parse_expected(&self, text: &str) -> Result<Expected, Vec<InputError>> {
         let is_ordered = !matches!(self, Self::Words(_));
         let bound = |text: &str| self.number_in_range(text);
         let expected = match text.splitn(3, ' ').collect::<Vec<_>>()[..] {
             ["less"] if is_ordered => Some(Expected::Less),
             ["at", "least", least] => bound(least).map(Expected::AtLeast),
             ["at", "most", most] => bound(most).map(Expected::AtMost),
-            _ => self.exactly(text).ok().map(Expected::Exactly),
+            _ => self.parse_exact_answer(text).ok().map(Expected::Exactly),
         };
         let comparisons: &[&str] = &["at least 2.5", "at most 2.5", "less"];
         expected
@@ -60,9 +62,9 @@ impl Answers {
     }
 
     /// Validates `text` as one of the possible answers.
-    pub(super) fn exactly(&self, text: &str) -> Result<String, Vec<InputError>> {
+    pub(super) fn parse_exact_answer(&self, text: &str) -> Result<String, Vec<InputError>> {
         let answer = match self {
-            _ if text == ERROR => Some(text.into()),
+            _ if text == ERROR_PLACEHOLDER => Some(text.into()),
             Self::Any => Some(text.into()),
             Self::Words(words) => words.iter().find(|word| *word == text).cloned(),
             Self::Numbers(_) => {
@@ -92,7 +94,7 @@ impl Answers {
             values.push(max.to_string());
         }
         values.extend(more.iter().map(ToString::to_string));
-        vec![InputError::value("question", got, Allowed::OneOf { values })]
+        vec![InputError::bad_value("question", got, Allowed::OneOf { values })]
     }
 }
 

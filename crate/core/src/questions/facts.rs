@@ -2,10 +2,10 @@
 //! statistics over many.
 
 use super::expected::Answers;
-use super::{ERROR, QuestionAnswer, RunSet, SUBJECTS, invalid_question};
-use crate::sweep::{Share, fact, sample_by};
+use super::{ERROR_PLACEHOLDER, QUESTION_KEYWORDS, QuestionAnswer, RunSet, invalid_question};
+use crate::sweep::{Share, look_up_result, sample_by};
 use bivouac_protocol::Registry;
-use bivouac_protocol::run::refusal;
+use bivouac_protocol::run::too_many_messages_error;
 use bivouac_protocol::run_result::RunResult;
 use bivouac_protocol::{Scenario, rounding};
 use bivouac_scenario::{Allowed, InputError};
@@ -22,12 +22,12 @@ pub(super) fn single_run(
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
     let scenario = Scenario::parse(registry, text)?;
-    if let Some(error) = refusal(&scenario, Record::Totals) {
+    if let Some(error) = too_many_messages_error(&scenario, Record::Totals) {
         return Err(vec![error]);
     }
     let result = RunResult::of(scenario).expect("the run is not refused");
     Ok(QuestionAnswer::new(
-        fact(registry, &result, name).ok_or_else(|| unknown_fact(&result, name))?,
+        look_up_result(registry, &result, name).ok_or_else(|| unknown_fact(&result, name))?,
         text,
     ))
 }
@@ -36,9 +36,9 @@ pub(super) fn single_run(
 fn unknown_fact(result: &RunResult, got: &str) -> Vec<InputError> {
     let properties = result.verdict.0.iter().map(|(name, _)| &**name);
     let names = properties
-        .chain(SUBJECTS.iter().copied())
+        .chain(QUESTION_KEYWORDS.iter().copied())
         .chain(result.measures.keys().map(|name| &**name));
-    vec![InputError::value(
+    vec![InputError::bad_value(
         "question",
         got,
         Allowed::OneOf { values: names.map(String::from).collect() },
@@ -47,7 +47,7 @@ fn unknown_fact(result: &RunResult, got: &str) -> Vec<InputError> {
 
 /// Answers `percent of 200 runs where agreement=held`, given the part after `percent of`. The
 /// answer's scenario is the first matching run or, if there is none, the first run.
-pub(super) fn percent(
+pub(super) fn answer_percent(
     registry: &'static Registry,
     question: &str,
     text: &str,
@@ -55,11 +55,12 @@ pub(super) fn percent(
     let (runs, condition) =
         question.split_once(" runs where ").ok_or_else(|| invalid_question(question))?;
     let (name, expected) = condition.split_once('=').ok_or_else(|| invalid_question(question))?;
-    let runs = sample(registry, name, runs, text)?;
-    let expected = Answers::of(name, &Scenario::parse(registry, text)?).exactly(expected)?;
+    let runs = sample_runs(registry, name, runs, text)?;
+    let expected =
+        Answers::of(name, &Scenario::parse(registry, text)?).parse_exact_answer(expected)?;
     let count = runs.iter().filter(|(_, value)| *value == expected).count() as u64;
     let example_index = runs.iter().position(|(_, value)| *value == expected);
-    let percent = rounding::scaled(count, runs.len() as u64, 100);
+    let percent = rounding::scaled_ratio(count, runs.len() as u64, 100);
     let share = Some(Share::with_interval(count, runs.len() as u64));
     let runs = RunSet { share, ..RunSet::new(registry, text, name, Some(expected), runs) };
     Ok(build_answer(runs, percent, example_index.unwrap_or(0)))
@@ -67,12 +68,12 @@ pub(super) fn percent(
 
 /// Answers `greatest rounds in 500 runs`, given the part after `greatest`. The answer's scenario is
 /// the first run with that maximum.
-pub(super) fn greatest(
+pub(super) fn answer_greatest(
     registry: &'static Registry,
     question: &str,
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
-    let (runs, numbers) = numbers(registry, "greatest", question, text)?;
+    let (runs, numbers) = sample_numbers(registry, "greatest", question, text)?;
     let maximum = numbers.iter().copied().max().unwrap_or(0);
     let example_index = numbers.iter().position(|&number| number == maximum);
     let runs = RunSet { marked: Some(maximum.to_string()), formula: None, ..runs };
@@ -81,12 +82,12 @@ pub(super) fn greatest(
 
 /// Answers `mean rounds in 500 runs` with the rounded mean. The answer's scenario is the run
 /// closest to the mean.
-pub(super) fn mean(
+pub(super) fn answer_mean(
     registry: &'static Registry,
     question: &str,
     text: &str,
 ) -> Result<QuestionAnswer, Vec<InputError>> {
-    let (runs, numbers) = numbers(registry, "mean", question, text)?;
+    let (runs, numbers) = sample_numbers(registry, "mean", question, text)?;
     let sum = numbers.iter().sum::<u64>();
     let count = numbers.len() as u64;
     let mean = (2 * sum + count) / (2 * count);
@@ -96,7 +97,7 @@ pub(super) fn mean(
 
 /// Parses a text such as `rounds in 500 runs`, executes the runs, and returns the number from each.
 /// A run with an error counts as 0.
-fn numbers(
+fn sample_numbers(
     registry: &'static Registry,
     statistic: &'static str,
     question: &str,
@@ -106,9 +107,10 @@ fn numbers(
     let (name, runs) = runs.ok_or_else(|| invalid_question(question))?;
     let runs = RunSet {
         statistic,
-        ..RunSet::new(registry, text, name, None, sample(registry, name, runs, text)?)
+        ..RunSet::new(registry, text, name, None, sample_runs(registry, name, runs, text)?)
     };
-    let number = |value: &String| if value == ERROR { Some(0) } else { value.parse().ok() };
+    let number =
+        |value: &String| if value == ERROR_PLACEHOLDER { Some(0) } else { value.parse().ok() };
     let numbers: Option<_> = runs.values.iter().map(number).collect();
     Ok((runs, numbers.ok_or_else(|| invalid_question(name))?))
 }
@@ -116,7 +118,7 @@ fn numbers(
 /// Runs the scenario `text` with `runs` different seeds, and returns each seed with the run's
 /// verdict or number called `name`. Runs without such a result are left out, and it is an error if
 /// none remains.
-fn sample(
+fn sample_runs(
     registry: &'static Registry,
     name: &str,
     runs: &str,
@@ -126,7 +128,7 @@ fn sample(
     let indices = 0..runs.ok_or_else(|| invalid_question(name))?;
     // Do one plain run first, so that an error in the scenario or an unknown `name` is reported.
     single_run(registry, name, text)?;
-    let runs = sample_by(registry, text, indices, |result| fact(registry, result, name));
+    let runs = sample_by(registry, text, indices, |result| look_up_result(registry, result, name));
     if runs.is_empty() { Err(invalid_question(name)) } else { Ok(runs) }
 }
 
@@ -136,7 +138,7 @@ fn run_text(runs: &RunSet, index: usize) -> String {
 
 /// The scenario text of an example run. If `marked` is true, this is the first run whose value
 /// equals `runs.marked`, and otherwise the first whose value differs.
-pub(super) fn example(runs: &RunSet, marked: bool) -> Option<String> {
+pub(super) fn example_scenario(runs: &RunSet, marked: bool) -> Option<String> {
     let is_wanted = |value: &String| (Some(value) == runs.marked.as_ref()) == marked;
     runs.values.iter().position(is_wanted).map(|index| run_text(runs, index))
 }
@@ -144,8 +146,8 @@ pub(super) fn example(runs: &RunSet, marked: bool) -> Option<String> {
 /// Builds the answer, with the run at index `example_index` as its example. If any run had an
 /// error, the answer is `error` with that run instead.
 fn build_answer(runs: RunSet, answer: u64, example_index: usize) -> QuestionAnswer {
-    if let Some(failed) = runs.values.iter().position(|value| value == ERROR) {
-        return QuestionAnswer::new(ERROR, &run_text(&runs, failed));
+    if let Some(failed) = runs.values.iter().position(|value| value == ERROR_PLACEHOLDER) {
+        return QuestionAnswer::new(ERROR_PLACEHOLDER, &run_text(&runs, failed));
     }
     let scenario = Some(run_text(&runs, example_index));
     QuestionAnswer { answer: answer.to_string(), scenario, runs: vec![runs] }

@@ -8,7 +8,7 @@ use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Attributes, FIELD_BYTES, Handle, Instance, Object, find_attribute, same_name};
 use crate::library::{self, Module};
 use crate::method::Method;
-use crate::resolver::nearest;
+use crate::resolver::nearest_name;
 use crate::value::{Builtin, Value};
 use std::sync::Arc;
 
@@ -17,7 +17,7 @@ use std::sync::Arc;
 pub(super) const ATTRIBUTES_MAX: usize = 256;
 const NAME_BYTES_MAX: usize = 256;
 /// The attribute in which a `__dict__` view stores the object that it belongs to.
-pub(super) const OWNER: &str = "_owner_";
+pub(super) const DICT_OWNER_ATTRIBUTE: &str = "_owner_";
 
 /// The attributes that a built-in type has in `CPython`, but not in this interpreter.
 #[rustfmt::skip]
@@ -56,7 +56,7 @@ impl Evaluator<'_> {
     /// The attributes that are stored in the value itself.
     #[inline]
     pub(super) fn own_attributes(&self, object: Value) -> &[(Arc<str>, Value)] {
-        match self.object(object) {
+        match self.as_object(object) {
             Some(Object::Record(_, attributes) | Object::Function(.., attributes)) => attributes,
             Some(Object::Instance(instance)) => &instance.attributes,
             Some(Object::Class(class)) => &class.attributes,
@@ -82,13 +82,14 @@ impl Evaluator<'_> {
     /// Whether `object` is the node, and its host has the method `name`.
     #[inline]
     pub(super) fn is_host_method(&self, object: Value, name: &str) -> bool {
-        object == Value::Object(self.me) && self.host.methods().iter().any(|it| same_name(it, name))
+        object == Value::Object(self.me)
+            && self.host.method_names().iter().any(|it| same_name(it, name))
     }
 
     /// The function that `object.name` would bind to the instance `object`, if there is one.
     pub(super) fn instance_method(&self, object: Value, name: &str) -> Option<Handle> {
         let instance = self.instance(object)?;
-        let function = self.lookup(Value::Object(instance.class?), name)?.as_handle()?;
+        let function = self.lookup_in_class(Value::Object(instance.class?), name)?.as_handle()?;
         let binds = matches!(self.heap.get(function), Object::Function(..))
             && name != "__new__"
             && find_attribute(&instance.attributes, name).is_none();
@@ -110,12 +111,12 @@ impl Evaluator<'_> {
             "range" | "dict_keys" | "dict_values" | "dict_items" => "_collection",
             _ => "_object",
         };
-        self.lookup(library::builtin(class), name)
+        self.lookup_in_class(library::builtin_definition(class), name)
     }
 
     /// Validates the value `name` as the name of an attribute or an argument. `function` is only
     /// used in the error.
-    pub(super) fn identifier(&self, function: &str, name: Value) -> Result<Arc<str>> {
+    pub(super) fn validate_identifier(&self, function: &str, name: Value) -> Result<Arc<str>> {
         match self.as_str(name) {
             Some(name) if name.len() > NAME_BYTES_MAX => Err(Problem::TooLarge.into()),
             Some(name) => Ok(name),
@@ -132,17 +133,17 @@ impl Evaluator<'_> {
         cache: &InlineCache,
     ) -> Result<Value> {
         if let Some(Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. })) =
-            self.object(object)
+            self.as_object(object)
             && let Some(position) = cached_position(attributes, name, cache)
         {
             return Ok(attributes[position].1);
         }
-        self.attribute(object, name)
+        self.load_attribute(object, name)
     }
 
     /// `object.name`.
     #[inline(never)]
-    pub(super) fn attribute(&mut self, object: Value, name: &Arc<str>) -> Result<Value> {
+    pub(super) fn load_attribute(&mut self, object: Value, name: &Arc<str>) -> Result<Value> {
         self.find_attribute(object, name)?.map_or_else(|| self.attribute_error(object, name), Ok)
     }
 
@@ -157,15 +158,15 @@ impl Evaluator<'_> {
     }
 
     fn find_attribute(&mut self, object: Value, name: &Arc<str>) -> Result<Option<Value>> {
-        let (receiver, inherited) = match self.object(object) {
-            Some(Object::Class(_)) => (object, self.lookup(object, name)),
+        let (receiver, inherited) = match self.as_object(object) {
+            Some(Object::Class(_)) => (object, self.lookup_in_class(object, name)),
             _ if let Some(value) = self.own_attribute(object, name) => return Ok(Some(value)),
             Some(Object::Record(..)) => match self.missing_field(object, name)? {
                 Some(value) => return Ok(Some(value)),
                 None => (object, None),
             },
             Some(Object::Module(module)) => {
-                return Ok(Some(module.value(module.export(name, Module::MAIN)?)));
+                return Ok(Some(module.value(module.exported_slot(name, Module::MAIN)?)));
             }
             Some(&Object::BoundMethod(_, function))
                 if let Some(value) = self.own_attribute(function, name) =>
@@ -175,7 +176,7 @@ impl Evaluator<'_> {
             Some(&Object::Super(class, receiver)) => {
                 (receiver, self.lookup_after(class, receiver, name))
             }
-            _ => (object, self.special(object, name)),
+            _ => (object, self.lookup_special_method(object, name)),
         };
         if let Some(value) = inherited {
             return self.bind(value, receiver, name).map(Some);
@@ -183,7 +184,7 @@ impl Evaluator<'_> {
         if let Some(value) = self.native_attribute(receiver, name)? {
             return Ok(Some(value));
         }
-        if self.special(object, "__getattr__").is_none() {
+        if self.lookup_special_method(object, "__getattr__").is_none() {
             return Ok(None);
         }
         let name = self.new_str(name.clone())?;
@@ -192,7 +193,7 @@ impl Evaluator<'_> {
 
     /// An attribute that comes from a built-in type.
     fn native_attribute(&mut self, object: Value, name: &Arc<str>) -> Result<Option<Value>> {
-        let plain = self.plain(object);
+        let plain = self.underlying_builtin(object);
         let native = self.native_type(object);
         let type_name = native.map_or(self.type_name(plain), Builtin::name);
         let method = Method::named(name);
@@ -247,15 +248,15 @@ impl Evaluator<'_> {
         if let Some(copy) = self.call_special(value, "_as_dict_", &[])? {
             return Ok(copy);
         }
-        match self.instance(value).and_then(|_| self.own_attribute(value, OWNER)) {
+        match self.instance(value).and_then(|_| self.own_attribute(value, DICT_OWNER_ATTRIBUTE)) {
             Some(owner) => self.new_namespace(self.own_attributes(owner).to_vec()),
-            None => Ok(self.plain(value)),
+            None => Ok(self.underlying_builtin(value)),
         }
     }
 
     fn has_attributes(&self, value: Value) -> bool {
         matches!(
-            self.object(value),
+            self.as_object(value),
             Some(
                 Object::Record(..) | Object::Instance(_) | Object::Class(_) | Object::Function(..)
             )
@@ -299,7 +300,7 @@ impl Evaluator<'_> {
         name: &Arc<str>,
         value: Value,
     ) -> Result<()> {
-        if self.special(object, "__setattr__").is_none() {
+        if self.lookup_special_method(object, "__setattr__").is_none() {
             return self.store_attribute(object, name, value);
         }
         let name = self.new_str(name.clone())?;
@@ -312,8 +313,8 @@ impl Evaluator<'_> {
     fn unguarded_attributes(&self, object: Handle, name: &str) -> Option<&Attributes> {
         match self.heap.get(object) {
             Object::Record(_, attributes) => {
-                let is_guarded =
-                    object == self.me && (self.host.is_read_only(name) || self.host.watches(name));
+                let is_guarded = object == self.me
+                    && (self.host.is_read_only(name) || self.host.watches_field(name));
                 (!is_guarded).then_some(attributes)
             }
             Object::Instance(Instance { class: Some(class), attributes, .. }) => {
@@ -331,14 +332,14 @@ impl Evaluator<'_> {
         name: &Arc<str>,
         value: Value,
     ) -> Result<()> {
-        if let Some(descriptor) = self.special(object, name)
+        if let Some(descriptor) = self.lookup_special_method(object, name)
             && self.call_special(descriptor, "__set__", &[object, value])?.is_some()
         {
             return Ok(());
         }
         let handle = self.check_writable(object, name)?;
-        if handle == self.me && self.host.watches(name) {
-            let data = self.export(self.plain(value))?;
+        if handle == self.me && self.host.watches_field(name) {
+            let data = self.export(self.underlying_builtin(value))?;
             self.host.set(name, &data)?;
         } else if handle != self.me
             && self.has_only_slots(object)
@@ -370,7 +371,8 @@ impl Evaluator<'_> {
         match object {
             Value::Object(handle)
                 if handle == self.me
-                    && (self.host.is_read_only(name) || self.host.methods().contains(&name)) =>
+                    && (self.host.is_read_only(name)
+                        || self.host.method_names().contains(&name)) =>
             {
                 Err(Problem::ReadOnly { name: name.into() }.into())
             }
@@ -421,7 +423,7 @@ impl Evaluator<'_> {
             || self.class_attribute(class, "__setattr__").is_some()
             || self
                 .class_attribute(class, name)
-                .is_some_and(|it| self.special(it, "__set__").is_some())
+                .is_some_and(|it| self.lookup_special_method(it, "__set__").is_some())
     }
 
     /// Refuses to change a list that is a read-only field of `me`.
@@ -436,8 +438,11 @@ impl Evaluator<'_> {
     fn attribute_names(&self, object: Value) -> impl Iterator<Item = &str> {
         let owners = [object].into_iter().chain(self.mro(self.type_of(object).unwrap_or(object)));
         let names = owners.flat_map(|owner| self.own_attributes(owner)).map(|(name, _)| &**name);
-        let native = self.builtin_type(self.plain(object)).into_iter().flat_map(Method::names_of);
-        let of_host = if object == Value::Object(self.me) { self.host.methods() } else { &[] };
+        let native = self
+            .builtin_type(self.underlying_builtin(object))
+            .into_iter()
+            .flat_map(Method::names_of);
+        let of_host = if object == Value::Object(self.me) { self.host.method_names() } else { &[] };
         names.chain(native).chain(of_host.iter().copied())
     }
 
@@ -448,10 +453,10 @@ impl Evaluator<'_> {
         self.spend((bytes / cost::COMPARED_BYTES_PER_STEP).saturating_mul(name.len()))?;
         let of = self.defined_name(value).map_or_else(|| self.class_name(value), str::to_owned);
         let name = name.to_owned();
-        Err(match nearest(&name, self.attribute_names(value)) {
+        Err(match nearest_name(&name, self.attribute_names(value)) {
             Some(nearest) => Problem::SimilarAttribute { of, name, nearest },
             None if value == Value::Object(self.me) => {
-                Problem::NoNodeAttribute { name, known: self.host.methods().join(", ") }
+                Problem::NoNodeAttribute { name, known: self.host.method_names().join(", ") }
             }
             None => Problem::NoAttribute { of, name },
         }

@@ -15,7 +15,7 @@ use num_bigint::BigInt;
 impl Evaluator<'_> {
     /// Calls a function that is implemented in Rust.
     #[inline]
-    pub(super) fn builtin(
+    pub(super) fn call_builtin(
         &mut self,
         function: Builtin,
         args: &[Value],
@@ -39,7 +39,7 @@ impl Evaluator<'_> {
         use Builtin::{Enumerate, Filter, Map, Print, Reversed, Sorted, Sum, Zip};
         let name = function.name();
         if let Some(general) = self.general_form(function, args, keywords) {
-            return self.call(library::builtin(general), args, keywords);
+            return self.call(library::builtin_definition(general), args, keywords);
         }
         match function {
             _ if function.category() == Category::Intrinsic => {
@@ -52,7 +52,7 @@ impl Evaluator<'_> {
             Print => return self.print(args, keywords),
             Sorted => {
                 Self::check_arity(name, args, 1)?;
-                let sorted = self.sorted(Self::argument(name, args, 0)?, keywords)?;
+                let sorted = self.sorted(Self::required_argument(name, args, 0)?, keywords)?;
                 return Ok(self.add(Object::List(sorted)));
             }
             Builtin::Round
@@ -64,7 +64,7 @@ impl Evaluator<'_> {
             Sum | Enumerate
                 if keywords.len() == 1 && *keywords[0].0 == *"start" && args.len() == 1 =>
             {
-                return self.builtin(function, &[args[0], keywords[0].1], &[]);
+                return self.call_builtin(function, &[args[0], keywords[0].1], &[]);
             }
             _ => Self::no_keywords(name, keywords)?,
         }
@@ -114,8 +114,8 @@ impl Evaluator<'_> {
             Builtin::Zip if has_keywords => "_zip_strict",
             Builtin::Reversed
                 if self
-                    .special(*args.first()?, "__reversed__")
-                    .or(self.special(args[0], "__getitem__"))
+                    .lookup_special_method(*args.first()?, "__reversed__")
+                    .or(self.lookup_special_method(args[0], "__getitem__"))
                     .is_some() =>
             {
                 "_reversed_instance"
@@ -125,9 +125,12 @@ impl Evaluator<'_> {
     }
 
     fn attribute_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
-        let name = self.identifier(function.name(), Self::argument(function.name(), args, 1)?)?;
+        let name = self.validate_identifier(
+            function.name(),
+            Self::required_argument(function.name(), args, 1)?,
+        )?;
         match (function, args) {
-            (Builtin::Getattr, &[object, _]) => self.attribute(object, &name),
+            (Builtin::Getattr, &[object, _]) => self.load_attribute(object, &name),
             (Builtin::Getattr, &[object, _, default]) => {
                 Ok(self.optional_attribute(object, &name)?.unwrap_or(default))
             }
@@ -154,8 +157,8 @@ impl Evaluator<'_> {
         {
             return Ok(result);
         }
-        let value = self.plain(value);
-        match (function, self.number(value)) {
+        let value = self.underlying_builtin(value);
+        match (function, self.as_number(value)) {
             (Builtin::Int, _) => self.int_from(value),
             (Builtin::Float, _) => self.float_from(value),
             (Builtin::Abs, Some(Number::Float(number))) => Ok(Value::from(number.abs())),
@@ -199,30 +202,32 @@ impl Evaluator<'_> {
             Builtin::Tuple => self.add(Object::Tuple(Vec::new())),
             Builtin::Dict => self.add(Object::Dict(crate::heap::Dict::default())),
             Builtin::Set => self.add(Object::Set(crate::heap::Dict::default())),
-            _ => return Self::argument(function.name(), &[], 0),
+            _ => return Self::required_argument(function.name(), &[], 0),
         })
     }
 
     fn unary_builtin(&mut self, function: Builtin, value: Value) -> Result<Value> {
         match function {
             Builtin::Type => self.type_of(value),
-            Builtin::Hash => Ok(Value::Int(self.key(value)?.hash())),
+            Builtin::Hash => Ok(Value::Int(self.to_key(value)?.hash())),
             Builtin::Callable => Ok(Value::from(
                 ["function", "type"].contains(&self.type_name(value))
-                    || self.special(value, "__call__").is_some(),
+                    || self.lookup_special_method(value, "__call__").is_some(),
             )),
-            Builtin::Frozenset => self.items(value).and_then(|items| self.new_frozenset(items)),
+            Builtin::Frozenset => {
+                self.collect_items(value).and_then(|items| self.new_frozenset(items))
+            }
             Builtin::Any | Builtin::All => {
                 let is_all = function == Builtin::All;
-                let items = self.iterator(value)?;
+                let items = self.create_iterator(value)?;
                 while let Some(item) = self.next(items)? {
-                    if self.truth(item)? != is_all {
+                    if self.is_truthy(item)? != is_all {
                         return Ok(Value::from(!is_all));
                     }
                 }
                 Ok(Value::from(is_all))
             }
-            Builtin::Bool => Ok(Value::from(self.truth(value)?)),
+            Builtin::Bool => Ok(Value::from(self.is_truthy(value)?)),
             Builtin::Str => {
                 let text = self.str(value)?;
                 self.new_str(text)
@@ -233,15 +238,15 @@ impl Evaluator<'_> {
             }
 
             Builtin::List => {
-                let items = self.items(value)?;
+                let items = self.collect_items(value)?;
                 Ok(self.add(Object::List(items)))
             }
             Builtin::Tuple => {
-                let items = self.items(value)?;
+                let items = self.collect_items(value)?;
                 Ok(self.add(Object::Tuple(items)))
             }
             Builtin::Set => {
-                let items = self.items(value)?;
+                let items = self.collect_items(value)?;
                 self.new_set(items)
             }
             Builtin::Dict => {
@@ -254,8 +259,8 @@ impl Evaluator<'_> {
     }
 
     fn int_from(&mut self, value: Value) -> Result<Value> {
-        match self.number(value) {
-            Some(Number::Float(number)) => return self.truncated(number),
+        match self.as_number(value) {
+            Some(Number::Float(number)) => return self.truncate_float(number),
             Some(Number::Int(int)) => return Ok(Value::Int(int)),
             Some(Number::Big(_)) => return Ok(value),
             None => {}
@@ -274,8 +279,8 @@ impl Evaluator<'_> {
     }
 
     fn float_from(&mut self, value: Value) -> Result<Value> {
-        if let Some(number) = self.number(value) {
-            return number.float().map(Value::from);
+        if let Some(number) = self.as_number(value) {
+            return number.to_float().map(Value::from);
         }
         let text = self.str_argument("float", &[value], 0)?;
         text.trim().parse::<f64>().map(Value::from).or_else(|_| {
@@ -289,25 +294,25 @@ impl Evaluator<'_> {
     fn variadic_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         let name = function.name();
         Self::check_arity(name, args, if function == Builtin::Range { 3 } else { 2 })?;
-        let first = Self::argument(name, args, 0)?;
+        let first = Self::required_argument(name, args, 0)?;
         match function {
             Builtin::Range => self.range(args),
             Builtin::Sum => {
                 let mut sum = args.get(1).copied().unwrap_or(Value::Int(0));
-                if self.builtin_type(self.plain(sum)) == Some(Builtin::Str) {
+                if self.builtin_type(self.underlying_builtin(sum)) == Some(Builtin::Str) {
                     return self.type_error(name, sum);
                 }
-                let items = self.iterator(first)?;
+                let items = self.create_iterator(first)?;
                 while let Some(item) = self.next(items)? {
-                    sum = self.binary(Operator::Add, sum, item)?;
+                    sum = self.apply_binary(Operator::Add, sum, item)?;
                 }
                 Ok(sum)
             }
             Builtin::Isinstance => {
-                self.is_instance(first, Self::argument(name, args, 1)?).map(Value::from)
+                self.is_instance(first, Self::required_argument(name, args, 1)?).map(Value::from)
             }
             Builtin::Issubclass => {
-                let base = Self::argument(name, args, 1)?;
+                let base = Self::required_argument(name, args, 1)?;
                 let found = self.is_subclass(first, base)?;
                 if !found && !self.structural_tests(base).is_empty() {
                     return Err(crate::error::unsupported(&format!(
@@ -320,7 +325,7 @@ impl Evaluator<'_> {
             }
             Builtin::Super => match first {
                 Value::Object(class) if self.class(first).is_some() => {
-                    Ok(self.add(Object::Super(class, Self::argument(name, args, 1)?)))
+                    Ok(self.add(Object::Super(class, Self::required_argument(name, args, 1)?)))
                 }
                 _ => self.type_error(name, first),
             },
@@ -331,16 +336,16 @@ impl Evaluator<'_> {
                 self.new_str(text)
             }
             Builtin::Divmod => {
-                let second = Self::argument(name, args, 1)?;
-                let quotient = self.binary(Operator::FloorDivide, first, second)?;
-                let rest = self.binary(Operator::Modulo, first, second)?;
+                let second = Self::required_argument(name, args, 1)?;
+                let quotient = self.apply_binary(Operator::FloorDivide, first, second)?;
+                let rest = self.apply_binary(Operator::Modulo, first, second)?;
                 Ok(self.add(Object::Tuple(vec![quotient, rest])))
             }
             _ if let Some(result) = self.call_special(first, "__round__", &args[1..])? => {
                 Ok(result)
             }
             _ => self.round(
-                self.plain(first),
+                self.underlying_builtin(first),
                 args.get(1).copied().filter(|&argument| argument != Value::None),
             ),
         }
@@ -349,7 +354,7 @@ impl Evaluator<'_> {
     fn range(&mut self, args: &[Value]) -> Result<Value> {
         let mut ints = [0; 3];
         for (int, &value) in ints.iter_mut().zip(args) {
-            let value = self.plain(value);
+            let value = self.underlying_builtin(value);
             *int = value.as_int().map_or_else(|| self.type_error("range", value), Ok)?;
         }
         let range = match ints[..args.len()] {
@@ -364,8 +369,8 @@ impl Evaluator<'_> {
 
     /// Rounds half to even.
     fn round(&mut self, value: Value, digits: Option<Value>) -> Result<Value> {
-        match (self.number(value), digits) {
-            (Some(Number::Float(number)), None) => self.truncated(number.round_ties_even()),
+        match (self.as_number(value), digits) {
+            (Some(Number::Float(number)), None) => self.truncate_float(number.round_ties_even()),
             (Some(Number::Float(number)), Some(Value::Int(digits @ 0..=100))) => {
                 let rounded = format!("{number:.0$}", digits as usize);
                 Ok(Value::from(rounded.parse().unwrap_or(number)))
@@ -381,13 +386,15 @@ impl Evaluator<'_> {
     fn iterator_builtin(&mut self, function: Builtin, args: &[Value]) -> Result<Value> {
         let name = function.name();
         if function == Builtin::Zip {
-            let iterators =
-                args.iter().map(|&argument| self.iterator(argument)).collect::<Result<_>>()?;
+            let iterators = args
+                .iter()
+                .map(|&argument| self.create_iterator(argument))
+                .collect::<Result<_>>()?;
             return Ok(self.add(Object::Iterator(Iter::Zip(iterators))));
         }
         let takes_second = !matches!(function, Builtin::Reversed | Builtin::Iter);
         Self::check_arity(name, args, 1 + usize::from(takes_second))?;
-        let first = Self::argument(name, args, 0)?;
+        let first = Self::required_argument(name, args, 0)?;
         let iterator = match function {
             Builtin::Next => {
                 let handle = self.as_iterator(name, first)?;
@@ -399,15 +406,15 @@ impl Evaluator<'_> {
             Builtin::Iter if let Some(result) = self.call_special(first, "__iter__", &[])? => {
                 return self.as_iterator(name, result).map(|_| result);
             }
-            Builtin::Iter => return self.iterator(first).map(Value::Object),
+            Builtin::Iter => return self.create_iterator(first).map(Value::Object),
             Builtin::Enumerate => {
                 let start = args.get(1).copied().unwrap_or(Value::Int(0));
                 let Some(start) = start.as_int() else { return self.type_error(name, start) };
-                Iter::Enumerate(self.iterator(first)?, start)
+                Iter::Enumerate(self.create_iterator(first)?, start)
             }
-            Builtin::Reversed => self.reversed(self.plain(first))?,
+            Builtin::Reversed => self.create_reversed_iterator(self.underlying_builtin(first))?,
             _ => {
-                let source = self.iterator(Self::argument(name, args, 1)?)?;
+                let source = self.create_iterator(Self::required_argument(name, args, 1)?)?;
                 if function == Builtin::Map {
                     Iter::Map(first, source)
                 } else {

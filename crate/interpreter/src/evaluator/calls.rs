@@ -82,7 +82,7 @@ impl Evaluator<'_> {
         }
         match self.instance_method(object, name) {
             Some(function) => Ok(Callee::Bound { function, receiver: object }),
-            None => self.attribute(object, name).map(Callee::Value),
+            None => self.load_attribute(object, name).map(Callee::Value),
         }
     }
 
@@ -95,7 +95,9 @@ impl Evaluator<'_> {
         keywords: &Keywords,
     ) -> Result<Value> {
         match function {
-            Value::Builtin(builtin) => self.nested(|inner| inner.builtin(builtin, args, keywords)),
+            Value::Builtin(builtin) => {
+                self.nested(|inner| inner.call_builtin(builtin, args, keywords))
+            }
             Value::Object(handle) if let Object::Function(..) = self.heap.get(handle) => {
                 self.call_function(handle, None, args, keywords)
             }
@@ -106,7 +108,7 @@ impl Evaluator<'_> {
     /// Calls a method object, a class, or an instance with `__call__`.
     #[inline(never)]
     fn call_object(&mut self, callee: Value, args: &[Value], keywords: &Keywords) -> Result<Value> {
-        match (callee, self.object(callee)) {
+        match (callee, self.as_object(callee)) {
             (_, Some(&Object::Method(Value::Object(object), ref name))) => {
                 match Method::named(name) {
                     Some(method) if object != self.me => {
@@ -119,10 +121,10 @@ impl Evaluator<'_> {
                 self.call_on(function, receiver, args, keywords)
             }
             (_, Some(Object::Initializer(_))) => {
-                let receiver = Self::argument("__init__", args, 0)?;
+                let receiver = Self::required_argument("__init__", args, 0)?;
                 self.call_on(callee, receiver, &args[1..], keywords)
             }
-            _ if let Some(function) = self.special(callee, "__call__") => {
+            _ if let Some(function) = self.lookup_special_method(callee, "__call__") => {
                 self.call_on(function, callee, args, keywords)
             }
             (Value::Object(class), Some(Object::Class(_))) => {
@@ -140,7 +142,7 @@ impl Evaluator<'_> {
         args: &[Value],
         keywords: &Keywords,
     ) -> Result<Value> {
-        match (function, self.object(function)) {
+        match (function, self.as_object(function)) {
             (Value::Object(handle), Some(Object::Function(..))) => {
                 self.call_function(handle, Some(receiver), args, keywords)
             }
@@ -157,7 +159,7 @@ impl Evaluator<'_> {
 
     /// Calls a function of `builtins.py`.
     pub(super) fn call_library(&mut self, name: &str, args: &[Value]) -> Result<Value> {
-        self.call(library::builtin(name), args, &[])
+        self.call(library::builtin_definition(name), args, &[])
     }
 
     #[inline(never)]
@@ -176,7 +178,7 @@ impl Evaluator<'_> {
             }
             unpacked = true;
             for (name, value) in self.mapping_entries(value)? {
-                keywords.push((self.identifier("**", name)?, value));
+                keywords.push((self.validate_identifier("**", name)?, value));
             }
         }
         if !unpacked {
@@ -234,11 +236,11 @@ impl Evaluator<'_> {
                 self.heap.add(Object::Frame(self.locals[base..].to_vec(), Some(outer)))
             }
         };
-        match self.nested(|inner| inner.block(&code.body, frame)) {
+        match self.nested(|inner| inner.run_block(&code.body, frame)) {
             Ok(Flow::Return(value)) => Ok(value),
             Ok(_) => Ok(Value::None),
             Err(mut error) => {
-                error.unwind(&code.name);
+                error.add_traceback_entry(&code.name);
                 Err(error)
             }
         }
@@ -365,10 +367,14 @@ impl Evaluator<'_> {
     #[inline(never)]
     fn call_host(&mut self, name: &str, args: &[Value], keywords: &Keywords) -> Result<Value> {
         self.spend(1)?;
-        let compares = self.host.compares(name);
+        let compares = self.host.only_compares_arguments(name);
         let mut values = Vec::with_capacity(args.len());
         for &value in args {
-            values.push(self.export(if compares { self.plain(value) } else { value })?);
+            values.push(self.export(if compares {
+                self.underlying_builtin(value)
+            } else {
+                value
+            })?);
         }
         let mut named = Vec::with_capacity(keywords.len());
         for (keyword, value) in keywords {
@@ -390,7 +396,7 @@ impl Evaluator<'_> {
 
     /// The required positional argument at `index`. Fails if it is missing.
     #[inline]
-    pub(super) fn argument(function: &str, args: &[Value], index: usize) -> Result<Value> {
+    pub(super) fn required_argument(function: &str, args: &[Value], index: usize) -> Result<Value> {
         match args.get(index) {
             Some(&value) => Ok(value),
             None => missing_argument(function, &(index + 1)),

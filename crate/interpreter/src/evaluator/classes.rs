@@ -17,17 +17,17 @@ const ANCESTORS_MAX: usize = 16;
 impl Evaluator<'_> {
     #[inline(always)]
     pub(super) fn class(&self, value: Value) -> Option<&Class> {
-        if let Object::Class(class) = self.object(value)? { Some(class) } else { None }
+        if let Object::Class(class) = self.as_object(value)? { Some(class) } else { None }
     }
 
     #[inline(always)]
     pub(super) fn instance(&self, value: Value) -> Option<&Instance> {
-        if let Object::Instance(instance) = self.object(value)? { Some(instance) } else { None }
+        if let Object::Instance(instance) = self.as_object(value)? { Some(instance) } else { None }
     }
 
     /// The built-in value inside an instance, or else the value itself.
     #[inline]
-    pub(crate) fn plain(&self, value: Value) -> Value {
+    pub(crate) fn underlying_builtin(&self, value: Value) -> Value {
         self.instance(value).and_then(|instance| instance.plain).unwrap_or(value)
     }
 
@@ -64,12 +64,12 @@ impl Evaluator<'_> {
         if let Value::Builtin(builtin) = value {
             return Some(builtin.name());
         }
-        let value = if let Object::BoundMethod(_, function) = self.object(value)? {
+        let value = if let Object::BoundMethod(_, function) = self.as_object(value)? {
             *function
         } else {
             value
         };
-        match self.object(value)? {
+        match self.as_object(value)? {
             Object::Class(class) => Some(&class.name),
             Object::Function(id, ..) => Some(&self.function_code(*id).name),
             Object::Method(_, name) => Some(name),
@@ -94,7 +94,7 @@ impl Evaluator<'_> {
 
     /// An attribute of a class or of its ancestors.
     #[inline]
-    pub(super) fn lookup(&self, class: Value, name: &str) -> Option<Value> {
+    pub(super) fn lookup_in_class(&self, class: Value, name: &str) -> Option<Value> {
         self.class_attribute(self.class(class)?, name)
     }
 
@@ -124,8 +124,8 @@ impl Evaluator<'_> {
     /// Looks up `name` in the class of `value` but not in the value itself, as Python does for
     /// special methods.
     #[inline(always)]
-    pub(super) fn special(&self, value: Value, name: &str) -> Option<Value> {
-        match self.object(value)? {
+    pub(super) fn lookup_special_method(&self, value: Value, name: &str) -> Option<Value> {
+        match self.as_object(value)? {
             Object::Instance(Instance { class, .. }) => self.special_of_instance((*class)?, name),
             Object::Class(class) => self.special_of_class(class, name),
             _ => None,
@@ -134,14 +134,14 @@ impl Evaluator<'_> {
 
     #[inline(never)]
     fn special_of_instance(&self, class: Handle, name: &str) -> Option<Value> {
-        self.lookup(Value::Object(class), name)
+        self.lookup_in_class(Value::Object(class), name)
     }
 
     /// Looks up a special method of a class itself, as for `len(Role)`. There are no metaclasses,
     /// so `Enum` stores a class with these methods in its attribute `_metaclass_`.
     #[inline(never)]
     fn special_of_class(&self, class: &Class, name: &str) -> Option<Value> {
-        self.lookup(self.class_attribute(class, "_metaclass_")?, name)
+        self.lookup_in_class(self.class_attribute(class, "_metaclass_")?, name)
     }
 
     /// Calls a special method, if the value has it.
@@ -152,7 +152,7 @@ impl Evaluator<'_> {
         name: &str,
         args: &[Value],
     ) -> Result<Option<Value>> {
-        let Some(method) = self.special(value, name) else { return Ok(None) };
+        let Some(method) = self.lookup_special_method(value, name) else { return Ok(None) };
         self.nested(|inner| inner.call_on(method, value, args, &[])).map(Some)
     }
 
@@ -171,7 +171,7 @@ impl Evaluator<'_> {
             && let Some(class) = self.class_of(right)
             && self.class(class).is_some_and(|class| class.ancestors.contains(&handle))
             && (!reflected.starts_with("__r")
-                || self.lookup(base, reflected) != self.lookup(class, reflected))
+                || self.lookup_in_class(base, reflected) != self.lookup_in_class(class, reflected))
         {
             attempts.reverse();
         }
@@ -188,7 +188,7 @@ impl Evaluator<'_> {
     /// method, and a descriptor's `__get__` is called.
     pub(super) fn bind(&mut self, attribute: Value, receiver: Value, name: &str) -> Result<Value> {
         let is_class = self.native_type(receiver).is_some();
-        if let Some(Object::Function(..) | Object::Initializer(_)) = self.object(attribute) {
+        if let Some(Object::Function(..) | Object::Initializer(_)) = self.as_object(attribute) {
             let binds = if is_class {
                 ["__init_subclass__", "__class_getitem__"].contains(&name)
             } else {
@@ -200,7 +200,7 @@ impl Evaluator<'_> {
                 attribute
             });
         }
-        if self.special(attribute, "__get__").is_none() {
+        if self.lookup_special_method(attribute, "__get__").is_none() {
             return Ok(attribute);
         }
         let args =
@@ -227,7 +227,7 @@ impl Evaluator<'_> {
     /// `_accepts_`. Returns these functions for a class or a tuple of classes. `is_subclass` must
     /// have checked the tuple first.
     pub(super) fn structural_tests(&self, classinfo: Value) -> Vec<Value> {
-        match (classinfo, self.object(self.plain(classinfo))) {
+        match (classinfo, self.as_object(self.underlying_builtin(classinfo))) {
             (_, Some(Object::Tuple(members))) => {
                 members.iter().flat_map(|&member| self.structural_tests(member)).collect()
             }
@@ -249,8 +249,8 @@ impl Evaluator<'_> {
             _ if self.class(classinfo).is_some() => {
                 Ok(self.mro(class).any(|ancestor| ancestor == classinfo))
             }
-            _ if self.type_name(self.plain(classinfo)) == "tuple" => {
-                for member in self.items(self.plain(classinfo))? {
+            _ if self.type_name(self.underlying_builtin(classinfo)) == "tuple" => {
+                for member in self.collect_items(self.underlying_builtin(classinfo))? {
                     if self.nested(|inner| inner.is_subclass(class, member))? {
                         return Ok(true);
                     }
@@ -270,7 +270,7 @@ impl Evaluator<'_> {
         let keywords = self.eval_keywords(&definition.keywords, outer)?;
         let code = &self.code(self.module).functions[definition.body];
         let frame = self.heap.add(Object::Frame(vec![None; code.variables.len()], Some(outer)));
-        self.block(&code.body, frame)?;
+        self.run_block(&code.body, frame)?;
         let Object::Frame(slots, _) = self.heap.get(frame) else { unreachable!("it is a frame") };
         let variables = code.variables.iter().zip(slots);
         let mut attributes: Attributes =
@@ -284,7 +284,7 @@ impl Evaluator<'_> {
             attributes.push(("_annotations_".into(), self.new_namespace(annotations)?));
         }
         let class = self.new_class(code.name.clone(), &bases, attributes)?;
-        *self.variable(Binding::Variable(0, 0), frame) = Some(Value::Object(class));
+        *self.variable_slot(Binding::Variable(0, 0), frame) = Some(Value::Object(class));
         self.init_subclass(class, &keywords)
     }
 
@@ -295,18 +295,22 @@ impl Evaluator<'_> {
         bases: Value,
         namespace: Value,
     ) -> Result<Value> {
-        let name = self.identifier("type", name)?;
-        let bases = self.items(bases)?;
+        let name = self.validate_identifier("type", name)?;
+        let bases = self.collect_items(bases)?;
         let class = self.new_class(name, &bases, Attributes::new())?;
         for (name, value) in self.mapping_entries(namespace)? {
-            self.store_attribute(Value::Object(class), &self.identifier("type", name)?, value)?;
+            self.store_attribute(
+                Value::Object(class),
+                &self.validate_identifier("type", name)?,
+                value,
+            )?;
         }
         self.init_subclass(class, &[])
     }
 
     /// Computes the ancestors of a class with these `bases` in method resolution order, by C3
     /// linearization.
-    fn linearize(&mut self, bases: &[Value]) -> Result<Vec<Handle>> {
+    fn compute_mro(&mut self, bases: &[Value]) -> Result<Vec<Handle>> {
         if bases.len() > ANCESTORS_MAX {
             return Err(Problem::TooDeep.into());
         }
@@ -362,7 +366,7 @@ impl Evaluator<'_> {
                 class.native = native;
             }
         }
-        class.ancestors = self.linearize(bases)?;
+        class.ancestors = self.compute_mro(bases)?;
         Ok(self.heap.add(Object::Class(Box::new(class))))
     }
 
@@ -413,8 +417,9 @@ impl Evaluator<'_> {
     ) -> Result<Value> {
         let class = Value::Object(handle);
         let native = self.native_type(class).filter(|&native| native != Builtin::Object);
-        let find =
-            |name| self.lookup(class, name).or_else(|| self.library_method(native?.name(), name));
+        let find = |name| {
+            self.lookup_in_class(class, name).or_else(|| self.library_method(native?.name(), name))
+        };
         let new = find("__new__");
         let mut init = find("__init__");
         self.spend(1 + (args.len() + keywords.len()) / cost::SLOTS_PER_STEP)?;
@@ -423,7 +428,7 @@ impl Evaluator<'_> {
             if !self.is_instance(instance, class)? {
                 return Ok(instance);
             }
-            init = self.special(instance, "__init__").or(init);
+            init = self.lookup_special_method(instance, "__init__").or(init);
             instance
         } else {
             if init.is_none() {

@@ -12,12 +12,12 @@ use crate::value::Value;
 impl Evaluator<'_> {
     /// `container[index]`.
     pub(super) fn get_item(&mut self, container: Value, index: Value) -> Result<Value> {
-        match (container, self.object(container), index) {
+        match (container, self.as_object(container), index) {
             (_, Some(Object::List(items) | Object::Tuple(items)), Value::Int(int)) => {
-                Ok(items[position_of(int, items.len() as u64)? as usize])
+                Ok(items[normalize_position(int, items.len() as u64)? as usize])
             }
             (Value::Object(dict), Some(Object::Dict(_)), _) => {
-                self.value_of(dict, index)?.ok_or_else(|| self.key_error(index))
+                self.find_dict_value(dict, index)?.ok_or_else(|| self.key_error(index))
             }
             _ => self.general_item(container, index),
         }
@@ -32,10 +32,10 @@ impl Evaluator<'_> {
             return self.call_library("_subscript_class", &[container, index]);
         }
         let receiver = container;
-        let container = self.plain(container);
+        let container = self.underlying_builtin(container);
         let Value::Object(handle) = container else { return self.type_error("[]", container) };
         if let Object::Dict(_) = self.heap.get(handle) {
-            return match self.value_of(handle, index)? {
+            return match self.find_dict_value(handle, index)? {
                 Some(value) => Ok(value),
                 None => self
                     .call_special(receiver, "__missing__", &[index])?
@@ -45,33 +45,35 @@ impl Evaluator<'_> {
         if let Some(ends) = self.as_slice(index) {
             return self.slice(container, ends);
         }
-        let Some(length) = self.length(container) else { return self.type_error("[]", container) };
+        let Some(length) = self.builtin_len(container) else {
+            return self.type_error("[]", container);
+        };
         match self.heap.get(handle) {
             Object::Str(text) => {
                 let text = text.clone();
-                let position = self.index(index, length as usize)?;
+                let position = self.resolve_index(index, length as usize)?;
                 self.spend(position / cost::BYTES_PER_STEP)?;
                 self.new_str(text.chars().nth(position).map(String::from).unwrap_or_default())
             }
-            Object::List(_) | Object::Tuple(_) | Object::Range(_) => {
-                Ok(self.item(handle, self.position(index, length)?).unwrap_or(Value::None))
-            }
+            Object::List(_) | Object::Tuple(_) | Object::Range(_) => Ok(self
+                .item_at(handle, self.resolve_position(index, length)?)
+                .unwrap_or(Value::None)),
             _ => self.type_error("[]", container),
         }
     }
 
     /// Converts a Python index to a position in a sequence of `length` items.
-    fn position(&self, index: Value, length: u64) -> Result<u64> {
-        match self.plain(index).as_int() {
-            Some(int) => position_of(int, length),
+    fn resolve_position(&self, index: Value, length: u64) -> Result<u64> {
+        match self.underlying_builtin(index).as_int() {
+            Some(int) => normalize_position(int, length),
             None => self.type_error("[]", index),
         }
     }
 
-    /// Like [`Self::position`], but as a `usize`. That suffices for lists and strings, because only
-    /// a range can be longer.
-    fn index(&self, index: Value, length: usize) -> Result<usize> {
-        self.position(index, length as u64).map(|position| position as usize)
+    /// Like [`Self::resolve_position`], but as a `usize`. That suffices for lists and strings,
+    /// because only a range can be longer.
+    fn resolve_index(&self, index: Value, length: usize) -> Result<usize> {
+        self.resolve_position(index, length as u64).map(|position| position as usize)
     }
 
     /// The entries of a dictionary or a set.
@@ -93,7 +95,7 @@ impl Evaluator<'_> {
 
     /// The value that a dictionary has for `key`. For an element of a set, it is Python's `None`.
     #[inline]
-    pub(super) fn value_of(&mut self, dict: Handle, key: Value) -> Result<Option<Value>> {
+    pub(super) fn find_dict_value(&mut self, dict: Handle, key: Value) -> Result<Option<Value>> {
         if let Some(value) = self.dict(dict).get_identical(key) {
             self.spend_one()?;
             return Ok(Some(value));
@@ -104,7 +106,7 @@ impl Evaluator<'_> {
 
     /// The items of a list or a tuple.
     #[inline(always)]
-    pub(super) fn sequence(&self, handle: Handle) -> &[Value] {
+    pub(super) fn sequence_items(&self, handle: Handle) -> &[Value] {
         match self.heap.get(handle) {
             Object::List(items) | Object::Tuple(items) => items,
             _ => unreachable!("the type was checked"),
@@ -127,12 +129,12 @@ impl Evaluator<'_> {
     /// Appends the items of `more` to a list. An iterator is consumed item by item, so its code
     /// sees the items that were already appended.
     pub(super) fn extend(&mut self, list: Handle, more: Value) -> Result<()> {
-        if let (Value::Object(more), Some(Object::Iterator(_))) = (more, self.object(more)) {
+        if let (Value::Object(more), Some(Object::Iterator(_))) = (more, self.as_object(more)) {
             while let Some(item) = self.next(more)? {
                 self.append(list, item);
             }
         } else {
-            for item in self.items(more)? {
+            for item in self.collect_items(more)? {
                 self.append(list, item);
             }
         }
@@ -154,7 +156,7 @@ impl Evaluator<'_> {
         if self.call_special(container, "__setitem__", &[index, value])?.is_some() {
             return Ok(());
         }
-        let container = self.plain(container);
+        let container = self.underlying_builtin(container);
         if let Some(ends) = self.as_slice(index) {
             return self.set_slice(container, ends, Some(value));
         }
@@ -163,7 +165,7 @@ impl Evaluator<'_> {
             Object::Dict(_) => self.insert(handle, index, value),
             Object::List(items) => {
                 self.check_mutable(container)?;
-                let position = self.index(index, items.len())?;
+                let position = self.resolve_index(index, items.len())?;
                 self.sequence_mut(handle)[position] = value;
                 Ok(())
             }
@@ -176,7 +178,7 @@ impl Evaluator<'_> {
         if self.call_special(container, "__delitem__", &[index])?.is_some() {
             return Ok(());
         }
-        let container = self.plain(container);
+        let container = self.underlying_builtin(container);
         if let Some(ends) = self.as_slice(index) {
             return self.set_slice(container, ends, None);
         }
@@ -188,7 +190,7 @@ impl Evaluator<'_> {
             Object::List(items) => {
                 self.check_mutable(container)?;
                 let length = items.len();
-                let position = self.index(index, length)?;
+                let position = self.resolve_index(index, length)?;
                 self.spend((length - position) / cost::ITEMS_PER_STEP)?;
                 self.sequence_mut(handle).remove(position);
                 Ok(())
@@ -209,33 +211,33 @@ impl Evaluator<'_> {
             self.check_mutable(value)?;
         }
 
-        let length = self.sequence(list).len();
+        let length = self.sequence_items(list).len();
         let most = match method {
             Method::Clear | Method::Reverse | Method::Copy => 0,
             Method::Insert => 2,
             _ => 1,
         };
         Self::check_arity(name, args, most)?;
-        let first = || Self::argument(name, args, 0);
+        let first = || Self::required_argument(name, args, 0);
         match method {
             Method::Append => self.append(list, first()?),
             Method::Extend => self.extend(list, first()?)?,
             Method::Insert => {
-                let Some(position) = self.plain(first()?).as_int() else {
+                let Some(position) = self.underlying_builtin(first()?).as_int() else {
                     return self.type_error(name, first()?);
                 };
                 let position =
                     if position < 0 { position.saturating_add(length as i64) } else { position };
-                let item = Self::argument(name, args, 1)?;
+                let item = Self::required_argument(name, args, 1)?;
                 self.spend(length / cost::ITEMS_PER_STEP)?;
                 self.heap.count_growth(2 * VALUE_BYTES);
                 self.sequence_mut(list).insert(position.clamp(0, length as i64) as usize, item);
             }
             Method::Remove => {
-                let position = self.index_of(list, first()?)?;
+                let position = self.find_index(list, first()?)?;
                 self.spend(length / cost::ITEMS_PER_STEP)?;
                 // An `__eq__` method may have shortened the list.
-                if position < self.sequence(list).len() {
+                if position < self.sequence_items(list).len() {
                     self.sequence_mut(list).remove(position);
                 }
             }
@@ -243,7 +245,8 @@ impl Evaluator<'_> {
                 if length == 0 {
                     return raise("IndexError", "pop from empty list");
                 }
-                let position = args.first().map_or(Ok(length - 1), |&at| self.index(at, length))?;
+                let position =
+                    args.first().map_or(Ok(length - 1), |&at| self.resolve_index(at, length))?;
                 self.spend((length - position) / cost::ITEMS_PER_STEP)?;
                 return Ok(self.sequence_mut(list).remove(position));
             }
@@ -253,7 +256,7 @@ impl Evaluator<'_> {
                 self.sequence_mut(list).reverse();
             }
             Method::Copy => {
-                let items = self.items(value)?;
+                let items = self.collect_items(value)?;
                 return Ok(self.add(Object::List(items)));
             }
             _ => return self.tuple_method(list, method, args),
@@ -276,7 +279,7 @@ impl Evaluator<'_> {
         let sorted = self
             .sorted(Value::Object(items), keywords)
             .map(|sorted| *self.sequence_mut(items) = sorted);
-        let changed = !self.sequence(list).is_empty();
+        let changed = !self.sequence_items(list).is_empty();
         *self.sequence_mut(list) = std::mem::take(self.sequence_mut(items));
         if changed && sorted.is_ok() {
             raise("ValueError", "list modified during sort")
@@ -295,19 +298,19 @@ impl Evaluator<'_> {
         let name = method.name();
 
         Self::check_arity(name, args, 1)?;
-        let item = Self::argument(name, args, 0)?;
+        let item = Self::required_argument(name, args, 0)?;
         if method == Method::Index {
-            return self.index_of(container, item).map(|position| Value::Int(position as i64));
+            return self.find_index(container, item).map(|position| Value::Int(position as i64));
         }
         let mut count = 0;
-        for other in self.items(Value::Object(container))? {
-            count += i64::from(self.equal(item, other)?);
+        for other in self.collect_items(Value::Object(container))? {
+            count += i64::from(self.is_same_or_equal(item, other)?);
         }
         Ok(Value::Int(count))
     }
 
     /// The position of the first item that equals `item`. Raises `ValueError` if there is none.
-    fn index_of(&mut self, container: Handle, item: Value) -> Result<usize> {
+    fn find_index(&mut self, container: Handle, item: Value) -> Result<usize> {
         self.find_item(container, item)?
             .ok_or_else(|| Problem::NotFound { value: self.preview(item) }.into())
     }
@@ -330,7 +333,7 @@ impl Evaluator<'_> {
             Method::Keys => return Ok(self.add(Object::View(View::Keys, dict))),
             Method::Values => return Ok(self.add(Object::View(View::Values, dict))),
             Method::Items => return Ok(self.add(Object::View(View::Items, dict))),
-            Method::Copy => return self.copy(dict).map(Value::Object),
+            Method::Copy => return self.copy_dict(dict).map(Value::Object),
             Method::Clear => self.dict_mut(dict).clear(),
             Method::Popitem => {
                 let last = self.dict(dict).entries().next_back();
@@ -340,7 +343,7 @@ impl Evaluator<'_> {
                 self.del_item(Value::Object(dict), key)?;
                 return Ok(self.add(Object::Tuple(vec![key, value])));
             }
-            Method::Update => self.update(dict, Self::argument(name, args, 0)?)?,
+            Method::Update => self.update(dict, Self::required_argument(name, args, 0)?)?,
             _ => return self.dict_lookup(dict, method, args),
         }
         Ok(Value::None)
@@ -348,11 +351,11 @@ impl Evaluator<'_> {
 
     /// `get`, `pop` and `setdefault`.
     fn dict_lookup(&mut self, dict: Handle, method: Method, args: &[Value]) -> Result<Value> {
-        let index = Self::argument(method.name(), args, 0)?;
+        let index = Self::required_argument(method.name(), args, 0)?;
         let found = if method == Method::Pop {
             self.remove(dict, index)?
         } else {
-            self.value_of(dict, index)?
+            self.find_dict_value(dict, index)?
         };
         let default = args.get(1).copied();
         match (found, method) {
@@ -377,13 +380,13 @@ impl Evaluator<'_> {
     /// pair by pair, so its code sees the entries that were already added.
     pub(super) fn update(&mut self, dict: Handle, more: Value) -> Result<()> {
         let plain = self.plain_mapping(more)?;
-        if let Some(Object::Dict(more)) = self.object(plain) {
+        if let Some(Object::Dict(more)) = self.as_object(plain) {
             let entries: Vec<_> = more.entries().collect();
             return entries.into_iter().try_for_each(|(key, value)| self.insert(dict, key, value));
         }
-        let pairs = self.iterator(more)?;
+        let pairs = self.create_iterator(more)?;
         while let Some(pair) = self.next(pairs)? {
-            let [name, value] = self.items(pair)?[..] else {
+            let [name, value] = self.collect_items(pair)?[..] else {
                 return raise(
                     "ValueError",
                     "dictionary update sequence element must have length 2",
@@ -397,7 +400,7 @@ impl Evaluator<'_> {
     /// The entries of the operand of `**`.
     pub(super) fn mapping_entries(&mut self, container: Value) -> Result<Vec<(Value, Value)>> {
         let plain = self.plain_mapping(container)?;
-        let Some(Object::Dict(dict)) = self.object(plain) else {
+        let Some(Object::Dict(dict)) = self.as_object(plain) else {
             return self.type_error("**", container);
         };
         let entries: Vec<_> = dict.entries().collect();
@@ -405,7 +408,7 @@ impl Evaluator<'_> {
     }
 
     /// A copy of a dictionary or a set.
-    pub(super) fn copy(&mut self, container: Handle) -> Result<Handle> {
+    pub(super) fn copy_dict(&mut self, container: Handle) -> Result<Handle> {
         let steps = self.dict(container).len();
         self.spend(steps)?;
         Ok(self.heap.add(self.heap.get(container).clone()))
@@ -422,26 +425,26 @@ impl Evaluator<'_> {
         let value = Value::Object(set);
         let most = usize::from(!matches!(method, Method::Copy | Method::Clear | Method::Pop));
         Self::check_arity(name, args, most)?;
-        let other = || Self::argument(name, args, 0);
+        let other = || Self::required_argument(name, args, 0);
         let operator = match method {
             Method::Union | Method::Update => Operator::Or,
             Method::Intersection | Method::IntersectionUpdate => Operator::And,
             Method::Difference | Method::DifferenceUpdate | Method::Issubset => Operator::Subtract,
             Method::SymmetricDifference => Operator::Xor,
-            Method::Copy => return self.copy(set).map(Value::Object),
+            Method::Copy => return self.copy_dict(set).map(Value::Object),
             Method::Clear => {
                 self.dict_mut(set).clear();
                 return Ok(Value::None);
             }
             Method::Pop => {
-                let Some(item) = self.dict(set).elements(1).pop() else {
+                let Some(item) = self.dict(set).first_elements(1).pop() else {
                     return raise("KeyError", "pop from an empty set");
                 };
                 self.remove(set, item)?;
                 return Ok(item);
             }
             Method::Isdisjoint => {
-                let items = self.iterator(other()?)?;
+                let items = self.create_iterator(other()?)?;
                 while let Some(item) = self.next(items)? {
                     if self.contains(value, item)? {
                         return Ok(Value::False);
@@ -455,7 +458,7 @@ impl Evaluator<'_> {
             method,
             Method::Update | Method::IntersectionUpdate | Method::DifferenceUpdate
         );
-        let result = if is_in_place { set } else { self.copy(set)? };
+        let result = if is_in_place { set } else { self.copy_dict(set)? };
         self.change_set(result, operator, other()?)?;
         Ok(match method {
             Method::Issubset => Value::from(self.dict(result).len() == 0),
@@ -475,11 +478,11 @@ impl Evaluator<'_> {
         if operator == Operator::And {
             return self.intersect(set, other);
         }
-        if operator == Operator::Xor || self.plain(other) == Value::Object(set) {
-            let items = self.items(other)?;
+        if operator == Operator::Xor || self.underlying_builtin(other) == Value::Object(set) {
+            let items = self.collect_items(other)?;
             other = self.new_set(items)?;
         }
-        let items = self.iterator(other)?;
+        let items = self.create_iterator(other)?;
         while let Some(item) = self.next(items)? {
             let removed = operator != Operator::Or && self.remove(set, item)?.is_some();
             if !removed && operator != Operator::Subtract {
@@ -493,10 +496,11 @@ impl Evaluator<'_> {
     /// one from the smaller set is kept, as in Python.
     fn intersect(&mut self, set: Handle, other: Value) -> Result<()> {
         let own = Value::Object(set);
-        let larger = self.type_name(other) == "set" && self.length(other) > self.length(own);
+        let larger =
+            self.type_name(other) == "set" && self.builtin_len(other) > self.builtin_len(own);
         let (source, filter) = if larger { (own, other) } else { (other, own) };
         let mut common = Vec::new();
-        for item in self.items(source)? {
+        for item in self.collect_items(source)? {
             if self.contains(filter, item)? {
                 common.push(item);
             }
@@ -520,7 +524,7 @@ impl Evaluator<'_> {
 /// The position that `index` names in a sequence of `length` items. A negative one counts from the
 /// end.
 #[inline]
-fn position_of(index: i64, length: u64) -> Result<u64> {
+fn normalize_position(index: i64, length: u64) -> Result<u64> {
     let position = if index < 0 { index + length as i64 } else { index };
     match u64::try_from(position) {
         Ok(position) if position < length => Ok(position),

@@ -50,7 +50,7 @@ impl Evaluator<'_> {
     /// Whether two values are equal, if each is `None`, a small integer or a string.
     #[inline(always)]
     fn scalars_equal(&self, left: Value, right: Value) -> Option<bool> {
-        let text = |value| match self.object(value)? {
+        let text = |value| match self.as_object(value)? {
             Object::Str(text) => Some(text),
             _ => None,
         };
@@ -68,7 +68,7 @@ impl Evaluator<'_> {
         Ok(match sign {
             Comparison::NotEqual if self.has_instance(left, right) => {
                 match self.call_operator("__ne__", "__ne__", left, right)? {
-                    Some(result) => self.truth(result)?,
+                    Some(result) => self.is_truthy(result)?,
                     None => !self.instances_equal(left, right)?,
                 }
             }
@@ -78,22 +78,26 @@ impl Evaluator<'_> {
             Comparison::Equal | Comparison::NotEqual if is_nan(left) => {
                 sign == Comparison::NotEqual
             }
-            Comparison::Equal => self.equal(left, right)?,
-            Comparison::NotEqual => !self.equal(left, right)?,
+            Comparison::Equal => self.is_same_or_equal(left, right)?,
+            Comparison::NotEqual => !self.is_same_or_equal(left, right)?,
             Comparison::In => self.contains(right, left)?,
             Comparison::NotIn => !self.contains(right, left)?,
-            Comparison::Is => self.identical(left, right)?,
-            Comparison::IsNot => !self.identical(left, right)?,
-            Comparison::Less => self.order(left, right, "<")? == Some(Ordering::Less),
-            Comparison::Greater => self.order(left, right, ">")? == Some(Ordering::Greater),
-            Comparison::LessEqual => self.order(left, right, "<=")?.is_some_and(Ordering::is_le),
-            Comparison::GreaterEqual => self.order(left, right, ">=")?.is_some_and(Ordering::is_ge),
+            Comparison::Is => self.is_identical(left, right)?,
+            Comparison::IsNot => !self.is_identical(left, right)?,
+            Comparison::Less => self.partial_order(left, right, "<")? == Some(Ordering::Less),
+            Comparison::Greater => self.partial_order(left, right, ">")? == Some(Ordering::Greater),
+            Comparison::LessEqual => {
+                self.partial_order(left, right, "<=")?.is_some_and(Ordering::is_le)
+            }
+            Comparison::GreaterEqual => {
+                self.partial_order(left, right, ">=")?.is_some_and(Ordering::is_ge)
+            }
         })
     }
 
     /// Implements `is`. Python leaves the identity of numbers, strings and tuples unspecified, so
     /// comparing two of them is an error unless the answer is certain.
-    fn identical(&mut self, left: Value, right: Value) -> Result<bool> {
+    fn is_identical(&mut self, left: Value, right: Value) -> Result<bool> {
         let single =
             |value| matches!(value, Value::None | Value::False | Value::True | Value::Builtin(_));
         let plain = |value| match value {
@@ -111,7 +115,7 @@ impl Evaluator<'_> {
         }
         // A string or tuple may serve as a marker, as in `vote is ABSTAIN`.
         if let (Value::Object(one), Value::Object(other)) = (left, right)
-            && (one == other || !self.equal(left, right)?)
+            && (one == other || !self.is_same_or_equal(left, right)?)
         {
             return Ok(one == other);
         }
@@ -125,14 +129,14 @@ impl Evaluator<'_> {
 
     fn instances_equal(&mut self, left: Value, right: Value) -> Result<bool> {
         if let Some(result) = self.call_operator("__eq__", "__eq__", left, right)? {
-            return self.truth(result);
+            return self.is_truthy(result);
         }
-        let left = self.plain(left);
-        let right = self.plain(right);
+        let left = self.underlying_builtin(left);
+        let right = self.underlying_builtin(right);
         if self.has_instance(left, right) {
             self.is_same_object(left, right)
         } else {
-            self.nested(|inner| inner.equal(left, right))
+            self.nested(|inner| inner.is_same_or_equal(left, right))
         }
     }
 
@@ -154,14 +158,14 @@ impl Evaluator<'_> {
         let Some(result) = self.call_operator(name, reflected, left, right)? else {
             return Ok(None);
         };
-        Ok(Some(if self.truth(result)? { order } else { order.reverse() }))
+        Ok(Some(if self.is_truthy(result)? { order } else { order.reverse() }))
     }
 
     /// Whether the dictionary `right` has all entries of `left`.
     fn has_entries_of(&mut self, right: Handle, left: Value) -> Result<bool> {
         for (key, value) in self.mapping_entries(left)? {
-            let Some(other) = self.value_of(right, key)? else { return Ok(false) };
-            if !self.nested(|inner| inner.equal(value, other))? {
+            let Some(other) = self.find_dict_value(right, key)? else { return Ok(false) };
+            if !self.nested(|inner| inner.is_same_or_equal(value, other))? {
                 return Ok(false);
             }
         }
@@ -169,7 +173,7 @@ impl Evaluator<'_> {
     }
 
     /// Whether two values are the same or equal, as collections compare their items.
-    pub(super) fn equal(&mut self, left: Value, right: Value) -> Result<bool> {
+    pub(super) fn is_same_or_equal(&mut self, left: Value, right: Value) -> Result<bool> {
         self.spend_one()?;
         match self.scalars_equal(left, right) {
             Some(is_equal) => Ok(is_equal),
@@ -191,7 +195,7 @@ impl Evaluator<'_> {
             return Ok(order == Some(Ordering::Equal));
         }
         for (one, other) in [(left, right), (right, left)] {
-            if let Some(Object::Method(_, name)) = self.object(one)
+            if let Some(Object::Method(_, name)) = self.as_object(one)
                 && other != Value::None
             {
                 return Err(Problem::NotCalled { name: name.to_string() }.into());
@@ -216,12 +220,12 @@ impl Evaluator<'_> {
             }
             (Object::Record(..), Object::Record(..)) => self.is_same_object(left, right),
             (Object::Range(_), Object::Range(_)) => {
-                let same = |index| self.item(one, index) == self.item(other, index);
-                Ok(self.length(left) == self.length(right) && same(0) && same(1))
+                let same = |index| self.item_at(one, index) == self.item_at(other, index);
+                Ok(self.builtin_len(left) == self.builtin_len(right) && same(0) && same(1))
             }
-            _ if self.is_set_like(left) && self.is_set_like(right) => {
-                Ok(self.length(left) == self.length(right) && self.is_subset(left, right)?)
-            }
+            _ if self.is_set_like(left) && self.is_set_like(right) => Ok(self.builtin_len(left)
+                == self.builtin_len(right)
+                && self.is_subset(left, right)?),
             _ => Ok(false),
         }
     }
@@ -229,13 +233,13 @@ impl Evaluator<'_> {
     /// Whether `value` is a set, or a view of a dictionary's keys or items.
     pub(super) fn is_set_like(&self, value: Value) -> bool {
         matches!(
-            self.object(value),
+            self.as_object(value),
             Some(Object::Set(_) | Object::View(View::Keys | View::Items, _))
         )
     }
 
     fn is_subset(&mut self, part: Value, superset: Value) -> Result<bool> {
-        let items = self.iterator(part)?;
+        let items = self.create_iterator(part)?;
         while let Some(item) = self.next(items)? {
             if !self.nested(|inner| inner.contains(superset, item))? {
                 return Ok(false);
@@ -247,7 +251,7 @@ impl Evaluator<'_> {
     /// The order of two values; `None` if none comes first, as with sets of which neither contains
     /// the other.
     #[inline]
-    pub(super) fn order(
+    pub(super) fn partial_order(
         &mut self,
         left: Value,
         right: Value,
@@ -271,8 +275,8 @@ impl Evaluator<'_> {
         {
             return Ok(Some(order));
         }
-        let left = self.plain(left);
-        let right = self.plain(right);
+        let left = self.underlying_builtin(left);
+        let right = self.underlying_builtin(right);
         if let Some(order) = self.number_order(left, right) {
             return Ok(order);
         }
@@ -284,12 +288,14 @@ impl Evaluator<'_> {
         let (Value::Object(one), Value::Object(other)) = (left, right) else { return wrong(self) };
         match (self.heap.get(one), self.heap.get(other)) {
             (Object::Str(one), Object::Str(other)) => Ok(Some(one.cmp(other))),
-            (Object::List(_), Object::List(_)) | (Object::Tuple(_), Object::Tuple(_)) => {
-                match self.first_difference(one, other)? {
-                    Some([left, right]) => self.nested(|inner| inner.order(left, right, sign)),
-                    None => Ok(Some(self.sequence(one).len().cmp(&self.sequence(other).len()))),
+            (Object::List(_), Object::List(_)) | (Object::Tuple(_), Object::Tuple(_)) => match self
+                .first_difference(one, other)?
+            {
+                Some([left, right]) => self.nested(|inner| inner.partial_order(left, right, sign)),
+                None => {
+                    Ok(Some(self.sequence_items(one).len().cmp(&self.sequence_items(other).len())))
                 }
-            }
+            },
             _ if self.is_set_like(left) && self.is_set_like(right) => {
                 Ok(match (self.is_subset(left, right)?, self.is_subset(right, left)?) {
                     (true, true) => Some(Ordering::Equal),
@@ -307,10 +313,10 @@ impl Evaluator<'_> {
     fn first_difference(&mut self, one: Handle, other: Handle) -> Result<Option<[Value; 2]>> {
         self.nested(|inner| {
             let mut index = 0;
-            while let Some(&left) = inner.sequence(one).get(index)
-                && let Some(&right) = inner.sequence(other).get(index)
+            while let Some(&left) = inner.sequence_items(one).get(index)
+                && let Some(&right) = inner.sequence_items(other).get(index)
             {
-                if !inner.equal(left, right)? {
+                if !inner.is_same_or_equal(left, right)? {
                     return Ok(Some([left, right]));
                 }
                 index += 1;
@@ -322,8 +328,8 @@ impl Evaluator<'_> {
     /// The position of the first item of a list or a tuple that equals `item`.
     pub(super) fn find_item(&mut self, container: Handle, item: Value) -> Result<Option<usize>> {
         let mut index = 0;
-        while let Some(&other) = self.sequence(container).get(index) {
-            if self.equal(item, other)? {
+        while let Some(&other) = self.sequence_items(container).get(index) {
+            if self.is_same_or_equal(item, other)? {
                 return Ok(Some(index));
             }
             index += 1;
@@ -334,9 +340,9 @@ impl Evaluator<'_> {
     /// Implements `item in container`, for items, keys and substrings.
     pub(super) fn contains(&mut self, container: Value, item: Value) -> Result<bool> {
         if let Some(result) = self.call_special(container, "__contains__", &[item])? {
-            return self.truth(result);
+            return self.is_truthy(result);
         }
-        let container = self.plain(container);
+        let container = self.underlying_builtin(container);
         let Value::Object(handle) = container else { return self.type_error("in", container) };
         match self.heap.get(handle) {
             Object::Str(text) => {
@@ -352,21 +358,25 @@ impl Evaluator<'_> {
                 // `frozenset`.
                 let is_set =
                     self.builtin_type(item) == Some(Builtin::Set) && self.is_set_like(container);
-                let item =
-                    if is_set { self.builtin(Builtin::Frozenset, &[item], &[])? } else { item };
-                Ok(self.value_of(handle, item)?.is_some())
+                let item = if is_set {
+                    self.call_builtin(Builtin::Frozenset, &[item], &[])?
+                } else {
+                    item
+                };
+                Ok(self.find_dict_value(handle, item)?.is_some())
             }
             Object::List(_) | Object::Tuple(_) => Ok(self.find_item(handle, item)?.is_some()),
             &Object::View(View::Items, dict) => {
-                let Some(Object::Tuple(pair)) = self.object(item) else { return Ok(false) };
+                let Some(Object::Tuple(pair)) = self.as_object(item) else { return Ok(false) };
                 let [key, value] = pair[..] else { return Ok(false) };
-                self.value_of(dict, key)?.map_or(Ok(false), |own| self.equal(own, value))
+                self.find_dict_value(dict, key)?
+                    .map_or(Ok(false), |own| self.is_same_or_equal(own, value))
             }
             Object::View(View::Keys, dict) => self.contains(Value::Object(*dict), item),
             _ => {
-                let iterator = self.iterator(container)?;
+                let iterator = self.create_iterator(container)?;
                 while let Some(other) = self.next(iterator)? {
-                    if self.equal(item, other)? {
+                    if self.is_same_or_equal(item, other)? {
                         return Ok(true);
                     }
                 }

@@ -45,7 +45,7 @@ impl Evaluator<'_> {
         if let Some(kind) = self.builtin_type(value) {
             return kind.name();
         }
-        match (value, self.object(value)) {
+        match (value, self.as_object(value)) {
             (Value::Builtin(builtin), _) if builtin.category() == Category::Constant => {
                 builtin.name()
             }
@@ -62,7 +62,7 @@ impl Evaluator<'_> {
 
     /// Whether a condition with this value holds.
     #[inline(always)]
-    pub(crate) fn truth(&mut self, value: Value) -> Result<bool> {
+    pub(crate) fn is_truthy(&mut self, value: Value) -> Result<bool> {
         match value {
             Value::True => Ok(true),
             Value::False | Value::None => Ok(false),
@@ -75,7 +75,7 @@ impl Evaluator<'_> {
             Value::Int(int) => int != 0,
             Value::Float(number) => number.get() != 0.0,
             _ if self.instance(value).is_some() => return self.instance_truth(value),
-            _ => self.length(value) != Some(0),
+            _ => self.builtin_len(value) != Some(0),
         })
     }
 
@@ -83,8 +83,11 @@ impl Evaluator<'_> {
         match self.call_special(value, "__bool__", &[])? {
             Some(truth) if truth.is_bool() => Ok(truth == Value::True),
             Some(other) => self.type_error("__bool__", other),
-            None if self.special(value, "__len__").is_some() => Ok(self.len(value)? > 0),
-            None => Ok(self.plain(value) == value || self.truth(self.plain(value))?),
+            None if self.lookup_special_method(value, "__len__").is_some() => {
+                Ok(self.len(value)? > 0)
+            }
+            None => Ok(self.underlying_builtin(value) == value
+                || self.is_truthy(self.underlying_builtin(value))?),
         }
     }
 
@@ -94,13 +97,13 @@ impl Evaluator<'_> {
             Some(Value::Int(length @ 0..)) => Ok(length),
             Some(other) => self.type_error("__len__", other),
             None => self
-                .length(self.plain(value))
+                .builtin_len(self.underlying_builtin(value))
                 .map_or_else(|| self.type_error("len", value), |length| Ok(length as i64)),
         }
     }
 
     /// How many items a value has, if it has any.
-    pub(super) fn length(&self, value: Value) -> Option<u64> {
+    pub(super) fn builtin_len(&self, value: Value) -> Option<u64> {
         let Value::Object(handle) = value else { return None };
         match self.heap.get(handle) {
             Object::Str(text) if text.is_ascii() => Some(text.len() as u64),
@@ -108,7 +111,7 @@ impl Evaluator<'_> {
             Object::Tuple(items) | Object::List(items) => Some(items.len() as u64),
             Object::Dict(dict) | Object::Set(dict) => Some(dict.len() as u64),
             Object::Range(range) => Some(range_length(*range)),
-            Object::View(_, dict) => self.length(Value::Object(*dict)),
+            Object::View(_, dict) => self.builtin_len(Value::Object(*dict)),
             _ => None,
         }
     }
@@ -116,7 +119,7 @@ impl Evaluator<'_> {
     /// The key under which a dictionary or a set has a value, or would add it.
     #[inline(always)]
     pub(super) fn key_in(&mut self, dict: Handle, value: Value) -> Result<Key> {
-        let key = self.key(value)?;
+        let key = self.to_key(value)?;
         if key.needs_eq() || self.dict(dict).has_buckets() {
             return self.key_by_eq(dict, key, value);
         }
@@ -124,7 +127,7 @@ impl Evaluator<'_> {
     }
 
     /// Finds the existing key of `dict` that equals `value` according to `__eq__`, or else returns
-    /// a new key for it. `key` is the result of [`Self::key`] for `value`.
+    /// a new key for it. `key` is the result of [`Self::to_key`] for `value`.
     #[inline(never)]
     fn key_by_eq(&mut self, dict: Handle, key: Key, value: Value) -> Result<Key> {
         let needs_eq = key.needs_eq();
@@ -132,12 +135,12 @@ impl Evaluator<'_> {
         let mut bucket = self.dict(dict).bucket(hash);
         // An instance may equal a built-in value by its `__eq__`.
         for other in if needs_eq { self.dict(dict).plain_keys() } else { Vec::new() } {
-            self.spend(other.0.steps())?;
+            self.spend(other.0.hashing_steps())?;
             bucket.extend(Some(other).filter(|(key, _)| key.hash() == hash));
         }
         self.spend(bucket.len())?;
         for (key, other) in bucket {
-            if self.nested(|inner| inner.equal(other, value))? {
+            if self.nested(|inner| inner.is_same_or_equal(other, value))? {
                 return Ok(key);
             }
         }
@@ -146,29 +149,29 @@ impl Evaluator<'_> {
 
     fn instance_key(&mut self, handle: Handle) -> Result<Key> {
         let value = Value::Object(handle);
-        if self.special(value, "__hash__") == Some(Value::None) {
+        if self.lookup_special_method(value, "__hash__") == Some(Value::None) {
             return Err(Problem::NotAKey { found: self.class_name(value) }.into());
         }
         match self.call_special(value, "__hash__", &[])? {
             Some(hash) if ["int", "bool"].contains(&self.type_name(hash)) => {
-                Ok(Key::Hash(match self.key(hash)? {
+                Ok(Key::Hash(match self.to_key(hash)? {
                     Key::Int(hash) => hash,
                     big => big.hash(),
                 }))
             }
             Some(other) => self.type_error("__hash__", other),
-            None if self.plain(value) == value => {
+            None if self.underlying_builtin(value) == value => {
                 self.check_identity(value)?;
                 Ok(Key::Object(handle))
             }
-            None => self.key(self.plain(value)),
+            None => self.to_key(self.underlying_builtin(value)),
         }
     }
 
     /// The key of a hashable value.
     #[inline(always)]
-    pub(super) fn key(&mut self, value: Value) -> Result<Key> {
-        match (value, self.object(value)) {
+    pub(super) fn to_key(&mut self, value: Value) -> Result<Key> {
+        match (value, self.as_object(value)) {
             (Value::Int(int), _) => self.spend(1).map(|()| Key::Int(int)),
             (_, Some(Object::Str(text))) => {
                 let text = text.clone();
@@ -202,7 +205,7 @@ impl Evaluator<'_> {
             }
             Object::Tuple(_) => Ok(Key::Tuple(self.keys_of_items(handle)?.into())),
             Object::Set(set) if set.immutable => {
-                let items = self.items(value)?;
+                let items = self.collect_items(value)?;
                 let items = self.heap.add(Object::Tuple(items));
                 let mut keys = self.keys_of_items(items)?;
                 keys.sort();
@@ -225,14 +228,14 @@ impl Evaluator<'_> {
     }
 
     fn keys_of_items(&mut self, tuple: Handle) -> Result<Vec<Key>> {
-        let length = self.sequence(tuple).len();
+        let length = self.sequence_items(tuple).len();
         // Charge the steps before allocating the keys, because a nested tuple may be long at every
         // level.
         self.spend(length / cost::ITEMS_PER_STEP)?;
         let mut keys = Vec::with_capacity(length);
         for index in 0..length {
-            let item = self.sequence(tuple)[index];
-            keys.push(self.nested(|inner| inner.key(item))?);
+            let item = self.sequence_items(tuple)[index];
+            keys.push(self.nested(|inner| inner.to_key(item))?);
         }
         Ok(keys)
     }
@@ -249,7 +252,7 @@ impl Evaluator<'_> {
 
     /// The contents of `value`, if it is a string or an instance of a subclass of `str`.
     pub(super) fn as_str(&self, value: Value) -> Option<Arc<str>> {
-        if let Object::Str(text) = self.object(self.plain(value))? {
+        if let Object::Str(text) = self.as_object(self.underlying_builtin(value))? {
             Some(text.clone())
         } else {
             None

@@ -8,7 +8,7 @@ use super::Evaluator;
 use crate::Data;
 use crate::error::{Problem, Result, raise, unsupported};
 use crate::heap::{Handle, Object};
-use crate::machine::{FIELD_NAMES, FieldCopy, NODE, STEPS_MAX};
+use crate::machine::{FIELD_NAMES, FieldCopy, NODE_TYPE_NAME, STEPS_MAX};
 use crate::value::Value;
 use std::collections::{BTreeMap, BTreeSet};
 use std::rc::Rc;
@@ -35,7 +35,7 @@ pub(crate) struct Copies {
 
 impl Copies {
     /// The values that the garbage collector must keep.
-    pub(crate) fn roots(&self) -> impl Iterator<Item = Value> {
+    pub(crate) fn gc_roots(&self) -> impl Iterator<Item = Value> {
         self.imported.values().flat_map(BTreeMap::values).map(|field| field.value)
     }
 }
@@ -46,7 +46,7 @@ impl Evaluator<'_> {
         let mut records = BTreeMap::new();
         let mut list = Vec::with_capacity(ids.len());
         for &id in ids {
-            let record = self.heap.add(Object::Record(NODE, Vec::new()));
+            let record = self.heap.add(Object::Record(NODE_TYPE_NAME, Vec::new()));
             records.insert(record, id);
             list.push(Value::Object(record));
         }
@@ -178,7 +178,7 @@ impl Evaluator<'_> {
         self.copies.is_some()
             && self.mutable_handle(value).is_some()
             && self.member_name(value).is_none()
-            && self.record(value).is_none_or(|(_, kind)| kind != NODE)
+            && self.record(value).is_none_or(|(_, kind)| kind != NODE_TYPE_NAME)
     }
 
     /// Whether two values are the same object. In a property, two distinct objects with equal

@@ -48,12 +48,12 @@ impl Evaluator<'_> {
         keywords: &Keywords,
     ) -> Result<Value> {
         let plan = self.plan(plan);
-        let count = self.sequence(plan.fields).len();
+        let count = self.sequence_items(plan.fields).len();
         self.spend(1 + count * (1 + keywords.len() / cost::SLOTS_PER_STEP))?;
         self.check_field_arguments(&plan, args, keywords)?;
         for index in 0..count {
             let field = self.field(&plan, index);
-            let name = self.identifier("dataclass", field.name)?;
+            let name = self.validate_identifier("dataclass", field.name)?;
             let by_position = field.position.and_then(|position| args.get(position).copied());
             let by_keyword = || keywords.iter().find(|it| same_name(&it.0, &name)).map(|it| it.1);
             let value = match (by_position.or_else(by_keyword), field.default) {
@@ -71,7 +71,7 @@ impl Evaluator<'_> {
             }
         }
         if plan.has_post_init {
-            let post_init = self.attribute(instance, &"__post_init__".into())?;
+            let post_init = self.load_attribute(instance, &"__post_init__".into())?;
             self.call(post_init, &[], &[])?;
         }
         Ok(Value::None)
@@ -91,11 +91,11 @@ impl Evaluator<'_> {
         }
         for (keyword, _) in keywords {
             let takes_keyword = |field: Field| {
-                matches!(self.object(field.name), Some(Object::Str(name)) if same_name(name, keyword))
+                matches!(self.as_object(field.name), Some(Object::Str(name)) if same_name(name, keyword))
                     && field.is_parameter
                     && field.position.is_none_or(|position| position >= args.len())
             };
-            let mut indices = 0..self.sequence(plan.fields).len();
+            let mut indices = 0..self.sequence_items(plan.fields).len();
             if !indices.any(|index| takes_keyword(self.field(plan, index))) {
                 return self
                     .refuse(plan, &format!("got an unexpected keyword argument '{keyword}'"));
@@ -113,7 +113,7 @@ impl Evaluator<'_> {
     #[inline]
     fn plan(&self, plan: Handle) -> Plan {
         let &[class, Value::Object(fields), Value::Int(positional), is_frozen, has_post_init] =
-            self.sequence(plan)
+            self.sequence_items(plan)
         else {
             unreachable!("dataclasses.py makes the plan")
         };
@@ -129,7 +129,7 @@ impl Evaluator<'_> {
     #[inline]
     fn field(&self, plan: &Plan, index: usize) -> Field {
         let Some(&[name, is_parameter, position, is_factory, ref default @ ..]) =
-            self.tuple(self.sequence(plan.fields)[index])
+            self.as_tuple(self.sequence_items(plan.fields)[index])
         else {
             unreachable!("dataclasses.py makes the plan")
         };

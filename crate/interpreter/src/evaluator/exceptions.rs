@@ -31,7 +31,7 @@ impl Evaluator<'_> {
         if self.class(exception).is_some() {
             exception = self.call(exception, &[], &[])?;
         }
-        if !self.is_instance(exception, library::builtin("BaseException"))? {
+        if !self.is_instance(exception, library::builtin_definition("BaseException"))? {
             return raise("TypeError", "exceptions must derive from BaseException");
         }
         if let Some(&cause) = parts.get(1) {
@@ -50,15 +50,15 @@ impl Evaluator<'_> {
     }
 
     pub(super) fn try_statement(&mut self, statement: &Try, frame: Handle) -> Result<Flow> {
-        let result = match self.block(&statement.body, frame) {
-            Ok(Flow::Next) => self.block(&statement.orelse, frame),
+        let result = match self.run_block(&statement.body, frame) {
+            Ok(Flow::Next) => self.run_block(&statement.orelse, frame),
             Err(error) => self.handle(error, &statement.handlers, frame),
             jump => jump,
         };
-        if result.as_ref().is_err_and(|error| error.problem.catchable().is_none()) {
+        if result.as_ref().is_err_and(|error| error.problem.catchable_exception().is_none()) {
             return result;
         }
-        match self.block(&statement.finally, frame)? {
+        match self.run_block(&statement.finally, frame)? {
             Flow::Next => result,
             jump => Ok(jump),
         }
@@ -74,12 +74,12 @@ impl Evaluator<'_> {
         let manager = self.eval(manager, frame)?;
         let value = self.enter_context(manager)?;
         let assigned = target.map_or(Ok(()), |target| self.assign(target, value, frame));
-        let result = assigned.and_then(|()| self.block(body, frame));
+        let result = assigned.and_then(|()| self.run_block(body, frame));
         self.exit_context(manager, result)
     }
 
     pub(super) fn enter_context(&mut self, manager: Value) -> Result<Value> {
-        let entered = match self.special(manager, "__exit__") {
+        let entered = match self.lookup_special_method(manager, "__exit__") {
             Some(_) => self.call_special(manager, "__enter__", &[])?,
             None => None,
         };
@@ -90,10 +90,12 @@ impl Evaluator<'_> {
         match body {
             Ok(flow) => self.call_special(manager, "__exit__", &[Value::None; 3]).map(|_| flow),
             Err(mut error) => {
-                let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
+                let Some(exception) = self.to_exception_object(&mut error)? else {
+                    return Err(error);
+                };
                 let arguments = [self.type_of(exception)?, exception, Value::None];
                 let handled = self.call_special(manager, "__exit__", &arguments)?;
-                if self.truth(handled.unwrap_or(Value::None))? {
+                if self.is_truthy(handled.unwrap_or(Value::None))? {
                     Ok(Flow::Next)
                 } else {
                     Err(error)
@@ -108,12 +110,12 @@ impl Evaluator<'_> {
         handlers: &[Except],
         frame: Handle,
     ) -> Result<Flow> {
-        let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
+        let Some(exception) = self.to_exception_object(&mut error)? else { return Err(error) };
         let Some(index) = self.matching_handler(exception, handlers, frame)? else {
             return Err(error);
         };
         self.handling.push(*error);
-        let result = self.block(&handlers[index].body, frame);
+        let result = self.run_block(&handlers[index].body, frame);
         self.handling.pop();
         self.unbind_exception(&handlers[index], frame);
         result
@@ -145,14 +147,14 @@ impl Evaluator<'_> {
 
     pub(super) fn unbind_exception(&mut self, handler: &Except, frame: Handle) {
         if let Some(Expression { kind: ExpressionKind::Name(_, binding), .. }) = &handler.target {
-            *self.variable(*binding, frame) = None;
+            *self.variable_slot(*binding, frame) = None;
         }
     }
 
     /// The exception object of an error; `None` if the error cannot be caught.
-    pub(super) fn exception_of(&mut self, error: &mut Error) -> Result<Option<Value>> {
+    pub(super) fn to_exception_object(&mut self, error: &mut Error) -> Result<Option<Value>> {
         if error.exception.is_none()
-            && let Some((class, message)) = error.problem.catchable()
+            && let Some((class, message)) = error.problem.catchable_exception()
         {
             let argument = match error.argument {
                 None if !message.is_empty() => Some(self.new_str(message)?),
@@ -166,8 +168,12 @@ impl Evaluator<'_> {
     /// Catches an exception of the built-in class named `class`, and returns `None` in its place.
     /// Other errors propagate.
     pub(super) fn suppress<T>(&mut self, class: &str, result: Result<T>) -> Result<Option<T>> {
-        result.map(Some).or_else(|mut error| match self.exception_of(&mut error)? {
-            Some(exception) if self.is_instance(exception, library::builtin(class))? => Ok(None),
+        result.map(Some).or_else(|mut error| match self.to_exception_object(&mut error)? {
+            Some(exception)
+                if self.is_instance(exception, library::builtin_definition(class))? =>
+            {
+                Ok(None)
+            }
             _ => Err(error),
         })
     }
@@ -176,7 +182,7 @@ impl Evaluator<'_> {
     /// error, and flushes any unfinished line of output.
     pub(crate) fn finish<T>(&mut self, mut result: Result<T>) -> Result<T> {
         if let Err(error) = &mut result {
-            error.unwind("<module>");
+            error.add_traceback_entry("<module>");
             if let (Some(exception), Problem::Exception { message, .. }) =
                 (error.exception.take(), &mut error.problem)
             {

@@ -18,54 +18,58 @@ impl Evaluator<'_> {
     /// The value of an expression, whose variables are in `frame` and on the stack of locals.
     #[inline(always)]
     pub(crate) fn eval(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
-        match self.operand(expression, frame) {
+        match self.read_operand(expression, frame) {
             Some(value) => Ok(value),
-            None => self.dispatch(expression, frame),
+            None => self.eval_by_kind(expression, frame),
         }
     }
 
     /// Evaluates the frequent kinds of expressions. The others are out of line, so that these do
     /// not pay for their stack frames.
     #[inline(never)]
-    fn dispatch(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
+    fn eval_by_kind(&mut self, expression: &Expression, frame: Handle) -> Result<Value> {
         match &expression.kind {
             ExpressionKind::Name(name, binding) => {
-                self.load(name, *binding, frame).at(expression.location)
+                self.load(name, *binding, frame).with_default_location(expression.location)
             }
-            ExpressionKind::Attribute(object, name) => self.counted(expression, move |inner| {
-                let object = inner.eval(object, frame)?;
-                inner.cached_attribute(object, name, &expression.cache)
-            }),
-            ExpressionKind::Subscript(parts) => self.counted(expression, move |inner| {
+            ExpressionKind::Attribute(object, name) => {
+                self.nested_with_step(expression, move |inner| {
+                    let object = inner.eval(object, frame)?;
+                    inner.cached_attribute(object, name, &expression.cache)
+                })
+            }
+            ExpressionKind::Subscript(parts) => self.nested_with_step(expression, move |inner| {
                 let [object, index] = &**parts;
                 let object = inner.eval(object, frame)?;
                 let index = inner.eval(index, frame)?;
                 inner.get_item(object, index)
             }),
-            ExpressionKind::Binary(operator, operands) => self.counted(expression, move |inner| {
-                let [left, right] = &**operands;
-                let left = inner.eval(left, frame)?;
-                let right = inner.eval(right, frame)?;
-                inner.binary(*operator, left, right)
-            }),
+            ExpressionKind::Binary(operator, operands) => {
+                self.nested_with_step(expression, move |inner| {
+                    let [left, right] = &**operands;
+                    let left = inner.eval(left, frame)?;
+                    let right = inner.eval(right, frame)?;
+                    inner.apply_binary(*operator, left, right)
+                })
+            }
             ExpressionKind::Compare(..) => self.eval_comparison(expression, frame).map(Value::from),
             ExpressionKind::Call(call) => {
-                self.counted(expression, move |inner| inner.eval_call(call, frame))
+                self.nested_with_step(expression, move |inner| inner.eval_call(call, frame))
             }
-            kind => self.counted(expression, move |inner| inner.compound(kind, frame)),
+            kind => self.nested_with_step(expression, move |inner| inner.compound(kind, frame)),
         }
     }
 
     /// Calls `evaluate` one nesting level deeper, and charges one step. An error without a location
     /// gets that of `expression`.
     #[inline(always)]
-    fn counted<T>(
+    fn nested_with_step<T>(
         &mut self,
         expression: &Expression,
         evaluate: impl FnOnce(&mut Self) -> Result<T>,
     ) -> Result<T> {
-        self.spend_one().at(expression.location)?;
-        self.nested(evaluate).at(expression.location)
+        self.spend_one().with_default_location(expression.location)?;
+        self.nested(evaluate).with_default_location(expression.location)
     }
 
     /// Reads a name for which the fast path has failed, because the name belongs to the library or
@@ -74,14 +78,14 @@ impl Evaluator<'_> {
     fn load(&mut self, name: &str, binding: Binding, frame: Handle) -> Result<Value> {
         match binding {
             Binding::Variable(levels, slot) => {
-                let frame = self.frame(frame, levels);
+                let frame = self.enclosing_frame(frame, levels);
                 match self.heap.get(frame) {
                     Object::Frame(slots, _) if let Some(value) = slots[slot as usize] => Ok(value),
                     _ if frame == self.globals => self.missing_global(name),
-                    _ => unbound(name),
+                    _ => unbound_local_error(name),
                 }
             }
-            Binding::Local(_) => unbound(name),
+            Binding::Local(_) => unbound_local_error(name),
             Binding::Builtin(builtin) => Ok(Value::Builtin(builtin)),
             Binding::Library(slot) => Ok(Module::BUILTINS.value(slot as usize)),
             Binding::Unresolved => unreachable!("the resolver has run"),
@@ -111,34 +115,35 @@ impl Evaluator<'_> {
                 value
             }
             ExpressionKind::Format(pieces) => self.formatted(pieces, frame)?,
-            ExpressionKind::Not(operand) => Value::from(!self.test(operand, frame)?),
+            ExpressionKind::Not(operand) => Value::from(!self.is_condition_true(operand, frame)?),
             ExpressionKind::Negative(operand)
             | ExpressionKind::Positive(operand)
             | ExpressionKind::Invert(operand) => {
                 let value = self.eval(operand, frame)?;
-                self.unary(kind, value)?
+                self.apply_unary(kind, value)?
             }
             ExpressionKind::And(operands) => {
                 let [left, right] = &**operands;
-                let left = self.condition(left, frame)?;
-                if self.truth(left)? { self.condition(right, frame)? } else { left }
+                let left = self.eval_condition(left, frame)?;
+                if self.is_truthy(left)? { self.eval_condition(right, frame)? } else { left }
             }
             ExpressionKind::Or(operands) => {
                 let [left, right] = &**operands;
-                let left = self.condition(left, frame)?;
-                if self.truth(left)? { left } else { self.eval(right, frame)? }
+                let left = self.eval_condition(left, frame)?;
+                if self.is_truthy(left)? { left } else { self.eval(right, frame)? }
             }
             ExpressionKind::If(parts) => {
                 let [condition, if_true, if_false] = &**parts;
-                let chosen = if self.test(condition, frame)? { if_true } else { if_false };
+                let chosen =
+                    if self.is_condition_true(condition, frame)? { if_true } else { if_false };
                 self.eval(chosen, frame)?
             }
             ExpressionKind::Slice(parts) => {
                 let (object, ends) = self.eval_slice_parts(parts, frame)?;
                 self.slice(object, ends)?
             }
-            ExpressionKind::Comprehension(code) => self.comprehension(code, frame)?,
-            ExpressionKind::Lambda(number) => self.function(*number, frame)?,
+            ExpressionKind::Comprehension(code) => self.eval_comprehension(code, frame)?,
+            ExpressionKind::Lambda(number) => self.create_function(*number, frame)?,
             ExpressionKind::Starred(_) => {
                 unreachable!("the resolver allows a star only among items")
             }
@@ -171,9 +176,9 @@ impl Evaluator<'_> {
         let ExpressionKind::Compare(operands, signs) = &expression.kind else {
             unreachable!("the kind was checked")
         };
-        self.counted(expression, move |inner| {
+        self.nested_with_step(expression, move |inner| {
             let ([left, right], &[sign]) = (&operands[..], &signs[..]) else {
-                return inner.chain(operands, signs, frame);
+                return inner.eval_comparison_chain(operands, signs, frame);
             };
             let left = inner.eval(left, frame)?;
             if let Comparison::In | Comparison::NotIn = sign
@@ -191,7 +196,7 @@ impl Evaluator<'_> {
     fn is_among(&mut self, item: Value, items: &[Expression], frame: Handle) -> Result<bool> {
         let mut values = [Value::None; INLINE_ITEMS_MAX];
         for &other in self.eval_inline(items, &mut values, frame)? {
-            if self.equal(item, other)? {
+            if self.is_same_or_equal(item, other)? {
                 return Ok(true);
             }
         }
@@ -215,7 +220,7 @@ impl Evaluator<'_> {
     /// Evaluates a chained comparison such as `0 < x < 5`, stopping at the first comparison that is
     /// false.
     #[inline(never)]
-    fn chain(
+    fn eval_comparison_chain(
         &mut self,
         operands: &[Expression],
         signs: &[Comparison],
@@ -238,7 +243,7 @@ impl Evaluator<'_> {
         for part in parts {
             if let ExpressionKind::Starred(inner) = &part.kind {
                 let items = self.eval(inner, frame)?;
-                values.extend(self.items(items)?);
+                values.extend(self.collect_items(items)?);
             } else {
                 values.push(self.eval(part, frame)?);
             }
@@ -258,7 +263,7 @@ impl Evaluator<'_> {
             } else {
                 let key = self.eval(&pair[0], frame)?;
                 let value = self.eval(&pair[1], frame)?;
-                self.insert(dict, key, value).at(pair[0].location)?;
+                self.insert(dict, key, value).with_default_location(pair[0].location)?;
             }
         }
         Ok(Value::Object(dict))
@@ -266,14 +271,14 @@ impl Evaluator<'_> {
 
     /// The object that a value refers to.
     #[inline(always)]
-    pub(crate) fn object(&self, value: Value) -> Option<&Object> {
+    pub(crate) fn as_object(&self, value: Value) -> Option<&Object> {
         if let Value::Object(handle) = value { Some(self.heap.get(handle)) } else { None }
     }
 
     /// The items of a value that is a tuple.
     #[inline]
-    pub(super) fn tuple(&self, value: Value) -> Option<&[Value]> {
-        if let Object::Tuple(items) = self.object(value)? { Some(items) } else { None }
+    pub(super) fn as_tuple(&self, value: Value) -> Option<&[Value]> {
+        if let Object::Tuple(items) = self.as_object(value)? { Some(items) } else { None }
     }
 
     /// Puts an object into the heap.
@@ -308,13 +313,15 @@ impl Evaluator<'_> {
                     let location = value.location;
                     let mut value = self.eval(value, frame)?;
                     if let Some(conversion) = conversion {
-                        value = self.builtin(*conversion, &[value], &[]).at(location)?;
+                        value = self
+                            .call_builtin(*conversion, &[value], &[])
+                            .with_default_location(location)?;
                     }
                     let format =
                         format.as_ref().map(|format| self.eval(format, frame)).transpose()?;
                     let format = format.and_then(|format| self.as_str(format));
                     let format = format.as_deref().unwrap_or("");
-                    text.push_str(&self.format(value, format).at(location)?);
+                    text.push_str(&self.format(value, format).with_default_location(location)?);
                 }
             }
         }
@@ -324,7 +331,7 @@ impl Evaluator<'_> {
     /// Evaluates a comprehension or creates a generator expression. As in Python, the iterable of
     /// the first `for` is evaluated at once, even if the rest is lazy.
     #[inline(never)]
-    fn comprehension(&mut self, code: &Arc<Comprehension>, outer: Handle) -> Result<Value> {
+    fn eval_comprehension(&mut self, code: &Arc<Comprehension>, outer: Handle) -> Result<Value> {
         let open = vec![self.eval_iterator(&code.clauses[0].source, outer)?];
         if code.storage == Storage::Stack {
             let base = self.locals.len();
@@ -375,13 +382,14 @@ impl Evaluator<'_> {
     ) -> Result<Option<Value>> {
         'items: while let Some(&source) = open.last() {
             let clause = &code.clauses[open.len() - 1];
-            let Some(item) = self.next(source).at(clause.source.location)? else {
+            let Some(item) = self.next(source).with_default_location(clause.source.location)?
+            else {
                 open.pop();
                 continue;
             };
             self.assign(&clause.target, item, frame)?;
             for condition in &clause.conditions {
-                if !self.test(condition, frame)? {
+                if !self.is_condition_true(condition, frame)? {
                     continue 'items;
                 }
             }
@@ -394,7 +402,7 @@ impl Evaluator<'_> {
     }
 
     /// Creates the function object for a `def` or a lambda, and evaluates its default arguments.
-    pub(super) fn function(&mut self, number: usize, frame: Handle) -> Result<Value> {
+    pub(super) fn create_function(&mut self, number: usize, frame: Handle) -> Result<Value> {
         let id = FunctionId { module: self.module, number };
         let mut defaults = Vec::new();
         for parameter in &self.function_code(id).parameters {
@@ -429,6 +437,6 @@ pub(super) fn many_arguments(function: &str, most: usize) -> Result<()> {
 /// The error for a local variable without a value.
 #[cold]
 #[inline(never)]
-fn unbound(name: &str) -> Result<Value> {
+fn unbound_local_error(name: &str) -> Result<Value> {
     Err(Problem::NoValue { name: name.into() }.into())
 }

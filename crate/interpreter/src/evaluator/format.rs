@@ -40,10 +40,10 @@ impl Evaluator<'_> {
         }
         let spec = Spec::parse(format).ok_or_else(|| unsupported(&format!("{{:{format}}}")))?;
         self.spend(spec.width + spec.precision.unwrap_or(0))?;
-        let text = match (self.as_str(value), self.number(self.plain(value))) {
+        let text = match (self.as_str(value), self.as_number(self.underlying_builtin(value))) {
             (Some(text), _) => spec.string(&text),
             (_, Some(number)) if matches!(number, Number::Float(_)) || spec.is_any_of("efg%") => {
-                spec.float(number.float()?)
+                spec.float(number.to_float()?)
             }
             (_, Some(number)) => spec.integer(number),
             _ => return self.type_error("format", value),
@@ -71,9 +71,13 @@ impl Spec {
             sign,
             alternate: alternate.is_some(),
             zero: zero.is_some(),
-            width: digits(&mut rest).unwrap_or(0),
+            width: eat_digits(&mut rest).unwrap_or(0),
             grouping: eat(&mut rest, ",_"),
-            precision: if eat(&mut rest, ".").is_some() { Some(digits(&mut rest)?) } else { None },
+            precision: if eat(&mut rest, ".").is_some() {
+                Some(eat_digits(&mut rest)?)
+            } else {
+                None
+            },
             kind: eat(&mut rest, "bdoxXefgs%"),
         };
         // These combinations are unsupported. With them, Python would also group padding zeros or
@@ -132,11 +136,11 @@ impl Spec {
             _ if !size.is_finite() => float_repr(size),
             Some('f') => format!("{size:.precision$}"),
             Some('e') => {
-                let (mantissa, exponent) = scientific(size, precision);
+                let (mantissa, exponent) = mantissa_and_exponent(size, precision);
                 format!("{mantissa}e{exponent:+03}")
             }
             None if self.precision.is_none() => float_repr(size),
-            kind => general(size, precision.max(1), kind.is_none()),
+            kind => format_general(size, precision.max(1), kind.is_none()),
         };
         Some(self.decorate_digits(number.is_sign_negative() && !number.is_nan(), "", digits))
     }
@@ -167,7 +171,7 @@ impl Spec {
 }
 
 /// The mantissa with this many decimals, and the exponent.
-fn scientific(number: f64, decimals: usize) -> (String, i32) {
+fn mantissa_and_exponent(number: f64, decimals: usize) -> (String, i32) {
     let text = format!("{number:.decimals$e}");
     let (mantissa, exponent) = text.split_once('e').unwrap_or_default();
     (mantissa.into(), exponent.parse().unwrap_or(0))
@@ -175,7 +179,7 @@ fn scientific(number: f64, decimals: usize) -> (String, i32) {
 
 /// Formats a float with the presentation type `g`. With `keeps_decimal`, fixed notation always has
 /// a decimal place, as for a specification without a type.
-fn general(number: f64, digits: usize, keeps_decimal: bool) -> String {
+fn format_general(number: f64, digits: usize, keeps_decimal: bool) -> String {
     let trim = |text: String| {
         if text.contains('.') {
             text.trim_end_matches('0').trim_end_matches('.').into()
@@ -183,7 +187,7 @@ fn general(number: f64, digits: usize, keeps_decimal: bool) -> String {
             text
         }
     };
-    let (mantissa, exponent) = scientific(number, digits - 1);
+    let (mantissa, exponent) = mantissa_and_exponent(number, digits - 1);
     if !(-4..digits as i32 - i32::from(keeps_decimal)).contains(&exponent) {
         return format!("{}e{exponent:+03}", trim(mantissa));
     }
@@ -199,7 +203,7 @@ fn eat(rest: &mut &[char], any: &str) -> Option<char> {
 }
 
 /// Consumes the leading digits of `rest`, and returns their value.
-fn digits(rest: &mut &[char]) -> Option<usize> {
+fn eat_digits(rest: &mut &[char]) -> Option<usize> {
     let count = rest.iter().take_while(|ch| ch.is_ascii_digit()).count();
     let (number, after) = rest.split_at(count);
     *rest = after;

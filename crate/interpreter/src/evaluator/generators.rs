@@ -28,14 +28,14 @@ mod part {
     pub(super) const ELSE: usize = 0;
     /// The next five all mean the `finally` block, and say how the statement continues after it.
     /// The note's value is the pending return value or exception.
-    pub(super) const NEXT: usize = 1;
-    pub(super) const BREAK: usize = 2;
-    pub(super) const CONTINUE: usize = 3;
-    pub(super) const RETURN: usize = 4;
-    pub(super) const RAISE: usize = 5;
+    pub(super) const FINALLY_THEN_NEXT: usize = 1;
+    pub(super) const FINALLY_THEN_BREAK: usize = 2;
+    pub(super) const FINALLY_THEN_CONTINUE: usize = 3;
+    pub(super) const FINALLY_THEN_RETURN: usize = 4;
+    pub(super) const FINALLY_THEN_RAISE: usize = 5;
     /// The first `except` clause. Later clauses have the following numbers, and the note's value is
     /// the exception.
-    pub(super) const HANDLER: usize = 6;
+    pub(super) const FIRST_EXCEPT: usize = 6;
 }
 
 /// What the caller sends to a paused `yield`: a value, or an exception to raise there.
@@ -95,7 +95,7 @@ impl Evaluator<'_> {
             let (Ok(value) | Err(value)) = sent;
             let step =
                 self.call_library("_delegate", &[instance, value, Value::from(sent.is_err())])?;
-            let step = self.items(step)?;
+            let step = self.collect_items(step)?;
             return Ok(if step[0] == Value::True { Break(step[1]) } else { Continue(step[1]) });
         }
         let Iter::Function(function, frame, ref mut path) = *state else {
@@ -138,7 +138,7 @@ impl Evaluator<'_> {
             self.heap.has_cleanup = true;
         }
         if let Err(error) = &mut flow {
-            error.unwind(&function.name);
+            error.add_traceback_entry(&function.name);
         }
         match self.suppress("StopIteration", flow)? {
             Some(Flow::Return(value)) => {
@@ -160,7 +160,7 @@ impl Evaluator<'_> {
         let first = resumption.path.pop().map_or(0, index_of);
         for (index, statement) in block.iter().enumerate().skip(first) {
             let flow = self.nested(|inner| inner.resume_statement(statement, resumption));
-            let flow = flow.at(statement.location)?;
+            let flow = flow.with_default_location(statement.location)?;
             if resumption.paused {
                 resumption.path.extend([Value::Int(index as i64), note]);
                 if std::mem::take(&mut resumption.has_cleanup) {
@@ -186,15 +186,15 @@ impl Evaluator<'_> {
             statement.kind,
             If(..) | Match(..) | While(..) | For(..) | Try(_) | With(..) | StatementKind::Yield(_)
         ) {
-            return self.block(std::slice::from_ref(statement), frame);
+            return self.run_block(std::slice::from_ref(statement), frame);
         }
-        self.enter(statement)?;
+        self.enter_statement(statement)?;
         match &statement.kind {
             If(branches, orelse) => {
                 let mut index = note.map_or(0, index_of);
                 while note.is_none()
                     && index < branches.len()
-                    && !self.test(&branches[index].0, frame)?
+                    && !self.is_condition_true(&branches[index].0, frame)?
                 {
                     index += 1;
                 }
@@ -220,7 +220,7 @@ impl Evaluator<'_> {
             For(target, source, body, orelse) => {
                 let items = match note {
                     Some(Value::Object(items)) => items,
-                    _ => self.eval(source, frame).and_then(|items| self.iterator(items))?,
+                    _ => self.eval(source, frame).and_then(|items| self.create_iterator(items))?,
                 };
                 self.resume_loop(Value::Object(items), body, orelse, resumption, |inner| {
                     inner.advance_for(target, items, frame)
@@ -250,7 +250,7 @@ impl Evaluator<'_> {
         note: Option<Value>,
         resumption: &mut Resumption,
     ) -> Result<Flow> {
-        let paused = match note.and_then(|note| self.object(note)) {
+        let paused = match note.and_then(|note| self.as_object(note)) {
             Some(Object::Tuple(pair)) => Some((index_of(pair[0]), pair[1])),
             _ => None,
         };
@@ -262,19 +262,19 @@ impl Evaluator<'_> {
                         class.is_none_or(|class| self.may_catch_exit(class, resumption.frame))
                     });
             }),
-            Some((part::ELSE | part::NEXT, _)) => Ok(Flow::Next),
-            Some((part::BREAK, _)) => Ok(Flow::Break),
-            Some((part::CONTINUE, _)) => Ok(Flow::Continue),
-            Some((part::RETURN, value)) => Ok(Flow::Return(value)),
+            Some((part::ELSE | part::FINALLY_THEN_NEXT, _)) => Ok(Flow::Next),
+            Some((part::FINALLY_THEN_BREAK, _)) => Ok(Flow::Break),
+            Some((part::FINALLY_THEN_CONTINUE, _)) => Ok(Flow::Continue),
+            Some((part::FINALLY_THEN_RETURN, value)) => Ok(Flow::Return(value)),
             Some((_, exception)) => self.raise_exception(exception),
         };
-        if !matches!(paused, Some((part::NEXT..=part::RAISE, _))) {
+        if !matches!(paused, Some((part::FINALLY_THEN_NEXT..=part::FINALLY_THEN_RAISE, _))) {
             result = match result {
                 Ok(Flow::Next) => {
                     self.resume_part(part::ELSE, Value::None, &statement.orelse, resumption)
                 }
                 Err(error) => {
-                    let index = paused.map(|(number, _)| number - part::HANDLER);
+                    let index = paused.map(|(number, _)| number - part::FIRST_EXCEPT);
                     self.resume_handler(error, &statement.handlers, index, resumption)
                 }
                 jump => jump,
@@ -285,12 +285,12 @@ impl Evaluator<'_> {
             return result;
         }
         let (number, value) = match &mut result {
-            Ok(Flow::Next) => (part::NEXT, Value::None),
-            Ok(Flow::Break) => (part::BREAK, Value::None),
-            Ok(Flow::Continue) => (part::CONTINUE, Value::None),
-            Ok(Flow::Return(value)) => (part::RETURN, *value),
-            Err(error) => match self.exception_of(error)? {
-                Some(exception) => (part::RAISE, exception),
+            Ok(Flow::Next) => (part::FINALLY_THEN_NEXT, Value::None),
+            Ok(Flow::Break) => (part::FINALLY_THEN_BREAK, Value::None),
+            Ok(Flow::Continue) => (part::FINALLY_THEN_CONTINUE, Value::None),
+            Ok(Flow::Return(value)) => (part::FINALLY_THEN_RETURN, *value),
+            Err(error) => match self.to_exception_object(error)? {
+                Some(exception) => (part::FINALLY_THEN_RAISE, exception),
                 None => return result,
             },
         };
@@ -308,7 +308,9 @@ impl Evaluator<'_> {
             }
             ExpressionKind::Name(..) | ExpressionKind::Attribute(..) => self
                 .eval(class, frame)
-                .and_then(|class| self.is_subclass(library::builtin("GeneratorExit"), class))
+                .and_then(|class| {
+                    self.is_subclass(library::builtin_definition("GeneratorExit"), class)
+                })
                 .unwrap_or(true),
             _ => true,
         }
@@ -334,14 +336,18 @@ impl Evaluator<'_> {
         mut index: Option<usize>,
         resumption: &mut Resumption,
     ) -> Result<Flow> {
-        let Some(exception) = self.exception_of(&mut error)? else { return Err(error) };
+        let Some(exception) = self.to_exception_object(&mut error)? else { return Err(error) };
         if index.is_none() {
             index = self.matching_handler(exception, handlers, resumption.frame)?;
         }
         let Some(index) = index else { return Err(error) };
         self.handling.push(*error);
-        let result =
-            self.resume_part(part::HANDLER + index, exception, &handlers[index].body, resumption);
+        let result = self.resume_part(
+            part::FIRST_EXCEPT + index,
+            exception,
+            &handlers[index].body,
+            resumption,
+        );
         self.handling.pop();
         if !resumption.paused {
             self.unbind_exception(&handlers[index], resumption.frame);
@@ -377,7 +383,7 @@ impl Evaluator<'_> {
                 false
             }
             &mut Object::Iterator(Iter::Instance(instance)) => {
-                self.special(instance, "close").is_some()
+                self.lookup_special_method(instance, "close").is_some()
             }
             _ => false,
         }
@@ -398,7 +404,7 @@ impl Evaluator<'_> {
             *state = std::mem::replace(inner, Iter::Running);
         }
         if let (Some(source @ Value::Object(_)), Err(exception)) = (note, resumption.sent)
-            && self.is_instance(exception, library::builtin("GeneratorExit"))?
+            && self.is_instance(exception, library::builtin_definition("GeneratorExit"))?
         {
             self.call_library("_close", &[source])?;
             return self.raise_exception(exception);
@@ -412,7 +418,7 @@ impl Evaluator<'_> {
             }
             None if statement.delegates => {
                 let source = self.eval(&statement.value, resumption.frame)?;
-                let source = self.iterator(source)?;
+                let source = self.create_iterator(source)?;
                 (Value::Object(source), self.send(source, Ok(Value::None))?)
             }
             None => (Value::None, Continue(self.eval(&statement.value, resumption.frame)?)),

@@ -37,7 +37,7 @@ impl Evaluator<'_> {
                 self.new_instance(class, plain.first().copied())
             }
             (Builtin::Node, []) => Ok(Value::Object(self.me)),
-            (Builtin::Plain, &[value]) => Ok(self.plain(value)),
+            (Builtin::Plain, &[value]) => Ok(self.underlying_builtin(value)),
             (Builtin::Random, &[Value::Int(state)]) => Ok(random_bits(split_mix(state))),
             (Builtin::Random, [Value::None]) => Ok(random_bits(self.host.random()?)),
             (Builtin::Random, []) => match self.seed {
@@ -52,18 +52,19 @@ impl Evaluator<'_> {
                 Ok(Value::None)
             }
             (Builtin::Select, &[object, names]) => {
-                let mut values = self.items(names)?;
+                let mut values = self.collect_items(names)?;
                 for value in &mut values {
-                    *value = self.attribute(object, &self.identifier("getattr", *value)?)?;
+                    *value =
+                        self.load_attribute(object, &self.validate_identifier("getattr", *value)?)?;
                 }
                 Ok(self.add(Object::Tuple(values)))
             }
             (Builtin::Send, &[generator, value]) => {
                 self.as_iterator("send", generator).and_then(|it| self.send_or_stop(it, Ok(value)))
             }
-            (Builtin::Storage, []) => Ok(self.storage()),
+            (Builtin::Storage, []) => Ok(self.library_storage()),
             (Builtin::Store, &[object, name, value]) => self
-                .store_attribute(object, &self.identifier("setattr", name)?, value)
+                .store_attribute(object, &self.validate_identifier("setattr", name)?, value)
                 .map(|()| Value::None),
             (Builtin::Throw, &[generator, exception]) => self
                 .as_iterator("throw", generator)
@@ -90,9 +91,9 @@ impl Evaluator<'_> {
 
     /// The dictionary in which library modules keep their state for this node. It is created on
     /// first use, in an extra slot after the program's global variables.
-    fn storage(&mut self) -> Value {
+    fn library_storage(&mut self) -> Value {
         if let Object::Frame(slots, _) = self.heap.get(self.globals)
-            && let Some(&Some(storage)) = slots.get(self.program.globals().len())
+            && let Some(&Some(storage)) = slots.get(self.program.global_names().len())
         {
             return storage;
         }
@@ -105,7 +106,7 @@ impl Evaluator<'_> {
 
     /// The class that the first annotation of a function names, for `singledispatch`.
     fn annotated_class(&self, function: Value) -> Result<Value> {
-        let Some(&Object::Function(id, ..)) = self.object(function) else {
+        let Some(&Object::Function(id, ..)) = self.as_object(function) else {
             return self.type_error("register", function);
         };
         let parameters = &self.function_code(id).parameters;
@@ -119,7 +120,7 @@ impl Evaluator<'_> {
     /// The handle of `value`, if it is a mutable object of this heap.
     pub(super) fn mutable_handle(&self, value: Value) -> Option<Handle> {
         let mutable = matches!(
-            self.object(value)?,
+            self.as_object(value)?,
             Object::List(_)
                 | Object::Dict(_)
                 | Object::Set(_)
@@ -132,7 +133,9 @@ impl Evaluator<'_> {
     fn shallow_copy(&mut self, value: Value) -> Result<Value> {
         let Some(handle) = self.mutable_handle(value) else { return Ok(value) };
         self.complete_fields(value)?;
-        self.spend(self.length(value).unwrap_or(0) as usize + self.own_attributes(value).len())?;
+        self.spend(
+            self.builtin_len(value).unwrap_or(0) as usize + self.own_attributes(value).len(),
+        )?;
         let mut copy = self.heap.get(handle).clone();
         if let Object::Instance(Instance { plain: Some(plain), .. }) = &mut copy {
             *plain = self.shallow_copy(*plain)?;

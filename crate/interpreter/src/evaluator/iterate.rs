@@ -8,11 +8,11 @@ use crate::value::Value;
 
 impl Evaluator<'_> {
     /// An iterator over a value.
-    pub(super) fn iterator(&mut self, source: Value) -> Result<Handle> {
+    pub(super) fn create_iterator(&mut self, source: Value) -> Result<Handle> {
         if let Some(result) = self.call_special(source, "__iter__", &[])? {
             return self.as_iterator("__iter__", result);
         }
-        let source = self.plain(source);
+        let source = self.underlying_builtin(source);
         let Value::Object(handle) = source else { return self.type_error("for", source) };
         let iterator = match self.heap.get(handle) {
             Object::Iterator(_) => return Ok(handle),
@@ -22,19 +22,19 @@ impl Evaluator<'_> {
             }
             Object::Str(text) => {
                 let text = text.clone();
-                let chars = self.chars(&text)?;
+                let chars = self.split_chars(&text)?;
                 Iter::Sequence(self.heap.add(Object::Tuple(chars)), 0)
             }
             Object::Dict(_) => self.entries(View::Keys, handle, false),
             &Object::View(view, source) => self.entries(view, source, false),
             Object::Set(set) => {
                 let version = set.version();
-                let mut elements = set.elements(set.len());
+                let mut elements = set.first_elements(set.len());
                 self.spend(elements.len() / cost::ITEMS_PER_STEP)?;
                 elements.reverse();
                 Iter::Set(handle, version, elements)
             }
-            _ if self.special(source, "__getitem__").is_some() => {
+            _ if self.lookup_special_method(source, "__getitem__").is_some() => {
                 Iter::Instance(self.call_library("_IndexIterator", &[source])?)
             }
             _ => return self.type_error("for", source),
@@ -45,9 +45,9 @@ impl Evaluator<'_> {
     /// Returns `value` as an iterator, without calling `__iter__`. Fails if it is not one;
     /// `function` is only used in the error.
     pub(super) fn as_iterator(&mut self, function: &str, value: Value) -> Result<Handle> {
-        match (value, self.object(value)) {
+        match (value, self.as_object(value)) {
             (Value::Object(handle), Some(Object::Iterator(_))) => Ok(handle),
-            _ if self.special(value, "__next__").is_some() => {
+            _ if self.lookup_special_method(value, "__next__").is_some() => {
                 Ok(self.heap.add(Object::Iterator(Iter::Instance(value))))
             }
             _ => self.type_error(function, value),
@@ -55,8 +55,8 @@ impl Evaluator<'_> {
     }
 
     /// Creates the iterator for `reversed(source)`.
-    pub(super) fn reversed(&mut self, source: Value) -> Result<Iter> {
-        let (Value::Object(handle), Some(length)) = (source, self.length(source)) else {
+    pub(super) fn create_reversed_iterator(&mut self, source: Value) -> Result<Iter> {
+        let (Value::Object(handle), Some(length)) = (source, self.builtin_len(source)) else {
             return self.type_error("reversed", source);
         };
         Ok(match self.heap.get(handle) {
@@ -64,7 +64,7 @@ impl Evaluator<'_> {
             &Object::View(view, source) => self.entries(view, source, true),
             Object::Set(_) => return self.type_error("reversed", source),
             Object::Str(_) => {
-                let chars = self.items(source)?;
+                let chars = self.collect_items(source)?;
                 Iter::Reversed(self.heap.add(Object::Tuple(chars)), length)
             }
             _ => Iter::Reversed(handle, length),
@@ -77,7 +77,7 @@ impl Evaluator<'_> {
     }
 
     /// Splits a string into strings of one character.
-    pub(super) fn chars(&mut self, text: &str) -> Result<Vec<Value>> {
+    pub(super) fn split_chars(&mut self, text: &str) -> Result<Vec<Value>> {
         self.spend(text.len())?;
         let chars = text.chars().map(|ch| Object::Str(ch.to_string().into()));
         Ok(chars.map(|ch| Value::Object(self.heap.add(ch))).collect())
@@ -91,7 +91,7 @@ impl Evaluator<'_> {
             Iter::Sequence(source, next) => {
                 let source = *source;
                 let index = std::mem::replace(next, *next + 1);
-                let item = self.sequence(source).get(index).copied();
+                let item = self.sequence_items(source).get(index).copied();
                 if item.is_none() {
                     *self.iterator_mut(iterator) = Iter::Exhausted;
                 }
@@ -154,7 +154,7 @@ impl Evaluator<'_> {
             Iter::Reversed(source, left) => {
                 let Some(next) = left.checked_sub(1) else { return Ok(None) };
                 *left = next;
-                Ok(self.item(*source, next))
+                Ok(self.item_at(*source, next))
             }
             Iter::Dict { view, source, indices, version, reversed } => {
                 let dict = self.dict(*source);
@@ -162,7 +162,7 @@ impl Evaluator<'_> {
                 if dict.version() != *version {
                     return Err(Problem::Changed.into());
                 }
-                let mut entries = indices.filter_map(|index| dict.entry(index));
+                let mut entries = indices.filter_map(|index| dict.entry_at(index));
                 let entry = if *reversed { entries.next_back() } else { entries.next() };
                 // Charge for skipping the gaps that removed entries have left.
                 self.spend((left - indices.len()) / cost::ITEMS_PER_STEP)?;
@@ -196,7 +196,7 @@ impl Evaluator<'_> {
                     Value::None => item,
                     _ => self.call(*function, &[item], &[])?,
                 };
-                if self.truth(accepted)? {
+                if self.is_truthy(accepted)? {
                     return Ok(Some(item));
                 }
             },
@@ -204,7 +204,7 @@ impl Evaluator<'_> {
     }
 
     /// The item of a sequence at an index.
-    pub(super) fn item(&self, source: Handle, index: u64) -> Option<Value> {
+    pub(super) fn item_at(&self, source: Handle, index: u64) -> Option<Value> {
         match self.heap.get(source) {
             Object::List(items) | Object::Tuple(items) => {
                 items.get(usize::try_from(index).ok()?).copied()
@@ -215,7 +215,7 @@ impl Evaluator<'_> {
     }
 
     /// All items, as a list.
-    pub(super) fn items(&mut self, source: Value) -> Result<Vec<Value>> {
+    pub(super) fn collect_items(&mut self, source: Value) -> Result<Vec<Value>> {
         if let Value::Object(handle) = source
             && let Object::List(items) | Object::Tuple(items) = self.heap.get(handle)
         {
@@ -223,7 +223,7 @@ impl Evaluator<'_> {
             self.spend(items.len())?;
             return Ok(items);
         }
-        let iterator = self.iterator(source)?;
+        let iterator = self.create_iterator(source)?;
         let mut items = Vec::new();
         while let Some(item) = self.next(iterator)? {
             items.push(item);

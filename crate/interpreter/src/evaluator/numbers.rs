@@ -33,7 +33,7 @@ impl Number {
     }
 
     /// The nearest `f64`.
-    pub(super) fn float(&self) -> Result<f64> {
+    pub(super) fn to_float(&self) -> Result<f64> {
         match self {
             Self::Int(int) => Ok(*int as f64),
             Self::Big(int) => int
@@ -51,7 +51,7 @@ impl Number {
 
 impl Evaluator<'_> {
     /// The number in a value. A bool is 0 or 1.
-    pub(super) fn number(&self, value: Value) -> Option<Number> {
+    pub(super) fn as_number(&self, value: Value) -> Option<Number> {
         match value {
             Value::Float(number) => Some(Number::Float(number.get())),
             Value::Object(handle) => match self.heap.get(handle) {
@@ -81,7 +81,7 @@ impl Evaluator<'_> {
         if let (Some(left), Some(right)) = (left.as_int(), right.as_int()) {
             return Some(Some(left.cmp(&right)));
         }
-        Some(match (self.number(left)?, self.number(right)?) {
+        Some(match (self.as_number(left)?, self.as_number(right)?) {
             (Number::Float(left), Number::Float(right)) => left.partial_cmp(&right),
             (Number::Float(left), right) => mixed_order(&right.big()?, left).map(Ordering::reverse),
             (left, Number::Float(right)) => mixed_order(&left.big()?, right),
@@ -90,7 +90,7 @@ impl Evaluator<'_> {
     }
 
     /// `-value` and the like.
-    pub(super) fn unary(&mut self, kind: &ExpressionKind, value: Value) -> Result<Value> {
+    pub(super) fn apply_unary(&mut self, kind: &ExpressionKind, value: Value) -> Result<Value> {
         if let (ExpressionKind::Negative(_), Value::Int(int)) = (kind, value)
             && let Some(negative) = int.checked_neg()
         {
@@ -104,8 +104,8 @@ impl Evaluator<'_> {
         if let Some(result) = self.call_special(value, method, &[])? {
             return Ok(result);
         }
-        let value = self.plain(value);
-        match (sign, self.number(value)) {
+        let value = self.underlying_builtin(value);
+        match (sign, self.as_number(value)) {
             ("-", Some(Number::Float(number))) => Ok(Value::from(-number)),
             ("+", Some(Number::Float(_))) => Ok(value),
             ("~", Some(Number::Float(_))) | (_, None) => self.type_error(sign, value),
@@ -121,7 +121,7 @@ impl Evaluator<'_> {
     }
 
     /// The result of an operator between two numbers.
-    pub(super) fn arithmetic(
+    pub(super) fn apply_arithmetic(
         &mut self,
         operator: Operator,
         left: Number,
@@ -129,24 +129,24 @@ impl Evaluator<'_> {
     ) -> Result<Option<Value>> {
         let has_float = matches!((&left, &right), (Number::Float(_), _) | (_, Number::Float(_)));
         if operator == Operator::Divide && !has_float && !(left.is_exact() && right.is_exact()) {
-            return quotient(left, right).map(|number| Some(Value::from(number)));
+            return big_int_quotient(left, right).map(|number| Some(Value::from(number)));
         }
         if has_float
             || operator == Operator::Divide
-            || (operator == Operator::Power && right.float()? < 0.0)
+            || (operator == Operator::Power && right.to_float()? < 0.0)
         {
-            let left = left.float()?;
-            let right = right.float()?;
-            return Ok(floats(operator, left, right)?.map(Value::from));
+            let left = left.to_float()?;
+            let right = right.to_float()?;
+            return Ok(float_arithmetic(operator, left, right)?.map(Value::from));
         }
         let (Some(left), Some(right)) = (left.big(), right.big()) else { return Ok(None) };
         self.spend((left.bits() + right.bits()) as usize / cost::BITS_PER_STEP)?;
-        let result = large(operator, &left, &right)?;
+        let result = big_int_arithmetic(operator, &left, &right)?;
         result.map(|result| self.new_int(result)).transpose()
     }
 
     /// The whole part of a float.
-    pub(super) fn truncated(&mut self, number: f64) -> Result<Value> {
+    pub(super) fn truncate_float(&mut self, number: f64) -> Result<Value> {
         if number.is_infinite() {
             return raise("OverflowError", "cannot convert float infinity to integer");
         }
@@ -157,8 +157,8 @@ impl Evaluator<'_> {
 }
 
 /// The quotient of large integers, rounded only once.
-fn quotient(left: Number, right: Number) -> Result<f64> {
-    let negative = (left.float()? < 0.0) != (right.float()? < 0.0);
+fn big_int_quotient(left: Number, right: Number) -> Result<f64> {
+    let negative = (left.to_float()? < 0.0) != (right.to_float()? < 0.0);
     let left = left.big().unwrap_or_default().abs();
     let right = right.big().unwrap_or_default().abs();
     if right.is_zero() {
@@ -167,12 +167,12 @@ fn quotient(left: Number, right: Number) -> Result<f64> {
     let shift = (right.bits() + 64).saturating_sub(left.bits());
     let scaled = left << shift;
     let inexact = BigInt::from(!(&scaled % &right).is_zero());
-    let result = libm::scalbn(Number::Big((scaled / right) | inexact).float()?, -(shift as i32));
+    let result = libm::scalbn(Number::Big((scaled / right) | inexact).to_float()?, -(shift as i32));
     Ok(if negative { -result } else { result })
 }
 
 /// Computes a power of floats. It uses `libm`, which gives the same bits on every machine.
-fn power(base: f64, exponent: f64) -> Result<f64> {
+fn float_power(base: f64, exponent: f64) -> Result<f64> {
     match libm::pow(base, exponent) {
         result if result.is_finite() || !base.is_finite() || !exponent.is_finite() => Ok(result),
         _ if base == 0.0 => Err(Problem::Division.into()),
@@ -195,7 +195,7 @@ fn mixed_order(int: &BigInt, number: f64) -> Option<Ordering> {
 /// The fast path for arithmetic on 64-bit integers. Returns `None` on overflow, on a division by 0,
 /// and for operators that need the general path.
 #[inline]
-pub(super) fn small(operator: Operator, left: i64, right: i64) -> Option<i64> {
+pub(super) fn small_int_arithmetic(operator: Operator, left: i64, right: i64) -> Option<i64> {
     match operator {
         Operator::Add => left.checked_add(right),
         Operator::Subtract => left.checked_sub(right),
@@ -216,7 +216,7 @@ pub(super) fn small(operator: Operator, left: i64, right: i64) -> Option<i64> {
     }
 }
 
-fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Result<Option<BigInt>> {
+fn big_int_arithmetic(operator: Operator, left: &BigInt, right: &BigInt) -> Result<Option<BigInt>> {
     let too_large = || Problem::TooLarge;
     let shift = || right.to_u32().filter(|&shift| u64::from(shift) <= BITS_MAX);
     let result = match operator {
@@ -265,7 +265,7 @@ fn large(operator: Operator, left: &BigInt, right: &BigInt) -> Result<Option<Big
 }
 
 /// Applies `operator` to two floats. Returns `None` if floats do not support it.
-fn floats(operator: Operator, left: f64, right: f64) -> Result<Option<f64>> {
+fn float_arithmetic(operator: Operator, left: f64, right: f64) -> Result<Option<f64>> {
     let divides = matches!(operator, Operator::Divide | Operator::FloorDivide | Operator::Modulo);
     if divides && right == 0.0 {
         return Err(Problem::Division.into());
@@ -275,15 +275,15 @@ fn floats(operator: Operator, left: f64, right: f64) -> Result<Option<f64>> {
         Operator::Subtract => left - right,
         Operator::Multiply => left * right,
         Operator::Divide => left / right,
-        Operator::Power => power(left, right)?,
-        Operator::FloorDivide => floored(left, right).0,
-        Operator::Modulo => floored(left, right).1,
+        Operator::Power => float_power(left, right)?,
+        Operator::FloorDivide => float_divmod(left, right).0,
+        Operator::Modulo => float_divmod(left, right).1,
         _ => return Ok(None),
     }))
 }
 
 /// The rounded quotient and the remainder, with the same signs as in Python.
-fn floored(left: f64, right: f64) -> (f64, f64) {
+fn float_divmod(left: f64, right: f64) -> (f64, f64) {
     let mut rest = left % right;
     let mut quotient = (left - rest) / right;
     if rest == 0.0 {

@@ -14,7 +14,7 @@ impl Evaluator<'_> {
     /// Reads `expression` on the fast path that its [`Operand`] selects. Returns `None` if the
     /// general path is needed.
     #[inline(always)]
-    pub(super) fn operand(&mut self, expression: &Expression, frame: Handle) -> Option<Value> {
+    pub(super) fn read_operand(&mut self, expression: &Expression, frame: Handle) -> Option<Value> {
         match expression.operand {
             Operand::Computed => None,
             Operand::Constant(value) => Some(value),
@@ -32,7 +32,7 @@ impl Evaluator<'_> {
 
     /// The value of a constant or a variable.
     #[inline(always)]
-    fn atom(&self, expression: &Expression, mut frame: Handle) -> Option<Value> {
+    fn read_atom(&self, expression: &Expression, mut frame: Handle) -> Option<Value> {
         match expression.operand {
             Operand::Local(distance) => self.local(distance),
             Operand::Constant(value) => Some(value),
@@ -50,7 +50,7 @@ impl Evaluator<'_> {
 
     #[inline(never)]
     fn read_variable(&self, expression: &Expression, frame: Handle) -> Option<Value> {
-        self.atom(expression, frame)
+        self.read_atom(expression, frame)
     }
 
     /// Reads an object's own attribute, if it is at the position in the inline cache of
@@ -59,7 +59,7 @@ impl Evaluator<'_> {
     fn read_attribute(&mut self, expression: &Expression, frame: Handle) -> Option<Value> {
         let ExpressionKind::Attribute(object, name) = &expression.kind else { return None };
         let (Object::Record(_, attributes) | Object::Instance(Instance { attributes, .. })) =
-            self.heap.get_own(self.atom(object, frame)?.as_handle()?)?
+            self.heap.get_own(self.read_atom(object, frame)?.as_handle()?)?
         else {
             return None;
         };
@@ -76,8 +76,8 @@ impl Evaluator<'_> {
     fn read_item(&mut self, expression: &Expression, frame: Handle) -> Option<Value> {
         let ExpressionKind::Subscript(parts) = &expression.kind else { return None };
         let [object, index] = &**parts;
-        let object = self.atom(object, frame)?.as_handle()?;
-        let index = self.atom(index, frame)?;
+        let object = self.read_atom(object, frame)?.as_handle()?;
+        let index = self.read_atom(index, frame)?;
         let item = match (self.heap.get_own(object)?, index) {
             (Object::Dict(dict), Value::Object(_)) => dict.get_identical(index)?,
             (Object::List(items) | Object::Tuple(items), Value::Int(index)) => {

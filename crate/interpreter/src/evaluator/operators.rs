@@ -1,7 +1,7 @@
 //! Operators with two operands.
 
-use super::numbers::small;
-use super::{Evaluator, count};
+use super::numbers::small_int_arithmetic;
+use super::{Evaluator, clamp_count};
 use crate::ast::Operator;
 use crate::error::{Problem, Result};
 use crate::heap::{Dict, Object};
@@ -11,14 +11,14 @@ use std::sync::Arc;
 impl Evaluator<'_> {
     /// `left + right` and the like.
     #[inline]
-    pub(super) fn binary(
+    pub(super) fn apply_binary(
         &mut self,
         operator: Operator,
         left: Value,
         right: Value,
     ) -> Result<Value> {
         if let (Value::Int(left), Value::Int(right)) = (left, right)
-            && let Some(result) = small(operator, left, right)
+            && let Some(result) = small_int_arithmetic(operator, left, right)
         {
             return Ok(Value::Int(result));
         }
@@ -28,16 +28,16 @@ impl Evaluator<'_> {
     #[inline(never)]
     fn general_binary(&mut self, operator: Operator, left: Value, right: Value) -> Result<Value> {
         if let (Some(one), Some(other)) = (left.as_int(), right.as_int())
-            && let Some(result) = small(operator, one, other)
+            && let Some(result) = small_int_arithmetic(operator, one, other)
         {
             let is_logical = matches!(operator, Operator::And | Operator::Or | Operator::Xor);
             let stays_bool = is_logical && left.is_bool() && right.is_bool();
             return Ok(if stays_bool { Value::from(result != 0) } else { Value::Int(result) });
         }
-        if let Some(one) = self.number(left)
-            && let Some(other) = self.number(right)
+        if let Some(one) = self.as_number(left)
+            && let Some(other) = self.as_number(right)
         {
-            let result = self.arithmetic(operator, one, other)?;
+            let result = self.apply_arithmetic(operator, one, other)?;
             return result.map_or_else(|| self.operand_error(operator, left, right), Ok);
         }
         match operator {
@@ -58,39 +58,45 @@ impl Evaluator<'_> {
     }
 
     fn instance_binary(&mut self, operator: Operator, left: Value, right: Value) -> Result<Value> {
-        let name = spelling(operator).1;
+        let name = symbol_and_method_stem(operator).1;
         if let Some(result) =
             self.call_operator(&format!("__{name}__"), &format!("__r{name}__"), left, right)?
         {
             return Ok(result);
         }
-        let left = self.plain(left);
-        let right = self.plain(right);
+        let left = self.underlying_builtin(left);
+        let right = self.underlying_builtin(right);
         if self.has_instance(left, right) {
             self.operand_error(operator, left, right)
         } else {
-            self.binary(operator, left, right)
+            self.apply_binary(operator, left, right)
         }
     }
 
     /// `old += value` and the like change a list, a set or a dictionary in place, as Python does.
     pub(super) fn in_place(&mut self, operator: Operator, old: Value, new: Value) -> Result<Value> {
         if old.as_handle().is_none() {
-            return self.binary(operator, old, new);
+            return self.apply_binary(operator, old, new);
         }
         if self.instance(old).is_some() {
-            match self.call_special(old, &format!("__i{}__", spelling(operator).1), &[new])? {
+            match self.call_special(
+                old,
+                &format!("__i{}__", symbol_and_method_stem(operator).1),
+                &[new],
+            )? {
                 None | Some(Value::Builtin(Builtin::NotImplemented)) => {}
                 Some(result) => return Ok(result),
             }
         }
-        let Value::Object(handle) = self.plain(old) else { return self.binary(operator, old, new) };
+        let Value::Object(handle) = self.underlying_builtin(old) else {
+            return self.apply_binary(operator, old, new);
+        };
         self.check_mutable(old)?;
         match (self.heap.get(handle), operator) {
             (Object::List(_), Operator::Add) => self.extend(handle, new)?,
             (Object::List(_), Operator::Multiply) => {
                 if let Value::Object(repeat) =
-                    self.repeat(Value::Object(handle), self.plain(new))?
+                    self.repeat(Value::Object(handle), self.underlying_builtin(new))?
                 {
                     let repeat = std::mem::replace(self.heap.get_mut(repeat), Object::Free);
                     *self.heap.get_mut(handle) = repeat;
@@ -100,10 +106,12 @@ impl Evaluator<'_> {
             (
                 Object::Set(set),
                 Operator::Or | Operator::And | Operator::Subtract | Operator::Xor,
-            ) if !set.immutable && matches!(self.object(self.plain(new)), Some(Object::Set(_))) => {
+            ) if !set.immutable
+                && matches!(self.as_object(self.underlying_builtin(new)), Some(Object::Set(_))) =>
+            {
                 self.change_set(handle, operator, new)?;
             }
-            _ => return self.binary(operator, old, new),
+            _ => return self.apply_binary(operator, old, new),
         }
         Ok(old)
     }
@@ -111,11 +119,11 @@ impl Evaluator<'_> {
     fn operand_error<T>(&self, operator: Operator, left: Value, right: Value) -> Result<T> {
         let left = self.class_name(left);
         let right = self.class_name(right);
-        Err(Problem::Operation { sign: spelling(operator).0, left, right }.into())
+        Err(Problem::Operation { sign: symbol_and_method_stem(operator).0, left, right }.into())
     }
 
     fn concat(&mut self, left: Value, right: Value) -> Result<Value> {
-        let (length, object) = match (self.object(left), self.object(right)) {
+        let (length, object) = match (self.as_object(left), self.as_object(right)) {
             (Some(Object::Str(one)), Some(Object::Str(other))) => {
                 return self.new_str([&**one, other].concat());
             }
@@ -141,8 +149,9 @@ impl Evaluator<'_> {
         let Value::Object(handle) = sequence else {
             return self.operand_error(Operator::Multiply, left, right);
         };
-        let times = count(times);
-        let length = count(self.length(sequence).unwrap_or(0) as i64).saturating_mul(times);
+        let times = clamp_count(times);
+        let length =
+            clamp_count(self.builtin_len(sequence).unwrap_or(0) as i64).saturating_mul(times);
         if matches!(self.heap.get(handle), Object::Str(_) | Object::List(_) | Object::Tuple(_)) {
             self.spend(length)?;
         }
@@ -164,7 +173,7 @@ impl Evaluator<'_> {
         let kinds = (self.type_name(left), self.type_name(right));
         if let (Value::Object(left_dict), Operator::Or, ("dict", "dict")) = (left, operator, kinds)
         {
-            let merged = self.copy(left_dict)?;
+            let merged = self.copy_dict(left_dict)?;
             self.update(merged, right)?;
             return Ok(Value::Object(merged));
         }
@@ -183,7 +192,7 @@ impl Evaluator<'_> {
 }
 
 /// The symbol of an operator, and the stem of its special methods.
-fn spelling(operator: Operator) -> (&'static str, &'static str) {
+fn symbol_and_method_stem(operator: Operator) -> (&'static str, &'static str) {
     match operator {
         Operator::Add => ("+", "add"),
         Operator::Subtract => ("-", "sub"),

@@ -29,7 +29,7 @@ impl Evaluator<'_> {
                 for (target, value) in attempt.captures {
                     self.assign(target, value, frame)?;
                 }
-                if guard.as_ref().map_or(Ok(true), |guard| self.test(guard, frame))? {
+                if guard.as_ref().map_or(Ok(true), |guard| self.is_condition_true(guard, frame))? {
                     return Ok(index);
                 }
             }
@@ -74,9 +74,9 @@ impl Evaluator<'_> {
             Pattern::Mapping(entries, rest) => {
                 inner.matches_mapping(entries, rest.as_ref(), subject, attempt)
             }
-            Pattern::Class(class, arguments) => {
-                inner.matches_class(class, arguments, subject, attempt).at(class.location)
-            }
+            Pattern::Class(class, arguments) => inner
+                .matches_class(class, arguments, subject, attempt)
+                .with_default_location(class.location),
         })
     }
 
@@ -87,13 +87,13 @@ impl Evaluator<'_> {
         subject: Value,
         attempt: &mut Attempt<'p>,
     ) -> Result<bool> {
-        if !["list", "tuple", "range"].contains(&self.type_name(self.plain(subject)))
-            && self.special(subject, "_is_sequence_").is_none()
+        if !["list", "tuple", "range"].contains(&self.type_name(self.underlying_builtin(subject)))
+            && self.lookup_special_method(subject, "_is_sequence_").is_none()
         {
             return Ok(false);
         }
-        let mut items = self.items(subject)?;
-        if !self.gather(&mut items, patterns.len(), star) {
+        let mut items = self.collect_items(subject)?;
+        if !self.gather_starred(&mut items, patterns.len(), star) {
             return Ok(false);
         }
         for (pattern, item) in patterns.iter().zip(items) {
@@ -112,10 +112,11 @@ impl Evaluator<'_> {
         attempt: &mut Attempt<'p>,
     ) -> Result<bool> {
         let subject = self.plain_mapping(subject)?;
-        let (Value::Object(dict), Some(Object::Dict(_))) = (subject, self.object(subject)) else {
+        let (Value::Object(dict), Some(Object::Dict(_))) = (subject, self.as_object(subject))
+        else {
             return Ok(false);
         };
-        let remaining = self.copy(dict)?;
+        let remaining = self.copy_dict(dict)?;
         for (key, pattern) in entries {
             let key = self.eval(key, attempt.frame)?;
             match self.remove(remaining, key)? {
@@ -139,14 +140,15 @@ impl Evaluator<'_> {
             return Ok(false);
         }
         let names = self
-            .lookup(class, "__match_args__")
-            .map_or(Ok(Vec::new()), |names| self.items(names))?;
+            .lookup_in_class(class, "__match_args__")
+            .map_or(Ok(Vec::new()), |names| self.collect_items(names))?;
         for (index, (keyword, pattern)) in arguments.iter().enumerate() {
             let value = match (keyword, names.get(index)) {
                 (Some(name), _) => self.optional_attribute(subject, name)?,
-                (None, Some(&name)) => {
-                    self.optional_attribute(subject, &self.identifier("__match_args__", name)?)?
-                }
+                (None, Some(&name)) => self.optional_attribute(
+                    subject,
+                    &self.validate_identifier("__match_args__", name)?,
+                )?,
                 _ if index == 0 && self.native_type(class) != Some(Builtin::Object) => {
                     Some(subject)
                 }

@@ -95,14 +95,15 @@ impl Evaluator<'_> {
     fn write_structure(&mut self, value: Value, out: &mut Writer) -> Result<()> {
         let most = out.items_max();
         let first = |items: &[Value]| items[..items.len().min(most)].to_vec();
-        let (items, ends) = match self.object(value) {
+        let (items, ends) = match self.as_object(value) {
             Some(Object::List(items)) => (first(items), ["[", "]"]),
             Some(Object::Tuple(items)) => {
                 (first(items), ["(", if items.len() == 1 { ",)" } else { ")" }])
             }
-            Some(Object::Set(set)) if set.len() > 0 => {
-                (set.elements(most), if set.immutable { ["frozenset({", "})"] } else { ["{", "}"] })
-            }
+            Some(Object::Set(set)) if set.len() > 0 => (
+                set.first_elements(most),
+                if set.immutable { ["frozenset({", "})"] } else { ["{", "}"] },
+            ),
             Some(Object::Dict(dict)) => {
                 return self.write_pairs(
                     dict.entries().take(most).collect(),
@@ -201,7 +202,7 @@ impl Evaluator<'_> {
     }
 
     fn atom_repr(&self, value: Value, out: &Writer) -> Result<String> {
-        Ok(match (value, self.object(value)) {
+        Ok(match (value, self.as_object(value)) {
             (Value::None, _) => "None".into(),
             (Value::False, _) => "False".into(),
             (Value::True, _) => "True".into(),

@@ -28,18 +28,20 @@ impl Slice {
 impl Evaluator<'_> {
     /// `container[first:end:step]`.
     pub(super) fn slice(&mut self, container: Value, ends: SliceEnds) -> Result<Value> {
-        if self.special(container, "__getitem__").is_some() {
+        if self.lookup_special_method(container, "__getitem__").is_some() {
             let slice = self.call_library("slice", &ends)?;
             return self.get_item(container, slice);
         }
-        let container = self.plain(container);
-        let Some(length) = self.length(container) else { return self.type_error("[:]", container) };
-        if let Some(Object::Range(_)) = self.object(container) {
+        let container = self.underlying_builtin(container);
+        let Some(length) = self.builtin_len(container) else {
+            return self.type_error("[:]", container);
+        };
+        if let Some(Object::Range(_)) = self.as_object(container) {
             return Err(unsupported("range(…)[:]").into());
         }
         let slice = self.resolve_slice(ends, length)?;
         self.spend(slice.count)?;
-        let object = match self.object(container) {
+        let object = match self.as_object(container) {
             Some(Object::Str(text)) => {
                 let chars: Vec<char> = text.chars().collect();
                 self.spend(chars.len() / cost::CHARS_PER_STEP)?;
@@ -61,7 +63,7 @@ impl Evaluator<'_> {
     pub(super) fn as_slice(&self, value: Value) -> Option<SliceEnds> {
         self.instance(value)?
             .class
-            .filter(|&class| Value::Object(class) == library::builtin("slice"))?;
+            .filter(|&class| Value::Object(class) == library::builtin_definition("slice"))?;
         let end = |name| self.own_attribute(value, name);
         Some([end("start")?, end("stop")?, end("step")?])
     }
@@ -74,20 +76,20 @@ impl Evaluator<'_> {
         value: Option<Value>,
     ) -> Result<()> {
         let method = if value.is_some() { "__setitem__" } else { "__delitem__" };
-        if self.special(container, method).is_some() {
+        if self.lookup_special_method(container, method).is_some() {
             let slice = self.call_library("slice", &ends)?;
             return self
                 .call_special(container, method, &[&[slice], value.as_slice()].concat())
                 .map(drop);
         }
-        let container = self.plain(container);
-        let (Value::Object(list), Some(Object::List(_))) = (container, self.object(container))
+        let container = self.underlying_builtin(container);
+        let (Value::Object(list), Some(Object::List(_))) = (container, self.as_object(container))
         else {
             return self.type_error("[:] =", container);
         };
         self.check_mutable(container)?;
-        let new = value.map_or(Ok(Vec::new()), |value| self.items(value))?;
-        let length = self.sequence(list).len();
+        let new = value.map_or(Ok(Vec::new()), |value| self.collect_items(value))?;
+        let length = self.sequence_items(list).len();
         self.spend(length / cost::ITEMS_PER_STEP)?;
         self.heap.count_growth(2 * VALUE_BYTES * new.len());
         let slice = self.resolve_slice(ends, length as u64)?;
@@ -109,7 +111,7 @@ impl Evaluator<'_> {
 
     /// The positions that a slice selects in a sequence of `length` items.
     fn resolve_slice(&self, ends: SliceEnds, length: u64) -> Result<Slice> {
-        let int = |end: Value| match self.plain(end).as_int() {
+        let int = |end: Value| match self.underlying_builtin(end).as_int() {
             None if end != Value::None => self.type_error("[:]", end),
             int => Ok(int),
         };

@@ -29,7 +29,7 @@ impl Evaluator<'_> {
                 _ => return wrong_argument("sorted", name),
             }
         }
-        let mut values = self.items(values)?;
+        let mut values = self.collect_items(values)?;
         if key == Value::None && values.iter().all(|value| matches!(value, Value::Int(_))) {
             self.spend(values.len() * values.len().max(1).ilog2() as usize)?;
             values.sort_unstable_by_key(|value| value.as_int());
@@ -40,7 +40,7 @@ impl Evaluator<'_> {
         }
         let mut keyed = Vec::with_capacity(values.len());
         for &value in &values {
-            keyed.push(self.keyed(value, key)?);
+            keyed.push(self.with_sort_key(value, key)?);
         }
         self.merge_sort(&mut keyed, &mut Vec::with_capacity(values.len() / 2), reverse)?;
         for (value, sorted) in values.iter_mut().zip(keyed) {
@@ -51,7 +51,7 @@ impl Evaluator<'_> {
 
     /// A value with the result of the function `key`, which may be `None`.
     #[inline]
-    fn keyed(&mut self, value: Value, key: Value) -> Result<Keyed> {
+    fn with_sort_key(&mut self, value: Value, key: Value) -> Result<Keyed> {
         let key = if key == Value::None { value } else { self.call(key, &[value], &[])? };
         Ok(Keyed { key, value })
     }
@@ -88,9 +88,9 @@ impl Evaluator<'_> {
     #[inline]
     fn comes_before(&mut self, one: Keyed, other: Keyed, reverse: bool) -> Result<bool> {
         let order = if reverse {
-            self.order(other.key, one.key, "<")?
+            self.partial_order(other.key, one.key, "<")?
         } else {
-            self.order(one.key, other.key, "<")?
+            self.partial_order(one.key, other.key, "<")?
         };
         // Without a total order, the result would depend on the sorting algorithm.
         Ok(order.ok_or_else(|| unsupported("sorted([{1}, {2}])"))?.is_lt())
@@ -113,8 +113,8 @@ impl Evaluator<'_> {
                 _ => return wrong_argument(name, argument),
             }
         }
-        let first = Self::argument(name, args, 0)?;
-        let iterator = if args.len() == 1 { Some(self.iterator(first)?) } else { None };
+        let first = Self::required_argument(name, args, 0)?;
+        let iterator = if args.len() == 1 { Some(self.create_iterator(first)?) } else { None };
         let mut several = args.iter().copied();
         let wanted = if function == Builtin::Max { Comparison::Greater } else { Comparison::Less };
         let mut best: Option<Keyed> = None;
@@ -122,7 +122,7 @@ impl Evaluator<'_> {
             Some(iterator) => self.next(iterator)?,
             None => several.next(),
         } {
-            let candidate = self.keyed(value, key)?;
+            let candidate = self.with_sort_key(value, key)?;
             if best.map_or(Ok(true), |best| self.compare(wanted, candidate.key, best.key))? {
                 best = Some(candidate);
             }

@@ -1,6 +1,6 @@
 //! Methods of strings.
 
-use super::{Evaluator, count};
+use super::{Evaluator, clamp_count};
 use crate::cost;
 use crate::error::{Problem, Result, unsupported};
 use crate::heap::Object;
@@ -32,7 +32,7 @@ impl Evaluator<'_> {
         match name {
             "join" => {
                 Self::check_arity(name, args, 1)?;
-                self.str_join(text, Self::argument(name, args, 0)?)
+                self.str_join(text, Self::required_argument(name, args, 0)?)
             }
             "split" => self.str_split(text, args),
             "strip" | "lstrip" | "rstrip" => self.str_strip(text, name, args),
@@ -50,16 +50,16 @@ impl Evaluator<'_> {
         args: &[Value],
         index: usize,
     ) -> Result<String> {
-        let value = Self::argument(name, args, index)?;
+        let value = Self::required_argument(name, args, index)?;
         match self.as_str(value) {
-            Some(_) => self.str(self.plain(value)),
+            Some(_) => self.str(self.underlying_builtin(value)),
             None => self.type_error(name, value),
         }
     }
 
     fn str_join(&mut self, between: &str, parts: Value) -> Result<Value> {
         let mut concat = String::new();
-        for (index, part) in self.items(parts)?.into_iter().enumerate() {
+        for (index, part) in self.collect_items(parts)?.into_iter().enumerate() {
             let Some(text) = self.as_str(part) else { return self.type_error("join", part) };
             concat.push_str(if index > 0 { between } else { "" });
             concat.push_str(&text);
@@ -105,7 +105,7 @@ impl Evaluator<'_> {
 
     fn str_pad(&mut self, text: &str, name: &str, args: &[Value]) -> Result<Value> {
         Self::check_arity(name, args, if name == "zfill" { 1 } else { 2 })?;
-        let width = Self::argument(name, args, 0)?;
+        let width = Self::required_argument(name, args, 0)?;
         let Some(width) = width.as_int() else { return self.type_error(name, width) };
         let fill = if args.len() > 1 { self.str_argument(name, args, 1)? } else { " ".into() };
         if fill.chars().count() != 1 {
@@ -116,7 +116,7 @@ impl Evaluator<'_> {
             .into());
         }
         let length = text.chars().count();
-        let missing = count(width).saturating_sub(length);
+        let missing = clamp_count(width).saturating_sub(length);
         self.spend(missing)?;
         let (sign, digits) = text.split_at(usize::from(text.starts_with(['-', '+'])));
         let padded = match name {
@@ -126,7 +126,7 @@ impl Evaluator<'_> {
             _ => {
                 // If the padding is odd, Python puts the extra character on the left for an odd
                 // width, and on the right for an even one.
-                let left = missing / 2 + (missing & count(width) & 1);
+                let left = missing / 2 + (missing & clamp_count(width) & 1);
                 [&fill.repeat(left), text, &fill.repeat(missing - left)].concat()
             }
         };

@@ -3,7 +3,7 @@
 //! collection, or the class of client commands.
 
 use super::Evaluator;
-use super::attributes::{ATTRIBUTES_MAX, OWNER};
+use super::attributes::{ATTRIBUTES_MAX, DICT_OWNER_ATTRIBUTE};
 use crate::data::{Arguments, Data};
 use crate::error::{Problem, Result, raise};
 use crate::heap::{Attributes, Dict, Object};
@@ -46,7 +46,7 @@ impl Evaluator<'_> {
             }
             Object::Set(set) => {
                 let immutable = set.immutable;
-                let set = Data::Set(self.export_all(set.elements(set.len()))?);
+                let set = Data::Set(self.export_all(set.first_elements(set.len()))?);
                 Ok(if immutable { Data::call_of("frozenset", vec![set]) } else { set })
             }
             Object::Instance(_) => self.nested(|inner| inner.export_instance(value)),
@@ -92,7 +92,7 @@ impl Evaluator<'_> {
 
     fn export_class(&mut self, class: Value) -> Result<String> {
         let name = self.defined_name(class).unwrap_or_default().to_owned();
-        self.spend(name.len() / 16 + self.program.globals().len() / 64)?;
+        self.spend(name.len() / 16 + self.program.global_names().len() / 64)?;
         if self.find_class(&name).ok() == Some(class) {
             return Ok(name);
         }
@@ -100,7 +100,7 @@ impl Evaluator<'_> {
     }
 
     fn export_instance(&mut self, value: Value) -> Result<Data> {
-        if let Some(owner) = self.own_attribute(value, OWNER) {
+        if let Some(owner) = self.own_attribute(value, DICT_OWNER_ATTRIBUTE) {
             let entries = self.export_attributes(self.own_attributes(owner).to_vec())?;
             return Ok(Data::Dict(
                 entries.into_iter().map(|(name, it)| (Data::Text(name), it)).collect(),
@@ -127,9 +127,9 @@ impl Evaluator<'_> {
     /// The names of the items, if the class is a named tuple.
     fn tuple_fields(&self, class: Value) -> Option<Vec<Arc<str>>> {
         let names = self
-            .lookup(class, "_fields")
+            .lookup_in_class(class, "_fields")
             .filter(|_| self.native_type(class) == Some(Builtin::Tuple))?;
-        let Object::Tuple(names) = self.object(names)? else { return None };
+        let Object::Tuple(names) = self.as_object(names)? else { return None };
         names.iter().take(ATTRIBUTES_MAX).map(|&name| self.as_str(name)).collect()
     }
 
@@ -138,7 +138,7 @@ impl Evaluator<'_> {
     pub(super) fn instance_state(&self, value: Value) -> (Option<Value>, Attributes) {
         let attributes = self.own_attributes(value).to_vec();
         let names = self.type_of(value).ok().and_then(|class| self.tuple_fields(class));
-        match (names, self.object(self.plain(value))) {
+        match (names, self.as_object(self.underlying_builtin(value))) {
             (Some(names), Some(Object::Tuple(items))) => {
                 (None, names.into_iter().zip(items.iter().copied()).chain(attributes).collect())
             }
@@ -150,10 +150,11 @@ impl Evaluator<'_> {
         let Object::Frame(globals, _) = self.heap.get(self.globals) else {
             unreachable!("variables are in frames")
         };
-        let imported = globals.iter().flatten().filter_map(|&value| match self.object(value)? {
-            Object::Module(module) => Some(*module),
-            _ => None,
-        });
+        let imported =
+            globals.iter().flatten().filter_map(|&value| match self.as_object(value)? {
+                Object::Module(module) => Some(*module),
+                _ => None,
+            });
         let library = [Module::BUILTINS, Module::COLLECTIONS]
             .into_iter()
             .chain(imported)
@@ -201,7 +202,7 @@ impl Evaluator<'_> {
             Data::Name(name) => {
                 return match name.split_once('.') {
                     Some((class, member)) => {
-                        self.attribute(self.find_class(class)?, &member.into())
+                        self.load_attribute(self.find_class(class)?, &member.into())
                     }
                     None => self.find_class(name),
                 };
@@ -249,7 +250,7 @@ impl Evaluator<'_> {
         let mut values = self.import_all(&state.values)?;
         let mut attributes = self.import_attributes(&state.named)?;
         if let Value::Builtin(builtin) = class {
-            return self.builtin(builtin, &values, &attributes);
+            return self.call_builtin(builtin, &values, &attributes);
         }
         if let Some(fields) = self.tuple_fields(class) {
             let items = fields.iter().map(|field| {

@@ -41,20 +41,20 @@ impl NameFilter {
     /// The word and the bit for a name. The hash mixes its length with two bytes that lie between
     /// the underscores of a special name. Its factors are arbitrary primes.
     #[inline(always)]
-    fn bit(name: &str) -> (usize, u64) {
+    fn word_and_bit(name: &str) -> (usize, u64) {
         let byte = |index: usize| name.as_bytes().get(index).map_or(0, |&byte| usize::from(byte));
         let hash = 37 * name.len() + 11 * byte(name.len() / 2) + byte(name.len().saturating_sub(3));
         (hash / WORD_BITS % FILTER_WORDS, 1 << (hash % WORD_BITS))
     }
 
     pub(crate) fn insert(&mut self, name: &str) {
-        let (word, bit) = Self::bit(name);
+        let (word, bit) = Self::word_and_bit(name);
         self.0[word] |= bit;
     }
 
     #[inline(always)]
     pub(super) fn may_contain(&self, name: &str) -> bool {
-        let (word, bit) = Self::bit(name);
+        let (word, bit) = Self::word_and_bit(name);
         self.0[word] & bit != 0
     }
 }

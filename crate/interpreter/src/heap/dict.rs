@@ -69,8 +69,8 @@ impl Key {
         let hash = match self {
             Self::None | Self::Object(_) | Self::Builtin(_) => 0x2545_f491,
             Self::Hash(hash) | Self::Bucket(hash, _) => *hash,
-            Self::Int(int) => int % MODULUS,
-            Self::Big(int) => (&**int % MODULUS).to_i64().unwrap_or_default(),
+            Self::Int(int) => int % HASH_MODULUS,
+            Self::Big(int) => (&**int % HASH_MODULUS).to_i64().unwrap_or_default(),
             Self::Float(bits) => float_hash(f64::from_bits(*bits)),
             Self::Str(text) => text.bytes().fold(0x4bf2_9ce4_8422_2325, |hash: i64, byte| {
                 (hash ^ i64::from(byte)).wrapping_mul(0x100_0000_01b3)
@@ -82,11 +82,11 @@ impl Key {
     }
 
     /// The steps to charge for hashing this key.
-    pub(crate) fn steps(&self) -> usize {
+    pub(crate) fn hashing_steps(&self) -> usize {
         1 + match self {
             Self::Str(text) => text.len() / cost::COMPARED_BYTES_PER_STEP,
             Self::Big(int) => int.bits() as usize / cost::BITS_PER_STEP,
-            Self::Tuple(keys) | Self::Set(keys) => keys.iter().map(Self::steps).sum(),
+            Self::Tuple(keys) | Self::Set(keys) => keys.iter().map(Self::hashing_steps).sum(),
             _ => 0,
         }
     }
@@ -117,11 +117,11 @@ fn bytes_of_keys(keys: &[Key]) -> usize {
 }
 
 /// The hash of a number is the number modulo this prime.
-const MODULUS: i64 = (1 << 61) - 1;
+const HASH_MODULUS: i64 = (1 << 61) - 1;
 
 fn float_hash(number: f64) -> i64 {
     let (mantissa, exponent, sign) = number.integer_decode();
-    let hash = (i128::from(mantissa) << exponent.rem_euclid(61)) % i128::from(MODULUS);
+    let hash = (i128::from(mantissa) << exponent.rem_euclid(61)) % i128::from(HASH_MODULUS);
     i64::from(sign) * if number.is_finite() { hash as i64 } else { 314_159 }
 }
 
@@ -232,7 +232,7 @@ impl Dict {
 
     #[inline]
     pub(crate) fn get(&self, key: &Key) -> Option<Value> {
-        self.entry(self.position(key)?).map(|(_, value)| value)
+        self.entry_at(self.position(key)?).map(|(_, value)| value)
     }
 
     /// A fast lookup by identity that avoids building a [`Key`]. It finds integer keys, and string
@@ -250,7 +250,7 @@ impl Dict {
 
     /// The key and the value at a position; `None` for a gap or the end.
     #[inline]
-    pub(crate) fn entry(&self, position: usize) -> Option<(Value, Value)> {
+    pub(crate) fn entry_at(&self, position: usize) -> Option<(Value, Value)> {
         self.entries.get(position)?.as_ref().map(|entry| (entry.name, entry.value))
     }
 
@@ -264,7 +264,7 @@ impl Dict {
     }
 
     /// The first `most` entries with keys in `range`, in ascending order of the keys.
-    fn ascending(&self, range: impl RangeBounds<Key>, most: usize) -> Vec<&Entry> {
+    fn ascending_entries(&self, range: impl RangeBounds<Key>, most: usize) -> Vec<&Entry> {
         if let Some(index) = &self.index {
             let positions = index.range(range).take(most);
             return positions.filter_map(|(_, &at)| self.entries[at].as_ref()).collect();
@@ -278,7 +278,7 @@ impl Dict {
 
     /// The keys in `range`, each with the value from which it was made.
     fn keys_in(&self, range: impl RangeBounds<Key>) -> Vec<(Key, Value)> {
-        let entries = self.ascending(range, self.len);
+        let entries = self.ascending_entries(range, self.len);
         entries.into_iter().map(|entry| (entry.key.clone(), entry.name)).collect()
     }
 
@@ -290,7 +290,7 @@ impl Dict {
     /// Whether any key needs `__eq__`.
     #[inline(always)]
     pub(crate) fn has_buckets(&self) -> bool {
-        self.unsortable > 0 && !self.ascending(FIRST_BUCKET.., 1).is_empty()
+        self.unsortable > 0 && !self.ascending_entries(FIRST_BUCKET.., 1).is_empty()
     }
 
     /// The keys that need no `__eq__`.
@@ -300,9 +300,9 @@ impl Dict {
 
     /// The first elements of a set: ascending if all are `None`, integers, strings or tuples of
     /// these, and else in the order in which they were added.
-    pub(crate) fn elements(&self, most: usize) -> Vec<Value> {
+    pub(crate) fn first_elements(&self, most: usize) -> Vec<Value> {
         if self.unsortable == 0 {
-            self.ascending(.., most).into_iter().map(|entry| entry.name).collect()
+            self.ascending_entries(.., most).into_iter().map(|entry| entry.name).collect()
         } else {
             self.entries().take(most).map(|(element, _)| element).collect()
         }

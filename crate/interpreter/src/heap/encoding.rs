@@ -1,7 +1,7 @@
 //! Encodes the objects of a heap as bytes that do not depend on their positions in the heap. The
 //! machine of the properties compares these bytes to see which global variables have changed.
 
-use super::{Attributes, Handle, Heap, Iter, Object, trace};
+use super::{Attributes, Handle, Heap, Iter, Object, push_references};
 use crate::value::Value;
 
 /// The maximum size of an encoding. A shared tuple is written once for each reference, so nested
@@ -122,8 +122,8 @@ fn encode_scalar(value: Value, out: &mut Vec<u8>) {
 fn encode_object(object: &Object, open: &mut Vec<Value>, out: &mut Vec<u8>) -> bool {
     let before = open.len();
     match object {
-        Object::Set(set) => open.extend(set.elements(set.len())),
-        _ => trace(object, open),
+        Object::Set(set) => open.extend(set.first_elements(set.len())),
+        _ => push_references(object, open),
     }
     write_tag(b'(', open.len() - before, out);
     let is_bound = |slot: &Option<Value>| u8::from(slot.is_some());

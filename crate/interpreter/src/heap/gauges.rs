@@ -23,14 +23,14 @@ pub struct Gauge {
 }
 
 /// FNV-1a.
-fn hashed(start: u64, bytes: &[u8]) -> u64 {
+fn fnv1a(start: u64, bytes: &[u8]) -> u64 {
     let step = |hash: u64, &byte: &u8| (hash ^ u64::from(byte)).wrapping_mul(0x100_0000_01b3);
     bytes.iter().take(BYTES_MAX).fold(start.rotate_left(7) ^ 0xcbf2_9ce4_8422_2325, step)
 }
 
 impl Heap {
     /// Appends the gauges of `root`.
-    pub(crate) fn gauges(&self, root: Value, out: &mut Vec<Gauge>) {
+    pub(crate) fn append_gauges(&self, root: Value, out: &mut Vec<Gauge>) {
         out.reserve(GAUGES_MAX);
         self.add_gauges(root, 0, 0, out);
     }
@@ -42,14 +42,14 @@ impl Heap {
         }
         let object = value.as_handle().map(|handle| self.get(handle));
         let level = match object {
-            Some(Object::Str(text)) => hashed(0, text.as_bytes()) as i64,
+            Some(Object::Str(text)) => fnv1a(0, text.as_bytes()) as i64,
             Some(Object::List(items) | Object::Tuple(items)) => items.len() as i64,
             Some(Object::Dict(dict) | Object::Set(dict)) => dict.len() as i64,
             Some(_) => 0,
             None => value.as_int().unwrap_or(i64::MIN),
         };
         out.push(Gauge { path, level });
-        let mut part = |name: &[u8], it| self.add_gauges(it, hashed(path, name), depth + 1, out);
+        let mut part = |name: &[u8], it| self.add_gauges(it, fnv1a(path, name), depth + 1, out);
         match object {
             Some(Object::Instance(Instance { plain: Some(plain), .. })) => part(&[], *plain),
             // Skip nested records, which are stored messages. Only the root record, the node

@@ -1,6 +1,6 @@
 //! A write barrier, which notices when any of a chosen set of objects may have changed.
 
-use super::{Handle, Heap, trace};
+use super::{Handle, Heap, push_references};
 use crate::value::Value;
 
 /// The set of watched objects in a heap, and whether any of them may have changed.
@@ -20,7 +20,7 @@ impl Guard {
 
     /// Records that the object at `index` is borrowed mutably, and so may change.
     #[inline]
-    pub(super) fn touch(&mut self, index: usize) {
+    pub(super) fn mark_borrowed_mutably(&mut self, index: usize) {
         if self.covers(index) {
             self.is_intact = false;
         }
@@ -50,7 +50,7 @@ impl Heap {
             let Some(handle) = value.as_handle() else { continue };
             if !self.is_frozen(handle) && !self.guard.covers(handle.index()) {
                 self.guard.covers[handle.index()] = true;
-                trace(&self.objects[handle.index()], &mut open);
+                push_references(&self.objects[handle.index()], &mut open);
             }
         }
     }

@@ -88,7 +88,7 @@ impl FieldComparison<'_> {
             (Object::List(values), Data::List(items))
             | (Object::Tuple(values), Data::Tuple(items)) => self.are_same(values, items),
             (Object::Set(set), Data::Set(items)) if !set.immutable && set.len() == items.len() => {
-                self.are_same(&set.elements(set.len()), items)
+                self.are_same(&set.first_elements(set.len()), items)
             }
             (Object::Dict(dict), Data::Dict(pairs)) if dict.len() == pairs.len() => {
                 self.steps += 2 * pairs.len() as u64;

@@ -25,7 +25,7 @@ struct GlobalState(BTreeMap<Place, Option<Vec<u8>>>);
 
 impl GlobalState {
     /// The places whose values may differ between the two snapshots.
-    fn differences<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Place> {
+    fn differing_places<'a>(&'a self, other: &'a Self) -> impl Iterator<Item = &'a Place> {
         let changed = self
             .0
             .iter()
@@ -65,20 +65,20 @@ impl PropertyMachine {
     }
 
     /// The number of calls that have changed a global variable or a class attribute.
-    pub fn writes(&self) -> u64 {
+    pub fn write_count(&self) -> u64 {
         self.writes
     }
 
     /// Checks whether the handlers of `node`, which must run the same program, have changed global
     /// variables or class attributes. Returns whether that made another one unreadable for
     /// properties.
-    pub fn follow(&mut self, node: &mut Machine) -> bool {
+    pub fn track_global_changes(&mut self, node: &mut Machine) -> bool {
         if node.heap.is_intact() {
             return false;
         }
         let known = self.changed.len();
         let state = node.guard_globals(&self.machine.budget);
-        self.changed.extend(self.loaded.differences(&state).cloned());
+        self.changed.extend(self.loaded.differing_places(&state).cloned());
         let has_grown = self.changed.len() > known;
         if has_grown {
             self.reset();
@@ -105,9 +105,9 @@ impl PropertyMachine {
         }
         let completed = self.complete_stored_nodes(host);
         let before = self.reset();
-        let has_written = before.differences(&self.current).next().is_some();
+        let has_written = before.differing_places(&self.current).next().is_some();
         self.writes += u64::from(has_written || self.machine.seed != seed);
-        self.machine.located(name, completed)?;
+        self.machine.with_function_location(name, completed)?;
         result
     }
 
@@ -124,7 +124,7 @@ impl PropertyMachine {
     ) -> Result<Data, Error> {
         let mut copy = self.machine.copy(self.machine.budget.clone());
         let result = copy.call(name, arguments, host);
-        copy.release();
+        copy.release_memory();
         result
     }
 
@@ -150,7 +150,7 @@ impl PropertyMachine {
     fn reset(&mut self) -> GlobalState {
         self.machine.copies().imported.clear();
         for place in &self.changed {
-            self.machine.withhold(place);
+            self.machine.forbid_reading(place);
         }
         let budget = self.machine.budget.clone();
         std::mem::replace(&mut self.current, self.machine.guard_globals(&budget))
@@ -167,7 +167,7 @@ impl Machine {
         let Object::Frame(slots, _) = self.heap.get(self.globals) else {
             unreachable!("variables are in frames")
         };
-        let named = slots.iter().take(self.program.globals().len());
+        let named = slots.iter().take(self.program.global_names().len());
         named.enumerate().filter_map(|(slot, value)| Some((slot, (*value)?)))
     }
 
@@ -181,7 +181,7 @@ impl Machine {
     /// changes. The steps are charged to `budget`.
     fn guard_globals(&mut self, budget: &Budget) -> GlobalState {
         self.heap.set_guard(self.globals);
-        let _ = budget.spend(self.heap.bytes() / ALLOCATED_BYTES_PER_STEP);
+        let _ = budget.spend(self.heap.size_in_bytes() / ALLOCATED_BYTES_PER_STEP);
         let constants = self.program.constants.len();
         let mut encoder = Encoder::new(&self.heap, constants);
         // Skip the frame of globals and, below, the classes. Every function refers to that frame
@@ -211,9 +211,9 @@ impl Machine {
     }
 
     /// Makes it an error to read `place`.
-    fn withhold(&mut self, place: &Place) {
+    fn forbid_reading(&mut self, place: &Place) {
         let program = self.program.clone();
-        let name = program.globals()[place.slot].to_string();
+        let name = program.global_names()[place.slot].to_string();
         let Some(attribute) = &place.attribute else {
             if let Object::Frame(slots, _) = self.heap.get_mut(self.globals) {
                 slots[place.slot] = None;

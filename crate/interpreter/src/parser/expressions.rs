@@ -1,6 +1,6 @@
 //! Parses expressions. Each function reads the operators of one precedence, the lowest first.
 
-use super::{KEYWORDS, Parser, operator, variable};
+use super::{KEYWORDS, Parser, binary_operator, variable};
 use crate::ast::{
     Binding, Call, Clause, Comparison, Comprehension, ComprehensionKind, Constant, Expression,
     ExpressionKind, Function, Operator, Statement, StatementKind, Storage,
@@ -13,7 +13,7 @@ use num_traits::ToPrimitive;
 use std::sync::Arc;
 
 /// The symbols of the binary operators, grouped by precedence, the lowest first.
-const LEVELS: [&[&str]; 6] =
+const PRECEDENCE_LEVELS: [&[&str]; 6] =
     [&["|"], &["^"], &["&"], &["<<", ">>"], &["+", "-"], &["*", "//", "/", "%"]];
 
 impl Parser {
@@ -22,26 +22,26 @@ impl Parser {
     pub(super) fn yield_or_expressions(&mut self) -> Result<Expression> {
         let location = self.location();
         if !self.eat("yield") {
-            return self.expressions();
+            return self.expression_list();
         }
         if !self.scope.is_function {
             return error(location, Problem::OutsideFunction { word: "yield" });
         }
         self.scope.yields = true;
         let delegates = self.eat("from");
-        let value = if !delegates && (self.at_statement_end() || self.check(")")) {
+        let value = if !delegates && (self.at_statement_end() || self.next_is(")")) {
             Expression::new(location, ExpressionKind::Value(Value::None))?
         } else {
-            self.expressions()?
+            self.expression_list()?
         };
         Expression::new(location, ExpressionKind::Yield { value: Box::new(value), delegates })
     }
 
     /// One expression, or several with commas, which are a tuple.
-    pub(super) fn expressions(&mut self) -> Result<Expression> {
+    pub(super) fn expression_list(&mut self) -> Result<Expression> {
         let location = self.location();
         let first = self.starred_or(Self::expression)?;
-        if !self.check(",") {
+        if !self.next_is(",") {
             return Ok(first);
         }
         let mut parts = vec![first];
@@ -100,7 +100,7 @@ impl Parser {
             let kind = StatementKind::Return(Some(parser.expression()?));
             Ok(vec![Statement { location, kind }])
         })?;
-        let number = self.function(Function { name: "<lambda>".into(), parameters, ..code });
+        let number = self.add_function(Function { name: "<lambda>".into(), parameters, ..code });
         Expression::new(location, ExpressionKind::Lambda(number))
     }
 
@@ -171,10 +171,10 @@ impl Parser {
     }
 
     fn binary(&mut self, level: usize) -> Result<Expression> {
-        let Some(signs) = LEVELS.get(level) else { return self.unary() };
+        let Some(signs) = PRECEDENCE_LEVELS.get(level) else { return self.unary() };
         let mut left = self.binary(level + 1)?;
         while let Some(sign) = signs.iter().find(|sign| self.eat(sign)) {
-            let operator = operator(sign).expect("each sign has its operator");
+            let operator = binary_operator(sign).expect("each sign has its operator");
             let operands = Box::new([left, self.binary(level + 1)?]);
             left =
                 Expression::new(operands[0].location, ExpressionKind::Binary(operator, operands))?;
@@ -199,7 +199,7 @@ impl Parser {
     }
 
     fn power(&mut self) -> Result<Expression> {
-        if self.check("await") {
+        if self.next_is("await") {
             return error(self.location(), unsupported("await"));
         }
         let base = self.postfix()?;
@@ -232,13 +232,13 @@ impl Parser {
 
     fn subscript(&mut self, object: Expression, location: Location) -> Result<Expression> {
         let none = || Expression::new(location, ExpressionKind::Value(Value::None));
-        let first = if self.check(":") { none()? } else { self.expressions()? };
+        let first = if self.next_is(":") { none()? } else { self.expression_list()? };
         if self.eat("]") {
             return Expression::new(location, ExpressionKind::Subscript(Box::new([object, first])));
         }
         self.expect(":")?;
-        let end = if self.check("]") || self.check(":") { none()? } else { self.expression()? };
-        let stepped = self.eat(":") && !self.check("]");
+        let end = if self.next_is("]") || self.next_is(":") { none()? } else { self.expression()? };
+        let stepped = self.eat(":") && !self.next_is("]");
         let step = if stepped { self.expression()? } else { none()? };
         self.expect("]")?;
         Expression::new(location, ExpressionKind::Slice(Box::new([object, first, end, step])))
@@ -261,16 +261,16 @@ impl Parser {
                 ExpressionKind::Name(name, _) if self.eat("=") => {
                     named.push((name, self.expression()?));
                 }
-                _ if self.check("for") && arguments.is_empty() && named.is_empty() => {
+                _ if self.next_is("for") && arguments.is_empty() && named.is_empty() => {
                     let kind = ComprehensionKind::Generator;
                     arguments.push(self.comprehension(location, kind, vec![argument])?);
                     self.expect(")")?;
                     break;
                 }
-                _ if !named.is_empty() => return self.expected("="),
+                _ if !named.is_empty() => return self.expected_error("="),
                 _ => arguments.push(argument),
             }
-            if !self.check(")") {
+            if !self.next_is(")") {
                 self.expect(",")?;
             }
         }
@@ -279,7 +279,7 @@ impl Parser {
 
     fn atom(&mut self) -> Result<Expression> {
         let location = self.location();
-        let found = self.found();
+        let found = self.next_token_text();
         let kind = match self.advance() {
             Token::Name(name) => match &*name {
                 "None" => ExpressionKind::Value(Value::None),
@@ -295,13 +295,13 @@ impl Parser {
                 None => self.constant(Constant::Big(int)),
             },
             Token::Float(number) => ExpressionKind::Value(Value::from(number)),
-            Token::Str(text) => self.strings(text)?,
-            Token::Format(text, start) => self.formats(&text, start)?,
+            Token::Str(text) => self.adjacent_strings(text)?,
+            Token::Format(text, start) => self.f_string(&text, start)?,
             Token::Symbol("(") => return self.nested(|parser| parser.parentheses(location)),
             Token::Symbol("[") => return self.nested(|parser| parser.list(location)),
-            Token::Symbol("{") => return self.nested(|parser| parser.braces(location)),
+            Token::Symbol("{") => return self.nested(|parser| parser.dict_or_set(location)),
             Token::Symbol("...") => ExpressionKind::Value(Value::Builtin(Builtin::Ellipsis)),
-            Token::Bytes(text) => self.bytes(location, text)?,
+            Token::Bytes(text) => self.bytes_literal(location, text)?,
             Token::Newline | Token::Indent | Token::Dedent | Token::End => {
                 return error(location, Problem::NeedsValue { found });
             }
@@ -311,7 +311,7 @@ impl Parser {
     }
 
     /// A literal such as `b'a'` is a call of `_bytes`, because `bytes` is a class of the library.
-    fn bytes(&mut self, location: Location, text: String) -> Result<ExpressionKind> {
+    fn bytes_literal(&mut self, location: Location, text: String) -> Result<ExpressionKind> {
         let name = "_bytes";
         let binding = Binding::Library(Module::BUILTINS.slot(name).expect("it is defined") as u32);
         let function = Expression::new(location, ExpressionKind::Name(name.into(), binding))?;
@@ -332,7 +332,7 @@ impl Parser {
             return Expression::new(location, ExpressionKind::Tuple(Vec::new()));
         }
         let mut inside = self.yield_or_expressions()?;
-        if self.check("for") {
+        if self.next_is("for") {
             inside = self.comprehension(location, ComprehensionKind::Generator, vec![inside])?;
         }
         self.expect(")")?;
@@ -344,12 +344,12 @@ impl Parser {
         let mut parts = Vec::new();
         while !self.eat("]") {
             parts.push(self.starred_or(Self::expression)?);
-            if parts.len() == 1 && self.check("for") {
+            if parts.len() == 1 && self.next_is("for") {
                 let list = self.comprehension(location, ComprehensionKind::List, parts)?;
                 self.expect("]")?;
                 return Ok(list);
             }
-            if !self.check("]") {
+            if !self.next_is("]") {
                 self.expect(",")?;
             }
         }
@@ -357,9 +357,9 @@ impl Parser {
     }
 
     /// A dictionary or a set.
-    fn braces(&mut self, location: Location) -> Result<Expression> {
+    fn dict_or_set(&mut self, location: Location) -> Result<Expression> {
         let mut parts = Vec::new();
-        let mut dict = self.check("}");
+        let mut dict = self.next_is("}");
         while !self.eat("}") {
             let first = parts.is_empty();
             if (first || dict) && self.eat("**") {
@@ -368,24 +368,24 @@ impl Parser {
                 for kind in [other, ExpressionKind::Value(Value::None)] {
                     parts.push(Expression::new(location, kind)?);
                 }
-                if !self.check("}") {
+                if !self.next_is("}") {
                     self.expect(",")?;
                 }
                 continue;
             }
             parts.push(self.starred_or(Self::expression)?);
-            dict |= first && self.check(":");
+            dict |= first && self.next_is(":");
             if dict {
                 self.expect(":")?;
                 parts.push(self.expression()?);
             }
-            if first && self.check("for") {
+            if first && self.next_is("for") {
                 let kind = if dict { ComprehensionKind::Dict } else { ComprehensionKind::Set };
                 let result = self.comprehension(location, kind, parts)?;
                 self.expect("}")?;
                 return Ok(result);
             }
-            if !self.check("}") {
+            if !self.next_is("}") {
                 self.expect(",")?;
             }
         }

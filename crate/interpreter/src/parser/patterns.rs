@@ -20,7 +20,7 @@ impl Parser {
 
     pub(super) fn match_statement(&mut self) -> Result<StatementKind> {
         self.advance();
-        let subject = self.expressions()?;
+        let subject = self.expression_list()?;
         self.expect(":")?;
         if [self.advance(), self.advance()] != [Token::Newline, Token::Indent] {
             return error(self.location(), Problem::NoBlock);
@@ -28,7 +28,7 @@ impl Parser {
         let mut cases = Vec::new();
         while *self.peek() != Token::Dedent {
             if !self.check_soft_keyword("case") {
-                return self.expected("case");
+                return self.expected_error("case");
             }
             self.advance();
             let location = self.location();
@@ -54,7 +54,7 @@ impl Parser {
     fn sequence_pattern(&mut self, end: &str) -> Result<Pattern> {
         let mut items = Vec::new();
         let mut star = None;
-        while !self.check(end) && !self.check("if") {
+        while !self.next_is(end) && !self.next_is("if") {
             if star.is_none() && self.eat("*") {
                 star = Some(items.len());
                 items.push(self.capture_pattern()?);
@@ -106,7 +106,7 @@ impl Parser {
             return self.mapping_pattern();
         }
         if !matches!(self.peek(), Token::Name(_))
-            || ["None", "True", "False"].iter().any(|word| self.check(word))
+            || ["None", "True", "False"].iter().any(|word| self.next_is(word))
         {
             return self.unary().map(Pattern::Value);
         }
@@ -134,7 +134,7 @@ impl Parser {
                 self.expect("=")?;
             }
             arguments.push((keyword, self.pattern()?));
-            if !self.check(")") {
+            if !self.next_is(")") {
                 self.expect(",")?;
             }
         }
@@ -144,7 +144,7 @@ impl Parser {
     fn mapping_pattern(&mut self) -> Result<Pattern> {
         let mut entries = Vec::new();
         let mut rest = None;
-        while rest.is_none() && !self.check("}") {
+        while rest.is_none() && !self.next_is("}") {
             if self.eat("**") {
                 rest = Some(self.bound_name()?);
             } else {
@@ -152,7 +152,7 @@ impl Parser {
                 self.expect(":")?;
                 entries.push((key, self.pattern()?));
             }
-            if !self.check("}") {
+            if !self.next_is("}") {
                 self.expect(",")?;
             }
         }

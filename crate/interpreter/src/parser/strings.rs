@@ -8,7 +8,7 @@ use crate::value::Builtin;
 
 impl Parser {
     /// A string, and those that follow it directly.
-    pub(super) fn strings(&mut self, mut text: String) -> Result<ExpressionKind> {
+    pub(super) fn adjacent_strings(&mut self, mut text: String) -> Result<ExpressionKind> {
         while let Token::Str(more) = self.peek() {
             text.push_str(more);
             self.next += 1;
@@ -16,16 +16,16 @@ impl Parser {
         if let Token::Format(inside, start) = self.peek().clone() {
             self.next += 1;
             let mut pieces = vec![FormatPart::Text(text)];
-            self.pieces(&inside, start, &mut pieces)?;
+            self.f_string_pieces(&inside, start, &mut pieces)?;
             return self.more_formats(pieces);
         }
         Ok(self.constant(Constant::Str(text)))
     }
 
     /// An f-string, and the strings that follow it directly.
-    pub(super) fn formats(&mut self, inside: &str, start: Location) -> Result<ExpressionKind> {
+    pub(super) fn f_string(&mut self, inside: &str, start: Location) -> Result<ExpressionKind> {
         let mut pieces = Vec::new();
-        self.pieces(inside, start, &mut pieces)?;
+        self.f_string_pieces(inside, start, &mut pieces)?;
         self.more_formats(pieces)
     }
 
@@ -33,7 +33,9 @@ impl Parser {
         loop {
             match self.peek().clone() {
                 Token::Str(text) => pieces.push(FormatPart::Text(text)),
-                Token::Format(inside, start) => self.pieces(&inside, start, &mut pieces)?,
+                Token::Format(inside, start) => {
+                    self.f_string_pieces(&inside, start, &mut pieces)?
+                }
                 _ => return Ok(ExpressionKind::Format(pieces)),
             }
             self.next += 1;
@@ -41,7 +43,12 @@ impl Parser {
     }
 
     /// The pieces of one f-string.
-    fn pieces(&mut self, inside: &str, start: Location, out: &mut Vec<FormatPart>) -> Result<()> {
+    fn f_string_pieces(
+        &mut self,
+        inside: &str,
+        start: Location,
+        out: &mut Vec<FormatPart>,
+    ) -> Result<()> {
         let mut at = 0;
         while at < inside.len() {
             let rest = &inside[at..];
@@ -56,7 +63,7 @@ impl Parser {
                 at += 2;
                 continue;
             }
-            let location = moved(start, &inside[..=at]);
+            let location = location_after(start, &inside[..=at]);
             let end = top_level(&rest[1..], '}').filter(|_| rest.starts_with('{'));
             let Some(end) = end else {
                 let found = rest[..1].into();
@@ -91,7 +98,7 @@ impl Parser {
         };
         let value = self.inner_expression(labelled.unwrap_or(value), location)?;
         let mut parts = Vec::new();
-        self.nested(|parser| parser.pieces(format, location, &mut parts))?;
+        self.nested(|parser| parser.f_string_pieces(format, location, &mut parts))?;
         let format = (!parts.is_empty())
             .then(|| Expression::new(value.location, ExpressionKind::Format(parts)));
         out.push(FormatPart::Value {
@@ -105,9 +112,9 @@ impl Parser {
     fn inner_expression(&mut self, text: &str, location: Location) -> Result<Expression> {
         let tokens = std::mem::replace(&mut self.tokens, tokens_inside(text, location)?);
         let next = std::mem::take(&mut self.next);
-        let value = self.expressions().and_then(|value| match self.peek() {
+        let value = self.expression_list().and_then(|value| match self.peek() {
             Token::End => Ok(value),
-            _ => error(self.location(), Problem::Unexpected { found: self.found() }),
+            _ => error(self.location(), Problem::Unexpected { found: self.next_token_text() }),
         });
         self.tokens = tokens;
         self.next = next;
@@ -116,7 +123,7 @@ impl Parser {
 }
 
 /// The location after a string that begins at `start`.
-fn moved(start: Location, text: &str) -> Location {
+fn location_after(start: Location, text: &str) -> Location {
     match text.rfind('\n') {
         Some(last) => Location {
             line: start.line + text.matches('\n').count() as u32,

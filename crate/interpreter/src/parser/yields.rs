@@ -17,7 +17,7 @@ const DEPTH_MAX: u32 = 80;
 const TEMPORARIES_MAX: usize = 1000;
 
 /// The body of a generator function, with `yield` only as a statement.
-pub(super) fn hoist(mut body: Block) -> Result<Block> {
+pub(super) fn hoist_yields(mut body: Block) -> Result<Block> {
     Hoister::default().block(&mut body).map(|()| body)
 }
 
@@ -53,7 +53,7 @@ impl Hoister {
 
     /// Creates a temporary variable. Its name is not a valid identifier, so it cannot collide with
     /// the program's own.
-    fn temporary(&mut self, location: Location) -> Result<Expression> {
+    fn new_temporary(&mut self, location: Location) -> Result<Expression> {
         self.temporaries += 1;
         if self.temporaries > TEMPORARIES_MAX {
             return error(location, Problem::TooLarge);
@@ -67,13 +67,13 @@ impl Hoister {
 
     /// Emits an assignment of `expression` to a temporary variable, and replaces the expression
     /// with that variable. Constants stay as they are.
-    fn save(&mut self, expression: &mut Expression) -> Result<()> {
+    fn save_in_temporary(&mut self, expression: &mut Expression) -> Result<()> {
         let location = expression.location;
         match &mut expression.kind {
             ExpressionKind::Value(_) | ExpressionKind::Constant(_) => Ok(()),
             ExpressionKind::Starred(_) => error(location, unsupported("yield")),
             _ => {
-                let temporary = self.temporary(location)?;
+                let temporary = self.new_temporary(location)?;
                 self.assign(&temporary, replace(expression, temporary.clone()))
             }
         }
@@ -96,13 +96,13 @@ impl Hoister {
         }
         match &mut kind {
             StatementKind::Expression(value) => {
-                if self.pause(None, value)? {
+                if self.emit_yield(None, value)? {
                     return Ok(());
                 }
                 self.expression(value)?;
             }
             Assign(targets, value) => {
-                if targets.len() == 1 && self.pause(targets.first(), value)? {
+                if targets.len() == 1 && self.emit_yield(targets.first(), value)? {
                     return Ok(());
                 }
                 self.expression(value)?;
@@ -110,9 +110,9 @@ impl Hoister {
             AugAssign(target, operator, value) => {
                 let pauses = has_yield(value);
                 if pauses {
-                    target.each_child(&mut |part| self.save(part))?;
+                    target.each_child(&mut |part| self.save_in_temporary(part))?;
                     let mut result = target.clone();
-                    self.save(&mut result)?;
+                    self.save_in_temporary(&mut result)?;
                     self.expression(value)?;
                     self.push(location, AugAssign(result.clone(), *operator, value.clone()));
                     return self.assign(target, result);
@@ -120,7 +120,7 @@ impl Hoister {
             }
             Return(Some(value)) | Assert(value, _) => self.expression(value)?,
             Raise(parts) => parts.iter_mut().take(1).try_for_each(|it| self.expression(it))?,
-            If(branches, orelse) => self.branches(branches, orelse)?,
+            If(branches, orelse) => self.hoist_if_branches(branches, orelse)?,
             While(condition, body, orelse) => {
                 self.block(body)?;
                 self.block(orelse)?;
@@ -154,7 +154,7 @@ impl Hoister {
 
     /// If `value` is a `yield`, emits `target = value` as a `Yield` statement. Returns whether it
     /// was one.
-    fn pause(&mut self, target: Option<&Expression>, value: &mut Expression) -> Result<bool> {
+    fn emit_yield(&mut self, target: Option<&Expression>, value: &mut Expression) -> Result<bool> {
         let ExpressionKind::Yield { value: inner, delegates } = &mut value.kind else {
             return Ok(false);
         };
@@ -166,7 +166,7 @@ impl Hoister {
     }
 
     /// An `elif` with `yield` in its condition becomes an `if` within `else`.
-    fn branches(
+    fn hoist_if_branches(
         &mut self,
         branches: &mut Vec<(Expression, Block)>,
         orelse: &mut Block,
@@ -185,7 +185,7 @@ impl Hoister {
     /// `while True: done = not condition; if done: break; body`, followed by `if done: orelse`.
     fn while_loop(&mut self, condition: Expression, body: Block, orelse: Block) -> Result<()> {
         let location = condition.location;
-        let done = self.temporary(location)?;
+        let done = self.new_temporary(location)?;
         let if_done = |block| StatementKind::If(vec![(done.clone(), block)], Block::new());
         let body = self.collect(|it| {
             it.assign(&done, negated(condition)?)?;
@@ -206,10 +206,10 @@ impl Hoister {
         let location = expression.location;
         let is_or = matches!(expression.kind, ExpressionKind::Or(_));
         match &mut expression.kind {
-            ExpressionKind::Yield { .. } => self.save(expression),
+            ExpressionKind::Yield { .. } => self.save_in_temporary(expression),
             ExpressionKind::And(operands) | ExpressionKind::Or(operands) => {
                 let [left, right] = &**operands;
-                let result = self.temporary(location)?;
+                let result = self.new_temporary(location)?;
                 self.assign(&result, left.clone())?;
                 let right = self.collect(|it| it.assign(&result, right.clone()))?;
                 let condition = if is_or { negated(result.clone())? } else { result.clone() };
@@ -219,7 +219,7 @@ impl Hoister {
             }
             ExpressionKind::If(parts) => {
                 let [condition, if_true, if_false] = &mut **parts;
-                let result = self.temporary(location)?;
+                let result = self.new_temporary(location)?;
                 self.expression(condition)?;
                 let body = self.collect(|it| it.assign(&result, if_true.clone()))?;
                 let orelse = self.collect(|it| it.assign(&result, if_false.clone()))?;
@@ -266,7 +266,7 @@ impl Hoister {
         })?;
         expression.each_child(&mut |child| {
             left -= usize::from(has_yield(child));
-            if left > 0 { self.save(child) } else { self.expression(child) }
+            if left > 0 { self.save_in_temporary(child) } else { self.expression(child) }
         })
     }
 }

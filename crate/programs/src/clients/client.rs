@@ -67,7 +67,7 @@ pub(crate) struct Client {
 
 impl Client {
     /// The clients of a scenario, by id.
-    pub(crate) fn all(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Vec<Self> {
+    pub(crate) fn create_all(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -> Vec<Self> {
         let Some(workload) = shared.borrow().config.workload.clone() else { return Vec::new() };
         shared.borrow_mut().history.busy_clients = workload.clients;
         let client = |id| Self {
@@ -81,7 +81,7 @@ impl Client {
             signatures: Rc::new(RefCell::new(Signatures::new(&[]))),
             shared: shared.clone(),
         };
-        (scenario.n..scenario.nodes()).map(client).collect()
+        (scenario.n..scenario.node_and_client_count()).map(client).collect()
     }
 
     /// The random draws for one `part` of this client's next command. They do not depend on earlier
@@ -113,14 +113,14 @@ impl Client {
         shared.has_changed = true;
         let operation = match (&self.workload.operations, &mut shared.python) {
             (Some(kinds), _) => Some(store::draw_operation(kinds, &mut draws)),
-            (None, Some(python)) => python.operation(self.id, self.number, draws),
+            (None, Some(python)) => python.generate_operation(self.id, self.number, draws),
             (None, None) => None,
         };
         // There is no operation if the Python function `operation` raised an error. The client then
         // sends no further commands.
         let Some(operation) = operation else { return };
         let index = shared.history.commands.len();
-        shared.history.begin(self.id, self.number, operation, cx.now);
+        shared.history.record_request(self.id, self.number, operation, cx.now);
         drop(shared);
         self.send(Awaited { index, node, retries: 0 }, cx);
     }
@@ -178,7 +178,7 @@ impl Client {
         let Some((number, result)) = command_content(reply) else { return };
         let mut shared = self.shared.borrow_mut();
         let Some(index) = shared.history.find(self.id, number) else { return };
-        shared.history.answer(index, from, result.clone(), cx.now);
+        shared.history.record_reply(index, from, result.clone(), cx.now);
         shared.has_changed = true;
         drop(shared);
         if self.awaited.as_ref().is_some_and(|awaited| awaited.index == index) {

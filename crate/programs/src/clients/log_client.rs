@@ -64,7 +64,7 @@ impl LogClient {
 
     /// The schedule entry for the next request, or `None` if nothing is left to request. `is_open`
     /// says whether a command is still uncommitted and must be repeated.
-    pub(crate) fn request(
+    pub(crate) fn next_request_entry(
         &mut self,
         now: Tick,
         is_open: impl Fn(&str) -> bool,

@@ -50,8 +50,8 @@ impl Command {
             ("client", self.client.into()),
             ("number", self.number.into()),
             ("operation", self.operation.clone()),
-            ("requested_ms", milliseconds(self.requested)),
-            ("answered_ms", self.answered.map_or(Data::None, milliseconds)),
+            ("requested_ms", python_milliseconds(self.requested)),
+            ("answered_ms", self.answered.map_or(Data::None, python_milliseconds)),
             ("result", self.result.clone()),
         ];
         Data::Record("command", fields.map(|(name, data)| (name.to_owned(), data)).into())
@@ -60,14 +60,14 @@ impl Command {
     /// Formats the command for a violation, as in `('get', 'x') → None [client 4, 12.5–40 ms]`. A
     /// long operation or result is shortened so that its differences from the latest commands in
     /// `history` stay visible.
-    fn text(&self, history: &[Self]) -> String {
+    fn describe(&self, history: &[Self]) -> String {
         let short = |part: fn(&Self) -> &Data| {
             let others = history.iter().rev().map(|other| part(other).to_string());
             shortened_at_differences(&part(self).to_string(), others, TEXT_MAX)
         };
-        let start = bivouac_sim::milliseconds(self.requested);
+        let start = bivouac_sim::to_milliseconds(self.requested);
         let (result, end) = match self.answered {
-            Some(tick) => (short(|it| &it.result), bivouac_sim::milliseconds(tick).to_string()),
+            Some(tick) => (short(|it| &it.result), bivouac_sim::to_milliseconds(tick).to_string()),
             None => ("?".into(), "∞".into()),
         };
         let operation = short(|it| &it.operation);
@@ -102,7 +102,13 @@ pub(crate) struct History {
 
 impl History {
     /// Adds a command that has just been requested and has no answer yet.
-    pub(crate) fn begin(&mut self, client: NodeId, number: u32, operation: Data, now: Tick) {
+    pub(crate) fn record_request(
+        &mut self,
+        client: NodeId,
+        number: u32,
+        operation: Data,
+        now: Tick,
+    ) {
         self.commands.push(Command {
             client,
             number,
@@ -122,7 +128,7 @@ impl History {
     }
 
     /// Records that a request for the command at `index` has arrived at `node`.
-    pub(crate) fn reach(&mut self, index: usize, node: NodeId) {
+    pub(crate) fn record_arrival(&mut self, index: usize, node: NodeId) {
         self.handling[index].reached.insert(node);
     }
 
@@ -133,7 +139,7 @@ impl History {
 
     /// Records that a reply from `node` to the command at `index` has arrived. Only the first reply
     /// counts.
-    pub(crate) fn answer(&mut self, index: usize, node: NodeId, result: Data, now: Tick) {
+    pub(crate) fn record_reply(&mut self, index: usize, node: NodeId, result: Data, now: Tick) {
         let command = &mut self.commands[index];
         if command.answered.is_none() {
             command.answered = Some(now);
@@ -145,7 +151,7 @@ impl History {
     }
 
     /// The indices of the commands without an answer.
-    pub(crate) fn open(&self) -> impl Iterator<Item = usize> {
+    pub(crate) fn unanswered_indices(&self) -> impl Iterator<Item = usize> {
         (0..self.commands.len()).filter(|&index| self.commands[index].answered.is_none())
     }
 
@@ -156,13 +162,13 @@ impl History {
     }
 
     /// The history as a Python list, which a property receives in its parameter `history`.
-    pub(crate) fn data(&self) -> Data {
+    pub(crate) fn to_python_list(&self) -> Data {
         Data::List(self.commands.iter().map(Command::record).collect())
     }
 
     /// Builds a violation that cites the commands at `indices`. `node` returns the node to name for
     /// each command.
-    pub(crate) fn violation(
+    pub(crate) fn build_violation(
         &self,
         reason: ViolationReason,
         indices: &[usize],
@@ -170,7 +176,7 @@ impl History {
     ) -> Violation {
         let commands = indices.iter().map(|&index| &self.commands[index]);
         let nodes: BTreeSet<NodeId> = commands.clone().filter_map(node).collect();
-        let texts: Vec<String> = commands.map(|command| command.text(&self.commands)).collect();
+        let texts: Vec<String> = commands.map(|command| command.describe(&self.commands)).collect();
         Violation {
             commands: indices.iter().map(|&index| index as u32).collect(),
             ..Violation::new(reason, nodes.into_iter().collect(), vec![texts.join("; ")])
@@ -179,6 +185,6 @@ impl History {
 }
 
 /// Converts ticks to a Python float of milliseconds, the unit in which programs see time.
-pub(crate) fn milliseconds(ticks: Tick) -> Data {
+pub(crate) fn python_milliseconds(ticks: Tick) -> Data {
     Data::Float(ticks as f64 / 1e3)
 }

@@ -30,12 +30,17 @@ pub trait Specification {
     type State: Copy + Ord;
 
     /// The state before the first operation.
-    fn initial(&self) -> Self::State;
+    fn initial_state(&self) -> Self::State;
 
     /// The object's state after applying the call at `index` to `state`, or `None` if the call's
     /// result is impossible there. `is_open` means that the call is unanswered, so any result is
     /// possible; return `None` for such a call only if placing it here cannot help.
-    fn step(&mut self, state: Self::State, index: usize, is_open: bool) -> Option<Self::State>;
+    fn apply_call(
+        &mut self,
+        state: Self::State,
+        index: usize,
+        is_open: bool,
+    ) -> Option<Self::State>;
 
     /// Whether the specification has no memory left for new states. If true, the search stops, and
     /// linearizability is reported as unknown.
@@ -68,7 +73,7 @@ struct Search<'a, S: Specification> {
 impl<S: Specification> Search<'_, S> {
     /// Whether the calls that are not in `done` can be linearized, starting from `state`. Returns
     /// `None` if the search hits a limit.
-    fn continues(&mut self, done: CallSet, state: S::State) -> Option<bool> {
+    fn can_linearize_rest(&mut self, done: CallSet, state: S::State) -> Option<bool> {
         let calls = self.calls;
         let left = (0..calls.len()).filter(|index| done >> index & 1 == 0);
         let Some(first_end) = left.clone().filter_map(|index| calls[index].end).min() else {
@@ -81,11 +86,11 @@ impl<S: Specification> Search<'_, S> {
             self.steps_left =
                 self.steps_left.checked_sub(1).filter(|_| !self.specification.is_full())?;
             let is_open = calls[index].end.is_none();
-            let next = self.specification.step(state, index, is_open);
+            let next = self.specification.apply_call(state, index, is_open);
             // Skip an unanswered call that would not change the state, because that is the same as
             // the call never taking effect.
             if let Some(next) = next.filter(|&next| !is_open || next != state)
-                && self.continues(done | 1 << index, next)?
+                && self.can_linearize_rest(done | 1 << index, next)?
             {
                 return Some(true);
             }
@@ -96,10 +101,10 @@ impl<S: Specification> Search<'_, S> {
 }
 
 fn has_order(specification: &mut impl Specification, calls: &[Interval]) -> Option<bool> {
-    let initial = specification.initial();
+    let initial = specification.initial_state();
     let mut search =
         Search { specification, calls, failed: BTreeSet::new(), steps_left: STEPS_MAX };
-    search.continues(0, initial)
+    search.can_linearize_rest(0, initial)
 }
 
 /// Checks whether `calls` are linearizable. To find a small explanation of a violation, it treats

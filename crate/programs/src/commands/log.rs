@@ -42,14 +42,14 @@ impl NodeLog {
         if self.log == Some(FieldCopy::Impossible) {
             return Err(Problem::NotCopyable { name: "log".into() });
         }
-        self.most = self.most.max(self.committed().len());
+        self.most = self.most.max(self.committed_entries().len());
         self.is_new |= has_changed;
         Ok(has_changed)
     }
 
     /// Records a crash. A node may lose its log in a crash and learn it again, so that is not a
     /// violation.
-    pub(crate) fn crash(&mut self) {
+    pub(crate) fn record_crash(&mut self) {
         self.most = 0;
     }
 
@@ -62,19 +62,19 @@ impl NodeLog {
     }
 
     /// The first `count` entries of the log, like `me.log[:count]`.
-    fn first(&self, count: usize) -> &[Data] {
+    fn first_entries(&self, count: usize) -> &[Data] {
         let entries = self.entries().unwrap_or_default();
         &entries[..count.min(entries.len())]
     }
 
     /// The committed entries, like `me.log[:me.committed]`.
-    pub(crate) fn committed(&self) -> &[Data] {
-        self.first(self.count)
+    pub(crate) fn committed_entries(&self) -> &[Data] {
+        self.first_entries(self.count)
     }
 
     pub(crate) fn has(&self, command: &str) -> bool {
         let is_it = |entry| matches!(command_of(entry), Data::Text(text) if text == command);
-        self.committed().iter().any(is_it)
+        self.committed_entries().iter().any(is_it)
     }
 }
 
@@ -119,11 +119,11 @@ impl LogHistory {
             Violation::new(reason, nodes, entries.iter().map(ToString::to_string).collect())
         };
         self.lengths.resize(self.lengths.len().max(node as usize + 1), 0);
-        let length = log.committed().len();
+        let length = log.committed_entries().len();
         let before = std::mem::replace(&mut self.lengths[node as usize], length);
         // `me.committed` may decrease, but the entries that it once covered must stay in the log.
         // After a crash, that only applies to the entries that it still covers.
-        let kept = log.first(log.most);
+        let kept = log.first_entries(log.most);
         let is_short = log.entries().is_some() && length < log.count.min(before);
         if (kept.len() < log.most || is_short)
             && let Some((_, entry)) = self.entries.get(kept.len())
@@ -178,7 +178,7 @@ impl Commands {
 /// already requested.
 fn is_requested(entry: &Data, commands: &mut Commands, engine: &Engine) -> bool {
     let entries = engine.faults().outcomes().map(|(entry, _)| entry);
-    let due = entries.filter(|it| it.order().1 <= engine.now());
+    let due = entries.filter(|it| it.sort_key().1 <= engine.now());
     let mut requested = due.filter_map(|it| commands.of_entry(it));
     let command = command_of(entry);
     *command == Data::None || requested.any(|it| it == *command || it == *entry)

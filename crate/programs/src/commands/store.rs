@@ -58,7 +58,7 @@ impl<'a> StoreCall<'a> {
             Data::Tuple(items) if let Some(Data::Text(text)) = items.get(index) => text.as_str(),
             _ => "",
         };
-        let kind = OperationKind::named(text(0));
+        let kind = OperationKind::from_name(text(0));
         Self { kind, key: text(1), value: text(2), result: &command.result }
     }
 
@@ -87,7 +87,7 @@ struct Register<'a>(Vec<StoreCall<'a>>);
 
 impl<'a> Register<'a> {
     /// The state of the key after writing `front` followed by `back`.
-    fn joined(&self, front: &str, back: &str) -> Content<'a> {
+    fn concatenate(&self, front: &str, back: &str) -> Content<'a> {
         let mut texts = self.0.iter().filter_map(StoreCall::read_text);
         let found = texts.find(|it| it.strip_prefix(front).is_some_and(|it| it.starts_with(back)));
         found.map_or(Content::Unread, |text| Content::Text(&text[..front.len() + back.len()]))
@@ -97,18 +97,23 @@ impl<'a> Register<'a> {
 impl<'a> Specification for Register<'a> {
     type State = Content<'a>;
 
-    fn initial(&self) -> Content<'a> {
+    fn initial_state(&self) -> Content<'a> {
         Content::Unwritten
     }
 
-    fn step(&mut self, state: Content<'a>, index: usize, is_open: bool) -> Option<Content<'a>> {
+    fn apply_call(
+        &mut self,
+        state: Content<'a>,
+        index: usize,
+        is_open: bool,
+    ) -> Option<Content<'a>> {
         let call = self.0[index];
         let next = match (call.kind, state) {
             (OperationKind::Get, Content::Unwritten) if *call.result == Data::None => state,
             (OperationKind::Get, Content::Text(text)) if call.read_text() == Some(text) => state,
             (OperationKind::Get, _) => return None,
-            (OperationKind::Put, _) | (_, Content::Unwritten) => self.joined("", call.value),
-            (OperationKind::Append, Content::Text(text)) => self.joined(text, call.value),
+            (OperationKind::Put, _) | (_, Content::Unwritten) => self.concatenate("", call.value),
+            (OperationKind::Append, Content::Text(text)) => self.concatenate(text, call.value),
             (OperationKind::Append, Content::Unread) => Content::Unread,
         };
         (!is_open || next != Content::Unread).then_some(next)

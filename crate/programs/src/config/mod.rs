@@ -14,7 +14,7 @@ use std::collections::BTreeMap;
 use std::sync::Arc;
 
 /// The node that sends in a broadcast problem, and whose input the others must decide.
-pub(crate) const SENDER: NodeId = 0;
+pub(crate) const BROADCAST_SENDER: NodeId = 0;
 
 /// The handlers that a program may define, with their parameter names. `RARE_HANDLERS` lists the
 /// less common ones.
@@ -72,7 +72,7 @@ pub struct ProgramConfig {
 /// of `scenario`.
 pub fn value_table(scenario: &Scenario) -> ValueTable {
     let given = scenario.config.get::<ProgramConfig>().and_then(|it| it.values.as_deref());
-    given.map_or_else(|| ValueTable::letters(scenario.values), |(table, _)| table.clone())
+    given.map_or_else(|| ValueTable::with_letters(scenario.values), |(table, _)| table.clone())
 }
 
 /// `program` is derived from `text` and `constants`, so it need not be compared.
@@ -98,15 +98,16 @@ impl PartialEq for ProgramConfig {
 impl ProgramConfig {
     /// The names of the program's functions that are never called, neither by other code nor by
     /// Bivouac as a handler or property.
-    pub(crate) fn uncalled(&self) -> Vec<String> {
+    pub(crate) fn uncalled_functions(&self) -> Vec<String> {
         let is_handler = |name: &str| HANDLERS.iter().chain(RARE_HANDLERS).any(|it| it.0 == name);
-        let is_property = |name: &str| PropertyModule::calls(name, self.has_custom_clients());
+        let is_property =
+            |name: &str| PropertyModule::is_called_by_bivouac(name, self.has_custom_clients());
         let unused = self.program.unused_functions();
         unused.filter(|name| !is_handler(name) && !is_property(name)).map(String::from).collect()
     }
 
     /// The constants whose names contain `TIMEOUT`, as entries of the key `constants`.
-    pub(crate) fn timeouts(&self) -> Vec<String> {
+    pub(crate) fn timeout_constants(&self) -> Vec<String> {
         let timeouts = self.program.named_constants().filter(|(name, _)| name.contains("TIMEOUT"));
         timeouts.map(|(name, value)| format!("{name}:{value}")).collect()
     }
@@ -143,19 +144,19 @@ impl ProgramConfig {
     }
 
     /// All string literals in the program.
-    pub fn strings(&self) -> impl Iterator<Item = &str> {
-        self.program.strings().into_iter()
+    pub fn string_literals(&self) -> impl Iterator<Item = &str> {
+        self.program.string_literals().into_iter()
     }
 
     /// Whether the program mentions an attribute `input` or `value`, and so may depend on its
     /// input.
     pub fn mentions_input(&self) -> bool {
-        self.program.attributes().iter().any(|name| name == "input" || name == "value")
+        self.program.attribute_names().iter().any(|name| name == "input" || name == "value")
     }
 
     /// Whether the program has an attribute named `round`, as in `message.round` or `me.round`.
     pub fn mentions_round(&self) -> bool {
-        self.program.attributes().iter().any(|name| name == "round")
+        self.program.attribute_names().iter().any(|name| name == "round")
     }
 
     /// Whether the scenario has a liveness property written in Python (`eventually_…`).

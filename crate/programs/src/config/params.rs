@@ -12,9 +12,11 @@ use bivouac_scenario::Pairs;
 use bivouac_scenario::model::{self, ProblemKind};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Code, Model, Network};
-use bivouac_scenario::params::groups::{GRAPH_DETAILS, SHARES, SIZE_AND_LIMITS, graph, strategy};
+use bivouac_scenario::params::groups::{
+    GRAPH_DETAILS, SHARES, SIZE_AND_LIMITS, graph_param, strategy_param,
+};
 use bivouac_scenario::params::{
-    DURATION, NODES_OR_NONE, Needs, Param, SWITCH, choice, names, param,
+    DURATION, NODES_OR_NONE, Needs, ON_OFF_CHOICES, Param, choice, choice_names, param,
 };
 use bivouac_scenario::{Allowed, CONSTANTS_KEY, ParamReader, ParamType, ParamValue};
 use bivouac_sim::byzantine_strategies::Strategy;
@@ -53,13 +55,13 @@ const PARAMS: &[Param] = &[
     SHARES,
     param("f", Algorithm, NODES_OR_NONE, Derived("t")).unit("faulty").prominent(),
     param("stop", Algorithm, choice(Stop::NAMES), Value("decided")),
-    strategy(&names(&STRATEGIES), "random"),
+    strategy_param(&choice_names(&STRATEGIES), "random"),
     param("messengers", Network, choice(&["none", "own", "each"]), Value("none"))
         .needs(&[("problem", &["generals"])]),
     param("disk", Algorithm, ParamType::Text { max: 4_096 }, Nothing),
     param(CONSTANTS_KEY, Algorithm, ParamType::Text { max: 1_024 }, Nothing),
-    param(PROGRAM_KEY, Code, ParamType::Program { max: PROGRAM_MAX }, Nothing).guesses(&["program", "code"]),
-    graph("complete"),
+    param(PROGRAM_KEY, Code, ParamType::Program { max: PROGRAM_MAX }, Nothing).with_misnomers(&["program", "code"]),
+    graph_param("complete"),
 ];
 
 /// The maximum number of clients, and of commands per client. Together they limit a history to 128
@@ -71,16 +73,16 @@ const WITH_CLIENTS: Needs = &[("problem", &["store", "custom"])];
 
 /// The keys of the problem that a program must solve, and of its limits.
 const PROBLEM_PARAMS: &[Param] = &[
-    param("signatures", Model, choice(SWITCH), Nothing),
+    param("signatures", Model, choice(ON_OFF_CHOICES), Nothing),
     param("problem", Model, choice(ProblemKind::NAMES), Derived("consensus")).prominent(),
-    param("requests", Model, choice(SWITCH), Derived("problem=log")),
+    param("requests", Model, choice(ON_OFF_CHOICES), Derived("problem=log")),
     param("clients", Model, ParamType::Int { min: 1, max: CLIENTS_MAX }, Derived("3"))
         .needs(WITH_CLIENTS),
     param("commands", Model, ParamType::Int { min: 1, max: COMMANDS_MAX }, Derived("5"))
         .needs(WITH_CLIENTS),
     param("operations", Model, ParamType::Labels { max: 24 }, Derived("get,put,append"))
         .needs(&[("problem", &["store"])]),
-    param("retry", Model, choice(SWITCH), Derived("on")).needs(WITH_CLIENTS),
+    param("retry", Model, choice(ON_OFF_CHOICES), Derived("on")).needs(WITH_CLIENTS),
     param("deadline", Model, DURATION, Nothing),
     param("steps_max", Model, ParamType::Int { min: 1, max: MILLION_STEPS as u64 }, Nothing),
     param("properties", Code, ParamType::Program { max: 16_384 }, Nothing),
@@ -98,24 +100,24 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
     let Members { n, faulty, .. } = *members;
     reader.at_most("f", 0, n - 1, "n - 1");
     let text = reader.settings.string(PROGRAM_KEY).unwrap_or_else(|| text.into());
-    let (text, mut program) = program(reader, text);
+    let (text, mut program) = read_program(reader, text);
     set_constants(reader, &mut program);
     let program = Arc::new(program);
-    let problem = problem(reader, &text);
+    let problem = read_problem(reader, &text);
     let stop = if problem == ProblemKind::Generals {
         if reader.settings.has("stop") {
-            reader.refuse("stop", Allowed::Either { one: "stop", other: "problem=generals" });
+            reader.reject_value("stop", Allowed::Either { one: "stop", other: "problem=generals" });
         }
         Stop::Quiet
     } else {
         reader.only_with("messengers", &["problem=generals".into()]);
-        Stop::named(reader.word("stop"))
+        Stop::from_name(reader.choice("stop"))
     };
-    let workload = workload(reader, &text, problem);
+    let workload = read_workload(reader, &text, problem);
     let has_custom_clients = workload.is_some() && problem == ProblemKind::Custom;
     let (key, properties) = match reader.settings.string(PROPERTIES_KEY) {
-        Some(text) => (PROPERTIES_KEY, PropertyModule::given(&text, has_custom_clients)),
-        None => (PROGRAM_KEY, PropertyModule::own(&text, &program, has_custom_clients)),
+        Some(text) => (PROPERTIES_KEY, PropertyModule::from_scenario(&text, has_custom_clients)),
+        None => (PROGRAM_KEY, PropertyModule::from_program(&text, &program, has_custom_clients)),
     };
     let properties = properties.map_err(|error| reader.refuse_with(key, error)).ok().flatten();
     if workload
@@ -130,7 +132,7 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         return configure(reader, members, &text);
     }
     let is_fifo = is_fifo(reader, &text);
-    let switch = |key| reader.settings.word(key).map(|word| word == "on");
+    let switch = |key| reader.settings.choice(key).map(|word| word == "on");
     let clients = Clients { count: workload.as_ref().map_or(0, |it| it.clients), links: 0 };
     let config = ProgramConfig {
         problem,
@@ -141,7 +143,7 @@ pub(crate) fn configure(reader: &mut ParamReader, members: &Members, text: &str)
         signatures: switch("signatures"),
         deadline: reader.settings.time("deadline"),
         stop,
-        disks: disks(reader, n),
+        disks: read_disks(reader, n),
         properties: properties.map(Arc::new),
         steps_max: reader.settings.int("steps_max").map_or(MILLION_STEPS, |it| it as u32),
         f: reader.settings.int("f").map_or((faulty.len() as u32).min(n - 1), |f| f as u32),
@@ -165,7 +167,11 @@ fn in_first_line(reader: &ParamReader, program: &str, key: &str) -> Option<Strin
 
 /// The value of `key` in the scenario or, if it has none, in the `# bivouac:` line at the top of
 /// `program`.
-fn stated(reader: &mut ParamReader, program: &str, key: &'static str) -> Option<ParamValue> {
+fn scenario_or_header_value(
+    reader: &mut ParamReader,
+    program: &str,
+    key: &'static str,
+) -> Option<ParamValue> {
     if let Some(value) = reader.settings.get(key) {
         return Some(value);
     }
@@ -182,9 +188,9 @@ fn stated(reader: &mut ParamReader, program: &str, key: &'static str) -> Option<
 }
 
 /// The problem that the scenario or the program's first line names, or else consensus.
-fn problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
-    match stated(reader, program, "problem") {
-        Some(ParamValue::Word(word)) => ProblemKind::named(word),
+fn read_problem(reader: &mut ParamReader, program: &str) -> ProblemKind {
+    match scenario_or_header_value(reader, program, "problem") {
+        Some(ParamValue::Word(word)) => ProblemKind::from_name(word),
         _ => ProblemKind::Consensus,
     }
 }
@@ -199,14 +205,18 @@ fn is_fifo(reader: &mut ParamReader, program: &str) -> bool {
     // Keep `channels` in the scenario's text even if it has its default value. If it were omitted,
     // the program's `# bivouac:` line would take over when that text is parsed again.
     if is_in_line {
-        reader.settings.pin("channels");
+        reader.settings.keep_in_canonical_text("channels");
     }
-    reader.word("channels") == model::FIFO
+    reader.choice("channels") == model::FIFO
 }
 
 /// What the clients do; `None` if there are none.
-fn workload(reader: &mut ParamReader, program: &str, problem: ProblemKind) -> Option<Workload> {
-    let mut count = |key| match stated(reader, program, key) {
+fn read_workload(
+    reader: &mut ParamReader,
+    program: &str,
+    problem: ProblemKind,
+) -> Option<Workload> {
+    let mut count = |key| match scenario_or_header_value(reader, program, key) {
         Some(ParamValue::Int(count)) => Some(count as u32),
         _ => None,
     };
@@ -221,8 +231,9 @@ fn workload(reader: &mut ParamReader, program: &str, problem: ProblemKind) -> Op
     Some(Workload {
         clients,
         commands: count("commands").unwrap_or(COMMANDS),
-        retries: stated(reader, program, "retry") != Some(ParamValue::Word("off")),
-        operations: (problem == ProblemKind::Store).then(|| operations(reader, program)),
+        retries: scenario_or_header_value(reader, program, "retry")
+            != Some(ParamValue::Word("off")),
+        operations: (problem == ProblemKind::Store).then(|| read_operations(reader, program)),
     })
 }
 
@@ -239,8 +250,8 @@ fn refuse_keys_of_clients(reader: &mut ParamReader) {
 
 /// The store operations that the scenario or the program's first line lists, or else all of them.
 /// Their order does not matter.
-fn operations(reader: &mut ParamReader, program: &str) -> Vec<OperationKind> {
-    let mut chosen = match stated(reader, program, "operations") {
+fn read_operations(reader: &mut ParamReader, program: &str) -> Vec<OperationKind> {
+    let mut chosen = match scenario_or_header_value(reader, program, "operations") {
         Some(ParamValue::Texts(names)) => names,
         _ => Vec::new(),
     };
@@ -250,7 +261,11 @@ fn operations(reader: &mut ParamReader, program: &str) -> Vec<OperationKind> {
         chosen.clear();
     }
     let is_chosen = |name: &&&str| chosen.is_empty() || chosen.iter().any(|it| it == **name);
-    OperationKind::NAMES.iter().filter(is_chosen).map(|name| OperationKind::named(name)).collect()
+    OperationKind::NAMES
+        .iter()
+        .filter(is_chosen)
+        .map(|name| OperationKind::from_name(name))
+        .collect()
 }
 
 /// Whether the rest of the scenario can have clients. If not, `reader` gets an error.
@@ -260,7 +275,7 @@ fn allows_clients(
     program: &Program,
     properties: Option<&PropertyModule>,
 ) -> bool {
-    let is_set = |key, word| reader.settings.word(key) == Some(word);
+    let is_set = |key, word| reader.settings.choice(key) == Some(word);
     let conflicts = [
         (is_set("faults", "byzantine"), "faults=byzantine"),
         (is_set("stop", "agreed"), "stop=agreed"),
@@ -299,7 +314,7 @@ fn set_constants(reader: &mut ParamReader, program: &mut Program) {
 
 /// Parses the key `disk`, which maps node ids to their initial `me.disk`, as in
 /// `{0: (1, None, []), 2: 'x'}`.
-fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
+fn read_disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
     let Some(text) = reader.settings.string("disk") else { return BTreeMap::new() };
     let disk = |(id, data): &(Data, Data)| {
         let Data::Int(id) = id else { return None };
@@ -317,7 +332,7 @@ fn disks(reader: &mut ParamReader, n: u32) -> BTreeMap<NodeId, Data> {
 
 /// Returns the source and the parsed program. If parsing fails, `reader` gets the error and
 /// [`DEFAULT_PROGRAM`] is used.
-fn program(reader: &mut ParamReader, text: String) -> (String, Program) {
+fn read_program(reader: &mut ParamReader, text: String) -> (String, Program) {
     match Program::with_handlers(&text, HANDLERS, RARE_HANDLERS) {
         Ok(program) => (text, program),
         Err(error) => {

@@ -8,14 +8,15 @@ use std::cell::RefCell;
 use std::collections::BTreeMap;
 
 /// Each type of record, with the constructor name that schedule entries use for it.
-const RECORDS: [(&str, &str); 2] = [("message", "Message_"), ("signed value", "Signed_")];
+const RECORD_CONSTRUCTORS: [(&str, &str); 2] =
+    [("message", "Message_"), ("signed value", "Signed_")];
 
 /// Formats message fields as the arguments of a schedule entry, such as `term=3, kind='vote'`.
 pub fn write_fields(mut named: Vec<(String, Data)>) -> String {
     fn write(data: &mut Data) {
         data.parts_mut().into_iter().for_each(write);
         if let Data::Record(kind, fields) = data
-            && let Some((_, name)) = RECORDS.iter().find(|(known, _)| known == kind)
+            && let Some((_, name)) = RECORD_CONSTRUCTORS.iter().find(|(known, _)| known == kind)
         {
             let state = Arguments { values: Vec::new(), named: std::mem::take(fields) };
             *data = Data::Instance((*name).into(), Box::new(state));
@@ -64,7 +65,7 @@ fn parse_fields(text: &str) -> Option<Vec<(String, Data)>> {
     fn read(data: &mut Data) {
         data.parts_mut().into_iter().for_each(read);
         if let Data::Instance(name, state) = data
-            && let Some((kind, _)) = RECORDS.iter().find(|(_, known)| known == name)
+            && let Some((kind, _)) = RECORD_CONSTRUCTORS.iter().find(|(_, known)| known == name)
         {
             *data = Data::Record(kind, std::mem::take(&mut state.named));
         }

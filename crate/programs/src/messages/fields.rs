@@ -7,7 +7,7 @@ use std::rc::Rc;
 pub(crate) const QUEUED_BYTES: u64 = 96;
 /// The name of the field that carries a message's value if that value has no index in the run's
 /// `ValueTable`, as for most lists.
-pub(crate) const VALUE: &str = "value";
+pub(crate) const VALUE_FIELD: &str = "value";
 /// The built-in fields of a message that a program may not override. It may override `round` and
 /// `phase`.
 pub(crate) const OWN_FIELDS: [&str; 3] = ["sender", "value", "signers"];

@@ -1,7 +1,7 @@
 //! A program's message, and how a fault changes it.
 
 use crate::messages::fault_text::read_fields;
-use crate::messages::fields::{MessageFields, VALUE, take_field};
+use crate::messages::fields::{MessageFields, VALUE_FIELD, take_field};
 use crate::messages::signatures::{Signatures, Signers};
 use crate::value_table::ValueTable;
 use bivouac_interpreter::{Data, Problem};
@@ -18,8 +18,8 @@ use std::rc::Rc;
 pub(crate) struct ProgramMessage {
     pub(crate) step: StepKey,
     /// The message's value as the engine sees it, normally an index into the run's [`ValueTable`].
-    /// If the Python value has no index and is stored in the field [`VALUE`], this is the result of
-    /// [`ValueTable::within`].
+    /// If the Python value has no index and is stored in the field [`VALUE_FIELD`], this is the
+    /// result of [`ValueTable::within`].
     pub(crate) value: Value,
     /// The value exactly as the sender wrote it, if the run's `ValueTable` only has an equal value
     /// of another type, such as `1` for `1.0`.
@@ -47,7 +47,7 @@ pub(crate) fn place_value(
     let index = if is_signed { Some(table.intern(&data)?) } else { table.intern_sent(&data) };
     let Some(value) = index else {
         let value = table.within(&mut data);
-        named.push((VALUE.into(), data));
+        named.push((VALUE_FIELD.into(), data));
         return Ok((value, None));
     };
     let differs = !matches!(data, Data::Text(_)) && data != table.data(value);
@@ -55,9 +55,10 @@ pub(crate) fn place_value(
 }
 
 impl ProgramMessage {
-    /// Whether the value is stored in the named field [`VALUE`], which is always the last field.
+    /// Whether the value is stored in the named field [`VALUE_FIELD`], which is always the last
+    /// field.
     fn has_value_field(&self) -> bool {
-        self.fields.named.last().is_some_and(|(name, _)| name == VALUE)
+        self.fields.named.last().is_some_and(|(name, _)| name == VALUE_FIELD)
     }
 
     /// The message's value as a program sees it, or Python's `None` if the value is stored among
@@ -70,7 +71,7 @@ impl ProgramMessage {
     }
 
     /// Whether a fault has made up a signature in these fields.
-    pub(crate) fn forges(&self, fields: &[(String, Data)]) -> bool {
+    pub(crate) fn has_forged_signature(&self, fields: &[(String, Data)]) -> bool {
         fields.iter().any(|(_, data)| self.signatures.borrow().is_forged(data, &self.table))
     }
 }
@@ -90,7 +91,7 @@ impl Message for ProgramMessage {
         let mut message = Self { value, exact, forged, ..self.clone() };
         if value != self.value && self.has_value_field() {
             let mut named = self.fields.named.clone();
-            for (_, data) in named.iter_mut().filter(|(name, _)| name == VALUE) {
+            for (_, data) in named.iter_mut().filter(|(name, _)| name == VALUE_FIELD) {
                 self.table.borrow().replace_within(data, value);
             }
             // If the memory budget has no room for the lie, keep the old fields. The run then fails
@@ -104,13 +105,13 @@ impl Message for ProgramMessage {
     fn alter_fields(&mut self, fields: &str) -> Option<bool> {
         let mut named = self.fields.named.clone();
         let mut given = read_fields(fields)?;
-        let forges = self.forges(&given);
+        let forges = self.has_forged_signature(&given);
         let mut value = self.value;
         let mut exact = self.exact.clone();
-        match take_field(&mut given, VALUE) {
+        match take_field(&mut given, VALUE_FIELD) {
             Some(mut data) if self.has_value_field() => {
                 value = self.table.borrow().within(&mut data);
-                given.push((VALUE.into(), data));
+                given.push((VALUE_FIELD.into(), data));
             }
             Some(data) => {
                 (value, exact) =

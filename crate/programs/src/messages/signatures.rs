@@ -1,7 +1,7 @@
 //! Signatures. Nobody can sign in the name of an honest node, and everybody sees whether a
 //! signature is genuine (assumption A4 of Lamport's paper). Faulty nodes sign for each other.
 
-use crate::messages::fields::{MessageFields, OWN_FIELDS, VALUE};
+use crate::messages::fields::{MessageFields, OWN_FIELDS, VALUE_FIELD};
 use crate::value_table::ValueTable;
 use bivouac_interpreter::Data;
 use bivouac_sim::message_key::StepKey;
@@ -18,7 +18,7 @@ fn number(data: &Data) -> Option<u32> {
 }
 
 /// Reads a list of ids.
-pub(crate) fn signers_of(data: &Data) -> Option<Signers> {
+pub(crate) fn parse_signers(data: &Data) -> Option<Signers> {
     if let Data::List(ids) = data { ids.iter().map(number).collect() } else { None }
 }
 
@@ -63,8 +63,8 @@ impl Signatures {
     /// `None` if the fields describe neither.
     fn verify(&self, fields: &[(String, Data)], table: &RefCell<ValueTable>) -> Option<bool> {
         let field = |name: &str| fields.iter().find(|it| it.0 == name).map(|(_, data)| data);
-        let value = table.borrow().find(field(VALUE)?).unwrap_or(NOTHING);
-        let is_signed = self.are_genuine(&signers_of(field("signers")?)?, value);
+        let value = table.borrow().find(field(VALUE_FIELD)?).unwrap_or(NOTHING);
+        let is_signed = self.are_genuine(&parse_signers(field("signers")?)?, value);
         let Some(sender) = field("sender") else { return Some(is_signed) };
         let sender = number(sender)?;
         let was_sent = self.sent.iter().rev().any(|(step, sent, given)| {
@@ -77,7 +77,7 @@ impl Signatures {
                 name => OWN_FIELDS.contains(&name),
             };
             step.from == sender
-                && (*sent == value || given.named.iter().any(|(name, _)| name == VALUE))
+                && (*sent == value || given.named.iter().any(|(name, _)| name == VALUE_FIELD))
                 && given.named.iter().all(|(name, data)| field(name) == Some(data))
                 && fields.iter().all(is_true)
         });

@@ -1,10 +1,10 @@
 //! The functions that a program can call on `me`, and what they ask the engine to do.
 
 use crate::commands::encoding::{command_id, reply_fields};
-use crate::config::{ProgramConfig, SENDER};
+use crate::config::{BROADCAST_SENDER, ProgramConfig};
 use crate::messages::fields::{MessageFields, OWN_FIELDS, QUEUED_BYTES};
 use crate::messages::message::{ProgramMessage, place_value};
-use crate::messages::signatures::{Signatures, Signers, signers_of};
+use crate::messages::signatures::{Signatures, Signers, parse_signers};
 use crate::node::shared::Shared;
 use crate::python_properties::module::PROGRAM_DRAWS;
 use crate::value_table::ValueTable;
@@ -12,7 +12,7 @@ use bivouac_interpreter::{Arguments, Budget, Data, Host, Problem, shortened};
 use bivouac_protocol::Scenario;
 use bivouac_scenario::model::ProblemKind;
 use bivouac_sim::message_key::StepKey;
-use bivouac_sim::network::latency::ticks;
+use bivouac_sim::network::latency::milliseconds_to_ticks;
 use bivouac_sim::node::{Context, Effect};
 use bivouac_sim::{NO_PROPOSAL, NOTHING, NodeId, Round, Value};
 use std::cell::RefCell;
@@ -113,7 +113,7 @@ impl NodeRuntime {
     ) -> Self {
         let config: &ProgramConfig = scenario.config();
         let generals = config.problem == ProblemKind::Generals;
-        let is_lieutenant = generals && me != SENDER;
+        let is_lieutenant = generals && me != BROADCAST_SENDER;
         let input = if is_lieutenant { NO_PROPOSAL } else { scenario.inputs[me as usize] };
         Self {
             me,
@@ -164,14 +164,14 @@ impl NodeRuntime {
     }
 
     /// The neighbours from whom no message of a round has come.
-    fn silent(&self, round: Round) -> Data {
+    fn silent_neighbours(&self, round: Round) -> Data {
         let silent = self.neighbours.iter().filter(|&&id| !self.heard.contains(&(round, id)));
         Data::List(silent.map(|&node| Data::from(node)).collect())
     }
 
     /// The key for the next message to `to`. Its phase counts the messages to that node in the
     /// current round.
-    fn step(&mut self, to: NodeId) -> StepKey {
+    fn next_step_key(&mut self, to: NodeId) -> StepKey {
         if self.sent.0 != self.round {
             self.sent = (self.round, BTreeMap::new());
         }
@@ -190,7 +190,7 @@ impl NodeRuntime {
         if self.holds_back && to != self.me {
             return self.waiting.push((to, message));
         }
-        message.step = self.step(to);
+        message.step = self.next_step_key(to);
         if self.signs_messages {
             self.signatures.borrow_mut().record(
                 message.step,
@@ -203,18 +203,18 @@ impl NodeRuntime {
 
     /// Converts Python data to the engine's numeric value, adding it to the run's `ValueTable` if
     /// it is new.
-    fn value(&self, data: &Data) -> Result<Value, Problem> {
+    fn intern_value(&self, data: &Data) -> Result<Value, Problem> {
         self.table.borrow_mut().intern(data)
     }
 
     /// Converts the engine's value to the Python data that a program sees.
-    pub(crate) fn data(&self, value: Value) -> Data {
+    pub(crate) fn value_to_data(&self, value: Value) -> Data {
         self.table.borrow().data(value)
     }
 
     /// Splits `data` into a value and its signers, which are empty unless it is a message or a
     /// signed value. Fails if the signatures are not genuine.
-    fn signed(&self, data: Data) -> Result<(Data, Signers), Problem> {
+    fn split_value_and_signers(&self, data: Data) -> Result<(Data, Signers), Problem> {
         let Data::Record(_, fields) = data else { return Ok((data, Signers::default())) };
         let field = |name: &str| fields.iter().find(|(known, _)| known == name);
         let field = |name| field(name).map_or(&Data::None, |(_, data)| data);
@@ -222,14 +222,14 @@ impl NodeRuntime {
         let names = field("signers");
         let index = self.table.borrow().find(value).unwrap_or(NOTHING);
         let genuine = |signers: &Signers| self.signatures.borrow().are_genuine(signers, index);
-        let signers = signers_of(names).filter(genuine);
+        let signers = parse_signers(names).filter(genuine);
         let forged = || Problem::NotSigned { value: value.to_string(), signers: names.to_string() };
         signers.map(|signers| (value.clone(), signers)).ok_or_else(forged)
     }
 }
 
 /// Converts `signers` to the Python list of node ids that a program sees.
-pub(crate) fn names_of(signers: &Signers) -> Data {
+pub(crate) fn signers_to_data(signers: &Signers) -> Data {
     Data::List(signers.iter().copied().map(Data::from).collect())
 }
 
@@ -241,11 +241,11 @@ pub(crate) struct NodeHost<'a> {
 }
 
 impl Host for NodeHost<'_> {
-    fn methods(&self) -> &'static [&'static str] {
+    fn method_names(&self) -> &'static [&'static str] {
         METHODS
     }
 
-    fn compares(&self, method: &str) -> bool {
+    fn only_compares_arguments(&self, method: &str) -> bool {
         method == "decide" || method == "reply"
     }
 
@@ -269,41 +269,41 @@ impl Host for NodeHost<'_> {
             }
             "decide" => {
                 let value = arguments.take(method, "value")?;
-                arguments.end(method)?;
+                arguments.expect_end(method)?;
                 self.decide(&value)?;
             }
             "reply" => {
                 let command = arguments.take(method, "command")?;
                 let result = arguments.take(method, "result").unwrap_or(Data::None);
-                arguments.end(method)?;
+                arguments.expect_end(method)?;
                 self.reply(&command, &result)?;
             }
             "toss" => {
-                arguments.end(method)?;
+                arguments.expect_end(method)?;
                 self.budget().allocate(EVENT_BYTES)?;
                 return Ok(self.toss());
             }
             "sign" => {
                 self.need_signatures("me.sign")?;
                 let value = arguments.take(method, "value")?;
-                arguments.end(method)?;
+                arguments.expect_end(method)?;
                 return self.sign(value);
             }
             "silent" => {
                 let round = arguments.take(method, "round")?;
-                arguments.end(method)?;
-                let round = whole("silent", &round, Round::MAX.into())?;
-                return Ok(self.runtime.silent(round as Round));
+                arguments.expect_end(method)?;
+                let round = positive_integer_argument("silent", &round, Round::MAX.into())?;
+                return Ok(self.runtime.silent_neighbours(round as Round));
             }
             "wake_in" => {
                 let delay = arguments.take(method, "ms")?;
                 let name = arguments.take(method, "name").unwrap_or(Data::None);
-                arguments.end(method)?;
+                arguments.expect_end(method)?;
                 self.wake_in(&delay, name)?;
             }
             "cancel" => {
                 let name = arguments.take(method, "name").unwrap_or(Data::None);
-                arguments.end(method)?;
+                arguments.expect_end(method)?;
                 self.cancel(&name)?;
             }
             _ => unreachable!("only the listed methods are called"),
@@ -317,17 +317,17 @@ impl Host for NodeHost<'_> {
         Ok(self.cx.draw(PROGRAM_DRAWS, &[self.runtime.me.into(), self.runtime.draws]))
     }
 
-    fn watches(&self, field: &str) -> bool {
+    fn watches_field(&self, field: &str) -> bool {
         ["value", "round"].contains(&field)
     }
 
     fn set(&mut self, field: &str, value: &Data) -> Result<(), Problem> {
         if field == "round" {
-            let round = whole("me.round", value, Round::MAX.into())?;
+            let round = positive_integer_argument("me.round", value, Round::MAX.into())?;
             self.runtime.round = round as Round;
             return Ok(());
         }
-        let value = self.runtime.value(value)?;
+        let value = self.runtime.intern_value(value)?;
         self.hold(value)
     }
 
@@ -338,7 +338,7 @@ impl Host for NodeHost<'_> {
 
 /// Converts the argument `data` of the function `name` to an integer from 1 to `most`, or returns
 /// the error for the program.
-fn whole(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
+fn positive_integer_argument(name: &str, data: &Data, most: u32) -> Result<u32, Problem> {
     let whole = match data {
         Data::Float(number) if number.fract() != 0.0 => {
             return Err(Problem::Type { function: name.into(), found: "float".into() });
@@ -378,9 +378,9 @@ impl NodeHost<'_> {
         mut arguments: Arguments,
     ) -> Result<(), Problem> {
         let data = arguments.take(method, "value").unwrap_or(Data::None);
-        let (data, signers) = self.runtime.signed(data)?;
+        let (data, signers) = self.runtime.split_value_and_signers(data)?;
         let mut fields = std::mem::take(&mut arguments.named);
-        arguments.end(method)?;
+        arguments.expect_end(method)?;
         if let Some((name, _)) = fields.iter().find(|(name, _)| OWN_FIELDS.contains(&&**name)) {
             return Err(Problem::WrongArgument { function: method.into(), name: name.clone() });
         }
@@ -391,7 +391,7 @@ impl NodeHost<'_> {
         }
         let budget = self.budget();
         let fields = MessageFields::new(fields, receivers.len(), budget.clone())?;
-        budget.allocate(exact.as_deref().map_or(0, Data::bytes))?;
+        budget.allocate(exact.as_deref().map_or(0, Data::size_in_bytes))?;
         for &to in receivers {
             budget.allocate(SIGNER_BYTES_SENT * signers.len() as u64)?;
             if to == self.runtime.me {
@@ -448,11 +448,11 @@ impl NodeHost<'_> {
     }
 
     fn sign(&mut self, data: Data) -> Result<Data, Problem> {
-        let (data, before) = self.runtime.signed(data)?;
-        let value = self.runtime.value(&data)?;
+        let (data, before) = self.runtime.split_value_and_signers(data)?;
+        let value = self.runtime.intern_value(&data)?;
         let signers = self.runtime.signatures.borrow_mut().sign(self.runtime.me, value, &before);
         self.budget().allocate(EVENT_BYTES + SIGNER_BYTES_STORED * signers.len() as u64)?;
-        let fields = [("value", data), ("signers", names_of(&signers))];
+        let fields = [("value", data), ("signers", signers_to_data(&signers))];
         let fields = fields.map(|(name, data)| (name.to_owned(), data));
         Ok(Data::Record("signed value", fields.into()))
     }
@@ -461,7 +461,7 @@ impl NodeHost<'_> {
         if self.runtime.held != value {
             self.budget().allocate(EVENT_BYTES)?;
             self.runtime.held = value;
-            self.cx.hold(value, self.runtime.round_of_value());
+            self.cx.record_held_value(value, self.runtime.round_of_value());
         }
         Ok(())
     }
@@ -471,7 +471,7 @@ impl NodeHost<'_> {
         match self.runtime.decided {
             Some(before) if before == value => {}
             Some(before) => {
-                let name = |value| self.runtime.data(value).to_text();
+                let name = |value| self.runtime.value_to_data(value).to_text();
                 return Err(Problem::Decided { before: name(before), now: name(value) });
             }
             None => {
@@ -500,12 +500,13 @@ impl NodeHost<'_> {
         let before = if self.runtime.tosses.0 == round { self.runtime.tosses.1 } else { 0 };
         self.runtime.tosses = (round, before + 1);
         let counters = [u64::from(round), u64::from(self.runtime.me), before];
-        self.runtime.data(self.cx.toss(&counters[..if before == 0 { 2 } else { 3 }], round))
+        self.runtime
+            .value_to_data(self.cx.toss_coin(&counters[..if before == 0 { 2 } else { 3 }], round))
     }
 
     /// The number of the timer with a name, if it was ever set.
     fn find_timer(&self, name: &Data) -> Result<Option<usize>, Problem> {
-        self.budget().spend(OWN_EVENT_STEPS + name.bytes() / NAME_BYTES_A_STEP)?;
+        self.budget().spend(OWN_EVENT_STEPS + name.size_in_bytes() / NAME_BYTES_A_STEP)?;
         // Most programs have a few timers whose names are strings, which need no formatting.
         if matches!(name, Data::Text(_)) && self.runtime.timers.len() <= FEW_TIMERS {
             return Ok(self.runtime.timers.iter().position(|known| known == name));
@@ -538,13 +539,14 @@ impl NodeHost<'_> {
         let known = self.find_timer(&name)?;
         let timers = &mut self.runtime.timers;
         self.shared.borrow_mut().timers_set += 1;
-        budget.allocate(QUEUED_BYTES + if known.is_none() { 2 * name.bytes() } else { 0 })?;
+        budget
+            .allocate(QUEUED_BYTES + if known.is_none() { 2 * name.size_in_bytes() } else { 0 })?;
         let timer = known.unwrap_or_else(|| {
             self.runtime.timer_numbers.insert(name.to_string(), timers.len());
             timers.push(name);
             timers.len() - 1
         });
-        self.cx.wake_in(ticks(milliseconds).max(1), timer as u32);
+        self.cx.wake_in(milliseconds_to_ticks(milliseconds).max(1), timer as u32);
         Ok(())
     }
 }

@@ -7,14 +7,14 @@ pub(crate) mod shared;
 pub(crate) mod show;
 
 use crate::commands::encoding::{command_content, command_data};
-use crate::commands::history::milliseconds;
-use crate::config::{ProgramConfig, SENDER, Stop};
+use crate::commands::history::python_milliseconds;
+use crate::config::{BROADCAST_SENDER, ProgramConfig, Stop};
 use crate::messages::fault_text::read_fields;
-use crate::messages::fields::{MessageFields, OWN_FIELDS, VALUE, take_field};
+use crate::messages::fields::{MessageFields, OWN_FIELDS, VALUE_FIELD, take_field};
 use crate::messages::message::{ProgramMessage, place_value};
-use crate::messages::signatures::{Signatures, Signers, signers_of};
-use crate::node::host::{NodeHost, NodeRuntime, RoundProgress, names_of};
-use crate::node::recorder::DISK;
+use crate::messages::signatures::{Signatures, Signers, parse_signers};
+use crate::node::host::{NodeHost, NodeRuntime, RoundProgress, signers_to_data};
+use crate::node::recorder::DISK_FIELD;
 use crate::node::shared::{Shared, without_location};
 use crate::node::show::shown_state;
 use crate::python_properties::copies::SharedMachine;
@@ -69,7 +69,8 @@ pub(crate) fn program_nodes(scenario: &Scenario, shared: &Rc<RefCell<Shared>>) -
     let signatures = Rc::new(RefCell::new(Signatures::new(&scenario.faulty)));
     let config: &ProgramConfig = scenario.config();
     let roles = Nodes::<Value>::of(scenario).roles;
-    let decides = |&node: &NodeId| config.problem != ProblemKind::Generals || node != SENDER;
+    let decides =
+        |&node: &NodeId| config.problem != ProblemKind::Generals || node != BROADCAST_SENDER;
     let undecided = scenario.correct_nodes().filter(decides).collect();
     let goes_on = config.goes_on();
     let progress = Rc::new(RefCell::new(RoundProgress { undecided, ended: 0, goes_on }));
@@ -126,7 +127,7 @@ impl Node for ProgramNode {
     fn start(&mut self, cx: &mut Context<ProgramMessage>) {
         self.has_started = true;
         if !self.runtime.generals {
-            cx.hold(self.runtime.input, 0);
+            cx.record_held_value(self.runtime.input, 0);
         }
         if self.config.stop == Stop::Agreed && self.config.has_rounds() {
             cx.wake_in(self.round_ticks - 1 - cx.now % self.round_ticks, END_OF_ROUND);
@@ -143,17 +144,17 @@ impl Node for ProgramNode {
         self.crashed = true;
         self.runtime.crash(unfinished);
         let mut shared = self.shared.borrow_mut();
-        shared.crash(self.runtime.me);
+        shared.record_crash(self.runtime.me);
         let Some(machine) = self.machine.take() else { return true };
         let mut machine = machine.borrow_mut();
-        machine.release();
-        match machine.copy_field(DISK, &shared.budget) {
+        machine.release_memory();
+        match machine.copy_field(DISK_FIELD, &shared.budget) {
             FieldCopy::Value(disk) => self.disk = Some(disk),
             FieldCopy::Absent => self.disk = Some(Data::None),
             FieldCopy::Impossible if shared.has_failed() => {}
             FieldCopy::Impossible => {
-                let problem = Problem::NotStorable { name: DISK.into() };
-                shared.fail(self.runtime.me, now, without_location(problem));
+                let problem = Problem::NotStorable { name: DISK_FIELD.into() };
+                shared.record_error(self.runtime.me, now, without_location(problem));
             }
         }
         true
@@ -169,7 +170,7 @@ impl Node for ProgramNode {
         if self.runtime.decided.is_none() {
             self.runtime.held = self.runtime.input;
             if !self.runtime.generals {
-                cx.hold(self.runtime.input, self.runtime.round);
+                cx.record_held_value(self.runtime.input, self.runtime.round);
             }
         }
         self.boot(cx);
@@ -180,8 +181,8 @@ impl Node for ProgramNode {
         let mut named = read_fields(fields)?;
         let table = self.runtime.table.clone();
         let signers = take_field(&mut named, "signers")
-            .map_or(Some(Signers::default()), |it| signers_of(&it))?;
-        let data = take_field(&mut named, VALUE);
+            .map_or(Some(Signers::default()), |it| parse_signers(&it))?;
+        let data = take_field(&mut named, VALUE_FIELD);
         if named.iter().any(|(name, _)| OWN_FIELDS.contains(&&**name)) {
             return None;
         }
@@ -203,17 +204,18 @@ impl Node for ProgramNode {
             forged_field: false,
         };
         Some(ProgramMessage {
-            forged_field: message.forges(&message.fields.named),
+            forged_field: message.has_forged_signature(&message.fields.named),
             ..message.with_value(value)
         })
     }
 
     fn twin(&self, role: NodeId, input: Value) -> Option<Self> {
         let mut runtime = self.runtime.clone();
-        runtime.input = if runtime.generals && role != SENDER { NO_PROPOSAL } else { input };
+        runtime.input =
+            if runtime.generals && role != BROADCAST_SENDER { NO_PROPOSAL } else { input };
         runtime.progress =
             Rc::new(RefCell::new(RoundProgress { undecided: Vec::new(), ended: 0, goes_on: true }));
-        let budget = self.shared.borrow().budget.sibling();
+        let budget = self.shared.borrow().budget.with_same_limits();
         let shared = Shared::new(self.config.clone(), runtime.table.clone(), budget);
         Some(Self {
             machine: None,
@@ -256,10 +258,10 @@ impl Node for ProgramNode {
         self.runtime.record(round, from);
         let own = [
             ("sender", Data::from(from)),
-            ("value", exact.map_or_else(|| self.runtime.data(value), Rc::unwrap_or_clone)),
+            ("value", exact.map_or_else(|| self.runtime.value_to_data(value), Rc::unwrap_or_clone)),
             ("round", Data::from(u32::from(round))),
             ("phase", Data::from(u32::from(phase))),
-            ("signers", names_of(&signers)),
+            ("signers", signers_to_data(&signers)),
         ];
         let mut all = Vec::with_capacity(own.len() + fields.named.len());
         let is_replaced = |name: &str| fields.named.iter().any(|(other, _)| other == name);
@@ -332,7 +334,7 @@ impl ProgramNode {
         let Some((number, operation)) = command_content(request) else { return };
         let mut shared = self.shared.borrow_mut();
         let Some(index) = shared.history.find(client, number) else { return };
-        shared.history.reach(index, self.runtime.me);
+        shared.history.record_arrival(index, self.runtime.me);
         shared.has_changed = true;
         drop(shared);
         let command = command_data(client, number, operation.clone());
@@ -347,11 +349,13 @@ impl ProgramNode {
         }
         let recovers = self.disk.is_some() && self.config.program.defines("recover");
         let mut fields = self.first_fields();
-        fields.push((DISK, self.disk.take().unwrap_or(Data::None)));
+        fields.push((DISK_FIELD, self.disk.take().unwrap_or(Data::None)));
         let mut host = NodeHost { runtime: &mut self.runtime, cx, shared: &self.shared };
         match Machine::new(self.config.program.clone(), &fields, host.budget(), &mut host) {
             Ok(machine) => self.machine = Some(Rc::new(RefCell::new(machine))),
-            Err(error) => return self.shared.borrow_mut().fail(self.runtime.me, cx.now, error),
+            Err(error) => {
+                return self.shared.borrow_mut().record_error(self.runtime.me, cx.now, error);
+            }
         }
         self.end_call(Ok(()), cx.now);
         self.call(if recovers { "recover" } else { "start" }, None, cx);
@@ -388,7 +392,7 @@ impl ProgramNode {
     /// The fields that `me` has at the start.
     fn first_fields(&self) -> Vec<(&'static str, Data)> {
         let NodeRuntime { n, values, neighbours, .. } = &self.runtime;
-        let known = |value| self.runtime.data(Value(value));
+        let known = |value| self.runtime.value_to_data(Value(value));
         let mut neighbours = neighbours.clone();
         neighbours.sort_unstable();
         vec![
@@ -396,12 +400,12 @@ impl ProgramNode {
             ("n", Data::from(*n)),
             ("f", Data::from(self.config.f)),
             ("rounds", Data::from(u32::from(self.config.rounds))),
-            ("input", self.runtime.data(self.runtime.input)),
-            ("value", self.runtime.data(self.runtime.input)),
+            ("input", self.runtime.value_to_data(self.runtime.input)),
+            ("value", self.runtime.value_to_data(self.runtime.input)),
             ("values", Data::List((0..*values).map(known).collect())),
             ("neighbours", Data::List(neighbours.into_iter().map(Data::from).collect())),
             ("round", Data::from(u32::from(self.runtime.round))),
-            ("now", milliseconds(0)),
+            ("now", python_milliseconds(0)),
         ]
     }
 
@@ -413,10 +417,14 @@ impl ProgramNode {
         }
         let Some(machine) = &self.machine else { return };
         let mut machine = machine.borrow_mut();
-        machine.set_field("now", &milliseconds(cx.now));
+        machine.set_field("now", &python_milliseconds(cx.now));
         let watched = self.shared.borrow().recorder.watches(self.runtime.me, cx.now);
-        let begun =
-            self.shared.borrow().recorder.begin(self.runtime.me, cx.now, name, argument.as_ref());
+        let begun = self.shared.borrow().recorder.begin_handler(
+            self.runtime.me,
+            cx.now,
+            name,
+            argument.as_ref(),
+        );
         let wants_lines = watched || begun.is_some() || self.shared.borrow().recorder.wants_lines;
         machine.lines = wants_lines.then(Vec::new);
         let before = if watched { machine.fields() } else { Vec::new() };
@@ -427,9 +435,9 @@ impl ProgramNode {
         let mut shared = self.shared.borrow_mut();
         shared.last = Some(self.runtime.me);
         if let Some(handler) = begun {
-            shared.recorder.end(handler, &mut machine);
+            shared.recorder.end_handler(handler, &mut machine);
         } else if watched {
-            shared.recorder.saw(self.runtime.me, cx.now, &before, &mut machine);
+            shared.recorder.record_call(self.runtime.me, cx.now, &before, &mut machine);
         }
         drop((shared, machine));
         self.end_call(result.map(drop), cx.now);
@@ -440,12 +448,12 @@ impl ProgramNode {
     fn end_call(&mut self, result: Result<(), Error>, now: Tick) {
         let Some(machine) = &self.machine else { return };
         let mut shared = self.shared.borrow_mut();
-        match result.and_then(|()| shared.publish(self.runtime.me, machine)) {
+        match result.and_then(|()| shared.publish_state(self.runtime.me, machine)) {
             Ok(()) => {}
             // An error in a Byzantine node only stops that node, since it is allowed to fall silent
             // anyway.
             Err(_) if self.is_byzantine => self.machine = None,
-            Err(error) => shared.fail(self.runtime.me, now, error),
+            Err(error) => shared.record_error(self.runtime.me, now, error),
         }
     }
 }

@@ -31,12 +31,14 @@ pub struct Output {
     /// has fields.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<String>>"))]
-    pub fields: Vec<String>,
+    #[serde(rename = "fields")]
+    pub message_fields_json: Vec<String>,
     /// If the run ended without reaching its goal: the program's constants whose names contain
     /// `TIMEOUT`, such as `TIMEOUT:100`. They need not be the cause.
     #[serde(skip_serializing_if = "Vec::is_empty")]
     #[cfg_attr(feature = "types", ts(optional, as = "Option<Vec<String>>"))]
-    pub timeouts: Vec<String>,
+    #[serde(rename = "timeouts")]
+    pub timeout_constants: Vec<String>,
 }
 
 /// A line that a node's program printed.
@@ -56,14 +58,14 @@ pub struct Printed {
 impl Output {
     /// Extracts the output from `report`, or returns `None` if the report is not about a Python
     /// program.
-    pub fn of(report: &RunReport) -> Option<&Self> {
+    pub fn in_report(report: &RunReport) -> Option<&Self> {
         report.extension.get::<ProgramExtension>().map(|fields| &fields.output)
     }
 }
 
 impl Command {
     /// The history in a report, in the order of the requests; empty if the run has no clients.
-    pub fn all_of(report: &RunReport) -> &[Self] {
+    pub fn history_in(report: &RunReport) -> &[Self] {
         report.extension.get::<ProgramExtension>().map_or(&[], |fields| &fields.history)
     }
 }

@@ -8,7 +8,7 @@ use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 
 /// The field of `me` that outlasts a crash.
-pub(crate) const DISK: &str = "disk";
+pub(crate) const DISK_FIELD: &str = "disk";
 
 /// What a node's program did in its most recent handler calls up to some moment. Calls at the same
 /// tick are merged.
@@ -92,7 +92,7 @@ impl Recorder {
 
     /// Starts the record of a handler that is about to run. Returns `None` unless all calls are
     /// being recorded.
-    pub(crate) fn begin(
+    pub(crate) fn begin_handler(
         &self,
         node: NodeId,
         tick: Tick,
@@ -122,9 +122,9 @@ impl Recorder {
     }
 
     /// Completes and stores the record of `handler` after it has run in `machine`.
-    pub(crate) fn end(&mut self, handler: HandlerCall, machine: &mut Machine) {
+    pub(crate) fn end_handler(&mut self, handler: HandlerCall, machine: &mut Machine) {
         let is_ignored = |name: &str, data: &Data| {
-            let is_unused_disk = name == DISK && *data == Data::None;
+            let is_unused_disk = name == DISK_FIELD && *data == Data::None;
             is_unused_disk || CONSTANT_FIELDS.contains(&name) || ["now", "round"].contains(&name)
         };
         let effects = self.journal.add(handler.node, machine, is_ignored);
@@ -134,7 +134,7 @@ impl Recorder {
 
     /// Notes the length of `trace` for the last handler, once the engine has carried out its
     /// effects.
-    pub(crate) fn close(&mut self, trace: &Trace) {
+    pub(crate) fn record_trace_length(&mut self, trace: &Trace) {
         if let Some(last) = self.handlers.last_mut() {
             last.events.get_or_insert(trace.events().kind.len() as u32);
         }
@@ -148,7 +148,7 @@ impl Recorder {
 
     /// Records the handler call that the interpreter `machine` has just run. `before` holds the
     /// node's variables before the call. Consecutive calls of one node at the same tick are merged.
-    pub(crate) fn saw(
+    pub(crate) fn record_call(
         &mut self,
         node: NodeId,
         tick: Tick,
@@ -168,7 +168,7 @@ impl Recorder {
         };
         let mut variables: Vec<Variable> = machine.fields().into_iter().map(variable).collect();
         // Hide `me.disk` while it is `None` and unchanged, because most programs never use it.
-        variables.retain(|it| it.name != DISK || it.value != "None" || it.changed);
+        variables.retain(|it| it.name != DISK_FIELD || it.value != "None" || it.changed);
         self.call = Some(ProgramCall { node, tick, lines: all_lines, variables });
     }
 }

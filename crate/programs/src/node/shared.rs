@@ -99,7 +99,11 @@ impl Shared {
     /// # Errors
     ///
     /// If the node's log cannot be copied.
-    pub(crate) fn publish(&mut self, node: NodeId, machine: &SharedMachine) -> Result<(), Error> {
+    pub(crate) fn publish_state(
+        &mut self,
+        node: NodeId,
+        machine: &SharedMachine,
+    ) -> Result<(), Error> {
         if let Some(python) = &mut self.python {
             self.has_changed |= python.update(node as usize, machine);
         }
@@ -111,12 +115,12 @@ impl Shared {
     }
 
     /// Tells the properties that `node` has crashed.
-    pub(crate) fn crash(&mut self, node: NodeId) {
+    pub(crate) fn record_crash(&mut self, node: NodeId) {
         if let Some(python) = &mut self.python {
-            python.copies.crash(node as usize);
+            python.copies.record_crash(node as usize);
         }
         if let Some(log) = self.logs.get_mut(node as usize) {
-            log.crash();
+            log.record_crash();
         }
     }
 
@@ -130,7 +134,7 @@ impl Shared {
 
     /// Records that the program failed with `error` in `node`. This ends the run: no node runs a
     /// handler afterwards.
-    pub(crate) fn fail(&mut self, node: NodeId, tick: Tick, error: Error) {
+    pub(crate) fn record_error(&mut self, node: NodeId, tick: Tick, error: Error) {
         let error = program_error(PROGRAM_KEY, &self.config.text, error);
         self.output.error = Some(RunError { node, tick, error });
     }

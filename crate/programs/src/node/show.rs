@@ -17,7 +17,7 @@ const DEFAULT_NAMES: [&str; 7] = ["value", "role", "term", "view", "ballot", "lo
 struct Spectator;
 
 impl Host for Spectator {
-    fn methods(&self) -> &'static [&'static str] {
+    fn method_names(&self) -> &'static [&'static str] {
         METHODS
     }
 

@@ -7,7 +7,8 @@ use crate::python_properties::calls::PythonProperties;
 use bivouac_interpreter::Data;
 use std::collections::BTreeMap;
 
-/// The limit on the texts of all states together. A state takes about ten times the memory of its text.
+/// The limit on the texts of all states together. A state takes about ten times the memory of its
+/// text.
 const TEXT_BYTES_MAX: usize = 4 << 20;
 
 /// The state of the linearizability check for an object that the user specifies with the Python
@@ -64,7 +65,7 @@ struct Calls<'a> {
 impl Specification for Calls<'_> {
     type State = usize;
 
-    fn initial(&self) -> usize {
+    fn initial_state(&self) -> usize {
         0
     }
 
@@ -72,7 +73,7 @@ impl Specification for Calls<'_> {
         self.object.text_bytes > TEXT_BYTES_MAX
     }
 
-    fn step(&mut self, state: usize, index: usize, is_open: bool) -> Option<usize> {
+    fn apply_call(&mut self, state: usize, index: usize, is_open: bool) -> Option<usize> {
         let command = &self.history[index];
         if !self.object.transitions.contains_key(&(state, index)) {
             let (next, result) =

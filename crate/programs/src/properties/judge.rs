@@ -9,7 +9,7 @@ use crate::clients::log_client::LogClient;
 use crate::commands::linearizability::Linearizability;
 use crate::config::{ProgramConfig, Stop};
 use crate::node::shared::Shared;
-use crate::properties::problems::{RunState, properties_of};
+use crate::properties::problems::{RunState, problem_properties};
 use crate::python_properties::calls::PythonProperties;
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
@@ -37,7 +37,7 @@ const STABILISATION_FACTOR: Tick = 4;
 
 /// For how many ticks a run with this `deadline` continues after all liveness properties are met,
 /// so that late violations can still show.
-pub fn grace(deadline: Tick) -> Tick {
+pub fn grace_period(deadline: Tick) -> Tick {
     deadline.div_ceil(GRACE_DIVISOR)
 }
 
@@ -72,7 +72,7 @@ pub(crate) struct JudgeHandle(pub(crate) Rc<RefCell<Judge>>);
 impl Supervisor for JudgeHandle {
     fn observe(&mut self, engine: &mut Engine, node: Option<NodeId>) {
         let mut judge = self.0.borrow_mut();
-        judge.state.shared.borrow_mut().recorder.close(engine.trace());
+        judge.state.shared.borrow_mut().recorder.record_trace_length(engine.trace());
         if judge.state.shared.borrow().has_failed() {
             return;
         }
@@ -82,7 +82,7 @@ impl Supervisor for JudgeHandle {
                 judge.state.shared.borrow_mut().recorder.end_history();
             }
         }
-        if engine.is_open() {
+        if engine.is_sending_allowed() {
             judge.request(engine);
             judge.set_end(engine);
         }
@@ -97,7 +97,7 @@ impl Judge {
         let may_be_endless = has_timers || config.has_log_client || config.workload.is_some();
         let is_limited = scenario.until.is_some() || config.deadline.is_some();
         Self {
-            monitor: Monitor::new(properties_of(scenario)),
+            monitor: Monitor::new(problem_properties(scenario)),
             first_roles: state.decisions.roles.clone(),
             state,
             client: config.has_log_client.then(|| LogClient::new(scenario)),
@@ -123,7 +123,7 @@ impl Judge {
     /// has no liveness property, so its goal is to commit any entry.
     pub(crate) fn is_unfinished(&self) -> bool {
         let has_empty_logs = self.config.problem == ProblemKind::Log
-            && self.state.shared.borrow().logs.iter().all(|log| log.committed().is_empty());
+            && self.state.shared.borrow().logs.iter().all(|log| log.committed_entries().is_empty());
         !self.has_failed() && (!self.monitor.judgement.terminated || has_empty_logs)
     }
 
@@ -135,7 +135,7 @@ impl Judge {
     pub(crate) fn judgement(&self) -> Judgement {
         let mut judgement = self.monitor.judgement.clone();
         if let Some(error) = self.state.shared.borrow().error() {
-            judgement.abandon(error.clone().into());
+            judgement.record_program_error(error.clone().into());
         }
         judgement
     }
@@ -218,8 +218,8 @@ impl Judge {
     fn request(&mut self, engine: &mut Engine) {
         if let Some(client) = self.client.as_mut().filter(|_| !engine.faults().awaits_request()) {
             let is_open = |command: &str| !self.state.is_committed(command);
-            if let Some(entry) = client.request(engine.now(), is_open) {
-                engine.schedule(entry);
+            if let Some(entry) = client.next_request_entry(engine.now(), is_open) {
+                engine.add_schedule_entry(entry);
             }
         }
     }
@@ -227,7 +227,7 @@ impl Judge {
     /// The tick at which a time limit of `ticks` expires, counting from `STABILISATION_FACTOR`
     /// times the end of the last fault. The factor allows for timeouts that grew by exponential
     /// backoff during the faults.
-    fn after(&self, ticks: Tick, engine: &Engine) -> Tick {
+    fn expiry_tick(&self, ticks: Tick, engine: &Engine) -> Tick {
         // In reliable broadcast, a faulty sender may begin at any time, so count the limit from the
         // first decision.
         let is_free =
@@ -241,7 +241,8 @@ impl Judge {
             && self.monitor.verdicts(PropertyKind::Eventually).next().is_some()
             && !engine.faults().awaits_recovery()
             && self.state.shared.borrow().history.busy_clients == 0;
-        let has_open_commands = self.state.shared.borrow().history.open().next().is_some();
+        let has_open_commands =
+            self.state.shared.borrow().history.unanswered_indices().next().is_some();
         self.terminated = is_done.then(|| self.terminated.unwrap_or(engine.now()));
         // An `eventually_` property must still hold after all faults are over, so the run may not
         // end early.
@@ -252,9 +253,9 @@ impl Judge {
         let end = match (self.config.deadline, done) {
             (Some(deadline), Some(tick)) => {
                 engine.limit_rounds(GRACE_ROUNDS);
-                tick.max(late) + grace(deadline)
+                tick.max(late) + grace_period(deadline)
             }
-            (Some(deadline), None) => self.after(deadline, engine),
+            (Some(deadline), None) => self.expiry_tick(deadline, engine),
             (None, Some(_))
                 if self.config.serves_commands()
                     && self.config.stop == Stop::Decided
@@ -263,7 +264,7 @@ impl Judge {
                 return engine.halt();
             }
             (None, _) => match self.usual_time {
-                Some(ticks) => self.after(ticks, engine),
+                Some(ticks) => self.expiry_tick(ticks, engine),
                 None => return,
             },
         };
@@ -272,7 +273,7 @@ impl Judge {
 
     /// The limit of rounds or the default limit of time, if it has ended the run. [`Limit::of`]
     /// reports the other limits.
-    pub(crate) fn limit(&self, engine: &Engine) -> Option<Limit> {
+    pub(crate) fn reached_limit(&self, engine: &Engine) -> Option<Limit> {
         // After an error, the engine keeps counting rounds although no node acts, so report no
         // limit.
         if self.state.shared.borrow().has_failed() {
@@ -283,7 +284,7 @@ impl Judge {
         if ended >= rounds && !self.monitor.judgement.terminated {
             return Some(Limit::Rounds { rounds });
         }
-        let tick = self.after(self.usual_time?, engine);
+        let tick = self.expiry_tick(self.usual_time?, engine);
         (engine.now() >= tick).then_some(Limit::Until { tick })
     }
 
@@ -299,14 +300,14 @@ impl Judge {
             let values = self.state.decisions.values.iter_mut().zip(engine.held_values());
             values.for_each(|(decision, held)| *decision = decision.or(held));
         }
-        self.show(engine, self.end(engine));
-        self.measures = self.state.measure();
+        self.show(engine, self.run_end(engine));
+        self.measures = self.state.evaluate_measures();
         self.note_property_error(engine);
     }
 
     /// How the run ended, for judging liveness. `None` if it was stopped by a limit that is not a
     /// deadline.
-    fn end(&self, engine: &Engine) -> Option<RunEnd> {
+    fn run_end(&self, engine: &Engine) -> Option<RunEnd> {
         let faults = engine.faults();
         let chance = self.state.shared.borrow().uses_chance;
         let last_round = RunEnd::Rounds { rounds: self.config.rounds, chance };
@@ -314,11 +315,11 @@ impl Judge {
             let is_last = seen.rounds >= self.config.rounds;
             return seen.goal_round.map(|_| RunEnd::Stop).or(is_last.then_some(last_round));
         }
-        let due = self.config.deadline.map(|deadline| self.after(deadline, engine));
+        let due = self.config.deadline.map(|deadline| self.expiry_tick(deadline, engine));
         let due = due.filter(|&due| self.until.is_none_or(|until| due <= until));
-        if engine.is_open() && !faults.awaits_request() && !faults.awaits_recovery() {
-            Some(if engine.announces_rounds() { last_round } else { RunEnd::Rest })
-        } else if due.is_some_and(|due| engine.is_open() || due <= engine.now()) {
+        if engine.is_sending_allowed() && !faults.awaits_request() && !faults.awaits_recovery() {
+            Some(if engine.announces_rounds() { last_round } else { RunEnd::Quiescent })
+        } else if due.is_some_and(|due| engine.is_sending_allowed() || due <= engine.now()) {
             Some(RunEnd::Deadline { chance })
         } else {
             let has_goal = self.monitor.verdicts(PropertyKind::Eventually).next().is_some();

@@ -5,7 +5,7 @@ use crate::clients::log_client::log_commands;
 use crate::commands::linearizability::Linearizability;
 use crate::commands::log::LogHistory;
 use crate::commands::store;
-use crate::config::{ProgramConfig, SENDER};
+use crate::config::{BROADCAST_SENDER, ProgramConfig};
 use crate::node::shared::Shared;
 use crate::properties::custom_object::CustomObject;
 use crate::python_properties::calls::NodeStatus;
@@ -82,12 +82,12 @@ impl RunState {
     }
 
     fn honest_inputs(&self) -> impl Iterator<Item = (NodeId, Value)> {
-        self.decisions.honest().map(|(node, _)| (node, self.inputs[node as usize]))
+        self.decisions.honest_nodes().map(|(node, _)| (node, self.inputs[node as usize]))
     }
 
     /// The correct nodes that have not committed one of these commands.
-    fn lacking(&self, commands: &[&str]) -> impl Iterator<Item = NodeId> {
-        self.decisions.correct().map(|(node, _)| node).filter(move |&node| {
+    fn nodes_lacking_commit(&self, commands: &[&str]) -> impl Iterator<Item = NodeId> {
+        self.decisions.correct_nodes().map(|(node, _)| node).filter(move |&node| {
             let shared = self.shared.borrow();
             !commands.iter().all(|it| shared.logs[node as usize].has(it))
         })
@@ -96,7 +96,7 @@ impl RunState {
     /// Whether an honest node that is running has committed `command`.
     pub(crate) fn is_committed(&self, command: &str) -> bool {
         let shared = self.shared.borrow();
-        let mut honest = self.decisions.honest().map(|(node, _)| node as usize);
+        let mut honest = self.decisions.honest_nodes().map(|(node, _)| node as usize);
         honest.any(|node| !self.crashed[node] && shared.logs[node].has(command))
     }
 
@@ -119,7 +119,7 @@ impl RunState {
 
     /// The nodes that are passed to a property written in Python: all non-Byzantine ones or, with
     /// `only_correct`, only the correct ones.
-    fn statuses(&self, only_correct: bool) -> Vec<NodeStatus> {
+    fn node_statuses(&self, only_correct: bool) -> Vec<NodeStatus> {
         let counts = |&id: &usize| match self.decisions.roles[id] {
             FaultStatus::Byzantine => false,
             FaultStatus::Crashed => !only_correct,
@@ -135,17 +135,17 @@ impl RunState {
     }
 
     /// Evaluates the measures written in Python (`measure_…`).
-    pub(crate) fn measure(&self) -> Measures {
-        let mut nodes = self.statuses(false);
+    pub(crate) fn evaluate_measures(&self) -> Measures {
+        let mut nodes = self.node_statuses(false);
         let Shared { python, history, .. } = &mut *self.shared.borrow_mut();
         let Some(python) = python else { return Measures::new() };
         nodes.retain(|node| python.copies.has_started(node.id));
-        python.measure(&nodes, history)
+        python.evaluate_measures(&nodes, history)
     }
 
     /// Whether the sender of a broadcast has failed.
     pub(crate) fn has_faulty_sender(&self) -> bool {
-        self.decisions.roles[SENDER as usize] != FaultStatus::Correct
+        self.decisions.roles[BROADCAST_SENDER as usize] != FaultStatus::Correct
     }
 
     /// The error in a property in Python, if there has been one.
@@ -154,11 +154,11 @@ impl RunState {
     }
 }
 
-pub(crate) fn properties_of(scenario: &Scenario) -> Vec<Property<RunState>> {
+pub(crate) fn problem_properties(scenario: &Scenario) -> Vec<Property<RunState>> {
     let config: &ProgramConfig = scenario.config();
     let mut all = match config.problem {
-        ProblemKind::Custom => Vec::from_iter(config.has_apply().then(linearizability)),
-        ProblemKind::Store => vec![linearizability(), all_answered(config)],
+        ProblemKind::Custom => Vec::from_iter(config.has_apply().then(linearizability_property)),
+        ProblemKind::Store => vec![linearizability_property(), all_answered(config)],
         ProblemKind::Log => of_log(scenario).collect(),
         problem => decision_properties(problem, scenario.values).into(),
     };
@@ -174,7 +174,7 @@ fn decision_properties(problem: ProblemKind, values: u8) -> [Property<RunState>;
         })
     } else {
         Property::always("agreement", "agreement", |state: &RunState, is_over| {
-            state.decisions.agreement(is_over, &|it| state.name(it))
+            state.decisions.check_agreement(is_over, &|it| state.name(it))
         })
     };
     let termination = if problem == ProblemKind::ReliableBroadcast {
@@ -184,15 +184,15 @@ fn decision_properties(problem: ProblemKind, values: u8) -> [Property<RunState>;
             state.decisions.all_have_value(ViolationReason::Undecided)
         })
     };
-    [agreement, validity(problem, values), termination]
+    [agreement, validity_property(problem, values), termination]
 }
 
 /// The validity property of `problem`. `values` is the number of values in the scenario; deciding
 /// any other value, unless a client requested it, is a violation.
-fn validity(problem: ProblemKind, values: u8) -> Property<RunState> {
+fn validity_property(problem: ProblemKind, values: u8) -> Property<RunState> {
     let each = |definition, objection: fn(&RunState, NodeId, Value) -> Option<Violation>| {
         Property::always("validity", definition, move |state: &RunState, is_over| {
-            state.decisions.validity(is_over, |node, value| {
+            state.decisions.check_validity(is_over, |node, value| {
                 let is_known =
                     value.0 < values || state.proposed.iter().any(|it| *it == state.data(value));
                 let unknown = || state.wrong(ViolationReason::NotAValue, &[node], &[value]);
@@ -206,7 +206,11 @@ fn validity(problem: ProblemKind, values: u8) -> Property<RunState> {
         ProblemKind::Election => each("election", against_leader),
         ProblemKind::Broadcast | ProblemKind::Generals | ProblemKind::ReliableBroadcast => {
             Property::always("validity", "sender", |state: &RunState, is_over| {
-                state.decisions.obeys(state.inputs[SENDER as usize], is_over, &|it| state.name(it))
+                state.decisions.check_commander_obeyed(
+                    state.inputs[BROADCAST_SENDER as usize],
+                    is_over,
+                    &|it| state.name(it),
+                )
             })
         }
         _ => Property::always("validity", "unanimous", |state: &RunState, is_over| {
@@ -237,7 +241,7 @@ fn against_commit(state: &RunState, node: NodeId, value: Value) -> Option<Violat
 /// one.
 fn against_leader(state: &RunState, node: NodeId, value: Value) -> Option<Violation> {
     let table = state.shared.borrow().values.clone();
-    let inputs = state.decisions.correct().map(|(node, _)| state.inputs[node as usize]);
+    let inputs = state.decisions.correct_nodes().map(|(node, _)| state.inputs[node as usize]);
     let largest = inputs.max_by(|&one, &two| table.borrow().compare(one, two)).unwrap_or(value);
     let is_valid = state.inputs.contains(&value) && table.borrow().compare(largest, value).is_le();
     (!is_valid).then(|| state.wrong(ViolationReason::NotLargest, &[node], &[value, largest]))
@@ -246,7 +250,9 @@ fn against_leader(state: &RunState, node: NodeId, value: Value) -> Option<Violat
 /// The termination property of reliable broadcast: all correct nodes must decide, but if the sender
 /// is faulty, it is also fine if none does (Bracha 1987).
 fn all_or_none(state: &RunState, is_over: bool) -> Finding {
-    if state.has_faulty_sender() && state.decisions.correct().all(|(_, value)| value.is_none()) {
+    if state.has_faulty_sender()
+        && state.decisions.correct_nodes().all(|(_, value)| value.is_none())
+    {
         return if is_over { Finding::Vacuous } else { Finding::Open };
     }
     state.decisions.all_have_value(ViolationReason::Undecided)
@@ -263,7 +269,7 @@ fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<RunState>> {
     });
     let commands = log_commands(scenario);
     let all_commit = move |state: &RunState, _| {
-        let lacking: Vec<NodeId> = state.lacking(&commands).collect();
+        let lacking: Vec<NodeId> = state.nodes_lacking_commit(&commands).collect();
         if lacking.is_empty() {
             return Finding::Held;
         }
@@ -274,14 +280,16 @@ fn of_log(scenario: &Scenario) -> impl Iterator<Item = Property<RunState>> {
     [agreement, validity].into_iter().chain(has_log_client.then_some(termination))
 }
 
-fn linearizability() -> Property<RunState> {
+fn linearizability_property() -> Property<RunState> {
     Property::always("linearizability", "linearizability", |state: &RunState, _| {
         let Linearizability::Violated(indices) = &state.linearizability else {
             let holds = state.linearizability == Linearizability::Holds;
             return if holds { Finding::Held } else { Finding::Open };
         };
         let history = &state.shared.borrow().history;
-        history.violation(ViolationReason::NotLinearizable, indices, |it| it.answered_by).into()
+        history
+            .build_violation(ViolationReason::NotLinearizable, indices, |it| it.answered_by)
+            .into()
     })
 }
 
@@ -293,7 +301,7 @@ fn all_answered(config: &ProgramConfig) -> Property<RunState> {
     let definition = if retries { "answered" } else { "answered-if-reached" };
     Property::eventually("termination", definition, move |state: &RunState, is_over| {
         let history = &state.shared.borrow().history;
-        if state.decisions.correct().next().is_none() {
+        if state.decisions.correct_nodes().next().is_none() {
             return Finding::Vacuous;
         }
         if history.busy_clients > 0 && !is_over {
@@ -301,11 +309,13 @@ fn all_answered(config: &ProgramConfig) -> Property<RunState> {
         }
         let is_correct =
             |node: NodeId| state.decisions.roles[node as usize] == FaultStatus::Correct;
-        let owed = history.open().filter(|&index| retries || history.is_ignored(index, is_correct));
+        let owed = history
+            .unanswered_indices()
+            .filter(|&index| retries || history.is_ignored(index, is_correct));
         match owed.collect::<Vec<_>>() {
-            owed if !owed.is_empty() => {
-                history.violation(ViolationReason::Unanswered, &owed, |it| Some(it.client)).into()
-            }
+            owed if !owed.is_empty() => history
+                .build_violation(ViolationReason::Unanswered, &owed, |it| Some(it.client))
+                .into(),
             _ if history.busy_clients > 0 => Finding::Open,
             _ => Finding::Held,
         }
@@ -318,7 +328,7 @@ fn all_answered(config: &ProgramConfig) -> Property<RunState> {
 fn in_python(index: usize, name: &str) -> Property<RunState> {
     let is_eventual = is_eventual(name);
     let predicate = move |state: &RunState, is_over| {
-        let nodes = state.statuses(is_eventual);
+        let nodes = state.node_statuses(is_eventual);
         if nodes.is_empty() {
             return Finding::Vacuous;
         }

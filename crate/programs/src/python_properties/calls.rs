@@ -7,7 +7,7 @@ use crate::commands::history::History;
 use crate::parser::program_error;
 use crate::python_properties::copies::{FieldRead, NodeCopies, SharedMachine};
 use crate::python_properties::module::{
-    APPLY, LoadingHost, OPERATION, PropertyModule, is_eventual,
+    APPLY_FUNCTION, LoadingHost, OPERATION_FUNCTION, PropertyModule, is_eventual,
 };
 use bivouac_interpreter::{
     Argument, Budget, Data, Error, FIELD_NAMES, FieldCopy, Host, Problem, PropertyMachine,
@@ -25,10 +25,10 @@ use std::sync::Arc;
 /// The name of the node field `sent`, which counts the node's messages to others. It changes in
 /// most handlers, so a Python property is evaluated again for it only if the property reads it by
 /// name.
-const SENT: &str = "sent";
+const SENT_FIELD: &str = "sent";
 /// The fields of a node that Python properties get from the engine rather than from the program, in
 /// addition to `sent`.
-const OF_THE_ENGINE: [&str; 2] = ["decision", "crashed"];
+const ENGINE_FIELDS: [&str; 2] = ["decision", "crashed"];
 /// The fields of `me` that no program changes, and that say nothing about a violation.
 pub(crate) const CONSTANT_FIELDS: [&str; 6] = ["id", "n", "f", "values", "neighbours", "rounds"];
 /// The initial capacity of a call's list of reads. A property seldom reads more fields.
@@ -56,8 +56,8 @@ pub(crate) struct NodeStatus {
 }
 
 impl NodeStatus {
-    /// The value of `name`, if it is one of [`OF_THE_ENGINE`].
-    fn field(&self, name: &str) -> Option<Data> {
+    /// The value of `name`, if it is one of [`ENGINE_FIELDS`].
+    fn engine_field(&self, name: &str) -> Option<Data> {
         match name {
             "decision" => Some(self.decision.clone()),
             "crashed" => Some(Data::Bool(self.crashed)),
@@ -70,9 +70,9 @@ impl NodeStatus {
 #[derive(Debug, Default)]
 struct PropertyReads {
     fields: Vec<FieldRead>,
-    /// Whether the call read `decision` or `crashed` ([`OF_THE_ENGINE`]).
+    /// Whether the call read `decision` or `crashed` ([`ENGINE_FIELDS`]).
     status: bool,
-    /// Whether the call read the field [`SENT`].
+    /// Whether the call read the field [`SENT_FIELD`].
     sent: bool,
     /// The [`History::version`] at the time of the call, if the property takes the history.
     history: Option<u32>,
@@ -106,13 +106,15 @@ impl Host for PropertyHost<'_> {
     fn field(&mut self, node: usize, name: &str) -> Result<Rc<FieldCopy>, Problem> {
         let nodes = self.nodes;
         let status = &nodes[nodes.partition_point(|other| other.id < node)];
-        if let Some(data) = status.field(name) {
+        if let Some(data) = status.engine_field(name) {
             self.reads.status = true;
             let own = if self.is_given { None } else { Some(self.own_field(node, name)?) };
             let own = own.filter(|own| **own != FieldCopy::Absent);
             return Ok(own.unwrap_or_else(|| Rc::new(FieldCopy::Value(data))));
         }
-        if name == SENT && (self.is_given || *self.own_field(node, name)? == FieldCopy::Absent) {
+        if name == SENT_FIELD
+            && (self.is_given || *self.own_field(node, name)? == FieldCopy::Absent)
+        {
             self.reads.sent = true;
             return Ok(Rc::new(FieldCopy::Value(status.sent.into())));
         }
@@ -120,7 +122,7 @@ impl Host for PropertyHost<'_> {
         if name == FIELD_NAMES
             && let FieldCopy::Value(Data::List(own)) = &*copy
         {
-            let names = own.iter().cloned().chain(OF_THE_ENGINE.map(Data::from));
+            let names = own.iter().cloned().chain(ENGINE_FIELDS.map(Data::from));
             return Ok(Rc::new(FieldCopy::Value(Data::List(names.collect()))));
         }
         Ok(copy)
@@ -132,7 +134,7 @@ impl Host for PropertyHost<'_> {
 struct PropertyCall {
     nodes: Vec<NodeStatus>,
     reads: PropertyReads,
-    /// The count of writes to global variables ([`PropertyMachine::writes`]) before the call.
+    /// The count of writes to global variables ([`PropertyMachine::write_count`]) before the call.
     writes: u64,
     result: Result<bool, Error>,
 }
@@ -146,7 +148,7 @@ pub(crate) struct PythonProperties {
     pub(crate) copies: NodeCopies,
     /// The cached last call of each Python property, in the same order as `module.names`.
     calls: Vec<Option<PropertyCall>>,
-    /// The count of writes to global variables ([`PropertyMachine::writes`]) at the last
+    /// The count of writes to global variables ([`PropertyMachine::write_count`]) at the last
     /// [`Self::update`].
     writes: u64,
     /// The first error that a property raised. After it, no property is called again.
@@ -176,13 +178,15 @@ impl PythonProperties {
         let has_changed = self.copies.update(node, machine);
         let Ok(own) = &mut self.machine else { return true };
         // Properties that the scenario supplies share no global variables with the program.
-        let has_withheld = !self.module.is_given() && own.follow(&mut machine.borrow_mut());
+        let has_withheld =
+            !self.module.is_given() && own.track_global_changes(&mut machine.borrow_mut());
         if has_withheld {
             self.calls.fill_with(|| None);
         }
         // If a property has written a global variable, its next call may read that and give another
         // result.
-        let has_written = std::mem::replace(&mut self.writes, own.writes()) != own.writes();
+        let has_written =
+            std::mem::replace(&mut self.writes, own.write_count()) != own.write_count();
         has_changed || has_withheld || has_written || self.is_exhausted()
     }
 
@@ -225,7 +229,7 @@ impl PythonProperties {
         let finding = match call.result {
             Ok(true) => Finding::Held,
             _ if may_wait => Finding::Open,
-            _ => self.failure(index, &call),
+            _ => self.finding_from_failure(index, &call),
         };
         self.calls[index] = Some(call);
         finding
@@ -235,7 +239,7 @@ impl PythonProperties {
     /// the same values.
     fn would_repeat(&self, last: &PropertyCall, nodes: &[NodeStatus], history: &History) -> bool {
         let both = || last.nodes.iter().zip(nodes);
-        self.machine.as_ref().is_ok_and(|machine| machine.writes() == last.writes)
+        self.machine.as_ref().is_ok_and(|machine| machine.write_count() == last.writes)
             && last.nodes.iter().map(|node| node.id).eq(nodes.iter().map(|node| node.id))
             && (!last.reads.status
                 || both()
@@ -256,7 +260,7 @@ impl PythonProperties {
         };
         let name = &self.module.names[index];
         let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
-        let writes = machine.writes();
+        let writes = machine.write_count();
         let arguments = self.module.arguments(name, &ids, history);
         let has_history = matches!(arguments.last(), Some(Argument::Data(_)));
         let mut host = PropertyHost {
@@ -279,7 +283,8 @@ impl PythonProperties {
             if let Data::Bool(holds) = data {
                 return Ok(holds);
             }
-            let problem = Problem::PropertyResult { name: name.clone(), found: short(&data) };
+            let problem =
+                Problem::PropertyResult { name: name.clone(), found: format_shortened(&data) };
             Err(Error::new(self.module.program.location_of(name), problem))
         });
         PropertyCall { nodes, reads, writes, result }
@@ -287,7 +292,7 @@ impl PythonProperties {
 
     /// Converts a failed call into a finding. Returning `False` or failing an `assert` is a
     /// violation. Any other exception is an error in the property, and leaves the verdict open.
-    fn failure(&mut self, index: usize, call: &PropertyCall) -> Finding {
+    fn finding_from_failure(&mut self, index: usize, call: &PropertyCall) -> Finding {
         let states: Vec<_> = call.nodes.iter().filter_map(|node| self.describe(node)).collect();
         let states = states.iter().map(|state| with_short_fields(state, &states)).collect();
         let PropertyModule { key, text, names, .. } = &*self.module;
@@ -312,7 +317,11 @@ impl PythonProperties {
 
     /// Calls the Python functions `measure_…` on `nodes` and returns their values. A function that
     /// returns `None` is left out.
-    pub(crate) fn measure(&mut self, nodes: &[NodeStatus], history: &History) -> Measures {
+    pub(crate) fn evaluate_measures(
+        &mut self,
+        nodes: &[NodeStatus],
+        history: &History,
+    ) -> Measures {
         let module = self.module.clone();
         let ids: Vec<usize> = nodes.iter().map(|node| node.id).collect();
         let mut measures = Measures::new();
@@ -329,7 +338,10 @@ impl PythonProperties {
                 Data::None => Ok(None),
                 Data::Bool(truth) => Ok(Some(u64::from(truth))),
                 Data::Int(count @ 0..) => Ok(Some(count.unsigned_abs())),
-                other => Err(Problem::MeasureResult { name: name.clone(), found: short(&other) }),
+                other => Err(Problem::MeasureResult {
+                    name: name.clone(),
+                    found: format_shortened(&other),
+                }),
             };
             if let Some(Some(value)) = self.read_result(name, result, read) {
                 measures.insert(name.clone().into(), value);
@@ -340,10 +352,16 @@ impl PythonProperties {
 
     /// Calls the Python function `operation` to generate a client's next command, possibly at
     /// random. The argument `number` counts that client's commands. Returns `None` after an error.
-    pub(crate) fn operation(&mut self, client: NodeId, number: u32, draws: Draws) -> Option<Data> {
+    pub(crate) fn generate_operation(
+        &mut self,
+        client: NodeId,
+        number: u32,
+        draws: Draws,
+    ) -> Option<Data> {
         let arguments = [client, number].map(|it| Argument::Data(it.into())).into();
-        let result = try_out(&self.machine, OPERATION, arguments, &mut OperationHost(draws));
-        self.read_result(OPERATION, result, |operation| Ok(operation.without_classes()))
+        let result =
+            try_out(&self.machine, OPERATION_FUNCTION, arguments, &mut OperationHost(draws));
+        self.read_result(OPERATION_FUNCTION, result, |operation| Ok(operation.without_classes()))
     }
 
     /// Calls the Python function `apply`, which specifies the clients' object. Returns the next
@@ -353,12 +371,12 @@ impl PythonProperties {
             return None;
         }
         let arguments = [state, operation].map(|it| Argument::Data(it.clone())).into();
-        let result = try_out(&self.machine, APPLY, arguments, &mut ());
-        let (state, result) = self.read_result(APPLY, result, |pair| match &pair {
+        let result = try_out(&self.machine, APPLY_FUNCTION, arguments, &mut ());
+        let (state, result) = self.read_result(APPLY_FUNCTION, result, |pair| match &pair {
             Data::Tuple(items) if let [state, result] = &items[..] => {
                 Ok((state.clone(), result.clone()))
             }
-            other => Err(Problem::ApplyResult { found: short(other) }),
+            other => Err(Problem::ApplyResult { found: format_shortened(other) }),
         })?;
         Some((state, self.machine.as_mut().ok()?.without_classes(&result)))
     }
@@ -388,22 +406,22 @@ impl PythonProperties {
     /// Describes `node` for a violation, by the fields that properties have read. Returns `None` if
     /// there are none.
     fn describe(&mut self, node: &NodeStatus) -> Option<NodeFields> {
-        let mut fields = self.copies.values(node.id);
+        let mut fields = self.copies.watched_field_values(node.id);
         fields.retain(|(name, _)| {
             let is_hidden =
-                self.module.is_given() && (name == SENT || OF_THE_ENGINE.contains(&&**name));
+                self.module.is_given() && (name == SENT_FIELD || ENGINE_FIELDS.contains(&&**name));
             !is_hidden && !CONSTANT_FIELDS.contains(&&**name)
         });
-        for name in OF_THE_ENGINE {
+        for name in ENGINE_FIELDS {
             let is_set = |data: &Data| !matches!(data, Data::None | Data::Bool(false));
-            if let Some(data) = node.field(name).filter(is_set)
+            if let Some(data) = node.engine_field(name).filter(is_set)
                 && fields.iter().all(|(own, _)| own != name)
             {
                 fields.push((name.into(), data));
             }
         }
-        if self.reads_sent() && fields.iter().all(|(own, _)| own != SENT) {
-            fields.push((SENT.into(), node.sent.into()));
+        if self.reads_sent() && fields.iter().all(|(own, _)| own != SENT_FIELD) {
+            fields.push((SENT_FIELD.into(), node.sent.into()));
         }
         if fields.is_empty() {
             return None;
@@ -424,8 +442,8 @@ fn try_out(
     machine.as_ref().map_err(Error::clone)?.try_out(name, arguments, host)
 }
 
-/// Shortens the long fields of `state`, and keeps the places where they differ from the fields of the
-/// same name in `all` nodes.
+/// Shortens the long fields of `state`, and keeps the places where they differ from the fields of
+/// the same name in `all` nodes.
 fn with_short_fields(state: &NodeFields, all: &[NodeFields]) -> NodeFields {
     let short = |field: &String| {
         let name = field.split_inclusive('=').next().unwrap_or_default();
@@ -436,6 +454,6 @@ fn with_short_fields(state: &NodeFields, all: &[NodeFields]) -> NodeFields {
 }
 
 /// Formats an invalid result for an error message, shortened to `TEXT_MAX` characters.
-fn short(data: &Data) -> String {
+fn format_shortened(data: &Data) -> String {
     shortened(data.to_string(), TEXT_MAX)
 }

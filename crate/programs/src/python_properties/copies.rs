@@ -92,12 +92,12 @@ impl NodeCopies {
 
     /// Records that `node` has crashed. Its interpreter is kept, because a property may still read
     /// a variable that has not been copied yet.
-    pub(crate) fn crash(&mut self, node: usize) {
+    pub(crate) fn record_crash(&mut self, node: usize) {
         let Some(CopiedNode { machine, crashed_bytes, .. }) = &mut self.nodes[node] else {
             return;
         };
         self.budget.free(*crashed_bytes);
-        *crashed_bytes = machine.borrow().bytes();
+        *crashed_bytes = machine.borrow().size_in_bytes();
         // Ignore a failure here. If the memory budget is exceeded, the next call of a property
         // reports that.
         let _ = self.budget.allocate(*crashed_bytes);
@@ -127,7 +127,7 @@ impl NodeCopies {
 
     /// The values in `node` of all fields that properties have read from any node, in the order of
     /// the fields of `me`.
-    pub(crate) fn values(&mut self, node: usize) -> Vec<(String, Data)> {
+    pub(crate) fn watched_field_values(&mut self, node: usize) -> Vec<(String, Data)> {
         let Some(CopiedNode { machine, .. }) = &self.nodes[node] else {
             return Vec::new();
         };

@@ -3,7 +3,9 @@
 
 use crate::commands::history::History;
 use crate::parser::program_error;
-use bivouac_interpreter::{Argument, Budget, HISTORY, Host, Problem, Program, PropertyMachine};
+use bivouac_interpreter::{
+    Argument, Budget, HISTORY_PARAMETER, Host, Problem, Program, PropertyMachine,
+};
 use bivouac_scenario::PROPERTIES_KEY;
 use bivouac_scenario::{Allowed, InputError};
 use bivouac_sim::rng::Purpose;
@@ -13,20 +15,20 @@ use std::sync::Arc;
 pub(crate) const PROGRAM_KEY: &str = "py";
 /// The prefixes that make a function a property: `invariant` for safety, and `eventually` for
 /// liveness.
-const WORDS: [&str; 2] = ["invariant", "eventually"];
+const PROPERTY_PREFIXES: [&str; 2] = ["invariant", "eventually"];
 /// The prefix that makes a function a measure.
-const MEASURE: &str = "measure_";
+const MEASURE_PREFIX: &str = "measure_";
 /// The names of two Python functions for custom clients: `operation` generates their operations,
 /// and `apply` specifies the correct results.
-pub(crate) const OPERATION: &str = "operation";
-pub(crate) const APPLY: &str = "apply";
+pub(crate) const OPERATION_FUNCTION: &str = "operation";
+pub(crate) const APPLY_FUNCTION: &str = "apply";
 
 /// The RNG stream of a program's module `random`.
 pub(crate) const PROGRAM_DRAWS: Purpose = Purpose(26);
 
 /// Whether the property with this name must hold only eventually.
 pub(crate) fn is_eventual(name: &str) -> bool {
-    name.starts_with(WORDS[1])
+    name.starts_with(PROPERTY_PREFIXES[1])
 }
 
 /// A parsed Python source that defines properties or measures: the program itself, or a separate
@@ -40,8 +42,8 @@ pub(crate) struct PropertyModule {
     pub(crate) names: Vec<String>,
     /// The names of the functions `measure_…`.
     pub(crate) measures: Vec<String>,
-    /// `has_operation` is true if the source defines [`OPERATION`] and the scenario has clients
-    /// that use it. `has_apply` says the same for [`APPLY`].
+    /// `has_operation` is true if the source defines [`OPERATION_FUNCTION`] and the scenario has
+    /// clients that use it. `has_apply` says the same for [`APPLY_FUNCTION`].
     pub(crate) has_operation: bool,
     pub(crate) has_apply: bool,
 }
@@ -70,14 +72,14 @@ impl Host for LoadingHost {
 impl PropertyModule {
     /// Whether Bivouac calls a function named `name` as a property, a measure or a client's
     /// specification. `has_clients` says whether the scenario has `problem=custom` with clients.
-    pub(crate) fn calls(name: &str, has_clients: bool) -> bool {
-        WORDS.iter().chain(&[MEASURE]).any(|word| name.starts_with(word))
-            || (has_clients && [OPERATION, APPLY].contains(&name))
+    pub(crate) fn is_called_by_bivouac(name: &str, has_clients: bool) -> bool {
+        PROPERTY_PREFIXES.iter().chain(&[MEASURE_PREFIX]).any(|word| name.starts_with(word))
+            || (has_clients && [OPERATION_FUNCTION, APPLY_FUNCTION].contains(&name))
     }
 
     /// Finds the properties and measures that `program` defines itself, and returns `None` if there
     /// are none. `has_clients` is true if the scenario has `problem=custom` with clients.
-    pub(crate) fn own(
+    pub(crate) fn from_program(
         text: &str,
         program: &Arc<Program>,
         has_clients: bool,
@@ -87,15 +89,16 @@ impl PropertyModule {
 
     /// Parses properties that the scenario supplies separately from the program, such as those of
     /// an assignment.
-    pub(crate) fn given(text: &str, has_clients: bool) -> Result<Option<Self>, InputError> {
+    pub(crate) fn from_scenario(text: &str, has_clients: bool) -> Result<Option<Self>, InputError> {
         let refused = |error| program_error(PROPERTIES_KEY, text, error);
         let program = Arc::new(Program::parse(text).map_err(refused)?);
         let module = Self::new(PROPERTIES_KEY, text, program.clone(), has_clients)?;
         // Reject functions that nothing calls: a misnamed property would silently let every program
         // pass.
-        if let Some(name) = program.unused_functions().find(|name| !Self::calls(name, has_clients))
+        if let Some(name) =
+            program.unused_functions().find(|name| !Self::is_called_by_bivouac(name, has_clients))
         {
-            return Err(InputError::value(PROPERTIES_KEY, name, Allowed::Properties));
+            return Err(InputError::bad_value(PROPERTIES_KEY, name, Allowed::Properties));
         }
         PropertyMachine::new(program, Budget::default(), &mut LoadingHost::default())
             .map_err(refused)?;
@@ -109,12 +112,12 @@ impl PropertyModule {
         has_clients: bool,
     ) -> Result<Option<Self>, InputError> {
         let refused = |error| program_error(key, text, error);
-        let names = program.properties(&WORDS).map_err(refused)?;
+        let names = program.property_names(&PROPERTY_PREFIXES).map_err(refused)?;
         // A `measure_…` function that the program calls itself is a helper, not a measure.
-        let measures = program.unused_functions().filter(|name| name.starts_with(MEASURE));
+        let measures = program.unused_functions().filter(|name| name.starts_with(MEASURE_PREFIX));
         let measures: Vec<String> = measures.map(String::from).collect();
-        let has_operation = has_clients && program.defines(OPERATION);
-        let has_apply = has_clients && program.defines(APPLY);
+        let has_operation = has_clients && program.defines(OPERATION_FUNCTION);
+        let has_apply = has_clients && program.defines(APPLY_FUNCTION);
         if names.is_empty() && measures.is_empty() && !has_operation {
             return Ok(None);
         }
@@ -131,8 +134,10 @@ impl PropertyModule {
         history: &History,
     ) -> Vec<Argument<'a>> {
         match self.program.required_parameters(name)[..] {
-            [HISTORY] => vec![Argument::Data(history.data())],
-            [_, HISTORY] => vec![Argument::Nodes(ids), Argument::Data(history.data())],
+            [HISTORY_PARAMETER] => vec![Argument::Data(history.to_python_list())],
+            [_, HISTORY_PARAMETER] => {
+                vec![Argument::Nodes(ids), Argument::Data(history.to_python_list())]
+            }
             _ => vec![Argument::Nodes(ids)],
         }
     }

@@ -4,7 +4,7 @@ use crate::config::{ProgramConfig, Watched};
 use crate::node::recorder::{HandlerCall, ProgramCall};
 use crate::node::shared::Shared;
 use crate::run::member::Member;
-use bivouac_protocol::{Config, ProtocolRun, Scenario};
+use bivouac_protocol::{Config, Scenario, SimulatedRun};
 use bivouac_sim::trace::Record;
 use bivouac_sim::{NodeId, Tick};
 use std::cell::Ref;
@@ -16,7 +16,11 @@ const EVENTS_A_SLICE: u32 = 64;
 
 /// Begins the run of `scenario`, and records the calls that are `watched`. `None` if no program
 /// runs.
-fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dyn ProtocolRun>> {
+fn start_recording_run(
+    scenario: &Scenario,
+    watched: Watched,
+    record: Record,
+) -> Option<Box<dyn SimulatedRun>> {
     let mut scenario = scenario.clone();
     let program = scenario.config.get::<ProgramConfig>()?.clone();
     let program = ProgramConfig { watched: Some(watched), ..program };
@@ -25,7 +29,7 @@ fn begin(scenario: &Scenario, watched: Watched, record: Record) -> Option<Box<dy
 }
 
 /// What the nodes of a run share.
-fn shared(run: &dyn ProtocolRun) -> Ref<'_, Shared> {
+fn shared_state(run: &dyn SimulatedRun) -> Ref<'_, Shared> {
     run.engine().nodes::<Member>()[0].node().expect("clients come last").shared.borrow()
 }
 
@@ -33,9 +37,9 @@ fn shared(run: &dyn ProtocolRun) -> Ref<'_, Shared> {
 /// node. Earlier calls of the same node at the same tick are merged into it. Returns `None` if
 /// there was no call, or if the algorithm is not a Python program.
 pub fn last_call(scenario: &Scenario, tick: Tick, node: Option<NodeId>) -> Option<ProgramCall> {
-    let mut run = begin(scenario, Watched::Last(tick, node), Record::Totals)?;
+    let mut run = start_recording_run(scenario, Watched::Last(tick, node), Record::Totals)?;
     while run.engine().now() <= tick && !run.advance(EVENTS_A_SLICE) {}
-    shared(&*run).recorder.call.clone()
+    shared_state(&*run).recorder.call.clone()
 }
 
 /// The record of all handler calls in a run, with the fields that a property read.
@@ -52,10 +56,10 @@ pub struct CallHistory {
 /// Replays `scenario` up to its first error or safety violation, and records every handler call, as
 /// well as the fields that the property named `property` read. Returns `None` if the algorithm is
 /// not a Python program.
-pub fn history(scenario: &Scenario, property: &str) -> Option<CallHistory> {
-    let mut run = begin(scenario, Watched::All, Record::Events)?;
+pub fn record_call_history(scenario: &Scenario, property: &str) -> Option<CallHistory> {
+    let mut run = start_recording_run(scenario, Watched::All, Record::Events)?;
     while !run.has_failed() && !run.advance(1) {}
-    let Shared { recorder, python, .. } = &*shared(&*run);
+    let Shared { recorder, python, .. } = &*shared_state(&*run);
     Some(CallHistory {
         handlers: recorder.handlers.clone(),
         writers: recorder.journal.writers.clone(),

@@ -14,7 +14,7 @@ use crate::run::member::Member;
 use bivouac_interpreter::Gauge;
 use bivouac_protocol::limit::Limit;
 use bivouac_protocol::monitor::Judgement;
-use bivouac_protocol::{ProtocolReport, ProtocolRun, Scenario, TracedRun};
+use bivouac_protocol::{ProtocolReport, RunBackend, Scenario, SimulatedRun};
 use bivouac_scenario::{Extension, ValueName};
 use bivouac_sim::engine::{Engine, Faults, Setup};
 use bivouac_sim::trace::{Record, Trace};
@@ -41,14 +41,15 @@ impl ProgramRun {
         let judge = Rc::new(RefCell::new(Judge::new(scenario, &shared)));
         let is_observed = config.stop == Stop::Agreed;
         let mut setup = Setup {
-            observer: is_observed.then(|| scenario.observer(scenario.slot_ticks(), config.rounds)),
+            observer: is_observed
+                .then(|| scenario.build_observer(scenario.slot_ticks(), config.rounds)),
             rounds: if config.has_rounds() && !is_observed { config.rounds } else { 0 },
             supervisor: Some(Box::new(JudgeHandle(judge.clone()))),
-            ..scenario.setup(record)
+            ..scenario.engine_setup(record)
         };
         setup.faults.exempt_from_partitions(scenario.n);
         let nodes = program_nodes(scenario, &shared).into_iter().map(Member::Node);
-        let clients = Client::all(scenario, &shared).into_iter().map(Member::Client);
+        let clients = Client::create_all(scenario, &shared).into_iter().map(Member::Client);
         let mut engine = Engine::new(setup, nodes.chain(clients).collect());
         if config.stop == Stop::Decided && !config.goes_on() && !config.serves_commands() {
             engine.end_when_all_decided(scenario.n);
@@ -57,7 +58,7 @@ impl ProgramRun {
     }
 }
 
-impl ProtocolRun for ProgramRun {
+impl SimulatedRun for ProgramRun {
     fn engine(&self) -> &Engine {
         &self.engine
     }
@@ -66,7 +67,7 @@ impl ProtocolRun for ProgramRun {
         self.judge.borrow().has_failed()
     }
 
-    fn terminated(&self) -> Option<Tick> {
+    fn liveness_met_at(&self) -> Option<Tick> {
         self.judge.borrow().terminated
     }
 
@@ -78,7 +79,7 @@ impl ProtocolRun for ProgramRun {
         self.shared.borrow().uses_chance
     }
 
-    fn steps(&self) -> u64 {
+    fn interpreter_steps(&self) -> u64 {
         self.shared.borrow().budget.total_steps()
     }
 
@@ -88,7 +89,7 @@ impl ProtocolRun for ProgramRun {
     }
 }
 
-impl TracedRun for ProgramRun {
+impl RunBackend for ProgramRun {
     fn trace(&self) -> &Trace {
         self.engine.trace()
     }
@@ -117,9 +118,10 @@ impl TracedRun for ProgramRun {
         let engine = self.engine();
         let fields = &engine.trace().descriptions().fields;
         let fields = (0..fields.count().min(REPORTED_MAX)).map(|id| fields.at(id).into()).collect();
-        let mut output = Output { fields, ..self.shared.borrow().output.clone() };
+        let mut output =
+            Output { message_fields_json: fields, ..self.shared.borrow().output.clone() };
         if self.judge.borrow().is_unfinished() {
-            output.timeouts = scenario.config::<ProgramConfig>().timeouts();
+            output.timeout_constants = scenario.config::<ProgramConfig>().timeout_constants();
         }
         let agreed = engine.observation().and_then(|seen| seen.goal_round);
         let report = match agreed.filter(|_| output.error.is_none()) {
@@ -132,7 +134,7 @@ impl TracedRun for ProgramRun {
             None => ProtocolReport::from_trace(scenario, engine.trace()),
         };
         ProtocolReport {
-            limit: Limit::of(scenario, engine).or(self.judge.borrow().limit(engine)),
+            limit: Limit::of(scenario, engine).or(self.judge.borrow().reached_limit(engine)),
             error: output.error.clone(),
             measures: self.judge.borrow().measures.clone(),
             extension: Extension::new(ProgramExtension {
@@ -158,7 +160,7 @@ pub struct LastHandler {
 
 /// Takes the record of the most recent handler of `run`. Returns `None` if no handler has run since
 /// the last call of this function, or if the algorithm is not a Python program.
-pub fn last_handler(run: &dyn ProtocolRun) -> Option<LastHandler> {
+pub fn last_handler(run: &dyn SimulatedRun) -> Option<LastHandler> {
     let run: &ProgramRun = (run as &dyn Any).downcast_ref()?;
     let node = run.shared.borrow_mut().last.take()?;
     let machine = run.engine.nodes::<Member>()[node as usize].node()?.machine.as_ref()?;
@@ -167,6 +169,6 @@ pub fn last_handler(run: &dyn ProtocolRun) -> Option<LastHandler> {
     lines.sort_unstable();
     lines.dedup();
     let mut gauges = Vec::new();
-    machine.gauges(&mut gauges);
+    machine.append_gauges(&mut gauges);
     Some(LastHandler { node, lines, gauges })
 }

@@ -7,19 +7,21 @@ use crate::network::{GraphKind, P2PSIMPY};
 use crate::param_types::ParamType;
 
 /// The parameter `n`: the number of nodes.
-pub const N: Param =
-    param("n", Size, NODES, Required).unit("nodes").prominent().guesses(&["nodes", "generals"]);
+pub const N: Param = param("n", Size, NODES, Required)
+    .unit("nodes")
+    .prominent()
+    .with_misnomers(&["nodes", "generals"]);
 
 /// Declares the parameter `strategy`, which chooses what faulty nodes do, with the given choices
 /// and default.
-pub const fn strategy(names: &'static [&'static str], default: &'static str) -> Param {
+pub const fn strategy_param(names: &'static [&'static str], default: &'static str) -> Param {
     let param = param("strategy", Faulty, choice(names), Value(default));
-    param.prominent().guesses(&["adversary", "attack", "behaviour", "behavior"])
+    param.prominent().with_misnomers(&["adversary", "attack", "behaviour", "behavior"])
 }
 
 /// The parameter `until`: the time limit of a run.
 pub const UNTIL: Param =
-    param("until", Algorithm, DURATION, Nothing).guesses(&["duration", "time", "limit"]);
+    param("until", Algorithm, DURATION, Nothing).with_misnomers(&["duration", "time", "limit"]);
 
 /// The parameters `n`, `rounds` and `until`: the number of nodes, and the limits of a run.
 pub const SIZE_AND_LIMITS: &[Param] =
@@ -38,9 +40,9 @@ pub const COMPLETE_GRAPH: &[Param] =
 
 /// Declares the parameter `graph` for algorithms that work on any topology. Use it together with
 /// [`GRAPH_DETAILS`].
-pub const fn graph(default: &'static str) -> Param {
+pub const fn graph_param(default: &'static str) -> Param {
     let param = param("graph", Graph, choice(GraphKind::NAMES), Value(default));
-    param.overridden_by("edges").guesses(&["topology"])
+    param.overridden_by("edges").with_misnomers(&["topology"])
 }
 
 /// The parameters that refine `graph`: edge probability, degree, explicit edges and seed.
@@ -55,11 +57,11 @@ pub const GRAPH_DETAILS: &[Param] = &[
 
 /// The parameters that are the same for every protocol.
 #[rustfmt::skip]
-pub(super) const SHARED: &[Param] = &[
+pub(super) const SHARED_PARAMS: &[Param] = &[
     param("v", Text, choice(&["2"]), Value("2")),
     param("c", Text, ParamType::Checksum, Nothing),
     param("t", Faulty, ParamType::Count { max: NODES_MAX as u32 }, Nothing).unit("faulty")
-        .guesses(&["traitors", "byzantine"]),
+        .with_misnomers(&["traitors", "byzantine"]),
     param("faulty", Faulty, ParamType::IdsOrRandom, Nothing),
     param("delay", Network, ParamType::Time { min: 1, max: 1_000_000_000 }, Value("10ms"))
         .needs(&[("network", &["ideal"])]).overridden_by("latency"),
@@ -67,11 +69,11 @@ pub(super) const SHARED: &[Param] = &[
     param("network", Network, choice(&["ideal", P2PSIMPY]), Value("ideal")),
     param("regions", Network, ParamType::Numbers { max: 15 }, Nothing),
     param("latency", Network, ParamType::Times, Nothing),
-    param("loss", Fault, SHARE, Value("0")).guesses(&["drop"]),
+    param("loss", Fault, SHARE, Value("0")).with_misnomers(&["drop"]),
     param("churn", Fault, ParamType::Share { max: 900_000, step: 1 }, Value("0"))
-        .guesses(&["offline"]),
+        .with_misnomers(&["offline"]),
     param("schedule", Fault, ParamType::Schedule, Nothing)
-        .guesses(&["partition", "crash", "crashes", "lies", "events"]),
+        .with_misnomers(&["partition", "crash", "crashes", "lies", "events"]),
     param("seed", Seed, SEED, Value("1")).prominent(),
     param("at", Label, ParamType::Time { min: 0, max: 1_000 * TICKS_MAX }, Nothing),
     param("title", Label, ParamType::Text { max: 80 }, Nothing),

@@ -43,7 +43,7 @@ impl Engine {
         if self.trace.keeps_changes()
             && let Some(name) = self.nodes.timer_name(id, timer)
         {
-            self.trace.change(self.now, id, change, &name, due);
+            self.trace.record_change(self.now, id, change, &name, due);
         }
     }
 
@@ -55,7 +55,7 @@ impl Engine {
             self.record_timer(id, timer, Change::TimerFired, "");
         }
         if let Some(state) = self.nodes.state(id) {
-            self.trace.state(self.now, id, state);
+            self.trace.record_state(self.now, id, state);
         }
     }
 }

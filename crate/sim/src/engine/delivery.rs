@@ -30,7 +30,7 @@ impl Engine {
         if self.faults.loses_undeparted_messages(from) {
             return self.end_delivery(row, delivery, Outcome::Lost);
         }
-        let cause = self.trace.depart(self.now, row, delivery.cause);
+        let cause = self.trace.record_departure(self.now, row, delivery.cause);
         self.schedule_arrival(row, Delivery { cause, ..delivery });
     }
 
@@ -67,7 +67,7 @@ impl Engine {
         let step = if rejected { DeliveryStep::Reject } else { DeliveryStep::Handle };
         let handled_at = network.enqueue(now, &view.key, to, &view.meta);
         if handled_at > now {
-            let cause = self.trace.arrive(now, row, delivery.cause);
+            let cause = self.trace.record_arrival(now, row, delivery.cause);
             let delivery = Delivery { cause, step, ..delivery };
             return self.queue.push(handled_at, QueuedEvent::Message(delivery));
         }
@@ -76,7 +76,7 @@ impl Engine {
 
     fn end_delivery(&mut self, row: u32, delivery: Delivery, outcome: Outcome) {
         self.forget_delay(row);
-        self.trace.end(self.now, row, outcome, delivery.cause);
+        self.trace.record_direct_outcome(self.now, row, outcome, delivery.cause);
         self.nodes.discard(delivery.slot);
     }
 
@@ -104,7 +104,7 @@ impl Engine {
         let event = if waited {
             self.trace.handle(now, row, outcome, cause)
         } else {
-            self.trace.end(now, row, outcome, cause)
+            self.trace.record_direct_outcome(now, row, outcome, cause)
         };
         if outcome == Outcome::Delivered {
             self.run_node(to, event, Input::Receive(delivery.slot));
@@ -128,7 +128,7 @@ impl Engine {
     /// `cause` is the index of the event that triggered the handler.
     pub(super) fn run_node(&mut self, id: NodeId, mut cause: u32, input: Input) {
         if self.faults.is_crashed(id) {
-            return self.defer(id, input);
+            return self.defer_input_while_crashed(id, input);
         }
         let has_hooks = self.hooks.is_some();
         if has_hooks {
@@ -171,19 +171,19 @@ impl Engine {
             Effect::Wake(ticks, timer) if self.is_open => self.set_timer(id, timer, now + ticks),
             Effect::Wake(..) => {}
             Effect::Cancel(timer) => self.cancel_timers(id, |_, other| other == timer),
-            Effect::Silence(path) => return trace.silence(now, id, &path),
+            Effect::Silence(path) => return trace.record_silence(now, id, &path),
             Effect::Hold(value, round) => {
-                trace.note(now, EventKind::HOLD, id, value, round, cause);
+                trace.record_node_event(now, EventKind::HOLD, id, value, round, cause);
             }
             Effect::Toss(value, round) => {
-                trace.note(now, EventKind::TOSS, id, value, round, cause);
+                trace.record_node_event(now, EventKind::TOSS, id, value, round, cause);
             }
             Effect::Chance => self.note_random_choice(id),
             Effect::Decide(value, round) => {
                 self.decided_count += u32::from(self.faults.is_correct(id));
-                trace.note(now, EventKind::DECIDE, id, value, round, cause);
+                trace.record_node_event(now, EventKind::DECIDE, id, value, round, cause);
             }
-            Effect::Report(event) => trace.report(now, id, &event, cause),
+            Effect::Report(event) => trace.record_protocol_event(now, id, &event, cause),
             Effect::Attach(data) => trace.attach(now, data),
         }
         cause
@@ -221,7 +221,7 @@ impl Engine {
         }
         let mut entries = self.faults.count_message(from, to, &view.key, self.now);
         let (value, lie) = self.value_sent(from, to, &view, &mut entries);
-        let value_and_route = value.map(|value| (value, self.route(from, to, &view)));
+        let value_and_route = value.map(|value| (value, self.compute_route(from, to, &view)));
         let mut delivery = self.record_send(from, to, slot, &view, value_and_route, cause);
         if let Some(index) = lie {
             self.faults.note_outcome(index, Ok((delivery.cause, self.now)));
@@ -251,7 +251,7 @@ impl Engine {
     /// Computes when a message departs and arrives, and whether a partition or a random omission
     /// makes it get lost.
     #[inline]
-    pub(super) fn route(&mut self, from: NodeId, to: NodeId, view: &MessageView) -> Route {
+    pub(super) fn compute_route(&mut self, from: NodeId, to: NodeId, view: &MessageView) -> Route {
         let route = self.network.route_message(self.now, &view.key, to);
         let lost = self.faults.is_cut(from, to) || self.faults.omissions.drops(&view.key, to);
         Route { lost, ..route }
@@ -283,7 +283,7 @@ impl Engine {
         let sent = SentMessage { now, from, to, view, value, cause, contents, signers, slot };
         let cause = match value_and_route {
             Some((_, route)) => trace.send(&sent, route),
-            None => trace.withhold(&sent),
+            None => trace.record_withheld(&sent),
         };
         let lost = value_and_route.is_none_or(|(_, route)| route.lost);
         Delivery { slot, sequence, cause, step: DeliveryStep::Depart, lost }
@@ -308,7 +308,7 @@ impl Engine {
     fn enforce_fifo(&mut self, row: u32) {
         let from = self.trace.messages().from[row as usize];
         let ticks = self.network.fifo_delay(from, self.receiver(row), self.arrival_tick(row));
-        self.trace.delay(row, ticks);
+        self.trace.postpone_arrival(row, ticks);
     }
 
     /// Returns the value that `from` really sends (`None` if it stays silent), and the index of the

@@ -1,7 +1,7 @@
 //! Applies the fault schedule to nodes, links and messages.
 //!
 //! Every entry ends with an outcome: either the event that it added to the trace, or the reason why
-//! it had no effect ([`Missed`]). Reports show these outcomes to the user.
+//! it had no effect ([`NotAppliedReason`]). Reports show these outcomes to the user.
 
 use super::queued::{Delivery, QueuedEvent};
 use super::{Engine, Input};
@@ -12,13 +12,13 @@ use crate::omissions::Omissions;
 use crate::schedule::{
     self, Action, MessageFault, MessageFilter, MessageId, MinerAction, ScheduleEntry, Selector,
 };
-use crate::trace::{EventKind, Missed, NONE};
+use crate::trace::{EventKind, NONE, NotAppliedReason};
 use crate::{NOTHING, NodeId, Round, Tick, Value};
 use std::collections::{BTreeMap, BTreeSet};
 
 /// The outcome of a schedule entry: the index and tick of the event that it caused, or the reason
 /// why it had no effect.
-pub(super) type EntryOutcome = Result<(u32, Tick), Missed>;
+pub(super) type EntryOutcome = Result<(u32, Tick), NotAppliedReason>;
 
 /// The fault schedule of a run and its effects so far.
 #[derive(Debug, Default)]
@@ -26,7 +26,7 @@ pub struct Faults {
     /// The random faults, which are not listed in the schedule: message loss, missed messages, and
     /// nodes that go offline for a while (churn).
     pub omissions: Omissions,
-    /// All entries of the schedule, sorted by [`ScheduleEntry::order`]. `outcomes` has the same
+    /// All entries of the schedule, sorted by [`ScheduleEntry::sort_key`]. `outcomes` has the same
     /// order.
     entries: Vec<ScheduleEntry>,
     outcomes: Vec<EntryOutcome>,
@@ -95,13 +95,13 @@ pub(super) enum Deferred {
     Effect(Effect),
 }
 
-fn require(condition: bool, otherwise: Missed) -> Result<(), Missed> {
+fn require(condition: bool, otherwise: NotAppliedReason) -> Result<(), NotAppliedReason> {
     if condition { Ok(()) } else { Err(otherwise) }
 }
 
 impl Faults {
     /// Creates the fault state at the start of a run. `entries` must be sorted by
-    /// [`ScheduleEntry::order`], and `initially_byzantine` must be in ascending order.
+    /// [`ScheduleEntry::sort_key`], and `initially_byzantine` must be in ascending order.
     pub fn new(
         entries: Vec<ScheduleEntry>,
         initially_byzantine: Vec<NodeId>,
@@ -112,9 +112,9 @@ impl Faults {
         for entry in &faults.entries {
             if let ScheduleEntry::On(message, _) = entry {
                 faults.traffic.insert((message.from, message.to), Traffic::default());
-                faults.outcomes.push(Err(Missed::NoMessage));
+                faults.outcomes.push(Err(NotAppliedReason::NoMessage));
             } else {
-                faults.outcomes.push(Err(Missed::Unreached));
+                faults.outcomes.push(Err(NotAppliedReason::Unreached));
             }
         }
         faults
@@ -134,13 +134,13 @@ impl Faults {
     /// within their tick. A replay of the run knows all other entries from the start, and this rule
     /// makes it apply everything in the same order.
     pub(super) fn insert(&mut self, entries: Vec<ScheduleEntry>) {
-        let order = |entry: &ScheduleEntry| (entry.order(), entry.is_request());
+        let order = |entry: &ScheduleEntry| (entry.sort_key(), entry.is_request());
         self.last_tick = self.last_tick.max(schedule::last_tick(&entries));
         for entry in entries {
             let later = &self.entries[self.next..];
             let index = self.next + later.partition_point(|other| order(other) <= order(&entry));
             self.entries.insert(index, entry);
-            self.outcomes.insert(index, Err(Missed::Unreached));
+            self.outcomes.insert(index, Err(NotAppliedReason::Unreached));
         }
     }
 
@@ -153,7 +153,7 @@ impl Faults {
     /// Whether the schedule has a client request that has not been applied yet.
     pub fn awaits_request(&self) -> bool {
         let mut timed =
-            self.entries[self.next..].iter().take_while(|entry| entry.order().0.is_none());
+            self.entries[self.next..].iter().take_while(|entry| entry.sort_key().0.is_none());
         timed.any(ScheduleEntry::is_request)
     }
 
@@ -242,11 +242,13 @@ impl Faults {
         now: Tick,
     ) -> Vec<usize> {
         let Some(Traffic { sent, .. }) = self.traffic.get(&(from, to)) else { return Vec::new() };
-        let link = |entry: &ScheduleEntry| entry.order().0.map(|it| (it.from, it.to));
+        let link = |entry: &ScheduleEntry| entry.sort_key().0.map(|it| (it.from, it.to));
         let start = self.entries.partition_point(|entry| link(entry) < Some((from, to)));
         let end = self.entries.partition_point(|entry| link(entry) <= Some((from, to)));
         let selects = |it: Selector| it.which.includes(sent + 1, key, now);
-        (start..end).filter(|&index| self.entries[index].order().0.is_some_and(selects)).collect()
+        (start..end)
+            .filter(|&index| self.entries[index].sort_key().0.is_some_and(selects))
+            .collect()
     }
 
     /// Counts one more message on the link from `from` to `to`, and returns the indices of the
@@ -413,7 +415,7 @@ impl Engine {
     /// Records whether the schedule entry at `index` had an effect. If it did, this also moves the
     /// tick from which the network counts as stable. An entry that affects a link forever moves
     /// that tick only the first time.
-    fn record_outcome(&mut self, index: usize, event: Result<u32, Missed>) {
+    fn record_outcome(&mut self, index: usize, event: Result<u32, NotAppliedReason>) {
         let faults = &mut self.faults;
         let is_first = faults.note_outcome(index, event.map(|event| (event, self.now)));
         if event.is_ok() && (is_first || !faults.entries[index].is_endless()) {
@@ -431,9 +433,13 @@ impl Engine {
 
     /// Crashes `node`. If the crash interrupts a handler, `unfinished` holds the effects that the
     /// handler requested but that have not been carried out.
-    fn crash(&mut self, node: NodeId, unfinished: Option<Vec<Effect>>) -> Result<u32, Missed> {
+    fn crash(
+        &mut self,
+        node: NodeId,
+        unfinished: Option<Vec<Effect>>,
+    ) -> Result<u32, NotAppliedReason> {
         let faults = &mut self.faults;
-        require(!faults.is_crashed(node), Missed::Already)?;
+        require(!faults.is_crashed(node), NotAppliedReason::NoChange)?;
         let was_correct = faults.is_correct(node);
         let restarts = |entry: &ScheduleEntry| match entry {
             ScheduleEntry::At(_, action) => *action == Action::Restart(node),
@@ -442,7 +448,7 @@ impl Engine {
         let restart = faults.entries[faults.next..].iter().find(|entry| restarts(entry));
         let permanent = restart.is_none();
         faults.stabilisation_tick =
-            faults.stabilisation_tick.max(restart.map_or(0, |entry| entry.order().1));
+            faults.stabilisation_tick.max(restart.map_or(0, |entry| entry.sort_key().1));
         faults.crashed.insert(node, Crash { permanent, while_sending: unfinished.is_some() });
         let event = self.node_event(EventKind::CRASH, node);
         self.notify_crash(node, unfinished.unwrap_or_default());
@@ -466,7 +472,7 @@ impl Engine {
     /// Handles an input for a crashed node. A message is discarded, and any other input is
     /// postponed until the node restarts.
     #[cold]
-    pub(super) fn defer(&mut self, id: NodeId, input: Input) {
+    pub(super) fn defer_input_while_crashed(&mut self, id: NodeId, input: Input) {
         if let Input::Receive(slot) = input {
             self.nodes.discard(slot);
         } else if !self.faults.crashed[&id].permanent {
@@ -474,8 +480,8 @@ impl Engine {
         }
     }
 
-    fn restart(&mut self, node: NodeId) -> Result<u32, Missed> {
-        self.faults.crashed.remove(&node).ok_or(Missed::Running)?;
+    fn restart(&mut self, node: NodeId) -> Result<u32, NotAppliedReason> {
+        self.faults.crashed.remove(&node).ok_or(NotAppliedReason::NotCrashed)?;
         let event = self.node_event(EventKind::RESTART, node);
         if !self.is_online(node) {
             self.trace.add_event(self.now, EventKind::OFFLINE, node);
@@ -490,9 +496,9 @@ impl Engine {
         Ok(event)
     }
 
-    fn set_byzantine(&mut self, node: NodeId, byzantine: bool) -> Result<u32, Missed> {
-        require(!self.faults.is_crashed(node), Missed::Crashed)?;
-        require(self.is_byzantine(node) != byzantine, Missed::Already)?;
+    fn set_byzantine(&mut self, node: NodeId, byzantine: bool) -> Result<u32, NotAppliedReason> {
+        require(!self.faults.is_crashed(node), NotAppliedReason::Crashed)?;
+        require(self.is_byzantine(node) != byzantine, NotAppliedReason::NoChange)?;
         let was_correct = self.faults.is_correct(node);
         self.faults.toggled.insert(node, byzantine);
         let event =
@@ -516,22 +522,22 @@ impl Engine {
         }
     }
 
-    fn partition(&mut self, side: Vec<NodeId>) -> Result<u32, Missed> {
-        require(!self.faults.partitions.contains(&side), Missed::Already)?;
+    fn partition(&mut self, side: Vec<NodeId>) -> Result<u32, NotAppliedReason> {
+        require(!self.faults.partitions.contains(&side), NotAppliedReason::NoChange)?;
         let event = self.node_event(EventKind::PARTITION, side[0]);
         self.trace.add_fault_detail(event, &side, "");
         self.faults.partitions.push(side);
         Ok(event)
     }
 
-    fn cut_link(&mut self, one: NodeId, other: NodeId) -> Result<u32, Missed> {
-        require(!self.faults.is_cut(one, other), Missed::Already)?;
+    fn cut_link(&mut self, one: NodeId, other: NodeId) -> Result<u32, NotAppliedReason> {
+        require(!self.faults.is_cut(one, other), NotAppliedReason::NoChange)?;
         self.faults.cut_links.push((one, other));
         Ok(self.trace.fault_on_node(self.now, EventKind::CUT_LINK, one, other))
     }
 
-    fn heal(&mut self) -> Result<u32, Missed> {
-        require(self.faults.is_partitioned(), Missed::Already)?;
+    fn heal(&mut self) -> Result<u32, NotAppliedReason> {
+        require(self.faults.is_partitioned(), NotAppliedReason::NoChange)?;
         self.faults.partitions.clear();
         self.faults.cut_links.clear();
         Ok(self.node_event(EventKind::HEAL, NONE))
@@ -545,20 +551,21 @@ impl Engine {
         to: NodeId,
         value: Value,
         fields: &str,
-    ) -> Result<u32, Missed> {
+    ) -> Result<u32, NotAppliedReason> {
         let from = key.sender();
-        require(self.is_online(from), Missed::Crashed)?;
-        require(self.may_send(from), Missed::Unreached)?;
-        let slot = self.nodes.forge(from, key, value, fields).ok_or(Missed::NotInjectable)?;
+        require(self.is_online(from), NotAppliedReason::Crashed)?;
+        require(self.may_send(from), NotAppliedReason::Unreached)?;
+        let slot =
+            self.nodes.forge(from, key, value, fields).ok_or(NotAppliedReason::NotInjectable)?;
         let view = self.nodes.view(slot);
-        let route = self.route(from, to, &view);
+        let route = self.compute_route(from, to, &view);
         let delivery = self.record_send(from, to, slot, &view, Some((view.value, route)), NONE);
         self.queue_delivery(delivery, route);
         Ok(self.message_event(EventKind::INJECT, delivery, fields))
     }
 
-    fn fire_timer_early(&mut self, node: NodeId, name: &str) -> Result<u32, Missed> {
-        require(!self.faults.is_crashed(node), Missed::Crashed)?;
+    fn fire_timer_early(&mut self, node: NodeId, name: &str) -> Result<u32, NotAppliedReason> {
+        require(!self.faults.is_crashed(node), NotAppliedReason::Crashed)?;
         let timer_of = |tick: Tick, queued: &QueuedEvent| match *queued {
             QueuedEvent::Wake(id, timer) if id == node && self.nodes.has_timer(id, timer, name) => {
                 Some((tick, timer))
@@ -566,7 +573,7 @@ impl Engine {
             _ => None,
         };
         let mut next = self.queue.iter().filter_map(|(tick, queued)| timer_of(tick, queued)).min();
-        let (_, timer) = next.ok_or(Missed::NoTimer)?;
+        let (_, timer) = next.ok_or(NotAppliedReason::NoTimer)?;
         self.queue.remove(|tick, queued| {
             next.take_if(|next| Some(*next) == timer_of(tick, queued)).is_some()
         });
@@ -577,12 +584,12 @@ impl Engine {
     }
 
     /// The event's peer is the miner that acts, which differs from `node` in a pool.
-    fn direct_miner(&mut self, node: NodeId, action: MinerAction) -> Result<u32, Missed> {
+    fn direct_miner(&mut self, node: NodeId, action: MinerAction) -> Result<u32, NotAppliedReason> {
         let (miner, timer) = self.nodes.miner_for(node, action)?;
-        require(!self.faults.is_crashed(node), Missed::Crashed)?;
-        require(!self.faults.is_crashed(miner), Missed::PoolCrashed)?;
+        require(!self.faults.is_crashed(node), NotAppliedReason::Crashed)?;
+        require(!self.faults.is_crashed(miner), NotAppliedReason::PoolCrashed)?;
         // An offline miner can still find a block, but cannot send any.
-        require(action == MinerAction::Win || self.is_online(miner), Missed::Crashed)?;
+        require(action == MinerAction::Win || self.is_online(miner), NotAppliedReason::Crashed)?;
         let kind = match action {
             MinerAction::Win => EventKind::WIN,
             MinerAction::Publish => EventKind::PUBLISH,
@@ -592,9 +599,9 @@ impl Engine {
         Ok(event)
     }
 
-    fn request(&mut self, node: NodeId, command: &str) -> Result<u32, Missed> {
-        require(self.is_online(node), Missed::Crashed)?;
-        require(self.nodes.takes_requests(node), Missed::NoRequests)?;
+    fn request(&mut self, node: NodeId, command: &str) -> Result<u32, NotAppliedReason> {
+        require(self.is_online(node), NotAppliedReason::Crashed)?;
+        require(self.nodes.takes_requests(node), NotAppliedReason::NoRequests)?;
         let event = self.node_event(EventKind::REQUEST, node);
         self.trace.add_fault_detail(event, &[], command);
         self.run_node(node, event, Input::Request(command.into()));
@@ -640,7 +647,7 @@ impl Engine {
     pub(super) fn crash_at(&self, from: NodeId, effect: &Effect) -> Option<CrashSource> {
         let faults = &self.faults;
         let adversary = &self.adversary;
-        let possible = !faults.traffic.is_empty() || adversary.crashes();
+        let possible = !faults.traffic.is_empty() || adversary.is_crash();
         if !possible {
             return None;
         }
@@ -660,7 +667,7 @@ impl Engine {
         {
             return Some(CrashSource::Entry(index));
         }
-        let crashes = adversary.crashes()
+        let crashes = adversary.is_crash()
             && self.is_byzantine(from)
             && adversary.has_crashed(&key, to)
             && !faults.crashed_by_adversary.contains(&from);
@@ -718,7 +725,7 @@ impl Engine {
             MessageFault::Crash(_) => return,
             MessageFault::Alter(value, fields) => self.alter(*delivery, value, &fields),
             MessageFault::Duplicate(_) if self.trace.tally().sent >= self.limit => {
-                Err(Missed::Unreached)
+                Err(NotAppliedReason::Unreached)
             }
             MessageFault::Duplicate(ticks) => {
                 let slot = self.nodes.duplicate(delivery.slot);
@@ -733,11 +740,11 @@ impl Engine {
             MessageFault::Delay(ticks) => {
                 let number = delivery.row(&self.trace);
                 route.arrives += ticks;
-                self.trace.delay(number, ticks);
+                self.trace.postpone_arrival(number, ticks);
                 self.faults.delayed.push(number);
                 Ok(self.message_event(EventKind::DELAY, *delivery, ""))
             }
-            MessageFault::Drop if delivery.lost => Err(Missed::Already),
+            MessageFault::Drop if delivery.lost => Err(NotAppliedReason::NoChange),
             MessageFault::Drop => {
                 delivery.lost = true;
                 Ok(self.message_event(EventKind::DROP, *delivery, ""))
@@ -751,14 +758,17 @@ impl Engine {
         delivery: Delivery,
         value: Option<Value>,
         fields: &str,
-    ) -> Result<u32, Missed> {
+    ) -> Result<u32, NotAppliedReason> {
         let view = self.nodes.view(delivery.slot);
         let before = view.value;
-        require(value.is_none() || (before != NOTHING && !view.meta.fixed_value), Missed::NoValue)?;
+        require(
+            value.is_none() || (before != NOTHING && !view.meta.fixed_value),
+            NotAppliedReason::NoValue,
+        )?;
         let value = value.filter(|&value| value != before);
         let changed = !fields.is_empty()
-            && self.nodes.alter_fields(delivery.slot, fields).ok_or(Missed::NoField)?;
-        require(changed || value.is_some(), Missed::Already)?;
+            && self.nodes.alter_fields(delivery.slot, fields).ok_or(NotAppliedReason::NoField)?;
+        require(changed || value.is_some(), NotAppliedReason::NoChange)?;
         if let Some(value) = value {
             self.nodes.alter(delivery.slot, value);
         }

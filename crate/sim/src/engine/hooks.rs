@@ -114,7 +114,7 @@ impl Engine {
 
     /// Whether nodes may still send messages. This is `false` once the run has hit a limit or been
     /// cut off.
-    pub fn is_open(&self) -> bool {
+    pub fn is_sending_allowed(&self) -> bool {
         self.is_open
     }
 
@@ -153,7 +153,7 @@ impl Engine {
     }
 
     /// Adds an entry for a later tick to the schedule.
-    pub fn schedule(&mut self, entry: ScheduleEntry) {
+    pub fn add_schedule_entry(&mut self, entry: ScheduleEntry) {
         self.faults.insert(vec![entry]);
     }
 }

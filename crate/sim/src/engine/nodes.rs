@@ -8,7 +8,7 @@ use crate::fields::{Fields, MessageKind};
 use crate::message_key::MessageKey;
 use crate::node::{Context, Effect, Message, MessageView, Node, Randomness, Timer};
 use crate::schedule::MinerAction;
-use crate::trace::Missed;
+use crate::trace::NotAppliedReason;
 use crate::{NodeId, Round, SubjectId, Tick, Value};
 use std::any::Any;
 use std::fmt;
@@ -88,7 +88,11 @@ pub trait AnyNodes: Any {
     /// # Errors
     ///
     /// The reason why the action would have no effect; see [`Node::timer_for`].
-    fn miner_for(&self, id: NodeId, action: MinerAction) -> Result<(NodeId, Timer), Missed>;
+    fn miner_for(
+        &self,
+        id: NodeId,
+        action: MinerAction,
+    ) -> Result<(NodeId, Timer), NotAppliedReason>;
     /// The message in `slot`, for downcasting to the protocol's message type.
     fn message(&self, slot: u32) -> &dyn Any;
     /// Adds a twin, which is an extra copy of a Byzantine node that generates plausible lies, and
@@ -232,8 +236,12 @@ impl<N: Node + 'static> AnyNodes for TypedNodes<N> {
         self.nodes[id as usize].takes_requests()
     }
 
-    fn miner_for(&self, id: NodeId, action: MinerAction) -> Result<(NodeId, Timer), Missed> {
-        let miner = self.nodes[id as usize].pool_miner().ok_or(Missed::NoMiner)?;
+    fn miner_for(
+        &self,
+        id: NodeId,
+        action: MinerAction,
+    ) -> Result<(NodeId, Timer), NotAppliedReason> {
+        let miner = self.nodes[id as usize].pool_miner().ok_or(NotAppliedReason::NoMiner)?;
         Ok((miner, self.nodes[miner as usize].timer_for(action)?))
     }
 

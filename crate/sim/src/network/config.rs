@@ -28,8 +28,8 @@ pub struct NetworkConfig {
 }
 
 impl NetworkConfig {
-    /// In lockstep, the length of a round in ticks: the longest travel time with jitter, and a margin
-    /// of a twentieth of the delay. `None` without lockstep.
+    /// In lockstep, the length of a round in ticks: the longest travel time with jitter, and a
+    /// margin of a twentieth of the delay. `None` without lockstep.
     pub fn round_ticks(&self) -> Option<Tick> {
         let mut latencies = self.regions.iter().flat_map(|regions| &regions.table);
         let has_jitter = latencies.all(|latency| matches!(latency, Latency::Fixed(_)));
@@ -52,7 +52,7 @@ pub struct Regions {
 
 impl Regions {
     /// The latency from one node to another.
-    pub fn between(&self, from: NodeId, to: NodeId) -> Latency {
+    pub fn latency_between(&self, from: NodeId, to: NodeId) -> Latency {
         let row = self.of[from as usize];
         let column = self.of[to as usize];
         self.table[usize::from(row) * self.names.len() + usize::from(column)]

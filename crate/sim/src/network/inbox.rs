@@ -5,7 +5,7 @@
 //! `docs/origins.md`). A duplicate message takes as long as any other.
 
 use super::Validation;
-use super::latency::{normal, ticks};
+use super::latency::{milliseconds_to_ticks, sample_normal};
 use crate::node::{MessageMeta, ValidationKind};
 use crate::rng::{Draws, Purpose};
 use crate::{NodeId, TAMPERED, Tick, Value};
@@ -63,12 +63,12 @@ impl Inboxes {
             return 0;
         }
         let mut draws = Draws::new(self.seed, Purpose::VALIDATION, &counters);
-        let signature = normal(SIGNATURE_MEAN_MS, SIGNATURE_SD_MS, &mut draws);
+        let signature = sample_normal(SIGNATURE_MEAN_MS, SIGNATURE_SD_MS, &mut draws);
         if validated == ValidationKind::Signature {
-            return ticks(signature);
+            return milliseconds_to_ticks(signature);
         }
         let data = DATA_CHECK_LEAST_MS + self.data_check.sample(&mut draws);
-        ticks(signature) + ticks(data)
+        milliseconds_to_ticks(signature) + milliseconds_to_ticks(data)
     }
 
     /// Whether a receiver rejects a message: its data is invalid, or its signature shows that it

@@ -5,16 +5,16 @@
 
 use super::{Latency, Normal};
 use crate::rng::Draws;
-use crate::{MILLISECOND, Tick, milliseconds};
+use crate::{MILLISECOND, Tick, to_milliseconds};
 use rand_distr::{Distribution, Gamma, Normal as NormalSampler};
 
 /// Converts milliseconds to ticks, rounding to the nearest tick. Negative times become 0.
-pub fn ticks(milliseconds: f64) -> Tick {
+pub fn milliseconds_to_ticks(milliseconds: f64) -> Tick {
     libm::round(milliseconds.max(0.0) * MILLISECOND as f64) as Tick
 }
 
 /// Draws a sample from the normal distribution with the given mean and standard deviation.
-pub(crate) fn normal(mean: f64, deviation: f64, draws: &mut Draws) -> f64 {
+pub(crate) fn sample_normal(mean: f64, deviation: f64, draws: &mut Draws) -> f64 {
     let normal = NormalSampler::new(mean, deviation).expect("a finite deviation, checked before");
     normal.sample(draws)
 }
@@ -22,7 +22,7 @@ pub(crate) fn normal(mean: f64, deviation: f64, draws: &mut Draws) -> f64 {
 /// Draws a normally distributed duration in ticks. A negative sample is replaced by its absolute
 /// value.
 pub fn normal_ticks(Normal { mean, sd }: Normal, draws: &mut Draws) -> Tick {
-    ticks(normal(milliseconds(mean), milliseconds(sd), draws).abs())
+    milliseconds_to_ticks(sample_normal(to_milliseconds(mean), to_milliseconds(sd), draws).abs())
 }
 
 impl Latency {
@@ -30,17 +30,17 @@ impl Latency {
     pub(super) fn sample(self, draws: &mut Draws) -> Tick {
         let round_trip = match self {
             Self::Fixed(ticks) => return ticks,
-            Self::Normal { mean, sd } => normal(mean, sd, draws),
+            Self::Normal { mean, sd } => sample_normal(mean, sd, draws),
             Self::InverseGamma { shape, least, scale } => {
                 least + scale / Gamma::new(shape, 1.0).expect("a shape above 0").sample(draws)
             }
         };
-        ticks(round_trip / 2.0)
+        milliseconds_to_ticks(round_trip / 2.0)
     }
 
     /// A practical upper bound on the one-way travel time in ticks, without jitter. Hardly any
     /// sample exceeds it.
-    pub fn longest(self) -> Tick {
+    pub fn max_travel_time(self) -> Tick {
         let round_trip = match self {
             Self::Fixed(ticks) => return ticks,
             Self::Normal { mean, sd } => mean + 10.0 * sd,
@@ -48,7 +48,7 @@ impl Latency {
             // the factor 40.
             Self::InverseGamma { shape, least, scale } => least + 40.0 * scale / (shape - 1.0),
         };
-        ticks(round_trip / 2.0)
+        milliseconds_to_ticks(round_trip / 2.0)
     }
 }
 
@@ -59,7 +59,7 @@ mod tests {
 
     fn round_trip(latency: Latency) -> f64 {
         let sample = |k| latency.sample(&mut Draws::new(7, Purpose::LATENCY, &[k]));
-        2.0 * milliseconds((0..100_000).map(sample).sum()) / 100_000.0
+        2.0 * to_milliseconds((0..100_000).map(sample).sum()) / 100_000.0
     }
 
     #[test]

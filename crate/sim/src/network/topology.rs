@@ -56,7 +56,7 @@ impl GraphBuilder {
 /// Builds the adjacency lists of a graph of `n` nodes. If `client_links` is not 0, the graph also
 /// gets a client with the id `n`, linked to at most `client_links` random nodes. If `client_links`
 /// and `n` are both above 1, the client has at least two links.
-pub fn neighbours(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Neighbours {
+pub fn adjacency_lists(kind: &Graph, n: u32, client_links: u32, seed: u64) -> Neighbours {
     let mut graph = build(kind, n, seed);
     if client_links > 0 {
         graph.neighbours.push(Vec::new());
@@ -87,32 +87,34 @@ pub fn client_draws(n: u32, count: u32, seed: u64) -> Vec<NodeId> {
 }
 
 /// Every pair of `n` nodes.
-fn pairs(n: u32) -> impl Iterator<Item = Edge> {
+fn all_pairs(n: u32) -> impl Iterator<Item = Edge> {
     (0..n).flat_map(move |one| (one + 1..n).map(move |other| (one, other)))
 }
 
 /// Builds a graph of the given kind with `n` nodes. Only random graphs use `seed`.
 fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
     match kind {
-        Graph::Complete => GraphBuilder::from_edges(n, &mut pairs(n)),
+        Graph::Complete => GraphBuilder::from_edges(n, &mut all_pairs(n)),
         Graph::Ring => {
             let pairs = (0..n).map(|node| (node, (node + 1) % n));
             GraphBuilder::from_edges(n, &mut pairs.filter(|(one, other)| one != other))
         }
-        Graph::Grid => grid(n),
+        Graph::Grid => build_grid(n),
         Graph::Random { p } => {
             let edge =
                 |one, other| draw(seed, Purpose::TOPOLOGY, &[u64::from(one), u64::from(other)]);
             let chosen = |&(one, other): &Edge| below(MILLION, edge(one, other)) < *p;
-            GraphBuilder::from_edges(n, &mut pairs(n).filter(chosen))
+            GraphBuilder::from_edges(n, &mut all_pairs(n).filter(chosen))
         }
-        Graph::Regular { degree } => regular(n, *degree, &mut Stream::new(seed, Purpose::TOPOLOGY)),
+        Graph::Regular { degree } => {
+            build_random_regular(n, *degree, &mut Stream::new(seed, Purpose::TOPOLOGY))
+        }
         Graph::Listed(edges) => GraphBuilder::from_edges(n, &mut edges.iter().copied()),
     }
 }
 
 /// Builds a grid that is as close to a square as `n` allows. The last row may be short.
-fn grid(n: u32) -> GraphBuilder {
+fn build_grid(n: u32) -> GraphBuilder {
     let width = (1..=n).find(|width| width * width >= n).unwrap_or(1);
     let right = (0..n).filter(|node| (node + 1) % width != 0 && node + 1 < n);
     let below = (0..n).filter(|node| node + width < n);
@@ -123,12 +125,12 @@ fn grid(n: u32) -> GraphBuilder {
 /// Builds a random graph in which every node has `degree` neighbours. Edge ends are paired at
 /// random, and those that form loops or double edges are paired again (Steger and Wormald 1999). A
 /// dense graph is built as the complement of a sparse one.
-fn regular(n: u32, degree: u32, stream: &mut Stream) -> GraphBuilder {
+fn build_random_regular(n: u32, degree: u32, stream: &mut Stream) -> GraphBuilder {
     if degree > (n - 1) / 2 {
-        let complement = regular(n, n - 1 - degree, stream);
+        let complement = build_random_regular(n, n - 1 - degree, stream);
         return GraphBuilder::from_edges(
             n,
-            &mut pairs(n).filter(|&pair| !complement.has_edge(pair)),
+            &mut all_pairs(n).filter(|&pair| !complement.has_edge(pair)),
         );
     }
     (0..ATTEMPTS_MAX)
@@ -149,7 +151,7 @@ fn pair_stubs(n: u32, degree: u32, stream: &mut Stream) -> Option<GraphBuilder> 
         }
         let suitable = |pair: Edge| pair.0 != pair.1 && !graph.has_edge(pair);
         let free_pair = |(i, j): Edge| suitable((unpaired[i as usize], unpaired[j as usize]));
-        if !unpaired.is_empty() && !pairs(unpaired.len() as u32).any(free_pair) {
+        if !unpaired.is_empty() && !all_pairs(unpaired.len() as u32).any(free_pair) {
             return None;
         }
         stubs = unpaired;
@@ -187,7 +189,7 @@ impl Graph {
     }
 
     /// An upper bound on the number of edges among `n` nodes. For `Random`, the expected number.
-    pub fn edges(&self, n: u32) -> u128 {
+    pub fn max_edge_count(&self, n: u32) -> u128 {
         let n = u128::from(n);
         let pairs = n * (n - 1) / 2;
         match self {
@@ -202,7 +204,7 @@ impl Graph {
 }
 
 /// The connected components of the first `n` nodes, each in ascending order.
-pub fn components(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
+pub fn connected_components(neighbours: &Neighbours, n: u32) -> Vec<Vec<NodeId>> {
     let mut seen = vec![false; neighbours.len()];
     // Mark the clients as seen: they do not relay messages, so they cannot connect two components.
     seen[n as usize..].fill(true);

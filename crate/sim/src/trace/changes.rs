@@ -65,7 +65,7 @@ impl Trace {
     }
 
     /// Records the fields in which the state of a node differs from its last one.
-    pub(crate) fn state(&mut self, now: Tick, node: NodeId, state: Fields) {
+    pub(crate) fn record_state(&mut self, now: Tick, node: NodeId, state: Fields) {
         self.changes.cost += STATE_COST + state.cost;
         let mut before = self.changes.latest.remove(&node).unwrap_or_default();
         let mut after = BTreeMap::new();
@@ -73,12 +73,12 @@ impl Trace {
             let same = before.remove(&*name).filter(|&last| self.changes.value.at(last) == value);
             let index = same.unwrap_or(self.changes.kind.len());
             if same.is_none() {
-                self.change(now, node, Change::Field, &name, &value);
+                self.record_change(now, node, Change::Field, &name, &value);
             }
             after.insert(name.into_owned(), index);
         }
         for name in before.keys() {
-            self.change(now, node, Change::Field, name, "");
+            self.record_change(now, node, Change::Field, name, "");
         }
         self.changes.latest.insert(node, after);
         if self.changes.cost > COST_MAX {
@@ -87,7 +87,14 @@ impl Trace {
     }
 
     /// Records one change, or stops the recording if the memory budget is used up.
-    pub(crate) fn change(&mut self, now: Tick, node: NodeId, kind: Change, name: &str, to: &str) {
+    pub(crate) fn record_change(
+        &mut self,
+        now: Tick,
+        node: NodeId,
+        kind: Change,
+        name: &str,
+        to: &str,
+    ) {
         let changes = &mut self.changes;
         changes.bytes += CHANGE_BYTES + name.len() + to.len();
         if changes.bytes > BYTES_MAX {

@@ -10,7 +10,7 @@ const FNV_OFFSET_BASIS: u64 = 0xcbf2_9ce4_8422_2325;
 const FNV_PRIME: u64 = 0x0000_0100_0000_01b3;
 
 /// The powers of `FNV_PRIME`.
-const POWERS: [u64; 8] = {
+const FNV_PRIME_POWERS: [u64; 8] = {
     let mut powers = [1_u64; 8];
     let mut power = 1;
     while power < 8 {
@@ -60,11 +60,11 @@ impl Digest {
     /// multiplies by the prime, so one multiplication by a power covers them all.
     #[inline]
     fn add_padded_byte(&mut self, byte: u64, bytes: usize) {
-        self.0 = (self.0 ^ byte).wrapping_mul(POWERS[bytes]);
+        self.0 = (self.0 ^ byte).wrapping_mul(FNV_PRIME_POWERS[bytes]);
     }
 
     /// Formats the digest as sixteen hexadecimal digits.
-    pub(super) fn text(self) -> String {
+    pub(super) fn to_hex(self) -> String {
         format!("{:016x}", self.0)
     }
 }

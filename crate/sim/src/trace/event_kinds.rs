@@ -31,13 +31,14 @@ impl EventKind {
         LOSE = 3, "lose";
         /// A faulty node does not send a message that the protocol asks for.
         WITHHOLD = 4, "withhold";
-        /// A message in transit is cut off, because the run ends or times out.
+        /// A message is still in transit when the run ends or times out, so it never arrives. Not
+        /// to be confused with [`Self::CUT_LINK`], which is a fault.
         CUT = 5, "cut";
         /// A node notices that a message is missing.
         SILENCE = 6, "silence";
         /// A node decides.
         DECIDE = 7, "decide";
-        /// A node holds another value from now on.
+        /// A node changes its current value (its preference), which is not a decision yet.
         HOLD = 8, "hold";
         /// A node tosses a coin.
         TOSS = 9, "toss";
@@ -45,11 +46,11 @@ impl EventKind {
         UNANIMOUS = 10, "unanimous";
         /// A receiver handles a message that waited in its inbox.
         HANDLE = 11, "handle";
-        /// A message reaches a node that has no link to its sender.
+        /// A message is discarded because its receiver has no link to its sender.
         REFUSE = 12, "refuse";
-        /// A receiver is offline or crashed when it should handle a message.
+        /// A message is discarded because its receiver is offline or crashed.
         MISS = 13, "miss";
-        /// A receiver rejects an invalid message.
+        /// A message is discarded because its receiver finds it invalid.
         REJECT = 14, "reject";
         /// A node goes offline.
         OFFLINE = 15, "offline";
@@ -57,7 +58,8 @@ impl EventKind {
         ONLINE = 16, "online";
         /// A node becomes a Byzantine node.
         CORRUPT = 31, "corrupt";
-        /// A Byzantine node becomes honest.
+        /// A Byzantine node becomes honest, which undoes [`Self::CORRUPT`]. For the end of a crash,
+        /// see [`Self::RESTART`].
         RESTORE = 32, "restore";
         /// The link between two nodes is cut.
         CUT_LINK = 33, "cut_link";
@@ -96,7 +98,7 @@ impl EventKind {
 #[derive(Clone, Copy, Debug, PartialEq, Eq, Serialize)]
 #[serde(rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
-pub enum Missed {
+pub enum NotAppliedReason {
     /// The run ended before the entry could be applied.
     Unreached,
     /// No message that matches the entry was sent.
@@ -116,12 +118,14 @@ pub enum Missed {
     /// The entry names a member of a pool, but the member that mines for the pool has crashed.
     PoolCrashed,
     /// The entry restarts a node that has not crashed.
-    Running,
+    #[serde(rename = "running")]
+    NotCrashed,
     /// The entry changes the value of a message that carries none.
     NoValue,
     /// The entry would change nothing, for example because it crashes a node that has already
     /// crashed.
-    Already,
+    #[serde(rename = "already")]
+    NoChange,
     /// The entry needs a running node, but the node has crashed or is offline.
     Crashed,
 }
@@ -151,7 +155,7 @@ pub enum Outcome {
 
 impl Outcome {
     /// The kind of the event that is recorded when a message ends with this outcome.
-    pub(super) fn kind(self) -> EventKind {
+    pub(super) fn event_kind(self) -> EventKind {
         match self {
             Self::Delivered => EventKind::ARRIVE,
             Self::Lost => EventKind::LOSE,

@@ -41,7 +41,7 @@ impl Trace {
 
     /// The rounds of a run in lockstep, without those that would begin after its last event.
     pub fn lockstep_round_spans(&self) -> Vec<RoundSpan> {
-        let mut spans = self.spans(&self.announced_ends);
+        let mut spans = self.round_spans(&self.announced_ends);
         spans.retain(|span| span.from < span.to);
         spans
     }
@@ -55,7 +55,7 @@ impl Trace {
                 *end = arrived.max(*end);
             }
         }
-        self.spans(&ends[1..])
+        self.round_spans(&ends[1..])
     }
 
     /// Computes the time span of each round, for protocols whose nodes advance round by round. A
@@ -77,11 +77,11 @@ impl Trace {
         let ends = entered[2..].iter().enumerate().map(|(index, next)| {
             next.iter().chain(self.announced_ends.get(index)).copied().min().unwrap_or(0)
         });
-        self.spans(&ends.chain([self.ticks]).collect::<Vec<_>>())
+        self.round_spans(&ends.chain([self.ticks]).collect::<Vec<_>>())
     }
 
     /// The rounds that end at the ticks `ends`, each beginning where the one before it ends.
-    pub fn spans(&self, ends: &[Tick]) -> Vec<RoundSpan> {
+    pub fn round_spans(&self, ends: &[Tick]) -> Vec<RoundSpan> {
         let mut spans: Vec<RoundSpan> = Vec::new();
         for (&end, round) in ends.iter().zip(1..=Round::MAX) {
             let from = spans.last().map_or(0, |before| before.to);

@@ -52,19 +52,19 @@ impl Trace {
     }
 
     /// Records that a Byzantine node withholds a message, and returns the index of the event.
-    pub(crate) fn withhold(&mut self, sent: &SentMessage) -> u32 {
+    pub(crate) fn record_withheld(&mut self, sent: &SentMessage) -> u32 {
         let unsent_route = Route { departs: sent.now, arrives: sent.now, lost: false };
         let message = self.add_message(sent, unsent_route, Outcome::Withheld);
         self.message_event(sent.now, EventKind::WITHHOLD, message, sent.cause)
     }
 
     /// Records that a message leaves its sender, and returns the index of the event.
-    pub(crate) fn depart(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
+    pub(crate) fn record_departure(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
         self.message_event(now, EventKind::DEPART, message, cause)
     }
 
     /// Records that a message reaches its receiver's inbox, where it has to wait.
-    pub(crate) fn arrive(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
+    pub(crate) fn record_arrival(&mut self, now: Tick, message: u32, cause: u32) -> u32 {
         if self.keeps_all_events() {
             self.messages.arrived.set(message as usize, now);
         }
@@ -74,14 +74,21 @@ impl Trace {
     /// Records that a message leaves the inbox. `outcome` says whether the receiver handled, missed
     /// or rejected it.
     pub(crate) fn handle(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
-        let kind = if outcome == Outcome::Delivered { EventKind::HANDLE } else { outcome.kind() };
+        let kind =
+            if outcome == Outcome::Delivered { EventKind::HANDLE } else { outcome.event_kind() };
         self.record_outcome(now, message, outcome);
         self.message_event(now, kind, message, cause)
     }
 
     /// Records the final outcome of a message that did not wait in an inbox, such as delivered,
     /// lost or cut off.
-    pub fn end(&mut self, now: Tick, message: u32, outcome: Outcome, cause: u32) -> u32 {
+    pub fn record_direct_outcome(
+        &mut self,
+        now: Tick,
+        message: u32,
+        outcome: Outcome,
+        cause: u32,
+    ) -> u32 {
         if self.keeps_all_events() {
             let messages = &mut self.messages;
             let index = message as usize;
@@ -92,7 +99,7 @@ impl Trace {
             }
         }
         self.record_outcome(now, message, outcome);
-        self.message_event(now, outcome.kind(), message, cause)
+        self.message_event(now, outcome.event_kind(), message, cause)
     }
 
     fn record_outcome(&mut self, now: Tick, message: u32, outcome: Outcome) {
@@ -113,7 +120,7 @@ impl Trace {
     }
 
     /// Records that `node` noticed the absence of the message with the relay path `path`.
-    pub fn silence(&mut self, now: Tick, node: NodeId, path: &Path) -> u32 {
+    pub fn record_silence(&mut self, now: Tick, node: NodeId, path: &Path) -> u32 {
         let round = path.round();
         let from = path.sender();
         let kind = EventKind::SILENCE;
@@ -128,7 +135,7 @@ impl Trace {
 
     /// Records an event that concerns one node and a value, such as `HOLD`, `TOSS` or `DECIDE`, and
     /// updates the totals.
-    pub fn note(
+    pub fn record_node_event(
         &mut self,
         now: Tick,
         kind: EventKind,
@@ -160,11 +167,17 @@ impl Trace {
 
     /// Records an event that has no value, round or cause, such as a node going offline.
     pub fn add_event(&mut self, now: Tick, kind: EventKind, node: NodeId) {
-        self.note(now, kind, node, NOTHING, 0, NONE);
+        self.record_node_event(now, kind, node, NOTHING, 0, NONE);
     }
 
     /// Records a protocol-specific event that `node` reported.
-    pub fn report(&mut self, now: Tick, node: NodeId, reported: &NodeEvent, cause: u32) {
+    pub fn record_protocol_event(
+        &mut self,
+        now: Tick,
+        node: NodeId,
+        reported: &NodeEvent,
+        cause: u32,
+    ) {
         let to = reported.peer.unwrap_or(NONE);
         let event = Event {
             time: now,
@@ -205,7 +218,7 @@ impl Trace {
     /// Writes the columns of a message that are needed only if the whole trace is kept.
     #[inline(never)]
     fn write_details(&mut self, index: usize, sent: &SentMessage, route: Route, outcome: Outcome) {
-        let path = self.intern(sent.view.key.hops());
+        let path = self.intern_path(sent.view.key.hops());
         let messages = &mut self.messages;
         messages.held[index] = sent.view.value.0;
         messages.phase[index] = sent.view.key.phase();
@@ -232,7 +245,7 @@ impl Trace {
 
     /// Stores `path` in `hops` and returns its offset. If it equals the previous path, that copy is
     /// reused.
-    fn intern(&mut self, path: &[u16]) -> u32 {
+    fn intern_path(&mut self, path: &[u16]) -> u32 {
         if self.hops[self.last_path..] != *path {
             self.last_path = self.hops.len();
             for &hop in path {
@@ -336,7 +349,7 @@ impl Trace {
     }
 
     /// Postpones the recorded arrival of `message` by `ticks`.
-    pub fn delay(&mut self, message: u32, ticks: Tick) {
+    pub fn postpone_arrival(&mut self, message: u32, ticks: Tick) {
         let arrived = &mut self.messages.arrived;
         let index = message as usize;
         arrived.set(index, arrived.at(index) + ticks);

@@ -7,7 +7,7 @@ pub(super) struct BitCounters<const P: usize>([u64; P]);
 
 impl<const P: usize> BitCounters<P> {
     /// The threshold at which a counter's top bit is set. Such a counter is called full.
-    const HALF: u64 = 1 << (P - 1);
+    const FULL_THRESHOLD: u64 = 1 << (P - 1);
 
     /// Creates counters that all have the value `count`.
     pub(super) fn splat(count: u64) -> Self {
@@ -17,7 +17,7 @@ impl<const P: usize> BitCounters<P> {
     /// Creates counters whose top bit becomes set after `threshold` increments. At most `HALF - 1`
     /// further increments may follow, or the counters overflow.
     pub(super) fn with_threshold(threshold: u32) -> Self {
-        Self::splat(Self::HALF - u64::from(threshold).min(Self::HALF))
+        Self::splat(Self::FULL_THRESHOLD - u64::from(threshold).min(Self::FULL_THRESHOLD))
     }
 
     /// Adds one to the counters in the mask.
@@ -42,17 +42,17 @@ impl<const P: usize> BitCounters<P> {
         }
     }
 
-    /// The mask of the counters that are full, which means that they have reached `HALF`.
+    /// The mask of the counters that are full, which means that they have reached `FULL_THRESHOLD`.
     #[inline]
-    pub(super) fn full(&self) -> u64 {
+    pub(super) fn full_mask(&self) -> u64 {
         self.0[P - 1]
     }
 
-    /// The mask of the counters that have not reached `HALF`, but could reach it with `votes` more
-    /// increments.
+    /// The mask of the counters that have not reached `FULL_THRESHOLD`, but could reach it with
+    /// `votes` more increments.
     #[inline]
     pub(super) fn can_still_fill(&self, votes: u32) -> u64 {
-        self.at_least(Self::HALF as u32 - votes) & !self.full()
+        self.at_least(Self::FULL_THRESHOLD as u32 - votes) & !self.full_mask()
     }
 
     /// The mask of the counters whose value is at least `threshold`, which must be below `2 *
@@ -98,7 +98,7 @@ mod tests {
         for index in 0..64 {
             let votes = masks.iter().filter(|&mask| mask >> index & 1 == 1).count() as u64;
             assert_eq!(counters.count(index), 2 + votes);
-            assert_eq!(counters.full() >> index & 1 == 1, 2 + votes >= 8);
+            assert_eq!(counters.full_mask() >> index & 1 == 1, 2 + votes >= 8);
             for threshold in 0..16 {
                 let reached = counters.at_least(threshold) >> index & 1 == 1;
                 assert_eq!(reached, 2 + votes >= u64::from(threshold));
@@ -112,7 +112,11 @@ mod tests {
         for threshold in 0..=9 {
             let mut counters = BitCounters::<4>::with_threshold(threshold);
             for votes in 0..=7 {
-                assert_eq!(counters.full() & 1 == 1, votes >= threshold, "{votes} of {threshold}");
+                assert_eq!(
+                    counters.full_mask() & 1 == 1,
+                    votes >= threshold,
+                    "{votes} of {threshold}"
+                );
                 counters.add(1);
             }
         }

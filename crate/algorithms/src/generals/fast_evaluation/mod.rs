@@ -17,7 +17,7 @@ mod receiver_masks;
 
 use super::params::{OmConfig, Rule};
 use super::ties::Tie;
-use super::{COMMANDER, messages};
+use super::{COMMANDER, message_count};
 use bit_counters::BitCounters;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::{ATTACK, RETREAT};
@@ -56,15 +56,15 @@ impl OmEvaluation {
 /// Computes the full result of `scenario`. Returns `None` if the scenario needs the engine or has
 /// too many messages to count.
 pub fn evaluate(scenario: &Scenario) -> Option<OmEvaluation> {
-    let evaluator = Evaluator::new(scenario).filter(|it| it.messages() <= MESSAGES_MAX)?;
+    let evaluator = Evaluator::new(scenario).filter(|it| it.message_count() <= MESSAGES_MAX)?;
     Some(evaluator.evaluate(&StrategyMasks::new(scenario)))
 }
 
 /// Computes the decision of each loyal lieutenant under OM(m), with `None` for the other generals.
-/// Returns `None` if the scenario needs the engine, or if its [`Evaluator::cost`] exceeds
+/// Returns `None` if the scenario needs the engine, or if its [`Evaluator::paths_to_visit`] exceeds
 /// `cost_max`.
 pub fn decisions(scenario: &Scenario, cost_max: u128) -> Option<Vec<Option<Value>>> {
-    let evaluator = Evaluator::new(scenario).filter(|it| it.cost() <= cost_max)?;
+    let evaluator = Evaluator::new(scenario).filter(|it| it.paths_to_visit() <= cost_max)?;
     let attackers =
         Traversal { evaluator, lies: &StrategyMasks::new(scenario), counter: &mut NoCounts }.run();
     Some(evaluator.decisions(attackers, evaluator.loyal_lieutenants()))
@@ -102,12 +102,12 @@ impl Evaluator {
     }
 
     /// The bit mask of all generals except the commander.
-    fn lieutenants(&self) -> u64 {
+    fn lieutenant_mask(&self) -> u64 {
         u64::MAX >> (64 - self.n) & !(1 << COMMANDER)
     }
 
     fn loyal_lieutenants(&self) -> u64 {
-        self.lieutenants() & !self.traitors
+        self.lieutenant_mask() & !self.traitors
     }
 
     fn is_traitor(&self, id: NodeId) -> bool {
@@ -126,8 +126,8 @@ impl Evaluator {
     }
 
     /// The total number of messages, including those that traitors withhold.
-    fn messages(&self) -> u128 {
-        messages(self.n.into(), self.m.into()).unwrap_or(u128::MAX)
+    fn message_count(&self) -> u128 {
+        message_count(self.n.into(), self.m.into()).unwrap_or(u128::MAX)
     }
 
     /// The number of messages in `round` (starting at 1), including those that traitors withhold.
@@ -137,8 +137,8 @@ impl Evaluator {
 
     /// The work of computing the loyal lieutenants' decisions, as the number of relay paths to
     /// visit. Paths whose result is already certain by Lemma 1 of Lamport et al. are not counted.
-    pub fn cost(&self) -> u128 {
-        let traitors = (self.traitors & self.lieutenants()).count_ones();
+    pub fn paths_to_visit(&self) -> u128 {
+        let traitors = (self.traitors & self.lieutenant_mask()).count_ones();
         if !self.is_traitor(COMMANDER) && self.tolerates(traitors) {
             return 1;
         }
@@ -198,8 +198,8 @@ impl Evaluator {
         let heard_counts: Vec<[u64; 2]> = (0..self.n).map(heard_counts).collect();
         let sent = |round| self.messages_in(round) - counts.silent[round as usize];
         OmEvaluation {
-            recursive: self.decisions(attackers, self.lieutenants()),
-            flat: self.decisions(self.flat_attackers(lies, &heard_counts), self.lieutenants()),
+            recursive: self.decisions(attackers, self.lieutenant_mask()),
+            flat: self.decisions(self.flat_attackers(lies, &heard_counts), self.lieutenant_mask()),
             sent: rounds.clone().map(sent).sum(),
             rounds: rounds.rev().find(|&round| sent(round) > 0).unwrap_or(0) as Round,
             heard_counts,
@@ -210,7 +210,9 @@ impl Evaluator {
     /// is one vote.
     fn flat_attackers(&self, lies: &StrategyMasks, heard_counts: &[[u64; 2]]) -> u64 {
         let on_tie = match self.tie {
-            Tie::First => self.sent(lies, None, COMMANDER, self.attack, self.lieutenants()).attack,
+            Tie::First => {
+                self.sent(lies, None, COMMANDER, self.attack, self.lieutenant_mask()).attack
+            }
             Tie::Retreat => 0,
         };
         let bits = heard_counts
@@ -242,7 +244,7 @@ impl<C: ReportCounter> Traversal<'_, C> {
     /// Runs the traversal, and returns the mask of the lieutenants that decide ATTACK under OM(m).
     fn run(&mut self) -> u64 {
         let om = self.evaluator;
-        let to = om.lieutenants();
+        let to = om.lieutenant_mask();
         let order = om.sent(self.lies, None, COMMANDER, om.attack, to);
         self.counter.silence(1, order.silence);
         if om.m == 0 || (C::PRUNES && !om.is_traitor(COMMANDER) && om.lemma_1_applies(to)) {
@@ -326,7 +328,7 @@ impl<C: ReportCounter> Traversal<'_, C> {
                 self.counter.leave(relay);
             }
         }
-        votes.full() & to
+        votes.full_mask() & to
     }
 }
 

@@ -64,7 +64,7 @@ pub(super) struct StrategyMasks {
 
 impl StrategyMasks {
     pub(super) fn new(scenario: &Scenario) -> Self {
-        let adversary = scenario.adversary();
+        let adversary = scenario.build_adversary();
         let all = u64::MAX >> (64 - scenario.n);
         let key = MessageKey::Path(Path::from_origin(0));
         let masks = |true_value| {

@@ -83,13 +83,13 @@ impl Node for General {
 
     fn forge(&self, key: MessageKey, order: Value, fields: &str) -> Option<SignedOrder> {
         let MessageKey::Path(chain) = key else { return None };
-        fields.is_empty().then(|| self.signatures.message(order, chain))
+        fields.is_empty().then(|| self.signatures.claimed_order(order, chain))
     }
 }
 
 impl General {
     /// The generals of a scenario, by id.
-    pub(super) fn all(scenario: &Scenario) -> Vec<Self> {
+    pub(super) fn create_all(scenario: &Scenario) -> Vec<Self> {
         let signatures = Signatures::new(scenario);
         let general = |me| Self {
             me,

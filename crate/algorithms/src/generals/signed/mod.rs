@@ -12,8 +12,9 @@ use bivouac_protocol::cost::Cost;
 use bivouac_protocol::monitor::{Judgement, PropertyInfo, property_infos};
 use bivouac_protocol::report::ValueLabel;
 use bivouac_protocol::{
-    Algorithm, AlgorithmStep, Config, EngineRun, MESSAGE_EVENT_KINDS, Members, Protocol,
-    ProtocolHeader, ProtocolPreview, ProtocolReport, ProtocolRun, STEP, Scenario, Theorem,
+    Algorithm, AlgorithmStep, BasicSimulatedRun, Config, DEFAULT_STEP, MESSAGE_EVENT_KINDS,
+    Members, Protocol, ProtocolHeader, ProtocolPreview, ProtocolReport, Scenario, SimulatedRun,
+    Theorem,
 };
 use bivouac_scenario::params::Param;
 use bivouac_scenario::{Allowed, Extension, ParamReader};
@@ -34,15 +35,15 @@ bivouac_sim::event_kinds! {
 pub struct SignedMessages;
 
 const STEPS: &[AlgorithmStep] = &[
-    AlgorithmStep { name: "sign", kinds: MESSAGE_EVENT_KINDS, rounds: (0, 1), ..STEP },
-    AlgorithmStep { name: "verify", kinds: &["add_order", "reject"], weight: 1, ..STEP },
+    AlgorithmStep { name: "sign", kinds: MESSAGE_EVENT_KINDS, rounds: (0, 1), ..DEFAULT_STEP },
+    AlgorithmStep { name: "verify", kinds: &["add_order", "reject"], weight: 1, ..DEFAULT_STEP },
     AlgorithmStep {
         name: "countersign",
         kinds: MESSAGE_EVENT_KINDS,
         rounds: (2, Round::MAX),
-        ..STEP
+        ..DEFAULT_STEP
     },
-    AlgorithmStep { name: "choose", kinds: &["decide"], weight: 2, ..STEP },
+    AlgorithmStep { name: "choose", kinds: &["decide"], weight: 2, ..DEFAULT_STEP },
 ];
 
 static ALGORITHM: Algorithm =
@@ -54,7 +55,7 @@ impl Protocol for SignedMessages {
     }
 
     fn params(&self) -> Vec<Param> {
-        params::signed()
+        params::signed_params()
     }
 
     fn properties(&self, scenario: &Scenario) -> Vec<PropertyInfo> {
@@ -74,18 +75,25 @@ impl Protocol for SignedMessages {
         Cost { messages, exact: orders == 1 && scenario.is_reliable() }
     }
 
-    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn ProtocolRun> {
+    fn start(&self, scenario: &Scenario, record: Record) -> Box<dyn SimulatedRun> {
         let rounds = scenario.config::<SmConfig>().m as Round + 1;
-        let engine =
-            Engine::new(Setup { rounds, ..scenario.setup(record) }, General::all(scenario));
-        Box::new(EngineRun { engine, judge: properties::judge, report, columns: |_, _| Vec::new() })
+        let engine = Engine::new(
+            Setup { rounds, ..scenario.engine_setup(record) },
+            General::create_all(scenario),
+        );
+        Box::new(BasicSimulatedRun {
+            engine,
+            judge: properties::judge,
+            report: build_report,
+            columns: |_, _| Vec::new(),
+        })
     }
 
     fn theorem(&self) -> Option<Theorem> {
-        Some(theorem::SIGNED)
+        Some(theorem::SIGNED_THEOREM)
     }
 
-    fn derived(&self, scenario: &Scenario, key: &str) -> Option<String> {
+    fn derived_default(&self, scenario: &Scenario, key: &str) -> Option<String> {
         (key == "m").then(|| scenario.config::<SmConfig>().m.to_string())
     }
 
@@ -124,7 +132,7 @@ pub struct SignedExtension {
     pub orders: Vec<Vec<&'static str>>,
 }
 
-fn report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
+fn build_report(scenario: &Scenario, engine: &Engine, _: &Judgement) -> ProtocolReport {
     let &SmConfig { m, order } = scenario.config();
     let name = |value| scenario.alphabet().name(value);
     let report = report::common_report(scenario, engine.trace());

@@ -1,6 +1,6 @@
-//! Signed orders, under the paper's assumption A4: nobody can forge the signature of a loyal general,
-//! and everybody can verify it. Signatures are modelled by a record of who has signed what; nothing
-//! is computed with keys.
+//! Signed orders, under the paper's assumption A4: nobody can forge the signature of a loyal
+//! general, and everybody can verify it. Signatures are modelled by a record of who has signed
+//! what; nothing is computed with keys.
 
 use bivouac_protocol::Scenario;
 use bivouac_sim::fields::Fields;
@@ -36,12 +36,12 @@ impl Signatures {
     /// Records that the last general of `chain` signs `order`, and returns the message.
     pub(super) fn sign(&self, order: Value, chain: Path) -> SignedOrder {
         self.0.borrow_mut()[chain.sender() as usize].signed.push((order, chain));
-        self.message(order, chain)
+        self.claimed_order(order, chain)
     }
 
     /// A message that claims that the generals of `chain` have signed `order`. The claim is checked
     /// now, because a signer who turns traitor later cannot repair a message that is under way.
-    pub(super) fn message(&self, order: Value, chain: Path) -> SignedOrder {
+    pub(super) fn claimed_order(&self, order: Value, chain: Path) -> SignedOrder {
         let signers = self.0.borrow();
         let forged_signer = chain.hops().iter().copied().find(|&id| {
             let Signer { is_compromised, signed } = &signers[usize::from(id)];
@@ -74,7 +74,7 @@ impl Message for SignedOrder {
     }
 
     fn with_value(&self, order: Value) -> Self {
-        self.signatures.message(order, self.chain)
+        self.signatures.claimed_order(order, self.chain)
     }
 
     fn meta(&self) -> MessageMeta {

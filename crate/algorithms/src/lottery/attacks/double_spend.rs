@@ -5,7 +5,7 @@
 
 use super::Attack;
 use crate::gossip::ledger::{B, Block, BlockId, Payment, PaymentId};
-use crate::gossip::{GossipMessage, GossipNode, SHIPMENT};
+use crate::gossip::{GossipMessage, GossipNode, SHIPMENT_TIMER};
 use crate::lottery::miner::{Miner, SharedLottery};
 use crate::lottery::params::{MinerPolicy, PAYMENTS_PER_BLOCK_MAX};
 use bivouac_sim::NodeId;
@@ -38,7 +38,7 @@ pub(crate) fn inform_double_spender(lottery: &SharedLottery, engine: &mut Engine
     } else if purchases.announced_count < purchases.shipments.len() {
         purchases.announced_count = purchases.shipments.len();
         if let Some(attacker) = lottery.pool.borrow().miner() {
-            engine.wake(attacker, SHIPMENT);
+            engine.wake(attacker, SHIPMENT_TIMER);
         }
     }
 }

@@ -59,7 +59,7 @@ impl Attack {
     }
 
     /// Whether the block `id` is secret, so that a request for it gets no answer.
-    pub(super) fn hides(&self, id: BlockId) -> bool {
+    pub(super) fn is_secret(&self, id: BlockId) -> bool {
         self.private_blocks.iter().any(|block| block.id == id)
     }
 
@@ -154,7 +154,7 @@ impl Miner {
     ) {
         for block in blocks {
             self.add_block(block, cx);
-            let content = Content::Block(Rc::clone(block), node.gossip().ttl);
+            let content = Content::Block(Rc::clone(block), node.gossip_config().ttl);
             node.send(&node.all_links(None), 1, &content, cx);
         }
     }

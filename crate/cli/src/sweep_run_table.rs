@@ -3,7 +3,7 @@
 //! that is split with `--shard` have the same ones.
 
 use crate::texts;
-use bivouac::sweep::{DURATION, Grid, RunResult, SeedBlock, measures, quoted};
+use bivouac::sweep::{DURATION_MEASURE, Grid, RunResult, SeedBlock, all_measures, quote_csv_field};
 use bivouac::{Limit, Measure, REGISTRY};
 use serde::Serializer;
 use serde_json::{Value, json};
@@ -38,7 +38,7 @@ pub(crate) enum ColumnType {
 
 impl ColumnType {
     /// The type that the Python package gives to the column.
-    pub(crate) fn name(self) -> &'static str {
+    pub(crate) fn python_dtype(self) -> &'static str {
         match self {
             Self::Int => "int64",
             Self::Seed => "uint64",
@@ -50,7 +50,7 @@ impl ColumnType {
 
 /// Where the value of a column comes from.
 #[derive(Clone, Copy)]
-pub(crate) enum Field<'a> {
+pub(crate) enum ColumnSource<'a> {
     Refused,
     Error,
     Limit,
@@ -62,7 +62,7 @@ pub(crate) enum Field<'a> {
     ExtraMeasure(&'a str),
 }
 
-impl Field<'_> {
+impl ColumnSource<'_> {
     fn value(self, result: Option<&RunResult>) -> Option<Value> {
         let successful = result.filter(|result| result.error.is_none());
         match self {
@@ -96,7 +96,7 @@ pub(crate) fn identity_columns() -> [RunColumn; 4] {
 
 /// The columns with a run's results, which follow the identity columns. One placeholder column
 /// represents all properties.
-pub(crate) fn result_columns() -> Vec<(RunColumn, Field<'static>)> {
+pub(crate) fn result_columns() -> Vec<(RunColumn, ColumnSource<'static>)> {
     let refused = "Whether the run was not possible: the scenario is not valid, or too large. Then \
                    the other columns are empty.";
     let rounds = "How many rounds the run took, or after how many it was stopped.";
@@ -108,28 +108,31 @@ pub(crate) fn result_columns() -> Vec<(RunColumn, Field<'static>)> {
     let verdict = ColumnType::Text(&["held", "violated", "vacuous", "open"]);
     let programs = REGISTRY.params.all().iter().filter(|param| param.key == "py");
     let algorithms = programs.flat_map(|param| param.algorithms).copied().collect();
-    let count =
+    let count_column =
         |name, help| RunColumn { unit: name, ..RunColumn::new(name, ColumnType::Int, help) };
     let mut columns = vec![
-        (RunColumn::new("refused", ColumnType::Bool, refused), Field::Refused),
+        (RunColumn::new("refused", ColumnType::Bool, refused), ColumnSource::Refused),
         (
             RunColumn { algorithms, ..RunColumn::new("error", ColumnType::Bool, error) },
-            Field::Error,
+            ColumnSource::Error,
         ),
-        (RunColumn::new("PROPERTY", verdict, property), Field::Verdict("")),
-        (count("rounds", rounds), Field::Number(|run| run.rounds.into())),
-        (count("messages", "How many messages were sent."), Field::Number(|run| run.sent)),
-        (RunColumn::new("limit", ColumnType::Text(Limit::CODES), limit), Field::Limit),
+        (RunColumn::new("PROPERTY", verdict, property), ColumnSource::Verdict("")),
+        (count_column("rounds", rounds), ColumnSource::Number(|run| run.rounds.into())),
+        (
+            count_column("messages", "How many messages were sent."),
+            ColumnSource::Number(|run| run.sent),
+        ),
+        (RunColumn::new("limit", ColumnType::Text(Limit::CODES), limit), ColumnSource::Limit),
     ];
-    columns.extend(measures(&REGISTRY).map(|measure| {
-        let column = count(measure.name, texts::text("measures", measure.name));
+    columns.extend(all_measures(&REGISTRY).map(|measure| {
+        let column = count_column(measure.name, texts::static_text("measures", measure.name));
         let column = RunColumn {
             kind: if measure.is_value() { ColumnType::Text(&[]) } else { ColumnType::Int },
-            unit: texts::unit(measure.unit),
+            unit: texts::unit_name(measure.unit),
             algorithms: measure.algorithms.to_vec(),
             ..column
         };
-        (column, Field::Measure(measure))
+        (column, ColumnSource::Measure(measure))
     }));
     columns
 }
@@ -153,17 +156,17 @@ pub(crate) struct Schema<'a> {
     pub(crate) names: Vec<String>,
     /// For each key that varies, whether its values are written as numbers.
     numeric: Vec<bool>,
-    fields: Vec<Field<'a>>,
+    fields: Vec<ColumnSource<'a>>,
 }
 
 impl<'a> Schema<'a> {
     pub(crate) fn of(grid: &'a Grid) -> Self {
-        let used = grid.algorithms();
-        let keys = grid.keys();
+        let used = grid.algorithm_names();
+        let keys = grid.varied_keys();
         let mut results = result_columns();
         let mut all = bivouac::describe().algorithms.into_iter();
         let has_duration = all.any(|it| used.contains(it.name) && grid.has_duration(it));
-        results.retain(|(column, _)| has_duration || column.name != DURATION.name);
+        results.retain(|(column, _)| has_duration || column.name != DURATION_MEASURE.name);
         results.retain(|(RunColumn { algorithms, .. }, _)| {
             algorithms.is_empty() || algorithms.iter().any(|&name| used.contains(name))
         });
@@ -171,16 +174,16 @@ impl<'a> Schema<'a> {
         names.splice(2..2, keys.iter().map(|(key, _)| key_column_name(key)));
         let mut fields = Vec::new();
         for (column, field) in results {
-            if let Field::Verdict(_) = field {
-                names.extend(grid.properties().map(String::from));
-                fields.extend(grid.properties().map(Field::Verdict));
+            if let ColumnSource::Verdict(_) = field {
+                names.extend(grid.property_names().map(String::from));
+                fields.extend(grid.property_names().map(ColumnSource::Verdict));
             } else {
                 names.push(column.name.into());
                 fields.push(field);
             }
         }
         names.extend(grid.extra_measures().map(String::from));
-        fields.extend(grid.extra_measures().map(Field::ExtraMeasure));
+        fields.extend(grid.extra_measures().map(ColumnSource::ExtraMeasure));
         let numeric = keys.iter().map(|(_, values)| is_numeric(values)).collect();
         Self { grid, names, numeric, fields }
     }
@@ -220,7 +223,7 @@ impl<'a> Schema<'a> {
 fn csv_field(value: &Value) -> String {
     match value {
         Value::Null => String::new(),
-        Value::String(text) => quoted(text),
+        Value::String(text) => quote_csv_field(text),
         other => other.to_string(),
     }
 }

@@ -1,11 +1,11 @@
-//! Generates one random run: its inputs, its faulty nodes, and the [`Swarm`], which supplies faults
-//! to the engine while the run is in progress. The `Swarm` chooses crashes itself, and leaves
-//! network faults and lies to the current [`Period`].
+//! Generates one random run: its inputs, its faulty nodes, and the [`RandomFaultSource`], which
+//! supplies faults to the engine while the run is in progress. The `RandomFaultSource` chooses
+//! crashes itself, and leaves network faults and lies to the current [`Period`].
 
 use crate::period::{Period, TimedCrash, is_unreliable};
 use crate::random::{Random, Stream};
 use crate::{Case, Checker, Origin};
-use bivouac_programs::SHUFFLED;
+use bivouac_programs::SHUFFLED_KEYWORD;
 use bivouac_protocol::Speed;
 use bivouac_protocol::scenario::FaultSourceFactory;
 use bivouac_scenario::model::{FaultKind, ProblemKind};
@@ -20,7 +20,7 @@ const ENTRIES_MAX: usize = 2_000;
 /// Replaces `ENTRIES_MAX` for slow algorithms, because shrinking takes several runs per entry.
 const SLOW_ENTRIES_MAX: usize = 100;
 /// The exclusive upper bound on the seed of a run, which keeps links to counterexamples short.
-const SEEDS: u64 = 1_000_000_000;
+const SEED_BOUND: u64 = 1_000_000_000;
 
 /// The probability (%) that all inputs are equal. Most kinds of validity can only be violated then.
 const UNANIMOUS_PERCENT: u64 = 20;
@@ -29,14 +29,14 @@ const UNANIMOUS_PERCENT: u64 = 20;
 const ALL_COMMIT_PERCENT: u64 = 50;
 /// Possible probabilities (%) that each input is drawn independently. With 0, just one node
 /// differs, and its value is easily lost.
-const INDEPENDENT_INPUT: [u64; 3] = [0, 100, 100];
+const INDEPENDENT_INPUT_PERCENT_CHOICES: [u64; 3] = [0, 100, 100];
 
 /// The probability (%) that a run has as many faulty nodes as the model allows. Few bugs need
 /// fewer.
 const MOST_FAULTY_PERCENT: u64 = 85;
-/// The probability (%) that a run with rounds has a [chain](Swarm::chain) of crashes, in which one
-/// node per round crashes after reaching only the next. Independent crashes rarely form such a
-/// chain.
+/// The probability (%) that a run with rounds has a [chain](RandomFaultSource::chain) of crashes,
+/// in which one node per round crashes after reaching only the next. Independent crashes rarely
+/// form such a chain.
 const CHAIN_PERCENT: u64 = 10;
 /// The probability (%) of a run in which faulty nodes never start. It catches programs that wait
 /// for too many nodes.
@@ -46,28 +46,28 @@ const ABSENT_RUNS_PERCENT: u64 = 8;
 const ABSENT_PERCENT: u64 = 75;
 /// With `problem=custom`, the probability (%) that faulty nodes crash at fixed ticks. A property
 /// such as "there is a leader" must also survive a crash while no handler runs.
-const QUIET_CRASH_PERCENT: u64 = 30;
+const CRASH_WHILE_IDLE_PERCENT: u64 = 30;
 /// The probability that a crash comes at a random time before an unreliable network stabilises. A
 /// crash that is tied to a message comes early, before a partition has set the nodes apart.
-const TIMED_CRASH_PERCENT: u64 = 30;
+const CRASH_BEFORE_STABILISATION_PERCENT: u64 = 30;
 /// Possible probabilities (%) that each receiver still gets a broadcast during which the sender
 /// crashes: no receiver, or a random half.
-const REACHED: [u64; 2] = [0, 50];
+const REACHED_PERCENT_CHOICES: [u64; 2] = [0, 50];
 /// A crash after a handler is this many times rarer than a crash during a send, because it hides
 /// less from the other nodes.
 const HANDLER_CRASH_DIVISOR: u64 = 5;
 
-/// The value in [`Swarm::up_from`] for a node that has crashed for good.
+/// The value in [`RandomFaultSource::crashable_from`] for a node that has crashed for good.
 const NEVER: Tick = Tick::MAX;
 
 /// Draws the seed and inputs of the run numbered `run`, without any faults. The first runs have
 /// unanimous inputs, one run per value.
-pub(crate) fn without_faults(checker: &Checker, run: u32) -> Case {
+pub(crate) fn draw_fault_free_case(checker: &Checker, run: u32) -> Case {
     let base = &checker.base;
     let mut random = Random::of_run(base.seed, run, Stream::Inputs);
     let given: Vec<Value> = base.inputs.iter().copied().take(base.n as usize).collect();
     let values: Vec<Value> = (0..base.values).map(Value).collect();
-    let inputs = if base.settings.string("inputs").is_some_and(|text| text == SHUFFLED) {
+    let inputs = if base.settings.string("inputs").is_some_and(|text| text == SHUFFLED_KEYWORD) {
         random.shuffled(given)
     } else if base.settings.has("inputs") {
         given
@@ -80,14 +80,14 @@ pub(crate) fn without_faults(checker: &Checker, run: u32) -> Case {
     } else {
         mixed_inputs(&values, given.len(), &mut random)
     };
-    let seed = random.below(SEEDS);
+    let seed = random.below(SEED_BOUND);
     Case { seed, inputs, byzantine: Vec::new(), strategy: "honest", schedule: Vec::new() }
 }
 
 /// `count` inputs that are not all equal.
 fn mixed_inputs(values: &[Value], count: usize, random: &mut Random) -> Vec<Value> {
     let common = random.one_of(values);
-    let independent = random.one_of(&INDEPENDENT_INPUT);
+    let independent = random.one_of(&INDEPENDENT_INPUT_PERCENT_CHOICES);
     let input = |_| if random.chance(independent) { random.one_of(values) } else { common };
     let mut inputs: Vec<Value> = (0..count).map(input).collect();
     if count > 0 && inputs.iter().all(|&input| input == inputs[0]) {
@@ -98,7 +98,7 @@ fn mixed_inputs(values: &[Value], count: usize, random: &mut Random) -> Vec<Valu
 
 /// Chooses the random faults of one run while the engine executes it.
 #[derive(Clone, Debug)]
-pub(crate) struct Swarm {
+pub(crate) struct RandomFaultSource {
     period: Period,
     /// The fault probabilities for later parts of this run, one entry for each branching point that
     /// has not been reached yet.
@@ -107,7 +107,7 @@ pub(crate) struct Swarm {
     members: u32,
     /// For each faulty node, the tick from which it can crash again, or 0 if it has not crashed
     /// yet.
-    up_from: BTreeMap<NodeId, Tick>,
+    crashable_from: BTreeMap<NodeId, Tick>,
     /// If not empty, one of these nodes crashes in each round, and its last broadcast reaches only
     /// the next node in the list, as in the proof that consensus takes t + 1 rounds. The last node
     /// does not crash.
@@ -115,16 +115,16 @@ pub(crate) struct Swarm {
     entries_left: usize,
 }
 
-impl Swarm {
+impl RandomFaultSource {
     /// Prepares the random run that `origin` identifies. Returns its seed, inputs and initial
     /// schedule as a `Case`, and the source that adds further faults while it runs.
     pub(crate) fn draw(checker: &Checker, origin: &Origin) -> (Case, Self) {
         let base = &checker.base;
         let model = checker.model();
         let planned = checker.planned_case(origin.first);
-        let mut case = planned.unwrap_or_else(|| without_faults(checker, origin.first));
+        let mut case = planned.unwrap_or_else(|| draw_fault_free_case(checker, origin.first));
         let mut random = Random::of_run(base.seed, origin.first, Stream::Faults);
-        let mut faulty = random.shuffled(checker.untrusted());
+        let mut faulty = random.shuffled(checker.possibly_faulty_nodes());
         let most = model.t as usize;
         let count = if random.chance(MOST_FAULTY_PERCENT) { most } else { random.index(most + 1) };
         let is_fixed = checker.is_fixed(origin.first);
@@ -141,11 +141,11 @@ impl Swarm {
         for &fork in &origin.forks {
             periods.push(Period::of_fork(checker, &case, fork, &periods));
         }
-        let mut swarm = Self {
+        let mut source = Self {
             period: periods.remove(0),
             later: periods.into(),
-            members: base.n + checker.clients(),
-            up_from: faulty.iter().map(|&node| (node, 0)).collect(),
+            members: base.n + checker.client_count(),
+            crashable_from: faulty.iter().map(|&node| (node, 0)).collect(),
             chain: Vec::new(),
             entries_left: match base.protocol.algorithm().speed {
                 _ if is_fixed => 0,
@@ -153,8 +153,8 @@ impl Swarm {
                 _ => ENTRIES_MAX,
             },
         };
-        case.schedule.extend(swarm.plan_crashes(checker, origin.first, faulty));
-        (case, swarm)
+        case.schedule.extend(source.plan_crashes(checker, origin.first, faulty));
+        (case, source)
     }
 
     /// Randomly chooses a pattern of crashes for the `faulty` nodes, or none. Returns the schedule
@@ -176,14 +176,16 @@ impl Swarm {
         } else if period.random.chance(ABSENT_RUNS_PERCENT) {
             let absent = faulty.into_iter().filter(|_| period.random.chance(ABSENT_PERCENT));
             crashes.extend(absent.map(|node| (0, node)));
-        } else if is_custom && random.chance(QUIET_CRASH_PERCENT) {
+        } else if is_custom && random.chance(CRASH_WHILE_IDLE_PERCENT) {
             crashes.extend(faulty.into_iter().map(|node| (random.below(period.stable), node)));
-        } else if is_unreliable(checker.model()) && random.chance(TIMED_CRASH_PERCENT) {
+        } else if is_unreliable(checker.model())
+            && random.chance(CRASH_BEFORE_STABILISATION_PERCENT)
+        {
             let tick = random.below(period.stable);
             period.timed_crash = Some(TimedCrash { tick, restarts: false });
         }
         crashes.sort_unstable();
-        self.up_from.extend(crashes.iter().map(|&(_, node)| (node, NEVER)));
+        self.crashable_from.extend(crashes.iter().map(|&(_, node)| (node, NEVER)));
         let entry = |(tick, node)| ScheduleEntry::At(tick, Action::Crash(node));
         crashes.into_iter().map(entry).collect()
     }
@@ -194,7 +196,7 @@ impl Swarm {
     }
 
     /// The tick from which on only Byzantine nodes cause new faults.
-    pub(crate) fn stable(&self) -> Tick {
+    pub(crate) fn stabilisation_tick(&self) -> Tick {
         self.later.back().unwrap_or(&self.period).stable
     }
 
@@ -205,13 +207,13 @@ impl Swarm {
 
     /// Whether, at any time in this run, liars may replace strings in messages with other [string
     /// constants](Checker::words) of the program.
-    pub(crate) fn changes_words(&self) -> bool {
-        self.later.iter().chain([&self.period]).any(|period| period.liars.changes_words())
+    pub(crate) fn may_replace_strings(&self) -> bool {
+        self.later.iter().chain([&self.period]).any(|period| period.liars.may_replace_strings())
     }
 
     /// Switches to the fault probabilities that apply at `now`, and then calls `draw` for new
     /// schedule entries, unless the run already has as many entries as it may have.
-    fn limited(
+    fn draw_within_budget(
         &mut self,
         now: Tick,
         draw: impl FnOnce(&mut Self) -> Vec<ScheduleEntry>,
@@ -233,22 +235,22 @@ impl Swarm {
         if self.period.suspects.is_empty() {
             return;
         }
-        let count = self.up_from.len();
-        self.up_from.retain(|_, &mut tick| tick > 0);
+        let count = self.crashable_from.len();
+        self.crashable_from.retain(|_, &mut tick| tick > 0);
         for &node in &self.period.suspects {
-            if self.up_from.len() < count {
-                self.up_from.entry(node).or_insert(0);
+            if self.crashable_from.len() < count {
+                self.crashable_from.entry(node).or_insert(0);
             }
         }
     }
 
     fn may_crash(&self, now: Tick, node: NodeId) -> bool {
-        now < self.period.stable && self.up_from.get(&node).is_some_and(|&tick| tick <= now)
+        now < self.period.stable && self.crashable_from.get(&node).is_some_and(|&tick| tick <= now)
     }
 
     /// Randomly decides whether the sender of `message` crashes while sending it. If so, returns
     /// the nodes that still get the rest of the broadcast.
-    fn crash_at(&mut self, message: &Outgoing) -> Option<Vec<NodeId>> {
+    fn draw_crash_during_send(&mut self, message: &Outgoing) -> Option<Vec<NodeId>> {
         let sender = message.id.from;
         if !self.may_crash(message.now, sender) {
             return None;
@@ -264,26 +266,30 @@ impl Swarm {
         if !random.chance(strengths.crash) {
             return None;
         }
-        let reached = random.one_of(&REACHED);
+        let reached = random.one_of(&REACHED_PERCENT_CHOICES);
         Some((0..self.members).filter(|&node| node != sender && random.chance(reached)).collect())
     }
 
-    fn message_faults(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
+    fn draw_message_faults(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
         let id = message.id;
         let on = |fault| ScheduleEntry::On(id.into(), fault);
         let counters = [id.from.into(), id.to.into(), id.count.into()];
         self.period.random = Random::new(self.period.seed, &counters);
-        if let Some(reached) = self.crash_at(message) {
-            self.up_from.insert(id.from, NEVER);
+        if let Some(reached) = self.draw_crash_during_send(message) {
+            self.crashable_from.insert(id.from, NEVER);
             return vec![on(MessageFault::Crash(reached))];
         }
         let mut entries = self.period.liars.on_send(message);
         if entries.contains(&on(MessageFault::Drop)) {
             return entries;
         }
-        entries.extend(self.period.duplicate(message.now).map(on));
-        let fate = self.period.fate(message);
-        match self.later.iter_mut().fold(fate, |fate, period| period.revise(message, fate)) {
+        entries.extend(self.period.draw_duplicate(message.now).map(on));
+        let fate = self.period.draw_delay_or_loss(message);
+        match self
+            .later
+            .iter_mut()
+            .fold(fate, |fate, period| period.revise_delay_or_loss(message, fate))
+        {
             Some(0) => {}
             Some(ticks) => entries.push(on(MessageFault::Delay(ticks))),
             None => entries.push(on(MessageFault::Drop)),
@@ -294,13 +300,13 @@ impl Swarm {
     /// Draws the crashes that follow a handler of `node`. A node that will restart only crashes
     /// between handlers, because within one the engine does not know what the node has written to
     /// its disk.
-    fn node_faults(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry> {
+    fn draw_node_faults(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry> {
         if let Some(crash) = self.period.timed_crash.take_if(|crash| crash.tick <= now) {
-            let mut up: Vec<NodeId> = self.up_from.keys().copied().collect();
+            let mut up: Vec<NodeId> = self.crashable_from.keys().copied().collect();
             up.retain(|&faulty| self.may_crash(now, faulty));
             if !up.is_empty() {
                 let victim = self.period.random.one_of(&up);
-                return self.crash(now, victim, crash.restarts);
+                return self.crash_entries(now, victim, crash.restarts);
             }
         }
         if !self.may_crash(now, node) {
@@ -309,45 +315,45 @@ impl Swarm {
         let Period { random, strengths, .. } = &mut self.period;
         let restarts = random.chance(strengths.restart);
         if restarts || random.chance(strengths.crash / HANDLER_CRASH_DIVISOR) {
-            return self.crash(now, node, restarts);
+            return self.crash_entries(now, node, restarts);
         }
         Vec::new()
     }
 
     /// The entries that crash `node` at the tick after `now`.
-    fn crash(&mut self, now: Tick, node: NodeId, restarts: bool) -> Vec<ScheduleEntry> {
+    fn crash_entries(&mut self, now: Tick, node: NodeId, restarts: bool) -> Vec<ScheduleEntry> {
         let crash = ScheduleEntry::At(now + 1, Action::Crash(node));
         if !restarts {
-            self.up_from.insert(node, NEVER);
+            self.crashable_from.insert(node, NEVER);
             return vec![crash];
         }
         let back = now + 2 + self.period.random.below(self.period.downtime);
-        self.up_from.insert(node, back + 1);
+        self.crashable_from.insert(node, back + 1);
         vec![crash, ScheduleEntry::At(back, Action::Restart(node))]
     }
 }
 
-impl FaultSource for Swarm {
+impl FaultSource for RandomFaultSource {
     fn twins(&mut self) -> Vec<Twin> {
         self.period.liars.twins.clone()
     }
 
     fn on_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
-        self.limited(message.now, |swarm| swarm.message_faults(message))
+        self.draw_within_budget(message.now, |source| source.draw_message_faults(message))
     }
 
     fn on_twin_send(&mut self, message: &Outgoing) -> Vec<ScheduleEntry> {
-        self.limited(message.now, |Self { period, .. }| {
-            let delay = if period.asynchronous { period.delay(message) } else { 0 };
+        self.draw_within_budget(message.now, |Self { period, .. }| {
+            let delay = if period.asynchronous { period.draw_delay(message) } else { 0 };
             period.liars.on_twin_send(message, delay)
         })
     }
 
     fn on_handler(&mut self, now: Tick, node: NodeId) -> Vec<ScheduleEntry> {
-        self.limited(now, |swarm| {
-            swarm.period.random = Random::new(swarm.period.seed, &[now, node.into(), 0, 0]);
-            let mut entries = swarm.node_faults(now, node);
-            entries.extend(swarm.period.early_timer(now));
+        self.draw_within_budget(now, |source| {
+            source.period.random = Random::new(source.period.seed, &[now, node.into(), 0, 0]);
+            let mut entries = source.draw_node_faults(now, node);
+            entries.extend(source.period.draw_early_timer(now));
             entries
         })
     }
