@@ -16,7 +16,7 @@ pub(crate) fn all(only: Option<&str>) -> Result<()> {
     shell::run(&["cargo", "build", "--quiet", "--release", "--package", "bivouac-cli"])?;
     setup::browser("chromium")?;
     let target = shell::target_dir()?;
-    let python = python::with(PEERS)?;
+    let python = python::environment(PEERS)?;
     let rows = target.join("bench.jsonl");
     let _ = fs::remove_file(&rows);
     let node = |words: &[&str]| {

@@ -11,6 +11,8 @@ use crate::tally::{self, Tally};
 use crate::{bindings, notices, python, setup, shell};
 
 const SOURCES: &str = "crate/python";
+/// The requirements file of the package and its tests.
+pub(crate) const REQUIREMENTS: &str = "crate/python/requirements.txt";
 const TOOLS_WITH_ZIG: &str = "crate/xtask/zig-requirements.txt";
 /// The date of all files in the wheel, in Unix time: the earliest that a zip can store.
 const MADE: &str = "315532800";
@@ -43,7 +45,7 @@ pub(crate) fn local_wheel() -> Result<()> {
 /// Empties `folder`, builds the wheel into it, and returns the wheel's path. The wheel contains the
 /// CLI, which embeds the site from `dist/` and contains no local paths.
 pub(crate) fn wheel(audience: Audience, folder: &Path) -> Result<PathBuf> {
-    println!("Compiling the command");
+    println!("Compiling the CLI");
     if folder.exists() {
         fs::remove_dir_all(folder).with_context(|| format!("cannot empty {}", folder.display()))?;
     }
@@ -66,7 +68,7 @@ pub(crate) fn wheel(audience: Audience, folder: &Path) -> Result<PathBuf> {
 fn maturin(audience: Audience) -> Result<Command> {
     let needs_zig = audience == Audience::Release && cfg!(target_os = "linux");
     let mut command = in_python(if needs_zig { TOOLS_WITH_ZIG } else { python::TOOLS })?;
-    command.args(["-m", "maturin", "build", "--quiet", "--release"]);
+    command.args(["-m", "maturin", "build", "--release"]);
     if needs_zig {
         let python = command.get_program().to_owned();
         command.args(["--zig", "--compatibility", "manylinux_2_28"]);
@@ -81,7 +83,7 @@ pub(crate) fn from_sources() -> Result<Command> {
     add(&shell::root().join("dist/embed.html"))?;
     let mut path = vec![shell::target_dir()?.join("debug")];
     path.extend(env::split_paths(&env::var_os("PATH").unwrap_or_default()));
-    let mut python = in_python("crate/python/requirements.txt")?;
+    let mut python = in_python(REQUIREMENTS)?;
     python.env("PATH", env::join_paths(path)?).env("PYTHONPATH", shell::root().join(SOURCES));
     Ok(python)
 }
@@ -129,7 +131,7 @@ pub(crate) fn installed(folder: &Path) -> Result<Command> {
 /// A command that starts Python in the package's folder, in an environment with the given
 /// `requirements`.
 fn in_python(requirements: &str) -> Result<Command> {
-    let mut command = Command::new(python::with(requirements)?);
+    let mut command = Command::new(python::environment(requirements)?);
     command.current_dir(shell::root().join(SOURCES));
     Ok(command)
 }

@@ -37,6 +37,6 @@ pub(crate) fn format() -> Result<()> {
 }
 
 fn ruff(args: &[&str]) -> Result<()> {
-    let python = python::with(python::TOOLS)?;
+    let python = python::environment(python::TOOLS)?;
     shell::run(&[&[shell::text(&python)?, "-m", "ruff"], args].concat())
 }

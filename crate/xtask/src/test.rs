@@ -7,6 +7,7 @@ use anyhow::{Result, bail};
 
 use crate::areas::{AREAS, Area};
 use crate::bindings::{self, Profile};
+use crate::python::Python;
 use crate::tally::{self, Counts, Tally};
 use crate::{build, package, python, release, setup, shell, style};
 
@@ -119,8 +120,8 @@ fn native(tally: &mut Tally, options: Options) {
     if !all && !long {
         command.args(EXTENDED_CORE_TESTS.map(|name| format!("--skip={name}")));
     }
-    match python::find() {
-        Ok(python) => command.env("PYTHON", python),
+    match python::find().and_then(Python::as_reference) {
+        Ok(python) => command.env("PYTHON", python.command),
         Err(reason) => {
             tally.skip("the comparison of the interpreter with Python", &reason);
             command.arg("--skip=installed_python")
@@ -143,7 +144,8 @@ fn cargo_test(long: bool) -> Command {
 
 fn in_python(tally: &mut Tally, options: Options) {
     let Options { all, long, area } = options;
-    match python::find() {
+    // The dependencies may have no wheels yet for a Python that has just been released.
+    match python::environment(package::REQUIREMENTS) {
         Err(reason) => tally.skip("the Python package", &reason),
         Ok(_) if long && area.is_none() => release::make(tally),
         Ok(_) => {

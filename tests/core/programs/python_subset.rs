@@ -1,7 +1,8 @@
 //! Programs in the subset of Python print the same as in Python, or are refused with the name of
 //! what the subset lacks. The snippets are in tests/data/program, with the output of Python 3, so
 //! this test needs no Python. `BLESS=1` stores that output again. The tests whose names end in
-//! `installed_python` fail without one; `cargo xtask test` then lists them as skipped.
+//! `installed_python` need a version that the interpreter follows (`crate/xtask/src/python.rs`).
+//! Without one, `cargo xtask test` lists them as skipped.
 
 use crate::support::repository;
 use bivouac_interpreter::{Budget, Error, Host, Machine, Problem, Program};
@@ -127,8 +128,13 @@ fn snippets_give_the_same_as_in_python_or_are_refused_by_name() {
 #[test]
 fn the_stored_results_are_those_of_the_installed_python() {
     let snippets = snippets();
-    let count = long::cases(snippets.len() as u32) as usize;
-    assert_eq!(of_python(&snippets[..count]), stored()[..count]);
+    let mut wrong = Vec::new();
+    for ((snippet, stored), installed) in snippets.iter().zip(stored()).zip(of_python(&snippets)) {
+        if stored != installed {
+            wrong.push(format!("{snippet}stored: {stored:?}\ninstalled: {installed:?}\n"));
+        }
+    }
+    assert!(wrong.is_empty(), "{} differ:\n{}", wrong.len(), wrong.join("\n"));
 }
 
 /// The last digit of a power of floats depends on the C library, as docs/programs.md says.
