@@ -19,7 +19,7 @@ jobs:
     # A system that hangs must not hold back the others for long.
     timeout-minutes: 120
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
       - name: Compare the tag with the version
         shell: bash
@@ -29,14 +29,14 @@ jobs:
             echo "::error::The tag is $GITHUB_REF_NAME, but this version needs the tag v$version."
             exit 1
           fi
-      - uses: actions/setup-python@v5
+      - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
           cache: pip
           cache-dependency-path: crate/*/*requirements.txt
       - run: cargo xtask test
       - run: cargo xtask release
-      - uses: actions/upload-artifact@v4
+      - uses: actions/upload-artifact@v7
         with:
           name: ${{ runner.os }}
           path: target/release-files
@@ -48,12 +48,12 @@ jobs:
     permissions:
       contents: write
     steps:
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { name: Linux, path: Linux }
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { name: macOS, path: macOS }
         continue-on-error: true
-      - uses: actions/download-artifact@v4
+      - uses: actions/download-artifact@v8
         with: { name: Windows, path: Windows }
         continue-on-error: true
       - name: Join the files, and say which are missing

@@ -1,4 +1,5 @@
-# Tests pull requests and the branch main. Each Monday, it runs the long tests with new seeds.
+# Tests pull requests and the branch main. Each Monday, it also runs the long tests with new seeds,
+# tries the newest Node and Python, and looks for security advisories.
 name: Tests
 
 on:
@@ -10,7 +11,7 @@ on:
   workflow_dispatch:
     inputs:
       long:
-        description: Run the long tests
+        description: Run the weekly tests, but with the usual seeds
         type: boolean
 
 permissions:
@@ -24,9 +25,9 @@ jobs:
         os: [ubuntu-latest, macos-latest, windows-latest]
     runs-on: ${{ matrix.os }}
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
-      - uses: actions/setup-python@v5
+      - uses: actions/setup-python@v6
         with:
           python-version: "3.11"
           cache: pip
@@ -38,7 +39,7 @@ jobs:
     # A Debian where the build driver may install the browsers.
     container: rust:1.95-bookworm
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: ./.github/actions/setup
       # Firefox does not start as root if HOME belongs to another user.
       - run: chown root "$HOME"
@@ -51,9 +52,37 @@ jobs:
   deny:
     runs-on: ubuntu-latest
     steps:
-      - uses: actions/checkout@v4
+      - uses: actions/checkout@v6
       - uses: EmbarkStudios/cargo-deny-action@v2
         with:
           rust-version: "1.95.0"
           arguments: --workspace
           command: check bans licenses sources
+
+  newest-node-and-python:
+    if: inputs.long || github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      - uses: ./.github/actions/setup
+        with:
+          node-version: latest
+      - uses: actions/setup-python@v6
+        with:
+          python-version: "3.x"
+          check-latest: true
+      - run: cargo xtask test
+
+  # An advisory can appear on any day, so this job does not run for pull requests.
+  advisories:
+    if: inputs.long || github.event_name == 'schedule'
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/checkout@v6
+      - uses: EmbarkStudios/cargo-deny-action@v2
+        with:
+          rust-version: "1.95.0"
+          arguments: --workspace
+          command: check advisories
+      - if: ${{ !cancelled() }}
+        run: npm audit --package-lock-only

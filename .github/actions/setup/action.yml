@@ -1,6 +1,11 @@
 name: Set up
 description: Installs the Rust of rust-toolchain.toml and Node, each with a cache.
 
+inputs:
+  node-version:
+    description: The version of Node, as actions/setup-node takes it. The default is the newest with long-term support.
+    default: lts/*
+
 runs:
   using: composite
   steps:
@@ -8,7 +13,7 @@ runs:
       with:
         # RUSTFLAGS would replace the flags with which the build driver compiles the core.
         rustflags: ""
-    - uses: actions/setup-node@v4
+    - uses: actions/setup-node@v6
       with:
-        node-version: 20
+        node-version: ${{ inputs.node-version }}
         cache: npm
