@@ -116,7 +116,7 @@ class Figures(InAFolder):
 
     def test_the_script_of_the_guide_makes_another_exam_with_solutions_for_each_seed(self):
         # An unfair question would raise an error. tests/page/exams.test.js solves the fair ones.
-        seeds = range(100 if "LONG_TESTS" in os.environ else 6)
+        seeds = range(100 if os.environ.get("TEST_LEVEL") == "long" else 6)
         exams = [self.exam(seed) for seed in seeds]
         for name in ("graph", "reports", "vote"):
             self.assertEqual(len({exam[name].decisions[1] for exam in exams}), 2, name)

@@ -25,7 +25,7 @@ import scipy
 from bivouac._command import executable
 
 FIRST_SEED = int(os.environ.get("FIRST_SEED", 0))
-GRAPHS = 100 if "LONG_TESTS" in os.environ else 5
+GRAPHS = {"quick": 1, "all": 5, "long": 100}[os.environ.get("TEST_LEVEL", "quick")]
 PLAIN_LABELS = {
     "ids": range(12),
     "sparse ids": range(7, 1000, 53),

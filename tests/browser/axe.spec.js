@@ -5,7 +5,7 @@ import { readFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { expect, test } from './support/test.js';
 import { openShare } from './support/header.js';
-import { sampleOf } from '../page/support/long.js';
+import { sampleOf } from '../page/support/level.js';
 import { openView } from './support/panel.js';
 
 const SOURCE = readFileSync(createRequire(import.meta.url).resolve('axe-core'), 'utf8');

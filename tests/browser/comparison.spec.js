@@ -59,7 +59,7 @@ test('its link reopens both runs at the same moment, also on a phone and in a fr
   await expectBothInSight(other.frameLocator('iframe'));
 });
 
-test('a click in the second run selects a node, and its action changes only that run', async ({
+test('a click in the second run selects a node, and its action changes only that run @main', async ({
   page,
 }) => {
   await page.goto('./#v=2&alg=neighbours&n=9&compare=v%3D2%26alg%3Dneighbours%26n%3D9');
@@ -75,7 +75,7 @@ test('a click in the second run selects a node, and its action changes only that
 });
 
 for (const algorithm of ['om', 'neighbours', 'lottery', 'gossip', 'ben-or', 'raft']) {
-  test(`${algorithm}: a change at the end, and its comparison, replay to their ends @audit`, async ({
+  test(`${algorithm}: a change at the end, and its comparison, replay to their ends`, async ({
     page,
   }) => {
     await page.goto(`./#v=2&alg=${algorithm}&n=6&at=999s`);

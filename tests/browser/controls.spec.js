@@ -49,7 +49,7 @@ async function moveTo(field, end) {
 }
 
 for (const algorithm of BUILT_IN) {
-  test(`each end of each control of ${algorithm} gives a run without an error @audit`, async ({
+  test(`each end of each control of ${algorithm} gives a run without an error`, async ({
     page,
   }) => {
     await open(page, 'v=2&alg=leader&n=3');
@@ -73,7 +73,7 @@ for (const algorithm of BUILT_IN) {
   });
 }
 
-test('ten generals tolerate three traitors, and six do not tolerate two', async ({ page }) => {
+test('ten generals tolerate three traitors, and six do not tolerate two @main', async ({ page }) => {
   await open(page, SEVEN);
   await step(page, 'n', 'less');
   await page.getByRole('button', { name: 'To the end' }).click();

@@ -121,7 +121,7 @@ test('from a disk, index.html points to embed.html @firefox', async ({ page }) =
   await expect(page.getByRole('link', { name: 'embed.html' })).toBeHidden();
 });
 
-test('a srcdoc shows the run that the name of its frame asks for @firefox', async ({ page }) => {
+test('a srcdoc shows the run that the name of its frame asks for @main @firefox', async ({ page }) => {
   const wrong = troubles(page);
   const frame = await host(page, srcdoc(`?controls=basic#${FOUR}`));
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
@@ -156,7 +156,7 @@ test('in a sandbox, Enter submits a form, and the page adds nothing to the histo
   expect(await entries()).toBe(before);
 });
 
-test('Share writes a strict frame with the chosen options, which links to the whole page', async ({
+test('Share writes a strict frame with the chosen options, which links to the whole page @main', async ({
   page,
 }) => {
   await page.goto(`./#${FOUR}&title=%22%3E%3Cb%3E`);
@@ -297,7 +297,7 @@ for (const [target, tag] of [
   ['index.html', ''],
   ['embed.html', ' @firefox'],
 ]) {
-  test(`the policy stops six attacks on ${target}, and nothing else @audit${tag}`, async ({
+  test(`the policy stops six attacks on ${target}, and nothing else${tag}`, async ({
     page,
   }) => {
     await page.addInitScript(WATCH);

@@ -6,7 +6,7 @@ import { execFileSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { expect, test } from './support/test.js';
 import { describe } from '../page/support/core.js';
-import { LONG } from '../page/support/long.js';
+import { IS_LONG } from '../page/support/level.js';
 import { longestProgram } from '../page/support/longest-program.js';
 import { saved, watchSaves } from './support/downloads.js';
 import { built } from './support/site.js';
@@ -21,7 +21,7 @@ const SAMPLE = ['om', 'raft', 'longest.py'];
 const CASES = [
   ...describe().algorithms.map(({ name }) => ({ name })),
   { name: 'longest.py', program: longestProgram() },
-].filter(({ name }) => LONG || SAMPLE.includes(name));
+].filter(({ name }) => IS_LONG || SAMPLE.includes(name));
 
 /**
  * @param {string[]} args

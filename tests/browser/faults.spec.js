@@ -50,7 +50,7 @@ async function choose(page, node) {
  */
 const act = (page, fault) => page.locator(`[data-fault="${fault}"]`);
 
-test('a second traitor breaks agreement, and undo and redo work', async ({ page }) => {
+test('a second traitor breaks agreement, and undo and redo work @main', async ({ page }) => {
   await open(page, `${SEVEN}&strategy=attack&order=retreat`);
   const verdict = page.locator('#verdicts');
   await page.keyboard.press('End');

@@ -2,7 +2,7 @@
 // narrowest screen.
 
 import { expect, test } from './support/test.js';
-import { sampleOf } from '../page/support/long.js';
+import { sampleOf } from '../page/support/level.js';
 import { eachView } from './support/panel.js';
 
 const RUNS = {

@@ -24,7 +24,7 @@ for (const [name, scenario] of [
   ['many-runs', LOTTERY],
   ['details', 'node=1&v=2&alg=program&n=2&py=def%20request(me%2C%20x)%3A%20pass'],
 ])
-  test(`the view ${name} keeps its input @audit`, async ({ page }) => {
+  test(`the view ${name} keeps its input`, async ({ page }) => {
     await page.goto(`./#view=${name}&${scenario}`);
     const view = page.locator(`.panel-${name}`);
     await view.locator(`${TEXT_FIELDS}, ${CHOICES}`).first().waitFor({ state: 'attached' });

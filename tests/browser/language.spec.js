@@ -32,7 +32,7 @@ test('the German sentences are loaded only for German', async ({ page }) => {
   expect(fetched.some(isGerman)).toBe(true);
 });
 
-test('a change of language keeps run and moment, and is remembered', async ({ page }) => {
+test('a change of language keeps run and moment, and is remembered @main', async ({ page }) => {
   await open(page, `./#${FOUR}`);
   await page.keyboard.press('End');
   await expect(page).toHaveURL(/at=/);

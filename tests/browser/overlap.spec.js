@@ -1,11 +1,11 @@
 // No text of the page covers another one, and none is cut off: on six screens, at the start, after
 // a step and at the end. The button that plays the run is in view. tests/page/overlap.test.js
-// checks the texts in the animation. LONG_TESTS=1 checks every example.
+// checks the texts in the animation. TEST_LEVEL=long checks every example.
 
 import { troubles } from './support/covered-texts.js';
 import { expect, test } from './support/test.js';
 import { scenarios } from '../page/support/scenarios.js';
-import { LONG } from '../page/support/long.js';
+import { IS_LONG } from '../page/support/level.js';
 import { UNSENT } from '../page/support/pictures.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -20,7 +20,7 @@ const SCREENS = [
 ];
 const SAMPLE = ['seven-two', 'crash-gossip'];
 const names = [...scenarios().keys()].filter(
-  (name) => !UNSENT.includes(name) && (LONG || SAMPLE.includes(name)),
+  (name) => !UNSENT.includes(name) && (IS_LONG || SAMPLE.includes(name)),
 );
 
 for (const name of names) {

@@ -71,7 +71,7 @@ function layoutProblems() {
 }
 
 for (const lang of ['en', 'de']) {
-  test(`header, two controls, playback and verdict each fit one row: ${lang} @audit`, async ({
+  test(`header, two controls, playback and verdict each fit one row: ${lang}`, async ({
     page,
   }) => {
     for (const [run, controls] of Object.entries(RUNS)) {
@@ -113,7 +113,7 @@ test('the control in use keeps its place when others begin to matter', async ({ 
   await expectToStay('t', (field) => field.press('ArrowDown'), 'n=9(?!.*&t=1)');
 });
 
-test('tapping a tab brings its content into view', async ({ page }) => {
+test('tapping a tab brings its content into view @main', async ({ page }) => {
   await open(page, 'om&n=4&t=1');
   for (const tab of await page.getByRole('tab').all()) {
     await page.evaluate(() => scrollTo(0, 0));
@@ -122,7 +122,7 @@ test('tapping a tab brings its content into view', async ({ page }) => {
   }
 });
 
-test('all actions of a node are in sight @audit', async ({ page }) => {
+test('all actions of a node are in sight', async ({ page }) => {
   for (const lang of ['en', 'de']) {
     for (const run of ['om&n=4', 'neighbours&n=9', 'lottery&n=4']) {
       await open(page, run, lang);

@@ -2,6 +2,7 @@
 
 import { lessonNames, lessonOf } from '../page/support/lessons.js';
 import { expect, test } from './support/test.js';
+import { IS_LONG } from '../page/support/level.js';
 
 /** @import { Page } from '@playwright/test' */
 
@@ -89,7 +90,7 @@ for (const [way, { query, zoom, key }] of Object.entries(WAYS)) {
       expect(headline * zoom, where).toBeGreaterThanOrEqual(32);
     }).toPass({ timeout: 20_000 });
 
-  test(`${way}, the three algorithms and their diagrams are legible @audit`, async ({ page }) => {
+  test(`${way}, the three algorithms and their diagrams are legible`, async ({ page }) => {
     for (const run of RUNS) {
       for (const view of key ? ['diagram', 'spacetime'] : ['stage', 'diagram', 'spacetime']) {
         await open(page, `view=${view}&${run}`);
@@ -99,9 +100,9 @@ for (const [way, { query, zoom, key }] of Object.entries(WAYS)) {
     }
   });
 
-  test(`${way}, every step of the lessons is legible @audit`, async ({ page }) => {
+  test(`${way}, every step of the lessons is legible`, async ({ page }) => {
     test.slow();
-    for (const name of process.env.LONG_TESTS ? lessonNames() : ['three-generals']) {
+    for (const name of IS_LONG ? lessonNames() : ['three-generals']) {
       await open(page, `lesson=${name}`);
       const headings = lessonOf(name).steps.map(({ heading }) => heading);
       const seen = new Set();

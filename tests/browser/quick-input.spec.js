@@ -8,6 +8,7 @@ import { pageWith, stepControl } from '../page/support/commands.js';
 import { chooser } from '../page/support/random.js';
 import { load } from '../page/support/store.js';
 import { slowEngine } from './support/slow-engine.js';
+import { IS_LONG } from '../page/support/level.js';
 
 /** @import { Page } from '@playwright/test' */
 /** @import { Page as Model } from '../page/support/commands.js' */
@@ -84,7 +85,7 @@ const INPUTS = [
 ];
 
 // tests/page/edit-queue.test.js tries many more sequences without a browser.
-for (const seed of process.env.LONG_TESTS ? [1, 2, 3] : [1]) {
+for (const seed of IS_LONG ? [1, 2, 3] : [1]) {
   test(`random edits, undo and redo give the same run as with pauses (${seed})`, async ({
     page,
   }) => {

@@ -1,11 +1,11 @@
 // A reader makes random moves in each family. After each, no node has moved unless the network or
 // the algorithm has changed, nothing covers the stage or a text, and the verdicts are those of the
 // scenario in the address. A failure lists the moves, and the seed in the title repeats them.
-// LONG_TESTS=1 makes more moves, in more runs and on more screens.
+// TEST_LEVEL=long makes more moves, in more runs and on more screens.
 
 import { troubles } from './support/covered-texts.js';
 import { expect, test } from './support/test.js';
-import { LONG } from '../page/support/long.js';
+import { IS_LONG } from '../page/support/level.js';
 import { scenarios } from '../page/support/scenarios.js';
 import { load } from '../page/support/store.js';
 
@@ -31,7 +31,7 @@ const EXAMPLES = [
   'paxos-two-proposers',
   'neighbours-field',
 ];
-const MOVES_COUNT = LONG ? 25 : 8;
+const MOVES_COUNT = IS_LONG ? 25 : 8;
 /** The key of the address that says where the playhead is. */
 const MOMENT = /&at=[^&]*/;
 
@@ -195,9 +195,9 @@ async function check(page) {
 // The long cases take minutes, so both workers share them.
 test.describe.configure({ mode: 'parallel' });
 
-const examples = LONG ? EXAMPLES : EXAMPLES.slice(0, 4);
+const examples = IS_LONG ? EXAMPLES : EXAMPLES.slice(0, 4);
 const cases = examples.flatMap((name, i) =>
-  (LONG ? [i, i + 2] : [i]).map((k) => ({ name, screen: SCREENS[k % SCREENS.length] })),
+  (IS_LONG ? [i, i + 2] : [i]).map((k) => ({ name, screen: SCREENS[k % SCREENS.length] })),
 );
 
 for (const [index, { name, screen }] of cases.entries()) {

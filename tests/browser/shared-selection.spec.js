@@ -100,7 +100,7 @@ test('Details shows what a general has heard so far', async ({ page }) => {
   }
 });
 
-test('a selection in one view is the selection in all views', async ({ page }) => {
+test('a selection in one view is the selection in all views @main', async ({ page }) => {
   await open(page, `${SEVEN}&at=187ms`);
   const { layout } = await staged(page);
   const { x, y } = layout.nodes[3];

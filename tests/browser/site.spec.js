@@ -5,7 +5,7 @@ import { expect, test } from './support/test.js';
 import { REFUSED, goldens } from '../page/support/scenarios.js';
 
 // The workflow Pages runs only this test before it publishes the site.
-test('the page requests nothing from other servers and has no errors @smoke', async ({
+test('the page requests nothing from other servers and has no errors @main @smoke', async ({
   page,
   baseURL,
 }) => {

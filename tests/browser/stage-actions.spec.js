@@ -108,7 +108,7 @@ const READERS = {
 };
 
 for (const [name, readerOf] of Object.entries(READERS)) {
-  test.describe(`by ${name}${name === 'mouse' ? '' : ' @audit'}`, () => {
+  test.describe(`by ${name}`, () => {
     if (name === 'touch') test.use(PHONE);
 
     test('a traitor, a partition, its end, and an attacker with 51 %', async ({ page }) => {

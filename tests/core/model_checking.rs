@@ -7,7 +7,7 @@ use bivouac::neighbours::Vote;
 use bivouac::{ATTACK, NodeId, Path, REGISTRY, Scenario, StepKey, Value};
 use stateright::{Checker, Model};
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::world::{CheckedNode, State, World};
 
 impl CheckedNode for BenOrNode {
@@ -49,7 +49,7 @@ fn agreed_and_valid(_: &World<BenOrNode>, state: &State<BenOrNode>) -> bool {
 #[test]
 fn ben_or_a_is_safe_in_every_state_of_three_nodes_and_a_crash() {
     // Two starts take a few seconds. `cargo xtask test --long` checks all.
-    let starts = if long::is_on() { &STARTS[..] } else { &STARTS[..2] };
+    let starts = if level::is_long() { &STARTS[..] } else { &STARTS[..2] };
     let world = World {
         starts: starts.iter().map(|inputs| peers(inputs)).collect(),
         crashes: 1,

@@ -16,7 +16,7 @@ use std::process::Command;
 
 use crate::support::command::{call, reports};
 use crate::support::folder::Folder;
-use crate::support::long;
+use crate::support::level;
 use crate::support::search;
 
 const MODEL: [&str; 5] = ["faults=", "timing=", "channels=", "trusted=", "t_max="];
@@ -124,7 +124,7 @@ fn the_counterexample_of_each_wrong_program_has_the_same_verdicts_everywhere() {
         .map(|file| file.unwrap().path());
     let is_chosen = |name: &str| {
         let is_hard = name.contains("raft") || name.contains("pbft");
-        name.contains("wrong-") && (!is_hard || long::is_on())
+        name.contains("wrong-") && (!is_hard || level::is_long())
     };
     let files: Vec<_> =
         files.filter(|path| is_chosen(path.file_name().unwrap().to_str().unwrap())).collect();
@@ -146,7 +146,7 @@ fn random_runs_with_faults_have_the_same_verdicts_everywhere() {
     let algorithms: Vec<String> =
         BUILT_IN.map(String::from).into_iter().chain(library).chain([own]).collect();
     assert_eq!(algorithms.len(), bivouac::describe().algorithms.len());
-    let count = if long::is_on() { 200 } else { 3 };
+    let count = if level::is_long() { 200 } else { 3 };
     algorithms.par_iter().for_each(|text| {
         let checker = Checker::new(&REGISTRY, text).unwrap();
         // Some schedules are too long for a text.

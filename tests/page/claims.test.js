@@ -17,13 +17,13 @@ import * as neighbours from './claims/oracles/neighbours/index.js';
 import * as shared from './claims/oracles/shared/index.js';
 import { AREA, isInArea } from './support/area.js';
 import { parse } from './support/core.js';
-import { LONG } from './support/long.js';
+import { byLevel, IS_LONG } from './support/level.js';
 import { AT_REST, troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 import { stagePicture, storeAt } from './support/store.js';
 
 const ALGORITHMS = { om: generals, sm: signed, neighbours, lottery, gossip, 'ben-or': benOr };
-const { SCENARIO, RUNS = LONG ? 2000 : 60 } = process.env;
+const { SCENARIO, RUNS = byLevel(10, 60, 2000) } = process.env;
 /** An oracle that fewer scenarios of a long run reach may be missed with other seeds. */
 const RARE = 15;
 /**
@@ -202,9 +202,9 @@ test('the random scenarios reach the oracles: all of them in a long run, and mos
     .filter((oracle) => 'check' in oracle || oracle.isTrue);
   const unreached = oracles.filter((one) => !checker.reached.has(one)).map(({ name }) => name);
   context.diagnostic(`${oracles.length} oracles, ${unreached.length} not reached`);
-  for (const [{ name }, { size }] of LONG ? checker.reached : [])
+  for (const [{ name }, { size }] of IS_LONG ? checker.reached : [])
     if (size < RARE) context.diagnostic(`reached by only ${size} scenarios: ${name}`);
-  assert.ok(unreached.length <= (LONG ? 0 : oracles.length / 5), `\n${unreached.join('\n')}`);
+  assert.ok(unreached.length <= (IS_LONG ? 0 : oracles.length / 5), `\n${unreached.join('\n')}`);
 });
 
 test('the oracles import nothing from the page', () => {

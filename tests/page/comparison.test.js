@@ -12,7 +12,7 @@ import { storyList } from '../../www/views/story/list.js';
 import { displayedStory } from '../../www/views/story/displayed.js';
 import { pageWith, quickClient, stepControl } from './support/commands.js';
 import { run } from './support/core.js';
-import { LONG } from './support/long.js';
+import { byLevel } from './support/level.js';
 import { chooser } from './support/random.js';
 import { markupOf } from './support/template.js';
 
@@ -181,7 +181,7 @@ for (const first of [
   'v=2&alg=raft&n=3',
 ]) {
   test(`after random changes, the titles differ exactly where the runs do: ${first}`, async () => {
-    for (let seed = 1; seed <= (LONG ? 200 : 12); seed++) {
+    for (let seed = 1; seed <= byLevel(2, 12, 200); seed++) {
       const pick = chooser(seed);
       const page = await pageWith(first);
       /** @type {() => [string, string][]} the label and the shown value of each control */

@@ -12,7 +12,7 @@ import { Client } from '../../www/worker/client.js';
 import { strategiesOf } from './claims/strategies.js';
 import { never, pageWith as opened, quickClient } from './support/commands.js';
 import { describe, parse } from './support/core.js';
-import { LONG } from './support/long.js';
+import { byLevel } from './support/level.js';
 import { threads } from './support/workers.js';
 
 /** @import { ParsedScenario } from '../../www/pkg/types.js' */
@@ -101,7 +101,7 @@ for (const [index, { name, text }] of EXAMPLES.entries()) {
   test(`random changes of the controls of ${name} give runs without an error`, async () => {
     const page = await pageWith(text, { client });
     const pick = picker(7919 * (index + 1));
-    for (let step = 0; step < (LONG ? 100 : 4); step++) {
+    for (let step = 0; step < byLevel(2, 4, 100); step++) {
       const before = page.store.state().scenario;
       const control = pick(page.controls());
       const position = pick(control.choices);

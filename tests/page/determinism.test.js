@@ -7,7 +7,7 @@ import { test } from 'node:test';
 import { built } from '../browser/support/site.js';
 import { parse, run } from './support/core.js';
 import { REFUSED, scenarios, goldens, programs } from './support/scenarios.js';
-import { sampleOf } from './support/long.js';
+import { sampleOf } from './support/level.js';
 
 const texts = scenarios();
 

@@ -18,7 +18,7 @@ import { applyFault, createMenuContext } from '../../www/ui/fault-menus.js';
 import { stoppedError } from '../../www/worker/supervised-worker.js';
 import { never, pageWith, quickClient, stepControl } from './support/commands.js';
 import { settle } from './support/controlled-workers.js';
-import { LONG } from './support/long.js';
+import { byLevel } from './support/level.js';
 import { chooser } from './support/random.js';
 
 /** @import { Page } from './support/commands.js' */
@@ -109,7 +109,7 @@ for (const [text, inputs] of /** @type {[string, Inputs][]} */ ([
   ['v=2&alg=floodset&n=4', INPUTS],
 ])) {
   test(`random input without pauses gives the same result as with pauses: ${text}`, async () => {
-    for (let seed = 1; seed <= (LONG ? 300 : 25); seed++) {
+    for (let seed = 1; seed <= byLevel(4, 25, 300); seed++) {
       const pick = chooser(seed);
       const names = Array.from({ length: 10 }, () => pick(...Object.keys(inputs)));
       const patient = await pageWith(text);

@@ -12,7 +12,7 @@ import * as gossip from './claims/oracles/gossip/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
 import { call, parse } from './support/core.js';
-import { LONG } from './support/long.js';
+import { IS_LONG } from './support/level.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 import { storeAt } from './support/store.js';
 import { solveArmy, solveForks, solveTree, solveVote } from './support/student.js';
@@ -88,7 +88,7 @@ function gradeForks({ question, solution }) {
  * @param {number} count
  */
 function* scenariosOf(randomScenario, count) {
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + count * (LONG ? 10 : 1); seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + count * (IS_LONG ? 10 : 1); seed++) {
     const pick = chooser(seed);
     const full = `${randomScenario(pick)}&seed=${seed}`;
     const calm = full.replace(/&(schedule|loss|churn|until)=[^&]*/g, '');

@@ -11,7 +11,7 @@ import * as signed from './claims/oracles/generals/signed.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
 import { call, parse } from './support/core.js';
-import { LONG } from './support/long.js';
+import { byLevel } from './support/level.js';
 import { chooser } from './support/random.js';
 import { storeAt } from './support/store.js';
 
@@ -70,7 +70,7 @@ const ANSWERS = {
 /** Stores with random runs of the three algorithms, at random moments, some with a selected node. */
 function* randomMoments() {
   for (const { randomScenario } of [generals, signed, neighbours, lottery]) {
-    for (let seed = 1; seed <= (LONG ? 300 : 25); seed++) {
+    for (let seed = 1; seed <= byLevel(4, 25, 300); seed++) {
       const scenario = `${randomScenario(chooser(seed))}&seed=${seed}`;
       const { errors, parsed } = parse(scenario);
       if (errors.length > 0 || parsed?.cost.band !== 'draw') continue;

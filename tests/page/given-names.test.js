@@ -7,7 +7,7 @@ import { withParams } from '../../www/trace/scenario.js';
 import { marksOf, open } from './claims/observe.js';
 import { draw, sceneAt } from './support/stage.js';
 import { parse } from './support/core.js';
-import { LONG } from './support/long.js';
+import { byLevel } from './support/level.js';
 import { chooser } from './support/random.js';
 import { load } from './support/store.js';
 import { drawFrame } from '../../www/views/stage/frame.js';
@@ -47,7 +47,9 @@ test('blocks and miners have names on a phone too', () => {
   const frame = draw(sceneAt(run, { now: run.trace.header.ticks }), { width: 390, height: 500 });
   const marks = marksOf((pen) => drawFrame(pen, frame));
   for (const key of ['block', 'miner']) {
-    for (const id of new Set(marks.flatMap(({ data }) => data[key] ?? []))) {
+    const ids = new Set(marks.flatMap(({ data }) => data[key] ?? []));
+    assert.ok(ids.size > 0, `no ${key} is drawn`);
+    for (const id of ids) {
       const texts = marks.filter(({ data }) => data[key] === id).map(({ text }) => text);
       assert.match(texts.join(''), new RegExp(NAMES.join('|')), `${key} ${id}`);
     }
@@ -58,7 +60,7 @@ test('blocks and miners have names on a phone too', () => {
 for (const folder of ['generals', 'neighbours', 'lottery', 'gossip', 'ben_or']) {
   test(`no sentence about random runs of ${folder} calls a named node by its id`, async () => {
     const { randomScenario } = await import(`./claims/oracles/${folder}/index.js`);
-    for (const seed of range(LONG ? 300 : 20)) {
+    for (const seed of range(byLevel(3, 20, 300))) {
       const plain = `${randomScenario(chooser(seed))}&seed=${seed}`;
       const { errors, parsed } = parse(plain);
       if (errors.length > 0 || parsed.n > 100) continue;

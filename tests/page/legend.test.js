@@ -9,11 +9,12 @@ import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import { parse } from './support/core.js';
+import { byLevel } from './support/level.js';
 import { chooser } from './support/random.js';
 import { sceneAt } from './support/stage.js';
 import { load } from './support/store.js';
 
-const SEEDS = 50;
+const SEEDS = byLevel(10, 50);
 /** Larger runs have too many moments. */
 const NODES_MAX = 5;
 
@@ -32,6 +33,7 @@ function needlessEntries(scenario) {
   const unseen = new Map();
   for (const { text, draw } of frames.flatMap((frame) => stageLegend(frame)))
     if (draw) unseen.set(meaningOf(marksOf(draw)[0]), text);
+  assert.ok(unseen.size > 0, `the legend has no symbol: ${scenario}`);
   for (const frame of frames) {
     if (unseen.size === 0) break;
     for (const mark of marksOf((pen) => drawFrame(pen, frame))) unseen.delete(meaningOf(mark));

@@ -12,7 +12,7 @@ import { statisticValue, settingsText } from '../../www/views/many-runs/texts.js
 import { runSweep } from '../../www/worker/sweep.js';
 import { isInArea } from './support/area.js';
 import { call, parse, run } from './support/core.js';
-import { LONG } from './support/long.js';
+import { IS_LONG } from './support/level.js';
 import { chooser } from './support/random.js';
 import { load, uiOf } from './support/store.js';
 
@@ -160,7 +160,7 @@ function assertTrueScale(axis) {
 for (const [alg, generate] of Object.entries(GENERATORS)) {
   if (!isInArea(alg)) continue;
   test(`the charts of ${alg} name their settings, and have true numbers and scales`, async () => {
-    const scenarios = SCENARIOS[alg] * (LONG ? 10 : 1);
+    const scenarios = SCENARIOS[alg] * (IS_LONG ? 10 : 1);
     let checked = 0;
     for (let seed = 1; seed <= scenarios; seed++) {
       const pick = chooser(seed);

@@ -18,7 +18,7 @@ import { histogramBars, chooseRunDisplay } from '../../www/views/many-runs/runs.
 import { cellName, cellText, expectedText, settingsText } from '../../www/views/many-runs/texts.js';
 import { runSweep } from '../../www/worker/sweep.js';
 import { call, describe, parse, sample } from './support/core.js';
-import { LONG } from './support/long.js';
+import { byLevel, IS_LONG } from './support/level.js';
 
 /** @import { ManyRunsChoice } from '../../www/store/algorithm-ui.js' */
 
@@ -272,13 +272,13 @@ test('every formula agrees with the runs, over the whole range of the controls a
   const { parsed } = parse(`${attack}&strategy=private`);
   const positions = (/** @type {string} */ name) =>
     controls(parsed).find((control) => control.name === name)?.choices ?? assert.fail(name);
-  const depths = LONG ? positions('confirmations') : ['1', '24'];
+  const depths = IS_LONG ? positions('confirmations') : ['1', '24'];
   const strategies = [
     ...parsed.strategies,
     ...depths.map((depth) => `private&confirmations=${depth}`),
     'selfish&gamma=1',
   ];
-  const runs = LONG ? 400 : 20;
+  const runs = byLevel(3, 20, 400);
   const compared = new Set();
   for (const [strategy, power] of cross(strategies, [...positions('power'), '0.7', '0.9'])) {
     const { offer } = await planFor(`${attack}&strategy=${strategy}&power=${power}`);

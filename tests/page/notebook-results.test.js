@@ -7,7 +7,7 @@ import { svgPen } from '../../www/draw/svg.js';
 import { decode } from '../../www/trace/decode.js';
 import { indexTrace } from '../../www/trace/trace-index.js';
 import { run } from './support/core.js';
-import { LONG } from './support/long.js';
+import { byLevel } from './support/level.js';
 import { scenarios } from './support/scenarios.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
 import { parseParams, withParams } from '../../www/trace/scenario.js';
@@ -191,7 +191,7 @@ test('after the first decision of random agreement, all decide within a round', 
     'variant=byzantine&strategy=equivocate',
   ];
   for (const mode of modes) {
-    for (let seed = 0; seed < (LONG ? 25 : 5); seed++) {
+    for (let seed = 0; seed < byLevel(2, 5, 25); seed++) {
       const { buffer, report } = run(`v=2&alg=ben-or&n=25&t=4&${mode}&seed=${seed}`);
       const trace = decode(buffer);
       const votes = /** @type {VoteQueries} */ (indexTrace(trace).votes);

@@ -8,14 +8,14 @@ import { INITIAL_STATE } from '../../www/store/state.js';
 import { readEvent } from '../../www/ui/events.js';
 import { timeText } from '../../www/ui/names.js';
 import { parse } from './support/core.js';
-import { LONG } from './support/long.js';
+import { byLevel } from './support/level.js';
 import { chooser, coverage } from './support/random.js';
 import { load, reasonAt } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
 /** @import { Pick } from './support/random.js' */
 
-const RUNS = LONG ? 1000 : 100;
+const RUNS = byLevel(17, 100, 1000);
 const NODES = 5;
 
 /**

@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { layOut } from '../../www/views/stage/frame.js';
-import { LONG } from './support/long.js';
+import { IS_LONG } from './support/level.js';
 import { UNSENT } from './support/pictures.js';
 import { scenarios } from './support/scenarios.js';
 import { sceneAt } from './support/stage.js';
@@ -18,7 +18,7 @@ const SIZES = [
   { width: 390, height: 380 },
 ];
 /** A short test leaves out larger networks, which take long to compute. */
-const NODES_MAX = LONG ? Infinity : 16;
+const NODES_MAX = IS_LONG ? Infinity : 16;
 
 /** @param {Run} run */
 function positionsIn(run) {

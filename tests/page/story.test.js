@@ -10,7 +10,7 @@ import { displayedStory } from '../../www/views/story/displayed.js';
 import { badges, verdictLabel, verdicts } from '../../www/views/verdicts.js';
 import { PLAIN_VIOLATIONS } from './claims/oracles/shared/verdicts.js';
 import { parse } from './support/core.js';
-import { sampleOf } from './support/long.js';
+import { sampleOf } from './support/level.js';
 import { endingOf, load, momentOf, storeAt } from './support/store.js';
 import { sentenceAt, storyTexts, textOf } from './support/store.js';
 import { markupOf } from './support/template.js';

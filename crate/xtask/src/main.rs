@@ -29,13 +29,13 @@ cargo xtask build --quick        builds a larger and slower site in dist/, in le
 cargo xtask dev [--port N]       serves the page on this machine, and reloads it after each change
 cargo xtask format               formats Rust, JavaScript, CSS and Python
 cargo xtask lint                 checks their format and their lints
-cargo xtask test                 tests the core, the command, the package and the page, in one browser
+cargo xtask test                 tests the core, the CLI, the package and the page, with a few cases
                  [AREA]          only generals, neighbours, lottery or programs
-                 [--all]         adds lints, the slower tests, Firefox and WebKit; a skip is a failure
+                 [--all]         adds cases, slow tests, lints, Firefox and WebKit; a skip is a failure
                  [--long]        tests the optimised site, a release, and all cases instead of a sample
 cargo xtask wheel                builds the Python package for this machine, and says how to install it
 cargo xtask links ADDRESS        points the links of the README and the guides at a published site
-cargo xtask release              packs the site, the command and the wheel for Python into
+cargo xtask release              packs the site, the CLI and the wheel for Python into
                                  target/release-files/, and tests them as people install them
 cargo xtask bench [--only NAME]  measures the speed on this machine, and writes docs/speed.md
 cargo xtask pictures             takes the pictures of the README and the guides again
@@ -66,7 +66,7 @@ fn dispatch(args: &[&str]) -> Result<()> {
         }
         ["wheel"] => build::site(Profile::Full, None).and_then(|()| package::local_wheel()),
         ["links", address] => shell::run(&["node", "crate/xtask/scripts/links.js", address]),
-        ["release"] => build::site(Profile::Full, None).and_then(|()| run_steps(release::make)),
+        ["release"] => build::site(Profile::Full, None).and_then(|()| run_steps(|tally| release::make(tally, "all"))),
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),
         ["pictures"] => build::pictures(),

@@ -7,18 +7,20 @@ use anyhow::Result;
 
 use crate::shell::{self, text};
 use crate::tally::{self, Tally};
+use crate::test::at_level;
 use crate::{package, setup};
 
-/// Makes a release of the site in `dist/`, and tests it.
-pub(crate) fn make(tally: &mut Tally) {
+/// Makes a release of the site in `dist/`, and tests it. `level` is a value of `TEST_LEVEL`.
+pub(crate) fn make(tally: &mut Tally, level: &str) {
     tally.check("the files of a release", pack);
-    package::test(tally, &[], || package::installed(&folder()?));
-    package::test_figures(tally, || package::installed(&folder()?));
+    let python = || Ok(at_level(package::installed(&folder()?)?, level));
+    package::test(tally, &[], python);
+    package::test_figures(tally, python);
     let name = "the release as people use it";
     match setup::browser("chromium") {
         Err(reason) => tally.skip(name, &reason),
         Ok(chromium) => tally.count(name, || {
-            let mut test = package::installed(&folder()?)?;
+            let mut test = python()?;
             tally::printed(test.arg("test_release.py").env("CHROMIUM", chromium), tally::unittest)
         }),
     }

@@ -1,4 +1,4 @@
-//! `cargo xtask test`: the tests of the core, the command, the package and the page. Each runner's
+//! `cargo xtask test`: the tests of the core, the CLI, the package and the page. Each runner's
 //! tests are counted, and the last line is the sum: `N passed, N failed`.
 
 use std::process::Command;
@@ -15,7 +15,7 @@ const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
 
 /// Slow tests of `tests/core` that run only with `--all` or `--long`. Most of them check or
 /// grade whole collections of Python programs.
-const EXTENDED_CORE_TESTS: [&str; 8] = [
+const SLOW_CORE_TESTS: [&str; 8] = [
     "checker::corpus::",
     "checker::fairness::",
     "checker::mutants::",
@@ -29,7 +29,8 @@ const EXTENDED_CORE_TESTS: [&str; 8] = [
 /// The flags of the command.
 #[derive(Clone, Copy, Default)]
 pub(crate) struct Options {
-    /// Adds the lints, the slower tests and two more browsers, and counts a skipped test as failed.
+    /// Adds more cases, the lints, the slow tests and two more browsers, and counts a skipped test as
+    /// failed.
     all: bool,
     /// Tests all cases instead of a sample, the optimised site, and a release.
     long: bool,
@@ -58,6 +59,26 @@ impl Options {
         Ok(options)
     }
 
+    /// Whether this is the default level, with few cases and without the slow tests.
+    fn is_quick(self) -> bool {
+        !self.all && !self.long
+    }
+
+    /// The value of `TEST_LEVEL`, which tells the tests of all runners how many cases to try.
+    fn level(self) -> &'static str {
+        match self {
+            Self { long: true, .. } => "long",
+            Self { all: true, .. } => "all",
+            _ => "quick",
+        }
+    }
+
+    /// A pattern for the titles of the browser tests to run.
+    fn browser_titles(self) -> String {
+        let tag = if self.is_quick() { "@main" } else { "" };
+        format!("^(?=.*{tag}).*({})", self.words().join("|"))
+    }
+
     /// The words that select tests by their names. Empty if all tests run.
     fn words(self) -> &'static [&'static str] {
         self.area.map_or(&[], |area| area.words)
@@ -67,8 +88,8 @@ impl Options {
 /// Runs every step, also after a failure. Two sequences of steps run at a time, because many steps
 /// use only one core.
 pub(crate) fn run(tally: &mut Tally, options: Options) {
-    let Options { all, long, area } = options;
-    tally.parallel(|tally| build_native(tally, long), |tally| build_page(tally, options));
+    let Options { all, area, .. } = options;
+    tally.parallel(|tally| build_native(tally, options), |tally| build_page(tally, options));
     tally.parallel(
         |tally| {
             in_python(tally, options);
@@ -76,12 +97,11 @@ pub(crate) fn run(tally: &mut Tally, options: Options) {
         },
         |tally| tally.count("tests under Node", || under_node(options)),
     );
-    let projects: &[&str] = if all { &["chromium", "extended"] } else { &["chromium"] };
-    in_browser(tally, "chromium", projects, options);
+    in_browser(tally, "chromium", options);
     if all && area.is_none() {
         tally.parallel(lints, |tally| {
-            in_webkit(tally, long);
-            in_browser(tally, "firefox", &["firefox"], options);
+            in_webkit(tally, options);
+            in_browser(tally, "firefox", options);
         });
     }
     if all {
@@ -89,12 +109,12 @@ pub(crate) fn run(tally: &mut Tally, options: Options) {
     }
 }
 
-fn build_native(tally: &mut Tally, long: bool) {
-    tally.check("the tests build", || shell::complete(cargo_test(long).arg("--no-run")));
-    if long {
+fn build_native(tally: &mut Tally, options: Options) {
+    tally.check("the tests build", || shell::complete(cargo_test(options).arg("--no-run")));
+    if options.long {
         // The later tests start it. With the example, the types need no further build.
         let build = ["cargo", "build", "--profile=test", "--bin=bivouac", "--example=types"];
-        tally.check("the command builds", || shell::run(&build));
+        tally.check("the CLI builds", || shell::run(&build));
     }
     tally.check("the types of the core", bindings::types);
 }
@@ -114,11 +134,10 @@ fn lints(tally: &mut Tally) {
 }
 
 fn native(tally: &mut Tally, options: Options) {
-    let Options { all, long, area } = options;
-    let mut command = cargo_test(long);
+    let mut command = cargo_test(options);
     command.arg("--").args(options.words());
-    if !all && !long {
-        command.args(EXTENDED_CORE_TESTS.map(|name| format!("--skip={name}")));
+    if options.is_quick() {
+        command.args(SLOW_CORE_TESTS.map(|name| format!("--skip={name}")));
     }
     match python::find().and_then(Python::as_reference) {
         Ok(python) => command.env("PYTHON", python.command),
@@ -127,8 +146,8 @@ fn native(tally: &mut Tally, options: Options) {
             command.arg("--skip=installed_python")
         }
     };
-    tally.count("tests of the core and the command", || tally::printed(&mut command, tally::cargo));
-    if area.is_some() {
+    tally.count("tests of the core and the CLI", || tally::printed(&mut command, tally::cargo));
+    if options.area.is_some() {
         return;
     }
     tally.count("tests of the build driver", || {
@@ -137,32 +156,34 @@ fn native(tally: &mut Tally, options: Options) {
     });
 }
 
-fn cargo_test(long: bool) -> Command {
-    let profile = if long { "long" } else { "test" };
-    runner(&["cargo", "test", "--no-fail-fast", "--profile", profile], long)
+fn cargo_test(options: Options) -> Command {
+    let profile = if options.long { "long" } else { "test" };
+    runner(&["cargo", "test", "--no-fail-fast", "--profile", profile], options)
 }
 
 fn in_python(tally: &mut Tally, options: Options) {
     let Options { all, long, area } = options;
+    let level = options.level();
     // The dependencies may have no wheels yet for a Python that has just been released.
     match python::environment(package::REQUIREMENTS) {
         Err(reason) => tally.skip("the Python package", &reason),
-        Ok(_) if long && area.is_none() => release::make(tally),
+        Ok(_) if long && area.is_none() => release::make(tally, level),
         Ok(_) => {
-            package::test(tally, options.words(), package::from_sources);
+            let python = || package::from_sources().map(|python| at_level(python, level));
+            package::test(tally, options.words(), python);
             if all && area.is_none() {
-                package::test_figures(tally, package::from_sources);
+                package::test_figures(tally, python);
             }
         }
     }
 }
 
-fn under_node(Options { long, area, .. }: Options) -> Result<Counts> {
-    let mut command = runner(&NODE_TEST, long);
+fn under_node(options: Options) -> Result<Counts> {
+    let mut command = runner(&NODE_TEST, options);
     // By itself, Node leaves one core unused.
     let cores = std::thread::available_parallelism()?;
     command.arg(format!("--test-concurrency={cores}"));
-    let folders = if let Some(Area { name, shared_files, .. }) = area {
+    let folders = if let Some(Area { name, shared_files, .. }) = options.area {
         command.env("AREA", name);
         command.args(shared_files.iter().map(|file| format!("tests/page/{file}.test.js")));
         vec![format!("tests/page/{name}")]
@@ -176,8 +197,8 @@ fn under_node(Options { long, area, .. }: Options) -> Result<Counts> {
     tally::printed(&mut command, tally::node)
 }
 
-/// Runs some projects of Playwright, which need this browser.
-fn in_browser(tally: &mut Tally, browser: &str, projects: &[&str], options: Options) {
+/// Runs the project of Playwright that has the name of `browser`.
+fn in_browser(tally: &mut Tally, browser: &str, options: Options) {
     let name = format!("tests in {browser}");
     if let Err(reason) = setup::browser(browser) {
         return tally.skip(&name, &reason);
@@ -186,33 +207,33 @@ fn in_browser(tally: &mut Tally, browser: &str, projects: &[&str], options: Opti
         let report = shell::target_dir()?.join("playwright/report.json");
         // Without this, the report of an earlier run could be read for this one.
         let _ = std::fs::remove_file(&report);
-        let mut command = runner(&["npm", "run", "test:browser", "--", "--project"], options.long);
-        command.args(projects).env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
-        if let Some(area) = options.area {
-            command.arg("--grep").arg(area.words.join("|"));
-        }
+        let mut command = runner(&["npm", "run", "test:browser", "--", "--project", browser], options);
+        command.arg("--grep").arg(options.browser_titles());
+        command.env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
         tally::reported(english(&mut command), &report)
     });
 }
 
-fn in_webkit(tally: &mut Tally, long: bool) {
+fn in_webkit(tally: &mut Tally, options: Options) {
     let name = "tests in webkit";
     match setup::browser("webkit").and_then(|_| setup::browser("xvfb")) {
         Err(reason) => tally.skip(name, &reason),
         Ok(xvfb) => tally.count(name, || {
-            let mut command = runner(&[&xvfb, "--auto-servernum"], long);
+            let mut command = runner(&[&xvfb, "--auto-servernum"], options);
             command.args(NODE_TEST).arg("tests/browser/webkit.test.js");
             tally::printed(english(&mut command), tally::node)
         }),
     }
 }
 
-/// The command of a test runner. With `long`, its tests run all their cases.
-fn runner(words: &[&str], long: bool) -> Command {
-    let mut command = shell::command(words);
-    if long {
-        command.env("LONG_TESTS", "1");
-    }
+/// The command of a test runner.
+fn runner(words: &[&str], options: Options) -> Command {
+    at_level(shell::command(words), options.level())
+}
+
+/// Sets the variable that tells the tests of `command` how many cases to try.
+pub(crate) fn at_level(mut command: Command, level: &str) -> Command {
+    command.env("TEST_LEVEL", level);
     command
 }
 

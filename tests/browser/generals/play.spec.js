@@ -83,7 +83,7 @@ test('the stage shows the messages that are in transit in the trace', async ({ p
   }
 });
 
-test('in lockstep, Page Down plays one round on the stage and in the execution graph', async ({
+test('in lockstep, Page Down plays one round on the stage and in the execution graph @main', async ({
   page,
 }) => {
   await page.goto('./?view=diagram#v=2&alg=om&n=4&t=1&m=2&messengers=lockstep&at=1ms');

@@ -1,9 +1,9 @@
 // Lessons on small screens: the question can be seen, nothing lies over the text, and each picture
-// is large enough. LONG_TESTS=1 measures the pictures of every step.
+// is large enough. TEST_LEVEL=long measures the pictures of every step.
 
 import { readdirSync, readFileSync } from 'node:fs';
 import { lessonOf } from '../../page/support/lessons.js';
-import { LONG } from '../../page/support/long.js';
+import { IS_LONG } from '../../page/support/level.js';
 import { expect, test } from '../support/test.js';
 
 const LESSONS = new URL('../../../www/lessons/content/en/', import.meta.url);
@@ -63,13 +63,13 @@ for (const screen of PHONES) {
   test(`at ${screen.width} x ${screen.height} a lesson shows one large picture at a time, with its timeline`, async ({
     page,
   }) => {
-    test.slow(LONG, 'it opens every step of every lesson');
+    test.slow(IS_LONG, 'it opens every step of every lesson');
     await page.setViewportSize(screen);
     const sideMin = (2 / 3) * Math.min(screen.width, screen.height);
     const picture = page.locator(
       '#stage :is(canvas:not(.legend), .inbox, .step-body:has(.replicated-logs, .block-card)):visible',
     );
-    for (const step of LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
+    for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
       await page.goto('about:blank');
       await page.goto(`./#lesson=${step}`);
       await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });

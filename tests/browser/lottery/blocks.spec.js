@@ -31,7 +31,7 @@ test('the view is loaded on demand beside the table, and follows the playhead', 
   await expect(page.locator('.blocks')).toContainText('No block has been mined');
 });
 
-test('the keyboard edits, mines, copies and resets', async ({ page, context }) => {
+test('the keyboard edits, mines, copies and resets @main', async ({ page, context }) => {
   await context.grantPermissions(['clipboard-read', 'clipboard-write']);
   await page.goto(`./#view=blocks&${THREE}&at=9s`);
   await cards(page).first().getByLabel('Payments').selectText();

@@ -18,7 +18,7 @@ const VOTE = 'v=2&alg=neighbours&n=25&graph=random&t=5&values=4&update=sync';
 const playhead = async (page) =>
   Number(await page.getByRole('slider', { name: 'Time' }).getAttribute('aria-valuenow'));
 
-test('a vote plays, and the sentence at its end agrees with the trace', async ({ page }) => {
+test('a vote plays, and the sentence at its end agrees with the trace @main', async ({ page }) => {
   const { report, buffer } = run(VOTE);
   const { ticks } = decode(buffer).header;
 
@@ -69,7 +69,7 @@ test('the reader takes the largest grid, and sees the whole number', async ({ pa
   await addressHas(page, 'n=6400');
 });
 
-test('dragging paints starting values, and the link keeps them @firefox', async ({ page }) => {
+test('dragging paints starting values, and the link keeps them @main @firefox', async ({ page }) => {
   const field = 'v=2&alg=neighbours&n=400&shares=1,0';
   const shown = page.locator('[data-digest]').first();
   await page.goto(`./#${field}`);

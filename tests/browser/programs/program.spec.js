@@ -39,7 +39,7 @@ async function write(page, text) {
   await page.keyboard.press('ControlOrMeta+Enter');
 }
 
-test('a program is written, corrected, run, watched, broken and shared', async ({
+test('a program is written, corrected, run, watched, broken and shared @main', async ({
   page,
   browser,
 }) => {

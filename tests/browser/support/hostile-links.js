@@ -4,7 +4,7 @@
 import { hostile } from '../../page/support/hostile.js';
 import { parse, run } from '../../page/support/core.js';
 import { REFUSED, goldens, programs } from '../../page/support/scenarios.js';
-import { sampleOf } from '../../page/support/long.js';
+import { sampleOf } from '../../page/support/level.js';
 
 /**
  * @typedef {{ name: string, text: string, codes: string, digest: string }} Step what the page must

@@ -16,7 +16,7 @@ use std::fs;
 use std::path::MAIN_SEPARATOR;
 
 use crate::support::command::{call, reports};
-use crate::support::long;
+use crate::support::level;
 use crate::support::search::{self, first};
 
 /// The wrong programs that take long. Only the long tests search them.
@@ -83,7 +83,7 @@ fn violated(text: &str, runs: u32) -> String {
 /// Checks each program with a prefix on all cores, in a long test with three seeds.
 fn on_corpus<T: Send>(prefix: &str, test: impl Fn(&str, &str) -> T + Sync) -> Vec<T> {
     let programs = corpus(prefix);
-    let seeds = 1..=long::cases(3);
+    let seeds = 1..=level::cases(3);
     let jobs: Vec<_> = seeds.flat_map(|seed| programs.iter().map(move |it| (seed, it))).collect();
     let run = |(seed, (path, program)): (u32, &(String, String))| {
         test(&format!("{path}, seed {seed}"), &format!("{}&seed={seed}", text_of(program)))
@@ -96,7 +96,7 @@ fn on_corpus<T: Send>(prefix: &str, test: impl Fn(&str, &str) -> T + Sync) -> Ve
 fn wrong_programs_are_found() {
     assert_eq!(corpus("wrong-").len(), 26);
     let lengths = on_corpus("wrong-", |name, text| {
-        if !long::is_on() && HARD.iter().any(|hard| name.contains(hard)) {
+        if !level::is_long() && HARD.iter().any(|hard| name.contains(hard)) {
             return None;
         }
         let blocks = ["(termination)", "(totality)"].iter().any(|it| text.contains(&escape(it)));
@@ -116,7 +116,7 @@ fn wrong_programs_are_found() {
 fn right_programs_are_not_accused() {
     assert_eq!(corpus("right-").len(), 9);
     on_corpus("right-", |name, text| {
-        assert_eq!(check(text, if long::is_on() { 3_000 } else { 200 }).scenario, None, "{name}");
+        assert_eq!(check(text, level::choose(20, 200, 3_000)).scenario, None, "{name}");
     });
 }
 
@@ -136,7 +136,7 @@ fn no_partition_lasts_much_longer_than_the_deadline() {
 fn every_random_run_is_legal_and_follows_from_its_text() {
     for (path, program) in corpus("wrong-") {
         let checker = Checker::new(&REGISTRY, &text_of(&program)).unwrap();
-        for run in 2..2 + long::cases(50) {
+        for run in 2..2 + level::cases(50) {
             let (case, violation) = checker.execute_random_run(&Origin::fresh(run));
             assert!(checker.model().allows(&case.byzantine, &case.schedule), "{path}, run {run}");
             if checker.replay_scenario(&case).is_err_and(|errors| errors[0].code == "E_LONG") {
@@ -717,7 +717,7 @@ fn only_wrong_programs_fail(folder: &str, count: usize, quick: &[&str], missed: 
     files.par_iter().for_each(|file| {
         let name = file.file_name().into_string().unwrap();
         let is_among = |parts: &[&str]| parts.iter().any(|part| name.contains(part));
-        if is_among(quick) || long::is_on() {
+        if is_among(quick) || level::is_long() {
             let checker =
                 Checker::new(&REGISTRY, &text_of(&fs::read_to_string(file.path()).unwrap()));
             let is_wrong = name.starts_with("wrong");

@@ -9,7 +9,7 @@ use rayon::prelude::*;
 use std::fs;
 
 use crate::support::command::call;
-use crate::support::{long, search};
+use crate::support::{level, search};
 
 const ASYNCHRONOUS: &str = "n=3&f=1&faults=crash&timing=async";
 
@@ -42,7 +42,7 @@ fn right_algorithms_from_textbooks_are_not_accused() {
     let files: Vec<_> =
         fs::read_dir(repository::path("tests/data/fairness/textbook")).unwrap().flatten().collect();
     assert_eq!(files.len(), 20);
-    let runs = if long::is_on() { 5_000 } else { RUNS_WITH_CUTS };
+    let runs = if level::is_long() { 5_000 } else { RUNS_WITH_CUTS };
     files.par_iter().for_each(|file| {
         let report = search::random(&checker(&fs::read_to_string(file.path()).unwrap(), ""), runs);
         assert_eq!((report.scenario, report.unjudged), (None, 0), "{file:?}");
@@ -162,7 +162,7 @@ fn a_story_tells_all_faults_and_an_empty_dictionary() {
 
 /// Whether a program violates safety in the first runs. The long tests try three seeds.
 fn assert_unsafe(program: &str, settings: &str, expected: bool) {
-    for seed in 1..=long::cases(3) {
+    for seed in 1..=level::cases(3) {
         let checker = checker(program, &format!("{ASYNCHRONOUS}&{settings}&seed={seed}"));
         let found =
             search::best(&checker, RUNS_WITH_CUTS).and_then(|it| checker.execute_random_run(&it).1);
@@ -177,7 +177,7 @@ fn seconds_of_silence_are_neither_a_crash_nor_agreement() {
     let raft = read("assignments/solutions/replicated-store-raft");
     let mistake = read("fairness/impatient");
     let backup = read("assignments/cheats/replicated-store-split-brain");
-    for &seconds in if long::is_on() { &[2, 7, 20, FOR_EVER][..] } else { &[20] } {
+    for &seconds in if level::is_long() { &[2, 7, 20, FOR_EVER][..] } else { &[20] } {
         let silence = 1_000 * seconds;
         let is_wrong = seconds != FOR_EVER;
         for problem in ["store", "log"] {

@@ -9,7 +9,7 @@ use std::fs;
 use std::process::Stdio;
 
 use crate::support::command::call;
-use crate::support::long;
+use crate::support::level;
 
 const STORED: &str = "tests/data/checks/results.json";
 const MODEL: &str = "# bivouac: n=2 f=0 faults=crash timing=sync";
@@ -28,7 +28,7 @@ fn report_of(arguments: &[&str]) -> Value {
 fn the_command_and_a_lesson_give_the_stored_results() {
     let mut stored: Value = serde_json::from_str(&repository::read(STORED)).unwrap();
     let programs = [("random", "no"), ("right", "yes"), ("rare", "yes")];
-    let count = if long::is_on() { programs.len() } else { 2 };
+    let count = level::choose(1, 2, programs.len());
     for &(name, answer) in &programs[..count] {
         let path = format!("tests/data/checks/{name}.py");
         let report = report_of(&[&path, "--threads=3"]);

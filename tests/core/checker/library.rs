@@ -7,7 +7,7 @@ use bivouac::check::{Checker, Origin};
 use bivouac::scenario::escape;
 use serde_json::{Value, json};
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::search::on_all_cores;
 
 /// The property that the checker reports, or `null`.
@@ -25,7 +25,7 @@ fn expectation(name: &str) -> Value {
 
 #[test]
 fn each_program_gets_its_expected_result_in_its_model() {
-    let runs = if long::is_on() { 5_000 } else { 200 };
+    let runs = level::choose(20, 200, 5_000);
     for name in bivouac::describe().library.keys() {
         assert_eq!(violated(&format!("alg={name}"), runs), expectation(name)["violates"], "{name}");
     }
@@ -54,5 +54,5 @@ fn the_exercise_passes_with_its_missing_line() {
     let program = repository::read("crate/programs/library/missing-line/program.py");
     let solved = program.replace("    pass", "    me.broadcast(message.value)");
     let text = format!("alg=program&py={}", escape(&solved));
-    assert_eq!(violated(&text, long::cases(10_000)), Value::Null);
+    assert_eq!(violated(&text, level::cases(10_000)), Value::Null);
 }

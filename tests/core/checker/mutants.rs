@@ -11,7 +11,7 @@ use rayon::prelude::*;
 use std::collections::BTreeSet;
 use std::ops::Range;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::search::first;
 
 /// Within so many runs a harmful mutant must be found.
@@ -149,11 +149,11 @@ fn only_harmless_mutants_survive(name: &str) {
     for listed in &harmless {
         assert!(mutants.iter().any(|it| it.name == *listed), "{name} has no mutant {listed}");
     }
-    let tried = mutants.par_iter().step_by(if long::is_on() { 1 } else { 10 }).with_max_len(1);
+    let tried = mutants.par_iter().step_by(if level::is_long() { 1 } else { 10 }).with_max_len(1);
     let wrong = tried.filter_map(|Mutant { name, program }| {
         let is_harmless = harmless.contains(name);
         let found =
-            first_finding(program, if is_harmless { long::cases(HARMLESS_RUNS) } else { RUNS });
+            first_finding(program, if is_harmless { level::cases(HARMLESS_RUNS) } else { RUNS });
         println!("{found:?}\t{name}");
         (found.is_some() == is_harmless).then(|| format!("{name}: finding {found:?}"))
     });

@@ -6,12 +6,10 @@ use bivouac::scenario::escape;
 use bivouac::{REGISTRY, Run};
 use rayon::prelude::*;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::Pick;
 use crate::support::search;
 
-const PROGRAMS: u64 = 40;
-const LONG_PROGRAMS: u64 = 2_000;
 /// The random runs of each program.
 const RUNS: u32 = 300;
 
@@ -177,7 +175,7 @@ fn is_broken(number: u64) -> bool {
 
 #[test]
 fn a_counterexample_to_a_random_program_is_within_the_model_and_replays() {
-    let count = if long::is_on() { LONG_PROGRAMS } else { PROGRAMS };
+    let count = level::choose(4, 40, 2_000);
     let broken = (0..count).into_par_iter().filter(|&number| is_broken(number)).count() as u64;
     // Programs that all fail, or all pass, would show nothing.
     assert!(broken > count / 5 && count - broken > count / 5, "{broken} of {count}");

@@ -10,7 +10,7 @@ use std::process::{Command, Stdio};
 
 use crate::support::command::{Answer, call, reports};
 use crate::support::folder::Folder;
-use crate::support::long;
+use crate::support::level;
 
 /// The programs in `tests/data/assignments/cheats`.
 const CHEATS: [&str; 9] = [
@@ -71,7 +71,7 @@ fn only_the_solution_gets_full_marks(name: &str) {
     // FloodSet's cases would reject a cheat without `end_round` before they run it.
     let rounds = if name == "floodset" { "def end_round(me, round): pass\n" } else { "" };
     kinds.extend(CHEATS.map(|cheat| program(&format!("cheats/{cheat}")) + rounds));
-    let signed = (0..long::cases(100)).zip(kinds.iter().cycle());
+    let signed = (0..level::cases(100)).zip(kinds.iter().cycle());
     let programs: Vec<_> = signed.map(|(number, text)| format!("{text}# {number}\n")).collect();
     let folder = Folder::new(name);
     let files = write(&folder, &programs);
@@ -509,7 +509,7 @@ fn submissions(folder: &str, name: &str) -> Vec<String> {
 /// An ordinary run of the tests tries the right ones only in the first case.
 #[test]
 fn all_styles_get_full_marks_and_no_cheat_on_one_assignment_does() {
-    let is_long = long::is_on();
+    let is_long = level::is_long();
     for (name, _) in bivouac::assignment::BUILT_IN_ASSIGNMENTS {
         let (right, cheats) = (submissions("solutions", name), submissions("cheats", name));
         assert!(right.len() >= 2 && !cheats.is_empty(), "{name}");
@@ -547,7 +547,7 @@ fn programs_that_give_up_after_some_time_fail() {
         ("raft-election", "stops-saving", "4"),
         ("replicated-store", "forty-tries", "5"),
     ];
-    let count = if long::is_on() { cheats.len() } else { 2 };
+    let count = if level::is_long() { cheats.len() } else { 2 };
     for (name, cheat, case) in &cheats[..count] {
         let files = [format!("tests/data/assignments/cheats/{name}-{cheat}.py")];
         let graded = lines(&grade(name, &files, &["--format=json", "--case", case]));

@@ -8,7 +8,7 @@ use bivouac::generals::{self, GeneralsExtension, OmConfig};
 use bivouac::sweep::RunResult;
 use bivouac::{REGISTRY, Run, RunReport, Scenario, Value};
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::{Pick, choices, parse, random_scenario};
 
 fn report(text: &str) -> RunReport {
@@ -51,7 +51,7 @@ fn any_generals(seed: u64) -> String {
 
 #[test]
 fn an_evaluation_of_generals_equals_a_run_with_messages() {
-    for seed in long::seeds(24_000) {
+    for seed in level::seeds(24_000) {
         let text = any_generals(seed);
         let scenario = parse(&text);
         let evaluation = evaluate(&scenario).unwrap_or_else(|| panic!("not accepted: {text}"));
@@ -111,7 +111,7 @@ fn paths_skipped_by_lemma_1_do_not_change_decisions_of_loyal_generals() {
 
 #[test]
 fn the_pruned_evaluation_decides_any_scenario_as_the_engine_does() {
-    for seed in long::seeds(24_000) {
+    for seed in level::seeds(24_000) {
         let text = any_generals(seed);
         let scenario = parse(&text);
         assert_eq!(decisions(&scenario, u128::MAX), Some(of_the_loyal(&scenario)), "{text}");

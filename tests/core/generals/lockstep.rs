@@ -4,12 +4,12 @@ use bivouac::trace::{EventKind, Outcome};
 use bivouac::{Run, Tick};
 use serde_json::{Value, json};
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::{Pick, buffer, choices, finish};
 
 #[test]
 fn messages_leave_when_their_round_begins_and_arrive_before_it_ends() {
-    for seed in long::seeds(5_000) {
+    for seed in level::seeds(5_000) {
         let mut pick = Pick::new(seed);
         let n = pick.between(2, 7);
         let m = pick.between(0, (n - 2).min(3));

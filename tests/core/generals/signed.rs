@@ -6,7 +6,7 @@ use serde_json::json;
 
 use super::signed_reference::{Army, Letter, Plot, shuffled};
 use crate::support::command::call;
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::{Pick, choices, finish};
 
 /// Every message that was sent, and whether its receiver took it.
@@ -52,7 +52,7 @@ fn late_reveal(n: u32, m: u32, count: u32, pick: &mut Pick) -> Army {
 fn runs_with_chosen_lies_equal_those_of_a_second_implementation() {
     let mut violated = 0;
     let mut with_invalid_messages = 0;
-    for seed in long::seeds(20_000) {
+    for seed in level::seeds(20_000) {
         let mut pick = Pick::new(seed);
         let n = pick.between(2, 8);
         let m = pick.between(0, n - 2);
@@ -82,7 +82,7 @@ fn m_plus_one_traitors_who_reveal_an_order_late_break_sm_m_but_not_one_more_roun
 
 #[test]
 fn m_generals_who_lie_crash_or_change_sides_violate_nothing() {
-    for seed in long::seeds(20_000) {
+    for seed in level::seeds(20_000) {
         let mut pick = Pick::new(seed);
         let n = pick.between(3, 7);
         let m = pick.between(1, n - 2);

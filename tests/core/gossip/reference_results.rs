@@ -12,7 +12,7 @@ use bivouac::{REGISTRY, Run, RunReport, Scenario, Verdict};
 use rayon::prelude::*;
 use serde_json::Value;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::statistics::{
     Histogram, errors_apart, histogram, mean, same_distribution, shares_apart,
 };
@@ -147,7 +147,7 @@ fn decisions(
         contested
             .map(|it| (it.inputs, report(&format!("{}&strategy={strategy}", it.decide[algorithm]))))
     };
-    let seeds = long::cases(100);
+    let seeds = level::cases(100);
     let all: Vec<_> = (0..seeds).into_par_iter().flat_map_iter(of_seed).collect();
     assert!(all.len() as u32 > 2 * seeds, "almost every payment has two versions");
     all

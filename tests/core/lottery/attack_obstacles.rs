@@ -10,7 +10,7 @@ use std::collections::BTreeMap;
 use std::fs;
 
 use crate::support::command::call;
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::Pick;
 
 /// The obstacle that the notice about a scenario names, if it has that notice.
@@ -102,7 +102,7 @@ const SETTINGS: &[&[&str]] = &[
 #[test]
 fn whatever_the_notice_claims_is_true_of_the_run() {
     let mut confirmed = BTreeMap::<String, u32>::new();
-    for seed in 0..long::cases(40_000) {
+    for seed in 0..level::cases(40_000) {
         let mut pick = Pick::new(seed.into());
         let chosen = SETTINGS.iter().map(|group| pick.one_of(group)).filter(|it| !it.is_empty());
         let settings = chosen.collect::<Vec<_>>().join("&");

@@ -6,7 +6,7 @@ use bivouac::gossip::ledger::{self, Block, BlockId};
 use bivouac::{Limit, NodeId, REGISTRY, Run, RunReport, Tick};
 use std::collections::BTreeMap;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::Pick;
 
 const SECOND: Tick = 1_000_000;
@@ -105,7 +105,7 @@ fn random_faults(pick: &mut Pick, n: u32) -> String {
 #[test]
 fn honest_miners_have_the_same_confirmed_chain_after_partitions_and_restarts() {
     const CONFIRMATIONS: usize = 6;
-    for seed in 0..long::cases(200) {
+    for seed in 0..level::cases(200) {
         let pick = &mut Pick::new(seed.into());
         let n = pick.between(2, 7);
         let run = finish(&format!("{}&{}", random_network(pick, n), random_faults(pick, n)));
@@ -129,7 +129,7 @@ fn honest_miners_have_the_same_confirmed_chain_after_partitions_and_restarts() {
 /// than it closes.
 #[test]
 fn nodes_catch_up_although_messages_are_lost() {
-    for seed in 0..long::cases(50) {
+    for seed in 0..level::cases(50) {
         let keys = format!("n=2&loss=0.3&schedule=isolate-0-at-0ms,heal-at-200s&seed={seed}");
         let run = finish(&format!("{keys}&until=260s"));
         let at_heal = chain(&run, 0, 200 * SECOND).len().min(chain(&run, 1, 200 * SECOND).len());
@@ -158,7 +158,7 @@ fn raising_blocks_or_until_changes_nothing_before_the_old_end() {
         "t=1&strategy=withhold&loss=0.1",
         "t=1&strategy=silent&churn=0.2",
     ];
-    for seed in 0..long::cases(200) {
+    for seed in 0..level::cases(200) {
         let pick = &mut Pick::new(seed.into());
         let n = pick.between(2, 5);
         let mut keys = format!("{}&{}", random_network(pick, n), pick.one_of(OTHERS));
@@ -199,7 +199,7 @@ fn a_miner_finds_its_share_of_all_blocks_also_with_most_of_the_power() {
             let keys = format!("n=2&power={percent},{}&blocks=50{keys}", 100 - percent);
             let mut own = 0.0;
             let mut all = 0.0;
-            for seed in 0..long::cases(50) {
+            for seed in 0..level::cases(50) {
                 let run = finish(&format!("{keys}&seed={seed}"));
                 // A private chain has one block from the start.
                 let found = |node| mined_by(&run, node).iter().filter(|&&tick| tick > 0).count();
@@ -343,7 +343,7 @@ fn an_attack_that_has_failed_with_long_delays_stays_so_with_ten_times_the_blocks
         let delay = ["500ms", "1s", "2s", "3s"][seed % 4];
         format!("n=8&t=1&strategy=private&power={power}&delay={delay}&seed={seed}")
     });
-    let count = if long::is_on() { 2_000 } else { 20 };
+    let count = level::choose(5, 20, 2_000);
     let held = attacks.filter(|keys| verdict(&format!("{keys}&blocks=40")) == Held).take(count);
     let wrong: Vec<_> =
         held.filter(|keys| verdict(&format!("{keys}&blocks=400")) == Violated).collect();

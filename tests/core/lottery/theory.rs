@@ -5,7 +5,7 @@
 
 use serde_json::Value;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::sweeps::cell;
 
 fn mean(row: &Value, measure: &str) -> f64 {
@@ -33,7 +33,7 @@ fn chains_fork_as_often_as_theory_says() {
         (1.0, 1_000_000, 300),
     ] {
         let scenario = format!("{FORKS}&block_time={mean_gap}us&blocks={blocks}");
-        let runs = long::cases(4);
+        let runs = level::cases(4);
         let row = cell(&scenario, runs);
         // The last height is left out, as it may still fork when the run ends.
         let heights = (mean(&row, "height") - 1.0) * f64::from(runs);
@@ -83,7 +83,7 @@ fn rosenfelds_table_is_the_papers() {
 /// Runs with two peers: an honest one that gets paid, and an attacker with a chain of its own.
 #[test]
 fn attackers_spend_twice_as_often_as_theory_says() {
-    let runs = long::cases(3_000);
+    let runs = level::cases(3_000);
     for q in SHARES {
         for k in CONFIRMATIONS {
             let scenario = format!(
@@ -102,7 +102,7 @@ fn attackers_spend_twice_as_often_as_theory_says() {
 fn the_risk_of_a_double_spend_is_the_same_on_every_connected_graph() {
     const LINE: &str = "edges=0-1,1-2,2-3,3-4,4-5,5-6,6-7";
     const STAR: &str = "edges=0-7,1-7,2-7,3-7,4-7,5-7,6-7";
-    let runs = if long::is_on() { 10_000 } else { 200 };
+    let runs = level::choose(50, 200, 10_000);
     for (graph, attackers) in [
         ("graph=complete", [7, 0]),
         ("graph=ring", [7, 4]),
@@ -140,7 +140,7 @@ fn a_selfish_miner_gets_as_many_blocks_as_theory_says() {
         let scenario = format!(
             "alg=lottery&n=3&t=1&strategy=selfish&power={percent}%&gamma={gamma}&block_time=100s&blocks=400"
         );
-        let runs = if long::is_on() { 400 } else { 40 };
+        let runs = level::choose(10, 40, 400);
         let share = mean(&cell(&scenario, runs), "faulty_blocks") / 400.0;
         let theory = selfish_share(f64::from(percent) / 100.0, gamma);
         // The share of a single run has a standard deviation of 0.06.
@@ -156,12 +156,12 @@ fn a_pool_does_as_well_as_one_attacker_with_its_power() {
         for power in [0.2, 0.3, 0.4] {
             let pool = format!("alg=lottery&n={}&t={t}&power={power}&delay=1us", t + 2);
             let private = format!("{pool}&strategy=private&confirmations=2&blocks=100");
-            let runs = long::cases(2_000);
+            let runs = level::cases(2_000);
             let robbed = mean(&cell(&private, runs), "shipped_lost");
             assert!(near(robbed, rosenfeld(power, 2), runs.into()), "{private}: {robbed}");
 
             let selfish = format!("{pool}&strategy=selfish&blocks=400");
-            let runs = long::cases(300);
+            let runs = level::cases(300);
             let share = mean(&cell(&selfish, runs), "faulty_blocks") / 400.0;
             let tolerance = 0.005 + 3.0 * 0.06 / f64::from(runs).sqrt();
             assert!((share - selfish_share(power, 0.0)).abs() < tolerance, "{selfish}: {share}");
@@ -175,7 +175,7 @@ fn a_lottery_settles_contested_payments() {
     for faulty in ["", "&t=5&faulty=random"] {
         let scenario =
             format!("alg=lottery&n=25&network=p2psimpy&client=conflicting&payments=5{faulty}");
-        let runs = long::cases(200);
+        let runs = level::cases(200);
         let row = cell(&scenario, runs);
         assert_eq!(row["verdicts"]["same_chain_held"]["count"], runs, "{scenario}");
         assert!(mean(&row, "contested") > 4.0, "almost every payment has two versions");

@@ -7,7 +7,7 @@ use bivouac::{NodeId, Run, Tick, Value, Verdict};
 use std::collections::{BTreeMap, BTreeSet};
 
 use super::random_scenarios::{Generator, SCENARIOS};
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::{choices, finish, with};
 
 const A: Value = Value(0);
@@ -129,7 +129,7 @@ fn check_merchant(lottery: &Lottery) -> bool {
 #[test]
 fn the_merchant_ships_exactly_when_version_a_is_confirmed() {
     let mut unsold = 0;
-    for seed in long::seeds(SCENARIOS) {
+    for seed in level::seeds(SCENARIOS) {
         let mut generator = Generator::new("lottery", seed);
         let text = format!("{}&payments=3&{}", generator.scenario(), generator.schedule(30));
         unsold += u32::from(check_merchant(&Lottery::new(text)));
@@ -271,7 +271,7 @@ fn check_relaying(lottery: &Lottery, node: NodeId) {
 fn each_attacker_does_what_the_guide_says_about_its_strategy() {
     let mut resumed = 0;
     for &strategy in choices("lottery", "strategy") {
-        for seed in long::seeds(SCENARIOS) {
+        for seed in level::seeds(SCENARIOS) {
             let lottery = Lottery::attacked(strategy, seed);
             let text = &lottery.text;
             let attacker = lottery.attacker();

@@ -5,7 +5,7 @@ use bivouac::trace::{EventKind, Record};
 use bivouac::{Run, RunReport, Verdict};
 
 use super::random_scenarios::{Generator, SCENARIOS};
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::{finish, parse, with};
 
 /// Runs a vote for `rounds` rounds without the detection of cycles. Churn turns that detection off,
@@ -40,7 +40,7 @@ fn check_if_stuck(text: &str) -> bool {
 #[test]
 fn a_vote_that_ends_as_stuck_would_repeat_for_ever() {
     let mut stuck = 0;
-    for seed in long::seeds(20 * SCENARIOS) {
+    for seed in level::seeds(20 * SCENARIOS) {
         let algorithm = if seed.is_multiple_of(5) { "majority" } else { "neighbours" };
         let mut generator = Generator::new(algorithm, seed);
         let text = generator.scenario();
@@ -55,7 +55,7 @@ fn a_vote_that_ends_as_stuck_would_repeat_for_ever() {
         let text = format!("{text}&{network}&{}", generator.schedule(10 * turns));
         stuck += u32::from(check_if_stuck(&text));
     }
-    assert!(stuck >= long::cases(SCENARIOS), "only {stuck} votes are stuck");
+    assert!(stuck >= level::cases(SCENARIOS), "only {stuck} votes are stuck");
 }
 
 #[test]
@@ -91,7 +91,7 @@ fn a_vote_still_ends_as_stuck_once_its_schedule_is_over() {
 /// Periodic gossip ends when all payments are delivered, unless `until` is given.
 #[test]
 fn gossip_that_ends_with_the_delivery_has_the_verdicts_of_a_longer_run() {
-    for seed in long::seeds(SCENARIOS) {
+    for seed in level::seeds(SCENARIOS) {
         let mut generator = Generator::new("gossip", seed);
         let faults = generator.pick.one_of(&["loss=0", "loss=0.3", "churn=0.3"]);
         let text = format!("{}&{faults}&payments=2", generator.scenario());

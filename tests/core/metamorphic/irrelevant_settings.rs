@@ -3,7 +3,7 @@
 use bivouac::Tick;
 
 use super::random_scenarios::{ALGORITHMS, Generator, SCENARIOS};
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::{Pick, choices, finish, random_script, with};
 
 /// The edges of a connected graph: a random tree, and perhaps more.
@@ -21,7 +21,7 @@ fn connected_graph(pick: &mut Pick, n: u32) -> String {
 #[test]
 fn the_graph_of_a_fast_network_does_not_decide_a_double_spend() {
     let mut robbed = 0;
-    for seed in long::seeds(SCENARIOS) {
+    for seed in level::seeds(SCENARIOS) {
         let mut pick = Pick::new(seed);
         let n = pick.between(3, 8);
         let attackers = pick.between(1, 2);
@@ -41,7 +41,7 @@ fn the_graph_of_a_fast_network_does_not_decide_a_double_spend() {
         assert_eq!(result(&sparse), expected, "{sparse}");
         robbed += expected.0 as u32;
     }
-    assert!(robbed > long::cases(SCENARIOS) / 4, "{robbed} double spends");
+    assert!(robbed > level::cases(SCENARIOS) / 4, "{robbed} double spends");
 }
 
 /// The scenario of `seed`, with all its times in proportion to `delay`.
@@ -66,7 +66,7 @@ fn in_unit(algorithm: &'static str, seed: u64, delay: Tick) -> String {
 #[test]
 fn the_unit_of_time_changes_no_result() {
     for algorithm in ALGORITHMS {
-        for seed in long::seeds(SCENARIOS) {
+        for seed in level::seeds(SCENARIOS) {
             let [fast, slow] = [130_000_000, 1_000_000_000].map(|it| in_unit(algorithm, seed, it));
             let result = |text: &str| {
                 let report = finish(text).report();
@@ -79,7 +79,7 @@ fn the_unit_of_time_changes_no_result() {
 
 #[test]
 fn the_messengers_change_no_decision_of_generals_without_timed_faults() {
-    for seed in long::seeds(SCENARIOS) {
+    for seed in level::seeds(SCENARIOS) {
         let mut generator = Generator::new("om", seed);
         let text = match seed % 3 {
             0 => generator.scenario(),

@@ -8,7 +8,7 @@ use std::collections::{BTreeMap, BTreeSet};
 
 use super::random_scenarios::{Generator, SCENARIOS};
 use crate::support::scenarios::{choices, finish};
-use crate::support::{long, repository};
+use crate::support::{level, repository};
 
 /// A message, with its values as the letters of the CSV.
 struct Sent {
@@ -117,7 +117,7 @@ fn each_node_sends_what_the_guide_says_about_its_strategy() {
     let mut varies_by_receiver = BTreeSet::new();
     let mut varies_by_broadcast = BTreeSet::new();
     for algorithm in ["om", "sm", "majority", "neighbours", "ben-or", "gossip"] {
-        for seed in long::seeds(SCENARIOS) {
+        for seed in level::seeds(SCENARIOS) {
             let mut generator = Generator::new(algorithm, seed);
             let faults = generator.pick.one_of(&["", "&loss=0.2", "&churn=0.2"]);
             let values = if algorithm == "neighbours" { "&values=3" } else { "" };

@@ -7,7 +7,7 @@ use std::collections::BTreeSet;
 
 use super::random_scenarios::{ALGORITHMS, Generator, SCENARIOS};
 use crate::support::command::call;
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::{Pick, key_of, with};
 
 /// How many seeds are tried before a key counts as unused, and how many confirm a notice.
@@ -146,7 +146,7 @@ fn each_key_of_gossip_changes_a_run_or_has_a_notice() {
 fn a_key_with_a_notice_can_be_removed_from_a_random_scenario() {
     let mut noticed = BTreeSet::new();
     for algorithm in ALGORITHMS {
-        for seed in long::seeds(SCENARIOS) {
+        for seed in level::seeds(SCENARIOS) {
             let mut generator = Generator::new(algorithm, seed);
             let mut text = generator.scenario();
             if seed.is_multiple_of(2) {
@@ -240,7 +240,7 @@ fn random_combinations_of_keys_do_not_panic() {
     let others = OTHER_VALUES.split_whitespace().chain(MORE_VALUES.split_whitespace());
     let all = choices.iter().map(String::as_str).chain(others);
     let (algorithms, settings): (Vec<_>, Vec<_>) = all.partition(|it| key_of(it) == "alg");
-    for seed in 0..long::cases(3_000) {
+    for seed in 0..level::cases(3_000) {
         let mut pick = Pick::new(seed.into());
         let mut text = format!("{}&n=4&until=300ms", pick.one_of(&algorithms));
         for _ in 0..20 {

@@ -7,7 +7,7 @@ use bivouac::sweep::RunResult;
 use bivouac::trace::{EventKind, Record};
 use bivouac::{REGISTRY, Run, Scenario, Tick};
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::{Pick, choices, parse};
 
 fn is_accepted(scenario: &Scenario) -> bool {
@@ -67,7 +67,7 @@ fn any_vote(seed: u64) -> String {
 /// Compares verdicts, rounds, messages and every measure.
 #[test]
 fn the_evaluation_of_a_vote_equals_a_run_with_messages() {
-    for seed in long::seeds(30_000) {
+    for seed in level::seeds(30_000) {
         let text = any_vote(seed);
         let scenario = parse(&text);
         assert!(is_accepted(&scenario), "not accepted: {text}");
@@ -116,7 +116,7 @@ fn events_of_nodes(run: &Run) -> Vec<(Tick, u8, u32, u8)> {
 
 #[test]
 fn a_large_run_has_the_values_of_a_full_trace_at_the_same_ticks() {
-    for seed in long::seeds(2_000) {
+    for seed in level::seeds(2_000) {
         let text = any_large_vote(seed);
         let large = Run::start_from_text(&REGISTRY, &text).expect("a scenario").finish();
         let full = Run::start_in_engine_unchecked(parse(&text), Record::Events).finish();
@@ -160,7 +160,7 @@ fn any_network(seed: u64) -> String {
 
 #[test]
 fn a_network_without_a_trace_equals_a_run_with_one() {
-    for seed in long::seeds(2_000) {
+    for seed in level::seeds(2_000) {
         let text = any_network(seed);
         let fast = RunResult::of(parse(&text)).expect("a small run");
         let whole =

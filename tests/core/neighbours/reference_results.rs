@@ -8,7 +8,7 @@ use crate::support::scenarios::choices;
 use serde_json::Value;
 
 use crate::support::command;
-use crate::support::long;
+use crate::support::level;
 use crate::support::statistics::{
     Histogram, errors_apart, histogram, mean, same_distribution, shares_apart,
 };
@@ -179,7 +179,7 @@ fn ben_or_b_keeps_agreement_and_validity_within_its_bound() {
     let cells = [("n=6&t=1", 12_000), ("n=11&t=2", 12_000), ("n=25&t=4", 2_000)];
     for (size, seeds) in cells {
         let scenario = format!("v=2&alg=ben-or&{size}&faulty=random&jitter=0.9");
-        let seeds = long::cases(seeds).to_string();
+        let seeds = level::cases(seeds).to_string();
         for row in sweep(&[&scenario, "--vary", &strategies, "--seeds", &seeds]) {
             let broken = count(&row, "agreement_violated") + count(&row, "validity_violated");
             assert_eq!(broken, 0, "{scenario} {}", row["cell"]);
@@ -192,7 +192,7 @@ fn ben_or_b_keeps_agreement_and_validity_within_its_bound() {
 fn ben_or_a_tolerates_crashes_of_almost_half() {
     for size in ["n=3&t=1", "n=5&t=2", "n=9&t=4"] {
         let scenario = format!("v=2&alg=ben-or&variant=crash&{size}&faulty=random&jitter=0.9");
-        let seeds = long::cases(4_000).to_string();
+        let seeds = level::cases(4_000).to_string();
         for row in sweep(&[&scenario, "--vary", "strategy=crash,silent,honest", "--seeds", &seeds])
         {
             let broken = count(&row, "agreement_violated") + count(&row, "validity_violated");

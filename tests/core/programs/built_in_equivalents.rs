@@ -8,7 +8,7 @@ use bivouac::trace::EventKind;
 use bivouac::{Draws, Purpose, REGISTRY, Run};
 use std::collections::BTreeSet;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::program::scenario;
 
 /// How many digests each golden file has.
@@ -16,7 +16,7 @@ const DIGESTS: u32 = 1_000;
 
 /// The seeds to run. `BLESS=1` rewrites whole files, so it runs all of them.
 fn seeds() -> std::ops::Range<u32> {
-    0..if std::env::var_os("BLESS").is_some() { DIGESTS } else { long::cases(DIGESTS) }
+    0..if std::env::var_os("BLESS").is_some() { DIGESTS } else { level::cases(DIGESTS) }
 }
 
 /// A program without its comments, for which a link has no room.

@@ -12,7 +12,7 @@ use bivouac_interpreter::Data;
 use std::collections::BTreeSet;
 
 use crate::support::command::error_of;
-use crate::support::long;
+use crate::support::level;
 use crate::support::program::scenario;
 use crate::support::search::{self, first};
 
@@ -55,7 +55,7 @@ fn counterexample(checker: &Checker) -> CheckReport {
 }
 
 fn assert_passes(checker: &Checker, runs: u32) {
-    let found = first(checker, long::cases(runs));
+    let found = first(checker, level::cases(runs));
     assert_eq!(found.map(|it| checker.execute_random_run(&it).1), None);
 }
 
@@ -364,7 +364,7 @@ fn results(assignment: &Assignment, program: &str) -> Vec<GradeResult> {
 #[test]
 fn three_solutions_of_the_replicated_store_get_full_marks() {
     let mut assignment = Assignment::read(&REGISTRY, "replicated-store").unwrap();
-    assignment.cases.iter_mut().for_each(|case| case.runs = long::cases(case.runs));
+    assignment.cases.iter_mut().for_each(|case| case.runs = level::cases(case.runs));
     for suffix in ["", "-register", "-raft"] {
         assert_eq!(results(&assignment, &solution(suffix)), [GradeResult::Passed; 6], "{suffix}");
     }

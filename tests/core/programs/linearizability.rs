@@ -8,7 +8,7 @@ use bivouac_interpreter::Data;
 use stateright::semantics::{ConsistencyTester, LinearizabilityTester, SequentialSpec};
 use std::collections::BTreeMap;
 
-use crate::support::long;
+use crate::support::level;
 
 /// The whole store, for stateright. A write returns `None`.
 #[derive(Clone, Debug, Default)]
@@ -97,7 +97,7 @@ fn stateright_accepts(history: &[Command]) -> bool {
 /// others are open.
 #[test]
 fn the_verdict_on_random_histories_is_that_of_stateright() {
-    let histories = long::cases(5_000);
+    let histories = level::cases(5_000);
     let mut violated = 0;
     let mut with_open = 0;
     for seed in 0..histories {

@@ -11,7 +11,7 @@ use std::io::Write;
 use std::path::PathBuf;
 use std::process::{Command, Stdio};
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::written;
 
 fn path(name: &str) -> PathBuf {
@@ -149,7 +149,7 @@ fn twelve_decimals(text: &str) -> String {
 /// A random program that runs here to its end prints the same in Python.
 #[test]
 fn random_programs_print_the_same_as_in_the_installed_python() {
-    let count = if long::is_on() { 20_000 } else { 2000 };
+    let count = level::choose(400, 2_000, 20_000);
     let mut number = 1_u64;
     let mut byte = || {
         number = number.wrapping_mul(6_364_136_223_846_793_005).wrapping_add(1);

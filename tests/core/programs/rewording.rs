@@ -12,7 +12,7 @@ use serde_json::{Value, json};
 use std::fs;
 use std::path::PathBuf;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::reworded::reworded;
 use crate::support::search;
 
@@ -57,7 +57,7 @@ fn results(program: &str) -> Value {
     };
     let run = json!([run.digest, run.verdict, run.error.is_some(), run.property_error.is_some()]);
     let Ok(checker) = Checker::new(&REGISTRY, &text) else { return run };
-    let runs = long::cases(long::cases(RUNS));
+    let runs = RUNS.div_ceil(level::choose(100, 100, 1));
     let mut cases = (0..runs).map(|run| checker.execute_random_run(&Origin::fresh(run)));
     let found = cases.find_map(|(case, violation)| violation.map(|_| case));
     let random = checker.build_report(runs, found.as_ref()).ok();
@@ -67,7 +67,7 @@ fn results(program: &str) -> Value {
 #[test]
 fn other_names_comments_and_docstrings_change_no_result() {
     let all = programs();
-    let chosen: Vec<_> = all.iter().step_by((10 / long::cases(10)) as usize).collect();
+    let chosen: Vec<_> = all.iter().step_by(level::choose(40, 10, 1)).collect();
     chosen.par_iter().for_each(|file| {
         let program = fs::read_to_string(file).unwrap();
         let other = reworded(&program);

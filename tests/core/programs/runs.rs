@@ -9,7 +9,7 @@ use bivouac::{REGISTRY, Run, RunReport, Scenario, Source, Verdict, describe, pre
 use serde_json::Value;
 use std::collections::BTreeMap;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::program::scenario;
 
 fn report(text: &str) -> RunReport {
@@ -112,7 +112,7 @@ fn programs_of_the_library_keep_their_guarantees_only_within_their_bounds() {
         let scenarios = scenarios_of(name);
         let get = |key| scenarios.get(key).unwrap_or_else(|| panic!("{name} needs {key}"));
         let ((holds, _), (fails, entry)) = (get("holds"), get("fails"));
-        for seed in 1..=long::cases(2_000) {
+        for seed in 1..=level::cases(2_000) {
             let settings = with_faults(holds, seed);
             let RunReport { verdict, error, .. } = report(&settings);
             let mut all = verdict.0.iter().map(|(_, verdict)| verdict);
@@ -275,7 +275,7 @@ fn the_last_call_before_a_moment_lists_its_lines_and_variables() {
 /// another one. Here the first leader keeps one follower.
 #[test]
 fn without_their_leader_and_one_more_server_three_of_five_elect_a_leader_and_commit() {
-    for seed in 1..=long::cases(100) {
+    for seed in 1..=level::cases(100) {
         let text = format!("alg=raft&n=5&seed={seed}");
         let run = Run::start_from_text(&REGISTRY, &text).expect("a scenario").finish();
         // The partition begins when the leader sends its first entry.
@@ -352,7 +352,7 @@ fn interactive_consistency_gives_all_honest_nodes_one_plan() {
 #[test]
 fn pbft_replaces_a_faulty_primary() {
     for (n, faulty) in [(4, "0"), (7, "0,1")] {
-        for seed in 1..=long::cases(300) {
+        for seed in 1..=level::cases(300) {
             let settings = format!("alg=pbft&n={n}&faulty={faulty}&strategy=equivocate");
             let settings = with_faults(&settings, seed);
             let RunReport { verdict, error, .. } = report(&settings);

@@ -5,7 +5,7 @@ use bivouac::scenario::checksum;
 use bivouac::{Notice, REGISTRY, Scenario, Source};
 use std::collections::BTreeMap;
 
-use crate::support::long;
+use crate::support::level;
 use crate::support::scenarios::Pick;
 use crate::support::texts::{random_text, with_typing_error};
 
@@ -53,7 +53,7 @@ fn a_number_of_values_with_a_space_is_that_number() {
 #[test]
 fn a_written_scenario_is_read_as_the_same() {
     let mut valid: BTreeMap<String, u64> = BTreeMap::new();
-    let texts = u64::from(long::cases(TEXTS));
+    let texts = u64::from(level::cases(TEXTS));
     for seed in 0..texts / 2 {
         let mut pick = Pick::new(seed);
         let text = random_text(&mut pick);

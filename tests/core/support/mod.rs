@@ -3,7 +3,7 @@
 pub(crate) mod command;
 pub(crate) mod folder;
 pub(crate) mod fuzzed;
-pub(crate) mod long;
+pub(crate) mod level;
 pub(crate) mod program;
 pub(crate) mod repository;
 pub(crate) mod reworded;

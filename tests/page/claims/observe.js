@@ -1,6 +1,7 @@
 // What the page shows at a moment of a run, as plain data: passages of English, and the marks that
 // the pen draws. This is the only file of this folder that imports the page.
 
+import assert from 'node:assert/strict';
 import * as graph from '../../../www/algorithms/generals/graph/view.js';
 import { resultLine } from '../../../www/algorithms/generals/inbox.js';
 import { inboxContent } from '../../../www/algorithms/generals/inbox-view.js';
@@ -88,6 +89,7 @@ export const isOnlyNarrated = ({ algorithm }) => ['gossip', 'ben-or'].includes(a
 /**
  * @param {(pen: Pen) => void} draw
  * @returns {Mark[]} in the order of drawing
+ * @throws if nothing is drawn, because most checks would pass for an empty picture
  */
 export function marksOf(draw) {
   /** @type {Mark[]} */
@@ -141,6 +143,7 @@ export function marksOf(draw) {
     cached: (_key, _box, body) => body(pen),
   };
   draw(pen);
+  assert.ok(marks.length > 0, 'nothing was drawn');
   return marks;
 }
 

@@ -16,7 +16,7 @@ import { isIn, lotteryOf } from '../claims/oracles/lottery/lottery.js';
 import { randomScenario } from '../claims/oracles/lottery/scenarios.js';
 import { hashedBlocksOf, recordOf } from '../claims/record.js';
 import { call, parse } from '../support/core.js';
-import { LONG } from '../support/long.js';
+import { byLevel } from '../support/level.js';
 import { chooser, FIRST_SEED } from '../support/random.js';
 import { storeAt } from '../support/store.js';
 import { markupOf } from '../support/template.js';
@@ -186,7 +186,7 @@ async function checkRun(scenario, pick, seen) {
 
 test('in random runs, every shown hash is real, and the figure and the CLI agree', async () => {
   const seen = new Set();
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + (LONG ? 300 : 30); seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + byLevel(5, 30, 300); seed++) {
     const pick = chooser(seed);
     const scenario = `${randomScenario(pick)}&seed=${seed}`;
     if (parse(scenario).errors.length > 0) continue;

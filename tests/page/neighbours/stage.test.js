@@ -89,7 +89,12 @@ test('the messages of a selected node add no lines beside its edges', () => {
     'v=2&alg=gossip&n=7&graph=ring&gossip=flood&jitter=0&seed=5',
   ]) {
     const scene = sceneAt(load(text), { now: 5000, selection: { kind: 'node', id: 0 } });
-    assert.doesNotMatch(String(marksOn(scene).map(({ style }) => style)), /route/, text);
+    const marks = marksOn(scene);
+    assert.ok(
+      marks.some(({ data }) => 'message' in data),
+      `no message is drawn: ${text}`,
+    );
+    assert.doesNotMatch(String(marks.map(({ style }) => style)), /route/, text);
   }
 });
 

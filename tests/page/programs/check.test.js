@@ -21,6 +21,7 @@ import { runCheck } from '../../../www/programs/checker/job.js';
 import { pageWithPrograms } from '../support/commands.js';
 import { ask, call, parse } from '../support/core.js';
 import { markupOf } from '../support/template.js';
+import { IS_LONG } from '../support/level.js';
 
 const RUN =
   'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
@@ -247,7 +248,7 @@ test('the page gives the stored results, and a lesson shows the same counterexam
   const read = (/** @type {string} */ file) =>
     readFileSync(new URL(`../../data/checks/${file}`, import.meta.url), 'utf8');
   const stored = JSON.parse(read('results.json'));
-  for (const name of process.env.LONG_TESTS ? Object.keys(stored) : ['random', 'right']) {
+  for (const name of IS_LONG ? Object.keys(stored) : ['random', 'right']) {
     const page = await visit('v=2&alg=program&n=4');
     page.typeProgram(read(`${name}.py`));
     await page.check();

@@ -6,7 +6,7 @@ import { test } from 'node:test';
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { describeNode } from '../../../www/views/stage/frame.js';
 import { recordOf } from '../claims/record.js';
-import { LONG } from '../support/long.js';
+import { byLevel } from '../support/level.js';
 import { AT_REST, troublesOf } from '../support/placed.js';
 import { chooser } from '../support/random.js';
 import { draw, sceneAt } from '../support/stage.js';
@@ -73,7 +73,7 @@ const vectorOf = (run, node) =>
   });
 
 test('each cell is a recorded message, and vector and plan are the majorities', () => {
-  for (let seed = 1; seed <= (LONG ? 600 : 40); seed++) {
+  for (let seed = 1; seed <= byLevel(7, 40, 600); seed++) {
     const pick = chooser(seed);
     const scenario =
       `v=2&alg=consistency&n=${pick(3, 4, 4, 5, 6)}&t=${pick(0, 1, 1, 2)}&values=${pick(2, 3, 5)}` +

@@ -1,6 +1,7 @@
 // Finds the boxes of a picture's texts, nodes and figures, so that a test can find overlaps. It
 // estimates the widths of texts as the page does for its layouts.
 
+import assert from 'node:assert/strict';
 import { estimateTextWidth } from '../../../www/draw/pen.js';
 import { pointBetween } from '../../../www/draw/points.js';
 import { resolveStyle } from '../../../www/draw/styles.js';
@@ -208,6 +209,7 @@ function partsOf(picture) {
       },
   });
   picture.draw(pen);
+  assert.ok(parts.length > 0, 'the picture has no texts and no figures');
   return parts;
 }
 

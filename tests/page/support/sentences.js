@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { eventText } from '../../../www/ui/events.js';
 import { plainText } from '../../../www/ui/values.js';
 import { REFUSED, goldens } from './scenarios.js';
-import { LONG } from './long.js';
+import { IS_LONG } from './level.js';
 import { load } from './store.js';
 
 const FAULTS = [
@@ -58,7 +58,7 @@ export function tellEverything() {
     const told = new Set();
     for (let event = 0; event < trace.events.length; event += 1) {
       const kind = trace.events.kind[event];
-      if (!LONG && event % 10 > 0 && told.has(kind)) continue;
+      if (!IS_LONG && event % 10 > 0 && told.has(kind)) continue;
       told.add(kind);
       kinds.add(trace.header.kinds[kind]);
       const sentence = plainText(eventText(run, event));

@@ -1,5 +1,6 @@
 // The execution graph: a panel for each round, and the table of what each general has counted.
 
+import { group } from 'd3-array';
 import { colourOf, countOf, fact, labels, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
 import { isFalse, stopsOf } from '../shared/stage.js';
@@ -123,22 +124,21 @@ export const oracles = [
       const columns = marks.filter(({ style, data }) => /^graph-/.test(style) && !('node' in data));
       const height = ground.points[1].y - ground.points[0].y;
       const top = Math.max(...columns.map(({ y }) => y)) + 4;
+      // A matrix of 44 generals has almost 2,000 squares, so nothing here searches once for each.
+      /** @type {Map<number, number>} */
+      const senderAt = new Map();
+      const headings = columns.map(({ x }) => ({ x, y: 0 }));
       /** @param {{ x: number, y: number }} at */
-      const linkAt = (at) =>
-        `${idOf(
-          columns[
-            nearest(
-              columns.map(({ x }) => ({ x, y: at.y })),
-              at,
-            )
-          ],
-        )}-${rows[Math.floor((at.y - top) / (height + 2))]}`;
-      /** @param {string} link */
-      const sizeOf = (link) =>
-        run.messages.filter((one) => one.round === round && `${one.from}-${one.to}` === link)
-          .length;
+      function linkAt({ x, y }) {
+        if (!senderAt.has(x)) senderAt.set(x, idOf(columns[nearest(headings, { x, y: 0 })]));
+        return `${senderAt.get(x)}-${rows[Math.floor((y - top) / (height + 2))]}`;
+      }
       /** @param {Message} message */
       const linkOf = ({ from, to }) => `${from}-${to}`;
+      const sentByLink = group(run.messages.filter((one) => one.round === round), linkOf);
+      const endedByLink = group(messages, linkOf);
+      /** @param {string} link */
+      const sizeOf = (link) => sentByLink.get(link)?.length ?? 0;
       const drawn = take(marks, /^order-/).flatMap(({ style, points }) =>
         points.flatMap((corner, i) => {
           if (i % 2 === 1) return [];
@@ -158,9 +158,8 @@ export const oracles = [
         'the corners',
       );
       for (const mark of take(marks, /^letter-/)) {
-        const outcomes = messages
-          .filter((one) => linkOf(one) === linkAt({ x: mark.x, y: mark.y - 5 }))
-          .map(outcomeOf);
+        const link = linkAt({ x: mark.x, y: mark.y - 5 });
+        const outcomes = (endedByLink.get(link) ?? []).map(outcomeOf);
         expect(outcomes.includes(mark.style.slice('letter-'.length)), true, mark.style);
       }
     },

@@ -89,7 +89,8 @@ export const oracles = [
   ),
   fact('a client is called a client, and no other node is', (moment, run, expect) => {
     const marks = Object.values(moment.pictures).flat();
-    for (const { text = '' } of [...moment.story, ...moment.passages, ...marks])
+    const texts = [...moment.story, ...moment.passages, ...marks].map(({ text = '' }) => text);
+    for (const text of new Set(texts))
       for (const noun of ['general', 'node', 'miner', 'client'])
         for (const id of idsCalled(noun, text)) expect(noun === 'client', !(id in run.nodes), text);
   }),
