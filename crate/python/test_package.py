@@ -34,6 +34,11 @@ ELECTION = Path(__file__).parents[2] / "tests/data/program/ordinary/raft-electio
 SPLIT = "v=2&alg=ben-or&n=6&strategy=split&rounds=40"
 
 
+def slow(test):
+    """Leaves a test out unless `cargo xtask test` has the flag `--all` or `--long`."""
+    return None if os.environ.get("TEST_LEVEL", "quick") == "quick" else test
+
+
 def outputs_of(run, allow_stdin=True):
     """What a notebook gets when this run is the last value of a cell."""
     kernel = SimpleNamespace(get_parent=lambda: {"content": {"allow_stdin": allow_stdin}})
@@ -262,6 +267,7 @@ class LongWork(unittest.TestCase):
         with self.assertRaisesRegex(bivouac.BivouacError, "traitors"):
             bivouac.sweep(SPLIT, traitors=1, executor=executor)
 
+    @slow
     @unittest.skipUnless(sys.platform == "linux", "it needs /proc. Run it on Linux.")
     def test_it_shows_progress_and_ctrl_c_ends_the_command(self):
         # A process that a shell has started in the background ignores the signal.
@@ -457,6 +463,7 @@ class ThePackage(unittest.TestCase):
             columns = set(bivouac.sweep(name, seeds=1)) & set(own.values())
             self.assertEqual(columns, {own[name]} if name in own else set())
 
+    @slow
     def test_the_examples_of_the_readme_run(self):
         blocks = re.findall(r"```python\n(.*?)```", README.read_text("utf-8"), re.DOTALL)
         self.assertEqual(len(blocks), 1)
@@ -562,6 +569,7 @@ class Parquet(unittest.TestCase):
             pandas.read_parquet(io.BytesIO(table.to_parquet())), table
         )
 
+    @slow
     def test_the_tables_of_every_algorithm(self):
         for name in [algorithm["name"] for algorithm in bivouac.describe()["algorithms"]]:
             with self.subTest(name):

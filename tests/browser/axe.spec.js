@@ -230,7 +230,7 @@ async function complaints(page, rules) {
   );
 }
 
-for (const [state, come] of sampleOf(Object.entries(STATES), 3)) {
+for (const [state, come] of sampleOf(Object.entries(STATES), { quick: 3, all: 3 })) {
   test(`axe finds nothing ${state}`, async ({ page }) => {
     await page.emulateMedia({ colorScheme: 'light' });
     await page.goto(`./#${SEVEN}`);

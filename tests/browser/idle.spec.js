@@ -67,7 +67,7 @@ async function rest(page, where) {
   return before;
 }
 
-for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
+for (const [kind, text] of sampleOf(Object.entries(RUNS), { quick: 2, all: 2 })) {
   test(`a page of ${kind} does no work while nothing happens, in any view`, async ({ page }) => {
     await page.addInitScript(count);
     await open(page, text);
@@ -86,7 +86,7 @@ for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
   });
 }
 
-for (const [kind, text] of sampleOf(Object.entries(RUNS), 2)) {
+for (const [kind, text] of sampleOf(Object.entries(RUNS), { quick: 2, all: 2 })) {
   test(`nothing of ${kind} is wider than 320 pixels`, async ({ page }) => {
     await page.setViewportSize({ width: 320, height: 640 });
     await open(page, text);

@@ -11,6 +11,7 @@ import {
 } from '../../www/store/fault-schedule.js';
 import { parseParams } from '../../www/trace/scenario.js';
 import { parse } from './support/core.js';
+import { sampleOf } from './support/level.js';
 import { draw, sceneAt } from './support/stage.js';
 import { load } from './support/store.js';
 
@@ -41,7 +42,7 @@ const SCENARIOS = [
   'v=2&alg=paxos&n=3',
 ];
 
-for (const scenario of SCENARIOS) {
+for (const scenario of sampleOf(SCENARIOS, { quick: 3 })) {
   test(`at the end a fault applies from the start, and its cure at once: ${scenario}`, () => {
     const end = momentOf(scenario);
     const split = addFault(end, { kind: 'isolate', nodes: [0, 1] });

@@ -9,6 +9,7 @@ import * as steps from '../../www/views/how-it-works/step.js';
 import { loadUi } from '../../www/app/algorithms.js';
 import { describe } from './support/core.js';
 import { REFUSED, goldens } from './support/scenarios.js';
+import { slowTest } from './support/slow-test.js';
 import { load } from './support/store.js';
 
 const { algorithms } = describe();
@@ -45,7 +46,7 @@ test('a vote tells, chooses and stops; random agreement goes through both phases
   assert.equal(algorithmStepAt(coins, messages.departed[second]), 'propose');
 });
 
-test('each step of each page is lit in some shipped run, and no other', () => {
+slowTest('each step of each page is lit in some shipped run, and no other', () => {
   /** @type {Set<string>} */
   const lit = new Set();
   for (const { scenario, digest } of goldens()) {

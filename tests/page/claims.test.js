@@ -20,10 +20,11 @@ import { parse } from './support/core.js';
 import { byLevel, IS_LONG } from './support/level.js';
 import { AT_REST, troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
+import { slowTest } from './support/slow-test.js';
 import { stagePicture, storeAt } from './support/store.js';
 
 const ALGORITHMS = { om: generals, sm: signed, neighbours, lottery, gossip, 'ben-or': benOr };
-const { SCENARIO, RUNS = byLevel(10, 60, 2000) } = process.env;
+const { SCENARIO, RUNS = byLevel(5, 60, 2000) } = process.env;
 /** An oracle that fewer scenarios of a long run reach may be missed with other seeds. */
 const RARE = 15;
 /**
@@ -189,13 +190,13 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     4884180,
   ],
 ])) {
-  test(`the claims about ${name} are true`, () => {
+  slowTest(`the claims about ${name} are true`, () => {
     checker.check(`v=2&alg=${scenario}`, [...oracles, ...shared.oracles], ticks);
     assert.deepEqual(checker.takeFailures(), []);
   });
 }
 
-test('the random scenarios reach the oracles: all of them in a long run, and most otherwise', (context) => {
+slowTest('the random scenarios reach the oracles: all of them with --long, and most with --all', (context) => {
   if (SCENARIO || AREA) return;
   const oracles = [...Object.values(ALGORITHMS), shared]
     .flatMap((one) => one.oracles)

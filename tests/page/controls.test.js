@@ -12,7 +12,8 @@ import { Client } from '../../www/worker/client.js';
 import { strategiesOf } from './claims/strategies.js';
 import { never, pageWith as opened, quickClient } from './support/commands.js';
 import { describe, parse } from './support/core.js';
-import { byLevel } from './support/level.js';
+import { byLevel, sampleOf } from './support/level.js';
+import { slowTest } from './support/slow-test.js';
 import { threads } from './support/workers.js';
 
 /** @import { ParsedScenario } from '../../www/pkg/types.js' */
@@ -79,7 +80,7 @@ const workers = threads();
 const client = new Client({ ...workers.environment, setTimer() {} });
 afterAll(workers.end);
 
-test('a change that needs too much memory names the limit, and brings the previous run back', async () => {
+slowTest('a change that needs too much memory names the limit, and brings the previous run back', async () => {
   /** @type {Client['run']} A slider passes other positions, whose runs are never shown. */
   const run = (text, options) => (text.includes('n=75') ? never() : client.run(text, options));
   const page = await pageWith(
@@ -97,7 +98,7 @@ test('a change that needs too much memory names the limit, and brings the previo
   assert.match(notices.map(({ message }) => message).join(), /256 MB of memory.*previous run/);
 });
 
-for (const [index, { name, text }] of EXAMPLES.entries()) {
+for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })) {
   test(`random changes of the controls of ${name} give runs without an error`, async () => {
     const page = await pageWith(text, { client });
     const pick = picker(7919 * (index + 1));
@@ -152,7 +153,7 @@ test('one control sets whom a node asks, and names a rule only if the settings a
   }
 });
 
-test('the attacker’s power is the chosen one, also with a long list of small powers', async () => {
+slowTest('the attacker’s power is the chosen one, also with a long list of small powers', async () => {
   const powers = Array(75).fill(1);
   const page = await pageWith(`v=2&alg=lottery&n=75&t=1&blocks=1&power=${powers}`);
   const control = () => page.controls().find(({ name }) => name === 'power') ?? assert.fail();

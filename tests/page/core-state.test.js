@@ -11,6 +11,7 @@ import { decode } from '../../www/trace/decode.js';
 import { DEFAULT_TABLE, tableModel } from '../../www/algorithms/gossip/table/model.js';
 import { reportTree, run as compute } from './support/core.js';
 import { eventAt } from '../../www/views/story/step.js';
+import { slowTest } from './support/slow-test.js';
 import { load, storyTexts } from './support/store.js';
 import { gossipQueries } from '../../www/algorithms/gossip/queries.js';
 
@@ -138,7 +139,7 @@ function compareTable(known, tick, core, items) {
 }
 
 NETWORKS.forEach((text, position) => {
-  test(`what the table says of ${text.slice(8, 60)} … is what nodes hold`, () => {
+  slowTest(`what the table says of ${text.slice(8, 60)} … is what nodes hold`, () => {
     const known = load(text);
     const items = gossipQueries(known).payments;
     const until = known.trace.header.ticks;
@@ -155,7 +156,7 @@ NETWORKS.forEach((text, position) => {
 });
 
 VOTES.forEach((text, position) => {
-  test(`the sentences about a vote agree with what nodes hold in each round: ${text}`, () => {
+  slowTest(`the sentences about a vote agree with what nodes hold in each round: ${text}`, () => {
     const known = load(text);
     const votes = /** @type {VoteQueries} */ (known.index.votes);
     const { header } = known.trace;

@@ -8,6 +8,7 @@ import { built } from '../browser/support/site.js';
 import { parse, run } from './support/core.js';
 import { REFUSED, scenarios, goldens, programs } from './support/scenarios.js';
 import { sampleOf } from './support/level.js';
+import { slowTest } from './support/slow-test.js';
 
 const texts = scenarios();
 
@@ -33,17 +34,17 @@ for (const { name, digest, scenario } of goldens()) {
 }
 
 test('programs have the same digests under Node as natively', () => {
-  for (const { name, digest, scenario } of sampleOf(programs(), 29)) {
+  for (const { name, digest, scenario } of sampleOf(programs(), { quick: 116, all: 29 })) {
     assert.equal(run(scenario).report.digest, digest, `${name}: ${scenario}`);
   }
 });
 
 // A digest leaves out the fields of messages, the states of nodes, and what each value stands for.
-test('the command and WebAssembly write the same bytes of a trace', () => {
+slowTest('the command and WebAssembly write the same bytes of a trace', () => {
   const decisions = [100, 200].map(
     (value) => `v=2&alg=program&n=2&py=def start(me): me.decide(${value})`,
   );
-  const stored = [...goldens(), ...sampleOf(programs(), 29)].filter((it) => it.digest !== REFUSED);
+  const stored = [...goldens(), ...sampleOf(programs(), { quick: 116, all: 29 })].filter((it) => it.digest !== REFUSED);
   const traceOf = (/** @type {string} */ text) => Buffer.from(run(text).buffer);
   for (const text of [...decisions, ...stored.map(({ scenario }) => scenario)]) {
     const options = { input: text, maxBuffer: Infinity };

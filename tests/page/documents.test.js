@@ -7,6 +7,7 @@ import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
 import { groupsOfGuides, guide, headingId } from '../../www/build/guides.js';
 import { parse, run } from './support/core.js';
+import { slowTest } from './support/slow-test.js';
 
 const ROOT = new URL('../../', import.meta.url);
 const FOLDERS = ['', 'docs/', 'crate/python/'];
@@ -68,7 +69,7 @@ test('the README lists every guide by its title', () => {
   );
 });
 
-test('every table of a guide is rendered as a table', () => {
+slowTest('every table of a guide is rendered as a table', () => {
   for (const { name } of groupsOfGuides().flatMap(({ entries }) => entries)) {
     const prose = guide(name).replace(/<pre.*?<\/pre>/gs, '');
     assert.deepEqual(prose.match(/^(<p>)?\|.*/gm), null, `docs/${name}.md`);
@@ -110,7 +111,7 @@ test('every source file that a comment or a document names without its full path
   assert.deepEqual(missing, []);
 });
 
-test('every scenario runs', () => {
+slowTest('every scenario runs', () => {
   // Where a moment has a name, the page finds its tick.
   const texts = new Set(
     found(/v=2&[^\s"`…]*[^\s"'`,.…]/g).map(({ part }) =>

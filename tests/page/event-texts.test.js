@@ -5,8 +5,9 @@ import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
 import { plainText } from '../../www/ui/values.js';
 import { tellEverything } from './support/sentences.js';
+import { slowTest } from './support/slow-test.js';
 
-test('every event of every shipped run is a sentence', () => {
+slowTest('every event of every shipped run is a sentence', () => {
   const { kinds, declared } = tellEverything();
   // A number that is no longer used has no name.
   assert.deepEqual([...kinds].sort(), declared.filter(Boolean).sort());

@@ -6,6 +6,7 @@ import { EXAMPLES } from '../../www/store/examples.js';
 import { countOf } from './claims/oracles/oracle.js';
 import { recordOf } from './claims/record.js';
 import { parse } from './support/core.js';
+import { slowTest } from './support/slow-test.js';
 
 /** @import { RunRecord } from './claims/record.js' */
 
@@ -131,7 +132,7 @@ const PREDICATES = {
   },
 };
 
-test('each example of the three algorithms has a predicate, which is true of its run', () => {
+slowTest('each example of the three algorithms has a predicate, which is true of its run', () => {
   const examples = EXAMPLES.filter(
     ({ text }) => /alg=(om|sm|neighbours|lottery)&/.test(text) && parse(text).errors.length === 0,
   );

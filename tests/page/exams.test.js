@@ -12,8 +12,9 @@ import * as gossip from './claims/oracles/gossip/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
 import { call, parse } from './support/core.js';
-import { IS_LONG } from './support/level.js';
+import { byLevel } from './support/level.js';
 import { chooser, FIRST_SEED } from './support/random.js';
+import { slowTest } from './support/slow-test.js';
 import { storeAt } from './support/store.js';
 import { solveArmy, solveForks, solveTree, solveVote } from './support/student.js';
 
@@ -88,7 +89,7 @@ function gradeForks({ question, solution }) {
  * @param {number} count
  */
 function* scenariosOf(randomScenario, count) {
-  for (let seed = FIRST_SEED; seed < FIRST_SEED + count * (IS_LONG ? 10 : 1); seed++) {
+  for (let seed = FIRST_SEED; seed < FIRST_SEED + count * byLevel(1, 1, 10); seed++) {
     const pick = chooser(seed);
     const full = `${randomScenario(pick)}&seed=${seed}`;
     const calm = full.replace(/&(schedule|loss|churn|until)=[^&]*/g, '');
@@ -108,7 +109,7 @@ for (const [algorithm, { randomScenario }, grade, names] of /** @type {const} */
   ['a vote', neighbours, gradeVote, ['diagram']],
   ['a lottery', lottery, gradeForks, ['tree']],
 ])) {
-  test(`each question on ${algorithm} can be solved from its figure`, async () => {
+  slowTest(`each question on ${algorithm} can be solved from its figure`, async () => {
     const solved = new Set();
     for (const { scenario, share } of scenariosOf(randomScenario, 100)) {
       for (const sheet of await sheetsOf(scenario, share)) {

@@ -11,7 +11,7 @@ import * as signed from './claims/oracles/generals/signed.js';
 import * as lottery from './claims/oracles/lottery/index.js';
 import * as neighbours from './claims/oracles/neighbours/index.js';
 import { call, parse } from './support/core.js';
-import { byLevel } from './support/level.js';
+import { byLevel, IS_QUICK } from './support/level.js';
 import { chooser } from './support/random.js';
 import { storeAt } from './support/store.js';
 
@@ -97,6 +97,7 @@ test('no figure has an instruction, and without answers none has an answer', asy
       }
     }
   }
+  if (IS_QUICK) return;
   assert.deepEqual([...seen].sort(), Object.keys(ANSWERS).sort(), 'each kind of answer occurs');
 });
 

@@ -126,6 +126,9 @@ function patternsOf(node) {
   return ID_PATTERN.test(pattern) ? [pattern.replace(/-$/, '-*')] : [];
 }
 
+/** @type {Map<string, string[]>} The same patterns occur in many scripts and tests. */
+const idsByPattern = new Map();
+
 /**
  * @param {string} pattern
  * @returns {string[]}
@@ -134,7 +137,11 @@ function idsMatching(pattern) {
   if (!ID_PATTERN.test(pattern) || !pattern.includes('*'))
     return english.has(pattern) ? [pattern] : [];
   const expression = new RegExp(`^${pattern.replaceAll('.', '\\.').replaceAll('*', '.*')}$`);
-  return IDS.filter((id) => expression.test(id) || expression.test(replaced(id)));
+  const ids =
+    idsByPattern.get(pattern) ??
+    IDS.filter((id) => expression.test(id) || expression.test(replaced(id)));
+  idsByPattern.set(pattern, ids);
+  return ids;
 }
 
 test('every id that the page uses is defined', () => {

@@ -5,6 +5,7 @@ import { test } from 'node:test';
 import { formatPercent, setLanguage, t } from '../../www/i18n/index.js';
 import { programIn } from '../../www/programs/library.js';
 import { eventText } from '../../www/ui/events.js';
+import { slowTest } from './support/slow-test.js';
 import { load } from './support/store.js';
 
 await setLanguage('de');
@@ -17,7 +18,7 @@ function eventsOf(scenario) {
   return Array.from(run.trace.events.time, (_, event) => plainText(eventText(run, event)));
 }
 
-test('every event of every shipped run is a German sentence', () => {
+slowTest('every event of every shipped run is a German sentence', () => {
   const { kinds, count } = tellEverything();
   assert.ok(kinds.size > 25 && count > 10_000, `${kinds.size} kinds, ${count} events`);
 });

@@ -5,11 +5,12 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { hostile } from './support/hostile.js';
 import { parse, run } from './support/core.js';
+import { sampleOf } from './support/level.js';
 
 const SOUND = 'v=2&alg=om&n=4&m=1&faulty=3&order=attack';
 const before = run(SOUND).report.digest;
 
-for (const { name, text, codes, opens } of hostile()) {
+for (const { name, text, codes, opens } of sampleOf(hostile(), { quick: 8 })) {
   test(`${name} gives ${codes.join(' and ') || 'no message'}`, () => {
     const { errors, notices, parsed } = parse(text);
     const said = [...errors, ...notices].map((/** @type {any} */ { code }) => code);

@@ -22,6 +22,7 @@ import { sentencesOf } from './support/fluent.js';
 import { goldens } from './support/scenarios.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { parseParams } from '../../www/trace/scenario.js';
+import { slowTest } from './support/slow-test.js';
 
 /** Texts that are wrong in many ways, beside every parameter with a value that it cannot have. */
 const WRONG = [
@@ -169,7 +170,7 @@ test('there is a translation for every reason of a violation, and for every end 
   );
 });
 
-test('every error and warning of the core has a sentence', () => {
+slowTest('every error and warning of the core has a sentence', () => {
   const { params, algorithms } = description;
   const each = algorithms.flatMap(({ name }) =>
     params.filter(({ key }) => key !== 'alg').map(({ key }) => `v=2&alg=${name}&n=5&${key}=!!`),

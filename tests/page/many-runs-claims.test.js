@@ -12,8 +12,9 @@ import { statisticValue, settingsText } from '../../www/views/many-runs/texts.js
 import { runSweep } from '../../www/worker/sweep.js';
 import { isInArea } from './support/area.js';
 import { call, parse, run } from './support/core.js';
-import { IS_LONG } from './support/level.js';
+import { byLevel } from './support/level.js';
 import { chooser } from './support/random.js';
+import { slowTest } from './support/slow-test.js';
 import { load, uiOf } from './support/store.js';
 
 /** @import { RunSet } from '../../www/pkg/types.js' */
@@ -160,7 +161,7 @@ function assertTrueScale(axis) {
 for (const [alg, generate] of Object.entries(GENERATORS)) {
   if (!isInArea(alg)) continue;
   test(`the charts of ${alg} name their settings, and have true numbers and scales`, async () => {
-    const scenarios = SCENARIOS[alg] * (IS_LONG ? 10 : 1);
+    const scenarios = SCENARIOS[alg] * byLevel(1 / 8, 1, 10);
     let checked = 0;
     for (let seed = 1; seed <= scenarios; seed++) {
       const pick = chooser(seed);
@@ -212,7 +213,7 @@ function risk(q, confirmations) {
   return mined.reduce((sum, chance, blocks) => sum + chance * catchesUp(blocks), 0);
 }
 
-test('the confirmations double until the risk is below 1 %, and the chart says where that is', () => {
+slowTest('the confirmations double until the risk is below 1 %, and the chart says where that is', () => {
   for (let percent = 1; percent <= 70; percent++) {
     const q = percent / 100;
     const { parsed } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);

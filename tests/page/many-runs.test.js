@@ -19,6 +19,7 @@ import { cellName, cellText, expectedText, settingsText } from '../../www/views/
 import { runSweep } from '../../www/worker/sweep.js';
 import { call, describe, parse, sample } from './support/core.js';
 import { byLevel, IS_LONG } from './support/level.js';
+import { slowTest } from './support/slow-test.js';
 
 /** @import { ManyRunsChoice } from '../../www/store/algorithm-ui.js' */
 
@@ -91,7 +92,7 @@ test('a vote among neighbours varies with values, neighbours and faulty nodes', 
   }
 });
 
-test('selfish mining pays from a third of the power, by the runs and by the formula', async () => {
+slowTest('selfish mining pays from a third of the power, by the runs and by the formula', async () => {
   const cells = await cellsFor('v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4', null, 100);
   const [, , , , less, more] = Object.values(cells);
   assert.deepEqual(

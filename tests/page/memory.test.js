@@ -5,11 +5,12 @@ import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { memoryBytes, run } from './support/core.js';
+import { slowTest } from './support/slow-test.js';
 
 const MEBI = 1 << 20;
 const wasm = new URL('../../www/pkg/bivouac_wasm_bg.wasm', import.meta.url);
 
-test('a hundred replays grow memory by a twentieth at most', () => {
+slowTest('a hundred replays grow memory by a twentieth at most', () => {
   for (const text of ['v=2&alg=om&n=8&m=3', 'v=2&alg=gossip&n=12&until=3s']) {
     run(text);
     const before = memoryBytes();
@@ -18,7 +19,7 @@ test('a hundred replays grow memory by a twentieth at most', () => {
   }
 });
 
-test('the longest traced run fits into the page’s memory limit with its trace', () => {
+slowTest('the longest traced run fits into the page’s memory limit with its trace', () => {
   const { report, buffer } = run('v=2&alg=om&n=10&m=8');
   assert.equal(report.messages.sent, 986409);
   assert.ok(buffer.byteLength > 90 * MEBI);

@@ -9,6 +9,7 @@ import { indexTrace } from '../../www/trace/trace-index.js';
 import { run } from './support/core.js';
 import { byLevel } from './support/level.js';
 import { scenarios } from './support/scenarios.js';
+import { slowTest } from './support/slow-test.js';
 import { endingOf, storeAt, stagePicture } from './support/store.js';
 import { parseParams, withParams } from '../../www/trace/scenario.js';
 import { gossipQueries } from '../../www/algorithms/gossip/queries.js';
@@ -174,7 +175,7 @@ function meanRounds(keys) {
   return rounds.reduce((sum, one) => sum + one, 0) / runs;
 }
 
-test('more values, fewer ties and more faulty nodes make a vote among neighbours longer', () => {
+slowTest('more values, fewer ties and more faulty nodes make a vote among neighbours longer', () => {
   const usual = meanRounds('values=4&t=5');
   assert.ok(meanRounds('values=2&t=5') < usual);
   assert.ok(meanRounds('values=8&t=5') > usual);

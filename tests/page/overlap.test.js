@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { sampleOf } from './support/level.js';
 import { scenarios } from './support/scenarios.js';
 import { UNSENT } from './support/pictures.js';
 import { troublesOf } from './support/placed.js';
@@ -22,7 +23,7 @@ const SIZES = [
 ];
 const FLIGHT = 0.42;
 
-for (const [name, text] of scenarios()) {
+for (const [name, text] of sampleOf(scenarios(), { quick: 8 })) {
   if (UNSENT.includes(name)) continue;
   test(`nothing covers a text in ${name}`, () => {
     for (const share of [0, FLIGHT, 1]) {

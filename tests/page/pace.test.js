@@ -9,6 +9,7 @@ import { plainText } from '../../www/ui/values.js';
 import { recordOf } from './claims/record.js';
 import { pageWith } from './support/commands.js';
 import { FRAME_MS, startClock } from './support/player.js';
+import { slowTest } from './support/slow-test.js';
 import { sentenceAt, sentenceIn } from './support/store.js';
 
 /** @import { Run } from '../../www/trace/run.js' */
@@ -88,7 +89,7 @@ for (const scene of SCENES) {
     }
   });
 
-  test(`every control of ${scene} answers at once, and within 3 s at the end`, async () => {
+  slowTest(`every control of ${scene} answers at once, and within 3 s at the end`, async () => {
     const { ui, preview } = (await open(scene)).store.state();
     const controls = preview?.parsed && ui ? ui.controls(preview.parsed) : [];
     assert.ok(controls.length > 3);

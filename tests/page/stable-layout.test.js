@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { layOut } from '../../www/views/stage/frame.js';
-import { IS_LONG } from './support/level.js';
+import { IS_LONG, sampleOf } from './support/level.js';
 import { UNSENT } from './support/pictures.js';
 import { scenarios } from './support/scenarios.js';
 import { sceneAt } from './support/stage.js';
@@ -39,7 +39,7 @@ function schedulesFor({ trace: { header } }) {
   return [crash(0), crash(nodes.length - 1, 0.3), many.join(',')];
 }
 
-for (const [name, text] of scenarios()) {
+for (const [name, text] of sampleOf(scenarios(), { quick: 6 })) {
   if (UNSENT.includes(name) || Number(/&n=(\d+)/.exec(text)?.[1]) > NODES_MAX) continue;
   test(`no crash moves a node of ${name}`, () => {
     const plain = text.replace(/&schedule=[^&]*/g, '');

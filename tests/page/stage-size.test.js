@@ -4,6 +4,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { drawFrame, buildFrame, layOut } from '../../www/views/stage/frame.js';
+import { sampleOf } from './support/level.js';
 import { UNSENT } from './support/pictures.js';
 import { measure } from './support/placed.js';
 import { draw, sceneAt } from './support/stage.js';
@@ -20,7 +21,7 @@ const STAGES = {
   'a frame of 360x480': { width: 360, height: 327 },
 };
 
-for (const { name, text } of EXAMPLES.filter((one) => !UNSENT.includes(one.name))) {
+for (const { name, text } of sampleOf(EXAMPLES.filter((one) => !UNSENT.includes(one.name)), { quick: 6 })) {
   test(`${name} spans 85 % of its stage in the end, and its texts have 12 px`, () => {
     const run = load(text);
     const troubles = Object.entries(STAGES).flatMap(([window, size]) => {

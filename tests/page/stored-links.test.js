@@ -12,6 +12,7 @@ import { withParams } from '../../www/trace/scenario.js';
 import { shareFragment } from '../../www/store/share-link.js';
 import { parse, run } from './support/core.js';
 import { REFUSED } from './support/scenarios.js';
+import { slowTest } from './support/slow-test.js';
 
 const table = readFileSync(new URL('../data/golden/links.tsv', import.meta.url), 'utf8');
 const rows = table
@@ -95,7 +96,7 @@ test('a long link is packed, and opens as the same run', () => {
   assert.equal(parsed.scenario, parse(LONG).parsed.scenario);
 });
 
-test('every shared link is valid, and ends with nothing that a chat tool would cut off', () => {
+slowTest('every shared link is valid, and ends with nothing that a chat tool would cut off', () => {
   const text = withParams('v=2&alg=program&n=5&t=1&strategy=equivocate', {
     py: programIn('alg=phase-king'),
     title: 'Your own algorithm: Phase King',

@@ -189,7 +189,7 @@ const SEEDS = Array.from({ length: 200 }, (_, seed) => seed);
 for (const [family, kinds] of Object.entries(FAMILIES)) {
   test(`a story has each fault and violation at its moment, and ends as the verdicts do: ${family}`, () => {
     let violated = 0;
-    const seeds = sampleOf(SEEDS, 7);
+    const seeds = sampleOf(SEEDS, { quick: 28, all: 7 });
     for (const text of seeds.map((seed) => scenarioOf(kinds, seed))) {
       const run = load(text);
       compareWithReport(run, text);
@@ -203,7 +203,7 @@ for (const [family, kinds] of Object.entries(FAMILIES)) {
 const PLAYABLE = EXAMPLES.filter(({ text }) => parse(text).parsed.cost.band !== 'refuse');
 
 test('every example has a short Story, and headlines of at most 100 characters', () => {
-  for (const { name, text } of sampleOf(PLAYABLE, 4)) {
+  for (const { name, text } of sampleOf(PLAYABLE, { quick: 16, all: 4 })) {
     const store = storeAt(text, 0);
     const story = displayedStory(store.state(), store.run());
     for (const headline of story.map(entryHeadline).map(textOf))
@@ -215,7 +215,7 @@ test('every example has a short Story, and headlines of at most 100 characters',
 test('the examples have their stories in German, too', async (context) => {
   context.after(() => setLanguage('en'));
   await setLanguage('de');
-  for (const { text } of sampleOf(PLAYABLE, 4))
+  for (const { text } of sampleOf(PLAYABLE, { quick: 16, all: 4 }))
     assert.doesNotMatch(storyTexts(load(text)).join(' '), /\b(the|is|of|and)\b/, text);
 });
 

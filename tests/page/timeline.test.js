@@ -7,9 +7,10 @@ import { playbackScale } from '../../www/trace/playback-speed.js';
 import { sliderScale } from '../../www/trace/time-scale.js';
 import { visibleWindow } from '../../www/views/events.js';
 import { REFUSED, goldens } from './support/scenarios.js';
+import { slowTest } from './support/slow-test.js';
 import { load } from './support/store.js';
 
-test('each shipped run plays neither too fast nor too slowly', () => {
+slowTest('each shipped run plays neither too fast nor too slowly', () => {
   for (const { name, scenario } of goldens().filter(({ digest }) => digest !== REFUSED)) {
     const run = load(scenario);
     const { ticks, program } = run.trace.header;

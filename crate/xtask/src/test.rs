@@ -13,17 +13,29 @@ use crate::{build, package, python, release, setup, shell, style};
 
 const NODE_TEST: [&str; 3] = ["node", "--test", "--test-reporter=spec"];
 
-/// Slow tests of `tests/core` that run only with `--all` or `--long`. Most of them check or
-/// grade whole collections of Python programs.
-const SLOW_CORE_TESTS: [&str; 8] = [
+/// Parts of the names of the tests in `tests/core` that run only with `--all` or `--long`. They take
+/// seconds however few cases they try.
+const SLOW_CORE_TESTS: &[&str] = &[
+    // They check or grade whole collections of Python programs.
     "checker::corpus::",
+    "checker::counterexample_story::",
     "checker::fairness::",
+    "checker::job::",
+    "checker::library::",
     "checker::mutants::",
     "cli::grade::",
-    "model_checking::ben_or",
-    "random_agreement_takes",
     "of_the_replicated_store",
     "same_verdicts::",
+    // They need many runs for their statistics.
+    "a_random_number_of_traitors_is_uniform",
+    "gossip::reference_results::",
+    "model_checking::ben_or",
+    "random_agreement_takes",
+    // They run everything in a list, or up to a limit.
+    "cli::documented_commands::",
+    "each_name_of_the_list_is_a_scenario",
+    "every_kind_of_fault_is_in_the_trace",
+    "the_largest_army_runs_to_its_end",
 ];
 
 /// The flags of the command.
@@ -137,7 +149,7 @@ fn native(tally: &mut Tally, options: Options) {
     let mut command = cargo_test(options);
     command.arg("--").args(options.words());
     if options.is_quick() {
-        command.args(SLOW_CORE_TESTS.map(|name| format!("--skip={name}")));
+        command.args(SLOW_CORE_TESTS.iter().map(|name| format!("--skip={name}")));
     }
     match python::find().and_then(Python::as_reference) {
         Ok(python) => command.env("PYTHON", python.command),

@@ -31,7 +31,7 @@ function digestOf(text) {
 export function steps() {
   // Without a link, or with one too long to read, the page shows the first of its own runs.
   const cases = hostile().filter(({ text, codes }) => text && !codes.includes('E_LONG'));
-  return sampleOf(cases, 4).flatMap(({ name, text, codes }, position) => {
+  return sampleOf(cases, { quick: 4, all: 4 }).flatMap(({ name, text, codes }, position) => {
     const sound = `v=2&alg=om&n=4&m=1&faulty=3&seed=${position + 2}`;
     return [
       { name, text, codes: shown(codes), digest: digestOf(text) },
@@ -107,7 +107,7 @@ export async function walk(links) {
 
 /** Programs with their native digests, in groups that one call of a driver can carry. */
 export function programGroups() {
-  const all = sampleOf(programs(), 31);
+  const all = sampleOf(programs(), { quick: 31, all: 31 });
   return Array.from({ length: Math.ceil(all.length / 100) }, (_, group) =>
     all.slice(100 * group, 100 * (group + 1)),
   );

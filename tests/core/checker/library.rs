@@ -25,7 +25,7 @@ fn expectation(name: &str) -> Value {
 
 #[test]
 fn each_program_gets_its_expected_result_in_its_model() {
-    let runs = level::choose(20, 200, 5_000);
+    let runs = level::choose(200, 200, 5_000);
     for name in bivouac::describe().library.keys() {
         assert_eq!(violated(&format!("alg={name}"), runs), expectation(name)["violates"], "{name}");
     }

@@ -120,7 +120,8 @@ fn whatever_the_notice_claims_is_true_of_the_run() {
         assert!(!spends_twice(&run), "{obstacle}: {text}");
         *confirmed.entry(obstacle).or_default() += 1;
     }
-    assert!(confirmed.len() == 4 && confirmed.values().all(|&runs| runs >= 10), "{confirmed:?}");
+    let least = level::choose(1, 10, 10);
+    assert!(confirmed.len() == 4 && confirmed.values().all(|&runs| runs >= least), "{confirmed:?}");
 }
 
 /// Most of these are one step away from an attack with a notice.

@@ -134,7 +134,7 @@ fn the_merchant_ships_exactly_when_version_a_is_confirmed() {
         let text = format!("{}&payments=3&{}", generator.scenario(), generator.schedule(30));
         unsold += u32::from(check_merchant(&Lottery::new(text)));
     }
-    assert!(unsold > 10, "{unsold} runs confirm version B");
+    assert!(unsold > level::choose(0, 10, 10), "{unsold} runs confirm version B");
 }
 
 /// What the guide lets the double spender know and do, replayed from the events.

@@ -11,6 +11,11 @@ pub(crate) fn choose<T>(quick: T, all: T, long: T) -> T {
     }
 }
 
+/// Whether the tests try so few cases that a rare kind of case may not occur.
+pub(crate) fn is_quick() -> bool {
+    choose(true, false, false)
+}
+
 /// Whether the tests try all their cases.
 pub(crate) fn is_long() -> bool {
     choose(false, false, true)

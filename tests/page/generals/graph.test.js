@@ -12,6 +12,7 @@ import { layOutGraph } from '../../../www/algorithms/generals/graph/layout.js';
 import { marksOf } from '../claims/observe.js';
 import { measure, troublesOf } from '../support/placed.js';
 import { scenarios } from '../support/scenarios.js';
+import { slowTest } from '../support/slow-test.js';
 import { sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
 
@@ -135,7 +136,7 @@ test('panels wrap, and their texts have 12 px and stay apart', () => {
   }
 });
 
-test('no message of a crowded graph covers the middle of another', () => {
+slowTest('no message of a crowded graph covers the middle of another', () => {
   const injections = ['', 'inject-0-to-1-round-1-says-r-at-1ms', 'duplicate-2-to-1-msg-1-by-1ms'];
   const armies = [
     'n=3',

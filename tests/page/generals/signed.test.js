@@ -8,6 +8,7 @@ import { eventText } from '../../../www/ui/events.js';
 import { availableFigures } from '../../../www/views/figures.js';
 import { marksOf } from '../claims/observe.js';
 import { troublesOf } from '../support/placed.js';
+import { slowTest } from '../support/slow-test.js';
 import { load, storeAt } from '../support/store.js';
 
 /** @type {(keys: string, name: string, hasAnswers?: boolean) => any} */
@@ -65,7 +66,7 @@ test('the toggles follow the chains that exist, and a chosen lie returns with it
   assert.deepEqual(choose('0-to-1-round-1', 'r'), ['3-to-2-via-0-1-3 a']);
 });
 
-test('a forgery whose fields were not recorded is not said to be early', () => {
+slowTest('a forgery whose fields were not recorded is not said to be early', () => {
   const run = load('v=2&alg=sm&n=470&t=468&m=1');
   const { header, events } = run.trace;
   const event = eventsByKind(run.trace)

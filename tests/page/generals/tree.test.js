@@ -17,6 +17,7 @@ import { shownLevels, treePicture } from '../../../www/algorithms/generals/repor
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { shownNode } from '../../../www/views/details/parts.js';
 import { parse, reportTree } from '../support/core.js';
+import { slowTest } from '../support/slow-test.js';
 import { sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
 import { markupOf } from '../support/template.js';
@@ -121,7 +122,7 @@ test('what a general said itself is a leaf like the others, so 3 : 2 has five le
   assert.deepEqual(labels.slice(first - 1, first + 6), ['2', '3 : 2', '2', '3', '4', '5', '6']);
 });
 
-test('levels without room are left out, and their majorities stand at the last one', () => {
+slowTest('levels without room are left out, and their majorities stand at the last one', () => {
   const scene = sceneOf('v=2&alg=om&n=10&t=3', 1);
   const sizes = (/** @type {number} */ height) =>
     shownLevels(scene.reportTree, height).map(({ from }) => from.length);

@@ -8,11 +8,12 @@ import { following, ITEM, realIndex, smallIndex } from '../support/network-run.j
 import { hitTest } from '../../../www/views/stage/frame.js';
 import { discContent } from '../../../www/algorithms/gossip/stage/nodes.js';
 import { layOut } from '../../../www/views/stage/dots/layout.js';
+import { slowTest } from '../support/slow-test.js';
 import { draw, sceneAt } from '../support/stage.js';
 
 const GOSSIP = 'v=2&alg=gossip&n=25&client=conflicting&network=p2psimpy&churn=0.2';
 
-test('every message of any type is drawn once while it is in transit', () => {
+slowTest('every message of any type is drawn once while it is in transit', () => {
   const run = realIndex(GOSSIP);
   const { departed, arrived } = run.trace.messages;
   for (const item of [null, run.net.list[4].id]) {

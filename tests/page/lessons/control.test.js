@@ -13,6 +13,7 @@ import { createProgress } from '../../../www/lessons/progress.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { lessonOf, lessonText } from '../support/lessons.js';
 import { createDocuments } from '../../../www/platform/documents.js';
+import { slowTest } from '../support/slow-test.js';
 
 /**
  * An open lesson, whose engine answers when the test says so.
@@ -200,7 +201,7 @@ for (const { name, step, wrong, right } of [
 }
 
 for (const name of ['three-generals', 'oral-messages', 'lottery'])
-  test(`each task of ${name} keeps its answer and its run during a visit to another step`, async () => {
+  slowTest(`each task of ${name} keeps its answer and its run during a visit to another step`, async () => {
     const { store, control, settle, act, phase } = lessonPage({ prefersReducedMotion: true });
     function seen() {
       const { lesson, scenario, now, opened } = store.state();

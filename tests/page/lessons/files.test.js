@@ -16,6 +16,7 @@ import { createDocuments } from '../../../www/platform/documents.js';
 import { FILE_BYTES_MAX } from '../../../www/ui/open-file.js';
 import { ask, parse } from '../support/core.js';
 import { goal, lessonText, prose, question, THREE } from '../support/lesson-texts.js';
+import { slowTest } from '../support/slow-test.js';
 
 /** @import { LessonState } from '../../../www/store/lesson-state.js' */
 
@@ -80,7 +81,7 @@ test('a student is not given tens of thousands of lies to choose from', async ()
   assert.match((await openTab({ text, core: BROKEN })).state().problems[0].problem, /too large/);
 });
 
-test('a lesson with Raft, PBFT and a longest program in many steps can be shared', async () => {
+slowTest('a lesson with Raft, PBFT and a longest program in many steps can be shared', async () => {
   const [raft, pbft] = ['raft', 'pbft'].map((name) =>
     readFileSync(
       new URL(`../../../crate/programs/library/${name}/program.py`, import.meta.url),

@@ -25,6 +25,7 @@ import { createDocuments } from '../../../www/platform/documents.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { ask, parse } from '../support/core.js';
 import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { sampleOf } from '../support/level.js';
 import { createStorage, tabWith } from '../support/storage.js';
 
 /** @import { Lesson, Step } from '../../../www/lessons/parse.js' */
@@ -41,7 +42,7 @@ const ALL = Object.keys(LANGUAGES).flatMap((language) =>
 
 const core = { preview: parse, ask };
 
-for (const { language, name, lesson } of ALL) {
+for (const { language, name, lesson } of sampleOf(ALL, { quick: 7 })) {
   test(`${language}/${name}: it runs, has its answers, and its goals can be reached`, async () => {
     assert.deepEqual(await typesetFormulas(lesson), []);
     assert.deepEqual(await checkRuns(lesson, core), []);

@@ -6,6 +6,7 @@ import { splitList, parseParams } from '../../../www/trace/scenario.js';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { lessonNames, lessonOf } from '../support/lessons.js';
+import { sampleOf } from '../support/level.js';
 
 const SECONDS_MAX = 30;
 
@@ -43,7 +44,7 @@ async function secondsOf({ store, control, act, watch }, { question, goal, trial
 }
 
 for (const language of Object.keys(LANGUAGES)) {
-  for (const name of lessonNames(language)) {
+  for (const name of sampleOf(lessonNames(language), { quick: 14 })) {
     test(`${language}/${name}: each step is over within ${SECONDS_MAX} seconds`, async (context) => {
       const lesson = lessonOf(name, language);
       const page = lessonPage({ load: () => lesson });

@@ -11,6 +11,7 @@ import { MS } from '../../../www/trace/time.js';
 import { findPhases } from '../../../www/views/spacetime/phases.js';
 import { ask } from '../support/core.js';
 import { lessonOf, lessonText } from '../support/lessons.js';
+import { slowTest } from '../support/slow-test.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load } from '../support/store.js';
 
@@ -168,7 +169,7 @@ function pictureAt(name, step, tick, size) {
     .text;
 }
 
-test('each remark has no more phases than its step asks for, and the tallies of one node', () => {
+slowTest('each remark has no more phases than its step asks for, and the tallies of one node', () => {
   for (const name of Object.keys(TOLD)) {
     lessonOf(name).steps.forEach(({ remarks, show }, index) => {
       const phases = findPhases(load(scenarioOf(name, index + 1)));
@@ -184,7 +185,7 @@ test('each remark has no more phases than its step asks for, and the tallies of 
   }
 });
 
-test('the last picture of a step has its cause, also on a phone', () => {
+slowTest('the last picture of a step has its cause, also on a phone', () => {
   for (const [name, step, ...texts] of /** @type {const} */ ([
     ['paxos', 3, 'prepare', 'answer'],
     ['paxos', 4, 'prepare', 'answer'],
@@ -222,7 +223,7 @@ test('whoever follows the advice prevents a decision, and each prepare has a hig
   }
 });
 
-test('none of the 64 choices of the lying primary keeps the others from deciding one value', () => {
+slowTest('none of the 64 choices of the lying primary keeps the others from deciding one value', () => {
   const { goal } = lessonOf('pbft').steps[5];
   const plain = scenarioOf('pbft', 6);
   const targets = faultyMessageGroups(load(plain), 0)

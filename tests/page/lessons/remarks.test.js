@@ -13,6 +13,7 @@ import { PROGRAMS } from './remarks/programs.js';
 import { VOTES } from './remarks/votes.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { lessonNames, lessonOf } from '../support/lessons.js';
+import { sampleOf } from '../support/level.js';
 
 /** @import { Step } from '../../../www/lessons/parse.js' */
 /** @import { Store } from '../../../www/store/store.js' */
@@ -78,7 +79,7 @@ test('each remark has a predicate, and each predicate has a remark', () => {
 });
 
 for (const name of lessonNames()) {
-  for (const [index, step] of lessonOf(name).steps.entries()) {
+  for (const [index, step] of sampleOf(lessonOf(name).steps.entries(), { quick: 8 })) {
     test(`${name}.${index + 1}: the remarks are true of the run on the stage`, async () => {
       const page = lessonPage({ prefersReducedMotion: true });
       const { store, control } = page;

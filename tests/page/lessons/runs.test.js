@@ -18,6 +18,7 @@ import { treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { svgOf } from '../support/pictures.js';
 import { ask, reportTree, run } from '../support/core.js';
 import { lessonNames, lessonOf, lessonText } from '../support/lessons.js';
+import { slowTest } from '../support/slow-test.js';
 import { load } from '../support/store.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { buildCard } from '../../../www/programs/cards/content.js';
@@ -57,7 +58,7 @@ const SELFISH = withParams(scenarioOf('attacks', 4), { power: '0.3' });
 const formulaOf = (question, text, changes) =>
   ask(question.replace('100 runs', '1 runs'), withParams(text, changes)).runs[0].formula?.mean_pm;
 
-test('each square opens the run that it stands for', () => {
+slowTest('each square opens the run that it stands for', () => {
   const { answer, runs } = ask(LOSSES, MERCHANT);
   const [{ scenario, seeds, values }] = runs;
   const again = seeds.map((seed) => measuresOf(withParams(scenario, { seed })).shipped_lost);

@@ -20,6 +20,7 @@ import { firstViolatedProperty } from '../../../www/views/worlds.js';
 import { ask, parse, reportTree } from '../support/core.js';
 import { lessonPage } from '../support/lesson-page.js';
 import { lessonOf } from '../support/lessons.js';
+import { slowTest } from '../support/slow-test.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load, sentenceAt } from '../support/store.js';
 import { markupOf } from '../support/template.js';
@@ -168,7 +169,7 @@ test('the tree opens only the branch that a remark is about', () => {
   assert.deepEqual(reports, [1 + 5, 1 + 5 * 5]);
 });
 
-test('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {
+slowTest('4, 7 and 10 generals are enough, and send 9, 156 and 3,609 messages', () => {
   const found = [1, 2, 3].map((m) => {
     const [enough, fewer] = [3 * m + 1, 3 * m].map((n) => `${OM}&n=${n}&t=${m}&m=${m}`);
     return [

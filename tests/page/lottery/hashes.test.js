@@ -18,6 +18,7 @@ import { hashedBlocksOf, recordOf } from '../claims/record.js';
 import { call, parse } from '../support/core.js';
 import { byLevel } from '../support/level.js';
 import { chooser, FIRST_SEED } from '../support/random.js';
+import { slowTest } from '../support/slow-test.js';
 import { storeAt } from '../support/store.js';
 import { markupOf } from '../support/template.js';
 
@@ -197,7 +198,7 @@ test('in random runs, every shown hash is real, and the figure and the CLI agree
   assert.deepEqual([...seen].sort(), ['fork', 'secret']);
 });
 
-test('after random edits, each verdict and the count of invalid blocks follow from the lines', async () => {
+slowTest('after random edits, each verdict and the count of invalid blocks follow from the lines', async () => {
   const scenario = 'v=2&alg=lottery&n=4&block_time=30ms&blocks=7';
   const blocks = lotteryOf(recordOf(scenario)).blocks.slice(1);
   const page = open(scenario);
@@ -314,7 +315,7 @@ test('a shell prints the shown hash, whatever was typed', { skip: !hasShell }, a
 const printBlocks = (scenario) =>
   spawnSync(built('debug/bivouac'), ['run', scenario, '--format', 'blocks'], { encoding: 'utf8' });
 
-test('the view and the CLI end at height 1,000, and say so', async () => {
+slowTest('the view and the CLI end at height 1,000, and say so', async () => {
   const scenario = 'v=2&alg=lottery&n=1&blocks=1005';
   const { stdout, stderr } = printBlocks(scenario);
   assert.match(stderr, /height 1000\. Blocks left out: 5\./);

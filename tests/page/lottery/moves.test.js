@@ -12,6 +12,7 @@ import { lotteryOf } from '../claims/oracles/lottery/lottery.js';
 import { recordOf } from '../claims/record.js';
 import { lessonOf } from '../support/lessons.js';
 import { chooser } from '../support/random.js';
+import { slowTest } from '../support/slow-test.js';
 import { storeAt } from '../support/store.js';
 import { markupOf } from '../support/template.js';
 
@@ -39,7 +40,7 @@ test('in the lesson, nobody wins by chance, however long the student plays', () 
   }
 });
 
-test('in the lesson, "Too early!" means that the merchant has not shipped and sees version B', () => {
+slowTest('in the lesson, "Too early!" means that the merchant has not shipped and sees version B', () => {
   const start = endOf(splitNamedMoment(lessonOf('attacks').steps[0].scenario).plain);
   /** @type {Parameters<typeof addFault>[1][]} */
   const choices = [

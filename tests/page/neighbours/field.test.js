@@ -10,6 +10,7 @@ import { playbackScale } from '../../../www/trace/playback-speed.js';
 import { withParams } from '../../../www/trace/scenario.js';
 import { selectionAfter } from '../../../www/views/stage/view.js';
 import { parse, sample } from '../support/core.js';
+import { slowTest } from '../support/slow-test.js';
 import { sceneAt } from '../support/stage.js';
 import votes from '../../../www/algorithms/neighbours/index.js';
 import { load, sentenceAt } from '../support/store.js';
@@ -70,7 +71,7 @@ test('the first rounds play slowly enough to see, and a thousand take at most 25
   assert.ok(length > 15_000 && length < 25_000, `${length} ms`);
 });
 
-test('the last sentence names the limit that has ended the run', () => {
+slowTest('the last sentence names the limit that has ended the run', () => {
   const flipping = 'v=2&alg=neighbours&n=1000&graph=ring&update=sync&tie=random&stable=10000';
   for (const [text, words] of [
     [flipping, 'The run ends at the limit of 1,000,000 changes of values.'],

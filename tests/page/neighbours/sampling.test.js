@@ -13,6 +13,7 @@ import {
 } from '../../../www/views/many-runs/texts.js';
 import { runSweep } from '../../../www/worker/sweep.js';
 import { call, parse } from '../support/core.js';
+import { slowTest } from '../support/slow-test.js';
 import { uiOf } from '../support/store.js';
 
 const NODES = 25;
@@ -76,7 +77,7 @@ const RULES = {
 };
 
 for (const [keys, takesA] of Object.entries(RULES))
-  test(`with ${keys}, the points have the chances of the Markov chain, and the line those of the voter model`, async () => {
+  slowTest(`with ${keys}, the points have the chances of the Markov chain, and the line those of the voter model`, async () => {
     const { plan, points } = await firstChart(`n=${NODES}&graph=complete&${keys}`);
     assert.equal(points.length, 9);
     assert.doesNotMatch(axisScale(plan.axes[0]).label, /logarithmic/);

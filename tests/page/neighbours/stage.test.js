@@ -11,7 +11,9 @@ import { linkPath } from '../../../www/views/stage/links.js';
 import { bentRoute } from '../../../www/views/stage/route.js';
 import { marksOf } from '../claims/observe.js';
 import { parse } from '../support/core.js';
+import { byLevel } from '../support/level.js';
 import { troublesOf } from '../support/placed.js';
+import { slowTest } from '../support/slow-test.js';
 import { draw, sceneAt } from '../support/stage.js';
 import { load, storeAt } from '../support/store.js';
 
@@ -59,7 +61,7 @@ test('every node has its number, at the same place', () => {
 
 test('in a small graph, no edge runs through a third node', () => {
   const graphs = ['n=3&edges=0-1,0-2&positions=0,0,500,0,1000,0'];
-  for (let seed = 1; seed <= 30; seed++) {
+  for (let seed = 1; seed <= byLevel(3, 30); seed++) {
     for (const n of [6, 8, 12, 16]) graphs.push(`n=${n}&graph=regular&degree=3&seed=${seed}`);
     for (const n of [5, 7, 9, 12]) graphs.push(`n=${n}&graph=random&seed=${seed}`);
   }
@@ -136,7 +138,7 @@ test('an edit changes one value or one edge, and nothing else', () => {
   }
 });
 
-test('no node moves when edges are added or removed, also in the link of the result', () => {
+slowTest('no node moves when edges are added or removed, also in the link of the result', () => {
   const sizes = [
     { width: 1060, height: 700 },
     { width: 390, height: 380 },

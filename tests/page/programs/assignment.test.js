@@ -6,10 +6,11 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { LANGUAGES } from '../../../www/i18n/catalogs.js';
 import { call } from '../support/core.js';
+import { slowTest } from '../support/slow-test.js';
 
 const SHIPPED = call({ assignments: {} });
 
-test('the starting code gets the same grades as in the command', () => {
+slowTest('the starting code gets the same grades as in the command', () => {
   const lines = SHIPPED.flatMap(([source, { start, cases }]) =>
     cases.map((_, index) => {
       const { result, runs, steps } = call({ grade: { source, case: index, program: start } });

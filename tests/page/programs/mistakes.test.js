@@ -6,10 +6,11 @@ import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
 import { errorText } from '../../../www/i18n/core-texts.js';
 import { parse, run } from '../support/core.js';
+import { sampleOf } from '../support/level.js';
 
 const CASES = readFileSync(new URL('../../data/program/mistakes.json', import.meta.url), 'utf8');
 
-for (const { program, settings, line, problem } of JSON.parse(CASES)) {
+for (const { program, settings, line, problem } of sampleOf(JSON.parse(CASES), { quick: 8 })) {
   test(`${problem.type} is the error of ${JSON.stringify(program)}`, () => {
     const text = `v=2&alg=program&${settings}&py=${encodeURIComponent(program)}`;
     const error = parse(text).errors[0] ?? run(text).report.output?.error?.error;

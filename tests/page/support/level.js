@@ -21,10 +21,11 @@ export const IS_LONG = TEST_LEVEL === 'long';
 export const byLevel = (quick, all, long = all) => [quick, all, long][position];
 
 /**
- * All cases with `--long`, one in `step` with `--all`, and a quarter of those by default.
+ * A sample of a fixed list. With `{ quick: 8, all: 2 }`, it has every eighth case by default, and
+ * every second with `--all`. With `--long`, it is always the whole list.
  * @template T
- * @param {readonly T[]} cases
- * @param {number} step
+ * @param {Iterable<T>} cases
+ * @param {{ quick: number, all?: number }} steps
  */
-export const sampleOf = (cases, step) =>
-  cases.filter((_, index) => index % byLevel(4 * step, step, 1) === 0);
+export const sampleOf = (cases, { quick, all = 1 }) =>
+  [...cases].filter((_, index) => index % byLevel(quick, all, 1) === 0);
