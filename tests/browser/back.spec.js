@@ -20,7 +20,9 @@ async function open(page, text) {
 /** @param {Page} page */
 const heading = (page) => page.locator('.run-title');
 
-test('Back and Forward go through the scenarios that were opened @main @firefox', async ({ page }) => {
+test('Back and Forward go through the scenarios that were opened @main @firefox', async ({
+  page,
+}) => {
   await open(page, SEVEN);
   await openExample(page, 'notebook-4-2');
   await addressHas(page, 'n=4');

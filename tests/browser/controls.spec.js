@@ -73,7 +73,9 @@ for (const algorithm of BUILT_IN) {
   });
 }
 
-test('ten generals tolerate three traitors, and six do not tolerate two @main', async ({ page }) => {
+test('ten generals tolerate three traitors, and six do not tolerate two @main', async ({
+  page,
+}) => {
   await open(page, SEVEN);
   await step(page, 'n', 'less');
   await page.getByRole('button', { name: 'To the end' }).click();

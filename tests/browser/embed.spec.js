@@ -121,7 +121,9 @@ test('from a disk, index.html points to embed.html @firefox', async ({ page }) =
   await expect(page.getByRole('link', { name: 'embed.html' })).toBeHidden();
 });
 
-test('a srcdoc shows the run that the name of its frame asks for @main @firefox', async ({ page }) => {
+test('a srcdoc shows the run that the name of its frame asks for @main @firefox', async ({
+  page,
+}) => {
   const wrong = troubles(page);
   const frame = await host(page, srcdoc(`?controls=basic#${FOUR}`));
   await expect(shown(frame)).toHaveAttribute('data-digest', FOUR_DIGEST);
@@ -297,9 +299,7 @@ for (const [target, tag] of [
   ['index.html', ''],
   ['embed.html', ' @firefox'],
 ]) {
-  test(`the policy stops six attacks on ${target}, and nothing else${tag}`, async ({
-    page,
-  }) => {
+  test(`the policy stops six attacks on ${target}, and nothing else${tag}`, async ({ page }) => {
     await page.addInitScript(WATCH);
     await page.goto(`./${target}#${FOUR}`);
     await expect(shown(page)).toBeVisible();

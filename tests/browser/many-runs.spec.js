@@ -20,7 +20,9 @@ const radio = (page, name) => page.getByRole('radio', { name });
 const isIn = (page, phase) =>
   expect(page.locator('[data-sweep]')).toHaveAttribute('data-sweep', phase);
 
-test('by keyboard a cell shows its runs, and one opens while the chart stays @main', async ({ page }) => {
+test('by keyboard a cell shows its runs, and one opens while the chart stays @main', async ({
+  page,
+}) => {
   await page.goto(`./${GENERALS}`);
   await isIn(page, 'done');
   await expect(radio(page, 'Generals: 4, traitors: 1. 100 of 100')).toBeChecked();

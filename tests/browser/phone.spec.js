@@ -71,9 +71,7 @@ function layoutProblems() {
 }
 
 for (const lang of ['en', 'de']) {
-  test(`header, two controls, playback and verdict each fit one row: ${lang}`, async ({
-    page,
-  }) => {
+  test(`header, two controls, playback and verdict each fit one row: ${lang}`, async ({ page }) => {
     for (const [run, controls] of Object.entries(RUNS)) {
       await open(page, run, lang);
       for (const screen of SCREENS) {

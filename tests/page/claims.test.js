@@ -196,17 +196,20 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
   });
 }
 
-slowTest('the random scenarios reach the oracles: all of them with --long, and most with --all', (context) => {
-  if (SCENARIO || AREA) return;
-  const oracles = [...Object.values(ALGORITHMS), shared]
-    .flatMap((one) => one.oracles)
-    .filter((oracle) => 'check' in oracle || oracle.isTrue);
-  const unreached = oracles.filter((one) => !checker.reached.has(one)).map(({ name }) => name);
-  context.diagnostic(`${oracles.length} oracles, ${unreached.length} not reached`);
-  for (const [{ name }, { size }] of IS_LONG ? checker.reached : [])
-    if (size < RARE) context.diagnostic(`reached by only ${size} scenarios: ${name}`);
-  assert.ok(unreached.length <= (IS_LONG ? 0 : oracles.length / 5), `\n${unreached.join('\n')}`);
-});
+slowTest(
+  'the random scenarios reach the oracles: all of them with --long, and most with --all',
+  (context) => {
+    if (SCENARIO || AREA) return;
+    const oracles = [...Object.values(ALGORITHMS), shared]
+      .flatMap((one) => one.oracles)
+      .filter((oracle) => 'check' in oracle || oracle.isTrue);
+    const unreached = oracles.filter((one) => !checker.reached.has(one)).map(({ name }) => name);
+    context.diagnostic(`${oracles.length} oracles, ${unreached.length} not reached`);
+    for (const [{ name }, { size }] of IS_LONG ? checker.reached : [])
+      if (size < RARE) context.diagnostic(`reached by only ${size} scenarios: ${name}`);
+    assert.ok(unreached.length <= (IS_LONG ? 0 : oracles.length / 5), `\n${unreached.join('\n')}`);
+  },
+);
 
 test('the oracles import nothing from the page', () => {
   const folder = new URL('claims/', import.meta.url);

@@ -80,23 +80,26 @@ const workers = threads();
 const client = new Client({ ...workers.environment, setTimer() {} });
 afterAll(workers.end);
 
-slowTest('a change that needs too much memory names the limit, and brings the previous run back', async () => {
-  /** @type {Client['run']} A slider passes other positions, whose runs are never shown. */
-  const run = (text, options) => (text.includes('n=75') ? never() : client.run(text, options));
-  const page = await pageWith(
-    'v=2&alg=lottery&n=4&t=1&strategy=selfish&power=0.51&block_time=500ms&confirmations=12&delay=100ms',
-    { client: { ...quickClient, run } },
-  );
-  const digest = page.store.run()?.report.digest;
-  page.move('n', '75');
-  await page.move('n', '100');
-  const { phase, notices } = page.store.state();
-  assert.deepEqual(
-    [phase, page.shown('n'), page.store.run()?.report.digest],
-    ['ready', '4', digest],
-  );
-  assert.match(notices.map(({ message }) => message).join(), /256 MB of memory.*previous run/);
-});
+slowTest(
+  'a change that needs too much memory names the limit, and brings the previous run back',
+  async () => {
+    /** @type {Client['run']} A slider passes other positions, whose runs are never shown. */
+    const run = (text, options) => (text.includes('n=75') ? never() : client.run(text, options));
+    const page = await pageWith(
+      'v=2&alg=lottery&n=4&t=1&strategy=selfish&power=0.51&block_time=500ms&confirmations=12&delay=100ms',
+      { client: { ...quickClient, run } },
+    );
+    const digest = page.store.run()?.report.digest;
+    page.move('n', '75');
+    await page.move('n', '100');
+    const { phase, notices } = page.store.state();
+    assert.deepEqual(
+      [phase, page.shown('n'), page.store.run()?.report.digest],
+      ['ready', '4', digest],
+    );
+    assert.match(notices.map(({ message }) => message).join(), /256 MB of memory.*previous run/);
+  },
+);
 
 for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })) {
   test(`random changes of the controls of ${name} give runs without an error`, async () => {
@@ -153,15 +156,18 @@ test('one control sets whom a node asks, and names a rule only if the settings a
   }
 });
 
-slowTest('the attacker’s power is the chosen one, also with a long list of small powers', async () => {
-  const powers = Array(75).fill(1);
-  const page = await pageWith(`v=2&alg=lottery&n=75&t=1&blocks=1&power=${powers}`);
-  const control = () => page.controls().find(({ name }) => name === 'power') ?? assert.fail();
-  for (const position of control().choices) {
-    await page.move('power', position);
-    assert.equal(control().value, position);
-  }
-});
+slowTest(
+  'the attacker’s power is the chosen one, also with a long list of small powers',
+  async () => {
+    const powers = Array(75).fill(1);
+    const page = await pageWith(`v=2&alg=lottery&n=75&t=1&blocks=1&power=${powers}`);
+    const control = () => page.controls().find(({ name }) => name === 'power') ?? assert.fail();
+    for (const position of control().choices) {
+      await page.move('power', position);
+      assert.equal(control().value, position);
+    }
+  },
+);
 
 for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or', 'lottery'])
   test(`a control of ${algorithm} offers each strategy that the core declares`, async () => {

@@ -44,7 +44,9 @@ slowTest('the command and WebAssembly write the same bytes of a trace', () => {
   const decisions = [100, 200].map(
     (value) => `v=2&alg=program&n=2&py=def start(me): me.decide(${value})`,
   );
-  const stored = [...goldens(), ...sampleOf(programs(), { quick: 116, all: 29 })].filter((it) => it.digest !== REFUSED);
+  const stored = [...goldens(), ...sampleOf(programs(), { quick: 116, all: 29 })].filter(
+    (it) => it.digest !== REFUSED,
+  );
   const traceOf = (/** @type {string} */ text) => Buffer.from(run(text).buffer);
   for (const text of [...decisions, ...stored.map(({ scenario }) => scenario)]) {
     const options = { input: text, maxBuffer: Infinity };

@@ -213,23 +213,26 @@ function risk(q, confirmations) {
   return mined.reduce((sum, chance, blocks) => sum + chance * catchesUp(blocks), 0);
 }
 
-slowTest('the confirmations double until the risk is below 1 %, and the chart says where that is', () => {
-  for (let percent = 1; percent <= 70; percent++) {
-    const q = percent / 100;
-    const { parsed } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);
-    const offer = uiOf(parsed).manyRuns(parsed);
-    const { note, axes } = planSweep(parsed.scenario, parsed, offer, {
-      ...offer.initialChoice,
-      keys: ['confirmations'],
-    });
-    const counts = Array.from({ length: 96 }, (_, i) => i + 1);
-    const safe = q < 0.5 ? counts.find((count) => risk(q, count) < 0.01) : undefined;
-    const said = safe ? `below 1 % at ${safe} conf` : q < 0.5 ? 'even 96 conf' : 'no number';
-    assert.match(note.replace(/\s+/g, ' '), new RegExp(`^Against ${percent} ?% .*${said}`));
-    const most = [6, 12, 24, 48].find((count) => count >= (safe ?? 96)) ?? 96;
-    assert.equal(axes[0].values.at(-1), most, `${percent} %`);
-  }
-});
+slowTest(
+  'the confirmations double until the risk is below 1 %, and the chart says where that is',
+  () => {
+    for (let percent = 1; percent <= 70; percent++) {
+      const q = percent / 100;
+      const { parsed } = parse(`v=2&alg=lottery&n=5&t=1&strategy=private&power=${q}`);
+      const offer = uiOf(parsed).manyRuns(parsed);
+      const { note, axes } = planSweep(parsed.scenario, parsed, offer, {
+        ...offer.initialChoice,
+        keys: ['confirmations'],
+      });
+      const counts = Array.from({ length: 96 }, (_, i) => i + 1);
+      const safe = q < 0.5 ? counts.find((count) => risk(q, count) < 0.01) : undefined;
+      const said = safe ? `below 1 % at ${safe} conf` : q < 0.5 ? 'even 96 conf' : 'no number';
+      assert.match(note.replace(/\s+/g, ' '), new RegExp(`^Against ${percent} ?% .*${said}`));
+      const most = [6, 12, 24, 48].find((count) => count >= (safe ?? 96)) ?? 96;
+      assert.equal(axes[0].values.at(-1), most, `${percent} %`);
+    }
+  },
+);
 
 test('along the share of A, the nodes start with A as often as the axis says', async () => {
   for (const values of [2, 3, 8]) {

@@ -92,16 +92,19 @@ test('a vote among neighbours varies with values, neighbours and faulty nodes', 
   }
 });
 
-slowTest('selfish mining pays from a third of the power, by the runs and by the formula', async () => {
-  const cells = await cellsFor('v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4', null, 100);
-  const [, , , , less, more] = Object.values(cells);
-  assert.deepEqual(
-    [less, more].map(({ scenario }) => parseParams(scenario).power),
-    ['0.3', '0.35'],
-  );
-  assert.ok(Number(less.mean) < 30 && Number(less.formula?.mean_pm) < 30_000);
-  assert.ok(Number(more.mean) > 35 && Number(more.formula?.mean_pm) > 35_000);
-});
+slowTest(
+  'selfish mining pays from a third of the power, by the runs and by the formula',
+  async () => {
+    const cells = await cellsFor('v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.4', null, 100);
+    const [, , , , less, more] = Object.values(cells);
+    assert.deepEqual(
+      [less, more].map(({ scenario }) => parseParams(scenario).power),
+      ['0.3', '0.35'],
+    );
+    assert.ok(Number(less.mean) < 30 && Number(less.formula?.mean_pm) < 30_000);
+    assert.ok(Number(more.mean) > 35 && Number(more.formula?.mean_pm) > 35_000);
+  },
+);
 
 test('Raft needs a majority that is up', async () => {
   const cells = await cellsFor('v=2&alg=raft&n=5', null, 1);

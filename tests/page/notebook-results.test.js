@@ -175,15 +175,18 @@ function meanRounds(keys) {
   return rounds.reduce((sum, one) => sum + one, 0) / runs;
 }
 
-slowTest('more values, fewer ties and more faulty nodes make a vote among neighbours longer', () => {
-  const usual = meanRounds('values=4&t=5');
-  assert.ok(meanRounds('values=2&t=5') < usual);
-  assert.ok(meanRounds('values=8&t=5') > usual);
-  assert.ok(meanRounds('values=4&t=5&p=0.2') > 2 * usual);
-  assert.ok(meanRounds('values=4&t=5&p=0.8') < usual);
-  assert.ok(meanRounds('values=4&t=0') < usual);
-  assert.ok(meanRounds('values=4&t=8') > usual);
-});
+slowTest(
+  'more values, fewer ties and more faulty nodes make a vote among neighbours longer',
+  () => {
+    const usual = meanRounds('values=4&t=5');
+    assert.ok(meanRounds('values=2&t=5') < usual);
+    assert.ok(meanRounds('values=8&t=5') > usual);
+    assert.ok(meanRounds('values=4&t=5&p=0.2') > 2 * usual);
+    assert.ok(meanRounds('values=4&t=5&p=0.8') < usual);
+    assert.ok(meanRounds('values=4&t=0') < usual);
+    assert.ok(meanRounds('values=4&t=8') > usual);
+  },
+);
 
 test('after the first decision of random agreement, all decide within a round', () => {
   const modes = [

@@ -21,7 +21,10 @@ const STAGES = {
   'a frame of 360x480': { width: 360, height: 327 },
 };
 
-for (const { name, text } of sampleOf(EXAMPLES.filter((one) => !UNSENT.includes(one.name)), { quick: 6 })) {
+for (const { name, text } of sampleOf(
+  EXAMPLES.filter((one) => !UNSENT.includes(one.name)),
+  { quick: 6 },
+)) {
   test(`${name} spans 85 % of its stage in the end, and its texts have 12 px`, () => {
     const run = load(text);
     const troubles = Object.entries(STAGES).flatMap(([window, size]) => {

@@ -66,7 +66,8 @@ fn dispatch(args: &[&str]) -> Result<()> {
         }
         ["wheel"] => build::site(Profile::Full, None).and_then(|()| package::local_wheel()),
         ["links", address] => shell::run(&["node", "crate/xtask/scripts/links.js", address]),
-        ["release"] => build::site(Profile::Full, None).and_then(|()| run_steps(|tally| release::make(tally, "all"))),
+        ["release"] => build::site(Profile::Full, None)
+            .and_then(|()| run_steps(|tally| release::make(tally, "all"))),
         ["bench"] => bench::all(None),
         ["bench", "--only", name] => bench::all(Some(name)),
         ["pictures"] => build::pictures(),

@@ -70,7 +70,9 @@ pub(crate) fn environment(requirements: &str) -> Result<PathBuf> {
     let install = [shell::text(&python)?, "-m", "pip", "install", "--requirement", requirements];
     let flags = ["--only-binary=:all:", "--quiet", "--disable-pip-version-check", "--no-compile"];
     shell::run(&[&install[..], &flags].concat()).with_context(|| {
-        format!("the packages of {requirements} could not be installed for Python 3.{minor_version}")
+        format!(
+            "the packages of {requirements} could not be installed for Python 3.{minor_version}"
+        )
     })?;
     Ok(python)
 }

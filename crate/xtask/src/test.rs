@@ -219,7 +219,8 @@ fn in_browser(tally: &mut Tally, browser: &str, options: Options) {
         let report = shell::target_dir()?.join("playwright/report.json");
         // Without this, the report of an earlier run could be read for this one.
         let _ = std::fs::remove_file(&report);
-        let mut command = runner(&["npm", "run", "test:browser", "--", "--project", browser], options);
+        let mut command =
+            runner(&["npm", "run", "test:browser", "--", "--project", browser], options);
         command.arg("--grep").arg(options.browser_titles());
         command.env("PLAYWRIGHT_JSON_OUTPUT_FILE", &report);
         tally::reported(english(&mut command), &report)

@@ -204,7 +204,9 @@ test('on a small screen, the run of a goal can be played and paused', async ({ p
   await expect(button('Play')).toBeVisible();
 });
 
-test('a reader adds the missing line, and then no run breaks the program @main', async ({ page }) => {
+test('a reader adds the missing line, and then no run breaks the program @main', async ({
+  page,
+}) => {
   await page.goto('./#lesson=own-rule.2');
   const line = page.getByRole('textbox', { name: 'The missing line' });
   const tryLine = page.locator('[data-action=try-line]');

@@ -19,7 +19,9 @@ test.beforeEach(async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
 });
 
-test('dice and secret chain offer moves, which links keep and undo removes @main', async ({ page }) => {
+test('dice and secret chain offer moves, which links keep and undo removes @main', async ({
+  page,
+}) => {
   await page.goto(`${QUIET}&at=30ms`);
   await expect(page.locator('#narration')).toContainText('up to block 0');
   const [canvas, row] = [page.locator('.stage-canvas'), page.locator('.action-row')];

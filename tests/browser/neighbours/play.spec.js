@@ -69,7 +69,9 @@ test('the reader takes the largest grid, and sees the whole number', async ({ pa
   await addressHas(page, 'n=6400');
 });
 
-test('dragging paints starting values, and the link keeps them @main @firefox', async ({ page }) => {
+test('dragging paints starting values, and the link keeps them @main @firefox', async ({
+  page,
+}) => {
   const field = 'v=2&alg=neighbours&n=400&shares=1,0';
   const shown = page.locator('[data-digest]').first();
   await page.goto(`./#${field}`);

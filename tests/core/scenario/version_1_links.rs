@@ -227,7 +227,8 @@ fn is_longer_vote(link: &str, now: &str, then: &str) -> bool {
 fn random_links_have_the_runs_that_they_had() {
     for algorithm in ALGORITHMS {
         let links: Vec<String> = (0..COUNT).map(|seed| random_link(algorithm, seed)).collect();
-        let cases = links.par_iter().zip(then(algorithm, &links)).take(level::cases(COUNT) as usize);
+        let cases =
+            links.par_iter().zip(then(algorithm, &links)).take(level::cases(COUNT) as usize);
         cases.for_each(|(link, expected)| {
             let (summary, is_noticed) = now(link);
             let is_lottery = algorithm == "lottery";

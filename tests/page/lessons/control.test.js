@@ -201,31 +201,34 @@ for (const { name, step, wrong, right } of [
 }
 
 for (const name of ['three-generals', 'oral-messages', 'lottery'])
-  slowTest(`each task of ${name} keeps its answer and its run during a visit to another step`, async () => {
-    const { store, control, settle, act, phase } = lessonPage({ prefersReducedMotion: true });
-    function seen() {
-      const { lesson, scenario, now, opened } = store.state();
-      return { ...lesson, runs: lesson?.runs.length, scenario, now, from: opened?.from };
-    }
-    for (const [step, { question, goal, show }] of lessonOf(name).steps.entries()) {
-      await control.open(name, step);
-      await settle();
-      const unanswered = seen();
-      if (question) await control.answer(question.answers[0]?.value ?? '1');
-      if (goal?.tries) await control.change({ schedule: '' });
-      if (goal && show.parts.includes('actions')) await act(parseParams(goal.solution));
-      for (let tries = 0; tries < 20 && phase() !== 'done'; tries++) {
-        if (phase() !== 'playing') await control.showSolution();
-        store.dispatch({ type: 'seek', now: Infinity });
+  slowTest(
+    `each task of ${name} keeps its answer and its run during a visit to another step`,
+    async () => {
+      const { store, control, settle, act, phase } = lessonPage({ prefersReducedMotion: true });
+      function seen() {
+        const { lesson, scenario, now, opened } = store.state();
+        return { ...lesson, runs: lesson?.runs.length, scenario, now, from: opened?.from };
+      }
+      for (const [step, { question, goal, show }] of lessonOf(name).steps.entries()) {
+        await control.open(name, step);
         await settle();
+        const unanswered = seen();
+        if (question) await control.answer(question.answers[0]?.value ?? '1');
+        if (goal?.tries) await control.change({ schedule: '' });
+        if (goal && show.parts.includes('actions')) await act(parseParams(goal.solution));
+        for (let tries = 0; tries < 20 && phase() !== 'done'; tries++) {
+          if (phase() !== 'playing') await control.showSolution();
+          store.dispatch({ type: 'seek', now: Infinity });
+          await settle();
+        }
+        await settle();
+        const answered = seen();
+        assert.equal(answered.phase, 'done');
+        for (const [next, expected] of [[step ? 0 : 1], [step, answered], [step, unanswered]]) {
+          await control.go(Number(next));
+          for (let frame = 0; frame < 3; frame++) await settle();
+          if (expected) assert.deepEqual(seen(), expected, `#lesson=${name}.${step + 1}`);
+        }
       }
-      await settle();
-      const answered = seen();
-      assert.equal(answered.phase, 'done');
-      for (const [next, expected] of [[step ? 0 : 1], [step, answered], [step, unanswered]]) {
-        await control.go(Number(next));
-        for (let frame = 0; frame < 3; frame++) await settle();
-        if (expected) assert.deepEqual(seen(), expected, `#lesson=${name}.${step + 1}`);
-      }
-    }
-  });
+    },
+  );

@@ -169,21 +169,24 @@ function pictureAt(name, step, tick, size) {
     .text;
 }
 
-slowTest('each remark has no more phases than its step asks for, and the tallies of one node', () => {
-  for (const name of Object.keys(TOLD)) {
-    lessonOf(name).steps.forEach(({ remarks, show }, index) => {
-      const phases = findPhases(load(scenarioOf(name, index + 1)));
-      for (const { from, text } of remarks) {
-        const svg = pictureAt(name, index + 1, from ?? Infinity);
-        const drawn = phases.filter(({ ids }) =>
-          ids?.some((id) => svg.includes(`data-message="${id}"`)),
-        );
-        assert.ok(drawn.length > 0 && drawn.length <= show.phases, text);
-        assert.ok(new Set(svg.match(/data-counted="\d"/g)).size <= 1, text);
-      }
-    });
-  }
-});
+slowTest(
+  'each remark has no more phases than its step asks for, and the tallies of one node',
+  () => {
+    for (const name of Object.keys(TOLD)) {
+      lessonOf(name).steps.forEach(({ remarks, show }, index) => {
+        const phases = findPhases(load(scenarioOf(name, index + 1)));
+        for (const { from, text } of remarks) {
+          const svg = pictureAt(name, index + 1, from ?? Infinity);
+          const drawn = phases.filter(({ ids }) =>
+            ids?.some((id) => svg.includes(`data-message="${id}"`)),
+          );
+          assert.ok(drawn.length > 0 && drawn.length <= show.phases, text);
+          assert.ok(new Set(svg.match(/data-counted="\d"/g)).size <= 1, text);
+        }
+      });
+    }
+  },
+);
 
 slowTest('the last picture of a step has its cause, also on a phone', () => {
   for (const [name, step, ...texts] of /** @type {const} */ ([
@@ -223,19 +226,22 @@ test('whoever follows the advice prevents a decision, and each prepare has a hig
   }
 });
 
-slowTest('none of the 64 choices of the lying primary keeps the others from deciding one value', () => {
-  const { goal } = lessonOf('pbft').steps[5];
-  const plain = scenarioOf('pbft', 6);
-  const targets = faultyMessageGroups(load(plain), 0)
-    .filter(({ tick }) => tick <= (goal?.until ?? Infinity))
-    .flatMap(({ messages }) => messages.map(({ target }) => target));
-  const choices = 2 ** targets.length;
-  for (const language of Object.keys(LANGUAGES))
-    assert.ok(lessonText('pbft', language).includes(` ${choices} `));
-  for (let choice = 0; choice < choices; choice++) {
-    const lies = targets.filter((_, bit) => choice & (1 << bit));
-    const text = withParams(plain, { schedule: lies.map((target) => lieEntry(target, 'b')) });
-    const [, ...decisions] = load(text).report.decisions;
-    assert.ok(decisions[0] && decisions.every((one) => one === decisions[0]), text);
-  }
-});
+slowTest(
+  'none of the 64 choices of the lying primary keeps the others from deciding one value',
+  () => {
+    const { goal } = lessonOf('pbft').steps[5];
+    const plain = scenarioOf('pbft', 6);
+    const targets = faultyMessageGroups(load(plain), 0)
+      .filter(({ tick }) => tick <= (goal?.until ?? Infinity))
+      .flatMap(({ messages }) => messages.map(({ target }) => target));
+    const choices = 2 ** targets.length;
+    for (const language of Object.keys(LANGUAGES))
+      assert.ok(lessonText('pbft', language).includes(` ${choices} `));
+    for (let choice = 0; choice < choices; choice++) {
+      const lies = targets.filter((_, bit) => choice & (1 << bit));
+      const text = withParams(plain, { schedule: lies.map((target) => lieEntry(target, 'b')) });
+      const [, ...decisions] = load(text).report.decisions;
+      assert.ok(decisions[0] && decisions.every((one) => one === decisions[0]), text);
+    }
+  },
+);

@@ -198,56 +198,59 @@ test('in random runs, every shown hash is real, and the figure and the CLI agree
   assert.deepEqual([...seen].sort(), ['fork', 'secret']);
 });
 
-slowTest('after random edits, each verdict and the count of invalid blocks follow from the lines', async () => {
-  const scenario = 'v=2&alg=lottery&n=4&block_time=30ms&blocks=7';
-  const blocks = lotteryOf(recordOf(scenario)).blocks.slice(1);
-  const page = open(scenario);
-  const pick = chooser(1);
-  const remined = new Set();
-  const seen = new Set();
-  for (let step = 0; step < 30; step++) {
-    const cards = new Map();
-    for (const block of blocks)
-      cards.set(
-        block,
-        (await page.show(block.name)).cards.find(({ name }) => name === block.name),
-      );
-    /** @type {Block[]} */
-    const invalid = [];
-    for (const [block, card] of cards) {
-      const parent = block.chain.at(-2);
-      const flaw = [
-        card.parent !== (cards.get(parent)?.hash ?? ZEROS) &&
-          `✗ Broken link: block ${parent.name} has changed.`,
-        !card.hash.startsWith('000') && '✗ Does not start with 000.',
-        invalid.some((other) => isIn(other, block)) && '✗ Follows an invalid block.',
-      ].find(Boolean);
-      if (flaw) invalid.push(block);
-      const verdict = flaw || '✓ Starts with 000.';
-      seen.add(verdict.slice(0, 5));
-      const tries = remined.has(block) && (smallestNonce(card.line) + 1).toLocaleString('en');
-      assertText(
-        card,
-        linesOf(card, block, false),
-        tries ? `${verdict} Found after ${tries} tries.` : verdict,
-      );
+slowTest(
+  'after random edits, each verdict and the count of invalid blocks follow from the lines',
+  async () => {
+    const scenario = 'v=2&alg=lottery&n=4&block_time=30ms&blocks=7';
+    const blocks = lotteryOf(recordOf(scenario)).blocks.slice(1);
+    const page = open(scenario);
+    const pick = chooser(1);
+    const remined = new Set();
+    const seen = new Set();
+    for (let step = 0; step < 30; step++) {
+      const cards = new Map();
+      for (const block of blocks)
+        cards.set(
+          block,
+          (await page.show(block.name)).cards.find(({ name }) => name === block.name),
+        );
+      /** @type {Block[]} */
+      const invalid = [];
+      for (const [block, card] of cards) {
+        const parent = block.chain.at(-2);
+        const flaw = [
+          card.parent !== (cards.get(parent)?.hash ?? ZEROS) &&
+            `✗ Broken link: block ${parent.name} has changed.`,
+          !card.hash.startsWith('000') && '✗ Does not start with 000.',
+          invalid.some((other) => isIn(other, block)) && '✗ Follows an invalid block.',
+        ].find(Boolean);
+        if (flaw) invalid.push(block);
+        const verdict = flaw || '✓ Starts with 000.';
+        seen.add(verdict.slice(0, 5));
+        const tries = remined.has(block) && (smallestNonce(card.line) + 1).toLocaleString('en');
+        assertText(
+          card,
+          linesOf(card, block, false),
+          tries ? `${verdict} Found after ${tries} tries.` : verdict,
+        );
+      }
+      const count = invalid.length
+        ? `${invalid.length} blocks? \\w+ invalid`
+        : 'all blocks are valid';
+      if (step > 0) assert.match((await page.show()).text, RegExp(`In your copy, ${count}`));
+      const block = pick(invalid[0], undefined) ?? pick(...blocks);
+      const position = blocks.indexOf(block);
+      if (pick(true, true, false)) {
+        remined.add(block);
+        await page.copy.mine(page.blocks[position]);
+      } else {
+        remined.delete(block);
+        await page.copy.edit(position, pick({}, { payments: `${step}` }), pick('7', undefined));
+      }
     }
-    const count = invalid.length
-      ? `${invalid.length} blocks? \\w+ invalid`
-      : 'all blocks are valid';
-    if (step > 0) assert.match((await page.show()).text, RegExp(`In your copy, ${count}`));
-    const block = pick(invalid[0], undefined) ?? pick(...blocks);
-    const position = blocks.indexOf(block);
-    if (pick(true, true, false)) {
-      remined.add(block);
-      await page.copy.mine(page.blocks[position]);
-    } else {
-      remined.delete(block);
-      await page.copy.edit(position, pick({}, { payments: `${step}` }), pick('7', undefined));
-    }
-  }
-  assert.equal(seen.size, 4);
-});
+    assert.equal(seen.size, 4);
+  },
+);
 
 test('a nonce is a whole number of 32 bits, and anything else gets a message', async () => {
   const { copy, show } = open(THREE);

@@ -40,30 +40,33 @@ test('in the lesson, nobody wins by chance, however long the student plays', () 
   }
 });
 
-slowTest('in the lesson, "Too early!" means that the merchant has not shipped and sees version B', () => {
-  const start = endOf(splitNamedMoment(lessonOf('attacks').steps[0].scenario).plain);
-  /** @type {Parameters<typeof addFault>[1][]} */
-  const choices = [
-    { kind: 'win', node: 0 },
-    { kind: 'win', node: 1 },
-    { kind: 'win', node: 2 },
-    { kind: 'publish', node: 2 },
-  ];
-  const answers = new Set();
-  for (let seed = 1; seed <= 12; seed++) {
-    const pick = chooser(seed);
-    let moment = start;
-    for (let move = 0; move < 6; move++) {
-      moment = endOf(addFault({ ...moment, now: moment.now + 1 }, pick(...choices)).text);
-      const { payments, isDiverted } = lotteryOf(recordOf(moment.scenario));
-      const expected = isDiverted(moment.now, payments[0]);
-      const shown = markupOf(winnerButtons(/** @type {any} */ ({ ...moment, name: String })));
-      assert.equal(shown.includes('Too early!'), expected, moment.scenario);
-      answers.add(expected);
+slowTest(
+  'in the lesson, "Too early!" means that the merchant has not shipped and sees version B',
+  () => {
+    const start = endOf(splitNamedMoment(lessonOf('attacks').steps[0].scenario).plain);
+    /** @type {Parameters<typeof addFault>[1][]} */
+    const choices = [
+      { kind: 'win', node: 0 },
+      { kind: 'win', node: 1 },
+      { kind: 'win', node: 2 },
+      { kind: 'publish', node: 2 },
+    ];
+    const answers = new Set();
+    for (let seed = 1; seed <= 12; seed++) {
+      const pick = chooser(seed);
+      let moment = start;
+      for (let move = 0; move < 6; move++) {
+        moment = endOf(addFault({ ...moment, now: moment.now + 1 }, pick(...choices)).text);
+        const { payments, isDiverted } = lotteryOf(recordOf(moment.scenario));
+        const expected = isDiverted(moment.now, payments[0]);
+        const shown = markupOf(winnerButtons(/** @type {any} */ ({ ...moment, name: String })));
+        assert.equal(shown.includes('Too early!'), expected, moment.scenario);
+        answers.add(expected);
+      }
     }
-  }
-  assert.equal(answers.size, 2, 'both answers occur');
-});
+    assert.equal(answers.size, 2, 'both answers occur');
+  },
+);
 
 test('Publish is offered exactly when it has an effect', () => {
   for (const strategy of ['private', 'selfish', 'withhold'])

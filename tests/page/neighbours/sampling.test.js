@@ -77,17 +77,20 @@ const RULES = {
 };
 
 for (const [keys, takesA] of Object.entries(RULES))
-  slowTest(`with ${keys}, the points have the chances of the Markov chain, and the line those of the voter model`, async () => {
-    const { plan, points } = await firstChart(`n=${NODES}&graph=complete&${keys}`);
-    assert.equal(points.length, 9);
-    assert.doesNotMatch(axisScale(plan.axes[0]).label, /logarithmic/);
-    for (const { share, runs } of points) {
-      assert.equal(runs.share?.of, 1000);
-      assertNear(statisticValue(runs), exactChance(share, takesA), 1000);
-      const error = Number(plan.baseline?.at(share)) - exactChance(share, RULES['sample=1']);
-      assert.ok(Math.abs(error) < 1e-6);
-    }
-  });
+  slowTest(
+    `with ${keys}, the points have the chances of the Markov chain, and the line those of the voter model`,
+    async () => {
+      const { plan, points } = await firstChart(`n=${NODES}&graph=complete&${keys}`);
+      assert.equal(points.length, 9);
+      assert.doesNotMatch(axisScale(plan.axes[0]).label, /logarithmic/);
+      for (const { share, runs } of points) {
+        assert.equal(runs.share?.of, 1000);
+        assertNear(statisticValue(runs), exactChance(share, takesA), 1000);
+        const error = Number(plan.baseline?.at(share)) - exactChance(share, RULES['sample=1']);
+        assert.ok(Math.abs(error) < 1e-6);
+      }
+    },
+  );
 
 test('on a grid, the runs that alternate for ever are counted separately', async () => {
   // Each side of a bipartite graph settles on a value independently of the other.

@@ -135,7 +135,10 @@ export const oracles = [
       }
       /** @param {Message} message */
       const linkOf = ({ from, to }) => `${from}-${to}`;
-      const sentByLink = group(run.messages.filter((one) => one.round === round), linkOf);
+      const sentByLink = group(
+        run.messages.filter((one) => one.round === round),
+        linkOf,
+      );
       const endedByLink = group(messages, linkOf);
       /** @param {string} link */
       const sizeOf = (link) => sentByLink.get(link)?.length ?? 0;
