@@ -25,7 +25,7 @@ import { solveArmy, solveForks, solveTree, solveVote } from './support/student.j
 /** @typedef {{ name: string, run: Run, question: Mark[], solution: Mark[] }} Sheet */
 
 /** @type {any} */
-const commands = { query: async (/** @type {any} */ request) => call(request) };
+const commands = { queryOnce: async (/** @type {any} */ request) => call(request) };
 
 /**
  * The figures of a run that can be saved without answers.

@@ -20,7 +20,7 @@ import { storeAt } from './support/store.js';
 
 /** @type {any} */
 const commands = {
-  query: async (/** @type {any} */ request) => call(request),
+  queryOnce: async (/** @type {any} */ request) => call(request),
 };
 
 /**

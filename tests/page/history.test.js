@@ -19,7 +19,7 @@ const CRASH = { kind: 'crash', node: 1, tick: 5 };
 
 test('a new step takes the place of those that were undone', () => {
   const all = ['a', 'b', 'c'].reduce((history, text) => withStep(history, { text }), NO_HISTORY);
-  const first = { ...all, at: 0 };
+  const first = { ...all, currentIndex: 0 };
   assert.deepEqual([previousHistoryStep(first), nextHistoryStep(first)?.text], [null, 'b']);
   const next = withStep(first, { text: 'd' });
   assert.deepEqual(

@@ -67,7 +67,7 @@ test('a fault without an effect is reported, except after a change of a control'
 });
 
 test('the notice of a missing moment lists each moment of the run once', () => {
-  const story = [{}, { momentNames: ['one', 'two'] }, { names: ['two', 'three'] }];
+  const story = [{}, { momentNames: ['one', 'two'] }, { momentNames: ['two', 'three'] }];
   assert.match(missingMomentNotice('first-lie', story).message, /first-lie.*one, two, three/s);
 });
 

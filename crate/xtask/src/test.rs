@@ -88,7 +88,7 @@ impl Options {
     /// A pattern for the titles of the browser tests to run.
     fn browser_titles(self) -> String {
         let tag = if self.is_quick() { "@main" } else { "" };
-        format!("^(?=.*{tag}).*({})", self.words().join("|"))
+        format!("(?=.*{tag}).*({})", self.words().join("|"))
     }
 
     /// The words that select tests by their names. Empty if all tests run.

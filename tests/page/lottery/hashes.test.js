@@ -67,7 +67,7 @@ function readCard(markup) {
 function open(scenario, query = async (request) => call(request)) {
   const store = storeAt(scenario, 1);
   const run = /** @type {import('../../../www/trace/run.js').Run} */ (store.run());
-  const commands = /** @type {any} */ ({ query });
+  const commands = /** @type {any} */ ({ queryOnce: query });
   const render = () => markupOf(blocksView(store, run, copy));
   /** @type {BlockCopy} */
   const copy = new BlockCopy(commands, render);
