@@ -1,7 +1,6 @@
 // The text with which each example of the three algorithms begins is true of its run.
 
 import assert from 'node:assert/strict';
-import { test } from 'node:test';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { countOf } from './claims/oracles/oracle.js';
 import { recordOf } from './claims/record.js';
