@@ -207,3 +207,11 @@ test('errors of the core keep their codes', async () => {
   await assert.rejects(ran, error);
   assert.equal(worker.ended, false);
 });
+
+test('Stop ends a run, and leaves a short request alone', async () => {
+  const { client, worker, ran } = await running();
+  const parsed = client.parse('a');
+  client.stop();
+  worker.answer('parse', 'preview');
+  assert.deepEqual([await codeOf(ran), await parsed], ['STOPPED', 'preview']);
+});
