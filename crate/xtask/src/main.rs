@@ -32,7 +32,7 @@ cargo xtask lint                 checks their format and their lints
 cargo xtask test                 tests the core, the CLI, the package and the page, with a few cases
                  [AREA]          only generals, neighbours, lottery or programs
                  [--all]         adds cases, slow tests, lints, Firefox and WebKit; a skip is a failure
-                 [--long]        tests the optimised site, a release, and all cases instead of a sample
+                 [--long]        tests all cases, the slow tests, the optimised site and a release
 cargo xtask wheel                builds the Python package for this machine, and says how to install it
 cargo xtask links ADDRESS        points the links of the README and the guides at a published site
 cargo xtask release              packs the site, the CLI and the wheel for Python into

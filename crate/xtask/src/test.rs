@@ -44,7 +44,7 @@ pub(crate) struct Options {
     /// Adds more cases, the lints, the slow tests and two more browsers, and counts a skipped test as
     /// failed.
     all: bool,
-    /// Tests all cases instead of a sample, the optimised site, and a release.
+    /// Tests all cases, the slow tests, the optimised site, and a release.
     long: bool,
     /// Runs only the tests of this area.
     area: Option<&'static Area>,
@@ -131,10 +131,10 @@ fn build_native(tally: &mut Tally, options: Options) {
     tally.check("the types of the core", bindings::types);
 }
 
-fn build_page(tally: &mut Tally, Options { all, long, .. }: Options) {
-    let profile = if long { Profile::Full } else { Profile::Preview };
+fn build_page(tally: &mut Tally, options: Options) {
+    let profile = if options.long { Profile::Full } else { Profile::Preview };
     tally.check("the site builds", || build::site(profile, None));
-    if all {
+    if !options.is_quick() {
         tally.check("a core that fails on purpose builds", bindings::sabotaged);
     }
 }
