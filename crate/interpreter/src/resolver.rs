@@ -123,9 +123,7 @@ impl Resolver {
             StatementKind::Assign(targets, value) => {
                 self.expression(value)?;
                 let is_data = is_data(value);
-                targets
-                    .iter_mut()
-                    .try_for_each(|target| self.resolve_definition(target, None, is_data))
+                targets.iter_mut().try_for_each(|it| self.resolve_definition(it, None, is_data))
             }
             StatementKind::AugAssign(target, _, value) => {
                 self.resolve_target(target)?;

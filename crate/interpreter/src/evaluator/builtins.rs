@@ -209,7 +209,7 @@ impl Evaluator<'_> {
     fn unary_builtin(&mut self, function: Builtin, value: Value) -> Result<Value> {
         match function {
             Builtin::Type => self.type_of(value),
-            Builtin::Hash => Ok(Value::Int(self.to_key(value)?.hash())),
+            Builtin::Hash => Ok(Value::Int(self.make_key(value)?.hash())),
             Builtin::Callable => Ok(Value::from(
                 ["function", "type"].contains(&self.type_name(value))
                     || self.lookup_special_method(value, "__call__").is_some(),

@@ -119,7 +119,7 @@ impl Evaluator<'_> {
     /// The key under which a dictionary or a set has a value, or would add it.
     #[inline(always)]
     pub(super) fn key_in(&mut self, dict: Handle, value: Value) -> Result<Key> {
-        let key = self.to_key(value)?;
+        let key = self.make_key(value)?;
         if key.needs_eq() || self.dict(dict).has_buckets() {
             return self.key_by_eq(dict, key, value);
         }
@@ -127,7 +127,7 @@ impl Evaluator<'_> {
     }
 
     /// Finds the existing key of `dict` that equals `value` according to `__eq__`, or else returns
-    /// a new key for it. `key` is the result of [`Self::to_key`] for `value`.
+    /// a new key for it. `key` is the result of [`Self::make_key`] for `value`.
     #[inline(never)]
     fn key_by_eq(&mut self, dict: Handle, key: Key, value: Value) -> Result<Key> {
         let needs_eq = key.needs_eq();
@@ -154,7 +154,7 @@ impl Evaluator<'_> {
         }
         match self.call_special(value, "__hash__", &[])? {
             Some(hash) if ["int", "bool"].contains(&self.type_name(hash)) => {
-                Ok(Key::Hash(match self.to_key(hash)? {
+                Ok(Key::Hash(match self.make_key(hash)? {
                     Key::Int(hash) => hash,
                     big => big.hash(),
                 }))
@@ -164,13 +164,13 @@ impl Evaluator<'_> {
                 self.check_identity(value)?;
                 Ok(Key::Object(handle))
             }
-            None => self.to_key(self.underlying_builtin(value)),
+            None => self.make_key(self.underlying_builtin(value)),
         }
     }
 
     /// The key of a hashable value.
     #[inline(always)]
-    pub(super) fn to_key(&mut self, value: Value) -> Result<Key> {
+    pub(super) fn make_key(&mut self, value: Value) -> Result<Key> {
         match (value, self.as_object(value)) {
             (Value::Int(int), _) => self.spend(1).map(|()| Key::Int(int)),
             (_, Some(Object::Str(text))) => {
@@ -235,7 +235,7 @@ impl Evaluator<'_> {
         let mut keys = Vec::with_capacity(length);
         for index in 0..length {
             let item = self.sequence_items(tuple)[index];
-            keys.push(self.nested(|inner| inner.to_key(item))?);
+            keys.push(self.nested(|inner| inner.make_key(item))?);
         }
         Ok(keys)
     }

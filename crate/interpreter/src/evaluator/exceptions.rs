@@ -90,7 +90,7 @@ impl Evaluator<'_> {
         match body {
             Ok(flow) => self.call_special(manager, "__exit__", &[Value::None; 3]).map(|_| flow),
             Err(mut error) => {
-                let Some(exception) = self.to_exception_object(&mut error)? else {
+                let Some(exception) = self.make_exception_object(&mut error)? else {
                     return Err(error);
                 };
                 let arguments = [self.type_of(exception)?, exception, Value::None];
@@ -110,7 +110,7 @@ impl Evaluator<'_> {
         handlers: &[Except],
         frame: Handle,
     ) -> Result<Flow> {
-        let Some(exception) = self.to_exception_object(&mut error)? else { return Err(error) };
+        let Some(exception) = self.make_exception_object(&mut error)? else { return Err(error) };
         let Some(index) = self.matching_handler(exception, handlers, frame)? else {
             return Err(error);
         };
@@ -152,7 +152,7 @@ impl Evaluator<'_> {
     }
 
     /// The exception object of an error; `None` if the error cannot be caught.
-    pub(super) fn to_exception_object(&mut self, error: &mut Error) -> Result<Option<Value>> {
+    pub(super) fn make_exception_object(&mut self, error: &mut Error) -> Result<Option<Value>> {
         if error.exception.is_none()
             && let Some((class, message)) = error.problem.catchable_exception()
         {
@@ -168,7 +168,7 @@ impl Evaluator<'_> {
     /// Catches an exception of the built-in class named `class`, and returns `None` in its place.
     /// Other errors propagate.
     pub(super) fn suppress<T>(&mut self, class: &str, result: Result<T>) -> Result<Option<T>> {
-        result.map(Some).or_else(|mut error| match self.to_exception_object(&mut error)? {
+        result.map(Some).or_else(|mut error| match self.make_exception_object(&mut error)? {
             Some(exception)
                 if self.is_instance(exception, library::builtin_definition(class))? =>
             {

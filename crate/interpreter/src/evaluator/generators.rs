@@ -289,7 +289,7 @@ impl Evaluator<'_> {
             Ok(Flow::Break) => (part::FINALLY_THEN_BREAK, Value::None),
             Ok(Flow::Continue) => (part::FINALLY_THEN_CONTINUE, Value::None),
             Ok(Flow::Return(value)) => (part::FINALLY_THEN_RETURN, *value),
-            Err(error) => match self.to_exception_object(error)? {
+            Err(error) => match self.make_exception_object(error)? {
                 Some(exception) => (part::FINALLY_THEN_RAISE, exception),
                 None => return result,
             },
@@ -336,7 +336,7 @@ impl Evaluator<'_> {
         mut index: Option<usize>,
         resumption: &mut Resumption,
     ) -> Result<Flow> {
-        let Some(exception) = self.to_exception_object(&mut error)? else { return Err(error) };
+        let Some(exception) = self.make_exception_object(&mut error)? else { return Err(error) };
         if index.is_none() {
             index = self.matching_handler(exception, handlers, resumption.frame)?;
         }

@@ -34,7 +34,7 @@ impl Parser {
             match self.peek().clone() {
                 Token::Str(text) => pieces.push(FormatPart::Text(text)),
                 Token::Format(inside, start) => {
-                    self.f_string_pieces(&inside, start, &mut pieces)?
+                    self.f_string_pieces(&inside, start, &mut pieces)?;
                 }
                 _ => return Ok(ExpressionKind::Format(pieces)),
             }
