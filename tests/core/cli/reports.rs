@@ -711,3 +711,10 @@ fn usual_mistakes_get_advice_that_works() {
         assert!(answer.code == 2 && answer.err.contains(advice), "{answer:?}");
     }
 }
+
+/// In OM(1) with four generals, the commander sends 3 messages, and each lieutenant relays 2.
+#[test]
+fn the_summary_counts_the_rounds_and_messages_of_the_paper() {
+    let said = call(&["run", "om", "n=4", "t=1"], "").out;
+    assert!(said.contains("2 rounds, 9 messages sent, 9 delivered"), "{said}");
+}
