@@ -23,8 +23,8 @@ pub(crate) struct Python {
 }
 
 impl Python {
-    /// Returns this Python if the output of our interpreter can be compared with its output. The
-    /// error names the versions for which that is so.
+    /// Returns this Python if our interpreter follows its version, so that tests can compare the
+    /// two. Otherwise, the error names the versions that the interpreter follows.
     pub(crate) fn as_reference(self) -> Result<Self> {
         let (oldest, newest) = FOLLOWED_VERSIONS.into_inner();
         ensure!(

@@ -35,8 +35,10 @@ impl ProposalLog {
 /// rows of that round. `message` is empty for its own proposal, which is no message of the trace.
 pub(super) fn columns(scenario: &Scenario, engine: &Engine) -> Vec<NamedColumn<'static>> {
     let received = received_messages(scenario, engine.trace());
-    let (mut nodes, mut rounds) = (Vec::new(), Vec::new());
-    let (mut values, mut messages) = (Vec::new(), Vec::new());
+    let mut nodes = Vec::new();
+    let mut rounds = Vec::new();
+    let mut values = Vec::new();
+    let mut messages = Vec::new();
     for (id, node) in (0..).zip(engine.nodes::<BenOrNode>()) {
         let Some(log) = &node.log else { continue };
         for &(round, value, index) in &log.proposals {

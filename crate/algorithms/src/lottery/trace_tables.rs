@@ -54,7 +54,9 @@ fn origin_columns(
 ) -> [NamedColumn<'static>; 3] {
     let events = trace.events();
     let mut is_attacker: Vec<bool> = (0..scenario.n).map(|it| !scenario.is_honest(it)).collect();
-    let (mut attacker, mut head_start, mut win) = (Vec::new(), Vec::new(), Vec::new());
+    let mut attacker = Vec::new();
+    let mut head_start = Vec::new();
+    let mut win = Vec::new();
     // The table has one row for each event `mine`, in the same order.
     for (kind, event) in trace.events_of(&[EventKind::CORRUPT, EventKind::RESTORE, ledger::MINE]) {
         let node = events.node[event] as usize;
