@@ -151,7 +151,7 @@ impl From<Builtin> for Key {
 
 /// Up to this many entries, a linear scan is faster than an index.
 const SCANNED_MAX: usize = 8;
-/// The entries are compacted when the gaps outnumber them by more than this.
+/// Removed keys leave gaps. A dict is compacted once its gaps exceed its entries plus this number.
 const GAPS_MIN: usize = 16;
 /// Estimated sizes in bytes. The first entry is expensive, because it allocates room for several.
 const FIRST_ENTRY_BYTES: usize = 400;
