@@ -82,9 +82,8 @@ test('ten generals tolerate three traitors, and six do not tolerate two @main', 
   await expect(verdict(page, 'validity')).toContainText('violated');
   for (let clicks = 0; clicks < 4; clicks++) await step(page, 'n', 'more');
   await step(page, 't', 'more');
-  await addressHas(page, 'n=10&t=3');
+  await page.getByRole('button', { name: 'Use OM(3)' }).click();
   await expect(page.getByLabel('Rule')).toHaveValue('3');
-  await page.getByRole('button', { name: 'To the end' }).click();
   await expect(verdict(page, 'validity')).toHaveAttribute('data-verdict', 'held');
 });
 

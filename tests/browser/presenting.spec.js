@@ -168,9 +168,11 @@ for (const viewport of [
         await toEnd();
       }
       if (heading === 'How many are enough?') await lesson.locator('[data-step=n-more]').click();
-      if (heading === 'Be the traitor')
+      if (heading === 'Be the traitor') {
+        await lesson.locator('summary').click();
         for (const lie of await lesson.locator('[data-lie]', { hasText: 'General 1' }).all())
           await lie.click();
+      }
       if (answers.length === 0) await toEnd();
       await expect(page.locator('body')).toHaveAttribute('data-lesson', 'done');
       expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(viewport.width);

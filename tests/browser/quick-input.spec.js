@@ -133,7 +133,7 @@ test('All settings has a change that was made just before it opened', async ({ p
 test('two quick lies in a lesson both count', async ({ page }) => {
   await page.goto('./#lesson=three-generals.6');
   const lies = page.locator('.lies [data-lie]');
-  await lies.first().waitFor();
+  await page.getByText('Your messages as a list').click();
   await lies.evaluateAll((/** @type {HTMLElement[]} */ [one, other]) => {
     one.click();
     other.click();

@@ -126,7 +126,12 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
         // The buttons that choose a value share one caption.
         if (await button.evaluate((el) => !el.matches('[data-choice], [data-lie]')))
           expect(label).toMatch(expected === 0 ? /from the start$/ : /now$/);
-        expect(await startAfter(page, () => press(button)), label).toBe(expected);
+        if (label.startsWith('Win')) {
+          // The run pauses once the block has arrived, and a secret one goes nowhere.
+          await press(button);
+          await expect(page.locator('#narration')).toHaveText('Miner 3 wins a block.');
+          await expect(track).toHaveAttribute('aria-valuenow', String(tick));
+        } else expect(await startAfter(page, () => press(button)), label).toBe(expected);
       }
     }
 
@@ -144,8 +149,15 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
     const crash = page.locator('[data-fault=crash]');
     await expect(page.getByRole('button', { name: 'Make it' })).toHaveText([/from the start$/]);
     await expect(crash).toHaveText('Crash from the start');
-    expect(await startAfter(page, () => crash.click()), 'a fault at the end').toBe(0);
-    await page.locator('.tool-end').click();
+    if (name === 'om') {
+      // The generals show the new end without a replay.
+      await crash.click();
+      await page.locator('[data-entry=crash-4-at-0ms]').waitFor();
+      expect(await page.locator('.tool-play').getAttribute('aria-label')).not.toBe('Pause');
+    } else {
+      expect(await startAfter(page, () => crash.click()), 'a fault at the end').toBe(0);
+      await page.locator('.tool-end').click();
+    }
     await expect(track).toHaveAttribute(
       'aria-valuenow',
       (await track.getAttribute('aria-valuemax')) ?? '',

@@ -2,44 +2,10 @@
 // `pick` or `press` is one click with the mouse.
 
 import { addressHas, openAlgorithm } from './support/header.js';
+import { drag, PHONE, positionOf, stageOf } from './support/stage.js';
 import { expect, test } from './support/test.js';
 
 /** @import { Locator, Page } from '@playwright/test' */
-
-/** @param {Page} page */
-const stageOf = (page) => page.locator('.stage-canvas');
-
-/**
- * @param {Page} page
- * @param {number} node
- * @returns {Promise<{ x: number, y: number }>}
- */
-const positionOf = (page, node) =>
-  page.locator('#stage').evaluate((el, id) => Reflect.get(el, 'nodes')[id], node);
-
-/**
- * Drags the mouse or a finger over some nodes.
- * @param {Page} page
- * @param {'click' | 'tap'} verb
- * @param {number[]} nodes
- */
-async function drag(page, verb, nodes) {
-  const { x = 0, y = 0 } = (await stageOf(page).boundingBox()) ?? {};
-  const positions = await Promise.all(nodes.map((node) => positionOf(page, node)));
-  const points = positions.map((at) => ({ x: x + at.x, y: y + at.y }));
-  if (verb === 'click') {
-    await page.mouse.move(points[0].x, points[0].y);
-    await page.mouse.down();
-    for (const point of points) await page.mouse.move(point.x, point.y);
-    return page.mouse.up();
-  }
-  const session = await page.context().newCDPSession(page);
-  for (const [i, point] of points.entries()) {
-    const type = i === 0 ? 'touchStart' : 'touchMove';
-    await session.send('Input.dispatchTouchEvent', { type, touchPoints: [point] });
-  }
-  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
-}
 
 /**
  * @param {Page} page
@@ -100,7 +66,6 @@ const keyboard = (page) => ({
 // The runs wait after each change, so that the sentence about the change can be read.
 test.use({ contextOptions: { reducedMotion: 'reduce' } });
 
-const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
 const READERS = {
   mouse: (/** @type {Page} */ page) => pointer(page, 'click'),
   touch: (/** @type {Page} */ page) => pointer(page, 'tap'),
@@ -168,17 +133,17 @@ for (const [name, readerOf] of Object.entries(READERS)) {
         page.getByRole('button', { name: 'Make it a traitor from the start', exact: true }),
       );
       await reader.press(page.getByRole('button', { name: 'General 1 retreat' }));
-      await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/Attack/, /Retreat/, /Retreat/]);
+      await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/Attack/, /Attack/, /Retreat/]);
     });
 
-    test('in three actions a node of the grid always says B', async ({ page }) => {
+    test('in two actions a node of the grid always says B', async ({ page }) => {
       const reader = await firstScene(page, 'neighbours');
-      await reader.choose(1);
+      await reader.choose(0);
       await reader.press(
         page.getByRole('button', { name: 'Make it a liar from the start', exact: true }),
       );
-      await reader.press(page.locator('#actions [data-choice=b]'));
-      await addressHas(page, 'faulty=1&strategy=stubborn');
+      // Both its neighbours have odd ids.
+      await addressHas(page, 'faulty=0&strategy=split');
       await expect(page.locator('[data-lie=all]').first()).toHaveText('To all B');
     });
 

@@ -3,12 +3,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { EXAMPLES } from '../../www/store/examples.js';
-import {
-  addFault,
-  setInputs,
-  toggleFaulty,
-  toggleFaultyFromNow,
-} from '../../www/store/fault-schedule.js';
+import { addFault, setInputs, toggleFaulty, toggleRole } from '../../www/store/fault-schedule.js';
 import { parseParams } from '../../www/trace/scenario.js';
 import { parse } from './support/core.js';
 import { sampleOf } from './support/level.js';
@@ -98,7 +93,7 @@ test('a message that has arrived can still be lost, from the moment when it was 
 
 test('a traitor from now on drops a later crash, and one from the start keeps it', () => {
   const end = momentOf('v=2&alg=om&n=7&t=1&schedule=crash-1-at-50ms');
-  assert.equal(toggleFaultyFromNow({ ...end, now: 1000 }, 2).droppedCount, 1);
+  assert.equal(toggleRole({ ...end, now: 1000 }, 2).droppedCount, 1);
   assert.equal(
     parseParams(toggleFaulty({ ...end, now: 1000 }, 2).text).schedule,
     'crash-1-at-50ms',

@@ -3,17 +3,19 @@
 
 import assert from 'node:assert/strict';
 import { after as afterAll, test } from 'node:test';
-import { nextSeedChanges } from '../../www/store/controls.js';
+import { nextSeedChanges, visibleControls } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
 import { reduce } from '../../www/store/reducer.js';
 import { INITIAL_STATE } from '../../www/store/state.js';
 import { createStore } from '../../www/store/store.js';
+import { parseParams, withParams } from '../../www/trace/scenario.js';
 import { Client } from '../../www/worker/client.js';
 import { strategiesOf } from './claims/strategies.js';
 import { never, pageWith as opened, quickClient } from './support/commands.js';
 import { describe, parse } from './support/core.js';
 import { byLevel, sampleOf } from './support/level.js';
 import { slowTest } from './support/slow-test.js';
+import { uiOf } from './support/store.js';
 import { threads } from './support/workers.js';
 
 /** @import { ParsedScenario } from '../../www/pkg/types.js' */
@@ -42,8 +44,9 @@ async function pageWith(text, parts) {
      * @param {string} name
      * @param {string} position
      */
-    move: (name, position) => changeControl((of) => control(name, of).changesFor(position)),
-    anotherRun: () => changeControl(nextSeedChanges),
+    move: (name, position) =>
+      changeControl((of) => control(name, of).changesFor(position), { name }),
+    anotherRun: () => changeControl(nextSeedChanges, { name: 'seed' }),
     /**
      * @param {string} name
      * @returns {string} what the control says
@@ -116,7 +119,7 @@ for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })
         assert.deepEqual([phase, scenario], ['ready', before], what);
         continue;
       }
-      const errors = notices.filter(({ code }) => !['REMOVED', 'GROUPS'].includes(code));
+      const errors = notices.filter(({ code }) => !['SIDE_EFFECT', 'GROUPS'].includes(code));
       assert.deepEqual([phase, errors], ['ready', []], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
       assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
@@ -151,7 +154,7 @@ test('one control sets whom a node asks, and names a rule only if the settings a
       await page.move('asked', position);
       const { sample = 'all', own_vote: own, rule, tie } = page.parsed().values;
       assert.match(`${sample} ${own} ${rule} ${tie}`, expected);
-      assert.deepEqual(page.store.state().notices, []);
+      for (const { message } of page.store.state().notices) assert.match(message, /^“In a tie” is/);
     }
   }
 });
@@ -220,19 +223,59 @@ test('the commander can be made loyal even if all generals are traitors', async 
 });
 
 test('a value that does not fit the others moves them', async () => {
-  assert.equal(await after('alg=om&n=4&t=1', ['t', '3']), 'alg=om&n=5&t=3');
+  assert.equal(await after('alg=om&n=4&t=1', ['t', '3']), 'alg=om&n=5&m=1&t=3');
   assert.equal(await after('alg=om&n=7&t=2', ['n', '3']), 'alg=om&n=3&t=1');
   assert.equal(await after('alg=om&n=4&t=1', ['rule', '3']), 'alg=om&n=5&m=3&t=1');
-  assert.equal(await after('alg=om&n=4', ['commander', 'traitor']), 'alg=om&n=4&faulty=0');
-  assert.equal(
+  assert.equal(await after('alg=om&n=4', ['commander', 'traitor']), 'alg=om&n=4&m=0&faulty=0');
+  assert.match(
     await after('alg=majority&n=3&inputs=a,b,a', ['n', '4']),
-    'alg=majority&n=4&inputs=a,b,a,a',
+    /^alg=majority&n=4&inputs=a,b,a,[ab]$/,
   );
 });
 
-test('the depth follows the traitors, as far as the run is there at once', async () => {
-  assert.equal(await after('alg=om&n=10&t=2&m=1', ['t', '3']), 'alg=om&n=10&t=3');
-  assert.equal(await after('alg=om&n=8&t=2', ['t', '6']), 'alg=om&n=8&m=4&t=6');
+test('the depth is lowered only if it exceeds the traitors and the generals are too few', async () => {
+  for (const [army, name, position, rule] of [
+    ['om&n=10&t=2&m=1', 't', '3', 'OM(1)'],
+    ['om&n=7&t=2', 't', '0', 'OM(2)'],
+    ['om&n=7&t=2', 'n', '6', 'OM(2)'],
+    ['om&n=6&t=2', 't', '1', 'OM(1)'],
+    ['om&n=10&t=1&m=3', 'n', '9', 'OM(2)'],
+    ['om&n=3&t=1', 't', '0', 'OM(1)'],
+    ['sm&n=4&t=2', 't', '1', 'SM(2)'],
+  ]) {
+    const page = await pageWith(`v=2&alg=${army}`);
+    await page.move(name, position);
+    assert.equal(page.shown('rule'), rule, `${army}: ${name}=${position}`);
+  }
+});
+
+test('another graph keeps the nodes, unless the run would be so slow that the page asks', async () => {
+  for (const graph of ['ring', 'random', 'complete']) {
+    assert.match(await after('alg=neighbours&n=100&rounds=1', ['graph', graph]), /n=100&/);
+    const large = parse('v=2&alg=neighbours&n=4096').parsed;
+    const changes = uiOf(large).controls(large)[1].changesFor(graph);
+    assert.match(parse(withParams(large.scenario, changes)).parsed.cost.band, /draw|run/, graph);
+  }
+});
+
+test('added neighbours start with random values, and the others keep theirs', async () => {
+  const inputs = 'b,a,a,a,a,a,a,a,a';
+  const grown = parseParams(
+    await after(`alg=neighbours&n=9&inputs=${inputs}`, ['n', '100']),
+  ).inputs;
+  assert.ok(grown.startsWith(inputs), grown);
+  // 91 fair coins are within three standard deviations of one half.
+  assert.ok(Math.abs(grown.replace(/[^b]/g, '').length - 46.5) < 14.3, grown);
+});
+
+test('an imported network has no control for its size, but a drawn one keeps it', async () => {
+  const hasSize = (/** @type {string} */ keys) => {
+    const { parsed } = parse(`v=2&alg=neighbours&n=2&edges=0-1${keys}`);
+    return visibleControls(uiOf(parsed), parsed).some(({ name }) => name === 'n');
+  };
+  assert.deepEqual(['', '&positions=0,0,9,9'].map(hasSize), [false, true]);
+  const drawn = 'alg=neighbours&n=2&edges=0-1&positions=0,0,9,9';
+  assert.match(await after(drawn, ['n', '3']), /positions=0,0,9,9,1000,1000/);
 });
 
 test('an attacker comes with its power, and a double spender with confirmations', async () => {
@@ -274,7 +317,7 @@ test('quick changes build on each other, and the stage is never empty', async ()
   page.store.subscribe(({ phase }) => phases.add(page.store.run() && phase));
   await Promise.all([page.move('n', '10'), page.move('t', '3'), page.anotherRun()]);
   const { scenario, now, playing } = page.store.state();
-  assert.deepEqual([scenario, now, playing], ['v=2&alg=om&n=10&t=3&seed=2', 0, true]);
+  assert.deepEqual([scenario, now, playing], ['v=2&alg=om&n=10&m=2&t=3&seed=2', 0, true]);
   assert.deepEqual([...phases], ['ready']);
 });
 
@@ -296,12 +339,12 @@ test('lies go with their strategy and their number of nodes, and other faults st
 
 test('what the reader has made stays, as far as it fits', async () => {
   const made = 'alg=neighbours&n=3&inputs=a,b,b&edges=0-1,0-2';
-  const grown = 'alg=neighbours&n=4&inputs=a,b,b,a&edges=0-1,0-2,2-3';
-  assert.equal(await after(made, ['n', '4']), grown);
+  const grown = await after(made, ['n', '4']);
+  assert.match(grown, /^alg=neighbours&n=4&inputs=a,b,b,[ab]&edges=0-1,0-2,2-3$/);
   assert.equal(await after(grown, ['n', '3']), made);
   assert.match(await after(made, ['values', '3']), /inputs=a,b,b/);
   assert.match(await after('alg=neighbours&n=4&edges=0-1,2-3', ['tie', 'own']), /edges=0-1,2-3/);
-  assert.equal(await after('alg=om&n=7&faulty=2', ['t', '2']), 'alg=om&n=7&faulty=2,6');
+  assert.equal(await after('alg=om&n=7&faulty=2', ['t', '2']), 'alg=om&n=7&m=1&faulty=2,6');
   assert.equal(
     await after('alg=om&n=7&faulty=0,2', ['commander', 'attack']),
     'alg=om&n=7&faulty=2,6',

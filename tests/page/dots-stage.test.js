@@ -6,7 +6,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { SHAPE_CORNERS, valueStyle } from '../../www/draw/values.js';
 import { load } from './support/store.js';
-import { hitTest } from '../../www/views/stage/frame.js';
+import { hitTest } from '../../www/views/stage/targets.js';
 import { draw, sceneAt } from './support/stage.js';
 
 const SIZES = [

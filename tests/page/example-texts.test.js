@@ -62,7 +62,7 @@ function isFigure(run, traitor, arrows) {
 
 /** @type {Record<string, (run: RunRecord) => unknown>} */
 const PREDICATES = {
-  'four-generals': (run) => isArmy(run, 4, 1) && run.faulty[0] === 3,
+  'four-generals': (run) => run.nodes.length === 4 && isFigure(run, 3, 'a:0>1 r:0:3>1'),
   'seven-generals': (run) => isArmy(run, 7, 2),
   'three-m': (run) =>
     run.nodes.length === 6 && run.faulty.length === 2 && new Set(loyalDecisions(run)).size > 1,

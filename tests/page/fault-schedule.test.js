@@ -12,7 +12,7 @@ import {
   removeFault,
   setLies,
   toggleFaulty,
-  toggleFaultyFromNow,
+  toggleRole,
 } from '../../www/store/fault-schedule.js';
 import { decode } from '../../www/trace/decode.js';
 import { cycleLies } from '../../www/ui/lies.js';
@@ -85,12 +85,12 @@ function opened(now, { text }) {
 
 test('a general becomes a traitor at the playhead, not earlier', () => {
   const now = at(SEVEN, 25000);
-  const turned = opened(now, toggleFaultyFromNow(now, 3));
+  const turned = opened(now, toggleRole(now, 3));
   const { isFaulty } = turned.run.index.faults;
   assert.deepEqual([isFaulty(0, 3), isFaulty(25000, 3), isFaulty(25000, 4)], [false, true, false]);
   assert.equal(turned.run.report.nodes[3].correct, false);
   assert.deepEqual(turned.run.trace.header.faulty, [3, 5]);
-  const back = opened(turned, toggleFaultyFromNow(turned, 3));
+  const back = opened(turned, toggleRole(turned, 3));
   assert.equal(back.run.index.faults.isFaulty(25000, 3), false);
   assert.equal(parseParams(back.scenario).schedule?.split(',').length, 2);
 });
@@ -221,7 +221,7 @@ test('the reader chooses lies by round', () => {
 
 test('removing a fault keeps the others', () => {
   const now = at(SEVEN, 25000);
-  const once = opened(now, toggleFaultyFromNow(now, 3));
+  const once = opened(now, toggleRole(now, 3));
   const twice = opened(once, addFault(once, { kind: 'crash', node: 1 }));
   assert.equal(at(removeFault(twice, 'crash-1-at-25ms')?.text ?? '', 0).scenario, once.scenario);
   assert.equal(

@@ -49,7 +49,7 @@ test('a notice from before parsing warns of a different run for a link, but not 
   const notice = { code: 'E_LONG', message: '' };
   const notices = noticesAfterParsing({ from: 'link', notice }, parse(TEXT));
   assert.deepEqual(codesOf(notices), ['MISMATCH', 'E_LONG']);
-  const removal = { code: 'REMOVED', message: '' };
+  const removal = { code: 'SIDE_EFFECT', message: '' };
   assert.deepEqual(noticesAfterParsing({ from: 'controls', notice: removal }, parse(TEXT)), [
     removal,
   ]);

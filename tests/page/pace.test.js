@@ -113,9 +113,9 @@ for (const scene of SCENES) {
 
 test('a quick replay tells only its result, also after two changes, and Play is slow again', async () => {
   const page = await open(`${GENERALS}&at=9s`);
-  await page.changeControl(() => ({ n: 5 }));
+  await page.changeControl(() => ({ seed: 2 }), { name: 'seed' });
   await page.watch(1000);
-  await page.changeControl(() => ({ n: 6 }));
+  await page.changeControl(() => ({ seed: 3 }), { name: 'seed' });
   const frames = await page.watch();
   assertPace(frames, page.store.state(), 3);
   assert.deepEqual(
@@ -136,7 +136,7 @@ test('a change before the end, or without a run, plays at normal pace', async ()
 test('the new end appears directly with reduced motion, and where a replay would flash', async () => {
   const restless = 'v=2&alg=neighbours&n=16&graph=ring&tie=random&update=sync';
   for (const page of [await open(`${GENERALS}&at=9s`, true), await open(`${restless}&at=900s`)]) {
-    await page.changeControl(() => ({ seed: 2 }));
+    await page.changeControl(() => ({ seed: 2 }), { name: 'seed' });
     const { now, ticks, playing } = page.store.state();
     assert.deepEqual({ now, playing }, { now: ticks, playing: false });
   }

@@ -7,7 +7,8 @@ import { LIGHT_PALETTE } from '../../www/draw/palette.js';
 import { votesPerBrick } from '../../www/algorithms/generals/stage/tally.js';
 import { selectionAfter } from '../../www/views/stage/view.js';
 import { load } from './support/store.js';
-import { describeNode, hitTest } from '../../www/views/stage/frame.js';
+import { describeNode } from '../../www/views/stage/frame.js';
+import { hitTest } from '../../www/views/stage/targets.js';
 import { chooseMessageForm } from '../../www/views/stage/messages.js';
 import { draw, sceneAt } from './support/stage.js';
 

@@ -53,6 +53,11 @@ const STYLES = {
   'count-strong': { fill: 'ink', weight: 700, anchor: 'middle', halo: 'paper' },
   scroll: { fill: 'surface', stroke: 'ink-2' },
   followed: { fill: 'accent', opacity: 0.13 },
+  changed: { fill: 'gold', opacity: 0.35 },
+  // Styles for what a click changes.
+  target: { stroke: 'accent', width: 1.5 },
+  'target-text': { fill: 'accent', weight: 700, anchor: 'middle' },
+  hint: { fill: 'paper', weight: 600, anchor: 'middle' },
   // Styles for the city that the generals besiege.
   wall: { fill: 'surface', stroke: 'ink-2', width: 1.4 },
   gate: { fill: 'ink-2' },

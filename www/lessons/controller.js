@@ -20,6 +20,7 @@ import { fnv1a } from '../store/share-link.js';
 import { noticeAction } from '../store/state.js';
 import { firstViolatedProperty } from '../views/worlds.js';
 import { checkAnswers, readLesson } from './check.js';
+import { hasLabelForEachLie } from './lies.js';
 import { worldScenario } from './show.js';
 import { findCorrectAnswer, withSettings } from './tasks.js';
 import { parseTime } from '../trace/time.js';
@@ -30,7 +31,7 @@ import { requestErrorText } from '../i18n/core-texts.js';
 /** @import { LessonState } from '../store/lesson-state.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { ParseResult } from './check.js' */
-/** @import { Choice, Lesson, Step } from './parse.js' */
+/** @import { Choice, Goal, Lesson, Step } from './parse.js' */
 /** @import { Progress } from './progress.js' */
 
 /**
@@ -171,6 +172,7 @@ export function createLessonOpener(
         problem: '',
         show,
         solutionTicks: [],
+        hasLieLabels: false,
         runs: [],
         attempts: [],
         phase: (question ?? trial) ? 'asking' : goal ? 'trying' : 'done',
@@ -182,7 +184,11 @@ export function createLessonOpener(
     if (lastState && hasUserResponded(lastState))
       return resumeStep(store, commands, lesson.steps[index], lastState);
     const shouldPlay = !(question ?? goal ?? trial) && !prefersReducedMotion();
-    await openStepRun(store, commands, lesson.steps[index], scenario, shouldPlay);
+    const isOpen = await openStepRun(store, commands, lesson.steps[index], scenario, shouldPlay);
+    if (isOpen && goal?.against && hasLabelForEachLie(store, goal)) {
+      store.dispatch({ type: 'lesson', change: { hasLieLabels: true } });
+      store.dispatch({ type: 'seek', now: Infinity });
+    }
     if (!goal || show.parts.includes('winners')) return;
     // Playback pauses for the user wherever the author's solution has an entry in its schedule.
     const text = withSettings(scenario, parseParams(goal.solution));
@@ -378,10 +384,20 @@ export function createLessonController(store, { commands, progress, opener, name
       return update({ phase: 'trying', problem: result, runSets: [] });
     await showAnswer(result.scenario ?? changedScenario, result.runs);
     if (hasMovedOn(stateBefore)) return;
-    const attempts = withAttempt(state().attempts, settings);
-    const isOver = result.answer === 'yes' || attempts.length >= (goal.tries || Infinity);
-    const phase = isOver ? 'playing' : 'trying';
-    update({ runSets: result.runs, answer: result.answer, attempts, phase });
+    recordAttempt(goal, result.answer);
+    update({ runSets: result.runs });
+  }
+
+  /**
+   * Records whether the current settings reach the goal. The step ends if they do, or if the user
+   * has no tries left.
+   * @param {Goal} goal
+   * @param {string} answer
+   */
+  function recordAttempt({ tries }, answer) {
+    const attempts = withAttempt(state().attempts, state().settings);
+    const isOver = answer === 'yes' || attempts.length >= (tries || Infinity);
+    update({ answer, attempts, phase: isOver ? 'playing' : 'trying' });
   }
 
   /**
@@ -392,12 +408,19 @@ export function createLessonController(store, { commands, progress, opener, name
   async function judgeActions(scenario) {
     const { goal } = step();
     if (!goal) return;
-    update({ settings: {}, problem: '', answer: null, phase: 'playing' });
+    // The list of lies continues from those that were chosen on the stage.
+    const { schedule = '' } = parseParams(scenario);
+    update({
+      settings: goal.against ? { schedule } : {},
+      problem: '',
+      answer: null,
+      phase: 'playing',
+    });
     const stateBefore = state();
     const result = await ask(goal.want, scenario).catch(requestErrorText);
     if (hasMovedOn(stateBefore)) return;
     if (typeof result === 'string') return update({ phase: 'trying', problem: result });
-    update(result.answer === 'yes' ? { answer: result.answer } : { phase: 'trying' });
+    recordAttempt(goal, result.answer);
   }
 
   /**
@@ -459,7 +482,7 @@ export function createLessonController(store, { commands, progress, opener, name
     watch: (scenario) => showRun(scenario, true),
     /** Plays the step's run again, without the faults that the user has added. */
     playAgain: () =>
-      stepShowsPart(store.state(), 'winners')
+      stepShowsPart(store.state(), 'winners') || state().hasLieLabels
         ? opener.go(state().step)
         : showRun(step().scenario, true),
     attempt,

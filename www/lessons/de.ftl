@@ -44,6 +44,7 @@ lesson-own-lesson = Eine eigene Lektion
 lesson-cannot-open = Diese Lektion hat Fehler. Behebe sie und öffne sie noch einmal.
 lesson-answer-is = Die Antwort
 
+lesson-lies-list = Deine Nachrichten als Liste
 lesson-lies-count = Deine Lügen: { $lies }.
 
 ## The views of a step

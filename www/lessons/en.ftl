@@ -44,6 +44,7 @@ lesson-own-lesson = A lesson of your own
 lesson-cannot-open = This lesson has mistakes. Correct them, and open it again.
 lesson-answer-is = The answer
 
+lesson-lies-list = Your messages as a list
 lesson-lies-count = Your lies: { $lies }.
 
 ## The views of a step

@@ -8,6 +8,10 @@ import { lieEntry, faultyMessageGroups } from '../store/fault-schedule.js';
 import { lieToggles, roundHeading, groupSubject } from '../ui/lies.js';
 import { splitList } from '../trace/scenario.js';
 import { scheduleValueCode } from '../trace/votes.js';
+import { FIGURE_SIZE } from '../ui/picture.js';
+import { buildFrame, layOut } from '../views/stage/frame.js';
+import { buildScene } from '../views/stage/scene.js';
+import { targetsOf } from '../views/stage/targets.js';
 
 /** @import { Run } from '../trace/run.js' */
 /** @import { Store } from '../store/store.js' */
@@ -15,6 +19,31 @@ import { scheduleValueCode } from '../trace/votes.js';
 /** @import { MessageGroup, FaultyMessage } from '../store/fault-schedule.js' */
 /** @import { LessonController } from './controller.js' */
 /** @import { Goal } from './parse.js' */
+
+/**
+ * The messages that a goal lets the user turn into lies.
+ * @param {Run} run
+ * @param {Goal} goal
+ */
+const choosableGroups = (run, { until = Infinity }) =>
+  run.trace.header.faulty
+    .flatMap((node) => faultyMessageGroups(run, node))
+    .filter(({ tick }) => tick <= until);
+
+/**
+ * Whether the labels at the end of a step's run can flip exactly the messages that its goal allows.
+ * @param {Store} store
+ * @param {Goal} goal
+ */
+export function hasLabelForEachLie(store, goal) {
+  const run = store.run();
+  const state = store.state();
+  if (!run || state.lesson?.show.view !== 'stage' || state.lesson.runs.length > 0) return false;
+  const scene = buildScene(run, { ...state, now: state.ticks });
+  const frame = buildFrame({ ...scene, gestures: ['lies'] }, layOut(scene, FIGURE_SIZE));
+  const labels = targetsOf(frame).filter(({ edit }) => edit);
+  return labels.length === choosableGroups(run, goal).flatMap(({ messages }) => messages).length;
+}
 
 /**
  * Creates the buttons with which the user chooses a traitor's lies in a lesson.
@@ -57,15 +86,15 @@ export function createLieButtons(store, control) {
     return lieToggles(run, legend, group, ([line]) => toggleLie(run, line));
   }
 
-  return (state, { until = Infinity }) => {
+  return (state, goal) => {
     if (state.phase === 'ready') lastRun = store.run() ?? lastRun;
     if (!lastRun || !state.lesson) return nothing;
     const run = lastRun;
     const lies = splitList(state.lesson.settings.schedule);
-    const groups = run.trace.header.faulty
-      .flatMap((node) => faultyMessageGroups(run, node))
-      .filter(({ tick }) => tick <= until);
-    return html`<div class="lies">${groups.map((group) => messages(run, group))}</div>
+    const groups = choosableGroups(run, goal).map((group) => messages(run, group));
+    const list = html`<div class="lies">${groups}</div>`;
+    const foldedList = html`<details class="more-faults"><summary>${t('lesson-lies-list')}</summary>${list}</details>`;
+    return html`${state.lesson.hasLieLabels ? foldedList : list}
       <p class="small" data-figure="lies">${t('lesson-lies-count', { lies: lies.length })}</p>`;
   };
 }

@@ -61,7 +61,7 @@ function pictureNames(state) {
  */
 function defaultPicture(store) {
   const { lesson, now } = store.state();
-  if (!lesson || lesson.phase === 'asking') return 0;
+  if (!lesson || lesson.phase === 'asking' || lesson.hasLieLabels) return 0;
   if (lesson.runs.length > 0)
     return Math.max(
       0,

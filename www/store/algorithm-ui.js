@@ -61,9 +61,12 @@
  *   buttons, such as the one that crashes the node
  * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a
  *   running node has in place of "Time out"; false if it has none
- * @property {(parsed: ParsedScenario) => string | false} [strategyForFirstFaulty] the strategy to
- *   set when the user makes a node faulty on the stage and no other node is faulty; false keeps the
- *   default strategy
+ * @property {(parsed: ParsedScenario, count: number) => import('../trace/scenario.js').Changes}
+ *   [changesWithFaulty] the settings that must follow when the user changes the number of faulty
+ *   nodes on the stage
+ * @property {boolean} [skipsReplay] true if a change at the end of a run shows the new end at once
+ * @property {(run: Run, edit: import('./fault-schedule.js').FaultEdit) => number | null}
+ *   [pauseAfter] the tick at which playback pauses after an edit; null to play on
  * @property {(parsed: ParsedScenario) => ResultWithoutRun | null} [resultWithoutRun] the result of
  *   a scenario that has too many messages to simulate, if the core can compute it directly
  * @property {SpeedAt} [speedAt] lets the uneventful parts of a run pass quickly
@@ -83,6 +86,7 @@
  *   `main` property first, and a property with the relevance `none` has no badge
  * @property {boolean} [guaranteesNothing] true if the algorithm can fail even without faults, so
  *   the page offers no search for a failing run
+ * @property {string[]} [searchKeeps] if set, that search keeps the faulty nodes and these settings
  * @property {Details} [details] additions to the tab "Details" for a node and for a message
  * @property {(run: Run) => View | null} [diagram] the algorithm's own diagram; null if the run has
  *   none

@@ -26,7 +26,16 @@ import { MS, SECOND } from '../trace/time.js';
  *   the plain number
  * @property {(choice: string) => Changes} changesFor the changes to the scenario for a choice,
  *   including adjustments of settings that would conflict with it
+ * @property {string[]} [editKinds] the kinds of edit on the stage that set the same thing
+ * @property {Offer | false} [offer] is shown when the number of faulty nodes has changed
  */
+/**
+ * @typedef {{ reason: string, label: string, changes: Changes }} Offer a choice that would fit the
+ *   other settings better, but that the page does not make by itself
+ */
+
+/** The kinds of edit that make a node faulty or honest. */
+export const ROLE_EDITS = ['corrupt', 'restore'];
 
 const NODES_MIN = 3;
 const LOSS_CHOICES = ['0', '0.01', '0.02', '0.05', '0.1', '0.2', '0.3', '0.5'];
@@ -94,6 +103,21 @@ export function changesForFaultyCount({ faulty, given, values }, n, count) {
 }
 
 /**
+ * Whether the network is an edge list from a file or a link. One that was drawn on the stage has
+ * positions, and no names.
+ * @param {ParsedScenario} parsed
+ */
+const isImportedNetwork = ({ values }) => values.edges && (!values.positions || values.names);
+
+/**
+ * The controls that the page shows. An imported network has none for its size.
+ * @param {import('./algorithm-ui.js').AlgorithmUi} ui
+ * @param {ParsedScenario} parsed
+ */
+export const visibleControls = (ui, parsed) =>
+  ui.controls(parsed).filter(({ name }) => name !== 'n' || !isImportedNetwork(parsed));
+
+/**
  * The steppers for the number of nodes and of faulty nodes. At least one node stays correct.
  * @param {ParsedScenario} parsed
  * @param {{ nodesMax: number, faultyMax?: number }} range the maximum numbers of nodes and of
@@ -114,10 +138,11 @@ export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1 }) => 
   },
   {
     name: 't',
+    editKinds: ROLE_EDITS,
     widget: 'stepper',
     label: t('control-faulty'),
     value: String(parsed.faulty.length),
-    choices: integerStrings(0, faultyMax),
+    choices: integerStrings(0, isImportedNetwork(parsed) ? parsed.n - 1 : faultyMax),
     changesFor: (count) => {
       const n = Math.max(parsed.n, +count + 1);
       return { n, ...changesForFaultyCount(parsed, n, +count) };

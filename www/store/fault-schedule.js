@@ -39,7 +39,7 @@ import { literalOf, sentValue, scheduleValueCode } from '../trace/votes.js';
  * Describes the user's last edit, so that the page can narrate it. For an edit of a message, `node`
  * is the sender and `peer` is the receiver.
  * @typedef {{ kind: Fault['kind'] | 'say' | 'remove' | 'input'
- *   | 'edges', tick: number, node?: number, peer?: number, value?: number | string,
+ *   | 'edges' | 'order', tick: number, node?: number, peer?: number, value?: number | string,
  *   nodes?: number[], count?: number }} FaultEdit
  */
 /**
@@ -47,6 +47,7 @@ import { literalOf, sentValue, scheduleValueCode } from '../trace/votes.js';
  * schedule entries that the edit removed.
  * @typedef {{ text: string, edit: FaultEdit, droppedCount?: number }} EditedRun
  */
+/** @typedef {(moment: RunAtPlayhead) => EditedRun | null} Edit null if nothing is to change */
 
 /**
  * The name of a message in the fault schedule. For example, `0-to-2-msg-3` is the third message
@@ -98,15 +99,21 @@ const entryTexts = (entries) => entries.map(({ text }) => text);
  * @param {number} [node] removes only the lies of this node
  * @returns {Changes} empty if the schedule has no such lie
  */
-export function changesRemovingLies({ schedule, values }, node) {
+export function changesRemovingLies({ schedule, values, faulty }, node) {
+  /** @param {ParsedScenario['schedule'][number]} entry */
+  function liarOf({ lie, text }) {
+    // The checker writes its lies as faults of numbered messages.
+    const sender = Number(/^(?:alter|drop|inject)-(\d+)-/.exec(text)?.[1]);
+    return lie || faulty.includes(sender) ? sender : null;
+  }
   const remainingEntries = schedule.filter(
-    ({ lie }) => !lie || (node !== undefined && lie.from !== node),
+    (entry) => liarOf(entry) === null || (node !== undefined && liarOf(entry) !== node),
   );
   if (remainingEntries.length === schedule.length) return {};
   return {
     schedule: entryTexts(remainingEntries),
     ...(values.strategy === 'honest' &&
-      !remainingEntries.some(({ lie }) => lie) && { strategy: null }),
+      remainingEntries.every((entry) => liarOf(entry) === null) && { strategy: null }),
   };
 }
 
@@ -133,6 +140,16 @@ export const MINER_ACTIONS = ['win', 'publish'];
 const RUN_EXTENDING_KINDS = ['heal', 'restart', 'request', ...MINER_ACTIONS];
 
 /**
+ * Whether a fault that is added at the end of a run makes it continue. A split does so once the
+ * user has chosen a winner, because they then build the run move by move.
+ * @param {Run} run
+ * @param {FaultTiming} fault
+ */
+const extendsRun = ({ index }, { kind }) =>
+  RUN_EXTENDING_KINDS.includes(kind) ||
+  (kind === 'isolate' && index.faults.all.some((fault) => fault.kind === 'win'));
+
+/**
  * Whether the playhead is at the end of the run.
  * @param {RunAtPlayhead} moment
  */
@@ -149,16 +166,8 @@ export function effectiveTick(moment, fault) {
   const { run, now } = moment;
   if (fault.message !== undefined)
     return isInTransit(run, fault.message, now) ? now : run.trace.messages.queued[fault.message];
-  return isAtEnd(moment) && !RUN_EXTENDING_KINDS.includes(fault.kind) ? 0 : now;
+  return isAtEnd(moment) && !extendsRun(run, fault) ? 0 : now;
 }
-
-/**
- * How many later schedule entries an edit at the playhead discards.
- * @param {RunAtPlayhead} moment
- * @returns {number}
- */
-const countDropped = (moment) =>
-  (moment.run.report.schedule?.length ?? 0) - survivingEntries(moment).length;
 
 /**
  * Adds a fault at the playhead, and returns the edited scenario.
@@ -172,22 +181,26 @@ export function addFault(moment, fault) {
   const senderAndReceiver =
     'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
   const tick = effectiveTick(moment, fault);
-  const latest = { ...moment, now: Math.max(now, tick) };
-  const schedule = [...survivingEntries(latest), formatEntry({ ...moment, now: tick }, fault)];
+  // A split that applies from the start would be undone by a later healing, so that is dropped.
+  const undoesFault = (/** @type {string} */ entry) =>
+    fault.kind === 'isolate' && tick < now && entry.startsWith('heal-');
+  const keptEntries = survivingEntries({ ...moment, now: Math.max(now, tick) }).filter(
+    (entry) => !undoesFault(entry),
+  );
+  const schedule = [...keptEntries, formatEntry({ ...moment, now: tick }, fault)];
   // If the run ended at its time limit, double the limit so that the run can continue. A
   // lottery that is idle long before its limit keeps it, because more time would add random wins.
   const { limit } = run.report;
-  const isAtLimit =
-    isAtEnd(moment) && RUN_EXTENDING_KINDS.includes(fault.kind) && limit?.code === 'until';
+  const isAtLimit = isAtEnd(moment) && extendsRun(run, fault) && limit?.code === 'until';
   const needsLongerLimit =
-    isAtLimit && (!MINER_ACTIONS.includes(fault.kind) || 2 * now > tickOf(limit));
+    isAtLimit && (![...MINER_ACTIONS, 'isolate'].includes(fault.kind) || 2 * now > tickOf(limit));
   return {
     text: withParams(scenario, {
       schedule,
       ...(needsLongerLimit && { until: formatScenarioTime(2 * tickOf(limit)) }),
     }),
     edit: { ...fault, ...senderAndReceiver, tick },
-    droppedCount: countDropped(latest),
+    droppedCount: (run.report.schedule?.length ?? 0) - keptEntries.length,
   };
 }
 
@@ -199,6 +212,21 @@ export function addFault(moment, fault) {
 export function toggleCrashed(moment, node) {
   const kind = moment.run.index.faults.isCrashed(moment.now, node) ? 'restart' : 'crash';
   return addFault(moment, { kind, node });
+}
+
+/**
+ * Separates some nodes from all others.
+ * @param {RunAtPlayhead} moment
+ * @param {number[]} side
+ * @returns {EditedRun | null} null if they are separated already
+ */
+export function splitOff(moment, side) {
+  const groups = moment.run.index.faults.partitionGroups(moment.now);
+  // Ignore clients that can reach all nodes, because they belong to no group.
+  const nodes = side.filter((id) => groups.some((group) => group.includes(id)));
+  const isOnSide = (/** @type {number} */ id) => nodes.includes(id);
+  const splitsGroup = groups.some((group) => group.some(isOnSide) && !group.every(isOnSide));
+  return splitsGroup ? addFault(moment, { kind: 'isolate', nodes: sort(nodes) }) : null;
 }
 
 /**
@@ -257,19 +285,17 @@ export function isInTransit({ trace }, message, tick) {
 
 /**
  * Toggles whether a node is faulty for the whole run. Making a node honest also removes its lies.
- * The number of faults that the algorithm tolerates (`m` or `f`) does not change.
+ * The number of faults that the algorithm tolerates (`m` or `f`) does not follow.
  * @param {RunAtPlayhead} moment
  * @param {number} node
  * @returns {EditedRun}
  */
-export function toggleFaulty({ run, scenario, parsed }, node) {
-  const wasFaulty = parsed.faulty.includes(node);
+export function toggleFaulty({ run, scenario, parsed, now }, node) {
+  const wasFaulty = run.index.faults.isFaulty(now, node);
   const others = parsed.faulty.filter((id) => id !== node);
   const faulty = wasFaulty ? others : sort([...others, node]);
   const schedule = parsed.schedule.filter((entry) => entry.changes_side !== node);
   const { m, f, power } = parsed.values;
-  const firstStrategy = others.length === 0 && run.ui.strategyForFirstFaulty?.(parsed);
-  const strategy = firstStrategy && { strategy: wasFaulty ? null : firstStrategy };
   // If `power` is a single number, it is the combined mining power of the faulty nodes, so remove
   // it when no faulty node is left.
   const isPowerUnused = faulty.length === 0 && splitList(power).length === 1;
@@ -281,7 +307,7 @@ export function toggleFaulty({ run, scenario, parsed }, node) {
       t: null,
       schedule: entryTexts(schedule),
       ...changesRemovingLies({ ...parsed, schedule }, node),
-      ...strategy,
+      ...run.ui.changesWithFaulty?.(parsed, faulty.length),
       ...(isPowerUnused && { power: null }),
     }),
     edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, tick: 0 },
@@ -289,11 +315,26 @@ export function toggleFaulty({ run, scenario, parsed }, node) {
 }
 
 /**
- * Toggles a node between faulty and honest, from the playhead on.
+ * Whether `toggleRole` applies from the playhead on. It applies to the whole run at either end, for
+ * a crashed node, and for an honest one that has no message left in which it could lie.
  * @param {RunAtPlayhead} moment
  * @param {number} node
  */
-export function toggleFaultyFromNow(moment, node) {
+export function roleChangesNow(moment, node) {
+  const { run, now } = moment;
+  const { isCrashed, isFaulty } = run.index.faults;
+  const { from, queued } = run.trace.messages;
+  const hasEffect = isFaulty(now, node) || queued[from.lastIndexOf(node)] > now;
+  return now > 0 && !isAtEnd(moment) && !isCrashed(now, node) && hasEffect;
+}
+
+/**
+ * Makes a node honest if it is faulty at the playhead, and otherwise faulty.
+ * @param {RunAtPlayhead} moment
+ * @param {number} node
+ */
+export function toggleRole(moment, node) {
+  if (!roleChangesNow(moment, node)) return toggleFaulty(moment, node);
   const kind = moment.run.index.faults.isFaulty(moment.now, node) ? 'restore' : 'corrupt';
   return addFault(moment, { kind, node });
 }
@@ -349,9 +390,38 @@ export function setLies({ run, scenario }, node, targets, value) {
 }
 
 /**
+ * Makes one message of a faulty node carry the next value. With `strategy=honest`, a return to the
+ * true value leaves no entry in the schedule.
+ * @param {RunAtPlayhead} moment
+ * @param {number} message
+ * @returns {EditedRun | null} null if the message is not in its sender's list of lies
+ */
+export function flipLie({ run, scenario, parsed }, message) {
+  const { header, messages } = run.trace;
+  const node = messages.from[message];
+  const listed = faultyMessageGroups(run, node).flatMap((group) => group.messages);
+  const target = listed.find(({ id }) => id === message)?.target;
+  if (!target) return null;
+  const next = (messages.value[message] + 1) % header.values.length;
+  const value = header.values[next];
+  // An entry that alters the message on its way would override the lie, so it is removed too.
+  const alteration = `alter-${messageScheduleName(run, message)}-`;
+  const others = parsed.schedule.filter(
+    ({ lie, text }) => lie?.target !== target && !text.startsWith(alteration),
+  );
+  const needsEntry = parsed.values.strategy !== 'honest' || next !== messages.held[message];
+  const lies = needsEntry ? [lieEntry(target, scheduleValueCode(header, value))] : [];
+  return {
+    text: withParams(scenario, { schedule: [...entryTexts(others), ...lies] }),
+    edit: { kind: 'alter', node, peer: messages.to[message], value, tick: 0 },
+  };
+}
+
+/**
  * A message of a faulty node. `target` is the message's name in the schedule, and `says` is the
  * name of its value, or `x` if it is withheld. `isChosen` is true if the schedule has a lie for it.
- * @typedef {{ target: string, to: number, says: string, isChosen: boolean }} FaultyMessage
+ * @typedef {{ id: number, target: string, to: number, says: string, isChosen: boolean }}
+ *   FaultyMessage
  */
 /**
  * @typedef {object} MessageGroup the messages that one node sends in the same round and phase, or
@@ -405,7 +475,7 @@ export function faultyMessageGroups({ trace, index, report }, node) {
     const group = groups.get(key) ?? newGroup;
     // Skip duplicated and injected messages, which have no name of their own in the schedule.
     if (!index.faults.isDuplicateOrInjected(id))
-      group.messages.push({ target, to, says, isChosen: chosenTargets.has(target) });
+      group.messages.push({ id, target, to, says, isChosen: chosenTargets.has(target) });
     if (programMessageKind(trace, id)) group.kinds.add(programMessageKind(trace, id));
     groups.set(key, group);
   }

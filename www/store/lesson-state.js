@@ -101,6 +101,8 @@ export const DEFAULT_SHOW = {
  * @property {readonly Remark[]} remarks the lesson's comments that apply to the displayed run
  * @property {readonly (number | null)[]} solutionTicks the tick of each schedule entry in the
  *   step's solution
+ * @property {boolean} hasLieLabels true if the step lets the user choose lies, and each has a label
+ *   on the stage
  * @property {readonly Run[]} runs the step's side-by-side runs, once they are computed
  * @property {readonly Attempt[]} attempts the choices that the user has tried, the newest last
  */
@@ -125,6 +127,7 @@ const INITIAL_LESSON = Object.freeze({
   show: DEFAULT_SHOW,
   remarks: [],
   solutionTicks: [],
+  hasLieLabels: false,
   runs: [],
   attempts: [],
 });

@@ -44,8 +44,18 @@ const selectionOpensDetails = ({ lesson, view, preview }) =>
  * @param {State} state
  */
 function hasSeenEnd(state) {
-  if (state.isOpening) return state.opened?.isReplay;
+  if (state.isOpening) return state.opened?.isReplay || state.opened?.at === Infinity;
   return !state.lesson && (state.now >= state.ticks || isReplaying(state));
+}
+
+/**
+ * Whether an edit shows the end of its run at once. In a lesson, only a flipped label does.
+ * @param {State} state
+ * @param {Extract<Action, { type: 'open' }>} request
+ */
+function showsEndAtOnce(state, { from, skipsReplay = state.ui?.skipsReplay }) {
+  if (state.lesson) return from === 'faults' && state.lesson.hasLieLabels;
+  return skipsReplay && SOURCES[from].fastForwards && hasSeenEnd(state);
 }
 
 /**
@@ -56,10 +66,13 @@ function hasSeenEnd(state) {
 const REDUCERS = {
   open: (state, request) => {
     const { text, from, play = false, edit = null, step, compare } = request;
-    const staysInLesson = from === 'lesson' || (from === 'faults' && allowsNodeActions(state));
+    const isLessonEditable = allowsNodeActions(state) || state.lesson?.hasLieLabels;
+    const staysInLesson = from === 'lesson' || (from === 'faults' && isLessonEditable);
     const history = state.isOpening ? state.history : withPlayhead(state.history, state.now);
     const keptComparison = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
-    const start = SOURCES[from].start?.(request, state) ?? { at: null, play };
+    const start = showsEndAtOnce(state, request)
+      ? { at: Infinity, play: false }
+      : (SOURCES[from].start?.(request, state) ?? { at: null, play });
     const isReplay = Boolean(SOURCES[from].fastForwards && start.at === 0 && hasSeenEnd(state));
     return {
       lesson: staysInLesson ? state.lesson : null,
@@ -86,13 +99,14 @@ const REDUCERS = {
     edit: currentStep(state.history)?.edit ?? null,
     // `stage.follow` is the id of the payment that the stage shows, which is valid only in one run.
     // Reset it for a new run, except for the page's first run, where it comes from the URL.
-    stage: state.preview ? { layout: state.stage.layout } : state.stage,
+    stage: state.preview ? { layout: state.stage.layout, brush: state.stage.brush } : state.stage,
   }),
   phase: (_, { phase }) => ({ phase, progress: null }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
   progress: (state, { progress }) => (state.phase === 'running' ? { progress } : {}),
   ready: (state, action) => {
-    const { n, messages = 0, comparison = null } = action;
+    const { n, messages = 0, comparison = null, pause = null } = action;
+    const replayStop = state.opened?.isReplay ? { now: action.ticks, isFastForward: true } : null;
     // Keep the selection only if the new run has that node or message.
     const count = state.selection?.kind === 'node' ? n : messages;
     const selection = state.selection && state.selection.id < count ? state.selection : null;
@@ -104,10 +118,11 @@ const REDUCERS = {
       selection,
       picked: selection && state.picked?.every((node) => node < n) ? state.picked : null,
       ...initialTimeline(state, action),
-      playing: state.opened?.play === true && action.at < Infinity,
-      stop: state.opened?.isReplay ? { now: action.ticks, isFastForward: true } : null,
+      playing: state.opened?.play === true && action.at < (pause ?? Infinity),
+      stop: pause === null ? replayStop : { now: pause },
     };
   },
+  highlight: ({ stage }, { changedResults }) => ({ stage: { ...stage, changedResults } }),
   failed: (state, { notice }) => ({
     phase: 'failed',
     progress: null,

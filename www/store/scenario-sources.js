@@ -1,6 +1,6 @@
 // The ways in which a scenario can be opened, such as a link, an example or a control, and how the
-// page treats each. This is also the one place that decides at which tick a run starts after an
-// edit, and whether it plays.
+// page treats each. This also decides at which tick a run starts after an edit, and whether it
+// plays, unless the edit shows its new end at once (`showsEndAtOnce` in reducer.js).
 
 import { stepShowsPart } from './lesson-state.js';
 

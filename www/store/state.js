@@ -39,21 +39,25 @@ import { clamp } from '../trace/clamp.js';
  *   null} DialogName the open dialog. `term-<name>` is the glossary, opened at that term
  */
 /**
- * The options that the user chose in the toolbar of the stage. The algorithm's UI interprets them.
+ * The options that the user chose in the toolbar of the stage, and what it marks temporarily.
  * @typedef {object} StageOptions
  * @property {string} [layout] `nodes` or `spacetime`, if the user has switched the stage from its
  *   default picture; saved in the URL
  * @property {string} [follow] the id of the payment whose spread the stage shows; saved in the URL
  * @property {string} [around] the name of the block that is selected in the view "Blocks"; saved in
  *   the URL
+ * @property {number} [brush] the code of the value that a drag paints; 0 by default
  * @property {{ nodes: number[], value: string }} [stroke] the nodes over which the user is dragging
  *   the brush, and the initial value that they will get
  * @property {import('../draw/arrow.js').Path} [edge] the edge that the user is drawing
  * @property {number[]} [clickedEdge] the ends of the edge that the toolbar offers to remove
+ * @property {import('./changed-results.js').ChangedResults} [changedResults] is set for a moment
+ *   after a change has shown its new end without a replay
  */
 /**
  * @typedef {{ code: string, key?: string | null, message: string, detail?: string,
- *   snippet?: string }} Notice `snippet` is code for the user to copy
+ *   snippet?: string, offer?: import('./controls.js').Offer & { control: string } }} Notice
+ *   `snippet` is code for the user to copy
  */
 
 /**
@@ -61,8 +65,8 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} Opened
  * @property {string} text the scenario before parsing
  * @property {import('./scenario-sources.js').SourceName} from
- * @property {number | null} at the tick at which the playhead starts; null to use the scenario's
- *   own `at`
+ * @property {number | null} at the tick at which the playhead starts; Infinity for the end, or null
+ *   to use the scenario's own `at`
  * @property {boolean} play true if playback starts as soon as the run is ready
  * @property {boolean} isReplay true if the user edited a finished run, so the new run is
  *   fast-forwarded to its end
@@ -72,6 +76,8 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} OpenRequest
  * @property {boolean} [play]
  * @property {FaultEdit | null} [edit]
+ * @property {boolean} [skipsReplay] whether a change at the end of a run shows the new end at once;
+ *   by default, the algorithm's UI decides
  * @property {number} [step] for undo and redo, the index of the step in the undo history to go to
  * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
  * @property {boolean} [prefersReducedMotion] true if the user has asked the operating system for
@@ -105,6 +111,8 @@ import { clamp } from '../trace/clamp.js';
  * @typedef {object} Check
  * @property {string} text the scenario that is checked
  * @property {boolean} isBusy
+ * @property {boolean} triesOtherFaulty true if the user has asked the search to choose the faulty
+ *   nodes, which it otherwise keeps (see `AlgorithmUi.searchKeeps`)
  * @property {number | null} progress the completed fraction of the work, if known
  * @property {string} message the current activity, or why the check ended early
  * @property {CheckReport | null} report
@@ -164,7 +172,8 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'stop' }
  *   | { type: 'progress', progress: Progress }
  *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number,
- *       moment?: string | null, comparison?: State['comparison'] }
+ *       moment?: string | null, comparison?: State['comparison'], pause?: number | null }
+ *   | { type: 'highlight', changedResults?: StageOptions['changedResults'] }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'programsLoaded', programs: State['programs'] }
@@ -194,6 +203,7 @@ export const SPEEDS = Object.freeze([0.25, 1, 4]);
 export const NO_CHECK = Object.freeze({
   text: '',
   isBusy: false,
+  triesOtherFaulty: false,
   progress: null,
   report: null,
   grades: [],

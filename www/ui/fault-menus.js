@@ -184,10 +184,9 @@ export function faultEditText(
     peer: name(peer),
     nodes: nodesPhrase(run.trace.header, nodes),
     count,
-    value:
-      kind === 'alter' || kind === 'input'
-        ? plainText(sendableValueText(run.trace.header, String(value)))
-        : value,
+    value: ['alter', 'input', 'order'].includes(kind)
+      ? plainText(sendableValueText(run.trace.header, String(value)))
+      : value,
     ms: Number(value) / MS,
   });
 }

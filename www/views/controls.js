@@ -7,7 +7,7 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import { t } from '../i18n/index.js';
 import { outdatedEditAction } from '../store/commands/edits.js';
-import { nextSeedChanges } from '../store/controls.js';
+import { nextSeedChanges, visibleControls } from '../store/controls.js';
 import { findExample, EXAMPLES } from '../store/examples.js';
 import { noticeAction, usableSettings } from '../store/state.js';
 import { parseAmount, baseAlgorithm } from '../trace/scenario.js';
@@ -18,7 +18,6 @@ import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
 import { cancelOnEscape, defineView, withInputValue } from '../ui/view.js';
 
-/** @import { ComputeChanges } from '../store/commands/controls.js' */
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Control } from '../store/controls.js' */
 /** @import { State } from '../store/state.js' */
@@ -155,11 +154,11 @@ export const mount = defineView(({ store, update }, { commands }) => {
     update();
   }
 
-  /** @param {ComputeChanges} computeChanges */
-  async function change(computeChanges) {
+  /** @type {Commands['changeControl']} */
+  async function change(computeChanges, control) {
     pendingCount += 1;
     update();
-    await commands.changeControl(computeChanges);
+    await commands.changeControl(computeChanges, control);
     pendingCount -= 1;
     if (pendingCount === 0) pendingValues.clear();
     update();
@@ -185,7 +184,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
       if (!control) store.dispatch(outdatedEditAction());
       const position = control && choice(control);
       return control && position ? control.changesFor(position) : null;
-    });
+    }, shownControl);
     if (notice) store.dispatch(noticeAction('REPAIRED', notice));
   }
 
@@ -202,7 +201,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
   const anotherRunButton = (seed) => html`<div class="control">
     <span id="seed">${t('control-seed', { seed })}</span>
     <button class="field" data-action="another-run" aria-describedby="seed"
-      @click=${() => change(nextSeedChanges)}
+      @click=${() => change(nextSeedChanges, { name: 'seed' })}
       >${icons.dice}${t('control-another-run')}</button></div>`;
 
   const openSettings = () => store.dispatch({ type: 'dialog', dialog: 'settings' });
@@ -211,7 +210,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     reads: [usableSettings, 'ui', 'scenario'],
     render(state) {
       const parsed = usableSettings(state);
-      const controls = (parsed && state.ui?.controls(parsed)) || [];
+      const controls = parsed && state.ui ? visibleControls(state.ui, parsed) : [];
       if (pendingCount === 0 && state.opened?.from !== 'controls') activeControl = '';
       phoneControls = phoneControlNames(controls, phoneControls, activeControl);
       return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}

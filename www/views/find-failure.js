@@ -1,7 +1,7 @@
 // The button “Find a run that fails” below the stage. It loads the checker on first use.
 
 import { html, nothing } from 'lit';
-import { t } from '../i18n/index.js';
+import { t, tFor } from '../i18n/index.js';
 import { usableSettings } from '../store/state.js';
 import { linkButton } from '../ui/buttons.js';
 import { defineView } from '../ui/view.js';
@@ -15,8 +15,10 @@ import { defineView } from '../ui/view.js';
  */
 export const mount = defineView(({ store }, { commands }) => {
   async function toggle() {
-    const { check, stopCheck } = await commands.programs();
-    return store.state().check.isBusy ? stopCheck() : check();
+    const { check, stopCheck, checkView } = await commands.programs();
+    return store.state().check.isBusy
+      ? stopCheck()
+      : check(checkView.offersOtherFaulty(store.state()));
   }
 
   return {
@@ -25,12 +27,15 @@ export const mount = defineView(({ store }, { commands }) => {
       // The search works by adding faults, which is impossible in a large run that is computed
       // without messages.
       const isTooLarge = run?.trace.header.has_messages === false;
-      if (state.lesson || !usableSettings(state) || isTooLarge || state.ui?.guaranteesNothing)
-        return nothing;
+      const parsed = usableSettings(state);
+      if (state.lesson || !parsed || isTooLarge || state.ui?.guaranteesNothing) return nothing;
       const view = state.programs?.checkView;
+      const label = view?.offersOtherFaulty(state)
+        ? tFor(parsed, 'check-others', { count: parsed.faulty.length })
+        : (view?.buttonText(state, 'check-find') ?? t('check-find'));
       return html`<div class="check-result" role="status">${view?.searchStatus(state)}</div>
         ${view?.progress(state.check)}
-        ${linkButton('find-failure', view?.buttonText(state, 'check-find') ?? t('check-find'), toggle)}`;
+        ${linkButton('find-failure', label, toggle)}`;
     },
   };
 });

@@ -45,13 +45,17 @@ export function bugReportText({ scenario, opened, description }, notice, agent) 
 }
 
 /**
- * Renders what helps with a notice: code to copy, or the buttons to stop or keep waiting for an
- * unresponsive worker, or to copy a bug report.
+ * Renders what helps with a notice: code to copy, or the buttons to accept an offer, to stop or
+ * keep waiting for an unresponsive worker, or to copy a bug report.
  * @param {Notice} notice
  * @param {Store} store
  * @param {Commands} commands
  */
-function noticeActions(notice, store, { stopEngine, keepWaitingForEngine }) {
+function noticeActions(notice, store, { stopEngine, keepWaitingForEngine, changeControl }) {
+  if (notice.offer) {
+    const { label, changes, control } = notice.offer;
+    return linkButton('accept-offer', label, () => changeControl(() => changes, { name: control }));
+  }
   if (notice.snippet) return html`<pre>${notice.snippet}</pre>`;
   if (notice.code === 'QUIET') {
     return html`${linkButton('halt', t('notice-stop'), stopEngine)}

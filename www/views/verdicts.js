@@ -172,13 +172,15 @@ export function verdicts(state, run, width = Infinity) {
   const isNarrow =
     estimateTextWidth(labels, BADGE_DIMENSIONS.size) + all.length * BADGE_DIMENSIONS.frame > width;
   const summary = isNarrow && summaryBadge(all);
+  const changedNames = state.stage.changedResults?.properties ?? [];
   const button = summary
     ? html`<button class="verdict-item verdict-${summary.verdict}" popovertarget="verdict-list"
-        >${icons.verdict[summary.verdict]}<span>${summary.label}</span></button>`
+        ?data-changed=${changedNames.length > 0}>${icons.verdict[summary.verdict]}<span>${summary.label}</span></button>`
     : nothing;
   const items = all.map(
     ({ name, verdict, label, help }) => html`<li class="verdict-item verdict-${verdict}"
-      data-verdict-name=${name} data-verdict=${verdict} title=${help}>
+      data-verdict-name=${name} data-verdict=${verdict} ?data-changed=${changedNames.includes(name)}
+      title=${help}>
       ${icons.verdict[verdict]}<span>${label}</span><span class=${isNarrow ? 'quiet' : 'unseen'}> ${help}</span>
     </li>`,
   );
@@ -191,6 +193,11 @@ export const mount = defineView(({ el, store }) => ({
   responsive: true,
   // Re-render only when a badge changes, because measuring the row on every tick would force a
   // layout.
-  reads: ['preview', store.run, (state) => JSON.stringify(shownBadges(state, store.run()))],
+  reads: [
+    'preview',
+    'stage',
+    store.run,
+    (state) => JSON.stringify(shownBadges(state, store.run())),
+  ],
   render: (state, run) => verdicts(state, run, el.clientWidth / textScale()),
 }));

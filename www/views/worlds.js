@@ -10,9 +10,10 @@ import * as icons from '../ui/icons.js';
 import { coloredText } from '../ui/values.js';
 import { defineView, paintCanvas, pointerPosition, measurePictureArea } from '../ui/view.js';
 import { comparisonCaption } from './comparison.js';
-import { describeNode, drawFrame, buildFrame, hitTest, createLayoutCache } from './stage/frame.js';
+import { describeNode, drawFrame, buildFrame, createLayoutCache } from './stage/frame.js';
 import { buildScene } from './stage/scene.js';
-import { chooseOnStage } from './stage/view.js';
+import { chooseOnStage } from './stage/pointer.js';
+import { hitTest } from './stage/targets.js';
 import { definitionText, reasonText } from './verdicts.js';
 
 /** @import { Size } from '../draw/pen.js' */

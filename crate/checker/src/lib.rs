@@ -125,7 +125,7 @@ pub struct Case {
 /// An algorithm together with its fault model, from which a search creates and executes runs.
 #[derive(Clone, Debug)]
 pub struct Checker {
-    /// The scenario without faults.
+    /// The scenario without faults. Its faulty nodes, if any, are Byzantine in all runs.
     base: Scenario,
     model: Arc<Model>,
     /// The strategies for Byzantine nodes that the search tries, by their names in a scenario.

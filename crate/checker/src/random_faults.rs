@@ -128,10 +128,11 @@ impl RandomFaultSource {
         let most = model.t as usize;
         let count = if random.chance(MOST_FAULTY_PERCENT) { most } else { random.index(most + 1) };
         let is_fixed = checker.is_fixed(origin.first);
-        faulty.truncate(if is_fixed { 0 } else { count });
+        // Nodes that the check names as Byzantine need not crash, because they can stay silent.
+        faulty.truncate(if is_fixed || !base.faulty.is_empty() { 0 } else { count });
         faulty.sort_unstable();
         if model.faults == FaultKind::Byzantine {
-            case.byzantine.extend(&faulty);
+            case.byzantine.extend(faulty.iter().chain(&base.faulty));
             case.strategy = random.one_of(&checker.strategies);
         }
         let mut periods = vec![Period::new(checker, &case, 0, case.seed, random)];

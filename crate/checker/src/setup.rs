@@ -134,12 +134,27 @@ fn given_faults(settings: &Settings) -> impl Iterator<Item = &'static str> {
     faults.map(|param| param.key).filter(|key| settings.has(key))
 }
 
-/// Derives from `given` the scenario that all runs of a check start from. It has no faults, and
-/// explicitly sets everything that must be the same in all runs.
+/// The nodes that are Byzantine in all runs of a check, and stay so in its counterexample. A check
+/// of a built-in algorithm can name them in `faulty`; otherwise there are none.
+fn fixed_byzantine(given: &Scenario) -> &[NodeId] {
+    let may_lie = given.values_by_key().get("faults").is_some_and(|faults| faults == "byzantine");
+    let are_named = given.settings.ids("faulty").is_some();
+    if are_named && may_lie && !given.has_program() { &given.faulty } else { &[] }
+}
+
+/// Derives from `given` the scenario that all runs of a check start from. It has no faults apart
+/// from [`fixed_byzantine`], and explicitly sets everything that must be the same in all runs.
 fn base_scenario(given: &Scenario) -> Result<Scenario, Errors> {
     let mut settings = given.settings.clone();
     if given.has_program() {
         prepare_program(&mut settings, given)?;
+    }
+    let fixed = fixed_byzantine(given);
+    if !fixed.is_empty() {
+        settings.remove("faulty");
+        settings.set("t", ParamValue::Int(fixed.len() as u64));
+        let honest = (0..given.n).filter(|node| !fixed.contains(node));
+        settings.set("trusted", ParamValue::Ids(honest.collect()));
     }
     let is_count = !settings.has("t") || settings.int("t").is_some();
     if let Some(key) = given_faults(&settings).next().or((!is_count).then_some("t")) {
@@ -180,6 +195,9 @@ fn base_scenario(given: &Scenario) -> Result<Scenario, Errors> {
     }
     for key in ["t", "c", "d", "at"] {
         settings.remove(key);
+    }
+    if !fixed.is_empty() {
+        settings.set("faulty", ParamValue::Ids(fixed.to_vec()));
     }
     settings.set("strategy", ParamValue::Word("honest"));
     Scenario::of(given.registry, settings)

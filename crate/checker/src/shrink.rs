@@ -57,7 +57,7 @@ impl Shrinker {
     pub fn advance(&mut self, checker: &Checker, runs: u32) -> bool {
         for _ in 0..runs {
             if self.open.is_empty() && std::mem::take(&mut self.has_shrunk) {
-                self.open = self.reductions_for_pass();
+                self.open = self.reductions_for_pass(checker);
             }
             let Some(reduction) = self.open.pop() else { return true };
             if let Some(case) = self.apply_reduction(reduction)
@@ -75,10 +75,17 @@ impl Shrinker {
     /// Lists the simplifications to try in one pass, with the first to try at the end. Removing
     /// long ranges of schedule entries is tried first and, among equally long ranges, the later
     /// ones.
-    fn reductions_for_pass(&self) -> Vec<Reduction> {
+    fn reductions_for_pass(&self, checker: &Checker) -> Vec<Reduction> {
         let length = self.case.schedule.len();
-        let mut all: Vec<_> = (0..self.case.byzantine.len()).map(Reduction::Liar).collect();
-        all.push(Reduction::Strategy);
+        let mut all = Vec::new();
+        // A check that names its Byzantine nodes keeps them, and their strategy if it names one.
+        let chooses_liars = checker.base.faulty.is_empty();
+        if chooses_liars {
+            all.extend((0..self.case.byzantine.len()).map(Reduction::Liar));
+        }
+        if chooses_liars || checker.strategies.contains(&"honest") {
+            all.push(Reduction::Strategy);
+        }
         for (index, entry) in self.case.schedule.iter().enumerate() {
             if let ScheduleEntry::On(_, MessageFault::Crash(ids)) = entry {
                 all.extend((0..ids.len()).map(|at| Reduction::Receivers(index, at..at + 1)));

@@ -2,7 +2,7 @@
 ### example of an algorithm.
 
 example-four-generals = Vier Generäle, ein Verräter
-    .text = Der Befehlshaber befiehlt den Angriff, aber General 3 ist ein Verräter und sagt immer Rückzug.
+    .text = Der Befehlshaber befiehlt den Angriff, aber General 3 ist ein Verräter und meldet General 1 Rückzug.
 example-seven-generals = Sieben Generäle, zwei Verräter
     .text = Der Befehlshaber befiehlt den Angriff, aber zwei von sieben Generälen sind Verräter und sagen
         immer Rückzug.

@@ -2,7 +2,7 @@
 ### example of an algorithm.
 
 example-four-generals = Four generals, one traitor
-    .text = The commander orders attack, but General 3 is a traitor and always says retreat.
+    .text = The commander orders attack, but General 3 is a traitor and tells General 1 to retreat.
 example-seven-generals = Seven generals, two traitors
     .text = The commander orders attack, but two of seven generals are traitors and always say retreat.
 example-three-m = 3m generals: one too few

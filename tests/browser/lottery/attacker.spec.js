@@ -1,5 +1,6 @@
 // The user chooses the winners of a lottery and publishes a secret chain, freely and in a lesson.
 
+import { positionOf } from '../support/stage.js';
 import { expect, test } from '../support/test.js';
 
 /** @typedef {import('@playwright/test').Page} Page */
@@ -19,14 +20,13 @@ test.beforeEach(async ({ page }) => {
   await page.setViewportSize({ width: 1366, height: 768 });
 });
 
-test('dice and secret chain offer moves, which links keep and undo removes @main', async ({
+test('a miner and its secret chain offer moves, which links keep and undo removes @main', async ({
   page,
 }) => {
   await page.goto(`${QUIET}&at=30ms`);
   await expect(page.locator('#narration')).toContainText('up to block 0');
   const [canvas, row] = [page.locator('.stage-canvas'), page.locator('.action-row')];
-  const { x, y } = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes')[1]);
-  await canvas.click({ position: { x: x + 20, y: y + 55 } });
+  await canvas.click({ position: await positionOf(page, 1) });
   await expect(row).toContainText('Miner 1');
   await expect(page.locator('.more-faults')).toBeVisible();
   await expect(page.locator('[data-fault=publish], [data-fault=timeout]')).toHaveCount(0);
@@ -35,7 +35,8 @@ test('dice and secret chain offer moves, which links keep and undo removes @main
   await canvas.click({ position: secretBlock });
   await row.getByRole('button', { name: 'Win a block' }).press('Enter');
   await expect(page.locator('#narration')).toHaveText('Miner 2 wins a block.');
-  await row.getByRole('button', { name: 'Publish' }).click();
+  await expect(row).toContainText('Publish');
+  await canvas.click({ position: await positionOf(page, 'publish') });
   await expect(page).toHaveURL(/schedule=win-2-at-31ms,publish-2-at-32ms/);
   const link = page.url();
   await page.locator('[data-action=undo]').click();

@@ -134,3 +134,18 @@ fn a_removed_option_says_what_to_use_instead() {
         assert_eq!((answer.code, says), (2, [true; 2]), "{answer:?}");
     }
 }
+
+/// Two of these three traitors would be enough, and so would other generals.
+#[test]
+fn a_check_that_names_its_faulty_nodes_keeps_them_in_the_counterexample() {
+    for settings in [
+        &["om", "n=5", "m=1", "faulty=0,2,4"][..],
+        &["lottery", "n=4", "faulty=0,1", "strategy=private", "power=0.6"],
+    ] {
+        let report = report_of(settings);
+        let found = report["scenario"].as_str().expect("a counterexample");
+        for setting in &settings[1..] {
+            assert!(found.split('&').any(|pair| pair == *setting), "{setting} in {found}");
+        }
+    }
+}

@@ -5,7 +5,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { following, ITEM, realIndex, smallIndex } from '../support/network-run.js';
-import { hitTest } from '../../../www/views/stage/frame.js';
+import { hitTest } from '../../../www/views/stage/targets.js';
 import { discContent } from '../../../www/algorithms/gossip/stage/nodes.js';
 import { layOut } from '../../../www/views/stage/dots/layout.js';
 import { slowTest } from '../support/slow-test.js';

@@ -324,6 +324,7 @@ const lessonAt = (name, step) => ({
   show: DEFAULT_SHOW,
   remarks: [],
   solutionTicks: [],
+  hasLieLabels: false,
   runs: [],
   attempts: [],
 });

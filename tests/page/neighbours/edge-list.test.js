@@ -45,7 +45,7 @@ test('the algorithm stays if it has edges, and otherwise the notice says so', as
 test('switching from a large edge list to a complete graph reduces the nodes', async () => {
   const page = await pageWith('v=2&alg=neighbours&n=300&edges=0-1');
   await page.changeControl((parsed) => controls(parsed)[1].changesFor('complete'));
-  assert.equal(page.store.run()?.trace.header.n, 36);
+  assert.equal(page.store.run()?.trace.header.n, 144);
 });
 
 test('a file that cannot be used leaves the run alone', async () => {

@@ -3,7 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { nodesUnder } from '../../../www/algorithms/neighbours/dragging.js';
+import { nodesUnder } from '../../../www/algorithms/neighbours/targets.js';
 import { fieldRenderer } from '../../../www/algorithms/neighbours/field/renderer.js';
 import { setInputs } from '../../../www/store/fault-schedule.js';
 import { playbackScale } from '../../../www/trace/playback-speed.js';
@@ -86,7 +86,7 @@ slowTest('the last sentence names the limit that has ended the run', () => {
 });
 
 test('the control of nodes goes up to 10,000 on a grid or a ring, and sets no limit', () => {
-  for (const [graph, most] of Object.entries({ grid: '10000', ring: '10000', random: '36' })) {
+  for (const [graph, most] of Object.entries({ grid: '10000', ring: '10000', random: '256' })) {
     const nodes = controlsOf(`v=2&alg=neighbours&n=25&graph=${graph}`).get('n');
     assert.equal(nodes?.choices.at(-1), most);
     assert.deepEqual(nodes?.changesFor(most), { n: most });

@@ -180,19 +180,14 @@ test('positions change no run, and need an x and a y for each node', () => {
     assert.equal(parse(wrong).errors[0].allowed.type, 'points', wrong);
 });
 
-test('the first liar that is made on the stage always says its starting value', () => {
+test('the first liar that is made on the stage lies as those of the lesson do', () => {
   const grid = 'v=2&alg=neighbours&n=9&inputs=a,a,a,a,b,a,a,a,a&stable=3';
   /** @type {(scenario: string, node: number) => string} */
   const turned = (scenario, node) =>
     toggleFaulty({ run: load(scenario), scenario, parsed: parse(scenario).parsed, now: 0 }, node)
       .text;
   const lying = turned(grid, 4);
-  const { header, messages } = load(lying).trace;
-  const own = [...messages.from.keys()].filter((id) => messages.from[id] === 4);
-  const letters = (/** @type {'value' | 'held'} */ column) => [
-    ...new Set(own.map((id) => header.values[messages[column][id]])),
-  ];
-  assert.deepEqual([letters('value'), letters('held')], [['b'], ['b', 'a']]);
+  assert.match(lying, /strategy=split/);
   assert.equal(turned(lying, 4), grid);
   assert.match(turned(`${grid}&faulty=0&strategy=flip`, 4), /strategy=flip/);
 });

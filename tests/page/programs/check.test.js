@@ -149,7 +149,7 @@ const endlessPool = (onWaiting) => ({
 });
 
 test('OM(1) fails among three, and its counterexample leaves the model as it was', async () => {
-  const base = 'v=2&alg=om&n=3&faulty=0&order=retreat&strategy=honest';
+  const base = 'v=2&alg=om&n=3&faulty=1&order=retreat&strategy=honest';
   const page = await visit(base);
   await page.check();
   assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);

@@ -6,6 +6,7 @@ import {
   delayControl,
   changesForFaultyCount,
   lossControl,
+  ROLE_EDITS,
   settingControl,
   integerStrings,
 } from '../../store/controls.js';
@@ -31,26 +32,45 @@ const MESSENGERS_MAX = 12;
 /** @typedef {{ n: number, traitors: number, m: number, parsed: ParsedScenario }} Army */
 
 /**
- * Returns the changes to the scenario's settings that give `n` generals, `traitors` traitors and
- * the depth `m`. The depth is capped at n - 2, and omitted if it equals its default.
+ * The depth m after the generals or traitors have changed. It is lowered only if it exceeds the
+ * traitors and the generals are too few for it, because then even fewer traitors can break OM(m).
+ * @param {Army} army
+ */
+function fittingDepth({ n, traitors, m, parsed }) {
+  const tolerable = parsed.algorithm === 'om' ? Math.floor((n - 1) / 3) : n - 2;
+  return Math.min(m, Math.max(1, traitors, tolerable));
+}
+
+/** @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>} */
+export function changesWithFaulty(parsed, traitors) {
+  const { n, m } = parsed;
+  return m === undefined ? {} : { m: fittingDepth({ n, traitors, m, parsed }) };
+}
+
+/**
+ * Returns the changes to the scenario's settings that give `n` generals and `traitors` traitors.
+ * The depth is omitted if it equals its default.
  * @param {Army} army
  * @returns {Changes}
  */
-function armyChanges({ n, traitors, m, parsed }) {
-  const depth = Math.min(m, n - 2, DEPTH_MAX[parsed.algorithm]);
+function armyChanges(army) {
+  const { n, traitors, parsed } = army;
+  // A link may have a greater depth than the controls offer, which only a small army can afford.
+  const isAffordable = n <= parsed.n && parsed.cost.band === 'draw';
+  const depth = Math.min(fittingDepth(army), isAffordable ? Infinity : DEPTH_MAX[parsed.algorithm]);
   const faultySettings = changesForFaultyCount(parsed, n, traitors);
   return { n, ...faultySettings, m: depth === Math.min(traitors, n - 2) ? null : depth };
 }
 
 /**
- * Changes the number of traitors, and sets the depth m to match it.
+ * Changes the number of traitors, and adds generals if too few would be loyal.
  * @param {Army} army
  * @param {number} traitors
  * @returns {Army}
  */
 function withTraitors(army, traitors) {
   if (traitors === army.traitors) return army;
-  return { ...army, traitors, m: traitors, n: Math.max(army.n, traitors + LOYAL_MIN) };
+  return { ...army, traitors, n: Math.max(army.n, traitors + LOYAL_MIN) };
 }
 
 /**
@@ -81,6 +101,7 @@ const armyControls = (army) => [
   },
   {
     name: 't',
+    editKinds: ROLE_EDITS,
     widget: 'stepper',
     label: t('control-traitors'),
     value: String(army.traitors),
@@ -104,6 +125,7 @@ const treasonControls = (army, { order, faulty }) => [
   },
   {
     name: 'commander',
+    editKinds: [...ROLE_EDITS, 'order'],
     widget: 'select',
     label: t('control-commander'),
     value: faulty.includes(COMMANDER) ? 'traitor' : order === 'r' ? 'retreat' : 'attack',
@@ -129,7 +151,7 @@ const treasonControls = (army, { order, faulty }) => [
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-const ruleControl = ({ n, m }, { algorithm, values }) => ({
+const ruleControl = ({ n, m, traitors }, { algorithm, values }) => ({
   name: 'rule',
   key: values.rule === 'flat' ? 'rule' : 'm',
   widget: 'select',
@@ -139,7 +161,14 @@ const ruleControl = ({ n, m }, { algorithm, values }) => ({
   formatValue: (rule) =>
     rule === 'flat' ? t('control-rule.flat') : `${algorithm.toUpperCase()}(${rule})`,
   changesFor: (rule) =>
-    rule === 'flat' ? { rule } : { rule: null, m: rule, n: Math.max(n, +rule + 2) },
+    rule === 'flat' ? { rule } : { rule: null, m: rule, ...(n < +rule + 2 && { n: +rule + 2 }) },
+  offer: values.rule !== 'flat' &&
+    m < traitors &&
+    traitors <= Math.min(n - 2, DEPTH_MAX[algorithm]) && {
+      reason: t('control-rule.exceeded', { name: algorithm.toUpperCase(), m }),
+      label: t('control-rule.offer', { name: algorithm.toUpperCase(), m: traitors }),
+      changes: { m: traitors },
+    },
 });
 
 /**

@@ -25,6 +25,19 @@ control-messages = Nachrichten
     .sm = signiert
 control-rule = Regel
     .flat = jede Nachricht zählt
+    .exceeded =
+        { $name }({ $m }) ist für { $m ->
+            [0] Armeen ohne Verräter
+            [one] höchstens einen Verräter
+           *[other] höchstens { $m } Verräter
+        } gedacht.
+    .offer = { $name }({ $m }) verwenden
+generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter bleibt.
+generals-check-others =
+    { $count ->
+        [0] Mit einem Verräter versuchen
+       *[other] Andere Verräter versuchen
+    }
 control-messengers = Boten
 
 ## The names of settings.
@@ -72,6 +85,10 @@ generals-details-outcome =
 generals-fault-edited =
     .corrupt = { CAPITALIZE($node) } wird zum Verräter
     .restore = { CAPITALIZE($node) } wird loyal
+    .order = Der Befehlshaber befiehlt { $value }
+stage-flip =
+    .lie = Das Gegenteil sagen
+    .order = Den Befehl ändern
 generals-fault-make =
     .faulty = Zum Verräter machen
     .honest = Loyal machen

@@ -25,6 +25,19 @@ control-messages = Messages
     .sm = signed
 control-rule = Rule
     .flat = every message counts
+    .exceeded =
+        { $name }({ $m }) is meant for { $m ->
+            [0] armies without traitors
+            [one] at most one traitor
+           *[other] at most { $m } traitors
+        }.
+    .offer = Use { $name }({ $m })
+generals-control-swapped = Another general has changed sides, so that the number of traitors stays.
+generals-check-others =
+    { $count ->
+        [0] Try with a traitor
+       *[other] Try other traitors
+    }
 control-messengers = Messengers
 
 ## The names of settings.
@@ -72,6 +85,10 @@ generals-details-outcome =
 generals-fault-edited =
     .corrupt = { CAPITALIZE($node) } becomes a traitor
     .restore = { CAPITALIZE($node) } becomes loyal
+    .order = The commander orders { $value }
+stage-flip =
+    .lie = Say the opposite
+    .order = Change the order
 generals-fault-make =
     .faulty = Make it a traitor
     .honest = Make it loyal

@@ -6,7 +6,7 @@ import { t } from '../../i18n/index.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { resultWithoutRun } from './stage/result.js';
 import { campRenderer } from './stage/renderer.js';
-import { controls } from './controls.js';
+import { changesWithFaulty, controls } from './controls.js';
 import { details } from './details.js';
 import { exam } from './exam.js';
 import * as graph from './graph/view.js';
@@ -33,6 +33,9 @@ export default {
   ],
   manyRuns,
   controls,
+  changesWithFaulty,
+  skipsReplay: true,
+  searchKeeps: ['m', 'messengers'],
   renderer: () => campRenderer,
   describeNode(scene, node) {
     const { run, trace, now } = scene;

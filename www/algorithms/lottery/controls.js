@@ -7,6 +7,7 @@ import {
   durationText,
   settingControl,
   percentText,
+  ROLE_EDITS,
   sizeControls,
   integerStrings,
 } from '../../store/controls.js';
@@ -70,6 +71,7 @@ function attackerControl(parsed) {
   return {
     ...choice,
     name: 'attacker',
+    editKinds: ROLE_EDITS,
     isMain: faulty.length > 0 && values.strategy !== 'private',
     value: faulty.length > 0 ? values.strategy : 'none',
     choices: ['none', ...choice.choices],

@@ -67,6 +67,16 @@ exam-forks = Welche Blöcke sind verwaist?
         früheren Zeitpunkt wählen.
     .open = Das ist keine faire Aufgabe: Ein Fork ist noch offen, und der Baum zeigt nicht, welchem
         Zweig jeder Miner folgt. Bitte einen anderen Zeitpunkt wählen.
+lottery-check-others =
+    { $count ->
+        [0] Mit einem Angreifer versuchen
+       *[other] Andere Angreifer versuchen
+    }
+blocks-hint =
+    .dice = Würfel anklicken: neuer Block
+    .win = Einen Block gewinnen lassen
+    .split = Das Netz hier teilen
+    .heal = Das Netz wieder verbinden
 blocks-legend = Die längste Kette zählt.
     .win = hat zuletzt gewonnen
     .dice = mehr Leistung, mehr Würfel

@@ -65,6 +65,16 @@ exam-forks = Which blocks are stale?
     .long = This is no fair question: the figure has no room for all blocks. Choose an earlier moment.
     .open = This is no fair question: a fork is still open, and the tree does not show which branch
         each miner follows. Choose another moment.
+lottery-check-others =
+    { $count ->
+        [0] Try with an attacker
+       *[other] Try other attackers
+    }
+blocks-hint =
+    .dice = click dice to win a block
+    .win = Let it win a block
+    .split = Split the network here
+    .heal = Heal the network
 blocks-legend = The longest chain counts.
     .win = newest winner
     .dice = more power, more dice

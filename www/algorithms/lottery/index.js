@@ -9,7 +9,7 @@ import * as toolbar from '../gossip/toolbar.js';
 import { controls } from './controls.js';
 import { blockName, details, event, merchantLabel } from './details.js';
 import { manyRuns } from './many-runs.js';
-import { minerMoveButtons, winnerButtons } from './moves.js';
+import { minerMoveButtons, pauseAfter, winnerButtons } from './moves.js';
 import { describeMiner } from './stage/miners.js';
 import { lotteryRenderer } from './stage/renderer.js';
 import { speedAt, status, story } from './story.js';
@@ -46,6 +46,8 @@ export default {
   renderer: () => lotteryRenderer,
   describeNode: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
   nodeMoveButtons: minerMoveButtons,
+  pauseAfter,
+  searchKeeps: ['power', 'strategy'],
   story,
   speedAt,
   status,

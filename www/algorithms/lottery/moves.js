@@ -5,21 +5,23 @@ import { capitalize, t } from '../../i18n/index.js';
 import { addFault, isAtEnd, removeFault } from '../../store/fault-schedule.js';
 import { MS } from '../../trace/time.js';
 import { actionButton, faultSection } from '../../ui/fault-menus.js';
+import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
 import { minersOf } from './miners.js';
 import { isDoubleSpend } from './stage/blocks.js';
+import { firstDeliveries } from './stage/blocks-in-transit.js';
 
-/** @import { EditedRun, RunAtPlayhead } from '../../store/fault-schedule.js' */
+/** @import { Edit, RunAtPlayhead } from '../../store/fault-schedule.js' */
 /** @import { Menu } from '../../ui/fault-menus.js' */
 
 /**
  * The double spender or selfish miner that has a secret chain at the playhead, if any.
- * @param {RunAtPlayhead} moment
+ * @param {Pick<RunAtPlayhead, 'run' | 'now'>} moment
  */
-function secretChainOwner({ run, now, parsed }) {
+export function secretChainOwner({ run, now }) {
   const { ids, tip, isSecret, isRelay } = minersOf(run);
   const { isFaulty, isCrashed } = run.index.faults;
-  if (!['private', 'selfish'].includes(parsed.values.strategy)) return undefined;
+  if (!['private', 'selfish'].includes(run.trace.header.settings.strategy)) return undefined;
   return ids.find(
     (id) =>
       isFaulty(now, id) && !isCrashed(now, id) && !isRelay(now, id) && isSecret(now, tip(now, id)),
@@ -38,12 +40,29 @@ function addMove(moment, kind, node) {
   return node === undefined ? null : addFault({ ...moment, now }, { kind, node });
 }
 
-/** @type {(node: number) => (moment: RunAtPlayhead) => EditedRun | null} */
-const win = (node) => (moment) => addMove(moment, 'win', node);
-/** @param {RunAtPlayhead} moment */
-const publish = (moment) => addMove(moment, 'publish', secretChainOwner(moment));
-/** @param {RunAtPlayhead} moment */
+/** @type {(node: number) => Edit} the edit that lets a miner win a block */
+export const win = (node) => (moment) => addMove(moment, 'win', node);
+/** @type {Edit} publishes the secret chain */
+export const publish = (moment) => addMove(moment, 'publish', secretChainOwner(moment));
+/** @type {Edit} */
 const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?.text ?? '');
+
+/**
+ * After a win, playback pauses once the block has arrived wherever it was passed on without delay.
+ * A secret block goes nowhere, so playback pauses at once.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['pauseAfter']>}
+ */
+export function pauseAfter(run, { kind, tick }) {
+  if (kind !== 'win') return null;
+  const block = chainOf(run).blocks.findLast((one) => one.winEvent !== null && one.tick === tick);
+  const { about, queued, arrived } = run.trace.messages;
+  // Deliveries are sorted by arrival. One that begins after a gap has another cause, such as a
+  // healed network.
+  let pause = tick;
+  for (const id of firstDeliveries(run.trace))
+    if (about[id] === block?.id && queued[id] <= pause) pause = arrived[id];
+  return Math.min(pause, run.trace.header.ticks);
+}
 
 /**
  * The buttons for a selected miner.
@@ -65,7 +84,7 @@ export const minerMoveButtons = (menu, node) =>
  */
 export function winnerButtons(menu) {
   const { run, now, name, editRun } = menu;
-  /** @type {(label: string, edit: typeof undo) => unknown} */
+  /** @type {(label: string, edit: Edit) => unknown} */
   const button = (label, edit) =>
     html`<button aria-disabled=${!edit(menu)} @click=${() => editRun(edit)}>${label}</button>`;
   const miners = minersOf(run).ids.map((node) => button(capitalize(name(node)), win(node)));

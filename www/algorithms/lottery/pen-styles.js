@@ -21,5 +21,6 @@ addStyles({
   'title-secret': { fill: 'violated', weight: 700, anchor: 'middle' },
   'title-stale': { fill: 'ink-2', anchor: 'middle' },
   'title-merchant': { fill: 'held', weight: 700, anchor: 'middle' },
+  'partition-wall': { fill: 'ink-2', stroke: 'paper', width: 1.2 },
   confirmation: { fill: 'surface', stroke: 'held', width: 1.5 },
 });

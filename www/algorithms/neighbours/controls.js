@@ -9,11 +9,16 @@ import { choiceControl, settingLabel, strategyDropDown } from '../../ui/setting-
 
 const NODES_MAX = 36;
 /**
- * A grid or ring may have more than `NODES_MAX` nodes. The control for the number of nodes then
- * offers the squares of these numbers: 49, 64, 100 and so on.
+ * Beyond `NODES_MAX`, the control for the number of neighbours offers the squares of these numbers:
+ * 49, 64, 100 and so on.
  */
 const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
-const FIELD_GRAPHS = ['grid', 'ring'];
+/**
+ * The most nodes that the controls give each graph. With more, the dense ones would be so slow that
+ * the page asks before it runs them.
+ * @type {Record<string, number>}
+ */
+const NODES_MAX_BY_GRAPH = { ring: Infinity, grid: Infinity, random: 256, complete: 144 };
 /**
  * In a vote where every node hears all others, changing a control also limits the run to this many
  * rounds, because a thousand rounds would be slow to compute.
@@ -58,24 +63,21 @@ const valuesControl = (parsed) => ({
  */
 const graphControl = ({ n, values, faulty }) => ({
   name: 'graph',
+  editKinds: ['edges'],
   widget: 'select',
   label: t('control-graph'),
   value: values.edges ? 'edges' : values.graph,
-  choices: ['ring', 'grid', 'random', 'complete'],
+  choices: Object.keys(NODES_MAX_BY_GRAPH),
   formatValue: (graph) => t(`control-graph.${graph}`),
   changesFor: (graph) => ({
     graph,
     edges: null,
     positions: null,
-    // When the user switches from a large grid, ring or edge list to another graph, reduce the
-    // number of nodes, because a large dense graph would be slow to simulate.
-    ...(!FIELD_GRAPHS.includes(graph) &&
-      (values.edges || FIELD_GRAPHS.includes(values.graph)) &&
-      n > NODES_MAX && {
-        n: NODES_MAX,
-        t: Math.round((faulty.length * NODES_MAX) / n) || null,
-        faulty: null,
-      }),
+    ...(n > NODES_MAX_BY_GRAPH[graph] && {
+      n: NODES_MAX_BY_GRAPH[graph],
+      t: Math.round((faulty.length * NODES_MAX_BY_GRAPH[graph]) / n) || null,
+      faulty: null,
+    }),
   }),
 });
 
@@ -120,6 +122,16 @@ export const strategyControl = (parsed) => ({
 });
 
 /**
+ * The first liars among neighbours tell different neighbours different things, as in the lesson.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>}
+ */
+export function changesWithFaulty({ algorithm, faulty, given }, count) {
+  if (algorithm !== 'neighbours') return {};
+  if (count === 0) return { strategy: null };
+  return faulty.length === 0 && !given.includes('strategy') ? { strategy: 'split' } : {};
+}
+
+/**
  * @param {ParsedScenario} parsed
  * @returns {Control[]}
  */
@@ -129,7 +141,8 @@ function controlsAmongNeighbours(parsed) {
     nodesMax: NODES_MAX,
     faultyMax: Math.max(n, NODES_MAX) - 1,
   });
-  const squares = FIELD_GRAPHS.includes(values.graph) ? FIELD_SIDES.map((side) => side ** 2) : [];
+  const nodesMax = (!values.positions && NODES_MAX_BY_GRAPH[values.graph]) || NODES_MAX;
+  const squares = FIELD_SIDES.map((side) => side ** 2).filter((square) => square <= nodesMax);
   const sampling = samplingControl(parsed);
   const all = [
     { ...nodes, choices: [...nodes.choices, ...squares.map(String)] },
@@ -151,6 +164,7 @@ function controlsAmongNeighbours(parsed) {
       // do less harm.
       changesFor: (/** @type {string} */ count) => ({
         ...liars.changesFor(count),
+        ...changesWithFaulty(parsed, +count),
         ...(count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
       }),
     },

@@ -138,6 +138,7 @@ neighbours-agreement = Einigung
 neighbours-fixed-point = Fixpunkt
 neighbours-cycle = Zyklus der Periode 2
 neighbours-input = beginnt mit
+neighbours-next-input = Seinen Anfangswert ändern
 neighbours-drag = Ziehe zwischen Knoten, um Kanten zu ändern
 neighbours-no-drag = Kanten ziehen geht mit bis zu { $max } Knoten
 neighbours-remove-edge = Kante { $from }–{ $to } entfernen

@@ -140,6 +140,7 @@ neighbours-agreement = Agreement
 neighbours-fixed-point = Fixed point
 neighbours-cycle = Cycle of period 2
 neighbours-input = starts with
+neighbours-next-input = Change its starting value
 neighbours-drag = Drag between nodes to add or remove an edge
 neighbours-no-drag = You can drag edges with up to { $max } nodes
 neighbours-remove-edge = Remove the edge { $from }–{ $to }

@@ -7,9 +7,8 @@ import { note } from '../../views/details/parts.js';
 import { dotsRenderer } from '../../views/stage/dots/renderer.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { actions } from './actions.js';
-import { controls } from './controls.js';
+import { changesWithFaulty, controls } from './controls.js';
 import * as diagram from './diagram.js';
-import * as dragging from './dragging.js';
 import { exam } from './exam.js';
 import { neighbourStatesText } from './field/neighbour-panel.js';
 import { fieldRenderer } from './field/renderer.js';
@@ -19,6 +18,8 @@ import { neighbourRenderer } from './stage/renderer.js';
 import { explainValue } from './reason.js';
 import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
+import { inputTargets } from './targets.js';
+import * as toolbar from './toolbar.js';
 import './pen-styles.js';
 
 /**
@@ -59,13 +60,13 @@ export default {
   manyRuns,
   controls,
   guaranteesNothing: true,
-  strategyForFirstFaulty: ({ algorithm }) => algorithm === 'neighbours' && 'stubborn',
+  changesWithFaulty,
   renderer: (scene) =>
     isDrawnAsSquares(scene)
       ? fieldRenderer
       : hasRoundTable(scene)
         ? neighbourRenderer
-        : dotsRenderer,
+        : { ...dotsRenderer, targets: inputTargets },
   describeNode: (scene, node) =>
     describeVoter(scene, node, isDrawnAsSquares(scene) ? neighbourStatesText : explainValue),
   story,
@@ -82,6 +83,6 @@ export default {
   diagram: () => diagram.mount,
   figures: () => ({ diagram: diagram.figure }),
   exam,
-  toolbar: dragging.mount,
+  toolbar: toolbar.mount,
   actions,
 };

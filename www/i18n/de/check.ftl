@@ -1,6 +1,7 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Einen Lauf finden, der scheitert
+check-others = Andere fehlerhafte Knoten versuchen
 check-folded = Weitere Schritte, die dazu geführt haben
 check-model-n = Knoten (n)
 check-model-t_max = Fehlerhaft (t)

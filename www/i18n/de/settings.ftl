@@ -23,6 +23,9 @@ control-removed = Diese Änderung hat { $what } entfernt. Du kannst sie rückgä
             [one] einen Fehler
            *[other] { $count } Fehler
         }
+control-followed = „{ $label }“ ist jetzt: { $value }.
+    .seed = Der Seed ist jetzt { $seed }.
+control-swapped = Jetzt sind andere Knoten fehlerhaft.
 control-seed = Seed { $seed }
 control-another-run = Anderer Lauf
 control-more = Mehr Regler

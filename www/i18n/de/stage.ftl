@@ -34,6 +34,7 @@ stage-false = eine Lüge oder unterwegs geändert
 stage-missing = eine fehlende Nachricht
     .short = fehlt
 stage-cut = Verbindung getrennt
+stage-target = zum Ändern klicken
 stage-group = Partition: Eine Gruppe hört nur sich
     .short = Partition
 stage-forged = gefälscht

@@ -1,6 +1,7 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
 check-find = Find a run that fails
+check-others = Try other faulty nodes
 check-folded = Further steps that led to it
 check-model-n = Nodes (n)
 check-model-t_max = Faulty (t)

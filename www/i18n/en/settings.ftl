@@ -23,6 +23,9 @@ control-removed = This change removed { $what }. You can undo it.
             [one] one fault
            *[other] { $count } faults
         }
+control-followed = “{ $label }” is now: { $value }.
+    .seed = The seed is now { $seed }.
+control-swapped = Other nodes are faulty now.
 control-seed = Seed { $seed }
 control-another-run = Another run
 control-more = More controls

@@ -30,6 +30,7 @@ stage-false = a lie, or changed on its way
 stage-missing = a missing message
     .short = missing
 stage-cut = connection cut
+stage-target = click to change
 stage-group = partition: a group hears only itself
     .short = partition
 stage-forged = forged

@@ -5,10 +5,17 @@ import { sum } from 'd3-array';
 import { requestErrorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { tickOf } from '../../trace/time.js';
+import { withoutParams, withParams } from '../../trace/scenario.js';
+import { sideEffectNotice } from '../../store/side-effects.js';
 import { runCheck } from './job.js';
 import { currentAssignment, withAssignment } from '../assignments/address.js';
 import { scenarioBeforeCheck, showsCounterexample } from '../../store/counterexample.js';
-import { scenarioToCheck, isCheckResultCurrent, nextSearchRunNumber } from './fault-model.js';
+import {
+  scenarioToCheck,
+  isCheckResultCurrent,
+  keepsExperiment,
+  nextSearchRunNumber,
+} from './fault-model.js';
 import { NO_CHECK, programSource, selectAction } from '../../store/state.js';
 import { latestOnly } from '../../store/commands/cancellation.js';
 
@@ -24,6 +31,10 @@ import { latestOnly } from '../../store/commands/cancellation.js';
  * @property {AbortSignal} signal
  * @property {(change: Partial<Check>) => void} update
  */
+
+const OPEN_OPTIONS = /** @type {const} */ ({ from: 'checker', compare: null, confirmed: true });
+/** The keys of the fault model, which have no effect on the run of a built-in algorithm. */
+const SEARCH_KEYS = ['faults', 'timing', 't_max', 'trusted'];
 
 /**
  * Runs the search for a counterexample, and stores its report.
@@ -104,13 +115,37 @@ export function createCheckerCommands(
   /** @param {Partial<Check>} change */
   const set = (change) => dispatch({ type: 'check', change });
 
+  /**
+   * Opens a counterexample without the keys of the search, and says which settings it has changed.
+   * @param {string} found
+   */
+  async function openAsOwnRun(found) {
+    const {
+      ui,
+      preview,
+      opened,
+      check: { report },
+    } = state();
+    const before = preview?.parsed;
+    const { parsed: after } = await pool.request({ parse: { text: found, file: true } });
+    if (!ui || !before || !after || !report || state().opened !== opened) return false;
+    // The search draws the commander's order from the seed, so another seed would change it.
+    const scenario = withParams(withoutParams(found, SEARCH_KEYS), {
+      order: after.order === 'r' ? 'retreat' : null,
+    });
+    set({ report: { ...report, scenario } });
+    const notice = sideEffectNotice(ui, { before, after, touched: ['seed'] });
+    return openRun(scenario, { ...OPEN_OPTIONS, notice });
+  }
+
   /** Opens the violating run that the checker found, and moves the playhead to the violation. */
   async function showCounterexample() {
     const { scenario, story = [], violation } = state().check.report ?? {};
     if (!scenario || !violation) return;
     if (!showsCounterexample(state()) || state().phase !== 'ready') {
-      set({ opened: { scenario, base: scenarioBeforeCheck(state()) } });
-      if (!(await openRun(scenario, { from: 'checker', compare: null, confirmed: true }))) return;
+      const isOwnRun = keepsExperiment(state());
+      set({ opened: isOwnRun ? null : { scenario, base: scenarioBeforeCheck(state()) } });
+      if (!(await (isOwnRun ? openAsOwnRun(scenario) : openRun(scenario, OPEN_OPTIONS)))) return;
     }
     const lastStep = story.findLast(({ node }) => violation.nodes.includes(node));
     const id = lastStep?.node ?? violation.nodes.at(-1);
@@ -125,12 +160,19 @@ export function createCheckerCommands(
 
   /** @type {Series[]} */
   let series = [];
-  const check = latestOnly(async (signal) => {
+  const check = latestOnly(async (signal, /** @type {boolean} */ widens = false) => {
     // Wait for all queued edits, so that the check applies to the latest scenario.
     await afterRun(() => {});
-    const from = nextSearchRunNumber(state());
+    const from = widens ? 0 : nextSearchRunNumber(state());
+    const triesOtherFaulty = widens || (from > 0 && state().check.triesOtherFaulty);
     if (from === 0) series = [];
-    set({ ...NO_CHECK, opened: state().check.opened, isBusy: true, message: t('check-searching') });
+    set({
+      ...NO_CHECK,
+      opened: state().check.opened,
+      triesOtherFaulty,
+      isBusy: true,
+      message: t('check-searching'),
+    });
     // Run an edited program first, so that the stage shows the program that is being checked.
     if (programSource(state()) && programSource(state()) !== state().program.text)
       await runProgram();

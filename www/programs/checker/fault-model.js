@@ -4,6 +4,7 @@
 // network graph, come from the displayed run. For a built-in algorithm, the fault model is part of
 // the displayed run's settings too.
 
+import { sort, union } from 'd3-array';
 import { libraryAlgorithm } from '../library.js';
 import {
   paramKeysWithRole,
@@ -119,7 +120,35 @@ export function scenarioToCheck(state) {
   if (!power.includes(',')) checkerChosenKeys.push('power');
   const singleRunKeys = paramKeysWithRole('faulty', 'fault', 'seed', 'label', 'model');
   const settings = withoutParams(base, [...singleRunKeys, ...checkerChosenKeys]);
-  return withParams(settings, { t_max: t, ...model });
+  return withParams(settings, { t_max: t, ...model, ...keptSettings(state) });
+}
+
+/**
+ * Whether the search is about the user's own experiment: it keeps the faulty nodes unless asked to
+ * try others, and the run that it finds is an ordinary run.
+ * @param {State} state
+ */
+export const keepsExperiment = (state) => Boolean(state.ui?.searchKeeps) && !programSource(state);
+
+/**
+ * The settings of the displayed run that the search must not choose.
+ * @param {State} state
+ * @returns {import('../../trace/scenario.js').Changes}
+ */
+function keptSettings(state) {
+  const parsed = state.preview?.parsed;
+  if (!parsed || !keepsExperiment(state)) return {};
+  const { values, schedule } = parsed;
+  const faulty = sort(
+    union(
+      parsed.faulty,
+      schedule.flatMap((entry) => entry.changes_side ?? []),
+    ),
+  );
+  if (state.check.triesOtherFaulty)
+    return { m: values.m, messengers: values.messengers, t_max: faulty.length || 1 };
+  const kept = state.ui?.searchKeeps?.map((key) => [key, values[key]]) ?? [];
+  return { ...Object.fromEntries(kept), faulty, t_max: faulty.length };
 }
 
 /**

@@ -3,7 +3,8 @@
 import { html, nothing } from 'lit';
 import { toTranslationArguments, propertyTitle } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
-import { isCheckResultCurrent, nextSearchRunNumber } from './fault-model.js';
+import { isCheckResultCurrent, keepsExperiment, nextSearchRunNumber } from './fault-model.js';
+import { showsCounterexample } from '../../store/counterexample.js';
 import { joinSentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 
@@ -70,12 +71,14 @@ function headline({ result, heading, runs, unjudged }) {
 /**
  * Renders the result of a check as one line, which expands to say what was searched.
  * @param {Check} check
+ * @param {boolean} [offersFaults] true if a button offers to add faulty nodes, so that the result
+ *   need not explain how
  */
-export function result({ report, message }) {
+export function result({ report, message }, offersFaults = false) {
   if (!report) return message;
   const { violation, model, early_end, unjudged } = report;
   const warnings = joinSentences(
-    report.result === 'not_found' && model.t === 0 && t('core-check.no_faulty'),
+    report.result === 'not_found' && model.t === 0 && !offersFaults && t('core-check.no_faulty'),
     unjudged > 0 && t('core-check.unjudged', { unjudged }),
   );
   const isGood = !violation && unjudged < report.runs;
@@ -99,5 +102,22 @@ export const buttonText = (state, start) =>
  * running or the result is for another scenario.
  * @param {State} state
  */
-export const searchStatus = (state) =>
-  !state.check.isBusy && isCheckResultCurrent(state) ? result(state.check) : nothing;
+export function searchStatus(state) {
+  const { isBusy, report } = state.check;
+  const isCurrent =
+    keepsExperiment(state) && report?.violation
+      ? showsCounterexample(state)
+      : isCheckResultCurrent(state);
+  return !isBusy && isCurrent ? result(state.check, keepsExperiment(state)) : nothing;
+}
+
+/**
+ * Whether a whole search has found no failure with the user's faulty nodes, so that the next one
+ * chooses them itself.
+ * @param {State} state
+ */
+export const offersOtherFaulty = (state) =>
+  keepsExperiment(state) &&
+  !state.check.triesOtherFaulty &&
+  nextSearchRunNumber(state) > 0 &&
+  state.check.report?.early_end !== 'stopped';

@@ -4,9 +4,10 @@
 import { comparableStep, currentStepScenario, withoutStaleDigestAndTitle } from '../history.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
+import { sideEffectNotice } from '../side-effects.js';
 import { isScenarioError, noticeAction } from '../state.js';
 
-/** @import { EditedRun, RunAtPlayhead } from '../fault-schedule.js' */
+/** @import { Edit, RunAtPlayhead } from '../fault-schedule.js' */
 /** @import { Store } from '../store.js' */
 /** @import { EditQueue } from './edit-queue.js' */
 /** @import { Client } from '../../worker/client.js' */
@@ -46,8 +47,7 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
   /**
    * Applies an edit to the latest run. If the core rejects the edited scenario, for example because
    * its schedule has too many entries, the old run is kept and a notice gives the reason.
-   * @param {(moment: RunAtPlayhead) => EditedRun | null} computeEdit returns null if nothing is to
-   *   change
+   * @param {Edit} computeEdit
    */
   function editRun(computeEdit) {
     const algorithm = store.state().preview?.parsed?.algorithm;
@@ -64,8 +64,10 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const preview = await client.parse(scenario, true).catch(() => null);
       const error = preview?.errors.find(isScenarioError);
       if (error) return store.dispatch(noticeAction(error.code, errorText(error)));
-      const message = t('fault-dropped', { count: droppedCount });
-      const notice = droppedCount > 0 && !lesson ? { code: 'REMOVED', message } : null;
+      const removal = droppedCount > 0 && t('fault-dropped', { count: droppedCount });
+      const before = moment.parsed;
+      const change = { before, after: preview?.parsed ?? before, touched: [edit.kind] };
+      const notice = lesson ? null : sideEffectNotice(moment.run.ui, change, removal);
       await open(scenario, { from: 'faults', edit, notice, confirmed: true });
     });
   }
@@ -76,7 +78,12 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const state = store.state();
       const compare = state.comparison ? null : comparableStep(state.history)?.text;
       if (compare === undefined) return;
-      return open(currentStepScenario(state), { from: 'comparison', compare, confirmed: true });
+      return open(currentStepScenario(state), {
+        from: 'comparison',
+        compare,
+        skipsReplay: false,
+        confirmed: true,
+      });
     });
 
   return { undo: () => moveInHistory(-1), redo: () => moveInHistory(1), editRun, toggleComparison };

@@ -73,7 +73,7 @@ export function createCommands(dependencies) {
     },
     stopRun: runCommands.stopRun,
     loadDescription: createDescribe(store, client),
-    changeControl: createChangeControl(store, client, queue),
+    changeControl: createChangeControl(store, client, queue, loadUi),
     ...createEditCommands(store, client, queue),
     ...createQueries(store, client),
     computeRuns: createComputeRuns(sideBySideClient, loadUi),

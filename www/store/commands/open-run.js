@@ -19,6 +19,7 @@ import { maxEndTick } from '../../trace/run.js';
 import { parseParams, splitNamedMoment, withParams } from '../../trace/scenario.js';
 import { indexInSlices } from '../../trace/trace-index.js';
 import { splitComparison } from '../address.js';
+import { compareResults, HIGHLIGHT_MS, resultsOf } from '../changed-results.js';
 import { EXAMPLES } from '../examples.js';
 import {
   failureNotice,
@@ -123,6 +124,8 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
   let latestOpening = { controller: new AbortController(), timeouts: [] };
   /** The scenario of the last run that was shown. */
   let lastShownScenario = '';
+  /** @type {import('../changed-results.js').Results | undefined} the results of that run */
+  let lastResults;
 
   /**
    * Parses a scenario, runs it and shows the run. Failures are shown as notices.
@@ -254,15 +257,25 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
     const runs = comparison?.runs ?? [run];
     const start = moment ? findMomentTick(run, moment) : startTick(request, parsedAction.preview);
     const skipsReplay = request.isReplay && (prefersReducedMotion?.() || runs.some(wouldFlash));
+    const pause = request.edit && start < Infinity ? run.ui.pauseAfter?.(run, request.edit) : null;
+    // Without playback, as with reduced motion, the playhead goes directly to that pause.
+    const at = request.play ? start : (pause ?? start);
     dispatch({
       type: 'ready',
       n: run.trace.header.n,
       ticks: maxEndTick(runs),
       messages: run.trace.messages.length,
-      at: skipsReplay ? Infinity : start,
+      at: skipsReplay ? Infinity : at,
+      pause,
       moment,
       comparison,
     });
+    const results = resultsOf(run);
+    if (lastResults && request.at === Infinity && !comparison) {
+      dispatch({ type: 'highlight', changedResults: compareResults(lastResults, results) });
+      wait(HIGHLIGHT_MS).then(() => signal.aborted || dispatch({ type: 'highlight' }));
+    }
+    lastResults = results;
   }
 
   /**

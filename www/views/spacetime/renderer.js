@@ -60,7 +60,12 @@ export const spacetimeRenderer = {
   drawMessage() {},
   messageBox: (_scene, _layout, message) => boxAround(message, 0),
   obstacles: () => [],
-  targetAt: (frame, x, y) => hitTest(stageScene(frame), layOutWindow(frame), { x, y }),
+  targets: (frame) => [
+    {
+      box: { x: 0, y: 0, ...frame.layout.size },
+      selectionAt: (at) => hitTest(stageScene(frame), layOutWindow(frame), at),
+    },
+  ],
   legend,
 };
 

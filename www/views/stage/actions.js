@@ -2,18 +2,17 @@
 // Some actions first let the user pick more nodes on the stage. Less common actions are in
 // ui/fault-menus.js.
 
-import { sort } from 'd3-array';
 import { html, nothing } from 'lit';
 import { capitalize, t, tFor } from '../../i18n/index.js';
 import { currentRunAtPlayhead } from '../../store/commands/edits.js';
 import {
   addFault,
   healPartitions,
-  isAtEnd,
+  roleChangesNow,
+  splitOff,
   unusedCommandName,
   toggleCrashed,
-  toggleFaulty,
-  toggleFaultyFromNow,
+  toggleRole,
 } from '../../store/fault-schedule.js';
 import { allowsNodeActions, stepShowsPart } from '../../store/lesson-state.js';
 import { selectAction } from '../../store/state.js';
@@ -59,38 +58,19 @@ import { defineView } from '../../ui/view.js';
 const VALUE_BUTTONS_MAX = 8;
 
 /** @type {GroupAction} */
-const PARTITION_ACTION = {
-  name: 'split',
-  edit(moment, picked) {
-    const groups = moment.run.index.faults.partitionGroups(moment.now);
-    // Ignore clients that can reach all nodes, because they belong to no group.
-    const nodes = picked.filter((id) => groups.some((group) => group.includes(id)));
-    const isPicked = (/** @type {number} */ id) => nodes.includes(id);
-    const splitsGroup = groups.some((group) => group.some(isPicked) && !group.every(isPicked));
-    return splitsGroup ? addFault(moment, { kind: 'isolate', nodes: sort(nodes) }) : null;
-  },
-};
+const PARTITION_ACTION = { name: 'split', edit: splitOff };
 
 /**
- * Renders the button that makes a node faulty or honest. In the middle of a run it applies from the
- * playhead on. At either end, and for a crashed node, it applies to the whole run.
+ * Renders the button that makes a node faulty or honest.
  * @param {Menu} menu
  * @param {number} node
  */
 function roleButton(menu, node) {
-  /** @param {RunAtPlayhead} moment */
-  const appliesNow = (moment) =>
-    moment.now > 0 && !isAtEnd(moment) && !moment.run.index.faults.isCrashed(moment.now, node);
-  /** @param {RunAtPlayhead} moment */
-  const toggleRole = (moment) =>
-    (appliesNow(moment) ? toggleFaultyFromNow : toggleFaulty)(moment, node);
-  const { run, now, parsed } = menu;
-  const isFaulty = appliesNow(menu)
-    ? run.index.faults.isFaulty(now, node)
-    : parsed.faulty.includes(node);
-  const label = tFor(parsed, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
-  return html`<button data-fault="turn" @click=${() => menu.editRun(toggleRole)}
-    >${withNote(label, appliesNow(menu) ? 'now' : 'start')}</button>`;
+  const isFaulty = menu.run.index.faults.isFaulty(menu.now, node);
+  const label = tFor(menu.parsed, `fault-make.${isFaulty ? 'honest' : 'faulty'}`);
+  const toggle = () => menu.editRun((moment) => toggleRole(moment, node));
+  return html`<button data-fault="turn" @click=${toggle}
+    >${withNote(label, roleChangesNow(menu, node) ? 'now' : 'start')}</button>`;
 }
 
 /**

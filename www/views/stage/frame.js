@@ -1,6 +1,6 @@
-// One frame of the stage, for any renderer: layout, drawing, hit testing, and descriptions of the
-// nodes for screen readers. To draw a frame, call `buildScene` (scene.js), `layOut`, `buildFrame`
-// and `drawFrame`.
+// One frame of the stage, for any renderer: layout, drawing, and descriptions of the nodes for
+// screen readers. To draw a frame, call `buildScene` (scene.js), `layOut`, `buildFrame` and
+// `drawFrame`.
 
 import { drawCross, addSlash } from '../../draw/glyphs.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
@@ -12,14 +12,10 @@ import { drawCuts, drawLinks, drawRelayPath } from './links.js';
 import { drawGroupMarks, drawGroupTints, partitionGroups } from './partition.js';
 import { drawDots, locateMessages } from './messages.js';
 import { faultKind, isCrashed, isOffline } from './scene.js';
-import { boxCenter } from '../../draw/text-layout.js';
+import { drawTargets } from './targets.js';
 
-/** @import { Pen, Point, Size } from '../../draw/pen.js' */
-/** @import { State } from '../../store/state.js' */
+/** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Frame, Layout, Scene, Renderer } from './scene.js' */
-
-/** How close the pointer must be to a small message or node to hit it, in px. */
-const HIT_DISTANCE = { message: 9, node: 20 };
 
 /**
  * @typedef {{ renderer: Renderer<any>, layout: Layout }} Arrangement a renderer together with the
@@ -78,12 +74,14 @@ export function drawFrame(pen, frame) {
     drawRelayPath(pen, frame);
     (renderer.drawLinks ?? drawLinks)(pen, frame);
   }
-  markFollowedNode(pen, frame);
+  if (frame.followedNode !== null) drawHalo(pen, frame, frame.followedNode, 'followed');
+  for (const node of frame.changedNodes) drawHalo(pen, frame, node, 'changed');
   // Messages that are drawn as dots go below the nodes, so that they do not hide small nodes. A
   // `isDetailed` renderer has large nodes that would hide the dots, so its dots are drawn after the
   // nodes.
   if (!renderer.isDetailed) (renderer.drawDots ?? drawDots)(pen, frame);
   renderer.drawNodes(pen, frame);
+  drawTargets(pen, frame);
   drawOutages(pen, frame);
   drawGroupMarks(pen, frame);
   if (renderer.isDetailed) drawDots(pen, frame);
@@ -99,11 +97,12 @@ export function drawFrame(pen, frame) {
 /**
  * @param {Pen} pen
  * @param {Frame} frame
+ * @param {number} node
+ * @param {string} style
  */
-function markFollowedNode(pen, { followedNode, layout: { nodes, centers = nodes, outline } }) {
-  if (followedNode === null) return;
-  const { x, y } = centers[followedNode];
-  pen.ellipse(x, y, 1.15 * outline.ry + 6).paint('followed');
+function drawHalo(pen, { layout: { nodes, centers = nodes, outline } }, node, style) {
+  const { x, y } = centers[node];
+  pen.ellipse(x, y, 1.15 * outline.ry + 6).paint(style);
 }
 
 /**
@@ -123,57 +122,6 @@ function drawOutages(pen, frame) {
     else if (isCrashed(frame, id) && !frame.renderer.showsCrashes)
       pen.group({ ...at, data: { crashed: id } }, () => drawCross(pen, size, 'crashed', { width }));
   });
-}
-
-/**
- * Finds the node or message at a point of the stage. In order of preference: a message's full
- * picture, a node, or the nearest message or node within `HIT_DISTANCE`.
- * @param {Frame} frame
- * @param {number} x
- * @param {number} y
- * @returns {State['selection']}
- */
-export function hitTest(frame, x, y) {
-  const rendererTarget = frame.renderer.targetAt?.(frame, x, y);
-  if (rendererTarget) return rendererTarget;
-  const { messages } = frame;
-  const { nodes, centers = nodes, outline } = frame.layout;
-  const distance = (/** @type {Point} */ at, rx = 1, ry = rx) =>
-    Math.hypot((at.x - x) / rx, (at.y - y) / ry);
-  /** @type {(center: Point, rx: number, ry: number) => number} at most 1 inside the box */
-  const boxDistance = (center, rx, ry) =>
-    Math.max(Math.abs(center.x - x) / rx, Math.abs(center.y - y) / ry);
-  const hitFigure = nearestInRange(messages, ({ box }) =>
-    box ? boxDistance(boxCenter(box), box.width / 2, box.height / 2) : Infinity,
-  );
-  if (hitFigure) return { kind: 'message', id: hitFigure.id };
-  const targets = centers.map(({ x, y }, id) => ({ x, y, id }));
-  const hitNode = nearestInRange(targets, (at) =>
-    outline.isBox
-      ? boxDistance(at, outline.rx, outline.ry)
-      : distance(at, outline.rx + 3, outline.ry + 3),
-  );
-  const message = !hitNode && nearestInRange(messages, (at) => distance(at, HIT_DISTANCE.message));
-  if (message) return { kind: 'message', id: message.id };
-  const node = hitNode ?? nearestInRange(targets, (at) => distance(at, HIT_DISTANCE.node));
-  return node && { kind: 'node', id: node.id };
-}
-
-/**
- * Finds the item with the smallest `distanceOf`, among those for which it is at most 1.
- * @template T
- * @param {Iterable<T>} items
- * @param {(item: T) => number} distanceOf
- * @returns {T | null} the nearest item; null if every distance exceeds 1
- */
-export function nearestInRange(items, distanceOf) {
-  let minDistance = 1;
-  let nearestItem = null;
-  for (const item of items) {
-    const distance = distanceOf(item);
-    if (distance <= minDistance) [minDistance, nearestItem] = [distance, item];
-  }
-  return nearestItem;
 }
 
 /**

@@ -4,15 +4,17 @@
 import { sort, sum } from 'd3-array';
 import { drawCross, drawMask, addSlash } from '../../draw/glyphs.js';
 import { estimateTextWidth } from '../../draw/pen.js';
-import { FONT_SIZE_MIN, wrapText } from '../../draw/text-layout.js';
+import { ORIGIN } from '../../draw/points.js';
+import { boxAround, FONT_SIZE_MIN, wrapText } from '../../draw/text-layout.js';
 import { hasTranslation, t, tFor } from '../../i18n/index.js';
 import { nonClientCount } from '../../trace/client-commands.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { DRAWN_LINKS_MAX } from './links.js';
-import { drawGroupMark, partitionGroups } from './partition.js';
+import { drawGroupMark, markedGroups } from './partition.js';
 import { addCrossbar } from './route.js';
 import { reachedFraction } from './messages.js';
+import { drawOutline, targetsOf } from './targets.js';
 
 /** @import { Pen, Size } from '../../draw/pen.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -97,11 +99,15 @@ export function stageLegend(frame) {
     ...(rendererLegend.isComplete ? [] : overflowCaptions(frame)),
   ];
   const partition =
-    partitionGroups(frame).length > 0 &&
+    markedGroups(frame).length > 0 &&
     legendEntry(t('stage-group'), (pen) => drawGroupMark(pen, 1), {
       short: t('stage-group.short'),
     });
+  const controls = targetsOf(frame).filter(({ edit }) => edit);
+  const outlineText = controls.find(({ legend }) => legend)?.legend ?? t('stage-target');
+  const outline = (/** @type {Pen} */ pen) => drawOutline(pen, boxAround(ORIGIN, 9, 7));
   return [
+    controls.length > 0 && legendEntry(outlineText, outline),
     partition,
     ...rendererLegend.entries,
     ...faultEntries(frame, !rendererLegend.isComplete),

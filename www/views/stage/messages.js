@@ -90,7 +90,7 @@ export function locateMessages(scene, layout, renderer) {
   }
   const shareOf = (/** @type {number} */ id) =>
     renderer.routeFraction?.(scene, layout, id) ??
-    Math.min(transitProgress(scene, id), reachedFraction(scene, id));
+    Math.min(transitProgress(scene, id), reachedFraction(scene, id, layout));
   const messages = inFlight.map((id) => locateMessage(scene, layout, renderer, id, shareOf(id)));
   const prominentMessages = messages.filter(({ content }) => content !== 'other');
   const form = chooseMessageForm(prominentMessages.length, layout);
@@ -116,12 +116,14 @@ export function transitProgress({ trace, now }, id) {
  * The fraction of its route that a message travels: 1, unless a cut link stops it.
  * @param {Scene} scene
  * @param {number} id
+ * @param {Layout} [layout]
  * @returns {number}
  */
-export function reachedFraction({ trace, index }, id) {
+export function reachedFraction({ trace, index }, id, layout) {
   const { departed, from, to } = trace.messages;
   const isLost = recordedOutcome(trace, id) === 'lost';
-  return isLost && index.faults.isCut(departed[id], from[id], to[id]) ? CUT_LINK_FRACTION : 1;
+  if (!isLost || !index.faults.isCut(departed[id], from[id], to[id])) return 1;
+  return layout?.cutFraction?.(id) ?? CUT_LINK_FRACTION;
 }
 
 /** @param {Scene} scene */

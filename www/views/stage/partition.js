@@ -39,6 +39,13 @@ export function partitionGroups({ index: { faults }, now }) {
 }
 
 /**
+ * The groups that get a tint and a numeral.
+ * @param {Frame} frame
+ */
+export const markedGroups = (frame) =>
+  frame.renderer.showsPartition?.(frame) ? [] : partitionGroups(frame);
+
+/**
  * Draws a tinted area behind each node, in the colour of its partition group.
  * @param {Pen} pen
  * @param {Frame} frame
@@ -48,7 +55,7 @@ export function drawGroupTints(pen, frame) {
   const margin = Math.min(TINT_MARGIN, outline.rx / 2);
   const rx = outline.rx + margin;
   const ry = outline.ry + margin;
-  partitionGroups(frame).forEach((ids, group) => {
+  markedGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
       if (outline.isBox) addRoundedRect(pen, boxAround(centers[id], rx, ry), 2 * margin);
       else pen.ellipse(centers[id].x, centers[id].y, rx, ry);
@@ -67,7 +74,7 @@ export function drawGroupMarks(pen, frame) {
   const hasNumerals = outline.rx >= NUMERAL_RADIUS_MIN && !frame.layout.columns;
   const cornerFactor = outline.isBox ? 1 : 0.8;
   const clearance = outline.isBox ? 0 : outline.rx + MARK_RADIUS;
-  partitionGroups(frame).forEach((ids, group) => {
+  markedGroups(frame).forEach((ids, group) => {
     for (const id of ids) {
       const { x, y } = centers[id];
       if (x > frame.layout.size.width) continue; // A client that is not drawn.

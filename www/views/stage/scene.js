@@ -17,6 +17,7 @@ import { shownEntry } from '../story/displayed.js';
 /** @import { Entry } from './legend.js' */
 /** @import { Message, Messages } from './messages.js' */
 /** @import { Route } from './route.js' */
+/** @import { GestureKind, StageTarget } from './targets.js' */
 
 /** @typedef {ReturnType<typeof buildScene>} Scene */
 /**
@@ -31,6 +32,8 @@ import { shownEntry } from '../story/displayed.js';
  * @property {(from: number, to: number) => Route} route
  * @property {(from: Point, to: Point) => Point | undefined} [bendOf] the control point of the link
  *   between two of `nodes`, if that link is not straight
+ * @property {(message: number) => number | undefined} [cutFraction] how far along its route a
+ *   message gets if its link is cut
  * @property {boolean} nodesOnly true if the renderer draws only the nodes, without the usual links
  *   and messages
  * @property {number} figuresMax with more messages in flight than this, they are drawn as dots
@@ -75,9 +78,10 @@ import { shownEntry } from '../story/displayed.js';
  *   false)[], isComplete?: boolean}} legend returns the legend entries for symbols that only this
  *   renderer draws. If `isComplete` is true, the stage does not add its own captions about numerous
  *   links and messages, or its entries for the routes of lies and missing messages
- * @property {(frame: Frame<L>, x: number, y: number) => State['selection']} [targetAt] returns the
- *   node or message to select for a click on something that only this renderer draws; tried before
- *   the default hit test
+ * @property {(frame: Frame<L>) => StageTarget[]} [targets] what responds to the pointer, apart from
+ *   the nodes and the travelling messages, which a click selects
+ * @property {(frame: Frame<L>) => boolean} [showsPartition] true if the renderer draws the current
+ *   partition itself, so that the stage must not tint and number the groups
  * @property {(scene: Scene, id: number) => Pick<Message, 'content' | 'value'>} [contentOf] what a
  *   message carries, if that is not simply its value
  */
@@ -126,6 +130,9 @@ export function buildScene(run, state) {
     focus: state.lesson && { node: remarkedNode(state), phases: state.lesson.show.phases },
     /** False only in a figure for an exam (views/figures.js). */
     hasAnswers: true,
+    /** Only the stage itself allows any, so figures and side-by-side runs have no controls. */
+    gestures: /** @type {GestureKind[]} */ ([]),
+    changedNodes: state.stage.changedResults?.nodes ?? [],
     hasIds: stepShowsPart(state, 'ids'),
   };
 }

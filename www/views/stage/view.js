@@ -6,37 +6,24 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { t, tFor } from '../../i18n/index.js';
 import { stepShowsPart } from '../../store/lesson-state.js';
-import {
-  defineView,
-  paintCanvas,
-  pointerPosition,
-  measurePictureArea,
-  switchView,
-  trackHover,
-} from '../../ui/view.js';
-import {
-  describeNode,
-  drawFrame,
-  buildFrame,
-  hitTest,
-  layOut,
-  createLayoutCache,
-} from './frame.js';
+import { defineView, paintCanvas, measurePictureArea, switchView } from '../../ui/view.js';
+import { describeNode, drawFrame, buildFrame, layOut, createLayoutCache } from './frame.js';
 import { drawLegend, LEGEND_HEIGHT, stageLegend, withLegend } from './legend.js';
+import { chooseOnStage, trackGestures, trackHint } from './pointer.js';
 import { buildScene } from './scene.js';
+import { allowedGestures, drawHint, targetsOf } from './targets.js';
 
 /** @import { Size } from '../../draw/pen.js' */
 /** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Picture } from '../../ui/picture.js' */
-/** @import { Mount } from '../../ui/view.js' */
 /** @import { Frame, Scene } from './scene.js' */
 
 /** With more nodes than this, the list box contains only the selected option. */
 const LIST_BOX_OPTIONS_MAX = 256;
 
-/** @type {Mount} */
-export const mount = defineView((host) => {
+/** @type {import('../../store/algorithm-ui.js').View} */
+export const mount = defineView((host, { commands }) => {
   const { el, store, query } = host;
   const cachedLayout = createLayoutCache();
   // The footer is rendered right after the canvas, so that Tab moves from the nodes to their
@@ -65,32 +52,34 @@ export const mount = defineView((host) => {
     paintCanvas(canvas, { size, draw: (pen) => drawLegend(pen, entries, size) });
   }
 
+  function currentFrame() {
+    const scene = currentScene(store);
+    if (!scene) return null;
+    const gestures = allowedGestures(store.state(), !('few' in document.documentElement.dataset));
+    const size = measurePictureArea(query('.stage-canvas'));
+    return buildFrame({ ...scene, gestures }, cachedLayout(scene, size));
+  }
+  trackGestures(host, { store, editRun: commands.editRun, currentFrame });
+  const hintedName = trackHint(host, () => frame);
+
   function repaint() {
     const canvas = /** @type {HTMLCanvasElement} */ (query('.stage-canvas'));
-    const scene = currentScene(store);
-    frame = null;
-    if (scene) {
-      frame = buildFrame(scene, cachedLayout(scene, measurePictureArea(canvas)));
-      paintCanvas(canvas, frameToPicture(frame));
-    } else canvas.width = 0;
+    frame = currentFrame();
+    const targets = frame ? targetsOf(frame).filter(({ edit }) => edit) : [];
+    const hinted = targets.find(({ name }) => name === hintedName());
+    if (frame) paintCanvas(canvas, frameToPicture(frame, hinted));
+    else canvas.width = 0;
+    canvas.classList.toggle('over-target', hinted !== undefined);
     // Expose what was drawn, so that browser tests and benchmarks can compare it with the trace.
-    Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [] });
+    Object.assign(el, { drawn: frame?.inFlight ?? [], nodes: frame?.layout.nodes ?? [], targets });
   }
 
-  /** @param {MouseEvent} event */
-  function targetAt(event) {
-    const canvas = query('.stage-canvas');
-    if (!frame || event.target !== canvas) return null;
-    const { x, y } = pointerPosition(canvas, event);
-    return hitTest(frame, x, y);
-  }
-  trackHover(host, targetAt);
   const columns = () => frame?.layout.columns ?? 1;
 
   return {
     responsive: true,
     reads: [(state) => state, store.run],
-    render: () => html`${listBox(store, targetAt, columns)}${footer}`,
+    render: () => html`${listBox(store, columns)}${footer}`,
     // Skip the first call: a responsive view is rendered again once its size is known.
     updated(state, previous) {
       if (!previous) return;
@@ -107,25 +96,10 @@ function currentScene(store) {
 }
 
 /**
- * Handles a click on the stage. It selects the target, or, while the user is picking nodes for an
- * action such as a partition, toggles the clicked node in that set. While the view "Blocks" is
- * open, a click on a block shows that block there.
  * @param {Store} store
- * @param {State['selection']} target
- */
-export function chooseOnStage({ state, dispatch }, target) {
-  if (target?.block && state().view === 'blocks' && !state().lesson)
-    dispatch({ type: 'stage', options: { ...state().stage, around: target.block } });
-  else if (!state().picked) dispatch({ type: 'select', target, isOnStage: true });
-  else if (target?.kind === 'node') dispatch({ type: 'pick', node: target.id });
-}
-
-/**
- * @param {Store} store
- * @param {(event: MouseEvent) => State['selection']} targetAt
  * @param {() => number} columns the number of columns in which the nodes are arranged
  */
-function listBox(store, targetAt, columns) {
+function listBox(store, columns) {
   const scene = currentScene(store);
   const n = scene?.trace.header.n ?? 0;
   const { selection } = store.state();
@@ -150,7 +124,7 @@ function listBox(store, targetAt, columns) {
   return html`<canvas class="stage-canvas" role="listbox" tabindex="0"
     aria-label=${scene ? tFor(scene.trace.header, 'stage-label.keys') : t('stage-label')}
     aria-activedescendant=${activeNode === null ? nothing : `stage-node-${activeNode}`}
-    @click=${(/** @type {MouseEvent} */ event) => chooseOnStage(store, targetAt(event))} @keydown=${onKey}>
+    @keydown=${onKey}>
     ${guard([n, activeNode, description], options)}
   </canvas>`;
 }
@@ -174,11 +148,15 @@ export function selectionAfter(key, n, selection, columns = 1) {
 
 /**
  * @param {Frame} frame
+ * @param {import('./targets.js').StageTarget} [hinted] the target under the mouse
  * @returns {Picture}
  */
-const frameToPicture = (frame) => ({
+const frameToPicture = (frame, hinted) => ({
   size: frame.layout.size,
-  draw: (pen) => drawFrame(pen, frame),
+  draw(pen) {
+    drawFrame(pen, frame);
+    if (hinted) drawHint(pen, frame, hinted);
+  },
 });
 
 /**

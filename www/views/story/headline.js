@@ -112,13 +112,21 @@ function noRunText(state) {
 /**
  * The text for screen readers. While a lesson's question is open, it must not give away the answer.
  * @param {State} state
+ * @param {Run | null} run
  * @param {string} sentence
  */
-function announcement(state, sentence) {
+function announcement(state, run, sentence) {
   if (state.lesson?.phase === 'asking') return t('narration-question');
   if (isReplaying(state)) return '';
   const messages = state.notices.slice(0, ANNOUNCED_NOTICES_MAX).map(({ message }) => message);
-  return joinSentences(plainText(sentence), ...messages);
+  // Without a replay, the headline may be the same as before the edit.
+  const { edit, opened, now, ticks } = state;
+  const isNewEnd = run && edit && opened?.at === Infinity && now === ticks && now !== edit.tick;
+  return joinSentences(
+    isNewEnd && `${faultEditText(edit, run)}.`,
+    plainText(sentence),
+    ...messages,
+  );
 }
 
 export const mount = defineView(({ store }, /** @type {Services} */ { announce }) => {
@@ -134,7 +142,7 @@ export const mount = defineView(({ store }, /** @type {Services} */ { announce }
       >${entryText(currentHeadline(state, store.run()))}</p>`,
     updated(state) {
       // Announce only changed text, so as not to overwrite another view's announcement.
-      const text = announcement(state, headlineText(state));
+      const text = announcement(state, store.run(), headlineText(state));
       if (text !== announcedText) announce(text);
       announcedText = text;
     },

@@ -7,7 +7,8 @@ import { range, sort } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
-import { boxAround, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
+import { ORIGIN } from '../../../draw/points.js';
+import { boxAround, boxCenter, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -19,7 +20,7 @@ import { highlightStyle, isMessageShown } from '../../../views/stage/scene.js';
 import { COMMANDER, isSigned, tracedGeneral } from '../orders.js';
 import { orderName, shownFate } from '../signatures.js';
 
-/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
+/** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Route } from '../../../views/stage/route.js' */
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
 
@@ -29,7 +30,7 @@ import { orderName, shownFate } from '../signatures.js';
  * @property {{ arrow: string }} data the sender and receiver, for a `data-arrow` attribute
  * @property {(string | null)[]} values the order in each message, in the order of sending; null for
  *   a message that did not arrive in time, or was rejected
- * @property {Tag[][]} tags the long and the short form of each tag
+ * @property {number[]} taggedIds the messages that get a tag
  * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
  * @property {boolean} [hasRejected]
@@ -48,6 +49,9 @@ import { orderName, shownFate } from '../signatures.js';
 export const ALL_ARROWS_GENERALS_MAX = 5;
 /** @type {Record<string, string>} the tags of failed messages that were not simply lost */
 const FAILURE_KEYS = { late: 'stage-late', withheld: 'stage-missing.short' };
+const ARRIVED_FATES = ['delivered', 'rejected'];
+/** The room around a traitor's tag for the outline that marks it as a control, in px. */
+const OUTLINE_GAP = 2.5;
 const MESSAGES_MAX = 4000;
 const GENERALS_MAX = 12;
 /**
@@ -104,14 +108,17 @@ function shortenRoute(frame, ids) {
  *   cached per frame
  */
 export const buildArrows = memoizeWeak((frame) => {
-  const { trace, index, followedNode } = frame;
+  const { trace, index, followedNode, selection } = frame;
   const { n, values } = trace.header;
   const { from, to, arrived, value, length } = trace.messages;
   if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
   const traced = tracedGeneral(frame);
+  // The arrows to a selected general stay when the user selects one of them by its tag.
+  const isSelectedReceiver = (/** @type {number} */ node) =>
+    highlightStyle(frame, 'node', node) === 'selected' ||
+    (selection?.kind === 'message' && to[selection.id] === node);
   const isWanted = (/** @type {number} */ id) => {
-    if (followedNode === null)
-      return n <= ALL_ARROWS_GENERALS_MAX || highlightStyle(frame, 'node', to[id]) === 'selected';
+    if (followedNode === null) return n <= ALL_ARROWS_GENERALS_MAX || isSelectedReceiver(to[id]);
     return traced === null ? isMessageShown(frame, id) : carriesReport(frame, id, traced);
   };
   // No arrow is dimmed in SM(m), because the messages to the other generals matter there too.
@@ -123,9 +130,7 @@ export const buildArrows = memoizeWeak((frame) => {
     route: shortenRoute(frame, ids),
     data: { arrow: `${from[ids[0]]}-${to[ids[0]]}` },
     values: ids.map((id) => (shownFate(frame, id) === 'delivered' ? values[value[id]] : null)),
-    tags: (isSigned(frame) || ids.length === 1 ? ids : []).map((id) =>
-      [true, false].map((isSpelledOut) => messageTag(frame, id, isSpelledOut)),
-    ),
+    taggedIds: isSigned(frame) || ids.length === 1 ? ids : [],
     rounds: ids.map((id) => trace.messages.round[id]),
     isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
     hasRejected: ids.some((id) => shownFate(frame, id) === 'rejected'),
@@ -175,14 +180,26 @@ export function commonOrder(values) {
 export function messageTag(scene, id, isSpelledOut) {
   const { header, messages } = scene.trace;
   const fate = shownFate(scene, id);
-  if (!['delivered', 'rejected'].includes(fate))
+  if (!ARRIVED_FATES.includes(fate))
     return { value: null, text: t(FAILURE_KEYS[fate] ?? 'stage-lost') };
-  const value = header.values[messages.value[id]];
+  return orderTag(scene, id, isSpelledOut, header.values[messages.value[id]], fate === 'rejected');
+}
+
+/**
+ * The tag of a message, if it arrives with a given order.
+ * @param {Scene} scene
+ * @param {number} id
+ * @param {boolean} isSpelledOut
+ * @param {string} value
+ * @param {boolean} isRejected
+ * @returns {Tag}
+ */
+function orderTag(scene, id, isSpelledOut, value, isRejected) {
   const text = [
     orderName(value, isSpelledOut),
     ...(isSigned(scene) ? scene.index.relayPath(id) : []),
   ].join(':');
-  if (fate === 'delivered') return { value, text };
+  if (!isRejected) return { value, text };
   return { value: null, text: `${text} ${isSpelledOut ? t('stage-rejected') : '×'}` };
 }
 
@@ -206,11 +223,13 @@ export const tagBox = (at, { text }, size) =>
  * @param {Point} at
  * @param {Tag} tag
  * @param {number} size
+ * @param {boolean} [isFilled] true for a tag that a click flips
  */
-export function drawTag(pen, at, tag, size) {
+export function drawTag(pen, at, tag, size, isFilled = false) {
   const { text, value } = tag;
-  addRoundedRect(pen, tagBox(at, tag, size)).paint(`tag.${value ?? 'u'}`);
-  pen.text(text, at.x, at.y + 0.35 * size, value ? `tag-text.${value}` : 'tag-lost', { size });
+  const [plate, ink] = isFilled && value ? ['plate', 'flag-text'] : ['tag', 'tag-text'];
+  addRoundedRect(pen, tagBox(at, tag, size)).paint(`${plate}.${value ?? 'u'}`);
+  pen.text(text, at.x, at.y + 0.35 * size, value ? `${ink}.${value}` : 'tag-lost', { size });
 }
 
 /**
@@ -231,32 +250,101 @@ export const boxesAlong = memoizeWeak((/** @type {Route} */ route) =>
 export const tipBox = ({ route }) => boxAround(route.to, 10);
 
 /**
- * Positions the tags of the arrows. A tag never covers one of the `obstacles`, avoids other arrows
- * if possible, and is omitted if it fits nowhere.
- * @param {Arrow[]} arrows
+ * Whether the user can choose the order on a message's tag: a traitor has sent it, and it arrived.
+ * @param {Scene} scene
+ * @param {number} id
+ */
+function isChoosable(scene, id) {
+  const { from, queued } = scene.trace.messages;
+  const { isFaulty, isDuplicateOrInjected } = scene.index.faults;
+  const hasArrived = ARRIVED_FATES.includes(shownFate(scene, id));
+  return hasArrived && isFaulty(queued[id], from[id]) && !isDuplicateOrInjected(id);
+}
+
+/**
+ * The room that a message's tag takes. For a traitor's tag it does not depend on the order, so that
+ * the tag stays under the pointer when it is flipped.
+ * @param {Scene} scene
+ * @param {number} id
+ * @param {boolean} isSpelledOut
+ * @param {number} size the font size
+ * @returns {Size}
+ */
+function tagRoom(scene, id, isSpelledOut, size) {
+  if (!isChoosable(scene, id)) return tagBox(ORIGIN, messageTag(scene, id, isSpelledOut), size);
+  const mayBeForged =
+    isSigned(scene) &&
+    scene.index.relayPath(id).some((signer) => !scene.index.faults.isFaulty(0, signer));
+  const [one, other] = scene.trace.header.values.map((value) =>
+    tagBox(ORIGIN, orderTag(scene, id, isSpelledOut, value, mayBeForged), size),
+  );
+  return one.width > other.width ? one : other;
+}
+
+/**
+ * The boxes that a message's tag could have along a route, the best first.
+ * @param {Frame} frame
+ * @param {number} id
+ * @param {Route} route
+ * @param {{ size: number, mayHaveWords: boolean }} text
+ */
+const tagCandidates = (frame, id, route, { size, mayHaveWords }) =>
+  (mayHaveWords ? [true, false] : [false]).flatMap((isSpelledOut) => {
+    const tag = messageTag(frame, id, isSpelledOut);
+    const { width, height } = tagRoom(frame, id, isSpelledOut, size);
+    const points = LABEL_POSITIONS.map((share) => route.at(share));
+    return points.map((at) => ({ ...boxAround(at, width / 2, height / 2), id, tag, at, size }));
+  });
+
+/**
+ * Positions the tags of the arrows, those of traitors first. A tag avoids other arrows if possible,
+ * and is omitted if it fits nowhere.
+ * @param {Frame} frame
  * @param {number} scale the scale of the camps
- * @param {Box[]} obstacles
+ * @param {{ firm: Box[], soft: Box[] }} obstacles a traitor's tag is a control, so rather than being
+ *   omitted, it may cover the soft ones and the tips of arrows
  * @param {boolean} hasLetters true to use letters even where words would fit
  */
-export function placeTags(arrows, scale, obstacles, hasLetters) {
-  const occupiedBoxes = [...obstacles, ...arrows.map(tipBox)];
-  const size = textSize(scale);
-  const liesFirst = sort(arrows, ({ hasFalse }) => !hasFalse);
-  return liesFirst.flatMap(({ route, tags, isFaint, data }) => {
-    if (isFaint || tags.length === 0) return [];
+export function placeTags(frame, scale, { firm, soft }, hasLetters) {
+  const arrows = buildArrows(frame);
+  const occupiedBoxes = [...firm];
+  const avoidedBoxes = [...soft, ...arrows.map(tipBox)];
+  const traitorsFirst = sort(
+    arrows.filter(({ isFaint, taggedIds }) => !isFaint && taggedIds.length > 0),
+    ({ taggedIds }) => !taggedIds.some((id) => isChoosable(frame, id)),
+  );
+  return traitorsFirst.flatMap(({ route, taggedIds, data }) => {
     const lines = arrows
       .filter((other) => other.route !== route && !other.isFaint)
       .flatMap((other) => boxesAlong(other.route));
-    return tags.flatMap((forms) => {
-      const options = forms
-        .slice(hasLetters || scale < WORDS_SCALE_MIN || tags.length > 1 ? 1 : 0)
-        .flatMap((tag) => LABEL_POSITIONS.map((share) => ({ tag, at: route.at(share) })))
-        .map(({ tag, at }) => ({ ...tagBox(at, tag, size), tag, at, size, data }));
-      const clearOfArrows = placeLabel(options, [...occupiedBoxes, ...lines]);
-      return placeLabel(clearOfArrows ? [clearOfArrows] : options, occupiedBoxes) ?? [];
+    const mayHaveWords = !hasLetters && scale >= WORDS_SCALE_MIN && taggedIds.length === 1;
+    return taggedIds.flatMap((id) => {
+      const candidates = tagCandidates(frame, id, route, { size: textSize(scale), mayHaveWords });
+      const clearOf = (/** @type {Box[]} */ boxes) =>
+        placeLabel(candidates, [...occupiedBoxes, ...boxes]);
+      const isControl = isChoosable(frame, id);
+      const box =
+        clearOf([...avoidedBoxes, ...lines]) ??
+        clearOf(avoidedBoxes) ??
+        (isControl && (clearOf(arrows.map(tipBox)) ?? clearOf([])));
+      if (!box) return [];
+      occupiedBoxes.push(isControl ? tagOutline(box, 2) : box);
+      return { ...box, data, isControl };
     });
   });
 }
+
+/**
+ * The outline that marks a traitor's tag as a control.
+ * @param {Box} box the room of the tag
+ * @param {number} [gaps] 2 also leaves room for the outline of another tag
+ */
+export const tagOutline = (box, gaps = 1) =>
+  boxAround(
+    boxCenter(box),
+    box.width / 2 + gaps * OUTLINE_GAP,
+    box.height / 2 + gaps * OUTLINE_GAP,
+  );
 
 /**
  * Lays out the messages of the two generals problem as a list of labels next to each of the two

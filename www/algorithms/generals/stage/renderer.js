@@ -53,6 +53,7 @@ import {
 import { arrangeCamps, CAMP_DIMENSIONS } from './layout.js';
 import { drawOrderSet, drawSeal } from './seals.js';
 import { drawQueue, drawScrolls, drawTally, votesPerBrick } from './tally.js';
+import { campTargets, hasRoleTargets } from './targets.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
 /** @import { Message } from '../../../views/stage/messages.js' */
@@ -89,6 +90,7 @@ export const campRenderer = {
   drawNodes,
   drawMessage,
   drawForeground: drawNames,
+  targets: (frame) => campTargets(frame, placeAnnotations(frame).tags),
   legend,
 };
 
@@ -219,8 +221,10 @@ function drawNodes(pen, frame) {
   }
   for (const one of armies) drawArmy(pen, one, layout);
   drawReceipts(pen, receipts);
-  for (const { at, tag, size, data } of tags)
-    pen.group({ data }, () => drawTag(pen, at, tag, size));
+  for (const { at, tag, size, data, isControl } of tags)
+    pen.group({ data }, () =>
+      drawTag(pen, at, tag, size, isControl && frame.gestures.includes('lies')),
+    );
 }
 
 /** Places the labels of the arrows, and then the armies in the room that is left. */
@@ -243,10 +247,9 @@ function placeArrowTags(frame) {
   if (!hasRelays(frame) || (isInInbox && !isTraced)) return [];
   const isCrowded = trace.header.n === ALL_ARROWS_GENERALS_MAX && followedNode === null;
   // On a small stage, the long tags of SM(m) have room only if they may cover the city.
-  const obstacles = layout.scenery.slice(
-    isSigned(frame) && layout.city.scale < CITY_NAME_SCALE_MIN ? 1 : 0,
-  );
-  return placeTags(buildArrows(frame), layout.scale, obstacles, isTraced || isCrowded);
+  const [city, ...firm] = layout.scenery;
+  const soft = isSigned(frame) && layout.city.scale < CITY_NAME_SCALE_MIN ? [] : [city];
+  return placeTags(frame, layout.scale, { firm, soft }, isTraced || isCrowded);
 }
 
 /**
@@ -282,7 +285,9 @@ function drawCamp(pen, frame, { id, x, y }) {
   const highlight = highlightStyle(frame, 'node', id);
   pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
-    drawCampGlyph(pen, frame.layout, { id, value, isTraitor });
+    // A mask that can be clicked is drawn by its target, which has a minimum size.
+    const hasMask = isTraitor && !hasRoleTargets(frame);
+    drawCampGlyph(pen, frame.layout, { id, value, isTraitor, hasMask });
   });
 }
 
@@ -290,21 +295,25 @@ function drawCamp(pen, frame, { id, x, y }) {
  * Draws a camp at the origin, at scale 1.
  * @param {Pen} pen
  * @param {Ring} layout
- * @param {{ id: number, value: string | null, isTraitor: boolean }} general
+ * @param {{ id: number, value: string | null, isTraitor: boolean, hasMask?: boolean }} general
  */
-export function drawCampGlyph(pen, { scale, figure }, { id, value, isTraitor }) {
+export function drawCampGlyph(
+  pen,
+  { scale, figure },
+  { id, value, isTraitor, hasMask = isTraitor },
+) {
   const isCommander = id === COMMANDER;
   if (figure === 'disc') {
     drawDisc(pen, scale, value, isTraitor);
     if (isCommander) pen.group({ y: -8 / scale, scale: 0.6 / scale }, drawCrown);
     return;
   }
-  pen.cached(`camp ${figure} ${value} ${isCommander} ${isTraitor}`, CAMP_BOX, (pen) => {
+  pen.cached(`camp ${figure} ${value} ${isCommander} ${isTraitor} ${hasMask}`, CAMP_BOX, (pen) => {
     if (isTraitor) pen.ellipse(0, -16, 57, 35).ellipse(0, -16, 52.5, 31).paint('byzantine-ring');
     drawTents(pen, figure);
     drawBanner(pen, value, scale);
     if (isCommander) pen.group({ y: -85 }, drawCrown);
-    if (isTraitor) pen.group({ x: -17, y: -66 }, drawMask);
+    if (hasMask) pen.group({ x: -17, y: -66 }, drawMask);
   });
 }
 

@@ -90,9 +90,9 @@ export function drawUndelivered(pen, frame) {
     const kind = eventKind(trace, event);
     if (id >= messages.length) continue;
     const route = routeOf(frame, layout, id);
-    const { x, y, angle } = route.at(
-      kind === 'lose' ? Math.min(0.5, reachedFraction(frame, id)) : 1,
-    );
+    const reach = reachedFraction(frame, id, layout);
+    const lostAt = reach < 1 ? reach : 0.5;
+    const { x, y, angle } = route.at(kind === 'lose' ? lostAt : 1);
     const opacity = 1 - (0.75 * (now - events.time[event])) / span;
     pen.group({ x, y, opacity, data: { undelivered: id } }, () => {
       if (kind === 'refuse') addCrossbar(pen, { x: 0, y: 0, angle }).paint('undelivered');

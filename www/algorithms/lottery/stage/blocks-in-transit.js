@@ -33,7 +33,7 @@ const carriedBlock = (scene, id) =>
 /**
  * The messages that are the first to bring a block to a miner, or would be if they were not lost.
  */
-const firstDeliveries = memoizeWeak((/** @type {Trace} */ trace) => {
+export const firstDeliveries = memoizeWeak((/** @type {Trace} */ trace) => {
   const { from, to, about, arrived } = trace.messages;
   const { n } = trace.header;
   const ids = [...from.keys()].filter((id) => messageKind(trace, id) === 'block');

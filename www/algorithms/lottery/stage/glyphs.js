@@ -1,4 +1,4 @@
-// The small figures on the lottery's stage: die and shop.
+// The small figures on the lottery's stage: die, wall, scissors and shop.
 
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { ORIGIN } from '../../../draw/points.js';
@@ -27,6 +27,34 @@ export function drawDie(pen, face) {
   for (const cell of DIE_FACES[face % DIE_FACES.length])
     pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);
   pen.paint('gate');
+}
+
+/**
+ * Fills a box with bricks.
+ * @param {Pen} pen
+ * @param {import('../../../draw/pen.js').Box} box
+ */
+export function drawWall(pen, { x, y, width, height }) {
+  const rows = Math.round(height / 7);
+  for (let row = 0; row < rows; row++) {
+    const top = y + (row * height) / rows;
+    const joint = (row % 2 === 0 ? 0.35 : 0.65) * width;
+    pen.rect(x, top, joint, height / rows).rect(x + joint, top, width - joint, height / rows);
+  }
+  pen.paint('partition-wall');
+}
+
+/**
+ * Draws scissors at the pen's origin.
+ * @param {Pen} pen
+ */
+export function drawScissors(pen) {
+  for (const side of [-1, 1])
+    pen
+      .ellipse(4 * side, 5, 2.5)
+      .move(2.6 * side, 3)
+      .line(-4 * side, -7.5);
+  pen.paint('target');
 }
 
 /**

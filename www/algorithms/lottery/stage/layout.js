@@ -103,6 +103,23 @@ function arcRoute(one, other, { nodes, r }) {
 }
 
 /**
+ * How far along a row a message gets on a cut link: until just before the first wall.
+ * @param {Scene} scene
+ * @param {number} id
+ * @returns {number | undefined} undefined for a client's message, which comes from outside the row
+ */
+function wallFraction({ trace: { header, messages }, index }, id) {
+  const [from, to] = [messages.from[id], messages.to[id]];
+  if (Math.max(from, to) >= nonClientCount(header)) return undefined;
+  const step = Math.sign(to - from);
+  const miners = range(from + step, to + step, step);
+  const passed = miners.findIndex((miner) =>
+    index.faults.isCut(messages.departed[id], from, miner),
+  );
+  return (passed + 0.35) / miners.length;
+}
+
+/**
  * Lays out the miners and the grid of the block tree.
  * @param {Scene} scene
  * @param {Size} size
@@ -136,6 +153,8 @@ export function layOut(scene, size) {
         ? arcRoute(from, to, miners)
         : straightRoute(from, to, r - 6, client, 0),
     ),
+    cutFraction: (/** @type {number} */ id) =>
+      form === 'row' ? wallFraction(scene, id) : undefined,
     nodesOnly: count > RING_DOTS_MAX,
     figuresMax: form === 'dots' ? 0 : MESSAGE_GLYPHS_MAX,
   };

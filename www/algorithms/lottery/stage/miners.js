@@ -5,7 +5,7 @@
 import { drawMask, drawCenteredText } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
+import { boxAround, boxCenter, shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { capitalize, formatPercent, t } from '../../../i18n/index.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
 import { nodePhrase } from '../../../ui/names.js';
@@ -93,6 +93,20 @@ export function panelBox({ nodes, r, panel: { width, line } }, node) {
 }
 
 /**
+ * The number of a miner's dice, the distance between them, and the box of their outline.
+ * @param {LotteryFrame} frame
+ * @param {number} node
+ */
+export function layOutDice({ run, now, layout, gestures }, node) {
+  const { width, line } = layout.panel;
+  const padding = gestures.includes('winners') ? 4 : 0;
+  const count = Math.max(1, Math.round(DICE_COUNT * minersOf(run).share(now, node)));
+  const pitch = Math.min(line - padding, (width - 2 * padding) / count);
+  const center = boxCenter(panelBox(layout, node));
+  return { count, pitch, box: boxAround(center, (count * pitch) / 2 + padding, line / 2) };
+}
+
+/**
  * @param {Pen} pen
  * @param {PlacedTree} tree
  * @param {number} node
@@ -125,8 +139,7 @@ function drawPanel(pen, tree, node, hasWon) {
   drawCenteredText(pen, title, lineStart(0, 0), minerStyles(tree, node).ink, size);
   if (!isMining(now, node)) return;
 
-  const count = Math.max(1, Math.round(DICE_COUNT * share(now, node)));
-  const pitch = Math.min(line, panel.width / count);
+  const { count, pitch } = layOutDice(scene, node);
   pen.group({ ...lineStart(1, count * pitch), data: { dice: count } }, () =>
     drawDice(pen, scene, node, { count, pitch, hasWon }),
   );

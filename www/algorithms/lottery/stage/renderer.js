@@ -4,21 +4,22 @@
 import { addPath } from '../../../draw/arrow.js';
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { ORIGIN } from '../../../draw/points.js';
-import { boxAround, overlaps } from '../../../draw/text-layout.js';
+import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { legendEntry } from '../../../views/stage/legend.js';
-import { GENESIS_POSITION } from '../chain.js';
 import { minersOf } from '../miners.js';
 import { VERSION } from '../../gossip/payments.js';
 import { drawUndelivered } from '../../gossip/stage/links.js';
 import { drawPayee, drawTree, isDoubleSpend } from './blocks.js';
 import { blocksInTransit } from './blocks-in-transit.js';
-import { drawDie } from './glyphs.js';
+import { drawDie, drawWall } from './glyphs.js';
 import { layOut, placeTree } from './layout.js';
 import { drawMiners, panelBox } from './miners.js';
+import { publishTargets, targets } from './targets.js';
 import { drawConfirmation, drawTreeLabels } from './tree-labels.js';
+import { drawWalls, minersBehindWalls } from './walls.js';
 
-/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Renderer } from '../../../views/stage/scene.js' */
 /** @import { LotteryFrame } from './layout.js' */
 
@@ -36,34 +37,21 @@ export const lotteryRenderer = {
   reservedBoxes: ({ run }, layout) => minersOf(run).ids.map((id) => panelBox(layout, id)),
   ...blocksInTransit,
   drawBackground(pen, frame) {
-    const links = drawTree(pen, placeTree(frame));
-    if (frame.hasAnswers) drawTreeLabels(pen, placeTree(frame), links);
+    const tree = placeTree(frame);
+    const links = drawTree(pen, tree);
+    const tags = publishTargets(tree).map(({ box }) => box);
+    if (frame.hasAnswers) drawTreeLabels(pen, tree, [...links, ...tags]);
   },
   drawLinks,
-  drawNodes: (pen, frame) => drawMiners(pen, placeTree(frame)),
+  drawNodes(pen, frame) {
+    drawWalls(pen, frame);
+    drawMiners(pen, placeTree(frame));
+  },
   drawForeground: (pen, frame) => frame.layout.nodesOnly || drawUndelivered(pen, frame),
-  targetAt,
+  targets,
+  showsPartition: (frame) => minersBehindWalls(frame).length > 0,
   legend,
 };
-
-/**
- * A click on a block of the tree, or on a panel with dice, selects its miner.
- * @param {LotteryFrame} frame
- * @param {number} x
- * @param {number} y
- */
-function targetAt(frame, x, y) {
-  const { blocks, mined, grid, chain } = placeTree(frame);
-  const { width, height } = grid.block;
-  const isHit = (/** @type {Box} */ box) => overlaps(box, boxAround({ x, y }, 0));
-  const [position = GENESIS_POSITION] =
-    [...blocks].find(([, at]) => isHit(boxAround(at, width / 2, height / 2))) ?? [];
-  const id =
-    mined[position]?.miner ??
-    minersOf(frame.run).ids.find((node) => isHit(panelBox(frame.layout, node)));
-  const block = mined[position] && { block: chain.nameOf(position) };
-  return id === undefined ? null : { kind: /** @type {const} */ ('node'), id, ...block };
-}
 
 /**
  * Draws the links between the miners, unless each miner is linked to every other.
@@ -114,6 +102,10 @@ function legend(frame) {
   const block = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     addRoundedRect(pen, boxAround(ORIGIN, 9), 3).paint(style);
   const entries = [
+    minersBehindWalls(frame).length > 0 &&
+      legendEntry(t('stage-group'), (pen) => drawWall(pen, boxAround(ORIGIN, 7, 9)), {
+        short: t('stage-group.short'),
+      }),
     form === 'dots'
       ? symbol('dot', (pen) => pen.ellipse(0, 0, 8).paint('plate.g'))
       : form && tipGroups.length > 0 && symbol('dice', (pen) => drawDie(pen, 2), true),

@@ -28,15 +28,15 @@ const CONFIRMATION_RADIUS = 8;
  * Draws the labels of the block tree.
  * @param {Pen} pen
  * @param {PlacedTree} tree
- * @param {Box[]} links the boxes of the links between blocks, which labels must not cross
+ * @param {Box[]} obstacles what labels must not cross besides the blocks, such as their links
  */
-export function drawTreeLabels(pen, tree, links) {
+export function drawTreeLabels(pen, tree, obstacles) {
   const { purchase, grid, blocks, tipGroups, lanes } = tree;
   const { size } = grid;
   const boxOf = (/** @type {Point} */ at) =>
     boxAround(at, grid.block.width / 2, grid.block.height / 2);
   const occupiedBoxes = [
-    ...links,
+    ...obstacles,
     ...Array.from(blocks.values(), boxOf),
     ...(purchase ? drawConfirmations(pen, tree, purchase) : []),
   ];

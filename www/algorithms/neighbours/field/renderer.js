@@ -9,6 +9,7 @@ import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
 import { legendEntry, MARGIN, NARROW_STAGE_WIDTH } from '../../../views/stage/legend.js';
 import { hasByzantine } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
+import { brushTarget, inputTargets } from '../targets.js';
 import { drawNeighbourPanel, squareState } from './neighbour-panel.js';
 import { drawShares } from './shares.js';
 
@@ -32,6 +33,7 @@ export const fieldRenderer = {
   ...dotsRenderer,
   layOut,
   obstacles: () => [],
+  targets: (frame) => [brushTarget(frame), ...inputTargets(frame)],
   drawNodes(pen, frame) {
     if (hasLetters(frame)) dotsRenderer.drawNodes(pen, frame);
     else drawNodeSquares(pen, frame);

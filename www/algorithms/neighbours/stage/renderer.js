@@ -22,6 +22,7 @@ import { drawDots } from '../../../views/stage/messages.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { isByzantine } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
+import { edgeTargets, inputTargets } from '../targets.js';
 import { drawVote } from './glyphs.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
@@ -91,9 +92,17 @@ export const neighbourRenderer = {
     );
     return { entries: [...entries, frame.index.lies.length > 0 && mixed], captions };
   },
-  targetAt({ layout }, x, y) {
-    const id = layout.table && nodeInTable(layout.table, x, y);
-    return id === null ? null : { kind: 'node', id };
+  targets(frame) {
+    const { table, size } = frame.layout;
+    /** @type {import('../../../views/stage/targets.js').StageTarget} */
+    const columns = {
+      box: { x: 0, y: 0, ...size },
+      selectionAt({ x, y }) {
+        const id = table && nodeInTable(table, x, y);
+        return id === null ? null : { kind: 'node', id };
+      },
+    };
+    return [columns, ...inputTargets(frame), ...edgeTargets(frame)];
   },
 };
 

@@ -1,5 +1,6 @@
 // What the stage shows for all algorithms: crashes, the labels beside messages, and the legend.
 
+import { range } from 'd3-array';
 import { areNodes, fact, sentence, take } from '../oracle.js';
 
 /** @import { Message, RunRecord } from '../../record.js' */
@@ -71,8 +72,8 @@ function isGroup({ run, tick, node }, said) {
 
 export const oracles = [
   fact(
-    'nodes have the same tint if no partition separates them',
-    ({ pictures, tick }, run, expect) => {
+    'nodes have the same tint, or no wall between them, if no partition separates them',
+    ({ pictures, tick, nodes }, run, expect) => {
       take(pictures.stage, /^group-(mark|number)/);
       const tinted = take(pictures.stage, /^tint/).map(({ data }) =>
         String(
@@ -80,6 +81,15 @@ export const oracles = [
         ),
       );
       const groups = [...new Set(run.nodes.map((node) => String(groupOf(run, tick, node))))];
+      const walls = take(pictures.stage, /^partition-wall/);
+      if (walls.length > 0) {
+        const between = range(walls.length + 1).map((count) =>
+          String(
+            run.nodes.filter((id) => walls.filter(({ x }) => x < nodes[id].x).length === count),
+          ),
+        );
+        return expect([between, tinted], [groups, []]);
+      }
       // A client may be a group by itself.
       if (tinted.length > 0 || groups.length > 1)
         expect(tinted.filter(Boolean).sort(), groups.sort());

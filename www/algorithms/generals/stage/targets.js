@@ -1,0 +1,96 @@
+// What a click changes among the generals: a traitor's message by its tag, who is a traitor by the
+// masks, and the order by the commander's flag.
+
+import { drawMask, FLAG_LEGIBLE_SCALE } from '../../../draw/glyphs.js';
+import { boxAround } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { flipLie, toggleRole } from '../../../store/fault-schedule.js';
+import { withParams } from '../../../trace/scenario.js';
+import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
+import { TARGET_SIZE_MIN } from '../../../views/stage/targets.js';
+import { COMMANDER, hasRelays } from '../orders.js';
+import { tagOutline } from './arrows.js';
+
+/** @import { Edit } from '../../../store/fault-schedule.js' */
+/** @import { StageTarget } from '../../../views/stage/targets.js' */
+/** @import { Camp } from './layout.js' */
+/** @import { CampFrame } from './renderer.js' */
+
+/** @type {Edit} */
+function flipOrder({ scenario, parsed }) {
+  const [order, value] = parsed.order === 'r' ? ['attack', 'a'] : ['retreat', 'r'];
+  return { text: withParams(scenario, { order }), edit: { kind: 'order', value, tick: 0 } };
+}
+
+/**
+ * Whether masks and the commander's flag are targets. In a smaller camp they would cover the tent.
+ * @param {CampFrame} frame
+ */
+export const hasRoleTargets = (frame) =>
+  frame.gestures.includes('roles') && hasRelays(frame) && frame.layout.figure === 'tents';
+
+/**
+ * A traitor's mask, or the faint one of a loyal general, to the left of the flagpole.
+ * @param {CampFrame} frame
+ * @param {Camp} camp
+ * @returns {StageTarget}
+ */
+function maskTarget(frame, { id, x, y }) {
+  const { scale } = frame.layout;
+  const isTraitor = isByzantine(frame, id);
+  const r = Math.max(16 * scale, TARGET_SIZE_MIN / 2);
+  return {
+    gesture: 'roles',
+    name: `mask-${id}`,
+    box: boxAround({ x: x - r - 6, y: y - 54 * scale - r }, r),
+    hint: t(`generals-fault-make.${isTraitor ? 'honest' : 'faulty'}`),
+    edit: (moment) => toggleRole(moment, id),
+    draw: (pen) => pen.group({ scale: r / 16, opacity: isTraitor ? 1 : 0.4 }, drawMask),
+  };
+}
+
+/**
+ * @param {CampFrame} frame
+ * @returns {StageTarget}
+ */
+function flagTarget({ layout: { nodes, scale } }) {
+  const { x, y } = nodes[COMMANDER];
+  const flagScale = Math.max(scale, FLAG_LEGIBLE_SCALE);
+  return {
+    gesture: 'roles',
+    name: 'flag',
+    box: { x: x - 4, y: y - 82 * scale - 4, width: 34 * flagScale + 8, height: 18 * flagScale + 8 },
+    hint: t('stage-flip.order'),
+    edit: flipOrder,
+  };
+}
+
+/**
+ * The targets of the generals' stage.
+ * @param {CampFrame} frame
+ * @param {ReturnType<typeof import('./arrows.js').placeTags>} tags
+ * @returns {StageTarget[]}
+ */
+export function campTargets(frame, tags) {
+  /** @type {StageTarget[]} */
+  const targets = [];
+  for (const tag of tags) {
+    const { id, data, isControl } = tag;
+    const box = tagOutline(tag);
+    targets.push({ box, selectionAt: () => ({ kind: 'message', id }) });
+    if (!isControl) continue;
+    const name = `lie-${data.arrow}-round-${frame.trace.messages.round[id]}`;
+    targets.push({
+      gesture: 'lies',
+      name,
+      box,
+      hint: t('stage-flip.lie'),
+      edit: (moment) => flipLie(moment, id),
+    });
+  }
+  if (!hasRoleTargets(frame)) return targets;
+  for (const camp of frame.layout.nodes)
+    if (isByzantine(frame, camp.id) || highlightStyle(frame, 'node', camp.id) === 'selected')
+      targets.push(maskTarget(frame, camp));
+  return isByzantine(frame, COMMANDER) ? targets : [...targets, flagTarget(frame)];
+}

@@ -1,0 +1,92 @@
+// What responds to a click in a lottery: blocks and panels select their miner, dice let it win, and
+// a tag publishes a secret chain. walls.js adds the targets that split and heal the network.
+
+import { drawCenteredText } from '../../../draw/glyphs.js';
+import { estimateTextWidth } from '../../../draw/pen.js';
+import { ORIGIN } from '../../../draw/points.js';
+import { boxAround, boxesBeside, FONT_SIZE_MIN, placeLabel } from '../../../draw/text-layout.js';
+import { t } from '../../../i18n/index.js';
+import { TARGET_SIZE_MIN } from '../../../views/stage/targets.js';
+import { minersOf } from '../miners.js';
+import { publish, secretChainOwner, win } from '../moves.js';
+import { placeTree } from './layout.js';
+import { layOutDice, panelBox } from './miners.js';
+import { gapTargets } from './walls.js';
+
+/** @import { Point } from '../../../draw/pen.js' */
+/** @import { StageTarget } from '../../../views/stage/targets.js' */
+/** @import { LotteryFrame, PlacedTree } from './layout.js' */
+
+/**
+ * @param {PlacedTree} tree
+ * @param {Point} center
+ */
+const blockBox = ({ grid: { block } }, center) =>
+  boxAround(center, block.width / 2, block.height / 2);
+
+/**
+ * The tag "Publish" beside the tip of a secret chain, if there is one and the tag has room.
+ * @param {PlacedTree} tree
+ * @returns {StageTarget[]}
+ */
+export function publishTargets(tree) {
+  const { scene, blocks, grid } = tree;
+  const owner = scene.gestures.includes('winners') ? secretChainOwner(scene) : undefined;
+  const tip = owner !== undefined && blocks.get(minersOf(scene.run).tip(scene.now, owner));
+  if (!tip) return [];
+  const text = t('fault-action.publish');
+  const size = { width: estimateTextWidth(text, FONT_SIZE_MIN, 700) + 14, height: TARGET_SIZE_MIN };
+  const [below, above, right] = boxesBeside(blockBox(tree, tip), size, grid.size, [5]);
+  // The label with the attacker's power is also to the right of the tip, so try the line below it.
+  const underLabel = grid.block.height > 2 * size.height ? [{ ...right, y: tip.y + 8 }] : [];
+  const occupiedBoxes = Array.from(blocks.values(), (center) => blockBox(tree, center));
+  const box = placeLabel([...underLabel, right, below, above], occupiedBoxes, scene.layout.size);
+  if (!box) return [];
+  return [
+    {
+      gesture: 'winners',
+      name: 'publish',
+      box,
+      hint: t('fault-tooltip.publish'),
+      edit: publish,
+      draw: (pen) => drawCenteredText(pen, text, ORIGIN, 'target-text'),
+    },
+  ];
+}
+
+/**
+ * The targets of the lottery's stage.
+ * @param {LotteryFrame} frame
+ * @returns {StageTarget[]}
+ */
+export function targets(frame) {
+  const tree = placeTree(frame);
+  const { scene, mined, chain } = tree;
+  const { ids, isMining } = minersOf(frame.run);
+  const all = [...gapTargets(frame), ...publishTargets(tree)];
+  for (const [position, center] of tree.blocks) {
+    if (!mined[position]) continue;
+    all.push({
+      box: blockBox(tree, center),
+      selectionAt: () => ({
+        kind: 'node',
+        id: mined[position].miner,
+        block: chain.nameOf(position),
+      }),
+    });
+  }
+  for (const id of frame.layout.form === 'row' ? ids : []) {
+    all.push({ box: panelBox(frame.layout, id), selectionAt: () => ({ kind: 'node', id }) });
+    if (!isMining(scene.now, id)) continue;
+    const { box } = layOutDice(scene, id);
+    all.push({
+      gesture: 'winners',
+      name: `dice-${id}`,
+      box,
+      hint: t('blocks-hint.win'),
+      legend: t('blocks-hint.dice'),
+      edit: win(id),
+    });
+  }
+  return all;
+}

@@ -1,0 +1,137 @@
+// What the pointer can change in a vote among neighbours. In a large vote, drawn as one square per
+// node, dragging paints initial values. In a small network, it adds or removes an edge. A click on
+// the selected node changes its initial value, and a click on an edge offers to remove it.
+
+import { distanceToSegment, distanceToPath } from '../../draw/arrow.js';
+import { distanceBetween, ORIGIN } from '../../draw/points.js';
+import { boxAround } from '../../draw/text-layout.js';
+import { t } from '../../i18n/index.js';
+import { setInputs } from '../../store/fault-schedule.js';
+import { valueNames } from '../../trace/votes.js';
+import { linkPath } from '../../views/stage/links.js';
+import { nearestInRange, TARGET_SIZE_MIN } from '../../views/stage/targets.js';
+import { nextInput, toggleEdges } from './actions.js';
+
+/** @import { Point } from '../../draw/pen.js' */
+/** @import { Frame } from '../../views/stage/scene.js' */
+/** @import { Drag, StageTarget } from '../../views/stage/targets.js' */
+/** @import { FieldFrame } from './field/renderer.js' */
+
+/**
+ * The radius of the brush that paints values onto nodes, as a fraction of the width of the square
+ * area in which the nodes are drawn.
+ */
+const BRUSH_RADIUS = 0.04;
+/** How close to a node a dragged edge must start or end, or to an edge a click must be, in px. */
+const HIT_DISTANCE = 10;
+
+/**
+ * The nodes under a brush that moves in a straight line.
+ * @param {FieldFrame['layout']} layout
+ * @param {Point} from
+ * @param {Point} to
+ */
+export function nodesUnder({ nodes, r, square }, from, to) {
+  const radius = Math.max(r, BRUSH_RADIUS * square.width);
+  return [...nodes.keys()].filter((id) => distanceToSegment({ from, to }, nodes[id]) <= radius);
+}
+
+/**
+ * Starts a drag that paints over the displayed values. The result becomes the initial state of a
+ * new run.
+ * @param {FieldFrame} frame
+ * @param {Point} start
+ * @returns {Drag}
+ */
+function startPainting({ layout, trace, options }, start) {
+  const value = valueNames(trace.header)[options.brush ?? 0] ?? 'a';
+  const painted = new Set(/** @type {number[]} */ ([]));
+  let last = start;
+  return (to) => {
+    for (const node of nodesUnder(layout, last, to)) painted.add(node);
+    last = to;
+    const nodes = [...painted];
+    return {
+      preview: { stroke: { nodes, value } },
+      edit:
+        nodes.length > 0
+          ? ({ run, scenario, now }) => setInputs(run, scenario, nodes, value, now)
+          : null,
+    };
+  };
+}
+
+/**
+ * Starts a drag that adds or removes an edge between two nodes.
+ * @param {Frame['layout']} layout
+ * @param {number} from
+ * @returns {Drag}
+ */
+function startConnecting({ nodes, outline }, from) {
+  const reach = outline.rx + HIT_DISTANCE;
+  return (point) => {
+    const to =
+      nearestInRange(nodes.keys(), (id) => distanceBetween(nodes[id], point) / reach) ?? from;
+    return {
+      preview: { edge: { from: nodes[from], to: to === from ? point : nodes[to] } },
+      edit: to === from ? null : (moment) => toggleEdges(moment, [from, to]),
+    };
+  };
+}
+
+/**
+ * The selected node, unless other nodes are so close that its target would cover them.
+ * @param {Frame} frame
+ * @returns {StageTarget[]}
+ */
+export function inputTargets({ trace, selection, layout: { nodes, outline } }) {
+  if (trace.header.algorithm !== 'neighbours' || selection?.kind !== 'node') return [];
+  const center = nodes[selection.id];
+  const isCrowded = nodes.some(
+    (other) => other !== center && distanceBetween(other, center) < 0.75 * TARGET_SIZE_MIN,
+  );
+  /** @type {StageTarget} */
+  const target = {
+    gesture: 'network',
+    name: `input-${selection.id}`,
+    box: boxAround(center, outline.rx + (outline.isBox ? 0 : 6)),
+    hint: t('neighbours-next-input'),
+    edit: (moment) => nextInput(moment, selection.id),
+  };
+  return isCrowded ? [] : [target];
+}
+
+/**
+ * The field as a surface to paint on.
+ * @param {FieldFrame} frame
+ * @returns {StageTarget}
+ */
+export const brushTarget = (frame) => ({
+  gesture: 'network',
+  box: frame.layout.square,
+  drag: (start) => startPainting(frame, start),
+});
+
+/**
+ * The nodes from which an edge can be dragged, and the edges.
+ * @param {Frame} frame
+ * @returns {StageTarget[]}
+ */
+export function edgeTargets({ trace: { header }, layout }) {
+  if (header.algorithm !== 'neighbours') return [];
+  /** @param {Point} at */
+  function optionsAt(at) {
+    const clickedEdge = nearestInRange(
+      header.edges,
+      (ends) => distanceToPath(linkPath(layout, ends), [at]) / HIT_DISTANCE,
+    );
+    return clickedEdge && { clickedEdge };
+  }
+  /** @type {StageTarget[]} */
+  const ends = layout.nodes.map((center, id) => ({
+    gesture: 'network',
+    box: boxAround(center, layout.outline.rx + HIT_DISTANCE),
+    drag: () => startConnecting(layout, id),
+  }));
+  return [...ends, { gesture: 'network', box: { ...ORIGIN, ...layout.size }, optionsAt }];
+}

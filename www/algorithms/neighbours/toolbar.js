@@ -1,0 +1,50 @@
+// The toolbar below a vote among neighbours. It explains the drags of targets.js, chooses the value
+// of the brush, and offers to remove the edge that was clicked.
+
+import { html, nothing } from 'lit';
+import { t } from '../../i18n/index.js';
+import { allowsNodeActions } from '../../store/lesson-state.js';
+import { button } from '../../ui/buttons.js';
+import { withNote } from '../../ui/fault-menus.js';
+import { customNames, nodeLabel } from '../../ui/names.js';
+import { defineView } from '../../ui/view.js';
+import { toggleEdges, valueChoice } from './actions.js';
+import { COLUMNS_MAX, hasRoundTable, isDrawnAsSquares } from './stage-choice.js';
+
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Run } from '../../trace/run.js' */
+
+/**
+ * @param {Run} run
+ * @param {Commands} commands
+ * @param {number[]} ends
+ */
+function removeButton(run, commands, ends) {
+  const [from, to] = ends.map((id) => nodeLabel(customNames(run.trace.header), id));
+  const remove = () =>
+    commands.editRun((moment) => (moment.run === run ? toggleEdges(moment, ends) : null));
+  return button(
+    'remove-edge',
+    withNote(t('neighbours-remove-edge', { from, to }), 'start'),
+    remove,
+    'primary',
+  );
+}
+
+/** @type {import('../../store/algorithm-ui.js').View} */
+export const mount = defineView(({ store }, { commands }) => ({
+  reads: ['lesson', 'comparison', 'stage', store.run],
+  render(state, run) {
+    const { lesson, comparison, stage } = state;
+    const isEditable = lesson ? allowsNodeActions(state) : !comparison;
+    if (run?.trace.header.algorithm !== 'neighbours' || !isEditable) return nothing;
+    if (stage.clickedEdge) return removeButton(run, commands, stage.clickedEdge);
+    const hint = t(hasRoundTable(run) ? 'neighbours-drag' : 'neighbours-no-drag', {
+      max: COLUMNS_MAX,
+    });
+    if (!isDrawnAsSquares(run)) return html`<p class="stage-tools drag-hint">${hint}</p>`;
+    const choose = (/** @type {number} */ brush) =>
+      store.dispatch({ type: 'stage', options: { ...stage, brush } });
+    return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), stage.brush ?? 0, choose)}</div>`;
+  },
+}));

@@ -1,0 +1,161 @@
+// Handles the mouse and touch on the stage: hovering, clicks and drags on the targets of targets.js.
+
+import { distanceBetween } from '../../draw/points.js';
+import { SOURCES } from '../../store/scenario-sources.js';
+import { cancelOnEscape, pointerPosition, trackHover } from '../../ui/view.js';
+import { hitTest, targetAt } from './targets.js';
+
+/** @import { Point } from '../../draw/pen.js' */
+/** @import { Commands } from '../../store/commands/index.js' */
+/** @import { Edit } from '../../store/fault-schedule.js' */
+/** @import { StageOptions, State } from '../../store/state.js' */
+/** @import { Store } from '../../store/store.js' */
+/** @import { Host } from '../../ui/view.js' */
+/** @import { Frame } from './scene.js' */
+/** @import { Drag } from './targets.js' */
+
+/**
+ * @typedef {{ store: Store, editRun: Commands['editRun'], currentFrame: () => Frame | null }} Stage
+ *   `currentFrame` returns the frame for the present state, even if it has not been painted yet
+ */
+
+/** A pointer that moves less than this, in px, clicks rather than drags. */
+const DRAG_DISTANCE_MIN = 10;
+
+/**
+ * Selects a node or message on the stage, or, while the user is picking nodes for an
+ * action such as a partition, toggles the clicked node in that set. While the view "Blocks" is
+ * open, a click on a block shows that block there.
+ * @param {Store} store
+ * @param {State['selection']} target
+ */
+export function chooseOnStage({ state, dispatch }, target) {
+  if (target?.block && state().view === 'blocks' && !state().lesson)
+    dispatch({ type: 'stage', options: { ...state().stage, around: target.block } });
+  else if (!state().picked) dispatch({ type: 'select', target, isOnStage: true });
+  else if (target?.kind === 'node') dispatch({ type: 'pick', node: target.id });
+}
+
+/**
+ * Handles a click. It waits for the runs of earlier edits, and only then looks up what is at the
+ * point, so quick clicks have the same effect as slow ones.
+ * @param {Stage} stage
+ * @param {Point} at
+ */
+export async function clickStage({ store, editRun, currentFrame }, at) {
+  /** Returns the edit at the point. If there is none, it selects what is there. */
+  function findEditOrSelect() {
+    const frame = currentFrame();
+    const edit = frame && targetAt(frame, at, 'edit')?.edit;
+    if (!frame || edit) return edit;
+    const selection = hitTest(frame, at.x, at.y);
+    chooseOnStage(store, selection);
+    const options = !selection && targetAt(frame, at, 'optionsAt')?.optionsAt?.(at);
+    if (options) store.dispatch({ type: 'stage', options: { ...store.state().stage, ...options } });
+    return null;
+  }
+  const { phase, opened, isOpening } = store.state();
+  // Another example may take long to download, and selecting must not wait for that.
+  const isLeavingRun = isOpening && opened && !SOURCES[opened.from].isEdit;
+  if (isLeavingRun && !findEditOrSelect()) return;
+  // Without a run the stage is empty, which after a gesture lasts only a moment.
+  if (phase === 'ready' || (phase === 'running' && opened?.from === 'faults'))
+    await editRun((moment) => findEditOrSelect()?.(moment) ?? null);
+}
+
+/**
+ * @param {Host} host
+ * @param {Record<string, (event: any, at: Point) => unknown>} listeners for events on the canvas
+ */
+function listenOnCanvas({ el, signal }, listeners) {
+  for (const [type, listener] of Object.entries(listeners)) {
+    const handle = (/** @type {any} */ event) =>
+      event.target.matches('.stage-canvas') &&
+      listener(event, pointerPosition(event.target, event));
+    el.addEventListener(type, handle, { signal, passive: false });
+  }
+}
+
+/**
+ * Handles clicks and drags on the stage's canvas.
+ * @param {Host} host
+ * @param {Stage} stage
+ */
+export function trackGestures(host, stage) {
+  const { store, editRun, currentFrame } = stage;
+  /**
+   * The current press. Its drag continues even while the previous drag's run is being computed.
+   * @type {{ start?: Point, drag?: Drag | null, edit?: Edit | null, hasMoved?: boolean }}
+   */
+  let press = {};
+
+  /** @param {StageOptions} [preview] */
+  function showPreview(preview) {
+    const { layout, brush } = store.state().stage;
+    store.dispatch({ type: 'stage', options: { layout, brush, ...preview } });
+  }
+
+  function cancel() {
+    if (press.drag) showPreview();
+    press = { hasMoved: true };
+  }
+
+  listenOnCanvas(host, {
+    pointerdown(event, start) {
+      // A second finger zooms the page.
+      if (event.button !== 0 || !event.isPrimary) return cancel();
+      const frame = currentFrame();
+      press = { start, drag: frame && targetAt(frame, start, 'drag')?.drag?.(start) };
+      if (press.drag) event.target.setPointerCapture(event.pointerId);
+      cancelOnEscape(cancel);
+    },
+    pointermove(event, at) {
+      if (!press.start || event.buttons !== 1) return;
+      press.hasMoved ||= distanceBetween(press.start, at) >= DRAG_DISTANCE_MIN;
+      if (!press.hasMoved || !press.drag) return;
+      const { preview, edit } = press.drag(at);
+      press.edit = edit;
+      store.dispatch({ type: 'play', on: false });
+      showPreview(preview);
+    },
+    pointerup() {
+      // The preview of an edit stays visible until the new run replaces it.
+      if (press.edit) editRun(press.edit);
+      else if (press.drag) showPreview();
+      press = { hasMoved: press.hasMoved };
+    },
+    // The browser cancels the pointer when it begins to scroll.
+    pointercancel: cancel,
+    touchmove: (event) => press.drag && event.preventDefault(),
+    click: (_, at) => press.hasMoved || clickStage(stage, at),
+  });
+}
+
+/**
+ * Highlights what is under the mouse.
+ * @param {Host} host
+ * @param {() => Frame | null} paintedFrame
+ * @returns {() => string | undefined} gives the name of the target whose hint is to be shown
+ */
+export function trackHint(host, paintedFrame) {
+  /** @type {string | undefined} */
+  let hintedName;
+  /** @param {string} [name] */
+  function showHint(name) {
+    if (name === hintedName) return;
+    hintedName = name;
+    host.update();
+  }
+  trackHover(host, (event) => {
+    const canvas = host.query('.stage-canvas');
+    const frame = event.target === canvas ? paintedFrame() : null;
+    const at = pointerPosition(canvas, event);
+    const target = frame && event.buttons === 0 ? targetAt(frame, at, 'edit') : null;
+    showHint(target?.name);
+    return frame && !target ? hitTest(frame, at.x, at.y) : null;
+  });
+  // After a click, the hint would cover the result.
+  const hideHint = () => showHint();
+  listenOnCanvas(host, { pointerout: hideHint, click: hideHint });
+  return () => hintedName;
+}

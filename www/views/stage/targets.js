@@ -1,0 +1,186 @@
+// The parts of the stage that respond to the pointer. A renderer declares them in `targets`, each
+// with what a click or a drag does. This module finds and outlines them, and pointer.js handles the
+// input.
+
+import { addRoundedRect, drawCenteredText } from '../../draw/glyphs.js';
+import { estimateTextWidth } from '../../draw/pen.js';
+import { boxAround, boxCenter, boxesBeside, placeLabel } from '../../draw/text-layout.js';
+import { allowsNodeActions, stepShowsPart } from '../../store/lesson-state.js';
+import { memoizeWeak } from '../../trace/memoize.js';
+
+/** @import { Box, Pen, Point } from '../../draw/pen.js' */
+/** @import { Edit } from '../../store/fault-schedule.js' */
+/** @import { StageOptions, State } from '../../store/state.js' */
+/** @import { Frame } from './scene.js' */
+
+/**
+ * What a gesture changes: what a faulty node says, who is faulty and what the commander orders, the
+ * moves of miners, or the network and its inputs. A lesson allows only some of these.
+ * @typedef {'lies' | 'roles' | 'winners' | 'network'} GestureKind
+ */
+/**
+ * @typedef {object} StageTarget
+ * @property {Box} box in the picture's px
+ * @property {(at: Point) => State['selection']} [selectionAt] what a click selects, unless it edits
+ * @property {GestureKind} [gesture] the target exists only in scenes that allow this kind of
+ *   gesture. Required for all of the following
+ * @property {string} [name] identifies the target from one frame to the next, such as `mask-3`
+ * @property {Edit} [edit] what a click does. The stage outlines a target that has an edit
+ * @property {string} [hint] says what the edit does, while the mouse is over the target
+ * @property {string} [legend] explains the outline in the legend, if the usual words would mislead
+ * @property {(pen: Pen) => void} [draw] draws a control that figures do not have, around the origin
+ * @property {(start: Point) => Drag} [drag] begins a drag
+ * @property {(at: Point) => StageOptions | null} [optionsAt] the options to set after a click that
+ *   has hit nothing else
+ */
+/**
+ * Is called for each move of the pointer. Returns the options with which the renderer draws the
+ * unfinished change, and the edit that a release at this point makes.
+ * @typedef {(to: Point) => { preview: StageOptions, edit: Edit | null }} Drag
+ */
+
+/** The least width and height of the area in which a gesture begins, in px (WCAG 2.2, 2.5.8). */
+export const TARGET_SIZE_MIN = 24;
+/** How close the pointer must be to a small message or node to hit it, in px. */
+const HIT_DISTANCE = { message: 9, node: 20 };
+const HINT = { fontSize: 13, height: 24, padding: 16, distance: 6 };
+
+/**
+ * The kinds of gesture that the stage accepts.
+ * @param {State} state
+ * @param {boolean} [hasControls] false in a frame that hides the controls. A lesson keeps its own
+ * @returns {GestureKind[]}
+ */
+export function allowedGestures(state, hasControls = true) {
+  const { lesson, picked, comparison } = state;
+  if (picked || comparison) return [];
+  if (!lesson) return hasControls ? ['lies', 'roles', 'winners', 'network'] : [];
+  if (lesson.hasLieLabels) return ['lies'];
+  const allows = (/** @type {string} */ part) =>
+    allowsNodeActions(state) && stepShowsPart(state, part);
+  return /** @type {GestureKind[]} */ (
+    [allows('winners') && 'winners', allows('actions') && 'network'].filter(Boolean)
+  );
+}
+
+/** @type {(frame: Frame) => StageTarget[]} the targets of a frame; cached per frame */
+export const targetsOf = memoizeWeak((frame) =>
+  (frame.renderer.targets?.(frame) ?? []).filter(
+    ({ gesture }) => !gesture || frame.gestures.includes(gesture),
+  ),
+);
+
+/**
+ * @param {Box} box
+ * @param {Point} at
+ * @returns {number} 0 at the centre of the box, and 1 on its border
+ */
+function boxDistance(box, at, sizeMin = 0) {
+  const { x, y } = boxCenter(box);
+  return Math.max(
+    (2 * Math.abs(at.x - x)) / Math.max(box.width, sizeMin),
+    (2 * Math.abs(at.y - y)) / Math.max(box.height, sizeMin),
+  );
+}
+
+/**
+ * The target at a point, among those that have the member `ability`.
+ * @param {Frame} frame
+ * @param {Point} at
+ * @param {'selectionAt' | 'edit' | 'drag' | 'optionsAt'} ability
+ */
+export const targetAt = (frame, at, ability) =>
+  nearestInRange(
+    targetsOf(frame).filter((target) => target[ability]),
+    ({ box, gesture }) => boxDistance(box, at, gesture ? TARGET_SIZE_MIN : 0),
+  );
+
+/**
+ * Finds the node or message that a click selects. In order of preference: a message's full picture,
+ * a target of the renderer, a node, or the nearest message or node within `HIT_DISTANCE`.
+ * @param {Frame} frame
+ * @param {number} x
+ * @param {number} y
+ * @returns {State['selection']}
+ */
+export function hitTest(frame, x, y) {
+  const point = { x, y };
+  const { messages } = frame;
+  const hitFigure = nearestInRange(messages, ({ box }) =>
+    box ? boxDistance(box, point) : Infinity,
+  );
+  if (hitFigure) return { kind: 'message', id: hitFigure.id };
+  const selection = targetAt(frame, point, 'selectionAt')?.selectionAt?.(point);
+  if (selection) return selection;
+  const { nodes, centers = nodes, outline } = frame.layout;
+  const distance = (/** @type {Point} */ at, rx = 1, ry = rx) =>
+    Math.hypot((at.x - x) / rx, (at.y - y) / ry);
+  const hitNode = nearestInRange(centers.keys(), (id) =>
+    outline.isBox
+      ? boxDistance(boxAround(centers[id], outline.rx, outline.ry), point)
+      : distance(centers[id], outline.rx + 3, outline.ry + 3),
+  );
+  if (hitNode !== null) return { kind: 'node', id: hitNode };
+  const message = nearestInRange(messages, (at) => distance(at, HIT_DISTANCE.message));
+  if (message) return { kind: 'message', id: message.id };
+  const node = nearestInRange(centers.keys(), (id) => distance(centers[id], HIT_DISTANCE.node));
+  return node === null ? null : { kind: 'node', id: node };
+}
+
+/**
+ * Finds the item with the smallest `distanceOf`, among those for which it is at most 1.
+ * @template T
+ * @param {Iterable<T>} items
+ * @param {(item: T) => number} distanceOf
+ * @returns {T | null} the nearest item; null if every distance exceeds 1
+ */
+export function nearestInRange(items, distanceOf) {
+  let minDistance = 1;
+  let nearestItem = null;
+  for (const item of items) {
+    const distance = distanceOf(item);
+    if (distance <= minDistance) [minDistance, nearestItem] = [distance, item];
+  }
+  return nearestItem;
+}
+
+/**
+ * Draws the outline that marks everything on the stage that a click changes.
+ * @param {Pen} pen
+ * @param {Box} box
+ */
+export function drawOutline(pen, box, style = 'target') {
+  addRoundedRect(pen, box, Math.min(box.width, box.height, 2 * TARGET_SIZE_MIN) / 3).paint(style);
+}
+
+/**
+ * Outlines the targets that have an edit, and draws their controls.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ */
+export function drawTargets(pen, frame) {
+  if (frame.gestures.length === 0) return;
+  for (const { box, edit, draw } of targetsOf(frame)) {
+    if (edit) drawOutline(pen, box);
+    if (draw) pen.group(boxCenter(box), draw);
+  }
+}
+
+/**
+ * Emphasizes the target under the mouse, and says beside it what a click does.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ * @param {StageTarget} target
+ */
+export function drawHint(pen, frame, { box, hint = '' }) {
+  const { size } = frame.layout;
+  const width = estimateTextWidth(hint, HINT.fontSize, 600) + HINT.padding;
+  const candidates = boxesBeside(box, { width, height: HINT.height }, size, [HINT.distance]);
+  const label =
+    placeLabel(candidates, [...frame.renderer.obstacles(frame)], size) ??
+    placeLabel(candidates, [], size);
+  drawOutline(pen, box, 'selected');
+  if (!label) return;
+  drawOutline(pen, label, 'ink');
+  drawCenteredText(pen, hint, boxCenter(label), 'hint', HINT.fontSize);
+}
