@@ -16,7 +16,7 @@ import { troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 
 const MINERS = 'lottery&n=4&blocks=6&delay=250ms';
-const SEEDS = Array.from({ length: byLevel(3, 20, 200) }, (_, i) => FIRST_SEED + i);
+const SEEDS = Array.from({ length: byLevel(2, 20, 200) }, (_, i) => FIRST_SEED + i);
 
 /**
  * Opens a run, by default at its end.

@@ -9,6 +9,7 @@ import { currentEntryIndex, displayedStory } from '../../www/views/story/display
 import { pageWith } from './support/commands.js';
 import { startClock } from './support/player.js';
 import { storeAt } from './support/store.js';
+import { slowTest } from './support/slow-test.js';
 
 const SCENARIOS = [
   'v=2&alg=neighbours&n=9&seed=2',
@@ -81,7 +82,7 @@ test('three rounds take few presses, and each round is a stop', () => {
 /** The ticks of a round in lockstep, with the default delay and jitter. */
 const ROUND = 12_500;
 
-test('in lockstep, Page Down plays exactly one round, and Page Up goes back one', () => {
+slowTest('in lockstep, Page Down plays exactly one round, and Page Up goes back one', () => {
   const variants = [
     't=0',
     't=1',

@@ -9,6 +9,7 @@ import { emptyCellValue, decode } from '../../www/trace/decode.js';
 import { parse, run } from './support/core.js';
 import { handMadeTrace } from './support/hand-made-trace.js';
 import { runOf } from './support/store.js';
+import { slowTest } from './support/slow-test.js';
 
 /** @import { Trace } from '../../www/trace/decode.js' */
 
@@ -125,7 +126,7 @@ test('a truncated buffer is refused', () => {
   for (const end of [0, 10, 40, -8]) assert.throws(() => decode(buffer.slice(0, end)), RangeError);
 });
 
-test('the page knows every column that the core writes for an example', () => {
+slowTest('the page knows every column that the core writes for an example', () => {
   for (const { text } of EXAMPLES) {
     if (parse(text).parsed.cost.band === 'refuse') continue;
     const trace = decode(run(text).buffer);

@@ -28,14 +28,24 @@ const SLOW_CORE_TESTS: &[&str] = &[
     "same_verdicts::",
     // They need many runs for their statistics.
     "a_random_number_of_traitors_is_uniform",
+    "a_third_of_the_grids_with_random_ties",
+    "chains_fork_as_often_as_theory_says",
     "gossip::reference_results::",
     "model_checking::ben_or",
     "random_agreement_takes",
+    "sweeps_match_the_markov_chain",
+    "the_risk_of_a_double_spend_is_the_same",
     // They run everything in a list, or up to a limit.
+    "a_link_that_was_cut_is_flagged",
     "cli::documented_commands::",
+    "each_mistake_is_named_with_its_line",
     "each_name_of_the_list_is_a_scenario",
     "every_kind_of_fault_is_in_the_trace",
+    "raised_limits::",
+    "the_fuzz_targets_pass_with_kept_inputs",
     "the_largest_army_runs_to_its_end",
+    "the_programs_of_the_library_run_with_fifty_nodes",
+    "unused_keys::each_key_of",
 ];
 
 /// The flags of the command.

@@ -6,6 +6,7 @@ import { controls } from '../../../www/algorithms/neighbours/controls.js';
 import { parseParams } from '../../../www/trace/scenario.js';
 import { openFile, readFile } from '../../../www/ui/open-file.js';
 import { pageWith } from '../support/commands.js';
+import { slowTest } from '../support/slow-test.js';
 
 /**
  * @param {string} settings of the run that is open before
@@ -48,7 +49,7 @@ test('switching from a large edge list to a complete graph reduces the nodes', a
   assert.equal(page.store.run()?.trace.header.n, 144);
 });
 
-test('a file that cannot be used leaves the run alone', async () => {
+slowTest('a file that cannot be used leaves the run alone', async () => {
   const star = Array.from({ length: 10_000 }, (_, id) => `0 ${id}`).join('\n');
   for (const [content, reason] of /** @type {[BlobPart, RegExp][]} */ ([
     ['', /is empty/],

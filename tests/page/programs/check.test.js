@@ -22,6 +22,7 @@ import { pageWithPrograms } from '../support/commands.js';
 import { ask, call, parse } from '../support/core.js';
 import { markupOf } from '../support/template.js';
 import { IS_LONG } from '../support/level.js';
+import { slowTest } from '../support/slow-test.js';
 
 const RUN =
   'v=2&alg=program&n=4&faulty=0&strategy=flip&inputs=a,a,a,a&seed=9&loss=0.1&problem=agreement';
@@ -244,20 +245,23 @@ test('after a check without a result, Check goes on with further runs', async ()
 });
 
 // tests/core/checker/job.rs compares the command and a lesson with the same file.
-test('the page gives the stored results, and a lesson shows the same counterexample', async () => {
-  const read = (/** @type {string} */ file) =>
-    readFileSync(new URL(`../../data/checks/${file}`, import.meta.url), 'utf8');
-  const stored = JSON.parse(read('results.json'));
-  for (const name of IS_LONG ? Object.keys(stored) : ['random', 'right']) {
-    const page = await visit('v=2&alg=program&n=4');
-    page.typeProgram(read(`${name}.py`));
-    await page.check();
-    const { text, report } = page.state().check;
-    assert.deepEqual({ ...report, ...stored[name] }, report, name);
-    if (report?.scenario)
-      assert.equal(ask('breaks in 20000 tries with t=1', text).scenario, report.scenario);
-  }
-});
+slowTest(
+  'the page gives the stored results, and a lesson shows the same counterexample',
+  async () => {
+    const read = (/** @type {string} */ file) =>
+      readFileSync(new URL(`../../data/checks/${file}`, import.meta.url), 'utf8');
+    const stored = JSON.parse(read('results.json'));
+    for (const name of IS_LONG ? Object.keys(stored) : ['random', 'right']) {
+      const page = await visit('v=2&alg=program&n=4');
+      page.typeProgram(read(`${name}.py`));
+      await page.check();
+      const { text, report } = page.state().check;
+      assert.deepEqual({ ...report, ...stored[name] }, report, name);
+      if (report?.scenario)
+        assert.equal(ask('breaks in 20000 tries with t=1', text).scenario, report.scenario);
+    }
+  },
+);
 
 test('a counterexample names both rounds of a late lie, and a changed decision in its heading', async (context) => {
   const late = readFileSync(

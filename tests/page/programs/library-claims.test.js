@@ -11,6 +11,7 @@ import { recordOf } from '../claims/record.js';
 import { parse, run as simulate } from '../support/core.js';
 import { byLevel } from '../support/level.js';
 import { chooser } from '../support/random.js';
+import { slowTest } from '../support/slow-test.js';
 
 const LIBRARY = new URL('../../../crate/programs/library/', import.meta.url);
 const PROGRAMS = readdirSync(LIBRARY).map((name) => ({
@@ -72,7 +73,7 @@ test('every timer of the library is set from a constant', () => {
     }
 });
 
-test('a run that does not finish names the timeouts, and longer ones let it finish', () => {
+slowTest('a run that does not finish names the timeouts, and longer ones let it finish', () => {
   const raft = 'ELECTION_TIMEOUT_MIN:150, ELECTION_TIMEOUT_MAX:300, HEARTBEAT_TIMEOUT:75';
   for (const [settings, timeouts, longer] of [
     ['paxos&n=3&delay=100ms', 'TIMEOUT:100, TIMEOUT_STEP:30', 'TIMEOUT:1000'],

@@ -1,9 +1,14 @@
 // The core under Node, as a worker of the page has it.
 
 import { readFileSync } from 'node:fs';
+import { setFlagsFromString } from 'node:v8';
 import { call, initSync } from '../../../www/pkg/bivouac_wasm.js';
 
 export { call };
+
+// Each test file is a short process, in which V8 would spend more time on optimising the core than
+// that saves. With this budget, it optimises only the hottest functions.
+if (process.env.NODE_TEST_CONTEXT) setFlagsFromString('--wasm-tiering-budget=200000000');
 
 const module = readFileSync(new URL('../../../www/pkg/bivouac_wasm_bg.wasm', import.meta.url));
 const core = initSync({ module });
