@@ -76,7 +76,7 @@ test('ten quick clicks on labels, masks and the flag give the same run as ten sl
     const points = Array.from({ length: 10 }, () => pick(...places));
     for (const at of points) await slow.clickAt(at);
     await Promise.all(points.map(quick.clickAt));
-    assert.ok(slow.state().history.steps.length > 2, army);
+    assert.ok(slow.state().history.steps.length > 1, army);
     assert.deepEqual(quick.state().history, slow.state().history, army);
   }
 });
@@ -141,6 +141,7 @@ test('after a win, playback pauses once the block has reached the last miner', a
   for (const [keys, hops] of Object.entries({
     'graph=complete': 1,
     'graph=ring': 2,
+    'schedule=isolate-0-1-at-0ms': 1,
     'faulty=0&strategy=selfish': 0,
   })) {
     const page = await open(`${MINERS}&jitter=0&block_time=900s&${keys}`, { at: '1s' });

@@ -91,14 +91,15 @@ for (const [example, extraStep] of Object.entries({
         ...page.controls().map(({ name, label, value, formatValue = String }) => ({
           name,
           label,
+          value,
           text: formatValue(value),
         })),
-        { name: 'seed', label: 'seed', text: page.parsed().seed },
+        { name: 'seed', label: 'seed', value: page.parsed().seed, text: page.parsed().seed },
       ];
       for (let step = 0; step < 20; step++) {
         page.dispatch({ type: 'seek', now: pick(0, page.state().ticks / 2, Infinity, Infinity) });
         page.dispatch(selectAction('node', pick(0, 1, page.parsed().n - 1)));
-        const before = new Map(settings().map(({ name, text }) => [name, text]));
+        const before = new Map(settings().map(({ name, value }) => [name, value]));
         const { scenario, now } = page.state();
         const kind = pick(
           'control',
@@ -116,8 +117,8 @@ for (const [example, extraStep] of Object.entries({
           .state()
           .notices.map(({ message }) => message)
           .join(' ');
-        for (const { name, label, text } of settings()) {
-          if (touched.includes(name) || text === (before.get(name) ?? text)) continue;
+        for (const { name, label, value, text } of settings()) {
+          if (touched.includes(name) || value === (before.get(name) ?? value)) continue;
           assert.ok(notices.includes(label) && notices.includes(text), `${label}: ${what}`);
         }
       }

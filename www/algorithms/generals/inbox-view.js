@@ -17,7 +17,7 @@ import {
 } from '../../ui/view.js';
 import { shownNode } from '../../views/details/parts.js';
 import { legendEntry, falseMessageKey, lineSymbol, withLegend } from '../../views/stage/legend.js';
-import { buildScene } from '../../views/stage/scene.js';
+import { buildScene, sceneInputs } from '../../views/stage/scene.js';
 import { forecastTable } from './received-counts.js';
 import { inboxTable, resultLine } from './inbox.js';
 import { COMMANDER, hasRelays, hasTree, usesFlatMajority, tracedGeneral } from './orders.js';
@@ -123,6 +123,7 @@ export const mount = defineView((host, { commands }) => {
   trackHover(host);
   return {
     responsive: true,
+    reads: [...sceneInputs(store), 'phase', 'preview'],
     render(state, run) {
       treeToDraw = null;
       // Keep the previous run's inbox until the new run is ready, so that the stage does not change

@@ -3,6 +3,7 @@
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../../i18n/index.js';
 import { addFault, isAtEnd, removeFault } from '../../store/fault-schedule.js';
+import { recordedOutcome } from '../../trace/decode.js';
 import { MS } from '../../trace/time.js';
 import { actionButton, faultSection } from '../../ui/fault-menus.js';
 import { chainOf } from './chain.js';
@@ -55,12 +56,15 @@ const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?
 export function pauseAfter(run, { kind, tick }) {
   if (kind !== 'win') return null;
   const block = chainOf(run).blocks.findLast((one) => one.winEvent !== null && one.tick === tick);
-  const { about, queued, arrived } = run.trace.messages;
+  const { about, from, queued, arrived } = run.trace.messages;
   // Deliveries are sorted by arrival. One that begins after a gap has another cause, such as a
   // healed network.
   let pause = tick;
-  for (const id of firstDeliveries(run.trace))
-    if (about[id] === block?.id && queued[id] <= pause) pause = arrived[id];
+  for (const id of firstDeliveries(run.trace)) {
+    if (about[id] !== block?.id || queued[id] > pause) continue;
+    // The user sees the miner's own copies fail at a wall, but need not wait for relayed ones.
+    if (from[id] === block.miner || recordedOutcome(run.trace, id) !== 'lost') pause = arrived[id];
+  }
   return Math.min(pause, run.trace.header.ticks);
 }
 

@@ -152,7 +152,9 @@ export function createCheckerCommands(
     // For a Python program, the Story consists of the checker's steps followed by one entry for the
     // violation, so `story.length` is the index of that entry.
     const entry = state().preview?.parsed?.has_program ? story.length : undefined;
-    dispatch({ type: 'seek', now: tickOf(violation), entry });
+    // At the end of a run of generals, the user's next change shows its result at once.
+    const showsEnd = keepsExperiment(state()) && state().ui?.skipsReplay;
+    dispatch({ type: 'seek', now: showsEnd ? Infinity : tickOf(violation), entry });
     // In the tab "Code", also select the violating node, so that the editor shows its lines and
     // variables.
     if (state().view === 'code' && id !== undefined) dispatch(selectAction('node', id));

@@ -139,12 +139,9 @@ function keptSettings(state) {
   const parsed = state.preview?.parsed;
   if (!parsed || !keepsExperiment(state)) return {};
   const { values, schedule } = parsed;
-  const faulty = sort(
-    union(
-      parsed.faulty,
-      schedule.flatMap((entry) => entry.changes_side ?? []),
-    ),
-  );
+  const corruptions = schedule.filter(({ text }) => text.startsWith('corrupt-'));
+  const laterFaulty = corruptions.flatMap((entry) => entry.changes_side ?? []);
+  const faulty = sort(union(parsed.faulty, laterFaulty));
   if (state.check.triesOtherFaulty)
     return { m: values.m, messengers: values.messengers, t_max: faulty.length || 1 };
   const kept = state.ui?.searchKeeps?.map((key) => [key, values[key]]) ?? [];

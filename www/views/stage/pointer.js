@@ -154,8 +154,10 @@ export function trackHint(host, paintedFrame) {
     showHint(target?.name);
     return frame && !target ? hitTest(frame, at.x, at.y) : null;
   });
-  // After a click, the hint would cover the result.
-  const hideHint = () => showHint();
-  listenOnCanvas(host, { pointerout: hideHint, click: hideHint });
+  listenOnCanvas(host, {
+    pointerout: () => showHint(),
+    // The hint would cover the result of a click, so it is left out when that is painted.
+    click: () => (hintedName = undefined),
+  });
   return () => hintedName;
 }

@@ -138,6 +138,25 @@ export function buildScene(run, state) {
 }
 
 /**
+ * All that `buildScene` reads, as the `reads` of a view. Without it, a view would draw the old run
+ * again at each step of opening a new one, and so delay the result of an edit.
+ * @param {import('../../store/store.js').Store} store
+ * @returns {NonNullable<import('../../ui/view.js').View['reads']>}
+ */
+export const sceneInputs = (store) => [
+  'now',
+  'selection',
+  'hover',
+  'picked',
+  'playing',
+  'stage',
+  'lesson',
+  store.run,
+  (state) => shownEntry(state, store.run())?.node,
+  (state) => shownEntry(state, store.run())?.tick,
+];
+
+/**
  * Returns true if the stage draws a message. While a lesson shows the viewpoint of one node, only
  * the messages to that node are drawn.
  * @param {Scene} scene

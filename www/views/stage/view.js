@@ -10,7 +10,7 @@ import { defineView, paintCanvas, measurePictureArea, switchView } from '../../u
 import { describeNode, drawFrame, buildFrame, layOut, createLayoutCache } from './frame.js';
 import { drawLegend, LEGEND_HEIGHT, stageLegend, withLegend } from './legend.js';
 import { chooseOnStage, trackGestures, trackHint } from './pointer.js';
-import { buildScene } from './scene.js';
+import { buildScene, sceneInputs } from './scene.js';
 import { allowedGestures, drawHint, targetsOf } from './targets.js';
 
 /** @import { Size } from '../../draw/pen.js' */
@@ -78,7 +78,7 @@ export const mount = defineView((host, { commands }) => {
 
   return {
     responsive: true,
-    reads: [(state) => state, store.run],
+    reads: [...sceneInputs(store), 'comparison'],
     render: () => html`${listBox(store, columns)}${footer}`,
     // Skip the first call: a responsive view is rendered again once its size is known.
     updated(state, previous) {

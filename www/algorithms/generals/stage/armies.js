@@ -5,11 +5,12 @@ import { estimateTextWidth } from '../../../draw/pen.js';
 import { angleBetween, distanceBetween, pointAround } from '../../../draw/points.js';
 import { boxAround, boxCenter, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
 import { COMMANDER, heldOrder } from '../orders.js';
 import { ALL_ARROWS_GENERALS_MAX, buildArrows, boxesAlong, tipBox } from './arrows.js';
 import { drawSoldiers } from './glyphs.js';
 
-/** @import { Box, Pen } from '../../../draw/pen.js' */
+/** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Camp, Ring } from './layout.js' */
 /** @import { CampFrame } from './renderer.js' */
 
@@ -23,6 +24,12 @@ const ADVANCE_SCALE_MIN = 0.8;
 const LABEL_SIZE = 13;
 /** The places at which an army may stand, relative to its camp, in px at scale 1. */
 const ARMY_OFFSETS = cross(range(-154, 155, 14), range(-112, 127, 14), (x, y) => ({ x, y }));
+
+/**
+ * The results of `candidatePlaces` by order, because computing them would take most of a frame.
+ * @type {(camp: Camp) => Record<string, Point[]>}
+ */
+const cachedPlaces = memoizeWeak(() => ({}));
 
 /**
  * Places the armies once the run has ended. If there is too little room, all of them go without
@@ -48,9 +55,8 @@ export function placeArmies(frame, obstacles) {
       const label = hasLabels ? t(`stage-army.${value}`) : '';
       const rx = Math.max(27 * scale, estimateTextWidth(label, LABEL_SIZE, 700) / 2) + 2;
       const ry = 17 * scale + 3 + (hasLabels ? LABEL_SIZE / 2 : 0);
-      const boxes = candidatePlaces(camp, value, layout).map(({ x, y }) =>
-        boxAround({ x, y: y - ry + 3 }, rx, ry),
-      );
+      const places = (cachedPlaces(camp)[value] ??= candidatePlaces(camp, value, layout));
+      const boxes = places.map(({ x, y }) => boxAround({ x, y: y - ry + 3 }, rx, ry));
       const box = placeLabel(boxes, occupiedBoxes, layout.size);
       return box && { ...box, camp, value, label, scale };
     });

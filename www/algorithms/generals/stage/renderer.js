@@ -18,7 +18,7 @@ import { nodeLabel, roundText } from '../../../ui/names.js';
 import { legendEntry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { transitProgress } from '../../../views/stage/messages.js';
 import { isLockstep } from '../../../trace/lockstep.js';
-import { memoizeWeak } from '../../../trace/memoize.js';
+import { memoizeLast, memoizeWeak } from '../../../trace/memoize.js';
 import { showsOnlyFollowedNode } from '../../../store/lesson-state.js';
 import {
   hasByzantine,
@@ -95,12 +95,20 @@ export const campRenderer = {
 };
 
 /**
+ * Most edits leave the camps where they are, so the next run reuses them and their cached routes.
+ * @type {(n: number, width: number, height: number, hasSets: boolean) => Ring}
+ */
+const lastArrangement = memoizeLast((n, width, height, hasSets) =>
+  arrangeCamps(n, { width, height }, hasSets),
+);
+
+/**
  * @param {Scene} scene
  * @param {Size} size
  */
 function layOut(scene, size) {
   const { header } = scene.trace;
-  const arrangement = arrangeCamps(header.n, size, isSigned(scene));
+  const arrangement = lastArrangement(header.n, size.width, size.height, isSigned(scene));
   const { nodes, city, scale, figure } = arrangement;
   // In lockstep, a whole round rides at once, so the riders of a larger army are smaller.
   const riderScale = clamp(isLockstep(header) ? 4 / header.n : 1, 0.55, arrangement.riderScale);

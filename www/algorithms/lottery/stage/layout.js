@@ -109,7 +109,8 @@ function arcRoute(one, other, { nodes, r }) {
  * @returns {number | undefined} undefined for a client's message, which comes from outside the row
  */
 function wallFraction({ trace: { header, messages }, index }, id) {
-  const [from, to] = [messages.from[id], messages.to[id]];
+  const from = messages.from[id];
+  const to = messages.to[id];
   if (Math.max(from, to) >= nonClientCount(header)) return undefined;
   const step = Math.sign(to - from);
   const miners = range(from + step, to + step, step);
