@@ -62,10 +62,11 @@ for (const scenario of sampleOf(SCENARIOS, { quick: 3 })) {
   });
 
   test(`a partition tints its groups, and a single cut stays visible: ${scenario}`, () => {
-    const { run, now } = momentOf(`${scenario}&schedule=isolate-0-1-at-0ms`, 0.5);
+    // These groups are not contiguous, so a row of miners has no wall for them.
+    const { run, now } = momentOf(`${scenario}&schedule=isolate-0-2-at-0ms`, 0.5);
     const { text } = draw(sceneAt(run, { now }));
     assert.equal(text.match(/data-partition/g)?.length, 2);
-    assert.match(text, /data-partition="0 1"/);
+    assert.match(text, /data-partition="0 2"/);
     assert.doesNotMatch(text, /connection cut|connected to all/);
     const peer = run.trace.header.edges.find(([one]) => one === 0)?.[1] ?? 1;
     const cut = momentOf(`${scenario}&schedule=cut-0-from-${peer}-at-0ms`, 0.5);

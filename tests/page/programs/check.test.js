@@ -16,10 +16,11 @@ import {
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { isSameRunScenario, withParams } from '../../../www/trace/scenario.js';
 import { buttonText, result } from '../../../www/programs/checker/view.js';
-import { shownEntry, displayedStory } from '../../../www/views/story/displayed.js';
+import { displayedStory } from '../../../www/views/story/displayed.js';
 import { runCheck } from '../../../www/programs/checker/job.js';
 import { pageWithPrograms } from '../support/commands.js';
 import { ask, call, parse } from '../support/core.js';
+import { sentenceIn } from '../support/store.js';
 import { markupOf } from '../support/template.js';
 import { IS_LONG } from '../support/level.js';
 import { slowTest } from '../support/slow-test.js';
@@ -155,10 +156,7 @@ test('OM(1) fails among three, and its counterexample leaves the model as it was
   await page.check();
   assert.match(markupOf(result(page.state().check)), /Violated: validity.*1 of 3 nodes/s);
   assert.ok(showsCounterexample(page.state()) && isCheckResultCurrent(page.state()));
-  assert.match(
-    shownEntry(page.state(), page.run())?.failure ?? '',
-    /against the loyal commander’s order/,
-  );
+  assert.match(sentenceIn(page), /against the loyal commander’s order/);
   const story = displayedStory(page.state(), page.run()).map(({ text }) => text);
   assert.match(story.join(), /General \d is a traitor/);
   assert.doesNotMatch(story.join(), /Node|relay|Byzantine/);

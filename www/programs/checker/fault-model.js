@@ -145,7 +145,7 @@ function keptSettings(state) {
   if (state.check.triesOtherFaulty)
     return { m: values.m, messengers: values.messengers, t_max: faulty.length || 1 };
   const kept = state.ui?.searchKeeps?.map((key) => [key, values[key]]) ?? [];
-  return { ...Object.fromEntries(kept), faulty, t_max: faulty.length };
+  return { ...Object.fromEntries(kept), faulty, faults: 'byzantine', t_max: faulty.length };
 }
 
 /**

@@ -301,14 +301,17 @@ const tagCandidates = (frame, id, route, { size, mayHaveWords }) =>
  * and is omitted if it fits nowhere.
  * @param {Frame} frame
  * @param {number} scale the scale of the camps
- * @param {{ firm: Box[], soft: Box[] }} obstacles a traitor's tag is a control, so rather than being
- *   omitted, it may cover the soft ones and the tips of arrows
+ * @param {{ firm: Box[], soft: Box[] }} obstacles rather than being omitted, a tag that a click
+ *   flips may cover the soft ones, and even the tip of an arrow if a lesson's task needs the tag
  * @param {boolean} hasLetters true to use letters even where words would fit
  */
 export function placeTags(frame, scale, { firm, soft }, hasLetters) {
   const arrows = buildArrows(frame);
   const occupiedBoxes = [...firm];
-  const avoidedBoxes = [...soft, ...arrows.map(tipBox)];
+  const tips = arrows.map(tipBox);
+  const avoidedBoxes = [...soft, ...tips];
+  const isEditable = frame.gestures.includes('lies');
+  const isInLesson = frame.focus !== null;
   const traitorsFirst = sort(
     arrows.filter(({ isFaint, taggedIds }) => !isFaint && taggedIds.length > 0),
     ({ taggedIds }) => !taggedIds.some((id) => isChoosable(frame, id)),
@@ -326,7 +329,8 @@ export function placeTags(frame, scale, { firm, soft }, hasLetters) {
       const box =
         clearOf([...avoidedBoxes, ...lines]) ??
         clearOf(avoidedBoxes) ??
-        (isControl && (clearOf(arrows.map(tipBox)) ?? clearOf([])));
+        (isControl && isEditable ? clearOf(tips) : null) ??
+        (isControl && isEditable && isInLesson ? clearOf([]) : null);
       if (!box) return [];
       occupiedBoxes.push(isControl ? tagOutline(box, 2) : box);
       return { ...box, data, isControl };
