@@ -140,7 +140,8 @@ test('by keyboard alone a node is made faulty, a link is cut, and both are undon
   await expect(page.locator('[data-node="2"]')).toBeVisible();
   await act(page, 'turn').focus();
   await page.keyboard.press('Enter');
-  await expect.poll(() => address(page)).toMatch(/schedule=corrupt-2-at-6ms/);
+  // The node has already sent its last vote, so it becomes faulty from the start.
+  await expect.poll(() => address(page)).toMatch(/faulty=2,5,6/);
   await page.locator('.more-faults summary').press('Enter');
   await page.locator('#cut-peer').focus();
   await page.keyboard.press('ArrowDown');
@@ -150,7 +151,7 @@ test('by keyboard alone a node is made faulty, a link is cut, and both are undon
   await act(page, 'crash').focus();
   await page.keyboard.press('Control+z');
   await page.keyboard.press('Control+z');
-  await expect.poll(() => address(page)).not.toContain('schedule=');
+  await expect.poll(() => address(page)).not.toMatch(/schedule=|faulty=2/);
 });
 
 test('the page says which faults of a link had no effect', async ({ page }) => {
