@@ -80,7 +80,8 @@ function startConnecting({ nodes, outline }, from) {
 }
 
 /**
- * The selected node, unless other nodes are so close that its target would cover them.
+ * The target that changes the selected node's initial value. There is none if it would cover other
+ * nodes.
  * @param {Frame} frame
  * @returns {StageTarget[]}
  */

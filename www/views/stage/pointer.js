@@ -58,7 +58,7 @@ export async function clickStage({ store, editRun, currentFrame }, at) {
   // Another example may take long to download, and selecting must not wait for that.
   const isLeavingRun = isOpening && opened && !SOURCES[opened.from].isEdit;
   if (isLeavingRun && !findEditOrSelect()) return;
-  // Without a run the stage is empty, which after a gesture lasts only a moment.
+  // A click on the empty stage counts only while the run of an earlier gesture is being computed.
   if (phase === 'ready' || (phase === 'running' && opened?.from === 'faults'))
     await editRun((moment) => findEditOrSelect()?.(moment) ?? null);
 }
