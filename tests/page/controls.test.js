@@ -317,7 +317,7 @@ test('quick changes build on each other, and the stage is never empty', async ()
   page.store.subscribe(({ phase }) => phases.add(page.store.run() && phase));
   await Promise.all([page.move('n', '10'), page.move('t', '3'), page.anotherRun()]);
   const { scenario, now, playing } = page.store.state();
-  assert.deepEqual([scenario, now, playing], ['v=2&alg=om&n=10&m=2&t=3&seed=2', 0, true]);
+  assert.deepEqual([scenario, now, playing], ['v=2&alg=om&n=10&m=2&faulty=5,6,9&seed=2', 0, true]);
   assert.deepEqual([...phases], ['ready']);
 });
 

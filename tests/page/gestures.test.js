@@ -7,6 +7,8 @@ import { selectAction } from '../../www/store/state.js';
 import { drawFrame } from '../../www/views/stage/frame.js';
 import { hitTest, targetAt } from '../../www/views/stage/targets.js';
 import { marksOf } from './claims/observe.js';
+import { nearest } from './claims/oracles/generals/stage.js';
+import { decisionOf } from './claims/oracles/generals/votes.js';
 import { recordOf } from './claims/record.js';
 import { pageWith } from './support/commands.js';
 import { STAGE_SIZES, stageOf } from './support/gestures.js';
@@ -36,11 +38,9 @@ test('a traitor’s label flips its message, and the label and the selection sta
   for (const pick of SEEDS.map(chooser)) {
     const schedule = pick('', '&schedule=alter-2-to-1-msg-1-says-r');
     const army = randomArmy(pick);
-    const size = pick(STAGE_SIZES.laptop, STAGE_SIZES.phone);
-    const page = await open(army + schedule, { size });
     // On a phone, a signed label can be longer than its arrow. Then only the list of lies remains.
-    if (army.startsWith('sm') && size === STAGE_SIZES.phone && page.names('lie').length === 0)
-      continue;
+    const size = pick(STAGE_SIZES.laptop, STAGE_SIZES[army.startsWith('sm') ? 'laptop' : 'phone']);
+    const page = await open(army + schedule, { size });
     page.dispatch(selectAction('node', 1));
     for (let step = 0; step < 4; step++) {
       const name = pick(...page.names('lie'));
@@ -75,11 +75,13 @@ test('ten quick clicks on labels, masks and the flag give the same run as ten sl
   for (const pick of SEEDS.map(chooser)) {
     const army = randomArmy(pick);
     const [slow, quick] = [await open(army), await open(army)];
-    const places = slow.names().map(slow.pointOf);
-    const points = Array.from({ length: 10 }, () => pick(...places));
-    for (const at of points) await slow.clickAt(at);
+    const points = [];
+    while (points.length < 10) {
+      points.push(slow.pointOf(pick(...slow.names())));
+      await slow.clickAt(points[points.length - 1]);
+    }
     await Promise.all(points.map(quick.clickAt));
-    assert.ok(slow.state().history.steps.length > 1, army);
+    assert.equal(slow.state().history.steps.length, 11, army);
     assert.deepEqual(quick.state().history, slow.state().history, army);
   }
 });
@@ -193,6 +195,39 @@ test('targets have 24 px, and cover neither each other nor a node or a text', as
       );
       assert.deepEqual(troublesOf({ size, draw: (pen) => drawFrame(pen, frame) }), [], what);
     }
+});
+
+test('no mask covers the name of another general', async () => {
+  for (const n of [7, 10, 11, 12, 13]) {
+    const page = await open(`om&n=${n}&m=0&t=${n - 2}`, { size: STAGE_SIZES.phone });
+    const masks = page.controls().filter(({ name }) => name?.startsWith('mask'));
+    if (n <= 10) assert.equal(masks.length, n - 2);
+    for (const { style, text, x, y } of marksOf((pen) => drawFrame(pen, page.currentFrame()))) {
+      const digit = { x: x - 4, y: y - 9, width: 8, height: 9 };
+      if (style.startsWith('name'))
+        assert.ok(!masks.some(({ box }) => overlaps(box, digit)), `${text} of ${n}`);
+    }
+  }
+});
+
+test('the highlighted generals are the loyal ones whose recorded decision has changed', async () => {
+  for (const pick of SEEDS.map(chooser)) {
+    const page = await open(randomArmy(pick), { parts: { wait: () => new Promise(() => {}) } });
+    function decisions() {
+      const run = recordOf(page.state().scenario);
+      return run.nodes.map((id) => !run.isByzantine(run.end, id) && decisionOf(run, run.end, id));
+    }
+    for (let step = 0; step < 4; step++) {
+      const before = decisions();
+      await page.click(pick(...page.names()));
+      const frame = page.currentFrame();
+      const highlighted = marksOf((pen) => drawFrame(pen, frame))
+        .filter(({ style }) => style === 'changed')
+        .map((mark) => nearest(frame.layout.nodes, mark));
+      const changed = decisions().flatMap((value, id) => (value && value !== before[id] ? id : []));
+      assert.deepEqual(highlighted, changed, page.state().scenario);
+    }
+  }
 });
 
 test('a lesson has only the gestures that its step allows, also on a phone', async () => {

@@ -160,3 +160,14 @@ test('more traitors than m bring an offer of the matching OM(m), which keeps the
     [2, lie, []],
   );
 });
+
+test('a new general or miner is honest, and a traitor that replaces a removed one is announced', async () => {
+  for (const algorithm of ['om', 'sm', 'lottery']) {
+    const page = await open(`v=2&alg=${algorithm}&n=5&t=1`, 0);
+    await page.move('n', '6');
+    assert.deepEqual(page.parsed().faulty, [4], algorithm);
+  }
+  const page = await open('v=2&alg=om&n=5&t=1', 0);
+  await page.move('n', '4');
+  assert.match(page.state().notices[0].message, /Another general has changed sides/);
+});

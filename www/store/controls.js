@@ -93,9 +93,13 @@ export const settingControl = ({ values }, key, presentation) => ({
  * @param {number} count
  * @returns {Changes}
  */
-export function changesForFaultyCount({ faulty, given, values }, n, count) {
+export function changesForFaultyCount(parsed, n, count) {
+  const { faulty, given, values } = parsed;
   if (count === 0 && faulty.length === 0) return {};
-  if (!given.includes('faulty') || count === 0) return { t: count, faulty: null };
+  // `t` alone stands for the last nodes, so a new general or miner would take over a faulty role.
+  const keepsRoles =
+    ['om', 'sm', 'lottery'].includes(parsed.algorithm) && n > parsed.n && count === faulty.length;
+  if (!(given.includes('faulty') || keepsRoles) || count === 0) return { t: count, faulty: null };
   if (values.faulty === 'random') return { t: count };
   const descendingIds = range(n).reverse();
   const candidates = new Set([...faulty.filter((id) => id < n), ...descendingIds]);

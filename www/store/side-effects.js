@@ -52,9 +52,9 @@ function followerTexts(ui, { before, after, touched }) {
     .filter(
       ({ name, editKinds = [] }) => ![name, ...editKinds].some((one) => touched.includes(one)),
     );
-  // Another seed or size is expected to move the faulty nodes.
+  // Another seed or network is expected to move the faulty nodes.
   const areSwapped =
-    before.n === after.n &&
+    (before.n === after.n || after.family === 'generals') &&
     !touched.includes('seed') &&
     before.faulty.length === after.faulty.length &&
     String(before.faulty) !== String(after.faulty);

@@ -20,6 +20,7 @@ import * as spacetime from '../../../www/views/spacetime/view.js';
 import { describeNode, drawFrame, buildFrame, layOut } from '../../../www/views/stage/frame.js';
 import { stageLegend } from '../../../www/views/stage/legend.js';
 import { buildScene } from '../../../www/views/stage/scene.js';
+import { allowedGestures } from '../../../www/views/stage/targets.js';
 import { entryHeadline } from '../../../www/views/story/headline.js';
 import { messagesText, storyList } from '../../../www/views/story/list.js';
 import { shownEntry, displayedStory } from '../../../www/views/story/displayed.js';
@@ -319,7 +320,8 @@ export function open(scenario) {
     ];
     if (isOnlyNarrated(run.trace.header))
       return { ...NO_PICTURES, tick, selection, story, passages: narration };
-    const scene = buildScene(run, state);
+    // The first size stands for a figure or a frame without controls.
+    const scene = { ...buildScene(run, state), gestures: allowedGestures(state, size > 0) };
     const frame = buildFrame(scene, layOut(scene, STAGE_SIZES[size % STAGE_SIZES.length]));
     /** @type {(kind: 'node' | 'message', id: number) => Passage} */
     const details = (kind, id) =>

@@ -160,9 +160,9 @@ export function drawOutline(pen, box, style = 'target') {
  */
 export function drawTargets(pen, frame) {
   if (frame.gestures.length === 0) return;
-  for (const { box, edit, draw } of targetsOf(frame)) {
+  for (const { box, edit, draw, name = '' } of targetsOf(frame)) {
     if (edit) drawOutline(pen, box);
-    if (draw) pen.group(boxCenter(box), draw);
+    if (draw) pen.group({ ...boxCenter(box), data: { target: name } }, draw);
   }
 }
 

@@ -113,16 +113,18 @@ function layOut(scene, size) {
   // In lockstep, a whole round rides at once, so the riders of a larger army are smaller.
   const riderScale = clamp(isLockstep(header) ? 4 / header.n : 1, 0.55, arrangement.riderScale);
   const names = layOutNames(scene, arrangement);
+  const nameBoxes = names.map(nameBox);
   return {
     ...arrangement,
     riderScale,
     size,
     names,
+    nameBoxes,
     /** What tags, armies and labels must not cover: the city, the camps and their names. */
     scenery: [
       glyphBox(city, city.scale, 190, 94, city.scale >= CITY_NAME_SCALE_MIN ? 22 / city.scale : 4),
       ...nodes.flatMap(({ boxes }) => boxes),
-      ...names.map(nameBox),
+      ...nameBoxes,
     ],
     outline: { rx: 50 * scale, ry: 56 * scale },
     centers:

@@ -2,9 +2,10 @@
 // masks, and the order by the commander's flag.
 
 import { drawMask, FLAG_LEGIBLE_SCALE } from '../../../draw/glyphs.js';
-import { boxAround } from '../../../draw/text-layout.js';
+import { boxAround, overlaps } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { flipLie, toggleRole } from '../../../store/fault-schedule.js';
+import { memoizeWeak } from '../../../trace/memoize.js';
 import { withParams } from '../../../trace/scenario.js';
 import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
 import { TARGET_SIZE_MIN } from '../../../views/stage/targets.js';
@@ -23,29 +24,48 @@ function flipOrder({ scenario, parsed }) {
 }
 
 /**
- * Whether masks and the commander's flag are targets. In a smaller camp they would cover the tent.
+ * The room of a mask that can be clicked, to the left of the flagpole.
+ * @param {Camp} camp
+ * @param {number} scale
+ */
+function maskBox({ x, y }, scale) {
+  const r = Math.max(16 * scale, TARGET_SIZE_MIN / 2);
+  return boxAround({ x: x - r - 6, y: y - 54 * scale - r }, r);
+}
+
+/** Whether masks of that size would cover neither their own tent nor a general's name. */
+const hasRoomForMasks = memoizeWeak(
+  (/** @type {CampFrame['layout']} */ { figure, nodes, scale, nameBoxes }) =>
+    figure === 'tents' &&
+    nodes.every((camp) =>
+      nameBoxes.every((name, id) => id === camp.id || !overlaps(name, maskBox(camp, scale))),
+    ),
+);
+
+/**
+ * Whether masks and the commander's flag are targets.
  * @param {CampFrame} frame
  */
 export const hasRoleTargets = (frame) =>
-  frame.gestures.includes('roles') && hasRelays(frame) && frame.layout.figure === 'tents';
+  frame.gestures.includes('roles') && hasRelays(frame) && hasRoomForMasks(frame.layout);
 
 /**
- * A traitor's mask, or the faint one of a loyal general, to the left of the flagpole.
+ * A traitor's mask, or the faint one of a loyal general.
  * @param {CampFrame} frame
  * @param {Camp} camp
  * @returns {StageTarget}
  */
-function maskTarget(frame, { id, x, y }) {
-  const { scale } = frame.layout;
+function maskTarget(frame, camp) {
+  const { id } = camp;
   const isTraitor = isByzantine(frame, id);
-  const r = Math.max(16 * scale, TARGET_SIZE_MIN / 2);
+  const box = maskBox(camp, frame.layout.scale);
   return {
     gesture: 'roles',
     name: `mask-${id}`,
-    box: boxAround({ x: x - r - 6, y: y - 54 * scale - r }, r),
+    box,
     hint: t(`generals-fault-make.${isTraitor ? 'honest' : 'faulty'}`),
     edit: (moment) => toggleRole(moment, id),
-    draw: (pen) => pen.group({ scale: r / 16, opacity: isTraitor ? 1 : 0.4 }, drawMask),
+    draw: (pen) => pen.group({ scale: box.width / 32, opacity: isTraitor ? 1 : 0.4 }, drawMask),
   };
 }
 

@@ -66,6 +66,34 @@ export const oracles = [
       }
     },
   ),
+  fact(
+    'a mask that can be clicked is solid at a traitor, and faint at a selected loyal general',
+    ({ pictures, tick, selection }, run, expect) => {
+      const masks = pictures.stage.filter(({ data }) => data.target?.startsWith('mask'));
+      for (const node of masks.length > 0 ? run.nodes : []) {
+        const opacity = masks.find(({ data }) => data.target === `mask-${node}`)?.opacity;
+        const isSelected = selection?.kind === 'node' && selection.id === node;
+        expect(
+          opacity && (opacity === 1 ? 'solid' : 'faint'),
+          run.isByzantine(tick, node) ? 'solid' : isSelected ? 'faint' : undefined,
+          `general ${node}`,
+        );
+      }
+    },
+  ),
+  fact('a filled tag has an order that a traitor sent', ({ pictures }, run, expect) => {
+    for (const mark of take(pictures.stage, /^plate/, ({ data }) => 'arrow' in data))
+      expect(
+        run.messages.some(
+          ({ from, to, value, events }) =>
+            `${from}-${to}` === mark.data.arrow &&
+            value === colourOf(mark) &&
+            run.isByzantine(events[0].tick, from),
+        ),
+        true,
+        mark.data.arrow,
+      );
+  }),
   fact('a name stands at its camp', ({ pictures, nodes, tick }, run, expect) => {
     for (const mark of take(pictures.stage, /^name/)) {
       const node = Number(mark.text?.match(/\d+/) ?? COMMANDER);

@@ -329,4 +329,11 @@ const race = claim(
   },
 );
 
-export const oracles = [...blocks, ...payments, race];
+const controls = [
+  claim('Publish', ({ run, lottery: { isSecret, tip }, tick }) =>
+    run.nodes.some((node) => run.isByzantine(tick, node) && isSecret(tick, tip(tick, node))),
+  ),
+  claim('click dice to win a block', ({ lottery, tick }) => lottery.mining(tick).length > 0),
+];
+
+export const oracles = [...blocks, ...payments, race, ...controls];

@@ -1,7 +1,7 @@
 // What the stage shows for all algorithms: crashes, the labels beside messages, and the legend.
 
 import { range } from 'd3-array';
-import { areNodes, fact, sentence, take } from '../oracle.js';
+import { areNodes, fact, labels, sentence, take } from '../oracle.js';
 
 /** @import { Message, RunRecord } from '../../record.js' */
 /** @import { Context } from '../oracle.js' */
@@ -122,6 +122,7 @@ export const oracles = [
   sentence('offline[,|]', ({ run, tick, node }) =>
     node === undefined ? run.all('offline').length > 0 : run.isDown(tick, node),
   ),
+  ...labels('click to change'),
   sentence('too late', (context) => isLabelled(context, ({ isLate }) => isLate)),
   sentence('{\\w+(?: › \\d+)+}{:|}', (context, text, hasMore) => {
     const stops = String(stopsIn(text, context.run));
