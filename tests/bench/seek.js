@@ -1,10 +1,11 @@
-// How long a seek takes in Chromium in a run of more than a million events.
+// How long a seek takes in Chromium in a run of more than a million events, and in a long lottery.
 
 import { CLICK, FRAME, median, quantile } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
 /** Sixteen generals, four traitors: 396,075 messages with their full trace, 1.2 million events. */
 const SCENARIO = 'v=2&alg=om&n=16&t=4';
+const LOTTERY = 'v=2&alg=lottery&n=4&t=1&strategy=selfish&power=0.4&blocks=1000';
 const SEEKS = 40;
 /** Between two seeks, in which nothing of the first is left to do. */
 const APART_MS = 120;
@@ -79,10 +80,10 @@ function busyTimes(trace, site) {
  * @param {string} url
  * @param {import('@playwright/test').Browser} browser
  */
-async function visit(page, url, browser) {
+async function visit(page, url, browser, scenario = SCENARIO) {
   await browser.startTracing(page, { categories: TRACED });
-  await page.goto(`${url}#${SCENARIO}`);
-  await page.getByRole('button', { name: 'Run anyway' }).first().click();
+  await page.goto(`${url}#${scenario}`);
+  if (scenario === SCENARIO) await page.getByRole('button', { name: 'Run anyway' }).first().click();
   await page.locator('[data-digest]').first().waitFor({ timeout: 90_000 });
   await page.keyboard.press('Escape');
   const pause = page.getByRole('button', { name: 'Pause', exact: true });
@@ -101,4 +102,12 @@ await measurePage(
   ],
   visit,
   3,
+);
+await measurePage(
+  [
+    { what: 'Seek in a lottery of 1,000 blocks, from the click to the frame, p95', goal: CLICK },
+    { what: 'Processor time of a seek in that lottery', goal: FRAME },
+  ],
+  (page, url, browser) => visit(page, url, browser, LOTTERY),
+  5,
 );

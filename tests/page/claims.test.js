@@ -175,6 +175,7 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     'lottery&n=3&t=1&strategy=selfish&gamma=1&blocks=7&schedule=win-2-at-10ms,win-2-at-20ms,win-2-at-30ms,win-0-at-40ms',
     70_000,
   ],
+  ['more blocks than pixels', lottery, 'lottery&n=3&t=1&strategy=selfish&power=0.4&blocks=1000'],
   ['a run that begins with a pause', lottery, 'lottery&n=2&blocks=2'],
   [
     'a pool without power whose miner leaves',

@@ -79,7 +79,8 @@ GENERALS.forEach((text, position) => {
       const { value, held, outcome } = trace.messages;
       const silent = trace.header.outcomes[outcome[message]] === 'withheld';
       assert.equal(told.letter, trace.header.values[value[message]] ?? null);
-      assert.equal(told.lie, !silent && value[message] !== held[message]);
+      const isRelay = trace.messages.from[message] > 0;
+      assert.equal(told.lie, isRelay && !silent && value[message] !== held[message]);
     }
   });
 });

@@ -45,7 +45,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
   const state = {
     ...INITIAL_STATE,
     view: 'diagram',
-    stage: { layout: 'network', follow: '3', around: '2b' },
+    stage: { layout: 'network', follow: '3', around: '2b', branch: '0-6' },
   };
   const link = buildLink(
     'https://host.example/?theme=dark&s=x&view=events',
@@ -54,7 +54,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
   );
   assert.equal(
     link,
-    `https://host.example/?theme=dark&view=diagram&layout=network&follow=3&around=2b#${LINK}`,
+    `https://host.example/?theme=dark&view=diagram&layout=network&follow=3&around=2b&branch=0-6#${LINK}`,
   );
   assert.deepEqual(readViewOptions(link ?? ''), {
     view: state.view,
@@ -64,7 +64,7 @@ test('a link can say how the run is shown, and invalid values are ignored', () =
   assert.equal(buildLink(link ?? '', LINK), `https://host.example/?theme=dark#${LINK}`);
   assert.deepEqual(readViewOptions('https://host.example/?view=__proto__&layout=<b>&follow='), {
     view: INITIAL_STATE.view,
-    stage: { layout: undefined, follow: undefined, around: undefined },
+    stage: { layout: undefined, follow: undefined, around: undefined, branch: undefined },
     selection: null,
   });
   assert.deepEqual(toViewOptions(INITIAL_STATE), {});

@@ -31,7 +31,8 @@ const loadLessonModules = () =>
   );
 
 /**
- * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets.
+ * Mirrors the lesson's phase to `data-lesson` on the body, for the style sheets. `data-chart` marks
+ * a step that shows a chart.
  * @param {Store} store
  */
 function syncLessonPhase(store) {
@@ -39,6 +40,7 @@ function syncLessonPhase(store) {
   store.subscribe(({ lesson }) => {
     if (lesson) dataset.lesson = lesson.problems.length > 0 ? 'broken' : lesson.phase;
     else delete dataset.lesson;
+    document.body.toggleAttribute('data-chart', lesson?.show.parts.includes('chart') === true);
   });
 }
 

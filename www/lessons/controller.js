@@ -252,11 +252,12 @@ export function createLessonOpener(
 /** @typedef {ReturnType<typeof createLessonController>} LessonController */
 
 /**
- * Plays from the tick at which a step begins.
+ * Plays from the tick at which a step begins. A run that a chart hides goes to its end at once.
  * @param {Store} store
  * @param {Step} step
  */
 function replayFromStepStart(store, { scenario }) {
+  if (stepShowsPart(store.state(), 'chart')) return store.dispatch({ type: 'seek', now: Infinity });
   store.dispatch({ type: 'seek', now: parseTime(parseParams(scenario).at) ?? 0 });
   store.dispatch({ type: 'play', on: true });
 }

@@ -46,7 +46,7 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
     firstRun,
   });
   panel.mount(el, store, control);
-  stepView.mount(byId('step-view'), store, commands);
+  stepView.mount(byId('step-view'), store, control);
   stepView.pictureSwitch(byId('pictures'), store);
 
   /**

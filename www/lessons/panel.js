@@ -12,8 +12,7 @@ import { errorText } from '../i18n/core-texts.js';
 import { renderMarkdown, problemList } from '../markdown/render.js';
 import { nextActionTick, stepShowsPart } from '../store/lesson-state.js';
 import { lessonButtons } from '../ui/fault-menus.js';
-import { defineView, withSubmittedValue, withInputValue, switchView } from '../ui/view.js';
-import { VIEWS } from '../views/index.js';
+import { defineView, withSubmittedValue, withInputValue } from '../ui/view.js';
 import { splitAtMissingLine, isCorrectAnswer, MISSING_LINE, NUMBER_PATTERN } from './tasks.js';
 import { createLieButtons } from './lies.js';
 import { answerButton, taskFeedback } from './templates.js';
@@ -188,7 +187,7 @@ function questionPart(question, lesson, control, store) {
           )}</ul>`
         : numberField(lesson, control)
     }
-    ${phase === 'asking' ? html`<p class="quiet small">${hint}</p>` : nothing}
+    ${phase === 'asking' && !stepShowsPart({ lesson }, 'chart') ? html`<p class="quiet small">${hint}</p>` : nothing}
     ${phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${phase === 'done' ? answerFeedback(question, lesson) : lesson.problem}</div>`;
 }
@@ -365,26 +364,12 @@ function runsPart([runs], { opened }, { watch }) {
   return html`<div class="lesson-runs">${until(part)}</div>`;
 }
 
-/** The chart of "Many runs", for a step that shows it. */
-const mountChart = switchView((state) =>
-  stepShowsPart(state, 'chart') && state.lesson?.phase !== 'asking'
-    ? VIEWS['many-runs'].mount
-    : null,
-);
-
 /** @type {Mount<LessonController>} */
 export const mount = defineView(({ el, store }, control) => {
   let shownStep = '';
   const lies = createLieButtons(store, control);
   const actions = document.createElement('div');
-  const chart = document.createElement('div');
-  const settingKey = () =>
-    control.lesson()?.steps[store.state().lesson?.step ?? 0]?.goal?.settings[0]?.key ?? '';
-  const services = { commands: control.commands, task: { settingKey, change: control.change } };
-  const unmounts = [
-    lessonButtons(actions, store, control.commands),
-    mountChart(chart, store, services),
-  ];
+  const unmountActions = lessonButtons(actions, store, control.commands);
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
@@ -407,14 +392,14 @@ export const mount = defineView(({ el, store }, control) => {
       ${goal ? nothing : tools}
       ${question && questionPart(question, lesson, control, store)}
       ${goal && goalPart(goal, store, { ...lesson, problem }, control, tools)}
-      ${stepShowsPart(state, 'chart') ? chart : runsPart(lesson.runSets, state, control)}
+      ${stepShowsPart(state, 'chart') ? nothing : runsPart(lesson.runSets, state, control)}
       ${trial && trialPart(trial, store, lesson, control)}
       ${lessonFooter(lesson, text.steps.length, control, store)}</div>`;
   };
   return {
     reads: ['lesson', 'preview', 'phase', hasEnded, isWaiting],
     render: template,
-    dispose: () => unmounts.forEach((unmount) => unmount()),
+    dispose: unmountActions,
     updated: ({ lesson }, before) => {
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // When the step changes, move the focus to the new heading, but not when the lesson first

@@ -3,12 +3,12 @@
 
 import { nothing } from 'lit';
 import { t } from '../i18n/index.js';
+import { stepShowsPart } from '../store/lesson-state.js';
 import { choiceButtons } from '../ui/setting-fields.js';
 import { defineView, switchView } from '../ui/view.js';
 import { VIEWS, viewTitle } from '../views/index.js';
 import { firstViolatedProperty } from '../views/worlds.js';
 
-/** @import { Commands } from '../store/commands/index.js' */
 /** @import { View } from '../store/algorithm-ui.js' */
 /** @import { State } from '../store/state.js' */
 /** @import { Store } from '../store/store.js' */
@@ -20,6 +20,7 @@ const STAGE_VIEWS = ['stage', 'spacetime'];
  * Returns the name of the view that the lesson step shows instead of the stage, or `beside` if the
  * algorithm's UI adds a view next to the stage, or an empty string for the stage alone. While a
  * question is unanswered, no view replaces the stage, because a diagram would reveal the answer.
+ * Only a chart does, so that a question can be about it.
  * @param {State} state
  */
 function chosenView(state) {
@@ -27,6 +28,7 @@ function chosenView(state) {
   if (!lesson) return '';
   const { view, worlds } = lesson.show;
   if (worlds.length > 0) return '';
+  if (stepShowsPart(state, 'chart')) return 'many-runs';
   if (!STAGE_VIEWS.includes(view) && lesson.phase !== 'asking') return view;
   return ui?.lesson?.sideView?.(state) ? 'beside' : '';
 }
@@ -109,9 +111,9 @@ export const pictureSwitch = defineView(({ el, store, update }) => {
  * Mounts the step's view in an element.
  * @param {HTMLElement} el
  * @param {Store} store
- * @param {Commands} commands
+ * @param {import('./controller.js').LessonController} control
  */
-export function mount(el, store, commands) {
+export function mount(el, store, { commands, change, lesson }) {
   const body = Object.assign(document.createElement('div'), { tabIndex: 0, role: 'group' });
   el.append(body);
   // Stop pointer events here, or the surrounding stage would treat them as hovering over its own
@@ -126,5 +128,8 @@ export function mount(el, store, commands) {
   }
   updateLabel();
   store.subscribe(updateLabel);
-  stepContent(body, store, { commands });
+  const settingKey = () =>
+    lesson()?.steps[store.state().lesson?.step ?? 0]?.goal?.settings[0]?.key ?? '';
+  const services = { commands, task: { settingKey, change } };
+  stepContent(body, store, services);
 }

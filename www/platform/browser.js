@@ -40,7 +40,7 @@ export const hasAddress = () => location.protocol !== 'about:';
 
 /** Matches page parameters, such as `controls=basic&`, at the start of a URL's fragment. */
 const LEADING_PARAMETERS =
-  /^#((?:(?:controls|autoplay|slide|view|layout|follow|around|node|theme|lang)=[^&]*(?:&|$))+)(.*)/s;
+  /^#((?:(?:controls|autoplay|slide|view|layout|follow|around|branch|node|theme|lang)=[^&]*(?:&|$))+)(.*)/s;
 /** Matches the tracking parameters that mail and chat tools append to links. */
 const TRACKING_PARAMETERS = /[?&](?:utm_[a-z_]+|fbclid|gclid)=[^&#]*/g;
 

@@ -34,9 +34,17 @@ export function readLink(href) {
 
 /**
  * Query parameters that say how the page displays a run: the open tab, the stage's layout, the
- * payment that the stage shows, and the selected block and node. They do not affect the run itself.
+ * payment that the stage shows, and the selected block, branch and node. They do not affect the run
+ * itself.
  */
-const VIEW_OPTIONS = /** @type {const} */ (['view', 'layout', 'follow', 'around', 'node']);
+const VIEW_OPTIONS = /** @type {const} */ ([
+  'view',
+  'layout',
+  'follow',
+  'around',
+  'branch',
+  'node',
+]);
 /** Keys of the query that do not belong to a scenario. */
 const PAGE_QUERY_KEYS = ['theme', 'lang', ...VIEW_OPTIONS];
 
@@ -168,12 +176,13 @@ export const parseAssignmentAddress = (text) => /^assignment=([^&]+)$/.exec(text
  * @param {State} state
  * @returns {ViewOptions}
  */
-export function toViewOptions({ view, selection, stage: { layout, follow, around } }) {
+export function toViewOptions({ view, selection, stage: { layout, follow, around, branch } }) {
   return {
     ...(view !== INITIAL_STATE.view && { view }),
     ...(layout && { layout }),
     ...(follow && { follow }),
     ...(around && { around }),
+    ...(branch && { branch }),
     ...(selection?.kind === 'node' && { node: String(selection.id) }),
   };
 }
@@ -185,12 +194,12 @@ export function toViewOptions({ view, selection, stage: { layout, follow, around
  */
 export function readViewOptions(href) {
   const query = new URL(href).searchParams;
-  const [view = INITIAL_STATE.view, layout, follow, around, node = ''] = VIEW_OPTIONS.map(
+  const [view = INITIAL_STATE.view, layout, follow, around, branch, node = ''] = VIEW_OPTIONS.map(
     (key) => /^[a-z\d-]{1,40}$/.exec(query.get(key) ?? '')?.[0],
   );
   return {
     view,
-    stage: { layout, follow, around },
+    stage: { layout, follow, around, branch },
     selection: /^\d+$/.test(node) ? { kind: 'node', id: Number(node) } : null,
   };
 }

@@ -61,6 +61,7 @@ export const STEP_PARTS = [
   'winners',
   'diagram',
   'chart',
+  'votes',
 ];
 
 /**

@@ -32,6 +32,27 @@ function carriedOverSelection({ opened, selection, picked, preview }, next) {
 }
 
 /**
+ * The options of the stage that survive when a new run replaces the old one. Others, such as the id
+ * of a payment, are valid only in one run. The page's first run keeps all that came from the URL.
+ * @param {State} state
+ */
+function carriedOverStage({ stage, preview, opened }) {
+  if (!preview) return stage;
+  const { layout, brush, branch } = stage;
+  return { layout, brush, ...(branch && opened && SOURCES[opened.from].isEdit && { branch }) };
+}
+
+/**
+ * The options of the stage after the selection has changed. Selecting nothing also leaves a branch.
+ * @param {State} state
+ * @param {State['selection']} target
+ */
+function stageAfterSelecting({ stage }, target) {
+  if (stage.branch && !target) return { ...stage, branch: undefined };
+  return stage.clickedEdge ? { ...stage, clickedEdge: undefined } : stage;
+}
+
+/**
  * Whether selecting something on the stage switches to the tab "Details". It does not in a lesson,
  * which has no tabs, or while the user is looking at a program's code.
  * @param {State} state
@@ -97,9 +118,7 @@ const REDUCERS = {
     notices,
     ...carriedOverSelection(state, preview),
     edit: currentStep(state.history)?.edit ?? null,
-    // `stage.follow` is the id of the payment that the stage shows, which is valid only in one run.
-    // Reset it for a new run, except for the page's first run, where it comes from the URL.
-    stage: state.preview ? { layout: state.stage.layout, brush: state.stage.brush } : state.stage,
+    stage: carriedOverStage(state),
   }),
   phase: (_, { phase }) => ({ phase, progress: null }),
   stop: (state) => (state.phase === 'running' ? { phase: 'stopped', progress: null } : {}),
@@ -152,7 +171,7 @@ const REDUCERS = {
   select: (state, { target, isOnStage }) => ({
     selection: isSameTarget(state.selection, target) ? state.selection : target,
     picked: target && state.picked,
-    stage: state.stage.clickedEdge ? { ...state.stage, clickedEdge: undefined } : state.stage,
+    stage: stageAfterSelecting(state, target),
     view: target && isOnStage && selectionOpensDetails(state) ? 'details' : state.view,
   }),
   pick: ({ picked }, { node }) => {

@@ -46,6 +46,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {string} [follow] the id of the payment whose spread the stage shows; saved in the URL
  * @property {string} [around] the name of the block that is selected in the view "Blocks"; saved in
  *   the URL
+ * @property {string} [branch] the selected branch of a general's tree, such as `0-6`; saved in the
+ *   URL
  * @property {number} [brush] the code of the value that a drag paints; 0 by default
  * @property {{ nodes: number[], value: string }} [stroke] the nodes over which the user is dragging
  *   the brush, and the initial value that they will get

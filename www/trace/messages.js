@@ -116,10 +116,15 @@ function isReturning(tick, departed, arrived, noDeparture) {
 
 /**
  * @typedef {Object} Provenance
- * @property {(id: number) => boolean} carriesFalseValue whether a message differs from what an
- *   honest sender would have sent: it is a lie, or a fault has altered or injected it
- * @property {(id: number) => boolean} isLie whether a message differs from the value that its
- *   sender held, and the sender was faulty at the time
+ * @property {(id: number) => boolean} deviates whether a faulty sender has sent another value than
+ *   the trace has as `held`
+ * @property {(id: number) => boolean} isLie whether a message deviates from a true value. The order
+ *   of a traitorous commander has none, so it is never a lie
+ * @property {Uint32Array} conflictingOrders all orders of a traitorous commander, if they differ
+ * @property {(id: number) => boolean} isAltered whether a fault has altered or injected a message,
+ *   and not its sender
+ * @property {(id: number) => boolean} carriesFalseValue whether a message is a lie, one of the
+ *   conflicting orders, or altered
  * @property {Uint32Array} falseMessages the ids of the messages for which `carriesFalseValue`
  *   holds, in order of departure
  * @property {Uint32Array} lies the ids of the messages for which `isLie` holds, in order of
@@ -144,7 +149,6 @@ function indexProvenance({ header, messages, hops, signatures }, departures, inj
     messagesCarryValues({ header }) || held[id] !== emptyCellValue(held);
   const differs = (/** @type {number} */ id) =>
     outcome[id] !== withheldOutcome && value[id] !== held[id] && canDiffer(id);
-  const carriesFalseValue = (/** @type {number} */ id) => differs(id) || injected.has(id);
   // Within a tick, a node turns faulty or honest after all other events. Only at tick 0 may that
   // come first, depending on the order of the schedule.
   function hadFaultySender(/** @type {number} */ id) {
@@ -155,14 +159,25 @@ function indexProvenance({ header, messages, hops, signatures }, departures, inj
     );
     return faults.isFaulty(first?.message === id ? -1 : 0, from[id]);
   }
-  // A message is a lie if it differs from the honest one and either its sender was faulty or no
+  // A message deviates if it differs from the honest one and either its sender was faulty or no
   // fault altered it in transit.
-  const isLie = (/** @type {number} */ id) =>
+  const deviates = (/** @type {number} */ id) =>
     differs(id) && (hadFaultySender(id) || faults.appliedTo(id).length === 0);
+  const hasCommander = header.family === 'generals' && !header.program;
+  const isTraitorsOrder = (/** @type {number} */ id) =>
+    hasCommander && from[id] === 0 && !injected.has(id) && hadFaultySender(id);
+  const orders = hasCommander ? departures.filter(isTraitorsOrder) : new Uint32Array();
+  const hasConflict = orders.some((id) => value[id] !== value[orders[0]]);
+  const isLie = (/** @type {number} */ id) => deviates(id) && !isTraitorsOrder(id);
+  const carriesFalseValue = (/** @type {number} */ id) =>
+    isTraitorsOrder(id) ? hasConflict && orders.includes(id) : differs(id) || injected.has(id);
   const falseMessages = departures.filter(carriesFalseValue);
   return {
     carriesFalseValue,
+    deviates,
     isLie,
+    isAltered: (id) => (differs(id) || injected.has(id)) && !deviates(id),
+    conflictingOrders: orders.filter(() => hasConflict),
     falseMessages,
     lies: falseMessages.filter(isLie),
     relayPath: (id) =>

@@ -48,10 +48,10 @@ export function readEvent({ trace, index }, event) {
   const message = readCell(events.message, event);
   const messageCell = (/** @type {'value' | 'held' | 'about'} */ column) =>
     message === null ? null : readCell(messages[column], message);
-  const isLie = message !== null && index.isLie(message);
+  const deviates = message !== null && index.deviates(message);
   // For a lie, take the value from the message, because the schedule may alter the message after
   // its send event was recorded.
-  const value = (isLie ? null : readCell(events.value, event)) ?? messageCell('value');
+  const value = (deviates ? null : readCell(events.value, event)) ?? messageCell('value');
   return {
     id: event,
     kind: eventKind(trace, event),
@@ -62,7 +62,7 @@ export function readEvent({ trace, index }, event) {
     about: readCell(events.about, event) ?? messageCell('about'),
     letter: valueName(header, value),
     held: valueName(header, messageCell('held')),
-    lie: isLie,
+    lie: deviates && index.isLie(message),
   };
 }
 

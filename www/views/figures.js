@@ -49,6 +49,7 @@ function withoutAnswers(scene) {
     carriesFalseValue: () => false,
     falseMessages: noIds,
     lies: noIds,
+    conflictingOrders: noIds,
   };
   return { ...scene, run: { ...scene.run, index }, index, hasAnswers: false };
 }

@@ -32,8 +32,8 @@ import { definitionText, reasonText } from './verdicts.js';
 /**
  * What an algorithm's UI adds to the side-by-side runs of a lesson.
  * @typedef {object} WorldParts
- * @property {(world: World, size: Size) => Picture['draw'] | null} draw a drawing that replaces
- *   the stage
+ * @property {(world: World, size: Size, show: Show) => Picture['draw'] | null} draw a drawing that
+ *   replaces the stage
  * @property {(world: World) => string | null} property the name of the property whose verdict is
  *   shown above a run in which no property is violated
  * @property {string} verdictKey the translation whose attributes explain the verdict of each
@@ -55,14 +55,14 @@ export const firstViolatedProperty = ({ trace, index }, tick) =>
   trace.header.properties.find(({ name }) => index.verdict(tick, name).violation)?.name ?? null;
 
 /**
- * Returns the runs to show side by side. While a lesson waits for the answer to a question they are
- * shown at tick 0, because the playhead may still be where the lesson's previous step left it.
+ * Returns the runs to show side by side. Until a question's run is ready they are shown at tick 0,
+ * because the playhead may still be where the lesson's previous step left it.
  * @param {State} state
  * @returns {World[]}
  */
 function displayedWorlds(state) {
   const { lesson } = state;
-  const tick = lesson?.phase === 'asking' ? 0 : state.now;
+  const tick = lesson?.phase === 'asking' && state.phase !== 'ready' ? 0 : state.now;
   return sideBySideRuns(state).map((run, i) => {
     // When two runs are compared, only the second can have a selected node or message, because the
     // side panel describes only that run.
@@ -168,7 +168,8 @@ export const mount = defineView(({ el, store, update, signal }) => {
       el.querySelectorAll('canvas').forEach((canvas, i) => {
         if (canvas.clientWidth === 0 || canvas.clientHeight === 0) return;
         const size = measurePictureArea(canvas);
-        const customDraw = state.lesson && worlds[i].run.ui.lesson?.world?.draw(worlds[i], size);
+        const customDraw =
+          state.lesson && worlds[i].run.ui.lesson?.world?.draw(worlds[i], size, state.lesson.show);
         paintCanvas(canvas, {
           size,
           draw: customDraw ?? ((pen) => drawFrame(pen, frameFor(worlds[i], size))),

@@ -361,8 +361,9 @@ fn extract_scenario(text: &str) -> Cow<'_, str> {
 
 /// The keys of a link that configure the page and are not part of the scenario. The same list is
 /// `LEADING_PARAMETERS` in `www/platform/browser.js`.
-const PAGE_KEYS: [&str; 10] = [
-    "theme", "lang", "view", "layout", "follow", "around", "node", "controls", "autoplay", "slide",
+const PAGE_KEYS: [&str; 11] = [
+    "theme", "lang", "view", "layout", "follow", "around", "branch", "node", "controls",
+    "autoplay", "slide",
 ];
 
 fn without_page_keys(text: &str) -> String {

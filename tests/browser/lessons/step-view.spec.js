@@ -92,7 +92,7 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
     for (const [step, part] of [
       ['three-generals.3', '.world > canvas'],
       ['three-generals.4', '#step-view .inbox'],
-      ['oral-messages.3', '#step-view .inbox'],
+      ['oral-messages.2', '#step-view .inbox'],
     ]) {
       await page.goto(`./${address}#lesson=${step}`);
       await page.locator(part).last().waitFor({ state: 'attached' });
@@ -131,4 +131,33 @@ test('where a step invites it, the reader crashes a node, and the lesson stays',
   await expect(stage.locator('[role=option]')).toHaveCount(5);
   for (let i = 0; i < 3; i++) await stage.press('ArrowRight');
   await expect(node).toContainText('Node 2, leader');
+});
+
+test('a branch of the tree is selected by a click or from its list, at every depth', async ({
+  page,
+}) => {
+  await page.goto('./?view=details&node=2#v=2&alg=om&n=6&m=3&t=1&at=100s');
+  const list = page.getByRole('combobox', { name: 'Branch' });
+  const circle = (/** @type {string} */ name) =>
+    page.locator(`[data-branch="${name}"] path`).last();
+  for (const [clicked, selected] of [
+    ['0-1', '0-1'],
+    ['0-1-5', '0-1-5'],
+    ['0-1-5', '0-1'],
+  ]) {
+    await circle(clicked).click();
+    await expect(list).toHaveValue(selected);
+  }
+  await list.press('ArrowDown');
+  await list.press('ArrowDown');
+  await expect(list.locator(':checked')).toHaveText('C › 1 › 3 › 4: OM(0)');
+  await page.locator('.stage-canvas').press('Escape');
+  await expect(list).toHaveValue('0');
+});
+
+test('the curve of selfish mining is in view while its question is open', async ({ page }) => {
+  await page.goto('./#lesson=attacks.6');
+  await expect(page.locator('#step-view [data-line=baseline]')).toBeInViewport();
+  await page.getByRole('button', { name: 'A third' }).click();
+  await expect(page.locator('.outcome')).toContainText('Remember');
 });

@@ -96,10 +96,11 @@ test('a clicker shows how to cheat the merchant', async ({ page }) => {
 test('the curve of the risk agrees with the goal, and sets the confirmations', async ({ page }) => {
   await page.goto('./#lesson=attacks.3');
   const lesson = page.locator('#lesson');
-  await lesson.getByRole('radio').nth(3).click();
-  await expect(lesson).toContainText('7 of 100 runs: the merchant loses');
+  const chart = page.locator('#step-view');
+  await chart.getByRole('radio').nth(3).click();
+  await expect(chart).toContainText('7 of 100 runs: the merchant loses');
   await expect(lesson).toContainText('Not yet');
   await page.keyboard.press('ArrowRight');
-  await expect(lesson).toContainText('4 of 100 runs: the merchant loses');
+  await expect(chart).toContainText('4 of 100 runs: the merchant loses');
   await expect(lesson).toContainText('Goal reached');
 });

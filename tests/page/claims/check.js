@@ -20,7 +20,8 @@ const LINE_MAX = 17;
 
 /**
  * Five moments: the start, the end, two events and a moment between two events. Events of rare
- * kinds are as likely to be chosen as those of common ones.
+ * kinds are as likely to be chosen as those of common ones. A run with branches is visited again
+ * with one selected.
  * @param {RunRecord} run
  * @param {Pick} pick
  * @param {number[]} more further ticks to visit, at which the messages of all events are read
@@ -39,7 +40,7 @@ function visitsOf(run, pick, more) {
     [...new Set(Array.from({ length: count }, make))].flatMap((one) => one ?? []);
   const [one, other, third] = [0, 1, 2].map(() => someEvent()?.tick ?? 0);
   const next = run.events.find(({ tick }) => tick > third)?.tick ?? run.end;
-  return [0, one, other, Math.floor((third + next) / 2), run.end, ...more].map((tick) => {
+  const visits = [0, one, other, Math.floor((third + next) / 2), run.end, ...more].map((tick) => {
     const nodes = some(SAMPLE.nodes, () =>
       oneOf([...Array(run.nodes.length + run.clients).keys()]),
     );
@@ -55,6 +56,19 @@ function visitsOf(run, pick, more) {
     const rows = some(SAMPLE.events, () => someEvent()?.row);
     return { tick, selection: pick(...selections), size: pick(0, 1, 2, 3), nodes, messages, rows };
   });
+  if (run.algorithm !== 'om' || Number(run.settings.m) < 2 || run.settings.rule === 'flat')
+    return visits;
+  const inBranches = visits.slice(1).map((visit) => {
+    const branch = [0];
+    for (
+      let depth = pick(1, 1, 2, 3);
+      depth > 0 && branch.length <= Number(run.settings.m);
+      depth--
+    )
+      branch.push(oneOf(run.nodes.filter((node) => !branch.includes(node))));
+    return { ...visit, branch };
+  });
+  return [...visits, ...inBranches];
 }
 
 /**
@@ -156,7 +170,8 @@ export function createChecker() {
       ...moment.passages,
       ...pictures.flatMap(([view, marks]) => passagesIn(view, marks, moment.tick)),
     ];
-    for (const passage of passages) checkPassage(sentences, passage, run, fail);
+    for (const passage of passages)
+      checkPassage(sentences, { ...passage, branch: moment.branch }, run, fail);
   }
 
   return {
@@ -173,7 +188,7 @@ export function createChecker() {
       // The digest chooses the moments, so a scenario that is checked by itself gets the same ones.
       const pick = chooser(parseInt(run.report.digest.slice(0, 7), 16));
       for (const one of visitsOf(run, pick, ticks)) {
-        const where = `${scenario}&at=${one.tick}us ${JSON.stringify(one.selection)}`;
+        const where = `${scenario}&at=${one.tick}us ${JSON.stringify(one.selection)} ${one.branch ?? ''}`;
         try {
           checkMoment(oracles, visit(one), run, (oracle, claim) => {
             const { count = 0, example = '' } = failures.get(oracle) ?? {};

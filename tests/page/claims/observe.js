@@ -46,6 +46,7 @@ import { markupOf } from '../support/template.js';
  * @property {number} [row] of the event that it is about
  * @property {string} [label] beside an entry of the Story: its round or time
  * @property {string} [verdict] the colour of a badge
+ * @property {any} [branch] that of its moment
  * @property {Mark} [mark] in a picture; in a legend, the first mark of its symbol
  */
 /**
@@ -62,6 +63,7 @@ import { markupOf } from '../support/template.js';
  * @typedef {object} Moment
  * @property {number} tick
  * @property {State['selection']} selection
+ * @property {number[]} [branch] the path of the selected branch of OM(m)
  * @property {Passage[]} story all its entries
  * @property {Passage[]} passages all that are new at this moment
  * @property {Record<string, Mark[]>} pictures `stage` and `spacetime`, and perhaps `diagram` and `tree`
@@ -288,6 +290,7 @@ function togglesIn(store, node) {
  * @typedef {object} Visit
  * @property {number} tick
  * @property {State['selection']} selection
+ * @property {number[]} [branch]
  * @property {number} size the index of a size of the stage; any whole number
  * @property {number[]} nodes whose Details and descriptions are read
  * @property {number[]} messages whose Details are read
@@ -303,8 +306,9 @@ export function open(scenario) {
   const opened = storeAt(scenario, 0);
   const run = /** @type {Run} */ (opened.run());
   const story = storyIn(opened);
-  return ({ tick, selection, size, nodes, messages, rows }) => {
-    const state = { ...opened.state(), now: tick, selection, playing: false };
+  return ({ tick, selection, branch, size, nodes, messages, rows }) => {
+    const options = { branch: branch?.join('-') };
+    const state = { ...opened.state(), now: tick, selection, stage: options, playing: false };
     const store = { ...opened, state: () => state };
     /** @type {(view: string, text: string, about?: Partial<Passage>) => Passage} */
     const passage = (view, text, about) => ({ view, text: normalized(text), tick, ...about });
@@ -363,6 +367,7 @@ export function open(scenario) {
     return {
       tick,
       selection,
+      branch,
       story,
       passages,
       pictures,

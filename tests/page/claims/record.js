@@ -40,7 +40,9 @@ import { built } from '../../browser/support/site.js';
  * @property {number} ended when it arrived, was lost or was cut off; Infinity if none of these
  * @property {string} outcome the kind of its last event, such as `arrive`, `lose` or `withhold`
  * @property {string[]} faults the kinds of the schedule's entries that changed it
- * @property {boolean} isLie a Byzantine node sent it, and it differs from `held`
+ * @property {boolean} deviates a Byzantine node sent it, and it differs from `held`
+ * @property {boolean} isLie it deviates, and is not the order of a commander
+ * @property {'equal' | 'different'} [orders] set for each order of a traitorous commander
  * @property {boolean} isLate it arrived after its receiver had stopped waiting for its round
  */
 /** @typedef {{ tick: number, node: number, kind: string, name: string, value: any }} Change */
@@ -158,11 +160,13 @@ function messagesOf(events, isByzantine) {
     if (event.message !== null) (byMessage[event.message] ??= []).push(event);
   const hasMessengers = events.some(({ kind }) => kind === 'depart');
   const silences = events.filter(({ kind }) => kind === 'silence');
-  return byMessage.map((own, id) => {
+  /** @type {Message[]} */
+  const messages = byMessage.map((own, id) => {
     const [first] = own;
     const { value, held } = own.findLast(({ kind }) => kind === 'alter') ?? first;
     const departure = own.find(({ kind }) => kind === (hasMessengers ? 'depart' : 'send'));
     const others = own.filter(({ kind }) => !MESSAGE_FAULTS.includes(kind));
+    const deviates = first.kind === 'send' && value !== held && isByzantine(first);
     return {
       id,
       from: first.node,
@@ -177,7 +181,8 @@ function messagesOf(events, isByzantine) {
       ended: own.find(({ kind }) => ENDS.includes(kind))?.tick ?? Infinity,
       outcome: others[others.length - 1].kind,
       faults: own.map(({ kind }) => kind).filter((kind) => MESSAGE_FAULTS.includes(kind)),
-      isLie: first.kind === 'send' && value !== held && isByzantine(first),
+      deviates,
+      isLie: deviates,
       isLate: own.some(
         ({ kind, node, round, row }) =>
           kind === 'late' ||
@@ -186,6 +191,17 @@ function messagesOf(events, isByzantine) {
       ),
     };
   });
+  const orders = messages.filter(
+    ({ path, faults, events: [first] }) =>
+      String(path) === '0' && !faults.includes('inject') && isByzantine(first),
+  );
+  const sent = orders.filter(({ departed }) => departed < Infinity);
+  const differ = new Set(sent.map(({ value }) => value)).size > 1;
+  for (const order of orders) {
+    order.isLie = false;
+    order.orders = differ && sent.includes(order) ? 'different' : 'equal';
+  }
+  return messages;
 }
 
 /**

@@ -183,14 +183,13 @@ test('Details is about the selected node, or else about the first loyal lieutena
   assert.equal(shown({ kind: 'message', id: 4 }), run.trace.messages.to[4]);
 });
 
-test('from OM(3) on, Details and lessons call a branch a majority of majorities', () => {
+test('from OM(3) on, Details calls a branch a majority of majorities', () => {
   for (const [text, words] of /** @type {const} */ ([
     ['v=2&alg=om&n=10&t=3', /a majority of majorities/],
     [SEVEN, /the majority of its reports/],
   ])) {
-    const scene = { ...sceneOf(text, 1), followedNode: 1, storyNode: 2 };
+    const scene = sceneOf(text, 1);
     const context = /** @type {any} */ ({ run: scene.run, state: { now: scene.now } });
     assert.match(explainDecision(context, 1), words);
-    assert.match(markupOf(inboxContent(scene, 1, scene.reportTree, ROOM.height)), words);
   }
 });

@@ -34,11 +34,17 @@ import { createStorage, tabWith } from '../support/storage.js';
 
 /** The most words of a step before its answer, and of the explanation that follows. */
 const WORDS_MAX = { step: 60, explanation: 45 };
-const STEPS_MAX = 72;
+const STEPS_MAX = 74;
 
 const ALL = Object.keys(LANGUAGES).flatMap((language) =>
   lessonNames(language).map((name) => ({ language, name, lesson: lessonOf(name, language) })),
 );
+
+/** @param {Pick<Step, 'question' | 'goal' | 'trial'>} step */
+const endingOf = ({ question, goal, trial }) =>
+  question?.explanation ?? (goal ?? trial)?.successText ?? [];
+/** @param {{ type: string }} node */
+const isSummary = ({ type }) => type === 'blockquote';
 
 const core = { preview: parse, ask };
 
@@ -73,9 +79,23 @@ function wordsOf({ heading, text, question, goal, trial }) {
   return {
     step:
       heading.split(' ').length + count(...paragraphs(text), ...paragraphs(task?.text), ...labels),
-    explanation: count(...paragraphs(question?.explanation ?? (goal ?? trial)?.successText)),
+    explanation: count(
+      ...paragraphs(endingOf({ question, goal, trial }).filter((node) => !isSummary(node))),
+    ),
   };
 }
+
+test('the six lessons on the three algorithms end with at most three sentences to remember', () => {
+  const names = 'three-generals oral-messages signed-messages neighbours lottery attacks'.split(
+    ' ',
+  );
+  for (const { language, name, lesson } of ALL) {
+    const summaries = lesson.steps.map((step) => endingOf(step).filter(isSummary));
+    assert.equal(summaries.flat().length, Number(names.includes(name)), `${language}/${name}`);
+    if (names.includes(name))
+      assert.match(toString(summaries.at(-1)), /^([^.]+\.){1,3}$/, `${language}/${name}`);
+  }
+});
 
 test(`all lessons together have at most ${STEPS_MAX} steps`, () => {
   const steps = lessonNames('en').flatMap((name) => lessonOf(name).steps);

@@ -155,6 +155,17 @@ test('OM(2) repairs the very run that OM(1) has lost', () => {
   );
 });
 
+slowTest(
+  'the curve of the last step on selfish mining crosses the diagonal at about a third',
+  () => {
+    const blocksWith = (/** @type {number} */ power) =>
+      Number(
+        ask(`mean faulty_blocks in 100 runs with power=${power}`, scenarioOf('attacks', 5)).answer,
+      );
+    assert.ok(blocksWith(0.3) < 30 && blocksWith(0.35) > 35);
+  },
+);
+
 test('even a low tree shows the reports that the remark counts', () => {
   for (const [step, traced, votes] of /** @type {const} */ ([
     [1, 6, '3 : 2'],

@@ -125,6 +125,7 @@ test('the arrows follow the report of the general that a remark is about', () =>
   const arrows = buildArrows(/** @type {any} */ ({ ...scene, layout }));
   assert.equal(
     arrows
+      .filter(({ isFaint }) => !isFaint)
       .map(({ route, values }) => `${route} ${values}`)
       .sort()
       .join(', '),

@@ -2,6 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { entryHeadline } from '../../../www/views/story/headline.js';
 import { estimateTextWidth } from '../../../www/draw/pen.js';
 import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
 import { minersOf } from '../../../www/algorithms/lottery/miners.js';
@@ -106,7 +107,14 @@ test('the share of a selfish miner is the one that the core measures', () => {
   const run = load(SELFISH);
   const { faulty_blocks: own, height } = run.report.measures;
   const { text } = draw(sceneAt(run, { now: run.trace.header.ticks }));
-  assert.ok(own > 0 && text.includes(`Attackers mined ${own} of ${height} blocks`));
+  assert.ok(own > 0 && text.includes(`part of the chain: ${Math.round((100 * own) / height)}`));
+});
+
+test('the last headline is about a selfish miner’s share, also after a confirmed block was lost', () => {
+  const run = load('v=2&alg=lottery&n=3&faulty=2&strategy=selfish&blocks=100&power=0.4');
+  const { text, failure } = entryHeadline(run.ui.story(run).at(-1));
+  assert.deepEqual([run.report.violations.length, failure], [1, undefined]);
+  assert.ok(text.startsWith(`Attackers mined ${run.report.measures.faulty_blocks} of 100`), text);
 });
 
 test('beyond eight miners they are dots, with one colour for each branch', () => {

@@ -136,6 +136,8 @@ generals-event-arrive = { event-arrive }
     .relay = { CAPITALIZE($node) } hörte { INFLECT($peer, "von") }: „{ CAPITALIZE($claim) }“.
 generals-event-decide = { CAPITALIZE($node) } entschied sich für { $value }.
     .commander = { CAPITALIZE($node) } wählte { $value }.
+generals-event-withhold = { event-withhold }
+    .commander = { CAPITALIZE($node) } hat nichts an { $peer } geschickt.
 generals-event-cut = Eine Nachricht { INFLECT($node, "von") } an { INFLECT($peer, "den") } kam zu spät.
 generals-event-corrupt = { CAPITALIZE($node) } wurde zum Verräter.
 generals-event-restore =
@@ -147,6 +149,7 @@ generals-view-diagram = Ausführungsgraph
 generals-details-role =
     .honest = Loyal
     .faulty = Verräter
+details-conflict = Der Befehlshaber hat ungleiche Befehle geschickt.
 details-general =
     .chain = Mit ihren Signaturen
     .forged = Gefälschte Signatur
@@ -205,6 +208,9 @@ graph-from = von
 graph-to = an { $name }
 graph-column =
     .orders = gültige Befehle
+    .same = für alle dieselbe Stimme
+    .different = verschiedene Stimmen
+    .subject = zählt diese Stimme für General
     .heard = alles Gehörte
     .votes = Stimmen
     .majority = je Zeile gilt die Mehrheit
@@ -236,12 +242,14 @@ exam-signed = Ergänze jede fehlende Entscheidung. Wie in SM({ $m }) befolgt ein
     Befehl, sonst zieht er sich zurück. Die Zahlen hinter einem Befehl sind seine Unterzeichner.
     Verräter können nur für Verräter unterschreiben.
 tree-title = Der Baum der Nachrichten.
+tree-branch = Ast
+    .all = alle
 tree-source = von { $node }
     .relayed = von { $node } über { $relay }
 tree-legend =
     Ein Blatt ist eine Nachricht. Jeder andere Kreis ist die Mehrheit derer rechts von ihm.
     .flat = Jeder Kreis ist eine Nachricht, mit der Nummer ihres Absenders. Jede ist eine Stimme.
-    .traced = Jeder Ast ergibt eine Stimme: { tree-legend.majority }.
+    .branch = Jeder Ast ist ein kleinerer Lauf. Seine Mehrheit ist eine Stimme.
     .majority =
         { $m ->
             [2] die Mehrheit seiner Berichte
@@ -258,7 +266,13 @@ stage-receipt =
 stage-army =
     .a = greift an
     .r = zieht ab
-stage-ways = Pfeile: was General { $name } sagt und wie es weitergegeben wird
+stage-branch = Fahnen: Befehle von { $node } im OM({ $m })
+    .commander = Befehlshaber von OM({ $m })
+stage-conflict = ungleiche Befehle
+stage-conflict-or-lie = eine Lüge oder ungleiche Befehle
+    .short = Verrat
+stage-conflict-or-false = eine Lüge, ungleiche Befehle oder geändert
+    .short = { stage-false.short }
 stage-mixed = mehrere Nachrichten, mit beiden Befehlen
     .short = mehrere Nachrichten
 stage-queued = wartet auf den Boten
@@ -266,7 +280,6 @@ stage-returning = reitet zurück
 stage-bricks = 1 Block = { $count } Stimmen
 
 worlds-lie = Lüge
-worlds-two-orders = ungleiche Befehle
 worlds-no-rule = Ein Verräter folgt keiner Regel.
 worlds-acts-as = als { $role }
 worlds-same = derselbe Posteingang
@@ -304,6 +317,7 @@ reason-branches =
     .many = { $count } Zweige
 reason-om =
     .commander = Er ist der Befehlshaber und wählt den Befehl selbst: { $value }.
+    .traitor = Er ist der Befehlshaber. Ein Verräter hat keinen wahren Befehl: Er schickt, was er will.
     .order = Er hat den Befehl { $value } erhalten.
     .waits =
         Bisher { $count ->

@@ -132,6 +132,8 @@ generals-event-arrive = { event-arrive }
     .relay = { CAPITALIZE($node) } heard from { $peer }: “{ CAPITALIZE($claim) }”.
 generals-event-decide = { CAPITALIZE($node) } decided to { $value }.
     .commander = { CAPITALIZE($node) } chose { $value }.
+generals-event-withhold = { event-withhold }
+    .commander = { CAPITALIZE($node) } sent nothing to { $peer }.
 generals-event-cut = A message from { $node } to { $peer } came too late.
 generals-event-corrupt = { CAPITALIZE($node) } became a traitor.
 generals-event-restore =
@@ -143,6 +145,7 @@ generals-view-diagram = Execution graph
 generals-details-role =
     .honest = Loyal
     .faulty = Traitor
+details-conflict = The commander has sent two different orders.
 details-general =
     .chain = With its signatures
     .forged = Forged signature
@@ -208,6 +211,9 @@ graph-column =
     .votes = Votes
     .majority = a row’s majority decides
     .own = from C (R if none)
+    .same = the same vote for all
+    .different = different votes
+    .subject = counts this vote for General
     .decision = decides
     .legend = vote: what the row’s general counts for the column’s
 graph-lost = did not arrive in time
@@ -234,11 +240,13 @@ exam-oral =
 exam-signed = Fill in each missing decision. As in SM({ $m }), a loyal lieutenant obeys its only valid order, or else
     retreats. The numbers after an order are its signers. Traitors can sign only for traitors.
 tree-title = The tree of messages.
+tree-branch = Branch
+    .all = all
 tree-source = from { $node }
     .relayed = from { $node } via { $relay }
 tree-legend = A leaf is a message. Any other circle is the majority of those to its right.
     .flat = Each circle is a message, with the number of its sender. Each is one vote.
-    .traced = Each branch gives one vote: { tree-legend.majority }.
+    .branch = Each branch is a smaller run. Its majority is one vote.
     .majority =
         { $m ->
             [2] the majority of its reports
@@ -257,7 +265,13 @@ stage-receipt =
 stage-army =
     .a = attacks
     .r = retreats
-stage-ways = Arrows: what General { $name } says, and how it is passed on
+stage-branch = Flags: the orders of { $node } in its OM({ $m })
+    .commander = commander of OM({ $m })
+stage-conflict = two different orders
+stage-conflict-or-lie = a lie, or two different orders
+    .short = treason
+stage-conflict-or-false = a lie, two different orders, or changed
+    .short = { stage-false.short }
 stage-mixed = several messages, with both orders
     .short = several messages
 stage-queued = waits for the messenger
@@ -267,7 +281,6 @@ stage-bricks = 1 block = { $count } votes
 ## Worlds and the inbox
 
 worlds-lie = a lie
-worlds-two-orders = two different orders
 worlds-no-rule = A traitor follows no rule.
 worlds-acts-as = as { $role }
 worlds-same = the same inbox
@@ -312,6 +325,7 @@ reason-branches =
     .many = { $count } branches
 reason-om =
     .commander = It is the commander, and chooses the order itself: { $value }.
+    .traitor = It is the commander. A traitor has no true order: it sends what it likes.
     .order = It has received the order to { $value }.
     .waits =
         So far, { $count ->

@@ -17,7 +17,7 @@ function unsuitabilityText({ run, trace: { header }, index, now }, generalsMax) 
   // that the network has altered what a loyal general signed.
   const hasHiddenFault =
     run.report.limit ||
-    index.falseMessages.length > index.lies.length ||
+    index.falseMessages.some(index.isAltered) ||
     index.faults.all.some(({ kind }) => !['drop', 'alter'].includes(kind));
   return hasHiddenFault ? t('exam-obstacle.faults') : now < header.ticks && t('exam-unfinished');
 }

@@ -2,11 +2,13 @@
 // m > 1 as a tree of relayed orders. It appears in the tab "Details", and next to the stage in
 // lessons.
 
+import { range } from 'd3-array';
 import { html, noChange, nothing } from 'lit';
 import { ORIGIN } from '../../draw/points.js';
 import { t, tFor } from '../../i18n/index.js';
 import { defaultNode } from '../../trace/run.js';
 import { nodePhrase } from '../../ui/names.js';
+import { dropDown, selectOptions } from '../../ui/setting-fields.js';
 import {
   defineView,
   paint,
@@ -18,9 +20,11 @@ import {
 import { shownNode } from '../../views/details/parts.js';
 import { legendEntry, falseMessageKey, lineSymbol, withLegend } from '../../views/stage/legend.js';
 import { buildScene, sceneInputs } from '../../views/stage/scene.js';
+import { beginsWith, branchInTree, branchName, hasBranches, selectedBranch } from './branch.js';
+import { shortName } from './graph/rounds.js';
 import { forecastTable } from './received-counts.js';
 import { inboxTable, resultLine } from './inbox.js';
-import { COMMANDER, hasRelays, hasTree, usesFlatMajority, tracedGeneral } from './orders.js';
+import { COMMANDER, hasRelays, hasTree, usesFlatMajority } from './orders.js';
 import { orderName } from './signatures.js';
 import { drawOrder, shownLevels, treePicture } from './report-tree.js';
 
@@ -30,7 +34,7 @@ import { drawOrder, shownLevels, treePicture } from './report-tree.js';
 /** The greatest height of a tree in the tab "Details", in px. */
 const TREE_HEIGHT = 800;
 /** The space for a tree on an A4 page, in px. */
-const FIGURE_TREE_SIZE = { width: 750, height: 960, isUnscrolled: true };
+const FIGURE_TREE_SIZE = { width: 750, height: 960, isFigure: true };
 /** Next to the stage, this much height is reserved for the text around the tree, in px. */
 const TEXT_HEIGHT = 170;
 
@@ -43,17 +47,51 @@ function availableTreeHeight(el) {
   return stage ? Math.max(110, stage.clientHeight / textScale() - TEXT_HEIGHT) : TREE_HEIGHT;
 }
 
+/** @type {(scene: Scene, tree: ReportTree, height: number) => number} */
+const hiddenLevelCount = (scene, tree, height) =>
+  branchInTree(scene, tree.node) ? 0 : tree.levels.length - shownLevels(tree, height).length;
+
+/** @type {(scene: Scene, node: number) => string} */
+function treeLegend(scene, node) {
+  if (usesFlatMajority(scene)) return t('tree-legend.flat');
+  return t(branchInTree(scene, node) ? 'tree-legend.branch' : 'tree-legend');
+}
+
+/**
+ * The list of the branches that the tree shows, for the keyboard and for small screens.
+ * @param {Scene} scene
+ * @param {number} node
+ * @param {(name: string) => void} choose
+ */
+function branchList(scene, node, choose) {
+  const { n, settings } = scene.trace.header;
+  const selected = selectedBranch(scene)?.path ?? [COMMANDER];
+  /** @type {Map<string, string>} */
+  const labels = new Map();
+  /** @param {number[]} path */
+  function add(path) {
+    const m = Number(settings.m) + 1 - path.length;
+    const names = path.map((id) => shortName(scene, id)).join(' › ');
+    labels.set(branchName(path), `${path.length > 1 ? names : t('tree-branch.all')}: OM(${m})`);
+    if (m === 0 || !beginsWith(selected, path)) return;
+    for (const id of range(n))
+      if (!path.includes(id) && (id !== node || id === selected[path.length])) add([...path, id]);
+  }
+  add([COMMANDER]);
+  const items = selectOptions([...labels.keys()], branchName(selected), (name) =>
+    String(labels.get(name)),
+  );
+  return dropDown('branch', t('tree-branch'), items, choose, 'branch-list');
+}
+
 /**
  * @param {Scene} scene
+ * @param {number} node
  * @param {ReportTree | null} tree
  * @param {number} height
  */
-function treeSection(scene, tree, height) {
-  const isTraced = tracedGeneral(scene) !== null;
-  const legend = isTraced ? 'tree-legend.traced' : 'tree-legend';
-  const m = Number(scene.trace.header.settings.m);
-  const hiddenLevels =
-    tree && !isTraced ? tree.levels.length - shownLevels(tree, height).length : 0;
+function treeSection(scene, node, tree, height) {
+  const hiddenLevels = tree ? hiddenLevelCount(scene, tree, height) : 0;
   // The majority about each other general's order, as text for screen readers.
   const directLevel = tree?.levels[1];
   const votes = directLevel?.from.flatMap((from, i) =>
@@ -64,7 +102,7 @@ function treeSection(scene, tree, height) {
         })
       : [],
   );
-  return html`<p class="inbox-note">${t(usesFlatMajority(scene) ? 'tree-legend.flat' : legend, { m })}
+  return html`<p class="inbox-note">${treeLegend(scene, node)}
       ${hiddenLevels > 0 ? t('tree-hidden', { count: hiddenLevels }) : nothing}</p>
     <svg class="diagram tree" role="img" aria-label=${[t('tree-title'), ...(votes ?? [])].join(' ')}></svg>`;
 }
@@ -79,7 +117,7 @@ function treeSection(scene, tree, height) {
 export function inboxContent(scene, node, tree, height) {
   const { header } = scene.trace;
   return html`<b>${t('inbox-of', { node: nodePhrase(header, node) })}</b>
-    ${hasTree(scene) ? treeSection(scene, tree, height) : inboxTable(scene.run, scene.now, node)}`;
+    ${hasTree(scene) ? treeSection(scene, node, tree, height) : inboxTable(scene.run, scene.now, node)}`;
 }
 
 /**
@@ -98,12 +136,12 @@ export async function figure(scene, commands) {
   // id 0 as well, because the commander receives no reports.
   const node = selection?.id || defaultNode(run) || 1;
   const tree = await commands.queryOnce({ report_tree: { tick: now, node } });
-  const hiddenLevels = tree.levels.length - shownLevels(tree, FIGURE_TREE_SIZE.height).length;
+  const hiddenLevels = hiddenLevelCount(scene, tree, FIGURE_TREE_SIZE.height);
   const symbol = (/** @type {string} */ value) =>
     legendEntry(orderName(value), (pen) => drawOrder(pen, value, { ...ORIGIN, r: 7 }));
   return withLegend(treePicture(scene, tree, FIGURE_TREE_SIZE), [
     { text: `${t('inbox-of', { node: nodePhrase(header, node) })}.` },
-    { text: t(usesFlatMajority(scene) ? 'tree-legend.flat' : 'tree-legend') },
+    { text: treeLegend(scene, node) },
     hiddenLevels > 0 && { text: t('tree-hidden', { count: hiddenLevels }) },
     symbol('a'),
     symbol('r'),
@@ -121,6 +159,22 @@ export const mount = defineView((host, { commands }) => {
   /** @type {{ scene: Scene, tree: ReportTree } | null} */
   let treeToDraw = null;
   trackHover(host);
+  /** @param {string} branch */
+  const chooseBranch = (branch) =>
+    store.dispatch({ type: 'stage', options: { ...store.state().stage, branch } });
+
+  /**
+   * Selects the clicked branch or message. A click on the selected branch goes up one level.
+   * @param {Event} event
+   */
+  function onClick(event) {
+    const circle = /** @type {Element} */ (event.target).closest('[data-branch]');
+    const name = circle?.getAttribute('data-branch');
+    if (!name || !treeToDraw) return selectClicked(store, event);
+    const path = selectedBranch(treeToDraw.scene)?.path ?? [];
+    chooseBranch(name === branchName(path) ? branchName(path.slice(0, -1)) : name);
+  }
+
   return {
     responsive: true,
     reads: [...sceneInputs(store), 'phase', 'preview'],
@@ -137,9 +191,8 @@ export const mount = defineView((host, { commands }) => {
       treeToDraw = tree && { scene, tree };
       // Only lessons show the line with the vote counts and the decision. The tab "Details" already
       // states both in its explanation.
-      return html`<div class="inbox" ?data-deep=${isDeep}
-        @click=${(/** @type {Event} */ event) => selectClicked(store, event)}
-        >${inboxContent(scene, node, tree, availableTreeHeight(el))}
+      return html`<div class="inbox" ?data-deep=${isDeep} @click=${onClick}
+        >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(scene, node, tree, availableTreeHeight(el))}
         ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
     },
     updated() {

@@ -10,7 +10,14 @@ import { finalOutcome } from '../../trace/messages.js';
 import * as icons from '../../ui/icons.js';
 import { nodePhrase } from '../../ui/names.js';
 import { coloredText } from '../../ui/values.js';
-import { COMMANDER, hasRelays, usesFlatMajority, isSigned, messagesTo } from './orders.js';
+import {
+  COMMANDER,
+  falsehoodText,
+  hasRelays,
+  usesFlatMajority,
+  isSigned,
+  messagesTo,
+} from './orders.js';
 import { chainText, inboxAt, orderName, ordersAt, orderSetText } from './signatures.js';
 import { tallyArguments, votesOf } from './votes.js';
 
@@ -59,8 +66,7 @@ function oralRows(run, tick, node) {
       !vote || vote.isMissing ? -1 : (arrived.find((one) => messages.from[one] === from) ?? -1);
     const isMissing =
       vote?.isMissing ?? (usesFlatMajority(run) && run.index.decision(tick, node) !== null);
-    const remark = t(run.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
-    const chipOptions = { isWord: true, remark: run.index.carriesFalseValue(id) && remark };
+    const chipOptions = { isWord: true, remark: falsehoodText(run, id) };
     const chip = valueChip(header.values[vote?.value ?? -1], chipOptions);
     return { from, id, content: isMissing ? t('stage-missing.short') : chip };
   }

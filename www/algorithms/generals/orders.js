@@ -67,7 +67,8 @@ const orderEvents = memoizeWeak((/** @type {Trace} */ trace) => {
 
 /**
  * Returns the order that a general holds at a tick, as an index into `header.values`: its decision,
- * or before that the order that it gave or received. Null if it has none yet.
+ * or before that the order that it gave or received. Null if it has none yet, and for a traitorous
+ * commander, which has no true order.
  * @param {Run} run
  * @param {number} tick
  * @param {number} node
@@ -77,6 +78,7 @@ export function heldOrder(run, tick, node) {
   const { header, events } = run.trace;
   const event = orderEvents(run.trace).get(node) ?? -1;
   const receivedOrder = events.time[event] <= tick ? readCell(events.value, event) : null;
+  if (node === COMMANDER && hasRelays(run) && run.index.faults.isByzantine(tick, node)) return null;
   const commanderOrder =
     header.inputs[COMMANDER] ?? header.values.indexOf(generalsReport(run).order ?? '');
   return run.index.decision(tick, node) ?? (node === COMMANDER ? commanderOrder : receivedOrder);
@@ -90,18 +92,6 @@ export function heldOrder(run, tick, node) {
  */
 export const silenceEvents = ({ trace, index }, tick, node) =>
   [...index.stateEvents(node, 0, tick)].filter((event) => eventKind(trace, event) === 'silence');
-
-/**
- * Returns the lieutenant whose relayed order a lesson is currently tracing, or null. The stage and
- * the tree of reports highlight how that order reaches `followedNode`, the general from whose
- * viewpoint the lesson shows the run.
- * @param {import('../../views/stage/scene.js').Scene} scene
- * @returns {number | null}
- */
-export function tracedGeneral({ trace, storyNode, followedNode }) {
-  const isTreeShown = followedNode !== null && hasTree({ trace });
-  return isTreeShown && storyNode !== followedNode && storyNode !== COMMANDER ? storyNode : null;
-}
 
 /**
  * The messages that a general has received up to a tick, in order.
@@ -118,3 +108,15 @@ export const messagesTo = ({ trace, index }, tick, node) =>
  */
 export const roleName = (id) =>
   id === COMMANDER ? t('generals-node-name.label') : t('node-general', { name: String(id) });
+
+/**
+ * Says in a few words why a message is marked as false; false if it is not marked.
+ * @param {Pick<Run, 'index'>} run
+ * @param {number} id
+ * @returns {string | false}
+ */
+export function falsehoodText({ index }, id) {
+  if (!index.carriesFalseValue(id)) return false;
+  if (index.isAltered(id)) return t('stage-fault.alter');
+  return t(index.isLie(id) ? 'stage-lie.short' : 'stage-conflict');
+}

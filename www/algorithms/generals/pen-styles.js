@@ -21,6 +21,7 @@ addStyles({
   'group-name': { fill: 'accent', weight: 600, anchor: 'middle' },
   'group-ring': { stroke: 'accent', width: 1.6 },
   'current-round': { fill: 'accent', size: 13, weight: 650 },
+  role: { fill: 'accent' },
   // Styles for messengers.
   'rider-rim': { stroke: 'paper', width: 9 },
   'rider-lie': { fill: 'ink', stroke: 'violated', width: 2.4 },
@@ -37,6 +38,8 @@ addStyles({
   sure: { fill: 'value', stroke: 'surface' },
   twig: { fill: 'ink', weight: 600, anchor: 'middle', halo: 'surface' },
   'twig-start': { fill: 'ink', weight: 600, halo: 'surface' },
+  'run-name': { fill: 'accent', weight: 700, anchor: 'middle', halo: 'surface' },
+  'smaller-run': { fill: 'accent', opacity: 0.1 },
   // Styles for the execution graph.
   'order-a': { fill: 'attack-soft' },
   'order-r': { fill: 'retreat' },
@@ -45,8 +48,11 @@ addStyles({
   'letter-r': { fill: 'surface', weight: 700, anchor: 'middle' },
   'letter-lost': { fill: 'violated', size: 14, weight: 700, anchor: 'middle' },
   'lie-corner': { fill: 'violated', stroke: 'surface' },
+  'votes-equal': { stroke: 'held', width: 2.5 },
+  'votes-differ': { stroke: 'violated', width: 2.5 },
   'own-vote': { stroke: 'ink', width: 2.5 },
   'graph-name': { fill: 'ink', weight: 600, anchor: 'middle' },
   'graph-traitor': { fill: 'violated', weight: 700, anchor: 'middle' },
+  'graph-held': { fill: 'held', weight: 700, anchor: 'middle' },
   'graph-count': { fill: 'ink', anchor: 'middle' },
 });

@@ -132,6 +132,7 @@ export function explainDecision({ state, run }, node) {
   if (!hasRelays(run)) return receiptReason(run, state.now, node);
   const { trace, index } = run;
   if (node === COMMANDER) {
+    if (index.faults.isByzantine(state.now, node)) return t('reason-om.traitor');
     const value = valueMarkup(trace.header, generalsReport(run).order ?? null);
     return t('reason-om.commander', { value });
   }

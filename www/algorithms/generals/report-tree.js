@@ -1,23 +1,29 @@
 // Draws the reports that a general received as a tree, with the commander's order as the root at
 // the left. A leaf is a message, and an inner circle is the majority of its children. The core
-// computes all majorities. Levels that do not fit are omitted.
+// computes all majorities. Levels that do not fit are omitted. If a branch is selected, only the
+// circles on its path are expanded.
 
-import { sum } from 'd3-array';
-import { drawValueSymbol } from '../../draw/glyphs.js';
+import { extent, sum } from 'd3-array';
+import { addRoundedRect, drawValueSymbol } from '../../draw/glyphs.js';
+import { boxAround } from '../../draw/text-layout.js';
 import { t } from '../../i18n/index.js';
+import { clamp } from '../../trace/clamp.js';
 import { highlightStyle } from '../../views/stage/scene.js';
+import { drawOutline } from '../../views/stage/targets.js';
+import { beginsWith, branchInTree, branchName, hasBranches } from './branch.js';
 import { shortName } from './graph/rounds.js';
-import { COMMANDER, usesFlatMajority, tracedGeneral } from './orders.js';
+import { usesFlatMajority } from './orders.js';
 
 /** @import { Pen, Point, Size } from '../../draw/pen.js' */
 /** @import { Level, ReportTree } from '../../pkg/types.js' */
 /** @import { Picture } from '../../ui/picture.js' */
 /** @import { Scene } from '../../views/stage/scene.js' */
+/** @import { Branch } from './branch.js' */
 
 /**
- * @typedef {Point & { level: Level, i: number, parent: TreeNode | null, branch: number,
+ * @typedef {Point & { level: Level, i: number, parent: TreeNode | null, path: number[],
  *   isMajority: boolean, isLeaf: boolean, message: number | null }} TreeNode a circle of the tree.
- *   `branch` is the lieutenant whose relayed order it concerns, and `isLeaf` marks a circle without
+ *   `path` has the generals through which its order has passed, and `isLeaf` marks a circle without
  *   visible children. A majority has no `message`
  */
 
@@ -27,11 +33,8 @@ const LEAF_ROW_HEIGHT = { min: 12, max: 24 };
 const INNER_ROW_HEIGHT = 54;
 const ROOT_Y_MAX = 60;
 const MARGIN = { x: 24, y: 4, right: 76 };
-/**
- * The layout of the tree while a lesson highlights how one lieutenant's order is relayed: three
- * levels, with more space for the longer labels.
- */
-const TRACED_LAYOUT = { levels: 3, row: 36, right: 96 };
+/** With a selected branch, the tree has fewer rows and longer labels. In px. */
+const BRANCH_LAYOUT = { row: 32, right: 100 };
 
 /**
  * The height of the tree in px.
@@ -64,10 +67,10 @@ export const shownLevels = ({ levels }, height) =>
  * @param {Level[]} levels
  * @param {Size} step the distance between levels (width) and between rows (height)
  * @param {boolean} hasMajorities
- * @param {number | null} traced if set, only this general's branch is expanded
+ * @param {Branch | null} branch
  * @returns {TreeNode[]}
  */
-function layOut(levels, step, hasMajorities, traced) {
+function layOut(levels, step, hasMajorities, branch) {
   /** @type {TreeNode[]} */
   const reports = [];
   let y = MARGIN.y - step.height / 2;
@@ -80,12 +83,12 @@ function layOut(levels, step, hasMajorities, traced) {
     const level = levels[depth];
     const x = MARGIN.x + depth * step.width;
     y += step.height;
-    const branch = depth > 1 && parent ? parent.branch : level.from[i];
+    const path = [...(parent?.path ?? []), level.from[i]];
     const isMajority = hasMajorities && level.relays > 0;
-    const isCollapsed = traced !== null && depth === 1 && branch !== traced;
+    const isCollapsed = branch !== null && !beginsWith(branch.path, path);
     const isLeaf = isCollapsed || depth === levels.length - 1;
     const message = isMajority ? null : level.message[i];
-    const report = { level, i, parent, branch, x, y, isMajority, isLeaf, message };
+    const report = { level, i, parent, path, x, y, isMajority, isLeaf, message };
     reports.push(report);
     if (isLeaf) return;
     if (isMajority)
@@ -106,67 +109,94 @@ function layOut(levels, step, hasMajorities, traced) {
 }
 
 /**
- * The `data` of a circle's group, which lets the user select its message.
+ * The `data` of a circle's group, which lets the user select its branch or its message.
  * @param {TreeNode} report
- * @returns {Record<string, number>}
+ * @returns {Record<string, number | string>}
  */
-const selectionData = ({ message }) => (message === null ? {} : { message });
+function selectionData({ message, path, isMajority }) {
+  if (isMajority) return { branch: branchName(path) };
+  return message === null ? {} : { message };
+}
 
 /**
- * Computes the size of the tree of reports: the levels to draw, the number of rows, the maximum
+ * Computes the size of the tree of reports: the levels to draw, the number of rows, the
  * height, and the right margin for the labels of leaves.
  * @param {ReportTree} tree
  * @param {number} height the available height
- * @param {boolean} isTraced
+ * @param {Branch | null} branch
  */
-function measureTree(tree, height, isTraced) {
-  if (isTraced) {
-    const levels = tree.levels.slice(0, TRACED_LAYOUT.levels);
-    const rows = 1 + levels[0].relays + levels[1].relays;
-    return { levels, rows, height: rows * TRACED_LAYOUT.row, right: TRACED_LAYOUT.right };
+function measureTree(tree, height, branch) {
+  if (branch) {
+    const levels = tree.levels.slice(0, branch.path.length + 1).filter(({ from }) => from.length);
+    const rows = 1 + sum(levels.slice(0, -1), ({ relays }) => relays);
+    const fitting = clamp(height, rows * LEAF_ROW_HEIGHT.min, rows * BRANCH_LAYOUT.row);
+    return { levels, rows, height: fitting, right: BRANCH_LAYOUT.right };
   }
   const levels = shownLevels(tree, height);
   return {
     levels,
     rows: sum(levels, ({ from }) => from.length),
-    height: treeHeight(levels, LEAF_ROW_HEIGHT.max),
+    height: Math.min(height, treeHeight(levels, LEAF_ROW_HEIGHT.max)),
     right: levels.length === tree.levels.length ? MARGIN.right / 2 : MARGIN.right,
   };
 }
 
 /**
- * Returns the tree of the relayed orders that a general received, as a picture. While a lesson
- * highlights one lieutenant's branch, the other branches are collapsed.
+ * Returns the tree of the relayed orders that a general received, as a picture.
  * @param {Scene} scene
  * @param {ReportTree} tree
- * @param {Size & { isUnscrolled?: boolean }} maxSize the maximum size. `isUnscrolled` is true if
- *   the picture is seen without scrolling
+ * @param {Size & { isFigure?: boolean }} maxSize a figure is neither scrolled nor clicked
  * @returns {Picture}
  */
 export function treePicture(scene, tree, maxSize) {
-  const traced = tracedGeneral(scene);
-  const { levels, rows, height, right } = measureTree(tree, maxSize.height, traced !== null);
-  const size = { width: maxSize.width, height: Math.min(maxSize.height, height) };
+  const branch = branchInTree(scene, tree.node);
+  const { levels, rows, height, right } = measureTree(tree, maxSize.height, branch);
+  const size = { width: maxSize.width, height };
   const row = (size.height - 2 * MARGIN.y) / rows;
   const width = size.width - MARGIN.x - right;
   const step = { width: width / Math.max(1, levels.length - 1), height: row };
-  const reports = layOut(levels, step, !usesFlatMajority(scene), traced);
+  const reports = layOut(levels, step, !usesFlatMajority(scene), branch);
   // In the tab "Details" the tree may be taller than the panel, so keep its root near the top.
-  if (!scene.focus && !maxSize.isUnscrolled) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
+  if (!scene.focus && !maxSize.isFigure) reports[0].y = Math.min(reports[0].y, ROOT_Y_MAX);
 
   /** @param {Pen} pen */
   function draw(pen) {
+    if (branch) drawSmallerRun(pen, branch, reports, { width: size.width, height: row });
     for (const report of reports)
       pen.group({ data: selectionData(report) }, () => drawEdge(pen, scene, report));
     for (const report of reports) {
+      const isTarget =
+        report.isMajority && report.parent && !maxSize.isFigure && hasBranches(scene);
       const r = report.isLeaf ? Math.min(10, 0.45 * row) : 10;
       pen.group({ data: selectionData(report) }, () => {
-        drawReport(pen, scene, report, r);
+        if (isTarget)
+          drawOutline(
+            pen,
+            boxAround(report, r + 3, report.isLeaf ? Math.min(r + 3, row / 2) : r + 3),
+            'bubble',
+          );
+        drawReport(pen, scene, report, r, branch);
         drawHighlight(pen, scene, report, r);
       });
     }
   }
   return { size, draw };
+}
+
+/**
+ * Tints the selected branch.
+ * @param {Pen} pen
+ * @param {Branch} branch
+ * @param {TreeNode[]} reports
+ * @param {Size} row
+ */
+function drawSmallerRun(pen, { path }, reports, row) {
+  const members = reports.filter((report) => beginsWith(report.path, path));
+  const [top = 0, bottom = 0] = extent(members, ({ y }) => y);
+  const x = members[0].x - MARGIN.x;
+  const height = bottom - top + row.height;
+  const box = { x, y: top - row.height / 2, width: row.width - x, height };
+  addRoundedRect(pen, box, 6).paint('smaller-run');
 }
 
 /**
@@ -214,8 +244,9 @@ export function drawOrder(pen, value, { x, y, r }) {
  * @param {Scene} scene
  * @param {TreeNode} report
  * @param {number} r
+ * @param {Branch | null} branch
  */
-function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLeaf }, r) {
+function drawReport(pen, scene, { level, i, path, x, y, isMajority, isLeaf }, r, branch) {
   const vote = level.heard[i] === 's' && !usesFlatMajority(scene) ? 'r' : level.heard[i];
   const majority = scene.hasAnswers && level.complete[i] === '1' ? level.answer[i] : '-';
   const value = isMajority ? majority : vote;
@@ -223,22 +254,24 @@ function drawReport(pen, scene, { level, i, branch, x, y, isMajority, isLeaf }, 
   else pen.ellipse(x, y, r).paint('empty-disc');
   const sender = shortName(scene, level.from[i]);
   const votes = isMajority && value !== '-' ? `${level.attack[i]} : ${level.retreat[i]}` : '';
-  if (isLeaf && tracedGeneral(scene) !== null) {
-    const isRelayed = level.from[i] !== branch;
-    const source = t(isRelayed ? 'tree-source.relayed' : 'tree-source', {
-      node: shortName(scene, branch),
+  if (isLeaf && !isMajority && branch && beginsWith(path, branch.path)) {
+    const source = t(path.length > branch.path.length ? 'tree-source.relayed' : 'tree-source', {
+      node: shortName(scene, branch.commander),
       relay: sender,
     });
-    pen.text(branch === tracedGeneral(scene) ? source : sender, x + r + 6, y + 4, 'twig-start');
+    pen.text(source, x + r + 6, y + 4, 'twig-start');
     return;
   }
   if (isLeaf) {
     pen.text(sender, x + r + 6, y + 4, 'twig-start');
-    pen.text(votes, x + r + 28, y + 4, 'count-start');
+    if (!branch) pen.text(votes, x + r + 28, y + 4, 'count-start');
     return;
   }
   // The root gets no sender label, because its majority is the decision rather than the commander's
   // message.
-  if (branch !== COMMANDER || !isMajority) pen.text(sender, x, y + r + 14, 'twig');
-  pen.text(votes, x, y - r - 4, 'count-strong');
+  const hasSender = path.length > 1 || !isMajority;
+  if (hasSender) pen.text(sender, x + (branch ? r + 10 : 0), y + (branch ? 4 : r + 15), 'twig');
+  pen.text(votes, x, y - r - 6, 'count-strong');
+  if (branch)
+    pen.text(`OM(${branch.m + branch.path.length - path.length})`, x, y + r + 16, 'run-name');
 }

@@ -151,9 +151,10 @@ function orderEntries(run) {
     .messages('send')
     .filter((id) => messages.round[id] === 1 && !run.index.faults.isDuplicateOrInjected(id));
   if (orders.length === 0) return [];
-  const lie = orders.find(run.index.isLie);
+  const lie = orders.find(run.index.deviates);
   // If a fault alters the order of a loyal commander, the fault's own entry reports that.
-  const said = (/** @type {number} */ id) => messages[run.index.isLie(id) ? 'value' : 'held'][id];
+  const said = (/** @type {number} */ id) =>
+    messages[run.index.deviates(id) ? 'value' : 'held'][id];
   const texts = Array.from(groupBy(orders, said), ([value, ids]) => {
     const to = ids.map((id) => messages.to[id]);
     const id = to.length === header.n - 1 ? 'story-order.all' : 'story-order';
@@ -288,6 +289,7 @@ export function event(run, { node, message, letter }) {
     return {
       // Beyond the limit on recorded fields, the reason for a rejection is unknown.
       variants: [
+        node === COMMANDER && 'commander',
         signer !== undefined && 'forged',
         message >= (header.fields_truncated ?? Infinity) && 'unexplained',
       ],

@@ -5,7 +5,7 @@
 import { bisectRight, range, sort } from 'd3-array';
 import { groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { readCell } from '../../trace/decode.js';
-import { memoize, memoizeWeak } from '../../trace/memoize.js';
+import { memoizeWeak } from '../../trace/memoize.js';
 import { earlierFirst } from '../../trace/time.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
@@ -50,6 +50,7 @@ const LETTERS = 'abcdefghijklmnopqrstuvwxyz';
  *   table `tips`, or -1
  * @property {(block: number, head: number) => boolean} isAncestorOrSelf  whether the chain that ends in
  *   `head` contains a block
+ * @property {(head: number) => Block[]} blocksUpTo the chain that ends in `head`, from height 1
  * @property {(position: number) => number} heightOf the height of a block; 0 for the genesis block
  * @property {(position: number) => string} nameOf a block's label: its height, plus a letter if
  *   several blocks share that height (3a, 3b)
@@ -93,6 +94,11 @@ const buildChain = memoizeWeak((trace) => {
   return {
     blocks,
     head: (tick, node) => headIn(tipRow(tick, node)),
+    blocksUpTo(head) {
+      const chain = [];
+      for (let block = blocks[head]; block; block = blocks[block.parent]) chain.push(block);
+      return chain.reverse();
+    },
     heightOf,
     nameOf: (position) => heightOf(position) + (letters[position] ?? ''),
     isAncestorOrSelf,
@@ -192,8 +198,8 @@ function assignLetters(blocks) {
  * @returns {Chain['isAncestorOrSelf']}
  */
 function buildAncestorTest(blocks) {
-  /** @type {(position: number) => { start: number, size: number }} */
-  const intervalOf = memoize(() => ({ start: 0, size: 1 }));
+  const intervals = range(blocks.length + 1).map(() => ({ start: 0, size: 1 }));
+  const intervalOf = (/** @type {number} */ position) => intervals[position - GENESIS_POSITION];
   // A parent comes before its children. So the first pass can place each interval within its
   // parent's, and the second can make the starts absolute.
   for (const { position, parent } of blocks.toReversed()) {

@@ -101,6 +101,18 @@ blocks-share =
         [one] Block
        *[other] Blöcken
     } der öffentlichen Kette
+blocks-strip =
+    Die ganze Kette: { $count } { $count ->
+        [one] Block
+       *[other] Blöcke
+    }
+    .newest = Nur die neuesten Blöcke, ab Höhe { $first }
+    .frame = im Baum
+blocks-stale = Verwaiste Blöcke: { $count }
+    .whose = Verwaist: { $honest } von Ehrlichen, { $attackers } von Angreifern
+blocks-bars =
+    .power = Leistung der Angreifer: { $percent }
+    .chain = Ihr Teil der Kette: { $percent }
 blocks-race =
     .equal = Geheime Kette: so lang wie die öffentliche
     .ahead = Geheime Kette: Vorsprung { $count }

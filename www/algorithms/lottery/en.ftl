@@ -99,6 +99,18 @@ blocks-share =
         [one] block
        *[other] blocks
     } in the public chain
+blocks-strip =
+    The whole chain: { $count } { $count ->
+        [one] block
+       *[other] blocks
+    }
+    .newest = Only the newest blocks, from height { $first }
+    .frame = in the tree
+blocks-stale = Stale blocks: { $count }
+    .whose = Stale blocks: { $honest } by honest miners, { $attackers } by attackers
+blocks-bars =
+    .power = Attackers’ power: { $percent }
+    .chain = Their part of the chain: { $percent }
 blocks-race =
     .equal = Secret chain: as long as the public one
     .ahead = Secret chain: leads by { $count }

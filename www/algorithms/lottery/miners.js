@@ -2,7 +2,7 @@
 // the block that each mines on, and which blocks are secret.
 
 import { range } from 'd3-array';
-import { lastUpTo, rowsByNode } from '../../trace/binary-search.js';
+import { groupBy, lastUpTo, rowsByNode } from '../../trace/binary-search.js';
 import { memoizeWeak } from '../../trace/memoize.js';
 import { chainOf, GENESIS_POSITION } from './chain.js';
 
@@ -40,6 +40,7 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   /** @type {Miners['isSecret']} */
   const isSecret = (tick, position) => tick < (chain.blocks[position]?.secretUntil ?? -Infinity);
   const candidates = chain.blocks.toSorted((one, other) => one.height - other.height);
+  const byHeight = groupBy(candidates, ({ height }) => height);
   const ids = range(n - clients);
   /** @type {Miners['tip']} */
   const tip = (tick, node) => positionOf(tips.mines_on[tipRow(tick, node)]) ?? GENESIS_POSITION;
@@ -51,7 +52,7 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
       block.tick <= tick && !isSecret(secretAt, block.position);
     const newest = candidates.findLast(isPublic);
     if (!newest) return GENESIS_POSITION;
-    const tied = candidates.filter((block) => block.height === newest.height && isPublic(block));
+    const tied = byHeight.get(newest.height)?.filter(isPublic) ?? [];
     const isFollowed = (/** @type {Block} */ { position }) =>
       ids.some((id) => isMining(tick, id) && chain.isAncestorOrSelf(position, tip(tick, id)));
     return ((tied.length > 1 && tied.findLast(isFollowed)) || newest).position;

@@ -31,6 +31,8 @@ export const story = defineStory((run) => ({
   startText: minersText(run),
   entries: [...paymentEntries(run), ...chainEntries(run, chainOf(run))],
   endText: chainsText(run),
+  // A selfish miner aims at a share of the chain, and replaces confirmed blocks only on the way.
+  isEndTextMain: run.trace.header.settings.strategy === 'selfish' && hasShareText(run),
 }));
 
 /** @type {(run: Run, tick: number) => string} */
@@ -298,6 +300,9 @@ function settlementEntries(run) {
   return [{ tick: tickOf(slowest.settled), text }];
 }
 
+/** @param {Run} run */
+const hasShareText = (run) => run.trace.header.byzantine.length > 0 && !ledgerOf(run);
+
 /**
  * A text that says how many blocks of the public chain are the attackers'.
  * @param {Run} run
@@ -305,9 +310,8 @@ function settlementEntries(run) {
  * @param {number} tick
  * @returns {string | false} false while the public chain is empty
  */
-export function attackersShareText(run, chain, tick) {
-  const tip = minersOf(run).publicTip(tick);
-  const blocks = chain.blocks.filter(({ position }) => chain.isAncestorOrSelf(position, tip));
+function attackersShareText(run, chain, tick) {
+  const blocks = chain.blocksUpTo(minersOf(run).publicTip(tick));
   const count = blocks.filter((block) => block.isByAttacker).length;
   return blocks.length > 0 && t('blocks-share', { count, all: blocks.length });
 }
@@ -318,7 +322,7 @@ export function attackersShareText(run, chain, tick) {
  * @param {Run} run
  */
 function chainsText(run) {
-  const { ticks, byzantine } = run.trace.header;
+  const { ticks } = run.trace.header;
   const { hasCrash } = run.index.faults;
   const { network } = gossipQueries(run);
   const chain = chainOf(run);
@@ -341,7 +345,7 @@ function chainsText(run) {
   const isAgreed = run.report.verdict.same_chain === 'held';
   const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
   const count = chain.blocks.filter(({ secretUntil }) => secretUntil === Infinity).length;
-  const share = byzantine.length > 0 && !ledger && attackersShareText(run, chain, ticks);
+  const share = hasShareText(run) && attackersShareText(run, chain, ticks);
   const entries = ledger?.entries(ticks) ?? [];
   const diverted = entries.filter((entry) => entry.isDiverted).length;
   const shipped = entries.filter((entry) => entry.shipment);

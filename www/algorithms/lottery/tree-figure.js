@@ -1,10 +1,11 @@
 // The block tree without the miners as a printable figure, and its exam question: which blocks are
 // stale?
 
+import { sum } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { FIGURE_SIZE } from '../../ui/picture.js';
 import { withLegend } from '../../views/stage/legend.js';
-import { layOutGrid, placeTree } from './stage/layout.js';
+import { layOutGrid, placeTree, wantedSummaries } from './stage/layout.js';
 import { lotteryRenderer } from './stage/renderer.js';
 import { assignLanes } from './stage/tree.js';
 
@@ -17,10 +18,14 @@ const LANE_HEIGHT = 110;
 /** @param {Scene} scene */
 function treeFrame(scene) {
   const { publicLanes, secret } = assignLanes(scene.run);
-  const size = { ...FIGURE_SIZE, height: LANE_HEIGHT * (publicLanes + secret) };
+  const summaries = wantedSummaries(scene, FIGURE_SIZE.width, Infinity);
+  // With a single lane, a summary would leave too little room for the merchant.
+  const lanes = Math.max(publicLanes + secret, summaries.length > 0 ? 2 : 1);
+  const height = LANE_HEIGHT * lanes + sum(summaries, ({ max }) => max);
+  const size = { ...FIGURE_SIZE, height };
   return /** @type {LotteryFrame} */ ({
     ...scene,
-    layout: { grid: layOutGrid(scene, size, Infinity) },
+    layout: { size, grid: layOutGrid(scene, size, Infinity) },
   });
 }
 
@@ -28,7 +33,7 @@ function treeFrame(scene) {
 export function treeFigure(scene) {
   const frame = treeFrame(scene);
   return withLegend(
-    { size: frame.layout.grid.size, draw: (pen) => lotteryRenderer.drawBackground?.(pen, frame) },
+    { size: frame.layout.size, draw: (pen) => lotteryRenderer.drawBackground?.(pen, frame) },
     lotteryRenderer.legend(frame).entries,
   );
 }

@@ -16,6 +16,7 @@ import { defaultNode } from '../../trace/run.js';
  * @typedef {object} Additions
  * @property {string} [subtitle]
  * @property {string} [reason] why a node has its value, with the markup of `coloredText`
+ * @property {boolean} [explainsFault] true if `reason` needs no remark about a Byzantine node
  * @property {unknown[]} [facts] additional label-value pairs, each rendered with `fact`
  * @property {boolean} [hidesFields] true if `facts` replace the message's kind and raw fields
  * @property {unknown} [sections] shown after the facts
@@ -32,7 +33,7 @@ import { defaultNode } from '../../trace/run.js';
  * Returns the node that the tab "Details" describes: the one whose viewpoint a lesson shows, or
  * else the selected node or the receiver of the selected message. Without a selection it is an
  * honest node.
- * @param {State} state
+ * @param {Parameters<typeof followedNode>[0]} state
  * @param {Run} run
  */
 export function shownNode(state, run) {

@@ -62,7 +62,7 @@ export function liesText({ trace: { header, messages }, index }, ids) {
       messageIds.length > 0 && t(key, { who: nodesPhrase(header, senders), count: senders.length })
     );
   }
-  const alteredIds = ids.filter((id) => index.carriesFalseValue(id) && !index.isLie(id));
+  const alteredIds = ids.filter(index.isAltered);
   return joinSentences(
     sendersText('reason-lies', ids.filter(index.isLie)),
     sendersText('reason-altered', alteredIds),

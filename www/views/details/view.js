@@ -117,13 +117,13 @@ function roleText({ state, run: { trace, index } }, node) {
  * Renders the explanation of a node's value, with a remark if the node is Byzantine or crashed.
  * @param {Context} context
  * @param {number} node
- * @param {string} [text]
+ * @param {{ reason?: string, explainsFault?: boolean }} additions
  */
-function reason({ state: { now }, run: { trace, index } }, node, text) {
+function reason({ state: { now }, run: { trace, index } }, node, { reason: text, explainsFault }) {
   if (!text) return null;
   const all = joinSentences(
     text,
-    index.faults.isByzantine(now, node) && tFor(trace.header, 'reason-faulty'),
+    !explainsFault && index.faults.isByzantine(now, node) && tFor(trace.header, 'reason-faulty'),
     index.faults.isCrashed(now, node) && t('reason-crashed'),
   );
   return html`<p class="reason">${coloredText(all)}</p>`;
@@ -142,7 +142,7 @@ function nodeCard(context, node, algorithmView, sectionChoice) {
   return html`<header data-node=${node}>${nodeChoice(context, node)}
       <p class="role quiet">${[roleText(context, node), additions.subtitle].filter(Boolean).join(' · ')}</p></header>
     ${menu ? liesSection(menu, node, sectionChoice) : nothing}
-    ${reason(context, node, additions.reason)}${algorithmView}
+    ${reason(context, node, additions)}${algorithmView}
     ${facts([...(additions.facts ?? []), neighboursFact(context, node)])}
     ${additions.sections} ${nodeFaultMenu(store, run, node, commands)}
     ${nodeState(context, node)}`;
@@ -247,8 +247,9 @@ function messageValue({ run: { trace, index } }, id) {
     return null;
   const kind = index.isLie(id) ? 'lie' : letter === heldLetter ? 'injected' : 'altered';
   const args = { value: valueMarkup(header, letter), held: valueMarkup(header, heldLetter) };
+  const key = index.conflictingOrders.includes(id) ? 'details-conflict' : `details-message.${kind}`;
   return html`${facts([fact(t('details-message.value'), valueLabel(header, messages.value[id]))])}
-    ${index.carriesFalseValue(id) ? html`<p class="lie">${coloredText(t(`details-message.${kind}`, args))}</p>` : nothing}`;
+    ${index.carriesFalseValue(id) ? html`<p class="lie">${coloredText(t(key, args))}</p>` : nothing}`;
 }
 
 /**

@@ -323,7 +323,7 @@ export function chartFigure(plan, results) {
  * @param {Plan} plan
  * @param {(RunSet | undefined)[]} results the runs for each combination of settings
  * @param {number} selectedIndex the index in `results` of the combination that the user selected
- * @param {(index: number) => void} choose
+ * @param {((index: number) => void) | null} choose null if the chart is only to be read
  */
 export function chart(plan, results, selectedIndex, choose) {
   const { axes } = plan;
@@ -332,7 +332,7 @@ export function chart(plan, results, selectedIndex, choose) {
   const choices = positions.map((position, i) => ({
     label: cellText(cellName(axes, position), results[i]),
     isChosen: i === selectedIndex,
-    choose: () => choose(i),
+    choose: choose && (() => choose(i)),
   }));
   const rows = (axes[1]?.values ?? [0]).map((_, y) =>
     choices.filter((_, i) => (positions[i][1] ?? 0) === y),

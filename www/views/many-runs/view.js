@@ -151,8 +151,8 @@ function startSweep({ sweep }, commands, update) {
  */
 function lessonChart(task, parsed, plan, { cells }) {
   const [key, values] = plan.sweep.axes[0].split('=');
-  const pick = (/** @type {number} */ index) =>
-    key === task.settingKey() && task.change({ [key]: values.split(',')[index] });
+  if (key !== task.settingKey()) return chart(plan, cells, -1, null);
+  const pick = (/** @type {number} */ index) => task.change({ [key]: values.split(',')[index] });
   const selectedIndex = currentCell(plan.axes, parsed);
   return html`<p class="small">${cells[selectedIndex] && summaryTexts(cells[selectedIndex]).join(': ')}</p>
     ${chart(plan, cells, selectedIndex, pick)}`;

@@ -112,6 +112,8 @@ function faultTexts({ trace, index }, id, carriesFalseValue) {
   if (finalOutcome(trace, id) === 'late') return [t('stage-late')];
   const faultKeys = index.faults
     .appliedTo(id)
+    // The schedule also holds what a traitor chooses to say.
+    .filter(({ kind }) => kind !== 'alter' || index.isAltered(id))
     .map(({ kind }) => `stage-fault.${kind}`)
     .filter(hasTranslation);
   if (faultKeys.length > 0) return [Array.from(new Set(faultKeys), (key) => t(key)).join(', ')];

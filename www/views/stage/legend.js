@@ -220,11 +220,15 @@ function overflowCaptions({ trace: { header }, form, inFlight }) {
 
 /**
  * Returns the key of the UI text that names a run's false messages in the legend: "lie" if all of
- * them are lies, or a broader term if faults have altered some.
+ * them are lies, or a broader term if some are conflicting orders or altered.
  * @param {Run['index']} index
  */
-export const falseMessageKey = ({ lies, falseMessages }) =>
-  lies.length < falseMessages.length ? 'stage-false' : 'stage-lie';
+export function falseMessageKey({ lies, conflictingOrders, falseMessages }) {
+  const hasAltered = lies.length + conflictingOrders.length < falseMessages.length;
+  if (conflictingOrders.length === 0) return hasAltered ? 'stage-false' : 'stage-lie';
+  if (hasAltered) return 'stage-conflict-or-false';
+  return lies.length > 0 ? 'stage-conflict-or-lie' : 'stage-conflict';
+}
 
 /**
  * @param {Frame} frame

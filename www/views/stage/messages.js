@@ -77,9 +77,10 @@ export function chooseMessageForm(count, { nodesOnly, figuresMax }) {
  * @returns {Messages}
  */
 export function locateMessages(scene, layout, renderer) {
-  const isShown = (/** @type {number} */ id) => (renderer.isShown ?? isMessageShown)(scene, id);
+  const filter = renderer.messageFilter?.(scene);
+  const isShown = (/** @type {number} */ id) => filter?.(id) ?? isMessageShown(scene, id);
   const all = scene.index.inFlight(scene.now);
-  const inFlight = showsOnlyFollowedNode(scene) ? all.filter(isShown) : all;
+  const inFlight = filter || showsOnlyFollowedNode(scene) ? all.filter(isShown) : all;
   if (layout.nodesOnly || inFlight.length > DOTS_MAX) {
     return {
       inFlight,

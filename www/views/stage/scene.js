@@ -62,8 +62,8 @@ import { shownEntry } from '../story/displayed.js';
  *   message when it is drawn as a full picture
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawBackground]
  * @property {(pen: Pen, frame: Frame<L>) => void} drawNodes
- * @property {(scene: Scene, id: number) => boolean} [isShown] decides whether a message is drawn;
- *   the default is `isMessageShown`
+ * @property {(scene: Scene) => ((id: number) => boolean) | null} [messageFilter] decides which
+ *   messages are drawn; null leaves that to `isMessageShown`
  * @property {boolean} [showsCrashes] true if the renderer marks crashed nodes itself, so that the
  *   stage must not cross them out
  * @property {(pen: Pen, frame: Frame<L>) => void} [drawLinks] draws the links and the routes of

@@ -161,7 +161,9 @@ export function drawOutline(pen, box, style = 'target') {
 export function drawTargets(pen, frame) {
   if (frame.gestures.length === 0) return;
   for (const { box, edit, draw, name = '' } of targetsOf(frame)) {
-    if (edit) drawOutline(pen, box);
+    const bounds = boxAround(boxCenter(box), box.width / 2 + 1, box.height / 2 + 1);
+    if (edit)
+      pen.cached(`target ${box.width} ${box.height}`, bounds, (pen) => drawOutline(pen, box));
     if (draw) pen.group({ ...boxCenter(box), data: { target: name } }, draw);
   }
 }

@@ -59,6 +59,7 @@ const REPORTED_FAULTS_MAX = 6;
  *   limit that cut the run off
  * @property {string} [failure] a more precise headline for the violation at the end, if there is
  *   one
+ * @property {boolean} [isEndTextMain] true if the last headline does not repeat an earlier violation
  * @property {string} [notes] explanations that follow all other text of the last entry
  */
 
@@ -166,7 +167,7 @@ export function violationTexts({ trace: { header } }, violation) {
  * @param {Entry[]} violations
  * @returns {Entry}
  */
-function lastEntry(run, { endText, failure, notes }, violations) {
+function lastEntry(run, { endText, failure, notes, isEndTextMain }, violations) {
   const { report } = run;
   const { header } = run.trace;
   const tick = header.ticks;
@@ -190,7 +191,8 @@ function lastEntry(run, { endText, failure, notes }, violations) {
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
   );
-  const earlierFailure = violations[0] === finalViolation ? undefined : violations[0].failure;
+  const earlierFailure =
+    isEndTextMain || violations[0] === finalViolation ? undefined : violations[0].failure;
   return {
     tick,
     text: joinSentences(text || t('story-over'), notes),
@@ -237,7 +239,7 @@ function faultEntries(run, faults) {
   // Skip altered messages that count as lies of their sender, because the algorithm's UI already
   // supplies Story entries for lies.
   const others = faults.filter(
-    ({ kind, message }) => !(kind === 'alter' && message !== null && run.index.isLie(message)),
+    ({ kind, message }) => !(kind === 'alter' && message !== null && run.index.deviates(message)),
   );
   // Group faults of the same kind on the same link, and report only the first of each group.
   const faultGroups = groupBy(others, ({ event, kind, node, peer, message }) =>

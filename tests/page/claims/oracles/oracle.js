@@ -157,6 +157,16 @@ export function take(marks = [], style, isWanted = () => true) {
 export const colourOf = ({ style }) => style.split('.')[1];
 
 /**
+ * @param {Mark} mark
+ * @returns the upper left and the lower right corner of its bounding box
+ */
+export const cornersOf = ({ points }) =>
+  [Math.min, Math.max].map((extreme) => ({
+    x: extreme(...points.map(({ x }) => x)),
+    y: extreme(...points.map(({ y }) => y)),
+  }));
+
+/**
  * @param {number[] | { length: number }} said the value of `{nodes}`
  * @param {number[]} ids
  */

@@ -102,19 +102,25 @@ export const GENERALS = {
         [2, 3].every((to) => tally(now.heard({ to })) === 'aaarrr') &&
         brief(now.heard({ from: 6, isLie: true })) === '62r 63r' &&
         now.values('decide').slice(1, 6) === 'arraa',
-    'General 6 has told General 2 to retreat. Now the others report what General 6 told them.': ({
+    'General 6 has sent five orders. Now the others tell each other what it told them.': ({
       now,
       end,
-    }) => tally(now.heard({ to: 2, path: [0, 6] })) === 'r' && branch(end, 2, 6).length === 5,
+    }) =>
+      now.heard({ path: [0, 6] }).length === 5 &&
+      [1, 2, 3, 4, 5].every((general) => tally(branch(end, general, 6)) === 'aaarr'),
     'Three of five reports say attack. So the vote of General 6 is now attack, and the tie is gone.':
       ({ now }) => tally(branch(now, 2, 6)) === 'aaarr' && votes(now, 2) === 'aaaarr',
-    'Each row is what one general hears. Round 1 has the orders of the commander.': ({ now }) =>
-      now.sent({ round: 1 }).every(({ from }) => from === 0) && now.sent({ round: 1 }).length === 6,
-    'In round 2, the column of General 6 differs from row to row.': ({ now }) =>
-      new Set(tally(now.heard({ from: 6, round: 2 }))).size === 2,
-    'In the table of votes, all rows are equal: four votes for attack, two for retreat.': ({
+    'After two rounds, the column of General 6 differs from row to row.': ({ worlds: [two] }) =>
+      two.record.correct.map((general) => rowOf(two, general)[5]).join('') === 'arraa',
+    'After the third round, all count the same vote for General 6.': ({ now }) =>
+      now.record.correct.every((general) => rowOf(now, general) === 'rraaaa'),
+    'Each OM(1) has 5 + 5 × 4 messages. Click another branch of the tree to see its run.': ({
       now,
-    }) => now.record.correct.every((general) => rowOf(now, general) === 'rraaaa'),
+    }) =>
+      now.sent({}).length === 156 &&
+      [1, 2, 3, 4, 5, 6].every(
+        (general) => now.heard({}).filter(({ path }) => path[1] === general).length === 5 + 5 * 4,
+      ),
     'The commander orders attack. The others pass on what they hear, and two of them lie.': ({
       now,
       end,

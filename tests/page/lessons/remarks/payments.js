@@ -137,10 +137,6 @@ export const PAYMENTS = {
       mined(now) === '2_1' &&
       !isPublic(now, '2_1') &&
       now.record.all('mine', 'produce')[0].kind === 'mine',
-    'The attacker starts with one secret block.': ({ now }) =>
-      now.record.at(0, 'mine').length === 1 &&
-      now.record.at(0, 'mine')[0].node === Number(now.liars()) &&
-      !isPublic(now, '3_1'),
     'Miner 2 is the attacker.': ({ now }) => now.liars() === '2',
     // The first block of a height has the letter a, and the second b.
     'It wins block 2a, and keeps it secret.': ({ now }) =>

@@ -43,7 +43,7 @@ import {
   shortName,
   summarizeBundle,
 } from './rounds.js';
-import { drawTable } from './table.js';
+import { drawEquality, drawTable, equalityText, traitorColumns } from './table.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
@@ -320,7 +320,9 @@ const messageFailureKinds = memoizeWeak((/** @type {Graph['run']} */ run) => {
 });
 
 /** @param {Graph} graph */
-function legendEntries({ run, trace: { header }, index, layout }) {
+function legendEntries(graph) {
+  const { run, index, layout } = graph;
+  const { header } = run.trace;
   const { length: count } = executionGraph(run).generals;
   const square = boxAround(ORIGIN, 7);
   /**
@@ -337,6 +339,7 @@ function legendEntries({ run, trace: { header }, index, layout }) {
     ? symbol(lieText, (pen) => traceCorner(pen, square, square.width).paint('lie-corner'))
     : legendEntry(lieText, lineSymbol('lie-strong', 10));
   const fates = messageFailureKinds(run);
+  const columns = hasVotes(run) ? traitorColumns(graph) : [];
   return [
     count < header.n && { text: t('graph-some', { count, n: header.n }) },
     ...ORDERS.map((order) => symbol(orderName(order), sample(order))),
@@ -350,6 +353,9 @@ function legendEntries({ run, trace: { header }, index, layout }) {
       symbol(tFor(header, 'stage-byzantine'), (pen) => drawFault(pen, 'traitor', ORIGIN)),
     index.faults.hasCrash && symbol(t('stage-crashed'), (pen) => drawFault(pen, 'crashed', ORIGIN)),
     hasVotes(run) && symbol(t('graph-column.own'), (pen) => addRect(pen, square).paint('own-vote')),
+    ...Array.from(new Set(columns.map(({ isEqual }) => isEqual)), (isEqual) =>
+      symbol(equalityText(isEqual), (pen) => drawEquality(pen, isEqual)),
+    ),
     { text: tFor(header, 'graph-commander.legend'), optional: true },
     hasVotes(run) && { text: t('graph-column.legend'), optional: true },
   ].flatMap((one) => one || []);

@@ -6,8 +6,10 @@ import { LINE_HEIGHT } from './layout.js';
 import { shortName } from './rounds.js';
 
 /** @import { Pen, Point } from '../../../draw/pen.js' */
-/** @import { Graph } from './draw.js' */
+/** @import { Scene } from '../../../views/stage/scene.js' */
 /** @import { Round } from './rounds.js' */
+
+/** @typedef {Scene & { layout: { row: number, isStaggered: boolean } }} Table `row` is in px */
 
 export const ORDERS = ['a', 'r'];
 
@@ -19,7 +21,7 @@ export const outcomeLetter = (outcome) => (outcome === 'lost' ? '×' : valueStyl
 
 /**
  * Whether a general is crashed or a traitor.
- * @param {Graph} graph
+ * @param {Scene} graph
  * @param {number} id a general
  * @param {Round | null} round the round at whose end the general is examined, or null for the
  *   current tick
@@ -42,7 +44,7 @@ export function drawFault(pen, fault, at) {
 
 /**
  * The style of a general's name, which is red for a traitor.
- * @param {Graph} graph
+ * @param {Scene} graph
  * @param {number} id
  * @param {Round | null} round
  */
@@ -52,7 +54,7 @@ export const nameStyle = (graph, id, round) =>
 /**
  * Writes a general's name above a column of squares.
  * @param {Pen} pen
- * @param {Graph} graph
+ * @param {Table} graph
  * @param {{ id: number, column: number }} general
  * @param {Round | null} round
  * @returns {Point} where the name is

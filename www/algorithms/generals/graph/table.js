@@ -15,6 +15,7 @@ import { executionGraph } from './rounds.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Graph } from './draw.js' */
+/** @import { Table } from './marks.js' */
 
 /**
  * Draws the table at the pen's origin.
@@ -23,9 +24,19 @@ import { executionGraph } from './rounds.js';
  * @param {number} width of the table, in px
  */
 export function drawTable(pen, graph, width) {
-  const { run, trace, index, now, layout } = graph;
+  const { run } = graph;
   (hasVotes(run) ? drawVotes : isSigned(run) ? drawSets : drawCounts)(pen, graph);
-  const x = width - COLUMN_WIDTHS.decision / 2;
+  drawDecisions(pen, graph, width - COLUMN_WIDTHS.decision / 2);
+}
+
+/**
+ * Draws the column of decisions.
+ * @param {Pen} pen
+ * @param {Table} graph
+ * @param {number} x its middle
+ */
+export function drawDecisions(pen, graph, x) {
+  const { run, trace, index, now, layout } = graph;
   pen.text(t('graph-column.decision'), x, -4, 'graph-name');
   executionGraph(run).receivers.forEach((id, row) => {
     const y = layout.row * (row + 0.5);
@@ -48,18 +59,62 @@ const voteGrid = memoizeWeak((/** @type {Graph['run']} */ run) => {
 });
 
 /**
- * Draws the table of votes. A square is the value that the row's loyal lieutenant uses for the
- * column's lieutenant in its final majority, and the diagonal is the order that it received.
+ * The columns of the traitors, once at least two loyal lieutenants have all their votes in them.
+ * OM(m) works if it gives each traitor the same vote everywhere.
+ * @param {import('../../../views/stage/scene.js').Scene} scene
+ * @returns {{ column: number, isEqual: boolean }[]}
+ */
+export function traitorColumns(scene) {
+  const { receivers } = executionGraph(scene.run);
+  const isWhole = receivers.length === scene.trace.header.n - 1;
+  const rows = voteGrid(scene.run).filter((_, row) => !faultIn(scene, receivers[row], null));
+  if (!scene.hasAnswers || !isWhole || rows.length < 2) return [];
+  return receivers.flatMap((id, column) => {
+    const votes = rows.map((row) => row[column]);
+    const isComplete = votes.every((vote) => vote && vote.tick <= scene.now);
+    if (!isComplete || faultIn(scene, id, null) !== 'traitor') return [];
+    return { column, isEqual: votes.every((vote) => vote?.value === votes[0]?.value) };
+  });
+}
+
+/** @param {boolean} isEqual */
+export const equalityText = (isEqual) =>
+  t(isEqual ? 'graph-column.same' : 'graph-column.different');
+
+/**
+ * Draws the sign = or ≠ at the pen's origin.
+ * @param {Pen} pen
+ * @param {boolean} isEqual
+ */
+export function drawEquality(pen, isEqual) {
+  for (const y of [-2.2, 2.2]) pen.move(-5, y).line(5, y);
+  if (!isEqual) pen.move(-2.5, 6).line(2.5, -6);
+  pen.paint(isEqual ? 'votes-equal' : 'votes-differ', { width: 1.7 });
+}
+
+/**
+ * Draws the table of votes with its heading, and marks the diagonal.
  * @param {Pen} pen
  * @param {Graph} graph
  */
 function drawVotes(pen, graph) {
-  const { run, trace, now, hasAnswers } = graph;
-  const { row: side, headingHeight, isMatrix, isStaggered } = graph.layout;
-  const { receivers } = executionGraph(run);
+  const { headingHeight, isMatrix } = graph.layout;
   pen.text(t('graph-column.votes'), 0, FONT_SIZE_MIN - headingHeight, 'heading');
   if (isMatrix)
     pen.text(t('graph-column.majority'), 0, FONT_SIZE_MIN + LINE_HEIGHT - headingHeight, 'note');
+  drawVoteSquares(pen, graph, true);
+}
+
+/**
+ * Draws the votes. A square is the value that the row's loyal lieutenant uses for the column's
+ * lieutenant in its final majority, and the diagonal is the order that it received.
+ * @param {Pen} pen
+ * @param {Table} graph
+ */
+export function drawVoteSquares(pen, graph, marksDiagonal = false) {
+  const { run, trace, now, hasAnswers } = graph;
+  const { row: side, isStaggered } = graph.layout;
+  const { receivers } = executionGraph(run);
   receivers.forEach((id, column) => drawColumnName(pen, graph, { id, column }, null));
   const squares = voteGrid(run).flatMap((votes, row) =>
     (faultIn(graph, receivers[row], null) ? [] : votes).map((vote, column) => ({
@@ -75,9 +130,18 @@ function drawVotes(pen, graph) {
   }
   paint('ground', ({ order }) => !order);
   for (const one of ORDERS) paint(`order-${one}`, ({ order }) => order === one);
-  paint('own-vote', ({ x, y }) => x === y);
+  if (marksDiagonal) paint('own-vote', ({ x, y }) => x === y);
   for (const { x, y, order } of squares)
     if (order && !isStaggered) pen.text(outcomeLetter(order), x, y + 4.3, `letter-${order}`);
+  for (const { column, isEqual } of traitorColumns(graph)) {
+    // The traitor's own row is empty, and so has room for the sign.
+    const middle = side * (column + 0.5);
+    pen.group({ data: { column: receivers[column] } }, () => {
+      pen.rect(side * column, 0, side, side * receivers.length);
+      pen.paint(isEqual ? 'votes-equal' : 'votes-differ');
+      pen.group({ x: middle, y: middle }, () => drawEquality(pen, isEqual));
+    });
+  }
 }
 
 /**

@@ -16,7 +16,7 @@ import {
   trackHover,
 } from '../../../ui/view.js';
 import { buildScene } from '../../../views/stage/scene.js';
-import { isSigned } from '../orders.js';
+import { falsehoodText, isSigned } from '../orders.js';
 import { chainText, shownFate } from '../signatures.js';
 import { bundleAt, drawGraph } from './draw.js';
 import { layOutGraph } from './layout.js';
@@ -87,13 +87,8 @@ const graphPicture = (graph) => ({ size: graph.layout.size, draw: (pen) => drawG
 export function messageItem(scene, id) {
   const { header, messages } = scene.trace;
   const stops = [...scene.index.relayPath(id), messages.to[id]];
-  const remark = t(scene.index.isLie(id) ? 'stage-lie.short' : 'stage-fault.alter');
-  const kind =
-    messageOutcome(scene, id) === 'lost'
-      ? 'lost'
-      : scene.index.carriesFalseValue(id)
-        ? 'false'
-        : 'honest';
+  const remark = falsehoodText(scene, id);
+  const kind = messageOutcome(scene, id) === 'lost' ? 'lost' : remark ? 'false' : 'honest';
   const isRejected = shownFate(scene, id) === 'rejected';
   const text = t(`graph-message.${isRejected ? 'rejected' : kind}`, {
     path: stops.map((node) => shortName(scene, node)).join(' › '),

@@ -14,10 +14,12 @@ import { groupBy } from '../../../trace/binary-search.js';
 import { clamp } from '../../../trace/clamp.js';
 import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
+import { shownNode } from '../../../views/details/parts.js';
 import { reachedFraction, routeOf } from '../../../views/stage/messages.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { highlightStyle, isMessageShown } from '../../../views/stage/scene.js';
-import { COMMANDER, isSigned, tracedGeneral } from '../orders.js';
+import { selectedBranch } from '../branch.js';
+import { COMMANDER, isSigned } from '../orders.js';
 import { orderName, shownFate } from '../signatures.js';
 
 /** @import { Box, Pen, Point, Size } from '../../../draw/pen.js' */
@@ -34,7 +36,7 @@ import { orderName, shownFate } from '../signatures.js';
  * @property {number[]} rounds the round of each message
  * @property {boolean} hasFalse
  * @property {boolean} [hasRejected]
- * @property {boolean} isFaint true if the arrow is dimmed, because a lesson shows the viewpoint of
+ * @property {boolean} isFaint true if the arrow is dimmed, because the stage shows the viewpoint of
  *   one general and the arrow is neither to that general nor from the commander
  */
 /**
@@ -67,32 +69,6 @@ const WORDS_SCALE_MIN = 0.68;
 const LABEL_POSITIONS = [0.33, 0.45, 0.22, 0.58, 0.12, 0.7, 0, 0.82];
 
 /**
- * Returns true if a message carries what `general` claims the commander ordered: either sent by
- * `general` itself, or forwarded by one more lieutenant to `followedNode`, the general whose
- * viewpoint a lesson shows.
- * @param {Scene} scene
- * @param {number} id a message
- * @param {number} general
- */
-function carriesReport({ trace, index, followedNode }, id, general) {
-  const [, first, ...relays] = index.relayPath(id);
-  const isPassedOn = relays.length === 1 && trace.messages.to[id] === followedNode;
-  return first === general && (relays.length === 0 || isPassedOn);
-}
-
-/**
- * Whether a message is drawn. While a lesson highlights one lieutenant's report, only that report
- * and the commander's orders are shown.
- * @param {Scene} scene
- * @param {number} id a message
- */
-export function isShown(scene, id) {
-  const traced = tracedGeneral(scene);
-  if (traced === null) return isMessageShown(scene, id);
-  return scene.trace.messages.from[id] === COMMANDER || carriesReport(scene, id, traced);
-}
-
-/**
  * The route of messages between two generals, shortened if all of them stopped at a cut link.
  * @param {Frame} frame
  * @param {number[]} ids messages with the same sender and receiver
@@ -111,20 +87,23 @@ export const buildArrows = memoizeWeak((frame) => {
   const { trace, index, followedNode, selection } = frame;
   const { n, values } = trace.header;
   const { from, to, arrived, value, length } = trace.messages;
-  if (n > GENERALS_MAX || length > MESSAGES_MAX) return [];
-  const traced = tracedGeneral(frame);
+  const branch = selectedBranch(frame);
+  const generals = n - (branch ? branch.path.length - 1 : 0);
+  if (generals > GENERALS_MAX || (branch?.messageIds.size ?? length) > MESSAGES_MAX) return [];
   // The arrows to a selected general stay when the user selects one of them by its tag.
   const isSelectedReceiver = (/** @type {number} */ node) =>
     highlightStyle(frame, 'node', node) === 'selected' ||
     (selection?.kind === 'message' && to[selection.id] === node);
   const isWanted = (/** @type {number} */ id) => {
-    if (followedNode === null) return n <= ALL_ARROWS_GENERALS_MAX || isSelectedReceiver(to[id]);
-    return traced === null ? isMessageShown(frame, id) : carriesReport(frame, id, traced);
+    if (followedNode !== null) return isMessageShown(frame, id);
+    return n <= ALL_ARROWS_GENERALS_MAX || isSelectedReceiver(to[id]);
   };
+  const observer = followedNode ?? (branch && shownNode(frame, frame.run));
   // No arrow is dimmed in SM(m), because the messages to the other generals matter there too.
-  const hasFaint = n > 2 && !isSigned(frame) && followedNode !== null && traced === null;
-  const endedIds = range(length).filter(
-    (id) => arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld' && isWanted(id),
+  const hasFaint = n > 2 && !isSigned(frame) && observer !== null;
+  const commander = branch?.commander ?? COMMANDER;
+  const endedIds = (branch ? [...branch.messageIds] : range(length).filter(isWanted)).filter(
+    (id) => arrived[id] <= frame.now && recordedOutcome(trace, id) !== 'withheld',
   );
   return Array.from(groupBy(endedIds, (id) => from[id] * n + to[id]).values(), (ids) => ({
     route: shortenRoute(frame, ids),
@@ -132,7 +111,7 @@ export const buildArrows = memoizeWeak((frame) => {
     values: ids.map((id) => (shownFate(frame, id) === 'delivered' ? values[value[id]] : null)),
     taggedIds: isSigned(frame) || ids.length === 1 ? ids : [],
     rounds: ids.map((id) => trace.messages.round[id]),
-    isFaint: hasFaint && to[ids[0]] !== followedNode && from[ids[0]] !== COMMANDER,
+    isFaint: hasFaint && to[ids[0]] !== observer && from[ids[0]] !== commander,
     hasRejected: ids.some((id) => shownFate(frame, id) === 'rejected'),
     hasFalse: ids.some(index.carriesFalseValue),
   }));

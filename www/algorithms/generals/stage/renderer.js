@@ -14,7 +14,7 @@ import { estimateTextWidth } from '../../../draw/pen.js';
 import { shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
-import { nodeLabel, roundText } from '../../../ui/names.js';
+import { nodePhrase, roundText } from '../../../ui/names.js';
 import { legendEntry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { transitProgress } from '../../../views/stage/messages.js';
 import { isLockstep } from '../../../trace/lockstep.js';
@@ -26,16 +26,8 @@ import {
   isByzantine,
   nodeOpacity,
 } from '../../../views/stage/scene.js';
-import {
-  COMMANDER,
-  hasRelays,
-  hasTree,
-  isOral,
-  isSigned,
-  heldOrder,
-  roleName,
-  tracedGeneral,
-} from '../orders.js';
+import { orderInBranch, selectedBranch } from '../branch.js';
+import { COMMANDER, hasRelays, hasTree, isOral, isSigned, heldOrder, roleName } from '../orders.js';
 import { forgedSigner, forgeryEvents, orderName } from '../signatures.js';
 import { votesOf } from '../votes.js';
 import { drawArmy, placeArmies } from './armies.js';
@@ -47,9 +39,9 @@ import {
   drawMessageArrow,
   placeTags,
   commonOrder,
-  isShown,
   layOutReceipts,
 } from './arrows.js';
+import { drawCommanderNote, placeCommanderNote } from './commander-note.js';
 import { arrangeCamps, CAMP_DIMENSIONS } from './layout.js';
 import { drawOrderSet, drawSeal } from './seals.js';
 import { drawQueue, drawScrolls, drawTally, votesPerBrick } from './tally.js';
@@ -78,13 +70,18 @@ const SIMULTANEOUS_RIDERS_MAX = 30;
 const CITY_NAME_SCALE_MIN = 0.6;
 /** On a narrower stage, in px, "Round 2 of 3" would run into the commander's name. */
 const ROUND_TOTAL_WIDTH_MIN = 310;
+/** The opacity of what is not in the focus: arrows to other generals, and camps outside a branch. */
+const FADED = 0.22;
 
 /** @type {Renderer<CampLayout>} */
 export const campRenderer = {
   isDetailed: true,
   layOut,
   obstacles: (frame) => placeAnnotations(frame).occupiedBoxes,
-  isShown,
+  messageFilter(scene) {
+    const branch = selectedBranch(scene);
+    return branch && ((id) => branch.messageIds.has(id));
+  },
   messageBox: (_, { riderScale }, message) => glyphBox(message, riderScale, 52, 46, 6),
   drawBackground,
   drawNodes,
@@ -213,15 +210,15 @@ export function drawBackground(pen, { layout }) {
 function drawNodes(pen, frame) {
   const { layout } = frame;
   const arrows = buildArrows(frame);
-  const { tags, receipts, armies } = placeAnnotations(frame);
+  const { tags, receipts, armies, note } = placeAnnotations(frame);
   drawEmptyRiders(pen, frame);
   for (const arrow of arrows)
-    pen.group({ opacity: arrow.isFaint ? 0.3 : 1, data: arrow.data }, () =>
+    pen.group({ opacity: arrow.isFaint ? FADED : 1, data: arrow.data }, () =>
       drawMessageArrow(pen, arrow),
     );
   for (const camp of layout.nodes.toSorted((a, b) => a.y - b.y)) {
     drawCamp(pen, frame, camp);
-    if (layout.figure === 'disc') continue;
+    if (layout.figure === 'disc' || selectedBranch(frame)) continue;
     const isCounting = camp.id !== COMMANDER && !isByzantine(frame, camp.id);
     if (isCounting && hasTallies(frame))
       pen.group({ data: { tally: camp.id } }, () => drawTally(pen, frame, layout, camp));
@@ -231,6 +228,7 @@ function drawNodes(pen, frame) {
   }
   for (const one of armies) drawArmy(pen, one, layout);
   drawReceipts(pen, receipts);
+  if (note) drawCommanderNote(pen, note);
   for (const { at, tag, size, data, isControl } of tags)
     pen.group({ data }, () =>
       drawTag(pen, at, tag, size, isControl && frame.gestures.includes('lies')),
@@ -243,33 +241,39 @@ const placeAnnotations = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const tags = placeArrowTags(frame);
   const receipts = hasRelays(frame) ? [] : layOutReceipts(buildArrows(frame), scale, size.width);
   const occupiedBoxes = [...scenery, ...tags, ...receipts];
-  const armies = placeArmies(frame, occupiedBoxes);
-  return { tags, receipts, armies, occupiedBoxes: [...occupiedBoxes, ...armies] };
+  const note = placeCommanderNote(frame, [...occupiedBoxes, roundLabel(frame).box]);
+  if (note) occupiedBoxes.push(note);
+  const armies = selectedBranch(frame) ? [] : placeArmies(frame, occupiedBoxes);
+  return { tags, receipts, armies, note, occupiedBoxes: [...occupiedBoxes, ...armies] };
 });
 
 /** @param {CampFrame} frame */
 function placeArrowTags(frame) {
   const { layout, followedNode, trace } = frame;
-  const isTraced = tracedGeneral(frame) !== null;
+  const isBranch = selectedBranch(frame) !== null;
   // When a lesson shows one general's viewpoint, a panel lists the orders that this general
   // received. Omit the labels on the arrows if that panel shows the orders more clearly.
   const isInInbox = followedNode !== null && (hasTree(frame) || showsOnlyFollowedNode(frame));
-  if (!hasRelays(frame) || (isInInbox && !isTraced)) return [];
+  if (!hasRelays(frame) || (isInInbox && !isBranch)) return [];
   const isCrowded = trace.header.n === ALL_ARROWS_GENERALS_MAX && followedNode === null;
   // On a small stage, the long tags of SM(m) have room only if they may cover the city.
   const [city, ...firm] = layout.scenery;
   const soft = isSigned(frame) && layout.city.scale < CITY_NAME_SCALE_MIN ? [] : [city];
-  return placeTags(frame, layout.scale, { firm, soft }, isTraced || isCrowded);
+  return placeTags(frame, layout.scale, { firm, soft }, isBranch || isCrowded);
 }
 
 /**
  * Returns true if vote counts are drawn beside the generals' camps. That requires OM(m) with more
- * than two generals. They are hidden in figures without answers, and while a lesson shows the inbox
- * of one general instead.
+ * than two generals. They are hidden in figures without answers, in a branch, and while a lesson
+ * shows the inbox of one general instead.
  * @param {Scene} scene
  */
 const hasTallies = (scene) =>
-  scene.hasAnswers && isOral(scene) && scene.trace.header.n > 2 && scene.followedNode === null;
+  scene.hasAnswers &&
+  isOral(scene) &&
+  scene.trace.header.n > 2 &&
+  scene.followedNode === null &&
+  !selectedBranch(scene);
 
 /**
  * Whether the lieutenants' sets V are drawn at their camps.
@@ -277,6 +281,13 @@ const hasTallies = (scene) =>
  */
 const showsOrderSets = (frame) =>
   frame.hasAnswers && isSigned(frame) && frame.layout.figure !== 'disc';
+
+/**
+ * The generals before the last one on the path of a branch take no part in its smaller run.
+ * @type {(scene: Scene, id: number) => number}
+ */
+const opacityInBranch = (scene, id) =>
+  selectedBranch(scene)?.path.slice(0, -1).includes(id) ? FADED : 1;
 
 /**
  * @param {Pen} pen
@@ -287,17 +298,19 @@ function drawCamp(pen, frame, { id, x, y }) {
   const { header } = frame.trace;
   const { scale } = frame.layout;
   const isTraitor = isByzantine(frame, id);
+  const branch = selectedBranch(frame);
   // A flag shows a general's order or decision. A traitor has none, because it obeys no order.
   const hasFlag = !isTraitor && (frame.hasAnswers || id === COMMANDER);
-  const value = !hasFlag
-    ? null
-    : (header.values[heldOrder(frame.run, frame.now, id) ?? -1] ?? null);
+  const order = branch ? orderInBranch(frame, branch, id) : heldOrder(frame.run, frame.now, id);
+  const value = (hasFlag && header.values[order ?? -1]) || null;
   const highlight = highlightStyle(frame, 'node', id);
-  pen.group({ x, y, scale, opacity: nodeOpacity(frame, id), data: { node: id } }, () => {
+  const opacity = Math.min(nodeOpacity(frame, id), opacityInBranch(frame, id));
+  const isCommander = id === (branch?.commander ?? COMMANDER);
+  pen.group({ x, y, scale, opacity, data: { node: id } }, () => {
     if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
     // A mask that can be clicked is drawn by its target, which has a minimum size.
     const hasMask = isTraitor && !hasRoleTargets(frame);
-    drawCampGlyph(pen, frame.layout, { id, value, isTraitor, hasMask });
+    drawCampGlyph(pen, frame.layout, { isCommander, value, isTraitor, hasMask });
   });
 }
 
@@ -305,14 +318,13 @@ function drawCamp(pen, frame, { id, x, y }) {
  * Draws a camp at the origin, at scale 1.
  * @param {Pen} pen
  * @param {Ring} layout
- * @param {{ id: number, value: string | null, isTraitor: boolean, hasMask?: boolean }} general
+ * @param {{ isCommander: boolean, value: string | null, isTraitor: boolean, hasMask?: boolean }} camp
  */
 export function drawCampGlyph(
   pen,
   { scale, figure },
-  { id, value, isTraitor, hasMask = isTraitor },
+  { isCommander, value, isTraitor, hasMask = isTraitor },
 ) {
-  const isCommander = id === COMMANDER;
   if (figure === 'disc') {
     drawDisc(pen, scale, value, isTraitor);
     if (isCommander) pen.group({ y: -8 / scale, scale: 0.6 / scale }, drawCrown);
@@ -361,7 +373,7 @@ function drawEmptyRiders(pen, frame) {
       pen.cached(`empty ${style}`, HORSE_BOX, (pen) => drawRider(pen, style)),
     );
   for (const message of frame.withheld) draw(message, size, 'rider-ghost');
-  if (frame.form !== 'figures' || frame.now >= trace.header.ticks) return;
+  if (frame.form !== 'figures' || frame.now >= trace.header.ticks || selectedBranch(frame)) return;
   for (const id of index.returning(frame.now)) {
     const back = layout.route(trace.messages.to[id], trace.messages.from[id]);
     draw(back.at(transitProgress(frame, id) - 1), size * 0.86, 'rider-home');
@@ -404,21 +416,38 @@ function drawMessage(pen, frame, { id, x, y, angle, value, carriesFalseValue, is
 }
 
 /**
- * Writes the names of the generals, and that of the current round in the corner of the stage.
+ * The name of the current round, in the corner of the stage.
+ * @param {CampFrame} frame
+ */
+function roundLabel({ trace, now, layout }) {
+  const { width } = layout.size;
+  const text = roundText(trace.header, now, width < ROUND_TOTAL_WIDTH_MIN) || '';
+  const size = clamp(width / 36, FONT_SIZE_MIN, 20);
+  const box = { x: size, y: 4, width: estimateTextWidth(text, size, 700), height: size };
+  return { text, size, box };
+}
+
+/**
+ * Writes the names of the generals, and that of the current round.
  * @param {Pen} pen
  * @param {CampFrame} frame
  */
 function drawNames(pen, frame) {
-  const { width } = frame.layout.size;
-  const round = roundText(frame.trace.header, frame.now, width < ROUND_TOTAL_WIDTH_MIN);
-  const roundSize = clamp(width / 36, FONT_SIZE_MIN, 20);
-  if (round) pen.text(round, roundSize, roundSize + 4, 'current-round', { size: roundSize });
+  const round = roundLabel(frame);
+  if (round.text)
+    pen.text(round.text, round.box.x, round.box.y + round.size, 'current-round', {
+      size: round.size,
+    });
   frame.layout.names.forEach(({ text, x, y, size, isShown }, id) => {
     if (!isShown && !highlightStyle(frame, 'node', id)) return;
     // A generous box for the cached bitmap: it allows 1.5 times the font size per character.
     const box = glyphBox({ x, y }, size, 1.5 * text.length + 1, 1.4, 0.8);
     const style = isByzantine(frame, id) ? 'name-traitor' : 'name';
-    pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
+    const draw = () =>
+      pen.cached(`${style} ${text} ${size}`, box, (pen) => pen.text(text, x, y, style, { size }));
+    const opacity = opacityInBranch(frame, id);
+    if (opacity < 1) pen.group({ opacity }, draw);
+    else draw();
   });
 }
 
@@ -449,8 +478,13 @@ function legend(frame) {
   const { header } = frame.trace;
   const { figure, setForm } = frame.layout;
   const { orders, hasQueues } = usedSymbols(frame.run);
+  const branch = selectedBranch(frame);
   const isRiding =
-    hasQueues && frame.form === 'figures' && figure === 'tents' && frame.now < header.ticks;
+    !branch &&
+    hasQueues &&
+    frame.form === 'figures' &&
+    figure === 'tents' &&
+    frame.now < header.ticks;
   const scrolls = (/** @type {Pen} */ pen) => pen.group({ y: 7 }, () => drawScrolls(pen, 2));
   const returning = (/** @type {Pen} */ pen) =>
     pen.group({ y: 6, scale: 0.34 }, () => drawRider(pen, 'rider-home'));
@@ -459,9 +493,6 @@ function legend(frame) {
   const isMixed = buildArrows(frame).some(
     ({ values, hasFalse }) => !hasFalse && values.some(Boolean) && commonOrder(values) === 'u',
   );
-  const traced = tracedGeneral(frame);
-  const tracedCaption =
-    traced !== null && t('stage-ways', { name: nodeLabel(frame.names, traced) });
   return {
     entries: [
       // An exam figure lists both orders, because omitting an unused one would reveal the
@@ -484,7 +515,8 @@ function legend(frame) {
     ],
     captions: [
       figure !== 'disc' && bricks,
-      tracedCaption,
+      branch !== null &&
+        t('stage-branch', { m: branch.m, node: nodePhrase(header, branch.commander) }),
       showsOrderSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
       isSigned(frame) && buildArrows(frame).length > 0 && t('stage-signature.chain'),
     ],

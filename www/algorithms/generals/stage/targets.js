@@ -9,6 +9,7 @@ import { memoizeWeak } from '../../../trace/memoize.js';
 import { withParams } from '../../../trace/scenario.js';
 import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
 import { TARGET_SIZE_MIN } from '../../../views/stage/targets.js';
+import { selectedBranch } from '../branch.js';
 import { COMMANDER, hasRelays } from '../orders.js';
 import { tagOutline } from './arrows.js';
 
@@ -47,7 +48,10 @@ const hasRoomForMasks = memoizeWeak(
  * @param {CampFrame} frame
  */
 export const hasRoleTargets = (frame) =>
-  frame.gestures.includes('roles') && hasRelays(frame) && hasRoomForMasks(frame.layout);
+  frame.gestures.includes('roles') &&
+  hasRelays(frame) &&
+  !selectedBranch(frame) &&
+  hasRoomForMasks(frame.layout);
 
 /**
  * A traitor's mask, or the faint one of a loyal general.

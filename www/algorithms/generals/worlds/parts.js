@@ -8,9 +8,11 @@ import { t } from '../../../i18n/index.js';
 import { literalOf, sentValue } from '../../../trace/votes.js';
 import * as icons from '../../../ui/icons.js';
 import { nodePhrase } from '../../../ui/names.js';
+import { hasVotes } from '../graph/layout.js';
 import { decisionText, inboxSummary, valueChip } from '../inbox.js';
 import { COMMANDER, hasRelays, isSigned, messagesTo, heldOrder, roleName } from '../orders.js';
 import { drawTriangle, firstMessage, valueAsOrder } from './triangle.js';
+import { drawVoteTable } from './vote-table.js';
 
 /** @import { Run } from '../../../trace/run.js' */
 /** @import { World, WorldParts } from '../../../views/worlds.js' */
@@ -26,7 +28,11 @@ const isTriangle = ({ run, groupSize }) => !isSigned(run) && run.trace.header.n 
 
 /** @type {WorldParts} */
 export const world = {
-  draw: (one, size) => (isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null),
+  draw(one, size, { parts }) {
+    if (parts.includes('votes') && hasVotes(one.run))
+      return (pen) => drawVoteTable(pen, one.scene, size);
+    return isTriangle(one) ? (pen) => drawTriangle(pen, one, size) : null;
+  },
   property: (one) =>
     (isTriangle(one) || hasRelays(one.run)) && !one.run.trace.header.faulty.includes(COMMANDER)
       ? 'validity'

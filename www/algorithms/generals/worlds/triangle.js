@@ -195,7 +195,7 @@ function drawSide(pen, triangle, from, to) {
   const route = sideRoute(triangle, from, to);
   const at = route.at(0.48);
   const { value } = message;
-  drawMessageArrow(pen, { route, values: [value], hasFalse: message.isLie || differs });
+  drawMessageArrow(pen, { route, values: [value], hasFalse: from === 0 ? differs : message.isLie });
   const length = distanceBetween(route.from, route.to);
   const label = value ? orderName(value, hasWords && length > SHORT_ARROW_MAX) : t('stage-lost');
   drawTag(pen, at, { value, text: label }, text);
@@ -203,7 +203,7 @@ function drawSide(pen, triangle, from, to) {
     pen.text(t('worlds-lie'), at.x, at.y + (from === 1 ? -1.2 : 1.8) * text, 'label-lie');
   }
   if (!differs || to === 1 || !hasWords || route.to.y < corners[0].y + 2 * text + 14) return;
-  wrapText(t('worlds-two-orders'), 94, FONT_SIZE_MIN).forEach((line, i) =>
+  wrapText(t('stage-conflict'), 94, FONT_SIZE_MIN).forEach((line, i) =>
     pen.text(line, corners[0].x, route.to.y - 4 + 13 * i, 'label-lie'),
   );
 }
@@ -278,7 +278,7 @@ function drawMessage(pen, triangle, id) {
   const size = Math.max(0.3, 0.42 * scale);
   pen.group({ x, y: y + 24 * size, scale: size, data: { message: id } }, () => {
     pen.move(0, -34).line(0, -100).paint('ink-line', { width: 3 });
-    const style = run.index.isLie(id) ? 'rider-lie' : 'rider';
+    const style = run.index.carriesFalseValue(id) ? 'rider-lie' : 'rider';
     pen.group({ flip: Math.cos(angle) < 0 }, () => drawRider(pen, style));
     pen.group({ y: -100, scale: 1.7 }, () => drawFlag(pen, order, 1.7 * size));
   });

@@ -85,7 +85,7 @@ export function drawChip(pen, tree, position, box) {
  * @returns {string} `honest`, `stale`, `secret` or `attacker`, which is the suffix of the block's
  *   style names
  */
-function classifyBlock({ chain, isStale, isSecret }, position) {
+export function classifyBlock({ chain, isStale, isSecret }, position) {
   if (position === GENESIS_POSITION) return 'honest';
   if (isStale(position)) return 'stale';
   if (isSecret(position)) return 'secret';

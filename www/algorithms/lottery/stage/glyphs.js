@@ -20,11 +20,20 @@ export const DIE_SIDE = 20;
  *   star
  */
 export function drawDie(pen, face) {
+  const shown = face === 'win' ? face : face % DIE_FACES.length;
+  pen.cached(`die ${shown}`, boxAround(ORIGIN, DIE_SIDE / 2 + 1), (pen) => drawFace(pen, shown));
+}
+
+/**
+ * @param {Pen} pen
+ * @param {number | 'win'} face
+ */
+function drawFace(pen, face) {
   addRoundedRect(pen, boxAround(ORIGIN, DIE_SIDE / 2), 4).paint(
     face === 'win' ? 'die-won' : 'scroll',
   );
   if (face === 'win') return pen.shape(STAR).paint('surface');
-  for (const cell of DIE_FACES[face % DIE_FACES.length])
+  for (const cell of DIE_FACES[face])
     pen.ellipse(5 * (cell % 3) - 5, 5 * Math.floor(cell / 3) - 5, 1.7);
   pen.paint('gate');
 }

@@ -11,7 +11,7 @@ import { bentRoute, cacheRoutes, straightRoute } from '../../../views/stage/rout
 import { ledgerOf } from '../ledger.js';
 import { selectVisibleBlocks, assignLanes, debouncedTreeTick, buildTree } from './tree.js';
 
-/** @import { Point, Size } from '../../../draw/pen.js' */
+/** @import { Box, Point, Size } from '../../../draw/pen.js' */
 /** @import { Frame, Scene } from '../../../views/stage/scene.js' */
 /** @import { Tree } from './tree.js' */
 
@@ -32,8 +32,14 @@ const RING_DOTS_MAX = 40;
 const WIDE_WIDTH_MIN = 540;
 /** The least height of the miners' strip, in px. */
 const MINER_STRIP_HEIGHT_MIN = 104;
-/** The fraction of the stage's height that the miners get: normally, and with a merchant. */
-const MINERS_HEIGHT_SHARE = { usual: 0.38, merchant: 0.3 };
+/** The fraction of the stage's height that the miners get: normally, and if the rest is full. */
+const MINERS_HEIGHT_SHARE = { usual: 0.38, crowded: 0.3 };
+/** The ranges of the heights of the whole chain's strip and of the bars, in px. */
+const SUMMARY_HEIGHTS = { strip: { min: 55, max: 75 }, bars: { min: 31, max: 45 } };
+/** Below this height above the miners, the summaries have their least heights. In px. */
+const TALL_AREA_MIN = 300;
+/** A summary is omitted if it leaves less than this for the tree, in px. Payments need more room. */
+const TREE_HEIGHT_MIN = { usual: 100, merchant: 190 };
 /**
  * Sizes in px: the height of a label line, and the long and short widths of a label after
  * a chain tip.
@@ -128,8 +134,10 @@ function wallFraction({ trace: { header, messages }, index }, id) {
 export function layOut(scene, size) {
   const { header } = scene.trace;
   const count = nonClientCount(header);
-  const preferredHeight =
-    size.height * (header.clients > 0 ? MINERS_HEIGHT_SHARE.merchant : MINERS_HEIGHT_SHARE.usual);
+  // This does not depend on the course of the run, so the dice stay in place when one is clicked.
+  const isSelfish = header.byzantine.length > 0 && header.settings.strategy === 'selfish';
+  const isCrowded = header.clients > 0 || isSelfish;
+  const preferredHeight = size.height * MINERS_HEIGHT_SHARE[isCrowded ? 'crowded' : 'usual'];
   const height = Math.max(preferredHeight, MINER_STRIP_HEIGHT_MIN);
   const miners = (count > ROW_MINERS_MAX ? layOutMinerDots : layOutMinerRow)(count, {
     ...size,
@@ -162,23 +170,61 @@ export function layOut(scene, size) {
 }
 
 /**
- * Computes the dimensions for drawing the block tree, such as the size of a block and the distance
- * between columns. They stay the same throughout a run.
+ * The columns of the block tree. `pitch` is their distance, and `capacity` their number.
  * @param {Scene} scene
- * @param {Size} size the part of the stage above the miners
+ * @param {number} width
  * @param {number} columnsMax blocks shrink until a wide tree has this many columns
  */
-export function layOutGrid(scene, size, columnsMax = 8.5) {
-  const { width, height } = size;
-  const { publicLanes, secret, byHeight } = assignLanes(scene.run);
+function layOutColumns({ run }, width, columnsMax = 8.5) {
   const isWide = width >= WIDE_WIDTH_MIN;
   const margin = isWide ? 20 : 10;
   const length = width - 2 * margin - (isWide ? LABEL_SIZE.long : LABEL_SIZE.short);
-  // The distance between columns. A short chain gets larger blocks.
-  const pitch = clamp(length / Math.min(byHeight.size + 1, isWide ? columnsMax : 6.5), 45, 130);
+  // A short chain gets larger blocks.
+  const columns = Math.min(assignLanes(run).byHeight.size + 1, isWide ? columnsMax : 6.5);
+  const pitch = clamp(length / columns, 45, 130);
+  return { isWide, margin, pitch, capacity: Math.max(2, (length + 1) / pitch) };
+}
+
+/**
+ * The summaries that a run needs at some time (see whole-chain.js), from the bottom to the top.
+ * @param {Scene} scene
+ * @param {number} width
+ * @param {number} [columnsMax]
+ */
+export function wantedSummaries(scene, width, columnsMax) {
+  const { secret, byHeight } = assignLanes(scene.run);
+  const isWanted = {
+    bars: secret > 0 && !ledgerOf(scene),
+    strip: byHeight.size + 1 > layOutColumns(scene, width, columnsMax).capacity,
+  };
+  return /** @type {const} */ (['bars', 'strip'])
+    .filter((name) => scene.hasAnswers && isWanted[name])
+    .map((name) => ({ name, ...SUMMARY_HEIGHTS[name] }));
+}
+
+/**
+ * Computes the dimensions for drawing the block tree, such as the size of a block and the distance
+ * between columns. They stay the same throughout a run.
+ * @param {Scene} scene
+ * @param {Size} area the part of the stage above the miners
+ * @param {number} [columnsMax]
+ */
+export function layOutGrid(scene, area, columnsMax) {
+  const { width } = area;
+  const { publicLanes, secret } = assignLanes(scene.run);
+  const { isWide, margin, pitch, capacity } = layOutColumns(scene, width, columnsMax);
   const side = 0.78 * pitch;
   /** The height of the merchant's row. */
-  const merchant = ledgerOf(scene) ? clamp(0.17 * height, 28, isWide ? 60 : 36) : 8;
+  const merchant = ledgerOf(scene) ? clamp(0.17 * area.height, 28, isWide ? 60 : 36) : 8;
+  /** @type {{ strip?: Box, bars?: Box }} */
+  const summaries = {};
+  let { height } = area;
+  for (const { name, min, max } of wantedSummaries(scene, width, columnsMax)) {
+    const room = area.height < TALL_AREA_MIN ? min : max;
+    if (height - room < TREE_HEIGHT_MIN[ledgerOf(scene) ? 'merchant' : 'usual']) break;
+    height -= room;
+    summaries[name] = { x: margin, y: height, width: width - 2 * margin, height: room };
+  }
   const freeHeight = Math.max(20, height - merchant - (secret > 0 ? LABEL_SIZE.line : 0));
   const lanes = publicLanes + secret;
   const row = Math.min(freeHeight / lanes, side + 4 * LABEL_SIZE.line);
@@ -192,7 +238,7 @@ export function layOutGrid(scene, size, columnsMax = 8.5) {
    */
   const y = (lane) => top + row * (0.5 + (secret > 0 ? publicLanes - 1 - lane : lane));
   const block = { width: side, height: Math.min(row - laneGap, Math.max(side, 64)) };
-  return { size, merchant, margin, pitch, block, y, capacity: Math.max(2, (length + 1) / pitch) };
+  return { ...summaries, size: { width, height }, merchant, margin, pitch, block, y, capacity };
 }
 
 /**

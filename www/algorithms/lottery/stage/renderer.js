@@ -18,6 +18,7 @@ import { drawMiners, panelBox } from './miners.js';
 import { publishTargets, targets } from './targets.js';
 import { drawConfirmation, drawTreeLabels } from './tree-labels.js';
 import { drawWalls, minersBehindWalls } from './walls.js';
+import { drawSummaries } from './whole-chain.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Renderer } from '../../../views/stage/scene.js' */
@@ -40,7 +41,9 @@ export const lotteryRenderer = {
     const tree = placeTree(frame);
     const links = drawTree(pen, tree);
     const tags = publishTargets(tree).map(({ box }) => box);
-    if (frame.hasAnswers) drawTreeLabels(pen, tree, [...links, ...tags]);
+    if (!frame.hasAnswers) return;
+    drawTreeLabels(pen, tree, [...links, ...tags]);
+    drawSummaries(pen, tree);
   },
   drawLinks,
   drawNodes(pen, frame) {

@@ -40,6 +40,7 @@ export function publishTargets(tree) {
   // The label with the attacker's power is also to the right of the tip, so try the line below it.
   const underLabel = grid.block.height > 2 * size.height ? [{ ...right, y: tip.y + 8 }] : [];
   const occupiedBoxes = Array.from(blocks.values(), (center) => blockBox(tree, center));
+  occupiedBoxes.push(...[grid.strip, grid.bars].flatMap((one) => one || []));
   const box = placeLabel([...underLabel, right, below, above], occupiedBoxes, scene.layout.size);
   if (!box) return [];
   return [

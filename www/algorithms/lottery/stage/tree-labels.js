@@ -9,7 +9,6 @@ import { VERSION } from '../../gossip/payments.js';
 import { ledgerOf } from '../ledger.js';
 import { gossipQueries } from '../../gossip/queries.js';
 import { drawShop } from './glyphs.js';
-import { attackersShareText } from '../story.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
 /** @import { PlacedTree } from './layout.js' */
@@ -51,7 +50,7 @@ export function drawTreeLabels(pen, tree, obstacles) {
   }
   if (purchase) occupiedBoxes.push(drawMerchant(pen, tree, purchase));
   if (lanes.secret > 0)
-    drawLabel(attackerTexts(tree), 'remark-strong', (width) => [
+    drawLabel(leadTexts(tree), 'remark-strong', (width) => [
       {
         x: grid.margin,
         y: grid.y(-lanes.secret) + grid.block.height / 2 + 5,
@@ -78,22 +77,17 @@ export function drawTreeLabels(pen, tree, obstacles) {
 }
 
 /**
- * The label about the attacker: the lead of the secret chain over the public one (if there is only
- * one secret chain), and the attackers' share of the public chain.
+ * The lead of the secret chain over the public one, if there is exactly one secret chain.
  * @param {PlacedTree} tree
- * @returns {string[]} from long to short
+ * @returns {string[]}
  */
-function attackerTexts({ scene, tipGroups, chain, publicHead, purchase, isSecret }) {
+function leadTexts({ tipGroups, chain, publicHead, isSecret }) {
   const leads = tipGroups
     .filter(({ tip }) => isSecret(tip))
     .map(({ tip }) => chain.heightOf(tip) - chain.heightOf(publicHead));
   const [lead] = leads;
   const standing = lead === 0 ? 'equal' : lead > 0 ? 'ahead' : 'behind';
-  const parts = [
-    leads.length === 1 && t(`blocks-race.${standing}`, { count: Math.abs(lead) }),
-    !purchase && attackersShareText(scene.run, chain, scene.now),
-  ].flatMap((part) => part || []);
-  return [parts.join(' · '), ...parts];
+  return leads.length === 1 ? [t(`blocks-race.${standing}`, { count: Math.abs(lead) })] : [];
 }
 
 /**

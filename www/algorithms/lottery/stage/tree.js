@@ -122,6 +122,7 @@ export function buildTree(scene) {
     tipGroups,
     purchase,
     publicHead,
+    topHeight: chain.heightOf(highest),
     /** The miner that was chosen or drawn as the latest winner, if any. */
     winner: mined.findLast(
       (block) => block.winEvent !== null || (block.tick > 0 && !block.isHeadStart),
@@ -233,18 +234,16 @@ export function selectVisibleBlocks({ chain, lanes, mined, pinned }, capacity) {
   const shown = new Set();
   /** @type {Set<number>} */
   const heights = new Set();
-  /** The shown blocks and their ancestors. */
-  const reached = new Set([GENESIS_POSITION]);
+  const leadsToShown = (/** @type {number} */ position) =>
+    [...shown].some((other) => chain.isAncestorOrSelf(position, other));
   /** @param {number} position */
   function add(position) {
-    if (position >= mined.length) return;
-    const branch = [];
+    if (position >= mined.length || shown.has(position)) return;
     let fork = position;
-    for (; !reached.has(fork); fork = mined[fork].parent) branch.push(fork);
-    const added = shown.size > 0 ? [position, fork] : [position];
+    while (shown.size > 0 && !leadsToShown(fork)) fork = mined[fork].parent;
+    const added = [position, fork];
     const columns = assignColumns([...heights, ...added.map(chain.heightOf)]);
     if (Math.max(...columns.values()) + 1 > capacity) return;
-    for (const one of branch) reached.add(one);
     for (const one of added) {
       shown.add(one);
       heights.add(chain.heightOf(one));

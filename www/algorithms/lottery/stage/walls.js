@@ -2,6 +2,7 @@
 // other gaps, with which the user builds a wall.
 
 import { range } from 'd3-array';
+import { ORIGIN } from '../../../draw/points.js';
 import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { healPartitions, splitOff } from '../../../store/fault-schedule.js';
@@ -91,7 +92,7 @@ export function gapTargets(frame) {
             box: boxAround(gapBefore(layout, id), TARGET_SIZE_MIN / 2),
             hint: t('blocks-hint.split'),
             edit: (moment) => splitOff(moment, range(id)),
-            draw: drawScissors,
+            draw: (pen) => pen.cached('scissors', boxAround(ORIGIN, 10), drawScissors),
           },
     );
 }

@@ -1,16 +1,16 @@
 // Details of a general: the reason for its decision, its inbox or its tree, and the table of all.
 
-import { areNodes, colourOf, countOf, fact, labels, sentence, take } from '../oracle.js';
+import { areNodes, colourOf, cornersOf, countOf, fact, labels, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
-import { isFalse, stopsOf } from '../shared/stage.js';
+import { falsehoodOf, stopsOf } from '../shared/stage.js';
 import {
   arrivalsAt,
+  beginsWith,
   COMMANDER,
   decisionOf,
   depthOf,
   flagOf,
   isFlat,
-  orderOf,
   queueOf,
   reportsOf,
 } from './votes.js';
@@ -63,7 +63,15 @@ function sendersOf({ run, node }, fits) {
 const reason = [
   aboutGeneral(
     'It is the commander, and chooses the order itself: {value}.',
-    ({ run, node }, value) => node === COMMANDER && value === orderOf(run),
+    ({ run, tick, node }, value) => node === COMMANDER && value === flagOf(run, tick, node),
+  ),
+  aboutGeneral(
+    'It is the commander. A traitor has no true order: it sends what it likes.',
+    ({ run, tick, node }) => node === COMMANDER && run.isByzantine(tick, node),
+  ),
+  aboutMessage(
+    'The commander has sent two different orders.',
+    ({ orders }) => orders === 'different',
   ),
   aboutGeneral('It has received the order to {value}.', ({ order }, value) => order === value),
   aboutGeneral('It has not decided.', (general) => !decision(general)),
@@ -122,7 +130,7 @@ const reason = [
   aboutGeneral('What it got from {nodes} was changed or forged on its way.', (general, nodes) =>
     areNodes(
       nodes,
-      sendersOf(general, (one) => isFalse(one) && !one.isLie),
+      sendersOf(general, (one) => falsehoodOf(one) === ', changed'),
     ),
   ),
   aboutGeneral(
@@ -191,11 +199,11 @@ const table = [
 const inbox = [
   sentence('Inbox of {node}', ({ node }, said) => node === said),
   aboutGeneral(
-    '{node}{, traitor|} |[ {attack|retreat|missing}{, a lie|, changed|}|]',
+    '{node}{, traitor|} |[ {attack|retreat|missing}{, a lie|, two different orders|, changed|}|]',
     ({ run, tick, eventOn }, from, traitor, word, remark) => {
       const event = eventOn(from === COMMANDER ? [from] : [COMMANDER, from]);
       const message = run.messages[Number(event?.message ?? -1)];
-      const expected = message && isFalse(message) ? (message.isLie ? ', a lie' : ', changed') : '';
+      const expected = message ? falsehoodOf(message) : '';
       return (
         Boolean(traitor) === run.isByzantine(tick, from) &&
         (word?.[0] === (event && (event.value ?? 'm')) ||
@@ -217,6 +225,7 @@ const inbox = [
     'A leaf is a message. Any other circle is the majority of those to its right.',
     'Each circle is a message, with the number of its sender. Each is one vote.',
   ),
+  sentence('Each branch is a smaller run. Its majority is one vote.', ({ run }) => !isFlat(run)),
   aboutGeneral(
     'The last [round is|{number} rounds are] counted, but not drawn.',
     ({ run }, count = 1) => count <= depthOf(run),
@@ -246,12 +255,38 @@ function circlesOf(run, reports, levels, path = [COMMANDER]) {
   return [majority.flat().join(' '), ...(relays.length > 0 ? [own] : []), ...below];
 }
 
+/**
+ * The same for a tree in which only the path to a branch is expanded.
+ * @param {RunRecord} run
+ * @param {ReturnType<typeof reportsOf>} reports
+ * @param {number[]} branch
+ * @returns {string[]}
+ */
+function circlesAlong(run, reports, branch, path = [COMMANDER]) {
+  const { relaysOf, valueOn, votesOn, majorityOn } = reports;
+  const sender = path.length === 1 ? 'C' : path.at(-1);
+  const source = `from ${path.slice(branch.length - 1).join(' via ')}`;
+  const own = `${valueOn(path)} ${beginsWith(path, branch) ? source : sender}`;
+  if (relaysOf(path).length === 0) return [own];
+  if (!beginsWith(branch, path)) return [`${majorityOn(path)} ${sender}`];
+  const majority = [
+    majorityOn(path),
+    path.length > 1 ? sender : [],
+    majorityOn(path) === '?'
+      ? []
+      : ['a', 'r'].map((one) => countOf(one, votesOn(path))).join(' : '),
+    `OM(${depthOf(run) - (path.length - 1)})`,
+  ];
+  const below = relaysOf(path).flatMap((id) => circlesAlong(run, reports, branch, [...path, id]));
+  return [majority.flat().join(' '), own, ...below];
+}
+
 const tree = fact(
   'the tree shows the reports so far, and each majority once it is certain',
   (moment, run, expect) => {
-    const { pictures, selection, tick } = moment;
+    const { pictures, selection, tick, branch } = moment;
     if (!pictures.tree) return;
-    const marks = take(pictures.tree, /^(sure\.|empty-disc|twig|count)/);
+    const marks = take(pictures.tree, /^(sure\.|empty-disc|twig|count|run-name)/);
     /** @type {string[]} */
     const circles = [];
     for (const mark of marks) {
@@ -262,7 +297,15 @@ const tree = fact(
       marks.filter(({ style }) => /sure|disc/.test(style)).map(({ x }) => Math.round(x)),
     ).size;
     const node = selection?.kind === 'node' ? selection.id : 1;
-    expect(circles.join(' / '), circlesOf(run, reportsOf(run, tick, node), levels).join(' / '));
+    const reports = reportsOf(run, tick, node);
+    if (!branch || branch.includes(node))
+      return expect(circles.join(' / '), circlesOf(run, reports, levels).join(' / '));
+    expect(circles.join(' / '), circlesAlong(run, reports, branch).join(' / '));
+    const [corner, opposite] = take(pictures.tree, /^smaller-run$/).flatMap(cornersOf);
+    const tinted = marks
+      .filter(({ text }) => !text)
+      .flatMap(({ x, y }, i) => (x > corner.x && y > corner.y && y < opposite.y ? circles[i] : []));
+    expect(tinted, circlesAlong(run, reports, branch, branch), 'the tint');
   },
 );
 

@@ -3,10 +3,10 @@
 import { group } from 'd3-array';
 import { colourOf, countOf, fact, labels, sentence, take } from '../oracle.js';
 import { aboutMessage } from '../shared/details.js';
-import { isFalse, stopsOf } from '../shared/stage.js';
+import { falsehoodOf, isFalse, stopsOf } from '../shared/stage.js';
 import { chainOf, isSigned, tagsOf } from './chains.js';
 import { arrowStyleOf, isInTime, nearest } from './stage.js';
-import { arrivalsAt, COMMANDER, decisionOf, isFlat, reportsOf } from './votes.js';
+import { arrivalsAt, COMMANDER, decisionOf, isFlat, reportsOf, traitorVotesOf } from './votes.js';
 
 /** @import { Mark } from '../../observe.js' */
 /** @import { Message, RunRecord } from '../../record.js' */
@@ -268,6 +268,33 @@ export const oracles = [
       );
     },
   ),
+  inTable(
+    'a traitor’s complete column is framed, with the sign = or ≠',
+    ({ marks, rows }, run, expect, tick) => {
+      if (isFlat(run) || isSigned(run) || rows.length < run.nodes.length - 1) return;
+      const frames = take(marks, /^votes-/, ({ points }) => points.length === 2);
+      const names = marks.filter(({ text = '', data }) => /^\d+$/.test(text) && !('node' in data));
+      const drawn = frames.map((frame) => {
+        const strokes = marks[marks.indexOf(frame) + 1].points.length / 2;
+        expect(strokes, frame.style === 'votes-equal' ? 2 : 3, 'the sign');
+        return {
+          id: idOf(
+            names[
+              nearest(
+                names.map(({ x }) => ({ x, y: frame.y })),
+                frame,
+              )
+            ],
+          ),
+          isEqual: strokes === 2,
+        };
+      });
+      expect(drawn, traitorVotesOf(run, tick));
+    },
+  ),
+  sentence('{the same vote for all|different votes}', ({ run, tick }, text) =>
+    traitorVotesOf(run, tick).some(({ isEqual }) => isEqual === text.includes('same')),
+  ),
   sentence('a row’s majority decides', ({ run, tick }) =>
     run.correct.every(
       (id) =>
@@ -297,12 +324,12 @@ export const oracles = [
     },
   ),
   aboutMessage(
-    '{[C0](?: › \\d+)+}: [did not arrive in time|[{chain}|{value}]{, a lie|, changed|, rejected|}]',
+    '{[C0](?: › \\d+)+}: [did not arrive in time|[{chain}|{value}]{, a lie|, two different orders|, changed|, rejected|}]',
     (message, _, ...[path, chain, value, remark]) => {
       const isRejected = message.outcome === 'reject';
       if (path.replace('C', COMMANDER) !== stopsOf(message).join(' › ')) return false;
       if (!isInTime(message) && !isRejected) return remark === undefined;
-      const falsehood = isFalse(message) ? (message.isLie ? ', a lie' : ', changed') : '';
+      const falsehood = falsehoodOf(message);
       return (
         (chain ? chain === chainOf(message) : value === message.value) &&
         remark === (isRejected ? ', rejected' : falsehood)

@@ -1,9 +1,19 @@
 // The stage of OM(m): camps, riders, arrows and armies.
 
 import { colourOf, fact, labels, sentence, take } from '../oracle.js';
-import { isFalse } from '../shared/stage.js';
+import { falsehoodOf, isFalse } from '../shared/stage.js';
 import { isSigned, tagsOf } from './chains.js';
-import { COMMANDER, decisionOf, flagOf, orderOf, queueOf, reportsOf } from './votes.js';
+import {
+  arrivalsAt,
+  beginsWith,
+  COMMANDER,
+  decisionOf,
+  depthOf,
+  flagOf,
+  orderOf,
+  queueOf,
+  reportsOf,
+} from './votes.js';
 
 /** @import { Mark } from '../../observe.js' */
 /** @import { Message } from '../../record.js' */
@@ -44,7 +54,7 @@ const valueIn = (marks) =>
 export const oracles = [
   fact(
     'a loyal camp flies its order or its decision, and a traitor has a mask',
-    ({ pictures, tick }, run, expect) => {
+    ({ pictures, tick, branch }, run, expect) => {
       for (const node of run.nodes) {
         const own = pictures.stage.filter(({ data }) => data.node === node);
         const isTraitor = run.isByzantine(tick, node);
@@ -55,12 +65,17 @@ export const oracles = [
         );
         expect(
           own.some(({ style }) => style === 'crown'),
-          node === COMMANDER,
+          node === (branch?.at(-1) ?? COMMANDER),
           `the crown of general ${node}`,
         );
+        const isOutside = Boolean(branch?.slice(0, -1).includes(node));
+        expect(own[0].opacity < 1, isOutside || run.isDown(tick, node), `faded general ${node}`);
+        const flag = branch
+          ? arrivalsAt(run, tick, node).find(({ path }) => String(path) === String(branch))?.value
+          : flagOf(run, tick, node);
         expect(
           valueIn(take(own, /^(flag\.|flag-text|dot\.)/)),
-          (!isTraitor && flagOf(run, tick, node)) || '',
+          (!isTraitor && flag) || '',
           `the flag of general ${node}`,
         );
       }
@@ -103,10 +118,10 @@ export const oracles = [
   }),
   fact(
     'the riders are the messages in flight, with their values',
-    ({ pictures, tick }, run, expect) => {
+    ({ pictures, tick, branch }, run, expect) => {
       const marks = take(pictures.stage, /./, ({ data }) => 'message' in data);
       const ids = [...new Set(marks.map(({ data }) => data.message))].sort((a, b) => a - b);
-      const flying = run.inFlight(tick);
+      const flying = run.inFlight(tick).filter(({ path }) => beginsWith(path, branch));
       if (ids.length === 0 && flying.length > 0) return;
       expect(
         ids,
@@ -156,13 +171,16 @@ export const oracles = [
   }),
   fact(
     'an arrow and its tag show what has gone from one general to another',
-    ({ pictures, tick }, run, expect) => {
+    ({ pictures, tick, branch }, run, expect) => {
       const marks = take(pictures.stage, /./, ({ data }) => 'arrow' in data);
-      for (const ends of new Set(marks.map(({ data }) => data.arrow))) {
+      const drawn = new Set(marks.map(({ data }) => data.arrow));
+      const past = run.messages.filter(
+        ({ path, ended }) => beginsWith(path, branch) && ended <= tick,
+      );
+      if (branch) expect(drawn, new Set(past.map(({ from, to }) => `${from}-${to}`)), 'the branch');
+      for (const ends of drawn) {
         const [line, ...others] = marks.filter(({ data }) => data.arrow === ends);
-        const messages = run.messages.filter(
-          ({ from, to, ended }) => `${from}-${to}` === ends && ended <= tick,
-        );
+        const messages = past.filter(({ from, to }) => `${from}-${to}` === ends);
         expect(line.style, arrowStyleOf(messages), ends);
         for (const { text = '' } of others.filter((mark) => mark.text)) {
           expect(isSigned(run) || messages.length === 1, true, ends);
@@ -198,14 +216,44 @@ export const oracles = [
   ),
   fact(
     'dots are the messages in flight, if they are too many for riders',
-    ({ pictures, tick }, run, expect) => {
+    ({ pictures, tick, branch }, run, expect) => {
       const dots = take(pictures.stage, /^dot/, ({ data }) => Object.keys(data).length === 0);
       if (dots.length === 0) return;
       const drawn = dots.flatMap(({ style, points }) => Array(points.length / 3).fill(style));
       const flying = run
         .inFlight(tick)
+        .filter(({ path }) => beginsWith(path, branch))
         .map((one) => `${isFalse(one) ? 'dot-lie' : 'dot'}.${one.value}`);
       expect(drawn.sort(), flying.sort());
+    },
+  ),
+  sentence(
+    '[Flags: the orders of {node} in its|commander of|][ |]OM({number})',
+    ({ run, branch, view }, node, m) =>
+      ['stage', 'legend'].includes(view) &&
+      m === depthOf(run) - (branch.length - 1) &&
+      [undefined, branch.at(-1)].includes(node),
+  ),
+  fact(
+    'the note about a commander is nearest to its camp',
+    ({ pictures, nodes, branch }, _, expect) => {
+      const tents = nodes.map(
+        (_, node) =>
+          pictures.stage.findLast(({ data, style }) => data.node === node && style === 'pole') ??
+          nodes[node],
+      );
+      for (const mark of pictures.stage.filter(({ style }) => style === 'role'))
+        expect(nearest(tents, mark), branch?.at(-1));
+    },
+  ),
+  sentence(
+    '{a lie, or |a lie, |}two different orders{, or changed|}',
+    ({ run, view }, lie, changed) => {
+      const kinds = run.messages.filter(({ departed }) => departed < Infinity).map(falsehoodOf);
+      const isComplete = kinds.includes(', changed')
+        ? changed
+        : !changed && Boolean(lie) === kinds.includes(', a lie');
+      return kinds.includes(', two different orders') && (view === 'stage' || isComplete);
     },
   ),
   sentence('1 block = {number} votes', ({ run }, size) =>

@@ -61,7 +61,7 @@ const ordersIn = ({ run, tick }) =>
       ({ round, events: [first] }) => round === 1 && first.kind === 'send' && first.tick <= tick,
     )
     .filter(({ faults }) => !faults.includes('inject') && !faults.includes('duplicate'))
-    .map(({ to, isLie, value, held }) => ({ to, value: isLie ? value : held }));
+    .map(({ to, deviates, value, held }) => ({ to, value: deviates ? value : held }));
 
 /** @type {(context: Context, value: string) => number[]} */
 export const orderedTo = (context, value) =>

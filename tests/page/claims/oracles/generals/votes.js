@@ -110,6 +110,25 @@ export function reportsOf(run, tick, node) {
  */
 export const flagOf = (run, tick, node) =>
   node === COMMANDER
-    ? orderOf(run)
+    ? run.isByzantine(tick, node)
+      ? undefined
+      : orderOf(run)
     : (decisionOf(run, tick, node) ??
       (isSigned(run) ? acceptedBy(run, tick, node)[0]?.value : reportsOf(run, tick, node).order));
+
+/**
+ * The traitorous lieutenants for which two or more loyal ones, and all of them, have their vote.
+ * @type {(run: RunRecord, tick: number) => { id: number, isEqual: boolean }[]}
+ */
+export function traitorVotesOf(run, tick) {
+  const running = lieutenantsOf(run).filter((id) => !run.isCrashed(tick, id));
+  const traitors = running.filter((id) => run.isByzantine(tick, id));
+  const reports = running.flatMap((id) => (traitors.includes(id) ? [] : reportsOf(run, tick, id)));
+  return traitors.flatMap((id) => {
+    const votes = new Set(reports.map(({ voteOf }) => voteOf(id)));
+    return reports.length < 2 || votes.has('?') ? [] : { id, isEqual: votes.size === 1 };
+  });
+}
+
+/** @type {(path: number[], prefix?: number[]) => boolean} */
+export const beginsWith = (path, prefix = []) => `,${path},`.startsWith(`${['', ...prefix]},`);

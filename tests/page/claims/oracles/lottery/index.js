@@ -9,6 +9,7 @@ import * as miners from './miners.js';
 import * as story from './story.js';
 import * as tables from './tables.js';
 import * as tree from './tree.js';
+import * as wholeChain from './whole-chain.js';
 
 export { randomScenario } from './scenarios.js';
 
@@ -20,6 +21,7 @@ export const oracles = [
   events,
   details,
   tree,
+  wholeChain,
   miners,
   diagram,
 ].flatMap((one) => one.oracles);

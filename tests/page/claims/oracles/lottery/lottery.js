@@ -274,6 +274,18 @@ export function claim(pattern, isTrue) {
   return { ...oracle, name: pattern };
 }
 
+/**
+ * The blocks in which the public chain may end. Of equally long chains, one that all miners have left
+ * is not the public chain.
+ * @param {Lottery} lottery
+ * @param {number} tick
+ */
+export function publicEnds({ longest, mining, tip }, tick) {
+  const ends = longest(tick);
+  const followed = ends.filter((end) => mining(tick).some((node) => isIn(end, tip(tick, node))));
+  return followed.length > 0 ? followed : ends;
+}
+
 /** How the Story and Details describe a change to another branch. */
 export const SWITCH =
   'gave up [block {block} for|{number} blocks in favour of] block {block} of {node}.' +

@@ -10,6 +10,7 @@ import {
   isSwitch,
   isValid,
   lotteryOf,
+  publicEnds,
   placeOf,
   sum,
   SWITCH,
@@ -327,17 +328,11 @@ const end = [
   ),
   claim(
     'Attackers mined {number} of {number} block[s|] in the public chain[.|]',
-    ({ lottery, tick }, count, all) => {
-      // Of equally long chains, one that all miners have left is not the public chain.
-      const ends = lottery.longest(tick);
-      const followed = ends.filter((end) =>
-        lottery.mining(tick).some((node) => isIn(end, lottery.tip(tick, node))),
-      );
-      return (followed.length > 0 ? followed : ends).some(
+    ({ lottery, tick }, count, all) =>
+      publicEnds(lottery, tick).some(
         ({ height, chain }) =>
           height === all && chain.filter(lottery.isOfAttacker).length === count,
-      );
-    },
+      ),
   ),
   claim(
     'In the end, {number} block[s|] stayed secret.',

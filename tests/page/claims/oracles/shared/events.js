@@ -59,7 +59,7 @@ const finalValue = ({ run }, { message }) => run.messages[message].value;
  * @type {(context: Context, event: Event) => string}
  */
 export const valueSent = ({ run }, { message, value }) =>
-  run.messages[message].isLie ? run.messages[message].value : value;
+  run.messages[message].deviates ? run.messages[message].value : value;
 
 /** @type {(context: Context, node: number, peer: number, value: string) => boolean} */
 export const isSent = (context, node, peer, value) =>
@@ -114,6 +114,9 @@ export const oracles = [
   sentence(
     '{node} should have told {node} {value}, but sent nothing.',
     (context, node, peer, held) => happened(context, 'withhold', { node, peer, held }),
+  ),
+  sentence('The commander sent nothing to {node}.', (context, peer) =>
+    happened(context, 'withhold', { node: 0, peer }),
   ),
   ofMessage('The message {value} from {node} set out to {node}.', 'depart'),
   ofMessage('The message {value} from {node} to {node} was lost.', 'lose'),

@@ -1,6 +1,7 @@
 // What the stage shows for all algorithms: crashes, the labels beside messages, and the legend.
 
 import { range } from 'd3-array';
+import { beginsWith } from '../generals/votes.js';
 import { areNodes, fact, labels, sentence, take } from '../oracle.js';
 
 /** @import { Message, RunRecord } from '../../record.js' */
@@ -18,11 +19,22 @@ const FAULT = `(?:${Object.keys(FAULT_LABELS).join('|')})`;
 
 /**
  * Whether a message does not say what an honest sender would have said: it is a lie, or was altered
- * or injected.
+ * or injected. The orders of a traitorous commander are false together, if they differ.
  * @param {Message} message
  */
-export const isFalse = ({ value, held, outcome, faults }) =>
-  outcome !== 'withhold' && (value !== held || faults.includes('inject'));
+export const isFalse = ({ value, held, outcome, faults, orders }) =>
+  orders
+    ? orders === 'different'
+    : outcome !== 'withhold' && (value !== held || faults.includes('inject'));
+
+/**
+ * What a list of messages says after the value of one.
+ * @param {Message} message
+ */
+export function falsehoodOf(message) {
+  if (!isFalse(message)) return '';
+  return message.orders ? ', two different orders' : message.isLie ? ', a lie' : ', changed';
+}
 
 /**
  * Whether a message in flight fits a label. Each part of a label narrows the candidates for the next.
@@ -151,7 +163,8 @@ export const oracles = [
 
   sentence(
     '{number} message[s|] on the way, [one dot each|too many to draw]',
-    ({ run, tick }, count) => run.inFlight(tick).length === count,
+    ({ run, tick, branch }, count) =>
+      run.inFlight(tick).filter(({ path }) => beginsWith(path, branch)).length === count,
   ),
   sentence('a lie[: not what the node should say|]', ({ run }) => {
     const untrue = run.messages.filter((one) => isFalse(one) && one.departed < Infinity);

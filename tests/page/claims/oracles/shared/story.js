@@ -96,7 +96,7 @@ const endsAt = ({ run, tick }, code, fits = () => true) =>
   tick === run.end && run.report.limit?.code === code && fits(run.report.limit);
 
 /** @type {(run: RunRecord, event: Event) => boolean} */
-const isLie = (run, { message }) => run.messages[message].isLie;
+const isLie = (run, { message }) => run.messages[message].deviates;
 
 /** @param {Message} message */
 const hasArrived = ({ outcome }) => ['arrive', 'late', 'reject', 'handle'].includes(outcome);
@@ -224,7 +224,7 @@ export const oracles = [
     );
   }),
   fact('the Story reports the first lie', ({ story }, run, expect) => {
-    const lies = run.messages.filter((one) => one.isLie && one.departed < Infinity);
+    const lies = run.messages.filter((one) => one.deviates && one.departed < Infinity);
     if (lies.length === 0 || ['lottery', 'gossip'].includes(run.algorithm)) return;
     const [first] = lies.sort((a, b) => a.departed - b.departed);
     const report = story.find(

@@ -1,0 +1,132 @@
+// The strip of the whole chain, and the bars of the attackers' shares.
+
+import { isDeepStrictEqual } from 'node:util';
+import { colourOf, cornersOf, fact, labels, take } from '../oracle.js';
+import { claim, isIn, isShare, lotteryOf, publicEnds, sum } from './lottery.js';
+import { drawnBlocks, kindsOf } from './tree.js';
+
+/** @import { Mark } from '../../observe.js' */
+/** @import { RunRecord } from '../../record.js' */
+/** @import { Block } from './lottery.js' */
+
+/**
+ * The blocks outside the public chain that ends in `end`, each with its kind.
+ * @type {(run: RunRecord, tick: number, end: Block) => { block: Block, kind?: string }[]}
+ */
+const blocksBeside = (run, tick, end) =>
+  lotteryOf(run)
+    .mined(tick)
+    .filter((block) => !isIn(block, end))
+    .map((block) => ({ block, kind: kindsOf(lotteryOf(run), tick, block).at(-1) }));
+
+/**
+ * The cells of the strip from left to right, and in each column from top to bottom.
+ * @param {Mark[]} strip
+ */
+function cellsIn(strip) {
+  const cells = take(strip, /^(strip|wasted|faded)(\.|-attacker|-secret)/).flatMap((mark) =>
+    mark.points.flatMap(({ x, y }, i) =>
+      i % 2 === 1 ? [] : { mark, x: (x + mark.points[i + 1].x) / 2, y },
+    ),
+  );
+  const columns = [...new Set(cells.map(({ x }) => x))].sort((a, b) => a - b);
+  const first = Number(String(strip.map(({ text }) => text)).match(/from height (\d+)/)?.[1] ?? 1);
+  return cells
+    .sort((a, b) => a.x - b.x || a.y - b.y)
+    .map((cell) => ({ ...cell, height: first + columns.indexOf(cell.x) }));
+}
+
+const strip = fact(
+  'the strip has every block, and frames those of the tree',
+  (moment, run, expect) => {
+    const { pictures, tick } = moment;
+    const lottery = lotteryOf(run);
+    const marks = pictures.stage.filter(({ data }) => data.summary === 'strip');
+    const inTree = drawnBlocks(moment, run).map(({ block }) => block);
+    const isFolded = inTree.length < lottery.mined(tick).length;
+    const hasRoom = moment.nodes[0].y > 450;
+    if (marks.length > 0 || hasRoom) expect(marks.length > 0, isFolded, 'whether there is a strip');
+    if (marks.length === 0) return;
+
+    const cells = cellsIn(marks);
+    const frames = take(marks, /^strip-frame$/).map(cornersOf);
+    for (const { x, height } of cells.length < 200 ? cells : cells.slice(-1))
+      expect(
+        frames.some(([left, right]) => left.x < x && x < right.x),
+        inTree.some((block) => block.height === height),
+        `the frame at height ${height}`,
+      );
+
+    // A miner's colour is that of its disc. Dots have none of their own.
+    const hueOf = (/** @type {number} */ miner) => {
+      const own = pictures.stage.find(
+        ({ data, style }) => data.node === miner && style.includes('.'),
+      );
+      return run.nodes.length > 8 ||
+        run.nodes.some((node) => run.isByzantine(run.end, node)) ||
+        !own
+        ? 'g'
+        : colourOf(own);
+    };
+    const middle = (frames[0][0].y + frames[0][1].y) / 2;
+    const drawn = cells.map(
+      ({ mark, y, height }) =>
+        `${height} ${y < middle ? 'in' : 'below'} ${mark.style.replace('faded', 'wasted')}`,
+    );
+    const alternatives = publicEnds(lottery, tick).map((end) =>
+      [...end.chain.map((block) => ({ block, kind: 'in' })), ...blocksBeside(run, tick, end)]
+        .filter(({ block }) => block.height >= cells[0].height)
+        .sort((a, b) => a.block.height - b.block.height)
+        .map(({ block, kind }) => {
+          const owner = lottery.isOfAttacker(block) ? '-attacker' : `.${hueOf(block.miner)}`;
+          const style = { stale: `wasted${owner}`, secret: 'strip-secret' }[String(kind)];
+          return `${block.height} ${kind === 'in' ? kind : 'below'} ${style ?? `strip${owner}`}`;
+        }),
+    );
+    expect(drawn, alternatives.find((one) => isDeepStrictEqual(one, drawn)) ?? alternatives[0]);
+  },
+);
+
+const bars = fact('a bar is as long as its label says', ({ pictures }, _, expect) => {
+  const marks = pictures.stage.filter(({ data }) => data.summary === 'bars');
+  const wholes = take(marks, /^faded/).map(cornersOf);
+  const texts = marks.flatMap(({ text }) => text ?? []);
+  take(marks, /^strip-attacker/)
+    .map(cornersOf)
+    .forEach(([left, right], i) => {
+      const said = Number(texts[i].match(/\d+/)) / 100;
+      expect(isShare(said, (right.x - left.x) / (wholes[i][1].x - wholes[i][0].x)), true, texts[i]);
+      if (i === 0) expect(marks.at(-1)?.x, right.x, 'the line');
+    });
+});
+
+export const oracles = [
+  strip,
+  bars,
+  claim(
+    'The whole chain: {number} block[s|]',
+    ({ lottery, tick }, count) => lottery.longest(tick)[0].height === count,
+  ),
+  // The strip's oracle counts its heights from this one.
+  ...labels('Only the newest blocks, from height {number}', 'in the tree'),
+  claim(
+    'Stale blocks: {number}[ by honest miners, {number} by attackers|]',
+    ({ run, lottery, tick }, count, attackers) =>
+      publicEnds(lottery, tick).some((end) => {
+        const stale = blocksBeside(run, tick, end).filter(({ kind }) => kind === 'stale');
+        const theirs = stale.filter(({ block }) => lottery.isOfAttacker(block));
+        return (
+          stale.length === count + (attackers ?? 0) &&
+          [undefined, theirs.length].includes(attackers)
+        );
+      }),
+  ),
+  claim('Attackers’ power: {percent}', ({ run, lottery, tick }, said) =>
+    isShare(said, sum(lottery.powers.filter((_, node) => run.isByzantine(tick, node)))),
+  ),
+  claim('Their part of the chain: {percent}', ({ lottery, tick }, said) =>
+    publicEnds(lottery, tick).some(({ chain, height }) =>
+      isShare(said, chain.filter(lottery.isOfAttacker).length / height),
+    ),
+  ),
+];
