@@ -217,6 +217,12 @@ class Settings(unittest.TestCase):
         run = bivouac.run("neighbours", edges=club, inputs=sides, tie="own")
         self.assertEqual(run.digest, bivouac.run("karate-club").digest)
 
+    def test_random_turns_on_a_star_are_those_on_the_star_of_networkx(self):
+        vote = {"update": "random", "sample": 1, "t": 1, "schedule": "crash-1-at-50ms"}
+        run = bivouac.run("neighbours", n=5, graph="star", **vote)
+        listed = bivouac.run("neighbours", edges=networkx.star_graph(4), **vote)
+        self.assertEqual(run.digest, listed.digest)
+
     def test_weights_are_rounded(self):
         thirds = [1 / 3, 2 / 3]
         for alg, key in [("lottery", "power"), ("majority", "shares")]:

@@ -1,8 +1,10 @@
 // How soon the field of a large grid is shown in Chromium, how long its frames take, and how much
-// memory the largest one needs.
+// memory the largest one needs. Then the same for a large network.
 
 import { readFileSync } from 'node:fs';
-import { FRAME, quantile, WAIT } from './support/rows.js';
+import { plantedCommunities } from '../page/support/communities.js';
+import { measureFrames } from './support/playback.js';
+import { CLICK, FRAME, WAIT } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
 /** @import { Browser, Page } from '@playwright/test' */
@@ -26,21 +28,6 @@ async function open(page, address) {
 }
 
 /**
- * Plays from the start, where the field has the most regions.
- * @param {Page} page
- * @returns {Promise<number[]>} the time between each two frames, in ms
- */
-async function play(page) {
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  return page.evaluate(async (ms) => {
-    const times = [await new Promise(requestAnimationFrame)];
-    while (times[times.length - 1] - times[0] < ms)
-      times.push(await new Promise(requestAnimationFrame));
-    return times.slice(1).map((time, i) => time - times[i]);
-  }, WATCHED_MS);
-}
-
-/**
  * The peak resident memory of the process that has the page and its workers, in MB.
  * @param {Browser} browser
  */
@@ -59,13 +46,51 @@ for (const side of [64, 100]) {
     [
       { what: `From the link of ${grid} to its first picture`, goal: WAIT },
       { what: `A frame of ${grid}, p95`, goal: FRAME },
+      { what: `Processor time of a frame of ${grid}` },
     ],
     async (page, url, browser) => {
       const shown = await open(page, `${url}#${GRID}&n=${side ** 2}`);
-      const frames = await play(page);
+      const frames = await measureFrames(page, WATCHED_MS);
       console.log(`  ${grid}: at most ${Math.round(await peakMemory(browser))} MB`);
-      return [shown, quantile(frames, 0.95)];
+      return [shown, ...frames];
     },
     3,
   );
 }
+
+/** In the page, before its own scripts: notes the longest task from the layout's progress bar on. */
+function watchTasks() {
+  let start = Infinity;
+  let longest = 0;
+  new MutationObserver(() => {
+    if (document.querySelector('.working')?.textContent?.includes('Arranging'))
+      start = Math.min(start, performance.now());
+  }).observe(document, { subtree: true, childList: true, characterData: true });
+  // The time between two timers is at least that of any task between them.
+  let last = 0;
+  const timer = setInterval(() => {
+    const now = performance.now();
+    if (document.querySelector('[data-digest]')) clearInterval(timer);
+    else if (now > start) longest = Math.max(longest, now - last);
+    last = now;
+    Object.assign(window, { longest });
+  }, 1);
+}
+
+const NETWORK = 'a network of 1,000 nodes';
+await measurePage(
+  [
+    { what: `From the link of ${NETWORK} to its first picture` },
+    { what: 'The longest time for which its layout blocks the page', goal: CLICK },
+    { what: `A frame of ${NETWORK}, p95`, goal: FRAME },
+    { what: `Processor time of a frame of ${NETWORK}` },
+  ],
+  async (page, url) => {
+    await page.addInitScript(watchTasks);
+    const { scenario } = plantedCommunities(1000, 4000);
+    const shown = await open(page, `${url}#${scenario}&sample=1&rounds=300`);
+    const longest = await page.evaluate(() => Reflect.get(window, 'longest'));
+    return [shown, longest, ...(await measureFrames(page, WATCHED_MS))];
+  },
+  3,
+);

@@ -1,5 +1,6 @@
 // How long a frame takes in Chromium while two thousand messages are under way, and in a long lottery.
 
+import { measureFrames } from './support/playback.js';
 import { FRAME, quantile } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
@@ -86,25 +87,15 @@ for (const [name, text] of Object.entries(RUNS)) {
 }
 
 /**
- * The display limits the rate of cheap frames, so this measures their processor time as well.
  * @param {Page} page
  * @param {string} site
  */
 async function playLottery(page, site) {
-  await page.addInitScript(watch);
   await page.goto(
     `${site}#v=2&alg=lottery&n=4&t=1&strategy=selfish&power=0.4&blocks=1000&at=1000s`,
   );
   await page.locator('[data-digest]').first().waitFor();
-  const session = await page.context().newCDPSession(page);
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await session.send('Performance.enable', { timeDomain: 'threadTicks' });
-  await page.evaluate(() => (Reflect.get(window, 'watched').frames.length = 0));
-  await page.waitForTimeout(WATCHED_MS);
-  const { frames } = await page.evaluate(() => Reflect.get(window, 'watched'));
-  const { metrics } = await session.send('Performance.getMetrics');
-  const seconds = Number(metrics.find(({ name }) => name === 'TaskDuration')?.value);
-  return [quantile(frames, 0.95), (1000 * seconds) / frames.length];
+  return measureFrames(page, WATCHED_MS);
 }
 
 await measurePage(

@@ -30,3 +30,25 @@ const [ours, single, batched] = await race(inBivouac, inNumpy(1), inNumpy(10));
 const work = 'A round of the voter model';
 add({ table: 'peers', work, peer: 'numpy', ours, theirs: single });
 add({ table: 'peers', work, peer: 'numpy with ten runs at once', ours, theirs: batched });
+
+/**
+ * The time for each message in ms. Every turn has equally many.
+ * @param {string} update
+ */
+const timeWith = (update) => () => {
+  const { ms, messages } = sweep(VOTE.replace('sync', update), RUNS);
+  return ms / messages;
+};
+const [random, inPlace] = await race(timeWith('random'), timeWith('in_place'));
+add({
+  table: 'ratios',
+  what: 'A random turn of the voter model, against one of `in_place`',
+  ratio: random / inPlace,
+});
+
+const large = VOTE.replace(`n=${NODES}`, 'n=10000').replace('sync', 'random');
+add({
+  table: 'ratios',
+  what: 'The share of 20 runs with random turns in which 10,000 nodes agree within 50,000 rounds',
+  ratio: sweep(`${large}&rounds=50000`, 20, 2).column('convergence_held') / 20,
+});

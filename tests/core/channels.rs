@@ -124,7 +124,7 @@ fn each_graph_has_the_edges_its_model_gives_it() {
 
 #[test]
 fn neighbours_are_mutual_and_ascending_and_nobody_is_its_own() {
-    for kind in ["random", "regular", "ring", "grid", "complete"] {
+    for kind in ["random", "regular", "ring", "grid", "complete", "star"] {
         for seed in 0..20 {
             let graph = graph(&format!("n=12&graph={kind}&seed={seed}"));
             for (node, list) in graph.iter().enumerate() {

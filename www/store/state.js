@@ -154,7 +154,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {DialogName} dialog
  * @property {Description | null} description the core's description of all algorithms and their
  *   settings, once loaded
- * @property {Progress | null} progress the progress of the run being computed
+ * @property {(Partial<Progress> & { prepared?: number }) | null} progress the progress of the run
+ *   being computed, or the fraction of its layout that is `prepared`
  * @property {import('./commands/index.js').Programs | null} programs the services for Python
  *   programs, once they are loaded
  * @property {EditedProgram} program what the editor for programs holds
@@ -172,7 +173,7 @@ import { clamp } from '../trace/clamp.js';
  *       ui?: State['ui'], comparison?: State['comparison'] }
  *   | { type: 'phase', phase: 'starting' | 'running' | 'asking' | 'refused' | 'invalid' }
  *   | { type: 'stop' }
- *   | { type: 'progress', progress: Progress }
+ *   | { type: 'progress', progress: State['progress'] }
  *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number,
  *       moment?: string | null, comparison?: State['comparison'], pause?: number | null }
  *   | { type: 'highlight', changedResults?: StageOptions['changedResults'] }

@@ -132,6 +132,13 @@ export function timeText(tick) {
 }
 
 /**
+ * Names a moment of a run: in the terms of its algorithm, or else by its time.
+ * @param {import('../trace/run.js').Run} run
+ * @param {number} tick
+ */
+export const timeInRun = (run, tick) => run.ui.timeText?.(run, tick) ?? timeText(tick);
+
+/**
  * The short label of a node: its custom name, or else its number.
  * @param {string[]} names
  * @param {number} node

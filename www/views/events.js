@@ -11,7 +11,7 @@ import { readEvent, eventTextWithOutput } from '../ui/events.js';
 import * as icons from '../ui/icons.js';
 import { defineView, isHovered, withInputValue, textScale } from '../ui/view.js';
 import { noRunNote } from './placeholder.js';
-import { timeText } from '../ui/names.js';
+import { timeInRun } from '../ui/names.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { Run } from '../trace/run.js' */
@@ -145,7 +145,7 @@ function eventRow(store, run, event, match) {
       @click=${() => store.dispatch({ type: 'seek', now: tick })}>
       <span class="event-sign value-${letter?.[0]}">${letter && shapeIcon(letter)}</span>
       <span class="event-dated">
-        <span class="event-when">${timeText(tick)}</span>
+        <span class="event-when">${timeInRun(run, tick)}</span>
         <span class="event-text">${coloredText(eventTextWithOutput(run, event))}</span>
       </span>
     </button>

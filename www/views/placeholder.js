@@ -20,11 +20,11 @@ export const noRunNote = () => html`<p class="quiet pad">${t('panel-no-run')}</p
  * @param {Commands} commands
  */
 function progressBar({ progress }, commands) {
-  const { sent = 0, expected = null } = progress ?? {};
+  const { sent = 0, expected = null, prepared } = progress ?? {};
   const id = expected ? 'narration-progress' : 'narration-progress.open';
   return html`<div class="working">
-    <progress value=${expected ? sent / expected : nothing}></progress>
-    <span>${t(id, { sent, all: expected || sent })}</span>
+    <progress value=${prepared ?? (expected ? sent / expected : nothing)}></progress>
+    <span>${t(prepared === undefined ? id : 'narration-progress.layout', { sent, all: expected || sent })}</span>
     ${button('stop', t('notice-stop'), commands.stopRun)}
   </div>`;
 }

@@ -86,7 +86,7 @@ function slider(state, store, move) {
   );
   return html`<div class="track" role="slider" tabindex="0" aria-label=${t('timeline-slider')}
       aria-valuemin="0" aria-valuemax=${state.ticks} aria-valuenow=${state.now}
-      aria-valuetext=${[timeText(state), round].filter(Boolean).join(', ')} aria-disabled=${!isReady}
+      aria-valuetext=${[run?.ui.timeText?.(run, state.now) ?? timeText(state), round].filter(Boolean).join(', ')} aria-disabled=${!isReady}
       @pointerdown=${(/** @type {PointerEvent} */ event) => beginDrag(store, move, event)}
       @pointermove=${(/** @type {PointerEvent} */ event) => {
         const track = /** @type {Element} */ (event.currentTarget);

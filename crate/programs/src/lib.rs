@@ -242,6 +242,7 @@ impl Protocol for InPython {
         ProtocolHeader {
             rounds: round_spans(scenario, trace),
             extension: Extension::new(ProgramHeader { program: handlers }),
+            ..Default::default()
         }
     }
 

@@ -85,6 +85,10 @@ pub struct Header {
     pub rounds: u32,
     /// The time span of each round. Empty if the run has no rounds.
     pub round_spans: Vec<RoundSpan>,
+    /// If nodes take turns, the ticks from one turn to the next, and before the first.
+    #[serde(skip_serializing_if = "Option::is_none")]
+    #[cfg_attr(feature = "types", ts(optional, as = "Option<u32>"))]
+    pub turn_ticks: Option<Tick>,
     /// The properties, such as agreement, by which the run is judged.
     pub properties: Vec<PropertyInfo>,
     /// Each change of a verdict, by time.
@@ -157,6 +161,8 @@ pub struct ProtocolHeader {
     /// The time span of each round. Empty if the algorithm has no rounds, or if they overlap in
     /// time.
     pub rounds: Vec<RoundSpan>,
+    /// See [`Header::turn_ticks`].
+    pub turn_ticks: Option<Tick>,
     /// The protocol's own fields of the header.
     pub extension: Extension,
 }
@@ -243,7 +249,8 @@ fn build_header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
     let regions = scenario.network.regions.as_ref();
     let judgement = run.judgement();
     let broken = judgement.violations().last().map(|_| broken_assumptions(scenario, trace));
-    let ProtocolHeader { rounds, extension } = scenario.protocol.header(scenario, trace);
+    let ProtocolHeader { rounds, turn_ticks, extension } =
+        scenario.protocol.header(scenario, trace);
     Header {
         version: FORMAT_VERSION,
         scenario: scenario.canonical_text(),
@@ -264,6 +271,7 @@ fn build_header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
         ticks: trace.last_tick(),
         rounds: trace.tally().rounds.into(),
         round_spans: rounds,
+        turn_ticks,
         properties: scenario.properties(),
         verdicts: judgement.events,
         broken_assumptions: broken.unwrap_or_default(),

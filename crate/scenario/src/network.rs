@@ -63,6 +63,8 @@ choice! {
         Random = "random",
         /// A random graph in which all nodes have the same number of neighbours.
         Regular = "regular",
+        /// Node 0 is linked to every other node.
+        Star = "star",
     }
 }
 
@@ -162,6 +164,7 @@ impl ParamReader<'_> {
         match self.settings.choice("graph").map_or(GraphKind::Complete, GraphKind::from_name) {
             GraphKind::Complete => Graph::Complete,
             GraphKind::Ring => Graph::Ring,
+            GraphKind::Star => Graph::Star,
             GraphKind::Grid => Graph::Grid,
             GraphKind::Random => Graph::Random { p: self.settings.share("p").unwrap_or(0) },
             GraphKind::Regular => self.regular(n),

@@ -193,11 +193,13 @@ impl ParamReader<'_> {
 
 /// Uses the random `bits` to pick a value, with probabilities proportional to `shares`.
 fn pick_value(shares: &[u64], bits: u64) -> Value {
-    let mut left = below(shares.iter().sum(), bits);
-    let index = shares.iter().position(|&share| {
-        let is_picked = left < share;
-        left = left.saturating_sub(share);
-        is_picked
+    let point = below(shares.iter().sum(), bits);
+    // Count the shares that end before the point. A search would mispredict half of its branches.
+    let mut end = 0;
+    let passed = shares.iter().filter(|&&share| {
+        end += share;
+        end <= point
     });
+    let index = Some(passed.count()).filter(|&index| index < shares.len());
     Value(index.unwrap_or(0) as u8)
 }

@@ -18,6 +18,7 @@ mod hooks;
 mod nodes;
 mod observer;
 mod queued;
+mod random_turns;
 
 use crate::sorting::sort_by_number;
 use faults::Deferred;
@@ -28,6 +29,7 @@ use nodes::TypedNodes;
 pub use nodes::{AnyNodes, Input};
 pub use observer::{HiddenState, Observation, Observer, RoundObservation};
 use queued::{DeliveryStep, QueuedEvent};
+pub use random_turns::RandomTurns;
 
 use crate::byzantine_strategies::Adversary;
 use crate::network::Network;
@@ -184,6 +186,9 @@ impl Engine {
         if let Some(first) = self.observer.as_ref().map(|observer| observer.first_round_end) {
             self.queue.push(first, QueuedEvent::Observe);
         }
+        if let Some(turns) = self.observer.as_ref().and_then(|observer| observer.random_turns) {
+            self.queue.push(turns.tick(0), QueuedEvent::Turn(0));
+        }
         if let Some(ticks) = self.network.round_ticks {
             for round in 1..=self.rounds {
                 self.queue.push(Tick::from(round) * ticks, QueuedEvent::EndRound);
@@ -274,6 +279,7 @@ impl Engine {
             QueuedEvent::SelfMessage(id, slot, cause) => {
                 self.run_node(id, cause, Input::Receive(slot));
             }
+            QueuedEvent::Turn(turn) => self.give_turn(turn),
             QueuedEvent::Wake(id, timer) => self.run_node(id, NONE, Input::Wake(timer)),
             QueuedEvent::Observe => self.observe(),
             QueuedEvent::EndRound => _ = self.end_round(),
@@ -316,6 +322,18 @@ impl Engine {
         true
     }
 
+    /// Wakes the node of a random turn, as its timer 0 would. A crashed node loses its turn.
+    fn give_turn(&mut self, turn: u32) {
+        let Some(observer) = &mut self.observer else { return };
+        let Some(turns) = observer.random_turns else { return };
+        let node = turns.node(turn);
+        self.queue.push(turns.tick(turn + 1), QueuedEvent::Turn(turn + 1));
+        observer.note_turn(node);
+        if !self.faults.is_crashed(node) {
+            self.run_node(node, NONE, Input::Wake(0));
+        }
+    }
+
     /// Shows the current values of all nodes to the observer, which checks for convergence. If
     /// sending is already blocked, this ends the run instead, because the observer would wrongly
     /// conclude that the values have stopped changing by themselves.
@@ -328,6 +346,8 @@ impl Engine {
         }
         let hidden = self.hidden_state();
         let Some(observer) = &mut self.observer else { return };
+        // A run can be stuck without a turn of the crashed nodes.
+        self.faults.crashed_nodes().for_each(|node| observer.note_turn(node));
         let values =
             self.nodes.held_values().into_iter().map(|value| value.unwrap_or(observer::ABSENT));
         let RoundObservation { unanimous, next_in } =

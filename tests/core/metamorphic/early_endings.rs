@@ -44,7 +44,7 @@ fn a_vote_that_ends_as_stuck_would_repeat_for_ever() {
         let algorithm = if seed.is_multiple_of(5) { "majority" } else { "neighbours" };
         let mut generator = Generator::new(algorithm, seed);
         let text = generator.scenario();
-        let turns = if text.contains("in_place") { generator.n } else { 1 };
+        let turns = if algorithm == "majority" || text.contains("=sync") { 1 } else { generator.n };
         let network = generator.pick.one_of(&[
             "jitter=0",
             "jitter=0.2",
@@ -78,7 +78,7 @@ fn a_vote_still_ends_as_stuck_once_its_schedule_is_over() {
         "drop-0-to-2-msg-9",
         "crash-1-at-30ms,drop-1-to-2-msg-9",
     ] {
-        for update in ["sync", "in_place"] {
+        for update in ["sync", "in_place", "random"] {
             let text = format!(
                 "alg=neighbours&n=4&graph=ring&inputs=a,a,b,b&own_vote=on&tie=own&update={update}\
                  &schedule={schedule}"

@@ -20,12 +20,14 @@ pub(super) struct Generator {
     pub(super) delay: Tick,
     algorithm: &'static str,
     seed: u64,
+    /// False after a scenario with random turns.
+    has_timers: bool,
 }
 
 impl Generator {
     pub(super) fn new(algorithm: &'static str, seed: u64) -> Self {
         let mut pick = Pick::new(seed);
-        Self { n: pick.between(3, 7), pick, delay: 10_000, algorithm, seed }
+        Self { n: pick.between(3, 7), pick, delay: 10_000, algorithm, seed, has_timers: true }
     }
 
     /// A scenario with perhaps some faulty nodes, and no other faults.
@@ -47,6 +49,7 @@ impl Generator {
             "gossip" => self.choose(&["gossip", "client", "signatures", "graph"]) + "&ttl=2",
             _ => self.lottery(strategy),
         };
+        self.has_timers = !own.contains("update=random");
         format!(
             "v=2&alg={algorithm}&n={n}&faulty={faulty}&strategy={strategy}{own}&delay={delay}us&seed={seed}"
         )
@@ -102,7 +105,7 @@ impl Generator {
             4 => format!("corrupt-{node}-at-{begin}us"),
             5 => format!("restore-{node}-at-{begin}us"),
             6 => format!("corrupt-{node}-at-{begin}us,restore-{node}-at-{end}us"),
-            7 => format!("timeout-{node}-at-{begin}us"),
+            7 if self.has_timers => format!("timeout-{node}-at-{begin}us"),
             8 => format!("crash-{node}-to-{other}-msg-{number}"),
             9 => format!("delay-{messages}-by-{begin}us"),
             10 => format!("duplicate-{messages}-by-{begin}us"),

@@ -8,7 +8,7 @@ use bivouac::trace::{EventKind, Record};
 use bivouac::{REGISTRY, Run, Scenario, Tick};
 
 use crate::support::level;
-use crate::support::scenarios::{Pick, choices, parse};
+use crate::support::scenarios::{Pick, choices, parse, with};
 
 fn is_accepted(scenario: &Scenario) -> bool {
     scenario.protocol.evaluate(scenario).is_some()
@@ -39,7 +39,7 @@ fn any_until(pick: &mut Pick, turns: u32) -> String {
     if pick.between(0, 3) > 0 {
         return String::new();
     }
-    format!("&until={}us", 20_002 * pick.between(1, turns) + pick.between(0, 3) - 2)
+    format!("&until={}us", 20_002 * pick.between(1, turns) + pick.between(0, 4) - 2)
 }
 
 /// A random vote on a random graph.
@@ -58,8 +58,8 @@ fn any_vote(seed: u64) -> String {
     if seed % 3 == 1 {
         return format!("alg=majority&{shared}{network}");
     }
-    let graph = pick.one_of(&["random", "random", "ring", "grid", "complete"]);
-    let (update, p) = (pick.one_of(&["sync", "in_place"]), pick.between(0, 100));
+    let graph = pick.one_of(&["random", "random", "ring", "grid", "complete", "star"]);
+    let (update, p) = (pick.one_of(choices("neighbours", "update")), pick.between(0, 100));
     let settings = format!("graph={graph}&p={p}%&update={update}&{}", whom_to_ask(&mut pick));
     format!("alg=neighbours&{shared}{network}&{settings}")
 }
@@ -68,7 +68,11 @@ fn any_vote(seed: u64) -> String {
 #[test]
 fn the_evaluation_of_a_vote_equals_a_run_with_messages() {
     for seed in level::seeds(30_000) {
-        let text = any_vote(seed);
+        let mut text = any_vote(seed);
+        // Few of these votes have a shortcut by chance.
+        if seed % 8 == 0 {
+            text = with(&text, "values=2&stop=agreed");
+        }
         let scenario = parse(&text);
         assert!(is_accepted(&scenario), "not accepted: {text}");
         let by_engine = RunResult::by_engine(scenario.clone());
@@ -92,8 +96,8 @@ fn any_large_vote(seed: u64) -> String {
     let mut pick = Pick::new(seed);
     let n = pick.between(257, 400);
     let liars = pick.between(0, 1) * pick.between(1, 40);
-    let graph = pick.one_of(&["grid", "grid", "ring", "random&p=0.015", "regular"]);
-    let update = pick.one_of(&["sync", "in_place"]);
+    let graph = pick.one_of(&["grid", "grid", "ring", "random&p=0.015", "regular", "star"]);
+    let update = pick.one_of(choices("neighbours", "update"));
     let values = pick.between(2, 4);
     let rules = rules_of_votes(&mut pick);
     let until = any_until(&mut pick, if update == "sync" { 5 } else { 3 * n });

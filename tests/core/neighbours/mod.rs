@@ -3,5 +3,6 @@
 mod fast_evaluation;
 mod large_graphs;
 mod own_vote;
+mod random_turns;
 mod reference_results;
 mod sampling;

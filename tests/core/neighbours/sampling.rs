@@ -27,12 +27,15 @@ fn sweeps_match_the_markov_chain() {
     const STAR: &str = "n=5&edges=0-1,0-2,0-3,0-4,1-2&inputs=a,b,b,b,b";
     const SEVEN: &str = "n=7&graph=complete&inputs=a,a,a,a,b,b,b";
     for (graph, rule, percent, mean_rounds) in [
-        (STAR, "sample=1", 40.0, 7.71),
-        (SEVEN, "sample=1", 57.14, 8.65),
-        (SEVEN, "sample=3&tie=random", 66.60, 4.69),
-        (SEVEN, "sample=2&own_vote=on&tie=own", 71.16, 3.83),
+        (STAR, "update=sync&sample=1", 40.0, 7.71),
+        (SEVEN, "update=sync&sample=1", 57.14, 8.65),
+        (SEVEN, "update=sync&sample=3&tie=random", 66.60, 4.69),
+        (SEVEN, "update=sync&sample=2&own_vote=on&tie=own", 71.16, 3.83),
+        ("n=5&graph=star&inputs=a,b,b,b,b", "update=random&sample=1", 50.0, 2.137),
+        (SEVEN, "update=random&sample=1", 57.14, 4.123),
+        (SEVEN, "update=random&sample=3&tie=random", 60.82, 3.107),
     ] {
-        let text = format!("v=2&alg=neighbours&update=sync&{graph}&{rule}");
+        let text = format!("v=2&alg=neighbours&{graph}&{rule}");
         let winners = swept(&text, "winner", SEEDS);
         assert_mean(winners.iter().map(|it| 100.0 * f64::from(it == "a")), percent, &text);
         let rounds = swept(&text, "rounds", SEEDS);

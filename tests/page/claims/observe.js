@@ -71,6 +71,7 @@ import { markupOf } from '../support/template.js';
  * @property {Mark[]} figure the exported space-time diagram; empty before the end of the run
  * @property {Toggle[]} toggles in the Details of the nodes
  * @property {{ verdict?: string, label?: string }} summary the one verdict of a side of a comparison
+ * @property {number[]} [travelling] the messages on the stage
  * @property {Point[]} nodes their positions on the stage
  */
 
@@ -376,6 +377,7 @@ export function open(scenario) {
       toggles,
       summary: side,
       nodes: positions,
+      travelling: [...frame.inFlight],
     };
   };
 }

@@ -12,7 +12,6 @@ import {
 } from '../../../www/algorithms/generals/received-counts.js';
 import { inboxTable, resultLine } from '../../../www/algorithms/generals/inbox.js';
 import { explainDecision } from '../../../www/algorithms/generals/reason.js';
-import { inboxContent } from '../../../www/algorithms/generals/inbox-view.js';
 import { shownLevels, treePicture } from '../../../www/algorithms/generals/report-tree.js';
 import { INITIAL_STATE } from '../../../www/store/state.js';
 import { shownNode } from '../../../www/views/details/parts.js';

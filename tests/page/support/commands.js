@@ -46,7 +46,7 @@ export function emptyPage(parts = {}) {
     openLesson() {},
     loadPrograms: async (base) => createProgramServices(base, draftsIn(null)),
     loadUi,
-    wait: never,
+    wait: (ms) => (ms > 0 ? never() : Promise.resolve()),
     ...parts,
   });
   return { store, ...commands };

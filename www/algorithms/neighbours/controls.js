@@ -18,7 +18,13 @@ const FIELD_SIDES = [7, 8, 10, 12, 16, 24, 32, 48, 64, 80, 100];
  * the page asks before it runs them.
  * @type {Record<string, number>}
  */
-const NODES_MAX_BY_GRAPH = { ring: Infinity, grid: Infinity, random: 256, complete: 144 };
+const NODES_MAX_BY_GRAPH = {
+  ring: Infinity,
+  grid: Infinity,
+  star: 1024,
+  random: 256,
+  complete: 144,
+};
 /**
  * In a vote where every node hears all others, changing a control also limits the run to this many
  * rounds, because a thousand rounds would be slow to compute.
@@ -155,7 +161,7 @@ function controlsAmongNeighbours(parsed) {
         formatValue: (/** @type {string} */ tie) => t(`control-tie.${tie}`),
         label: t('control-tie'),
       },
-    choiceControl(parsed, 'update', ['in_place', 'sync']),
+    choiceControl(parsed, 'update', ['in_place', 'sync', 'random']),
     {
       ...liars,
       isMain: faulty.length > 0,

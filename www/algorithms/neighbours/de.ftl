@@ -23,7 +23,7 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .click = Klicke auf ein Feld, um dorthin zu springen.
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
     .some = Es ist nur Platz für { $count } der { $n } Knoten.
-exam-chance = Das ist keine faire Aufgabe: Die Knoten werfen Münzen oder losen Nachbarn aus, und das kann niemand ausrechnen.
+exam-chance = Das ist keine faire Aufgabe: Die Knoten werfen Münzen oder losen Nachbarn oder Züge aus, und das kann niemand ausrechnen.
 exam-vote =
     Gesucht sind die Werte nach jeder Runde, bis alle einig sind oder sich eine Zeile wiederholt.
     { $update ->
@@ -73,6 +73,7 @@ control-tie = Bei Gleichstand
     .lowest = erster Buchstabe
 control-graph = Graph
     .ring = Ring
+    .star = Stern
     .grid = Gitter
     .random = zufällig
     .regular = zufällig, regulär
@@ -164,6 +165,12 @@ field-caption =
     .grid = jeder hört die neben sich
     .ring = der Ring wendet am Ende jeder Zeile
     .other = Nachbarn stehen nicht nebeneinander
+    .network = { $n } Knoten und { $edges } Kanten
+neighbours-edge =
+    .inside = einig
+    .border = uneinig
+neighbours-turn = Runde { $round }, Zug { $turn }
+neighbours-sample = wurde gefragt
 field-brush = Ziehen malt
 
 story-enough =
@@ -183,10 +190,10 @@ story-rule =
         Jeder Knoten hört nur seine Nachbarn und nimmt den Wert mit { story-enough }.
     .sampled =
         Jeder Knoten { $own_vote ->
-            [on] fragt in jeder Runde sich selbst und { story-sample }
+            [on] fragt in jedem Zug sich selbst und { story-sample }
            *[off] { $sample ->
-                [one] übernimmt in jeder Runde die Stimme eines zufälligen Nachbarn.
-               *[other] fragt in jeder Runde { story-sample }
+                [one] übernimmt in jedem Zug die Stimme eines zufälligen Nachbarn.
+               *[other] fragt in jedem Zug { story-sample }
             }
         }
     .ben-or =
@@ -317,6 +324,7 @@ param-positions = Positionen der Knoten
 param-update = Knoten stimmen ab
     .in_place = nacheinander
     .sync = gleichzeitig
+    .random = zufällig
 param-own_vote = Eigene Stimme
     .on = zählt
     .off = zählt nicht

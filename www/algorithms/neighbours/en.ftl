@@ -23,7 +23,7 @@ votes-diagram = The value of each node after each round
     .click = Click a cell to go there.
     .liars = A cell without a colour shows what a liar last said, not its value.
     .some = There is room for only { $count } of the { $n } nodes.
-exam-chance = This is no fair question: the nodes toss coins or draw neighbours, which nobody can work out.
+exam-chance = This is no fair question: the nodes toss coins, or draw neighbours or turns, which nobody can work out.
 exam-vote =
     Fill in the values after each round. You may stop when all agree or a row repeats.
     { $update ->
@@ -73,6 +73,7 @@ control-tie = In a tie
     .lowest = first letter
 control-graph = Graph
     .ring = ring
+    .star = star
     .grid = grid
     .random = random
     .regular = random, regular
@@ -171,6 +172,12 @@ field-caption =
     .grid = each hears those beside it
     .ring = the ring turns at the end of each row
     .other = neighbours do not stand beside each other
+    .network = { $n } nodes and { $edges } edges
+neighbours-edge =
+    .inside = agree
+    .border = disagree
+neighbours-turn = round { $round }, turn { $turn }
+neighbours-sample = was asked
 field-brush = Drag to paint
 
 ## The story and events
@@ -185,7 +192,7 @@ story-sample =
     { $sample } random { $sample ->
         [one] neighbour
        *[other] neighbours
-    } in each round. It takes the value with { story-enough }.
+    } at each turn. It takes the value with { story-enough }.
 story-rule =
     .majority = Every node hears all others, and takes the value with { story-enough }.
     .neighbours =
@@ -195,7 +202,7 @@ story-rule =
         Every node { $own_vote ->
             [on] asks itself and { story-sample }
            *[off] { $sample ->
-                [one] copies the vote of one random neighbour in each round.
+                [one] copies the vote of one random neighbour at each turn.
                *[other] asks { story-sample }
             }
         }
@@ -319,6 +326,7 @@ param-positions = Positions of the nodes
 param-update = Nodes vote
     .in_place = one by one
     .sync = at the same time
+    .random = at random turns
 param-own_vote = Own vote
     .on = counts
     .off = does not count

@@ -12,8 +12,8 @@ const NODES_MAX = 25;
 
 /** @param {Scene} scene */
 function unsuitabilityText({ run, trace: { header }, index }) {
-  const { tie, sample, strategy, loss, churn, until } = header.settings;
-  if (hasLocalRounds(run) || sample || tie === 'random') return t('exam-chance');
+  const { tie, update, sample, strategy, loss, churn, until } = header.settings;
+  if (hasLocalRounds(run) || sample || [tie, update].includes('random')) return t('exam-chance');
   if (header.n > NODES_MAX) return t('exam-obstacle.size');
   const hasHiddenLies = header.faulty.length > 0 && strategy !== 'stubborn';
   if (hasHiddenLies || index.faults.all.length > 0 || +loss || +churn || until)

@@ -4,21 +4,22 @@
 import { t } from '../../i18n/index.js';
 import { plainText } from '../../ui/values.js';
 import { note } from '../../views/details/parts.js';
-import { dotsRenderer } from '../../views/stage/dots/renderer.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { actions } from './actions.js';
 import { changesWithFaulty, controls } from './controls.js';
 import * as diagram from './diagram.js';
 import { exam } from './exam.js';
 import { neighbourStatesText } from './field/neighbour-panel.js';
+import { layOutInSlices } from './field/force-layout.js';
+import { networkRenderer } from './field/network.js';
 import { fieldRenderer } from './field/renderer.js';
-import { hasRoundTable, isDrawnAsSquares } from './stage-choice.js';
+import { hasRoundTable, isDrawnAsNetwork, isDrawnAsField } from './stage-choice.js';
 import { manyRuns } from './many-runs.js';
-import { neighbourRenderer } from './stage/renderer.js';
+import { discRenderer, neighbourRenderer } from './stage/renderer.js';
 import { explainValue } from './reason.js';
 import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
-import { inputTargets } from './targets.js';
+import { turnText } from './turns.js';
 import * as toolbar from './toolbar.js';
 import './pen-styles.js';
 
@@ -61,14 +62,14 @@ export default {
   controls,
   guaranteesNothing: true,
   changesWithFaulty,
-  renderer: (scene) =>
-    isDrawnAsSquares(scene)
-      ? fieldRenderer
-      : hasRoundTable(scene)
-        ? neighbourRenderer
-        : { ...dotsRenderer, targets: inputTargets },
+  renderer(scene) {
+    if (isDrawnAsField(scene)) return isDrawnAsNetwork(scene) ? networkRenderer : fieldRenderer;
+    return hasRoundTable(scene) ? neighbourRenderer : discRenderer;
+  },
+  prepare: (run) => (isDrawnAsNetwork(run) ? layOutInSlices(run.trace.header) : []),
+  timeText: turnText,
   describeNode: (scene, node) =>
-    describeVoter(scene, node, isDrawnAsSquares(scene) ? neighbourStatesText : explainValue),
+    describeVoter(scene, node, isDrawnAsField(scene) ? neighbourStatesText : explainValue),
   story,
   speedAt,
   status,

@@ -4,6 +4,10 @@ import { addStyles } from '../../draw/styles.js';
 
 addStyles({
   'link-asked': { stroke: 'accent', width: 11, opacity: 0.25 },
+  // Styles for regions.
+  patch: { stroke: 'value', width: 11, opacity: 0.17 },
+  'link-inside': { stroke: 'value', opacity: 0.75 },
+  'link-border': { stroke: 'ink', width: 1.3 },
   // Styles for the table of values by round.
   'axis-end': { fill: 'ink-2', anchor: 'end' },
   'cell-text-faulty': { fill: 'ink-2', anchor: 'middle' },
@@ -11,6 +15,7 @@ addStyles({
   'share-text': { fill: 'value', weight: 700 },
   // Styles for the field of squares.
   'field-liar': { fill: 'ink' },
+  'network-edge': { stroke: 'ink-2', width: 0.5 },
   'field-focus': { stroke: 'paper', width: 2.5 },
   'field-share': { fill: 'surface', size: 12.5, weight: 700, anchor: 'end', halo: 'value' },
 });

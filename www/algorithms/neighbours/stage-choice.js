@@ -1,5 +1,5 @@
-// Chooses the pictures of a vote by its size: discs with a table of rounds (stage/), plain dots, or a
-// field of squares (field/).
+// Chooses the pictures of a vote by its size: discs with a table of rounds (stage/), plain discs, or a
+// field of squares or dots (field/).
 
 /** @import { Run } from '../../trace/run.js' */
 
@@ -12,6 +12,8 @@ export const COLUMNS_MAX = 60;
  * nodes.
  */
 const DISCS_MAX = 256;
+/** The largest network that gets a force layout. */
+const NETWORK_MAX = { nodes: 2000, edges: 20_000 };
 
 /**
  * Whether each node counts its own rounds, as in Ben-Or. In a majority vote, an outside observer
@@ -27,10 +29,24 @@ export const hasLocalRounds = ({ trace }) => trace.header.algorithm === 'ben-or'
 export const hasRoundTable = ({ trace: { header } }) => header.n <= COLUMNS_MAX;
 
 /**
- * Returns true if the vote has so many nodes that the stage draws each as a small square, without
- * edges.
+ * Returns true if the vote has so many nodes that the stage draws each as a small square or dot.
  * @param {Pick<Run, 'trace'>} run
  */
-export const isDrawnAsSquares = ({ trace: { header } }) =>
+export const isDrawnAsField = ({ trace: { header } }) =>
   header.algorithm === 'neighbours' &&
   header.n > (header.settings.graph === 'grid' ? COLUMNS_MAX : DISCS_MAX);
+
+/**
+ * Whether a field has a force layout with edges, instead of squares in the order of their ids.
+ * @param {Pick<Run, 'trace'>} run
+ */
+export function isDrawnAsNetwork(run) {
+  const { n, edges, settings } = run.trace.header;
+  const hasOwnShape = ['grid', 'ring', 'complete'].includes(settings.graph);
+  return (
+    isDrawnAsField(run) &&
+    !hasOwnShape &&
+    n <= NETWORK_MAX.nodes &&
+    edges.length <= NETWORK_MAX.edges
+  );
+}

@@ -87,6 +87,6 @@ export const observerText = ({ trace: { header }, report }) =>
  * @param {Run} run
  */
 export const lastVoteText = ({ trace }) =>
-  trace.header.settings.update === 'in_place' &&
+  trace.header.turn_ticks !== undefined &&
   eventsByKind(trace).events('crash', 'offline', 'lose', 'withhold').length > 0 &&
   t('story-last-vote');

@@ -9,7 +9,7 @@ import { withNote } from '../../ui/fault-menus.js';
 import { customNames, nodeLabel } from '../../ui/names.js';
 import { defineView } from '../../ui/view.js';
 import { toggleEdges, valueChoice } from './actions.js';
-import { COLUMNS_MAX, hasRoundTable, isDrawnAsSquares } from './stage-choice.js';
+import { COLUMNS_MAX, hasRoundTable, isDrawnAsField } from './stage-choice.js';
 
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -42,7 +42,7 @@ export const mount = defineView(({ store }, { commands }) => ({
     const hint = t(hasRoundTable(run) ? 'neighbours-drag' : 'neighbours-no-drag', {
       max: COLUMNS_MAX,
     });
-    if (!isDrawnAsSquares(run)) return html`<p class="stage-tools drag-hint">${hint}</p>`;
+    if (!isDrawnAsField(run)) return html`<p class="stage-tools drag-hint">${hint}</p>`;
     const choose = (/** @type {number} */ brush) =>
       store.dispatch({ type: 'stage', options: { ...stage, brush } });
     return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), stage.brush ?? 0, choose)}</div>`;

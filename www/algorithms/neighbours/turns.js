@@ -12,6 +12,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 import { valueName } from '../../trace/votes.js';
 import { nodesPhrase } from '../../ui/names.js';
 import { valueText } from '../../ui/values.js';
+import { hasLocalRounds } from './stage-choice.js';
 
 /** @import { Trace } from '../../trace/decode.js' */
 /** @import { Run } from '../../trace/run.js' */
@@ -48,6 +49,23 @@ const turnsByNode = memoizeWeak((/** @type {Trace} */ { turns, header }) =>
 export function countFinishedRounds({ index: { votes }, report: { limit } }, tick) {
   const isCutShort = limit && limit.code !== 'rounds';
   return Math.min(votes.completedRounds(tick), votes.roundCount - (isCutShort ? 1 : 0));
+}
+
+/**
+ * Names a moment by its round and turn. Timed faults are given in milliseconds, so a vote that has
+ * any keeps those.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['timeText']>}
+ */
+export function turnText(run, tick) {
+  const { n, turn_ticks: turnTicks, settings } = run.trace.header;
+  const hasTimedFaults = /\d(us|ms|s|min)\b/.test(settings.schedule) || Number(settings.churn) > 0;
+  if (hasTimedFaults || hasLocalRounds(run)) return null;
+  const round = run.index.votes.roundContaining(tick);
+  if (!turnTicks) return t('story-moment', { round });
+  if (tick < turnTicks) return t('story-moment', { round: 0 });
+  // The run ends where another turn would begin.
+  const turn = Math.min(Math.floor(tick / turnTicks) - n * (round - 1), n);
+  return t('neighbours-turn', { round, turn });
 }
 
 /**

@@ -211,6 +211,7 @@ param-rounds = Höchstzahl der Runden
 param-graph = Graph
     .complete = alle mit allen verbunden
     .ring = Ring
+    .star = Stern
     .grid = Gitter
     .random = zufällig (Erdős–Rényi)
     .regular = zufällig, gleich viele Nachbarn

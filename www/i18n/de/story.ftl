@@ -10,6 +10,7 @@ narration-replay = Im Schnelldurchlauf zum neuen Ergebnis…
 narration-question = Der Lauf ist bereit. Beantworte die Frage, um ihn zu sehen.
 narration-progress = { $sent } von { details-all-messages } gesendet
     .open = { details-all-messages } gesendet
+    .layout = Das Netz wird angeordnet
 narration-long = Das kann einige Sekunden dauern und viel Speicher brauchen.
 
 story-participants = Es gibt { $n } Knoten.

@@ -224,6 +224,7 @@ param-rounds = Most rounds
 param-graph = Graph
     .complete = all connected to all
     .ring = ring
+    .star = star
     .grid = grid
     .random = random (Erdős–Rényi)
     .regular = random, same number of neighbours

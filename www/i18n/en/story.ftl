@@ -10,6 +10,7 @@ narration-replay = Fast-forwarding to the new result…
 narration-question = The run is ready. Answer the question to see it.
 narration-progress = { $sent } of { details-all-messages } sent
     .open = { details-all-messages } sent
+    .layout = Arranging the network
 narration-long = This may take some seconds and much memory.
 
 ## The entries of a story. $counts is a list such as “A ×3 · B ×2”, and $nodes is node-list.

@@ -222,10 +222,18 @@ export function createRunCommands(store, client, { loadUi, programs }, browser =
   async function computeWithProgress({ from, signal }, parsedAction) {
     /** @param {Progress} progress */
     const onProgress = (progress) => dispatch({ type: 'progress', progress });
-    const computing = computeWithComparison(parsedAction, async (scenario) => ({
-      ...(await computeRun(client, scenario, { signal, onProgress })),
-      ui: /** @type {Run['ui']} */ (parsedAction.ui),
-    }));
+    const computing = computeWithComparison(parsedAction, async (scenario) => {
+      const run = {
+        ...(await computeRun(client, scenario, { signal, onProgress })),
+        ui: /** @type {Run['ui']} */ (parsedAction.ui),
+      };
+      for (const prepared of run.ui.prepare?.(run) ?? []) {
+        dispatch({ type: 'progress', progress: { prepared } });
+        await wait(0);
+        signal.throwIfAborted();
+      }
+      return run;
+    });
     // Keep showing the old run for up to `KEEP_OLD_RUN_MS`. A run that fails also replaces the old
     // one, so that the button "Run again" and the controls refer to the failed scenario.
     const keepsOldRun =

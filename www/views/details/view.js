@@ -31,7 +31,7 @@ import {
   nodeLabel,
   nodePhraseFor,
   nodePhrase,
-  timeText,
+  timeInRun,
 } from '../../ui/names.js';
 import { coloredText, valueMarkup, valueLabel } from '../../ui/values.js';
 import { joinSentences, signersText } from '../../ui/events.js';
@@ -279,7 +279,7 @@ function messageTimes({ state: { now, ticks }, store, run }, id) {
       tick !== false &&
       fact(
         t(`details-times.${step}`),
-        linkButton('seek', timeText(tick), () => store.dispatch({ type: 'seek', now: tick })),
+        linkButton('seek', timeInRun(run, tick), () => store.dispatch({ type: 'seek', now: tick })),
       ),
   );
   /** @type {string} */

@@ -202,13 +202,17 @@ function shortenToRows(entries, maxRows, width) {
 }
 
 /** @param {Frame} frame */
-function overflowCaptions({ trace: { header }, form, inFlight }) {
+function overflowCaptions(frame) {
+  const { form, inFlight } = frame;
+  const { header } = frame.trace;
   const links = header.edges.length;
   const count = inFlight.length;
   if (form !== 'hidden') {
+    // If a renderer draws only some messages, its dots are not all that are on their way.
+    const isFiltered = form === 'dots' && frame.renderer.messageFilter?.(frame);
     return [
       links > DRAWN_LINKS_MAX && t('stage-many-links', { links }),
-      form !== 'figures' && t(`stage-many.${form}`, { count }),
+      form !== 'figures' && !isFiltered && t(`stage-many.${form}`, { count }),
     ];
   }
   const hidden = links === 0 ? 'messages' : count === 0 ? 'links' : 'both';

@@ -7,17 +7,18 @@
 //! heard a different value, it broke a tie at random, it may draw a neighbour that disagrees, or it
 //! has yet to decide.
 
+use super::adjacency::Adjacency;
 use super::params::{Stop, Update, VotingConfig};
 use super::records::{CountResult, Turn};
 use super::sampling::Sampler;
+use super::thresholds::Thresholds;
 use super::vote_counts::VoteCounts;
 use super::voter::{TIE_BREAK_DRAWS, create_observer, turn_order};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::limit::Limit;
 use bivouac_sim::byzantine_strategies::Adversary;
-use bivouac_sim::engine::{HiddenState, Observation, Observer};
+use bivouac_sim::engine::{HiddenState, Observation, Observer, RandomTurns};
 use bivouac_sim::message_key::{MessageKey, StepKey};
-use bivouac_sim::network::topology::Neighbours;
 use bivouac_sim::rng::{Counter, DrawState};
 use bivouac_sim::trace::{EventKind, NONE, Trace};
 use bivouac_sim::{NOTHING, NodeId, Round, Tick, Value};
@@ -30,7 +31,7 @@ const CHANGES_MAX: u32 = 1_000_000;
 /// maximum number, which lowers the limit on changes for large samples.
 const SAMPLED_NEIGHBOURS_MAX: u32 = 3 * CHANGES_MAX;
 /// The maximum number of messages, which bounds the computing time. The run ends after the round
-/// that reaches it. Even the largest grid network with the most `rounds` stays below this limit.
+/// that reaches it. Even the largest grid network stays below it with the default of `rounds`.
 const MESSAGES_MAX: u32 = 500_000_000;
 
 /// The state of a majority vote that is being computed without the engine.
@@ -43,14 +44,18 @@ pub(super) struct VoteEvaluation {
     slot_ticks: Tick,
     until: Tick,
     links: Adjacency,
+    /// For each link, the neighbour's latest vote, or [`NOTHING`] if there is none.
+    last_votes: Vec<Value>,
+    /// With random turns, how many turns each node has taken. Otherwise empty.
+    turn_counts: Vec<Round>,
     /// The nodes in the order in which they vote.
     order: Vec<NodeId>,
     voters: Vec<VoterState>,
     /// The sampler of each node in a sampled vote. `drawn` is the buffer for their draws.
     samplers: Vec<Sampler>,
     drawn: Vec<usize>,
-    /// Whether [`Self::copy_values`] computes the rounds.
-    copies_values_directly: bool,
+    /// With a shortcut, no votes are delivered, and `voters` is empty.
+    shortcut: Option<Shortcut>,
     /// The nodes that must count their votes again because the result may have changed, as indices
     /// into `order`.
     worklist: BitSet,
@@ -84,54 +89,12 @@ struct VoterState {
     /// value.
     degree: u32,
     agreeing: u32,
-    /// The round in which the node's value last changed.
+    /// The turn in which the node's value last changed, by its own count.
     changed_in: Round,
     is_crashed: bool,
     /// The partly computed hash from which this node's random tie-breaks are drawn. Each draw
     /// finishes it with the round number.
     tie_draw: DrawState,
-}
-
-/// The network graph in compressed sparse row form. Each undirected edge is stored as two directed
-/// links, one at each of its nodes.
-struct Adjacency {
-    /// For each node, the index of its first link. A final extra entry marks the end of the last
-    /// node's links.
-    link_offsets: Vec<u32>,
-    /// For each link, the node at its other end.
-    neighbour: Vec<NodeId>,
-    /// For each link, the index of the link in the opposite direction.
-    opposite: Vec<u32>,
-    /// For each link, the neighbour's latest vote, or [`NOTHING`] if there is none.
-    last_votes: Vec<Value>,
-}
-
-impl Adjacency {
-    fn new(neighbours: &Neighbours) -> Self {
-        let mut link_offsets = vec![0];
-        for list in neighbours {
-            link_offsets.push(link_offsets[link_offsets.len() - 1] + list.len() as u32);
-        }
-        // Adjacency lists are sorted, so visiting nodes in id order meets the opposite links in
-        // order too.
-        let mut next = link_offsets.clone();
-        let neighbour = neighbours.concat();
-        let mut opposite = Vec::with_capacity(neighbour.len());
-        for &node in &neighbour {
-            opposite.push(next[node as usize]);
-            next[node as usize] += 1;
-        }
-        Self { link_offsets, last_votes: vec![NOTHING; neighbour.len()], neighbour, opposite }
-    }
-
-    fn range(&self, node: NodeId) -> Range<usize> {
-        self.link_offsets[node as usize] as usize..self.link_offsets[node as usize + 1] as usize
-    }
-
-    /// How many neighbours of `node` have last voted for `value`.
-    fn count(&self, node: NodeId, value: Value) -> u32 {
-        self.last_votes[self.range(node)].iter().map(|&vote| u32::from(vote == value)).sum()
-    }
 }
 
 /// A set of small integers, stored as one bit each.
@@ -155,6 +118,14 @@ impl BitSet {
         self.0[(number / u64::BITS) as usize] |= u64::from(condition) << (number % u64::BITS);
     }
 
+    /// Removes `number`, and returns whether it was in the set.
+    fn remove(&mut self, number: u32) -> bool {
+        let word = &mut self.0[(number / u64::BITS) as usize];
+        let bit = *word & (1 << (number % u64::BITS));
+        *word ^= bit;
+        bit != 0
+    }
+
     /// Removes the least number that is at least `from`, and returns it.
     fn take_next(&mut self, from: u32) -> Option<u32> {
         let mut index = from / u64::BITS;
@@ -168,11 +139,29 @@ impl BitSet {
     }
 }
 
-/// Whether `scenario` is the voter model without liars, decisions or a time limit.
-fn is_plain_voter_model(scenario: &Scenario) -> bool {
-    let voting: &VotingConfig = scenario.config();
-    let is_observed = voting.stop == Stop::Agreed && scenario.until.is_none();
-    voting.is_voter_model() && is_observed && scenario.faulty.is_empty()
+/// How many of `votes` are for `value`.
+fn count(votes: &[Value], value: Value) -> u32 {
+    votes.iter().map(|&vote| u32::from(vote == value)).sum()
+}
+
+/// A way to compute the rounds directly on the nodes' values.
+enum Shortcut {
+    VoterModel,
+    Thresholds(Thresholds),
+}
+
+impl Shortcut {
+    /// The shortcut for `scenario`. There is none with liars, decisions or a time limit.
+    fn of(scenario: &Scenario, links: &Adjacency) -> Option<Self> {
+        let voting: &VotingConfig = scenario.config();
+        if voting.stop != Stop::Agreed || scenario.until.is_some() || !scenario.faulty.is_empty() {
+            None
+        } else if scenario.values == 2 && Thresholds::apply_to(voting) {
+            Some(Self::Thresholds(Thresholds::new(voting, links, &scenario.inputs)))
+        } else {
+            voting.is_voter_model().then_some(Self::VoterModel)
+        }
+    }
 }
 
 impl VoteEvaluation {
@@ -182,9 +171,9 @@ impl VoteEvaluation {
         let voting: &VotingConfig = scenario.config();
         let order = match voting.update {
             Update::InPlace => turn_order(scenario),
-            Update::Sync => (0..scenario.n).collect(),
+            Update::Sync | Update::Random => (0..scenario.n).collect(),
         };
-        let links = Adjacency::new(&scenario.neighbours());
+        let links = Adjacency::of(scenario);
         let tie_draw = DrawState::new(scenario.seed, TIE_BREAK_DRAWS.0);
         let voter = |node: NodeId| VoterState {
             turn: 0,
@@ -194,24 +183,28 @@ impl VoteEvaluation {
             is_crashed: false,
             tie_draw: tie_draw.then(Counter::new(node.into())),
         };
-        let mut voters: Vec<VoterState> = (0..scenario.n).map(voter).collect();
-        for (turn, &node) in (0..).zip(&order) {
+        let shortcut = if trace.is_none() { Shortcut::of(scenario, &links) } else { None };
+        let voter_count = if shortcut.is_some() { 0 } else { scenario.n };
+        let mut voters: Vec<VoterState> = (0..voter_count).map(voter).collect();
+        for (turn, &node) in (0..voter_count).zip(&order) {
             voters[node as usize].turn = turn;
         }
         let sampler = |node| Sampler::new(scenario.seed, node, links.range(node).len());
         let mut vote = Self {
             samplers: voting.sample.map_or(Vec::new(), |_| (0..scenario.n).map(sampler).collect()),
             drawn: Vec::new(),
-            copies_values_directly: trace.is_none() && is_plain_voter_model(scenario),
+            shortcut,
             voting: voting.clone(),
             adversary: scenario.build_adversary(),
             observer: create_observer(scenario),
             slot_ticks: scenario.slot_ticks(),
             until: scenario.until.unwrap_or(Tick::MAX),
+            last_votes: vec![NOTHING; links.neighbour.len()],
+            turn_counts: vec![0; if voting.update == Update::Random { order.len() } else { 0 }],
             links,
             order,
             voters,
-            worklist: BitSet::full(scenario.n),
+            worklist: BitSet::full(voter_count),
             round: 0,
             now: 0,
             honest_links: 0,
@@ -226,7 +219,7 @@ impl VoteEvaluation {
         };
         vote.honest_links = vote.honest_link_count(&vote.order);
         vote.sent = vote.honest_links;
-        for (node, &input) in (0..).zip(&scenario.inputs) {
+        for (node, &input) in (0..voter_count).zip(&scenario.inputs) {
             vote.record_event(EventKind::HOLD, node, input);
             vote.send(node);
         }
@@ -258,10 +251,14 @@ impl VoteEvaluation {
         self.round += 1;
         // In a synchronous vote, nodes send only after all have voted, so collect the senders here.
         let mut senders = Vec::new();
-        if self.copies_values_directly {
-            self.copy_values();
-        } else {
-            self.count_votes(round_start, &mut senders);
+        match (self.observer.random_turns, &mut self.shortcut) {
+            (_, Some(Shortcut::Thresholds(thresholds))) => {
+                self.change_count += thresholds.next_round(&self.links, &mut self.values);
+            }
+            (None, Some(Shortcut::VoterModel)) => self.copy_values(),
+            (None, None) => self.count_votes(round_start, &mut senders),
+            (Some(turns), Some(Shortcut::VoterModel)) => self.copy_at_random_turns(turns),
+            (Some(turns), None) => self.count_at_random_turns(turns),
         }
         self.now = round_start + self.observer.first_round_end;
         if self.now >= self.until {
@@ -269,7 +266,8 @@ impl VoteEvaluation {
             return true;
         }
         let is_over = self.observe();
-        if self.voting.update == Update::InPlace || !is_over {
+        let update = self.voting.update;
+        if update == Update::InPlace || (update == Update::Sync && !is_over) {
             self.sent += self.honest_links;
             for node in senders {
                 self.send(node);
@@ -278,9 +276,11 @@ impl VoteEvaluation {
         if is_over {
             return true;
         }
+        // A sweep of sampled random turns is limited only by the turns of its rounds.
+        let counts_only_turns = update == Update::Random && self.changes_max().is_none();
         if let Some(max) = self.changes_max().filter(|&max| self.change_count >= max) {
             self.limit = Some(Limit::Changes { max });
-        } else if self.sent >= MESSAGES_MAX.into() {
+        } else if self.sent >= MESSAGES_MAX.into() && !counts_only_turns {
             self.limit = Some(Limit::Messages { max: MESSAGES_MAX });
         }
         self.limit.is_some()
@@ -320,6 +320,58 @@ impl VoteEvaluation {
         }
     }
 
+    /// The numbers of the random turns of the current round.
+    fn turns_of_round(&self) -> Range<u32> {
+        let n = self.values.len() as u32;
+        n * u32::from(self.round - 1)..n * u32::from(self.round)
+    }
+
+    /// As [`Self::count_votes`], for random turns.
+    fn count_at_random_turns(&mut self, turns: RandomTurns) {
+        for turn in self.turns_of_round() {
+            self.now = turns.tick(turn);
+            if self.now >= self.until {
+                break;
+            }
+            let node = turns.node(turn);
+            let is_honest = self.adversary.is_honest(node);
+            self.observer.note_turn(node);
+            self.turn_counts[node as usize] += 1;
+            if is_honest {
+                self.sent += u64::from(self.voters[node as usize].degree);
+            }
+            if self.worklist.remove(node) && (self.vote(node) || !is_honest) {
+                self.send(node);
+                if is_honest {
+                    self.observer.forget_history();
+                }
+            }
+        }
+    }
+
+    /// As [`Self::copy_values`], for random turns.
+    fn copy_at_random_turns(&mut self, turns: RandomTurns) {
+        let numbers = self.turns_of_round();
+        let values = &mut self.values[..];
+        let turn_counts = &mut self.turn_counts[..];
+        let mut sent = 0;
+        for turn in numbers {
+            let node = turns.node(turn) as usize;
+            turn_counts[node] += 1;
+            let sampler = self.samplers[node];
+            let Some(index) = sampler.draw_one(turn_counts[node]) else { continue };
+            let asked = self.links.neighbour[self.links.link_offsets[node] as usize + index];
+            values[node] = values[asked as usize];
+            sent += u64::from(sampler.degree);
+        }
+        self.sent += sent;
+    }
+
+    /// How many turns `node` has taken. Its messages, samples and coins are keyed by this.
+    fn turn_count(&self, node: NodeId) -> Round {
+        self.turn_counts.get(node as usize).copied().unwrap_or(self.round)
+    }
+
     /// The limit on changes of values. A sampled vote has one only if it records them.
     fn changes_max(&self) -> Option<u32> {
         let Some(size) = self.voting.sample else { return Some(CHANGES_MAX) };
@@ -329,9 +381,10 @@ impl VoteEvaluation {
     /// The tick at which the node at position `turn` of the voting order counts its votes, in the
     /// round that begins at the tick `round_start`.
     fn turn_tick(&self, turn: u32, round_start: Tick) -> Tick {
-        match self.voting.update {
-            Update::InPlace => round_start + self.slot_ticks * Tick::from(turn + 1),
-            Update::Sync => round_start + self.slot_ticks - 1,
+        if self.voting.update == Update::Sync {
+            round_start + self.slot_ticks - 1
+        } else {
+            round_start + self.slot_ticks * Tick::from(turn + 1)
         }
     }
 
@@ -371,23 +424,27 @@ impl VoteEvaluation {
             return false;
         }
         let current_value = self.values[index];
-        let counts = self.tally_votes(node);
+        let turn_count = self.turn_count(node);
+        let counts = self.tally_votes(node, turn_count);
         let voter = &mut self.voters[index];
         let is_sampled = self.voting.sample.is_some();
         let mut is_random = false;
         let winner = counts.winner(&self.voting, || {
             is_random = true;
-            voter.tie_draw.then(Counter::new(self.round.into())).bits()
+            voter.tie_draw.then(Counter::new(turn_count.into())).bits()
         });
         let value = winner.unwrap_or(current_value);
         let has_changed = value != current_value;
         if has_changed {
-            voter.changed_in = self.round;
-            voter.agreeing =
-                if is_sampled { self.links.count(node, value) } else { counts.count(value) };
+            voter.changed_in = turn_count;
+            voter.agreeing = if is_sampled {
+                count(&self.last_votes[self.links.range(node)], value)
+            } else {
+                counts.count(value)
+            };
         }
         let may_decide = self.voting.stop == Stop::Decided;
-        let decides = may_decide && self.round - voter.changed_in >= self.voting.stable;
+        let decides = may_decide && turn_count - voter.changed_in >= self.voting.stable;
         let may_draw_other = is_sampled && voter.agreeing < voter.degree;
         if is_random || may_draw_other || may_decide || (has_changed && self.voting.own_vote) {
             self.worklist.insert(voter.turn);
@@ -404,7 +461,7 @@ impl VoteEvaluation {
                 self.turns.push(Turn {
                     tick: self.now,
                     node,
-                    round: self.round,
+                    round: turn_count,
                     before: current_value,
                     after: value,
                     count: CountResult::new(&counts, &self.voting, winner),
@@ -419,13 +476,13 @@ impl VoteEvaluation {
         has_changed
     }
 
-    /// The votes that `node` counts in this round.
+    /// The votes that `node` counts in its turn with the number `turn_count`.
     #[inline]
-    fn tally_votes(&mut self, node: NodeId) -> VoteCounts {
-        let last_votes = &self.links.last_votes[self.links.range(node)];
+    fn tally_votes(&mut self, node: NodeId, turn_count: Round) -> VoteCounts {
+        let last_votes = &self.last_votes[self.links.range(node)];
         let is_vote = |vote: &Value| *vote != NOTHING;
         let mut counts = if let Some(size) = self.voting.sample {
-            self.samplers[node as usize].draw(size, self.round, &mut self.drawn);
+            self.samplers[node as usize].draw(size, turn_count, &mut self.drawn);
             VoteCounts::of(self.drawn.iter().map(|&index| last_votes[index]).filter(is_vote))
         } else {
             VoteCounts::of(last_votes.iter().copied().filter(is_vote))
@@ -447,7 +504,7 @@ impl VoteEvaluation {
     }
 
     fn send_lies(&mut self, from: NodeId, value: Value) {
-        let key = MessageKey::Step(StepKey { round: self.round + 1, phase: 1, from });
+        let key = MessageKey::Step(StepKey { round: self.turn_count(from) + 1, phase: 1, from });
         let sent_before = self.sent;
         for link in self.links.range(from) {
             let vote = self.adversary.value_sent(&key, self.links.neighbour[link], value);
@@ -475,7 +532,7 @@ impl VoteEvaluation {
     #[inline]
     fn deliver(&mut self, link: usize, vote: Value) {
         let before =
-            std::mem::replace(&mut self.links.last_votes[self.links.opposite[link] as usize], vote);
+            std::mem::replace(&mut self.last_votes[self.links.opposite[link] as usize], vote);
         let receiver = self.links.neighbour[link] as usize;
         let current_value = self.values[receiver];
         let voter = &mut self.voters[receiver];

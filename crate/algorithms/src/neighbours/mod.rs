@@ -4,13 +4,15 @@
 //!
 //! In each round every node sends its value to its neighbours, and adopts the most common value
 //! that they sent (`vote_counts.rs`, `ties.rs`). Nodes vote either all at once, as in the paper, or
-//! one after another. A node without neighbours keeps its value. The nodes must converge on a value
-//! that was among the most common ones at the start. In a sampled vote, a node counts only a few
-//! random neighbours (`sampling.rs`), and the input of any correct node may win.
+//! one after another, in a fixed order or at random turns. A node without neighbours keeps its
+//! value. The nodes must converge on a value that was among the most common ones at the start. In a
+//! sampled vote, a node counts only a few random neighbours (`sampling.rs`), and the input of any
+//! correct node may win.
 //!
 //! `params.rs` lists what liars can do. `full_majority.rs` is the case of a complete graph. Sweeps
 //! and large runs use `fast_evaluation.rs` in place of the engine.
 
+mod adjacency;
 mod fast_evaluation;
 mod full_majority;
 mod large_run;
@@ -19,6 +21,7 @@ mod properties;
 mod records;
 mod report;
 mod sampling;
+mod thresholds;
 mod ties;
 mod trace_tables;
 mod vote_counts;
@@ -112,6 +115,7 @@ impl Protocol for MajorityVote {
 
     fn configure(&self, reader: &mut ParamReader, members: &Members) -> Config {
         params::check_positions(reader, members.n);
+        params::check_timeouts(reader);
         params::configure(reader, members, self.among_all)
     }
 
@@ -156,7 +160,12 @@ impl Protocol for MajorityVote {
     }
 
     fn header(&self, scenario: &Scenario, trace: &Trace) -> ProtocolHeader {
-        ProtocolHeader { rounds: voter::round_spans(scenario, trace), ..Default::default() }
+        let takes_turns = scenario.config::<VotingConfig>().update != Update::Sync;
+        ProtocolHeader {
+            rounds: voter::round_spans(scenario, trace),
+            turn_ticks: takes_turns.then(|| scenario.slot_ticks()),
+            ..Default::default()
+        }
     }
 
     fn evaluate(&self, scenario: &Scenario) -> Option<RunResult> {

@@ -5,7 +5,7 @@ use bivouac_protocol::{Config, Members};
 use bivouac_scenario::params::Fallback::{Derived, Nothing, Value};
 use bivouac_scenario::params::Role::{Algorithm, Label};
 use bivouac_scenario::params::groups::{N, UNTIL, graph_param, strategy_param};
-use bivouac_scenario::params::{ON_OFF_CHOICES, Param, ROUNDS, choice, choice_names, param};
+use bivouac_scenario::params::{ON_OFF_CHOICES, Param, choice, choice_names, param};
 use bivouac_scenario::{Allowed, ParamReader, ParamType, ParamValue, choice};
 use bivouac_sim::Round;
 use bivouac_sim::byzantine_strategies::Strategy;
@@ -14,6 +14,10 @@ use bivouac_sim::byzantine_strategies::Strategy;
 /// computed round by round. On a grid network of this size, a million messages last a thousand
 /// rounds.
 pub(super) const SIMULATED_NODES_MAX: u32 = 256;
+
+/// The most rounds of a vote among neighbours. With random turns, a node's own count of turns differs
+/// from this by a few hundred, and must still fit into a [`Round`].
+const ROUNDS_MAX: u64 = 50_000;
 
 /// The strategies that liars can follow, by their names in links. What each one sends is defined in
 /// `crate/sim/src/byzantine_strategies.rs`.
@@ -80,6 +84,9 @@ choice! {
         InPlace = "in_place",
         /// All nodes vote at the same time, on the values of the previous round.
         Sync = "sync",
+        /// One after another, but each turn belongs to a random node. In a round, a node may have
+        /// several turns or none.
+        Random = "random",
     }
 }
 
@@ -98,7 +105,8 @@ choice! {
 #[rustfmt::skip]
 pub(super) const NEIGHBOURS_SIZE_AND_LIMITS: &[Param] = &[
     N,
-    param("rounds", Algorithm, ROUNDS, Derived("100 to 10000")).unit("rounds"),
+    param("rounds", Algorithm, ParamType::Int { min: 1, max: ROUNDS_MAX }, Derived("100 to 10000"))
+        .unit("rounds"),
     UNTIL,
 ];
 
@@ -151,6 +159,22 @@ pub(super) fn check_positions(reader: &mut ParamReader, n: u32) {
     let Some(ParamValue::Numbers(numbers)) = reader.settings.get("positions") else { return };
     if numbers.len() != 2 * n as usize || n > POSITIONED_NODES_MAX {
         reader.reject_value("positions", Allowed::Points { count: n, max: POSITIONED_NODES_MAX });
+    }
+}
+
+/// Rejects a `timeout` in the schedule of a vote with random turns, whose nodes have no timers.
+pub(super) fn check_timeouts(reader: &mut ParamReader) {
+    let Some(ParamValue::Schedule(schedule)) = reader.settings.get("schedule") else { return };
+    let timeout =
+        schedule.split(',').find(|entry| entry.trim().starts_with("timeout-")).map(String::from);
+    if let Some(entry) = timeout
+        && reader.settings.choice("update") == Some("random")
+    {
+        reader.refuse_value(
+            "schedule",
+            &entry,
+            Allowed::Either { one: "timeout", other: "update=random" },
+        );
     }
 }
 

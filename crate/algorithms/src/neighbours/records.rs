@@ -11,6 +11,7 @@ use bivouac_sim::{NodeId, Round, Tick, Value};
 pub(super) struct Turn {
     pub(super) tick: Tick,
     pub(super) node: NodeId,
+    /// The node's own count of turns.
     pub(super) round: Round,
     /// The node's value before the turn. `after` is its value after the turn.
     pub(super) before: Value,

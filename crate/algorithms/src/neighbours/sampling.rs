@@ -14,7 +14,7 @@ const SAMPLE_DRAWS: Purpose = Purpose(27);
 #[derive(Clone, Copy)]
 pub(super) struct Sampler {
     state: DrawState,
-    degree: u32,
+    pub(super) degree: u32,
 }
 
 impl Sampler {

@@ -7,7 +7,7 @@ use super::vote_counts::VoteCounts;
 use bivouac_protocol::Scenario;
 use bivouac_scenario::Alphabet;
 use bivouac_sim::byzantine_strategies::Strategy;
-use bivouac_sim::engine::Observer;
+use bivouac_sim::engine::{Observer, RandomTurns};
 use bivouac_sim::fields::{Fields, MessageKind};
 use bivouac_sim::message_key::{MessageKey, StepKey};
 use bivouac_sim::network::Latency;
@@ -71,7 +71,7 @@ pub struct Voter {
     /// The nodes to which this node sends its votes, and whose votes it counts.
     neighbours: Vec<NodeId>,
     value: Value,
-    /// The number of rounds in which this node has voted.
+    /// The number of turns that this node has taken.
     round: Round,
     /// The last vote of each neighbour.
     last_votes: Vec<Option<Value>>,
@@ -184,7 +184,7 @@ pub(super) fn create_observer(scenario: &Scenario) -> Observer {
     let slot_ticks = scenario.slot_ticks();
     let (first_round_end, round_ticks) = match voting.update {
         Update::Sync => (slot_ticks, slot_ticks),
-        Update::InPlace => {
+        Update::InPlace | Update::Random => {
             let round = slot_ticks * Tick::from(scenario.n);
             (slot_ticks + round, round)
         }
@@ -195,6 +195,8 @@ pub(super) fn create_observer(scenario: &Scenario) -> Observer {
         extra_rounds: if voting.stop == Stop::Agreed { voting.stable } else { 0 },
         detects_cycles: can_detect_cycles(scenario),
         constant_lies: has_constant_lies(scenario),
+        random_turns: (voting.update == Update::Random)
+            .then(|| RandomTurns::new(scenario.seed, scenario.n, slot_ticks)),
         ..scenario.build_observer(round_ticks, voting.rounds)
     }
 }
@@ -227,7 +229,7 @@ impl Node for Voter {
     }
 
     fn timer_name(&self, _timer: Timer) -> Option<String> {
-        Some("round".into())
+        (self.config.voting.update != Update::Random).then(|| "round".into())
     }
 
     fn start(&mut self, cx: &mut Context<Vote>) {
@@ -237,6 +239,8 @@ impl Node for Voter {
         let until_first_vote = match config.voting.update {
             Update::Sync => config.slot_ticks - 1,
             Update::InPlace => config.slot_ticks * (1 + config.turn),
+            // The engine gives the turns.
+            Update::Random => return,
         };
         cx.wake_in(until_first_vote, ROUND_TIMER);
     }
@@ -262,6 +266,10 @@ impl Node for Voter {
                 self.vote(cx);
                 self.send_vote(cx);
                 cx.wake_in(slot_ticks * turns, ROUND_TIMER);
+            }
+            Update::Random => {
+                self.vote(cx);
+                self.send_vote(cx);
             }
             Update::Sync if self.counts_next => {
                 self.vote(cx);
@@ -289,14 +297,15 @@ impl Node for Voter {
 impl Voter {
     /// Whether a vote arrives so close to a count that jitter decides in which round it is counted.
     /// Nodes that vote one after another remember votes, so there it matters only if the vote
-    /// `is_changed`.
+    /// `is_changed`. With random turns, chance always decides when a changed vote is counted.
     fn races_with_count(&self, now: Tick, is_changed: bool) -> bool {
-        let Some(margin) = self.config.race_margin else { return false };
         let round = match self.config.voting.update {
             Update::Sync => self.config.slot_ticks,
             Update::InPlace if is_changed => self.config.slot_ticks * self.config.turns,
             Update::InPlace => return false,
+            Update::Random => return is_changed,
         };
+        let Some(margin) = self.config.race_margin else { return false };
         let since_count = now - self.counted_at;
         since_count <= margin || since_count + margin >= round
     }
@@ -348,11 +357,24 @@ impl Voter {
         } else {
             self.value = value;
             self.stable_rounds = 0;
-            cx.record_held_value(value, self.round);
+            cx.record_held_value(value, self.recorded_round(cx.now));
+            if voting.update == Update::Random {
+                cx.note_random_choice();
+            }
         }
         if voting.stop == Stop::Decided && self.stable_rounds >= voting.stable {
             self.has_decided = true;
-            cx.decide(value, self.round);
+            cx.decide(value, self.recorded_round(cx.now));
+        }
+    }
+
+    /// The round that the trace gives for a turn at the tick `now`.
+    fn recorded_round(&self, now: Tick) -> Round {
+        let VoterConfig { voting, slot_ticks, turns, .. } = &self.config;
+        if voting.update == Update::Random {
+            (now / slot_ticks).div_ceil(*turns) as Round
+        } else {
+            self.round
         }
     }
 

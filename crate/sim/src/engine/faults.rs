@@ -100,6 +100,11 @@ fn require(condition: bool, otherwise: NotAppliedReason) -> Result<(), NotApplie
 }
 
 impl Faults {
+    /// The nodes that are crashed now.
+    pub(super) fn crashed_nodes(&self) -> impl Iterator<Item = NodeId> {
+        self.crashed.keys().copied()
+    }
+
     /// Creates the fault state at the start of a run. `entries` must be sorted by
     /// [`ScheduleEntry::sort_key`], and `initially_byzantine` must be in ascending order.
     pub fn new(

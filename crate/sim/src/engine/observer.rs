@@ -1,6 +1,7 @@
 //! An observer outside the nodes. At the end of each round it sees the values of all correct nodes.
 //! It ends a run that has converged, will never converge, or has reached the limit of rounds.
 
+use super::RandomTurns;
 use crate::{NodeId, Round, Tick, Value};
 
 /// The placeholder for a node that holds no value. No real value has the number 252.
@@ -31,6 +32,9 @@ pub struct Observer {
     /// True if Byzantine nodes send the same values in every round. A repeated state then still
     /// proves a cycle, so `detects_cycles` stays on when more nodes become Byzantine.
     pub constant_lies: bool,
+    /// Set if the nodes act at random turns. A repeated state then proves nothing. The run is stuck
+    /// once every running node has had a turn since the last call of [`Self::forget_history`].
+    pub random_turns: Option<RandomTurns>,
     /// The results so far.
     pub observation: Observation,
 }
@@ -57,6 +61,11 @@ pub struct Observation {
     /// The values of the correct nodes and the hidden state after each of the last two rounds,
     /// oldest first.
     history: Vec<(Vec<u8>, HiddenState)>,
+    /// With random turns: how often the history was forgotten, and in which round that last happened.
+    epoch: u32,
+    epoch_round: Round,
+    /// With random turns: the epoch of each node's last turn.
+    turn_epochs: Vec<Option<u32>>,
 }
 
 /// The part of a run's state that the values of the correct nodes do not show. A run is in a cycle
@@ -93,6 +102,7 @@ impl Observer {
             extra_rounds: 0,
             detects_cycles: false,
             constant_lies: false,
+            random_turns: None,
             observation: Observation::default(),
         }
     }
@@ -101,7 +111,20 @@ impl Observer {
     /// Call this after a fault or a random choice, when a repeated state may have a different
     /// successor.
     pub fn forget_history(&mut self) {
-        self.observation.history.clear();
+        let observation = &mut self.observation;
+        observation.history.clear();
+        if !observation.turn_epochs.is_empty() {
+            observation.epoch += 1;
+            observation.epoch_round = observation.rounds + 1;
+        }
+    }
+
+    /// Notes that a random turn of `node` begins.
+    pub fn note_turn(&mut self, node: NodeId) {
+        let Some(turns) = &self.random_turns else { return };
+        let Observation { turn_epochs, epoch, .. } = &mut self.observation;
+        turn_epochs.resize(turns.n as usize, None);
+        turn_epochs[node as usize] = Some(*epoch);
     }
 
     /// Examines the nodes at the end of a round, and decides whether the run continues. `values`
@@ -143,7 +166,12 @@ impl Observer {
             observation.goal_round = Some(round);
         }
         if self.detects_cycles && !self.until_decided && observation.unanimous.is_none() {
-            observation.detect_cycle(&state, &hidden, &self.inputs);
+            if self.random_turns.is_none() {
+                observation.detect_cycle(&state, &hidden, &self.inputs);
+            } else if observation.turn_epochs.iter().all(|&epoch| epoch == Some(observation.epoch))
+            {
+                observation.cycle = Some((1, observation.epoch_round));
+            }
         }
         observation.history.push((state, hidden));
         if observation.history.len() > 2 {

@@ -14,6 +14,8 @@ pub(super) enum QueuedEvent {
     SelfMessage(NodeId, u32, u32),
     Wake(NodeId, Timer),
     Observe,
+    /// The random turn with this number is due.
+    Turn(u32),
     /// The end of a round in lockstep.
     EndRound,
 }

@@ -99,6 +99,7 @@ fn build(kind: &Graph, n: u32, seed: u64) -> GraphBuilder {
             let pairs = (0..n).map(|node| (node, (node + 1) % n));
             GraphBuilder::from_edges(n, &mut pairs.filter(|(one, other)| one != other))
         }
+        Graph::Star => GraphBuilder::from_edges(n, &mut (1..n).map(|leaf| (0, leaf))),
         Graph::Grid => build_grid(n),
         Graph::Random { p } => {
             let edge =
@@ -166,6 +167,8 @@ pub enum Graph {
     Complete,
     /// Each node is linked to the next one, and the last node to the first.
     Ring,
+    /// Node 0 is linked to every other node.
+    Star,
     /// A nearly square grid, in which each node is linked to up to four adjacent nodes.
     Grid,
     /// Each pair of nodes is linked independently with probability `p` (Erdős and Rényi).
@@ -194,7 +197,7 @@ impl Graph {
         let pairs = n * (n - 1) / 2;
         match self {
             Self::Complete => pairs,
-            Self::Ring => n,
+            Self::Ring | Self::Star => n,
             Self::Grid => 2 * n,
             Self::Random { p } => pairs * u128::from(*p) / u128::from(MILLION),
             Self::Regular { degree } => n * u128::from(*degree) / 2,
@@ -231,6 +234,6 @@ pub fn build_cost(graph: &Graph, n: u32) -> u64 {
     match *graph {
         Graph::Complete | Graph::Random { .. } => n * (n - 1) / 2,
         Graph::Regular { degree } => n * u64::from(degree),
-        Graph::Ring | Graph::Grid | Graph::Listed(_) => n,
+        Graph::Ring | Graph::Star | Graph::Grid | Graph::Listed(_) => n,
     }
 }

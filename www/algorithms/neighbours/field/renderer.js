@@ -23,7 +23,7 @@ const PANEL_DIMENSIONS = { least: 96, most: 300, gap: 14 };
 /** The minimum size of a square, in px, for drawing it individually with its letter. */
 const LETTER_SIDE_MIN = 15;
 /** @type {Record<string, string>} */
-const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
+export const FAULTY_STYLES = { liar: 'field-liar', crashed: 'ground' };
 
 /** @param {FieldFrame} frame */
 const hasLetters = ({ layout }) => 2 * layout.r >= LETTER_SIDE_MIN;
@@ -40,11 +40,8 @@ export const fieldRenderer = {
     drawBrushPreview(pen, frame);
   },
   drawForeground(pen, frame) {
-    const { selection, layout } = frame;
-    const node = selection?.kind === 'node' ? selection.id : layout.middle;
-    drawFocusFrame(pen, frame, node);
-    drawShares(pen, frame, layout.shares);
-    drawNeighbourPanel(pen, frame, node);
+    drawFocusFrame(pen, frame, focusNode(frame));
+    drawPanels(pen, frame);
   },
   legend(frame) {
     const { n, settings } = frame.trace.header;
@@ -59,6 +56,22 @@ export const fieldRenderer = {
     };
   },
 };
+
+/**
+ * The node whose neighbours the panel shows.
+ * @param {FieldFrame} frame
+ */
+export const focusNode = ({ selection, layout }) =>
+  selection?.kind === 'node' ? selection.id : layout.middle;
+
+/**
+ * @param {Pen} pen
+ * @param {FieldFrame} frame
+ */
+export function drawPanels(pen, frame) {
+  drawShares(pen, frame, frame.layout.shares);
+  drawNeighbourPanel(pen, frame, focusNode(frame));
+}
 
 /**
  * Splits a box into the two panels, side by side or stacked.
@@ -169,7 +182,7 @@ function drawNodeSquares(pen, { run, now, layout: { nodes, r, columns } }) {
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */
-function drawBrushPreview(pen, { options: { stroke }, layout: { nodes, r } }) {
+export function drawBrushPreview(pen, { options: { stroke }, layout: { nodes, r } }) {
   if (!stroke) return;
   for (const id of stroke.nodes) addRect(pen, boxAround(nodes[id], r));
   pen.paint(`cell.${stroke.value}`);

@@ -10,20 +10,22 @@ import { distanceBetween, pointBeside } from '../../../draw/points.js';
 import { boxAround, boxesBeside, boxCenter, placeLabel } from '../../../draw/text-layout.js';
 import { valueStyle } from '../../../draw/values.js';
 import { t } from '../../../i18n/index.js';
+import { recordedOutcome } from '../../../trace/decode.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { findFlaw, lastSentValue, lastTurn, MIXED_VALUES_SYMBOL } from '../turns.js';
 import { runningHonestNodes, valueName } from '../../../trace/votes.js';
 import { nodeLabel } from '../../../ui/names.js';
 import { layOut as layOutDots } from '../../../views/stage/dots/layout.js';
 import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
-import { legendEntry } from '../../../views/stage/legend.js';
+import { legendEntry, lineSymbol } from '../../../views/stage/legend.js';
 import { drawLinks, linkPath } from '../../../views/stage/links.js';
 import { drawDots } from '../../../views/stage/messages.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
-import { isByzantine } from '../../../views/stage/scene.js';
+import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
 import { drawTable, layOutTable, nodeInTable } from '../table.js';
 import { edgeTargets, inputTargets } from '../targets.js';
 import { drawVote } from './glyphs.js';
+import { drawPatches, edgeStyles, regionEntries } from './regions.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
@@ -39,9 +41,31 @@ const VOTE_DIMENSIONS = { r: 8, pitch: 24 };
 /** The distances from its node at which the bubble is tried, in px. */
 const BUBBLE_DISTANCES = [4, 10, 24];
 
+/**
+ * The renderer for a vote that has too many nodes for the table and the bubble.
+ * @type {typeof dotsRenderer}
+ */
+export const discRenderer = {
+  ...dotsRenderer,
+  messageFilter,
+  drawBackground: drawPatches,
+  drawLinks(pen, frame) {
+    drawLinks(pen, frame, edgeStyles(frame));
+    if (frame.trace.header.settings.sample) drawTurn(pen, frame, chooseFocus(frame));
+  },
+  legend(frame) {
+    const { entries, captions } = dotsRenderer.legend(frame);
+    const asked =
+      Boolean(frame.trace.header.settings.sample) &&
+      legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
+    return { entries: [...entries, ...regionEntries(frame), asked], captions };
+  },
+  targets: inputTargets,
+};
+
 /** @type {Renderer<ReturnType<typeof layOut>>} */
 export const neighbourRenderer = {
-  ...dotsRenderer,
+  ...discRenderer,
   layOut,
   obstacles: (frame) => nodeBoxes(frame.layout).concat(layOutExplanation(frame).bubble?.box ?? []),
   reservedBoxes: (_, layout) => nodeBoxes(layout),
@@ -49,23 +73,23 @@ export const neighbourRenderer = {
     const { clickedEdge } = frame.options;
     const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : frame.options.edge;
     // Only false votes get a line of their own. More lines would hide the edges and arrows.
-    drawLinks(pen, {
-      ...frame,
-      messages: frame.messages.filter(({ carriesFalseValue }) => carriesFalseValue),
-    });
+    drawLinks(
+      pen,
+      {
+        ...frame,
+        messages: frame.messages.filter(({ carriesFalseValue }) => carriesFalseValue),
+      },
+      edgeStyles(frame),
+    );
     if (edge) addPath(pen, edge).paint('relay-path');
   },
   drawNodes(pen, frame) {
     const { focus, arrowMessageIds, bubble } = layOutExplanation(frame);
-    const { nodes, r } = frame.layout;
-    // The edges to the neighbours that were asked stay marked even if they have no arrow.
-    if (focus)
-      for (const asked of new Set(focus.turn.asked))
-        addPath(pen, linkPath(frame.layout, [asked, focus.node])).paint('link-asked');
+    const { nodes } = frame.layout;
+    drawTurn(pen, frame, focus);
     for (const id of arrowMessageIds) drawCountedVote(pen, frame, id);
     if (bubble)
       addPath(pen, { from: nodes[bubble.node], to: boxCenter(bubble.box) }).paint('link-related');
-    if (focus) pen.ellipse(nodes[focus.node].x, nodes[focus.node].y, r + 4).paint('selected');
     dotsRenderer.drawNodes(pen, frame);
     drawLiarsLastVotes(pen, frame);
   },
@@ -86,7 +110,7 @@ export const neighbourRenderer = {
     if (bubble) drawBubble(pen, frame, bubble);
   },
   legend(frame) {
-    const { entries, captions } = dotsRenderer.legend(frame);
+    const { entries, captions } = discRenderer.legend(frame);
     const mixed = legendEntry(t('votes-said'), (pen) =>
       drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8),
     );
@@ -105,6 +129,33 @@ export const neighbourRenderer = {
     return [columns, ...inputTargets(frame), ...edgeTargets(frame)];
   },
 };
+
+/**
+ * In a sampled vote, most votes are never counted, and would hide the few that are. So only those
+ * travel that the user points at, or that a fault hits.
+ * @type {NonNullable<Renderer['messageFilter']>}
+ */
+function messageFilter(scene) {
+  if (!scene.trace.header.settings.sample) return null;
+  return (id) =>
+    highlightStyle(scene, 'message', id) !== null ||
+    scene.index.faults.appliedTo(id).length > 0 ||
+    recordedOutcome(scene.trace, id) === 'lost';
+}
+
+/**
+ * Marks the node of a turn, and the edges to the neighbours that it has asked.
+ * @param {Pen} pen
+ * @param {Frame} frame
+ * @param {Focus | null} [focus]
+ */
+function drawTurn(pen, { layout }, focus) {
+  if (!focus) return;
+  for (const asked of new Set(focus.turn.asked))
+    addPath(pen, linkPath(layout, [asked, focus.node])).paint('link-asked');
+  const { x, y } = layout.nodes[focus.node];
+  pen.ellipse(x, y, layout.outline.rx + 4).paint('selected');
+}
 
 /**
  * @param {Scene} scene
@@ -133,6 +184,15 @@ const nodeBoxes = ({ nodes, names, r }) =>
   nodes.map((node) => boxAround(node, r + 3)).concat(names);
 
 /**
+ * Whether all nodes whose votes were counted in a turn still hold the values that they held then.
+ * @type {(scene: Scene, turn: Turn | null) => boolean | undefined}
+ */
+const isCurrent = ({ trace, index: { votes }, now }, turn) =>
+  turn?.heard
+    .map((id) => trace.messages.from[id])
+    .every((node) => votes.heldValue(now, node) === votes.heldValue(turn.tick - 1, node));
+
+/**
  * The turn that the stage explains, its speech bubble, and the votes that are drawn as arrows. The
  * arrows are omitted once a sender has changed its value, because they would suggest that it still
  * sends the old value.
@@ -140,13 +200,8 @@ const nodeBoxes = ({ nodes, names, r }) =>
 const layOutExplanation = memoizeWeak((/** @type {NeighbourFrame} */ frame) => {
   const focus = chooseFocus(frame);
   if (!focus) return { arrowMessageIds: [] };
-  const { heard, tick } = focus.turn;
-  const { heldValue } = frame.index.votes;
-  const senders = heard.map((id) => frame.trace.messages.from[id]);
-  const isCurrent = senders.every(
-    (node) => heldValue(frame.now, node) === heldValue(tick - 1, node),
-  );
-  return { focus, bubble: layOutBubble(frame, focus), arrowMessageIds: isCurrent ? heard : [] };
+  const arrowMessageIds = isCurrent(frame, focus.turn) ? focus.turn.heard : [];
+  return { focus, bubble: layOutBubble(frame, focus), arrowMessageIds };
 });
 
 /**
@@ -164,7 +219,8 @@ function opposesArrow(frame, id) {
 /**
  * Chooses the node whose turn the stage explains in a vote among neighbours: the selected one.
  * Without a selection, and only until the run ends, it is the node that voted last, or, if all vote
- * at the same time, the node that the headline is about.
+ * at the same time, the node that the headline is about. A sampled vote then has some node as
+ * an example, because it shows no travelling votes.
  * @param {Scene} scene
  * @returns {Focus | null}
  */
@@ -174,8 +230,11 @@ function chooseFocus(scene) {
   const isSelected = selection?.kind === 'node';
   if (algorithm !== 'neighbours' || (now >= ticks && !isSelected)) return null;
   const voters = runningHonestNodes(scene, now);
+  const example = () => voters.find((id) => isCurrent(scene, lastTurn(run, now, id))) ?? voters[0];
   const active =
-    settings.update === 'sync' ? storyNode : greatest(voters, (id) => lastTurn(run, now, id)?.tick);
+    settings.update === 'sync'
+      ? (storyNode ?? (settings.sample ? example() : null))
+      : greatest(voters, (id) => lastTurn(run, now, id)?.tick);
   const node = isSelected ? selection.id : (active ?? -1);
   const turn = voters.includes(node) && lastTurn(run, now, node);
   return turn ? { node, turn } : null;
@@ -204,7 +263,7 @@ function drawCountedVote(pen, frame, id) {
   const value = valueNameOf(frame, trace.messages.value[id]);
   const style = index.carriesFalseValue(id) ? 'lie-strong' : `ripple.${value}`;
   pen.group({ data: { heard: ends[0] } }, () =>
-    drawArrow(pen, pathPrefix(edge, share), style, { width: Math.max(1.5, layout.r / 7) }),
+    drawArrow(pen, pathPrefix(edge, share), style, { width: Math.max(2, layout.r / 5.5) }),
   );
 }
 

@@ -3,7 +3,7 @@
 
 import { extent, min, range } from 'd3-array';
 import { forceCollide, forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
-import { distanceBetween, pointsOnUnitCircle } from '../../../draw/points.js';
+import { distanceBetween, ORIGIN, pointsOnUnitCircle } from '../../../draw/points.js';
 import { boxCenter } from '../../../draw/text-layout.js';
 import { splitList } from '../../../trace/scenario.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -17,6 +17,11 @@ const RADIUS_MIN = 4;
 /** The smallest radius at which a node shows its name and its letter. */
 export const LABEL_RADIUS_MIN = 9;
 const FORCE_STEPS = 240;
+/**
+ * Up to this many nodes keep room around them for messages. In a larger network, that would spread
+ * the nodes evenly, and hide its communities.
+ */
+const SPREAD_NODES_MAX = 60;
 /**
  * The scenario setting `positions` gives node coordinates from 0 to 1000, so this value is the
  * centre.
@@ -32,7 +37,11 @@ function radiusFor(nodes, maxRadius) {
   const minDistance = min(nodes, (node, id) =>
     min(nodes.slice(0, id), (other) => distanceBetween(other, node)),
   );
-  return clamp((minDistance ?? Infinity) * 0.33, RADIUS_MIN, maxRadius);
+  return clamp(
+    (minDistance ?? Infinity) * (nodes.length > SPREAD_NODES_MAX ? 0.45 : 0.33),
+    RADIUS_MIN,
+    maxRadius,
+  );
 }
 
 /**
@@ -43,10 +52,12 @@ function radiusFor(nodes, maxRadius) {
  */
 export function computePositions({ n, edges, settings: { graph, positions } }) {
   if (positions) return splitList(positions).map(Number);
-  const isCircle = graph === 'ring' || graph === 'complete';
-  const unitPoints =
-    graph === 'grid' ? arrangeAsGrid(n, edges) : arrangeByForces(n, isCircle ? [] : edges);
-  return unitPoints
+  function unitPoints() {
+    if (graph === 'grid') return arrangeAsGrid(n, edges);
+    if (graph === 'star' && n <= SPREAD_NODES_MAX) return [ORIGIN, ...pointsOnUnitCircle(n - 1)];
+    return arrangeByForces(n, graph === 'ring' || graph === 'complete' ? [] : edges);
+  }
+  return unitPoints()
     .flatMap(({ x, y }) => [x, y])
     .map((at) => Math.round(COORDINATE_CENTER * (at + 1)));
 }
@@ -93,7 +104,7 @@ function arrangeByForces(n, edges) {
     .stop()
     .force('link', forceLink(links).distance(60))
     .force('charge', forceManyBody().strength(-260))
-    .force('collide', forceCollide(48))
+    .force('collide', forceCollide(n > SPREAD_NODES_MAX ? 20 : 48))
     .force('x', forceX(0).strength(0.07))
     .force('y', forceY(0).strength(0.09))
     .tick(FORCE_STEPS);

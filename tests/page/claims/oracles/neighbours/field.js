@@ -23,15 +23,19 @@ import {
 const RECOUNTED = 25;
 
 /** @param {Moment} moment */
-export const isField = ({ pictures }) =>
-  pictures.stage.some(({ style }) => style === 'field-focus');
+const isNetwork = ({ pictures }) => pictures.stage.some(({ style }) => style === 'network-edge');
+
+/** @param {Moment} moment */
+export const isField = (moment) =>
+  isNetwork(moment) || moment.pictures.stage.some(({ style }) => style === 'field-focus');
 
 /**
  * Whether a mark is in the field, and not in a panel beside or below it.
  * @type {(moment: Moment) => (mark: Mark) => boolean}
  */
-function isInField({ nodes }) {
-  const margin = Math.abs(nodes[1].x - nodes[0].x) / 2 + 1;
+function isInField(moment) {
+  const { nodes } = moment;
+  const margin = isNetwork(moment) ? 8 : Math.abs(nodes[1].x - nodes[0].x) / 2 + 1;
   const [right, bottom] = [nodes.map(({ x }) => x), nodes.map(({ y }) => y)].map(
     (all) => Math.max(...all) + margin,
   );
@@ -56,7 +60,7 @@ const doNeighboursTouch = ({ edges }, { nodes }) =>
   }).length <= 1;
 
 const squares = fact('a square of the field has the state of its node', (moment, run, expect) => {
-  if (!isField(moment)) return;
+  if (!isField(moment) || isNetwork(moment)) return;
   const { stage } = moment.pictures;
   const marks = take(stage, /^(cell\.|field-liar|disc-faulty|ground$|mark$)/, isInField(moment));
   const letters = take(stage, /^disc-letter/, isInField(moment));
@@ -79,6 +83,30 @@ const squares = fact('a square of the field has the state of its node', (moment,
   const touch = moment.passages.some(({ text }) => /each hears those|the ring turns/.test(text));
   expect(doNeighboursTouch(run, moment), touch, 'neighbours touch');
 });
+
+const network = fact(
+  'a network has its edges, and a dot in each node’s state',
+  (moment, run, expect) => {
+    if (!isNetwork(moment)) return;
+    const { pictures, nodes, tick } = moment;
+    const ends = take(pictures.stage, /^network-edge$/).flatMap(({ points }) => points);
+    expect(
+      ends,
+      run.edges?.flat().map((node) => nodes[node]),
+      'the edges',
+    );
+    const dots = take(pictures.stage, /^(cell\.|field-liar|ground$)/, isInField(moment));
+    nodes.forEach(({ x, y }, node) => {
+      const dot = dots[node];
+      const look = { 'field-liar': 'liar', ground: 'crashed' }[dot.style] ?? colourOf(dot);
+      expect(
+        [look, Math.hypot(dot.x - x, dot.y - y) < 3],
+        [lookOf(run, tick, node), true],
+        `node ${node}`,
+      );
+    });
+  },
+);
 
 const shares = fact('the chart has the shares after the last round', (moment, run, expect) => {
   if (!isField(moment)) return;
@@ -119,7 +147,7 @@ const surroundings = fact('the panel has a node and its neighbours', (moment, ru
   const { stage } = moment.pictures;
   const [title] = take(stage, /^heading$/, ({ text = '' }) => text.startsWith('Node'));
   const node = Number(title.text?.match(/\d+/));
-  const frame = stage.find(({ style }) => style === 'field-focus');
+  const frame = stage.findLast(({ style }) => ['field-focus', 'selected'].includes(style));
   expect(frame && covers(frame, moment.nodes[node]), true, 'the frame is around it');
   // The sentence of the panel is about this node.
   for (const mark of stage.filter(({ style }) => style === 'remark'))
@@ -158,10 +186,15 @@ const evaluation = fact('a vote without messages follows the rule', (moment, run
 
 export const oracles = [
   squares,
+  network,
   shares,
   surroundings,
   evaluation,
   sentence('{number} nodes, one square each', ({ run }, n) => n === run.nodes.length),
+  sentence(
+    '{number} nodes and {number} edges',
+    ({ run }, n, edges) => n === run.nodes.length && edges === run.edges?.length,
+  ),
   sentence('each hears those beside it', ({ run }) => run.settings.graph === 'grid'),
   sentence('the ring turns at the end of each row', ({ run }) => run.settings.graph === 'ring'),
   sentence(

@@ -16,7 +16,7 @@ const SLOT = 20;
  */
 function networkOf(pick) {
   const small = () => {
-    const graph = pick('ring', 'ring', 'grid', 'grid', 'random', 'random', 'complete');
+    const graph = pick('ring', 'ring', 'grid', 'grid', 'random', 'random', 'complete', 'star');
     return {
       n: pick(3, 4, 4, 5, 6, 6, 7, 9, pick(1, 2), pick(12, 16), pick(20, 25, 25)),
       graph: `&graph=${graph}`,
@@ -28,7 +28,7 @@ function networkOf(pick) {
       { n: pick(64, 66), graph: '&graph=grid' },
       {
         n: pick(289, 289, 260, 900),
-        graph: `&graph=${pick('grid', 'grid', 'ring', 'random&p=0.008')}`,
+        graph: `&graph=${pick('grid', 'grid', 'ring', 'random&p=0.008', 'star')}`,
       },
     );
   return pick(small, small, small, small, small, small, large)();
@@ -47,7 +47,7 @@ const quietSample = (pick) =>
       '&n=5&edges=0-1,2-3,3-4&inputs=a,a,b,b,b',
       `&n=6&t=1&strategy=stubborn&inputs=a,b,a,a,a,${pick('a', 'b', 'b', 'b')}`,
     ),
-    pick('', '&update=sync', '&update=sync'),
+    pick('', '&update=sync', '&update=sync', '&update=random'),
     pick('', '&own_vote=on'),
     pick('', '&rule=strict', '&rule=two_thirds', '&tie=own', '&tie=random', '&tie=lowest'),
   ].join('');
@@ -58,7 +58,7 @@ export function randomScenario(pick) {
   if (kind === 'quiet') return quietSample(pick);
   const isAmongAll = kind === 'among all';
   const { n, graph } = isAmongAll ? { n: pick(2, 3, 4, 5, 7), graph: '' } : networkOf(pick);
-  const isSync = isAmongAll || pick(true, false);
+  const isSync = isAmongAll || pick(true, true, false, false, false);
   const values = ['a', 'b', 'c'].slice(0, pick(2, 2, 3));
   const rounds = n > 60 ? pick(1, 2, 3) : pick(1, 4, 6, 6, 9);
   const t = Math.min(n, pick(0, 0, 0, 1, 1, 2, Math.ceil(n / 4), n > 4 ? 1 : n));
@@ -73,7 +73,9 @@ export function randomScenario(pick) {
   return [
     `v=2&alg=${isAmongAll ? 'majority' : 'neighbours'}&n=${n}${graph}`,
     `&values=${values.length}&rounds=${rounds}`,
-    isAmongAll ? '' : `&update=${isSync ? 'sync' : 'in_place'}${pick('', '', '&own_vote=on')}`,
+    isAmongAll
+      ? ''
+      : `&update=${isSync ? 'sync' : pick('in_place', 'random')}${pick('', '', '&own_vote=on')}`,
     isAmongAll ? '' : pick('', '', `&sample=${pick(1, 1, 2, 3, 3, 7, 40)}`),
     pick('&rule=strict', '&rule=two_thirds', '', '&tie=own', '&tie=random', '&tie=lowest'),
     pick('', '', '', '&stable=3', '&stable=3', `&stop=decided&stable=${pick(0, 1, 2)}`),

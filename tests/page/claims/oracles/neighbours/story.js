@@ -91,11 +91,11 @@ const start = [
       !run.settings.sample &&
       ruleIn(enough) === run.settings.rule,
   ),
-  sentence('Every node copies the vote of one random neighbour in each round.', ({ run }) => {
+  sentence('Every node copies the vote of one random neighbour at each turn.', ({ run }) => {
     return run.settings.sample === '1' && !countsOwnVote(run);
   }),
   sentence(
-    'Every node asks {itself and |}{number} random neighbour[s|] in each round.',
+    'Every node asks {itself and |}{number} random neighbour[s|] at each turn.',
     ({ run }, itself, count) =>
       count === Number(run.settings.sample) && Boolean(itself) === countsOwnVote(run),
   ),

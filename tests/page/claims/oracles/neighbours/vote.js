@@ -30,7 +30,7 @@ function cached(derive) {
 }
 
 /** @param {RunRecord} run */
-export const isSync = ({ settings }) => settings.update !== 'in_place';
+export const isSync = ({ settings }) => (settings.update ?? 'sync') === 'sync';
 
 /** @param {RunRecord} run */
 export const countsOwnVote = ({ algorithm, settings }) =>
@@ -39,14 +39,16 @@ export const countsOwnVote = ({ algorithm, settings }) =>
 /** @param {RunRecord} run */
 export const isWithoutMessages = (run) => run.nodes.length > 256 && run.changes.length === 0;
 
+/** @param {RunRecord} run */
+const slotOf = (run) => 2 * ticksIn(parseFloat(run.settings.delay)) + 2;
+
 /**
  * When the observer looks at the values after a round. A slot is the time in which a message
  * arrives for certain. Nodes that take turns have one slot each, after one for the first messages.
  * @type {(run: RunRecord, round: number) => number}
  */
 export function lookAfter(run, round) {
-  const slot = 2 * ticksIn(parseFloat(run.settings.delay)) + 2;
-  return slot * (isSync(run) ? round : 1 + round * run.nodes.length);
+  return slotOf(run) * (isSync(run) ? round : 1 + round * run.nodes.length);
 }
 
 /**
@@ -57,6 +59,17 @@ export function roundAt(run, tick) {
   let round = Math.min(tick, 1);
   while (round > 0 && lookAfter(run, round) <= Math.min(tick, run.end - 1)) round += 1;
   return round;
+}
+
+/**
+ * How a vote without timed faults names a moment.
+ * @type {(run: RunRecord, tick: number) => string}
+ */
+export function momentOf(run, tick) {
+  const round = roundAt(run, tick);
+  if (isSync(run)) return round === 0 ? 'start' : `round ${round}`;
+  const begun = run.nodes.filter((i) => lookAfter(run, round - 1) + i * slotOf(run) <= tick);
+  return round === 0 || begun.length === 0 ? 'start' : `round ${round}, turn ${begun.length}`;
 }
 
 /**
@@ -165,6 +178,8 @@ const drawsOf = cached(({ column, nodes }) => {
  */
 function arrivesBefore(run, arrival, tick, previous = 0) {
   if (arrival.tick !== tick) return arrival.tick < tick;
+  // A random turn is scheduled at the turn before it, which may be any node's.
+  if (run.settings.update === 'random') return run.events[arrival.cause].tick < tick - slotOf(run);
   const isForced = run
     .all('fire_early', 'restart')
     .some((one) => one.tick === tick && one.node === arrival.node);

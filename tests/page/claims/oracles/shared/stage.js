@@ -1,7 +1,6 @@
 // What the stage shows for all algorithms: crashes, the labels beside messages, and the legend.
 
 import { range } from 'd3-array';
-import { beginsWith } from '../generals/votes.js';
 import { areNodes, fact, labels, sentence, take } from '../oracle.js';
 
 /** @import { Message, RunRecord } from '../../record.js' */
@@ -163,8 +162,7 @@ export const oracles = [
 
   sentence(
     '{number} message[s|] on the way, [one dot each|too many to draw]',
-    ({ run, tick, branch }, count) =>
-      run.inFlight(tick).filter(({ path }) => beginsWith(path, branch)).length === count,
+    ({ run, tick }, count) => run.inFlight(tick).length === count,
   ),
   sentence('a lie[: not what the node should say|]', ({ run }) => {
     const untrue = run.messages.filter((one) => isFalse(one) && one.departed < Infinity);

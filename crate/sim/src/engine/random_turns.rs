@@ -1,0 +1,35 @@
+//! Random sequential updates: at regular times, a node that is drawn uniformly and with replacement
+//! takes a turn. A round has as many turns as there are nodes.
+
+use crate::rng::{Counter, DrawState, Purpose, below};
+use crate::{NodeId, Tick};
+
+/// The RNG stream for the node of each turn.
+const TURN_DRAWS: Purpose = Purpose(28);
+
+/// Who takes each turn of a run, and when. Turns are numbered from 0.
+#[derive(Clone, Copy, Debug)]
+pub struct RandomTurns {
+    state: DrawState,
+    pub(super) n: u32,
+    slot_ticks: Tick,
+}
+
+impl RandomTurns {
+    /// The turns of `n` nodes, which are `slot_ticks` apart.
+    pub fn new(seed: u64, n: u32, slot_ticks: Tick) -> Self {
+        Self { state: DrawState::new(seed, TURN_DRAWS.0), n, slot_ticks }
+    }
+
+    /// The node that takes `turn`.
+    #[inline]
+    pub fn node(&self, turn: u32) -> NodeId {
+        below(self.n.into(), self.state.then(Counter::new(turn.into())).bits()) as NodeId
+    }
+
+    /// The tick of `turn`. The first slot is for the nodes' first messages. A round ends with a
+    /// slot, so a turn comes one tick later, after the observer has looked.
+    pub fn tick(&self, turn: u32) -> Tick {
+        self.slot_ticks * (Tick::from(turn) + 1) + 1
+    }
+}

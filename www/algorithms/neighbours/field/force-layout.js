@@ -1,0 +1,82 @@
+// The positions of the nodes of a large network. They take seconds to compute, so the page does that
+// in slices before it shows the run, and keeps them while the graph stays the same.
+
+import { range } from 'd3-array';
+import { forceLink, forceManyBody, forceSimulation, forceX, forceY } from 'd3-force';
+import { memoizeWeak } from '../../../trace/memoize.js';
+import { normalizePositions } from '../../../views/stage/dots/arrangements.js';
+
+/** @import { Point } from '../../../draw/pen.js' */
+/** @import { Header } from '../../../pkg/types.js' */
+
+const STEPS = 120;
+/** How long a slice may keep the page busy before its last step, in ms. */
+const SLICE_MS = 15;
+/** A comparison shows two graphs. */
+const KEPT_LAYOUTS = 2;
+
+let layoutCount = 0;
+/** @type {ReturnType<typeof startLayout>[]} the most recently used first */
+let recentLayouts = [];
+
+/**
+ * There is no force against collisions, which would spread the nodes evenly and hide communities.
+ * @param {Header} header
+ */
+function startLayout({ n, edges }) {
+  // The simulation chooses the initial positions.
+  const nodes = range(n).map(() => ({ x: NaN, y: NaN }));
+  const simulation = forceSimulation(nodes).stop();
+  simulation
+    .alphaDecay(1 - simulation.alphaMin() ** (1 / STEPS))
+    .velocityDecay(0.25)
+    .force('link', forceLink(edges.map(([source, target]) => ({ source, target }))))
+    .force('charge', forceManyBody())
+    .force('x', forceX().strength(0.06))
+    .force('y', forceY().strength(0.06));
+  return { id: layoutCount++, nodes, edges, simulation, steps: 0 };
+}
+
+const layoutOf = memoizeWeak((/** @type {Header} */ header) => {
+  const layout =
+    recentLayouts.find(
+      ({ nodes, edges }) =>
+        nodes.length === header.n &&
+        edges.length === header.edges.length &&
+        edges.every(
+          ([one, other], i) => one === header.edges[i][0] && other === header.edges[i][1],
+        ),
+    ) ?? startLayout(header);
+  recentLayouts = [...new Set([layout, ...recentLayouts])].slice(0, KEPT_LAYOUTS);
+  return layout;
+});
+
+/**
+ * Computes what is missing of a graph's layout.
+ * @param {Header} header
+ * @returns {Generator<number>} the completed fraction after each slice
+ */
+export function* layOutInSlices(header) {
+  let start = performance.now();
+  const layout = layoutOf(header);
+  while (layout.steps < STEPS) {
+    if (performance.now() - start > SLICE_MS) {
+      yield layout.steps / STEPS;
+      start = performance.now();
+    } else {
+      layout.simulation.tick();
+      layout.steps += 1;
+    }
+  }
+}
+
+/**
+ * The layout of a graph, which is finished at once if necessary.
+ * @param {Header} header
+ * @returns {{ id: number, points: Point[] }} a number that identifies it, and coordinates from -1 to 1
+ */
+export function forceLayout(header) {
+  Array.from(layOutInSlices(header));
+  const { id, nodes } = layoutOf(header);
+  return { id, points: normalizePositions(nodes) };
+}

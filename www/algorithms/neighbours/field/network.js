@@ -1,0 +1,105 @@
+// The renderer for a vote on a large network. It is the field with its panels and its brush, but the
+// nodes are dots in a force layout, over faint edges.
+
+import { maxIndex } from 'd3-array';
+import { addPath } from '../../../draw/arrow.js';
+import { addShape } from '../../../draw/glyphs.js';
+import { boxCenter } from '../../../draw/text-layout.js';
+import { valueStyle } from '../../../draw/values.js';
+import { t } from '../../../i18n/index.js';
+import { groupBy } from '../../../trace/binary-search.js';
+import { clamp } from '../../../trace/clamp.js';
+import { listNeighbours } from '../../../trace/run.js';
+import { linkPath } from '../../../views/stage/links.js';
+import { forceLayout } from './force-layout.js';
+import { squareState } from './neighbour-panel.js';
+import {
+  drawBrushPreview,
+  drawPanels,
+  FAULTY_STYLES,
+  fieldRenderer,
+  focusNode,
+} from './renderer.js';
+
+/** @import { Pen, Size } from '../../../draw/pen.js' */
+/** @import { Frame, Renderer, Scene } from '../../../views/stage/scene.js' */
+
+/** The space around the network, in px. */
+const PADDING = 10;
+/** The edges of the node in the panel are emphasized if they are at most so many. */
+const EMPHASIZED_EDGES_MAX = 100;
+
+/** @type {Renderer<ReturnType<typeof layOut>>} */
+export const networkRenderer = {
+  ...fieldRenderer,
+  layOut,
+  drawBackground: drawEdges,
+  drawNodes(pen, frame) {
+    const { nodes, r } = frame.layout;
+    const neighbours = listNeighbours(frame.trace.header, focusNode(frame));
+    for (const other of neighbours.length > EMPHASIZED_EDGES_MAX ? [] : neighbours)
+      addPath(pen, linkPath(frame.layout, [focusNode(frame), other])).paint('link-related', {
+        width: 1,
+      });
+    for (const [state, ids] of groupBy(nodes.keys(), (id) =>
+      squareState(frame.run, frame.now, id),
+    )) {
+      const shape = state in FAULTY_STYLES ? 'square' : valueStyle(state).shape;
+      for (const id of ids) addShape(pen, shape, nodes[id].x, nodes[id].y, r);
+      pen.paint(FAULTY_STYLES[state] ?? `cell.${state}`);
+    }
+    drawBrushPreview(pen, frame);
+  },
+  drawForeground(pen, frame) {
+    const { layout } = frame;
+    const node = focusNode(frame);
+    pen.ellipse(layout.nodes[node].x, layout.nodes[node].y, layout.r + 4).paint('selected');
+    drawPanels(pen, frame);
+  },
+  legend(frame) {
+    const { n, edges } = frame.trace.header;
+    const caption = t('field-caption.network', { n, edges: edges.length });
+    return { ...fieldRenderer.legend(frame), captions: [caption] };
+  },
+};
+
+/**
+ * @param {Scene} scene
+ * @param {Size} size
+ */
+function layOut(scene, size) {
+  const { header } = scene.trace;
+  const field = fieldRenderer.layOut(scene, size);
+  const { id, points } = forceLayout(header);
+  const center = boxCenter(field.square);
+  const half = field.square.width / 2 - PADDING;
+  const nodes = points.map(({ x, y }) => ({ x: center.x + half * x, y: center.y + half * y }));
+  const r = clamp(0.5 * field.r, 1.8, 6);
+  const degrees = new Uint32Array(header.n);
+  for (const end of header.edges.flat()) degrees[end] += 1;
+  return {
+    ...field,
+    graphId: id,
+    nodes,
+    r,
+    columns: 1,
+    middle: maxIndex(degrees),
+    outline: { rx: r, ry: r, isBox: false },
+  };
+}
+
+/**
+ * Draws the edges, which are fainter the more there are.
+ * @param {Pen} pen
+ * @param {Frame<ReturnType<typeof layOut>>} frame
+ */
+function drawEdges(pen, { layout, trace }) {
+  const { edges } = trace.header;
+  const opacity = clamp(16 / Math.sqrt(edges.length), 0.08, 0.7);
+  pen.cached(`edges ${layout.graphId} ${layout.square.width}`, layout.square, (pen) =>
+    pen.group({ opacity }, () => {
+      for (const ends of edges) addPath(pen, linkPath(layout, ends));
+      pen.paint('network-edge');
+    }),
+  );
+}
