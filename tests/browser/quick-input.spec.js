@@ -112,7 +112,7 @@ test('undo and Home apply to a change whose run has not arrived', async ({ page 
   await open(page, 'v=2&alg=om&n=4&t=1');
   await sendAtOnce(page, [MORE, MORE, 'Control+z', 'Home']);
   await expect(page.locator('[data-action=redo]')).toBeEnabled();
-  await showsRun(page, 'v=2&alg=om&n=5&t=1');
+  await showsRun(page, 'v=2&alg=om&n=5&faulty=3');
   await expect(page.locator('#timeline [role=slider]')).toHaveAttribute('aria-valuenow', '0');
 });
 
@@ -127,7 +127,7 @@ test('a value and an edge can be changed by keys within one frame', async ({ pag
 test('All settings has a change that was made just before it opened', async ({ page }) => {
   await open(page, 'v=2&alg=om&n=4&t=1');
   await sendAtOnce(page, [MORE, 'e']);
-  await expect(page.locator('#draft-text')).toHaveValue('v=2&alg=om&n=5&t=1');
+  await expect(page.locator('#draft-text')).toHaveValue('v=2&alg=om&n=5&faulty=3');
 });
 
 test('two quick lies in a lesson both count', async ({ page }) => {

@@ -152,6 +152,11 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     neighbours,
     'neighbours&n=16&graph=random&values=2&rounds=4&update=sync&own_vote=on&rule=two_thirds&t=1&strategy=stubborn&schedule=delay-5-to-11-msg-1-by-18ms,timeout-0-at-9ms&loss=0.15&seed=545',
   ],
+  [
+    'a large network',
+    neighbours,
+    'neighbours&n=260&graph=regular&degree=3&t=9&rounds=2&update=random',
+  ],
   ['too many nodes for a layout', neighbours, 'neighbours&n=2002&graph=regular&degree=3&rounds=1'],
   ['a vote on many values', neighbours, 'neighbours&n=64&values=8&update=sync&rounds=3'],
   [

@@ -29,11 +29,12 @@ function clusteredFraction(points, communities) {
 slowTest('four planted communities are four clusters, on the stage and in its figure', async () => {
   for (const seed of [1, 2, 3, 4]) {
     const { scenario, communities } = plantedCommunities(1000, 4000, seed);
-    const page = await pageWith(scenario);
+    const page = await pageWith(`${scenario}&shares=1,0`);
     const { run, layout } = stageOf(page).currentFrame();
     const figure = await availableFigures(run, page.store.state(), page).stage(true);
-    const dots = marksOf(figure.draw).filter(({ style }) => style.startsWith('cell.'));
-    for (const points of [layout.nodes, dots.slice(0, 1000)]) {
+    // All nodes hold A, so their dots are the triangles of one path.
+    const path = marksOf(figure.draw).find(({ style }) => style === 'cell.a') ?? assert.fail();
+    for (const points of [layout.nodes, path.points.filter((_, i) => i % 3 === 0)]) {
       const fraction = clusteredFraction(points, communities);
       assert.ok(fraction > 0.95, `${fraction} with seed ${seed}`);
     }

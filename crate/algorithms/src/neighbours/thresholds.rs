@@ -87,5 +87,5 @@ fn threshold(voting: &VotingConfig, degree: u16, own: Value) -> u16 {
         let counts = VoteCounts::of(votes.chain(voting.own_vote.then_some(own)));
         counts.winner(voting, || unreachable!("no tie is broken at random")).unwrap_or(own).0 == 0
     };
-    Vec::from_iter(0..=degree).partition_point(ends_with_a) as u16
+    (0..=degree).collect::<Vec<_>>().partition_point(ends_with_a) as u16
 }

@@ -96,15 +96,17 @@ const network = fact(
       'the edges',
     );
     const dots = take(pictures.stage, /^(cell\.|field-liar|ground$)/, isInField(moment));
-    nodes.forEach(({ x, y }, node) => {
-      const dot = dots[node];
-      const look = { 'field-liar': 'liar', ground: 'crashed' }[dot.style] ?? colourOf(dot);
-      expect(
-        [look, Math.hypot(dot.x - x, dot.y - y) < 3],
-        [lookOf(run, tick, node), true],
-        `node ${node}`,
-      );
+    // The dots of one state are one path, in which each has equally many corners.
+    const drawn = dots.flatMap((mark) => {
+      const look = { 'field-liar': 'liar', ground: 'crashed' }[mark.style] ?? colourOf(mark);
+      const ids = run.nodes.filter((node) => lookOf(run, tick, node) === look);
+      const corners = mark.points.length / ids.length;
+      return ids.filter((node, i) => {
+        const { x, y } = mark.points[i * corners] ?? {};
+        return Math.hypot(x - nodes[node].x, y - nodes[node].y) < 9;
+      });
     });
+    expect(drawn.length, nodes.length, 'the right dots');
   },
 );
 
