@@ -82,7 +82,7 @@ for (const [name, text] of Object.entries(RUNS)) {
   await measurePage(
     [{ what: `A frame with ${name}, p95`, goal: FRAME }],
     async (page, url) => [quantile(await play(page, url, text), 0.95)],
-    1,
+    5,
   );
 }
 

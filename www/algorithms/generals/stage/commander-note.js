@@ -43,12 +43,15 @@ export function placeCommanderNote(frame, obstacles) {
     .flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
   /** @param {Box} box */
   function isSuitable(box) {
-    const distances = layout.nodes.map(({ boxes }) =>
-      distanceBetween(boxCenter(box), boxCenter(boxes[0])),
-    );
-    const isUnambiguous = distances.every(
-      (one, id) => id === commander || one > distances[commander] + size,
-    );
+    // The note must be nearest both to its camp's flag and to its tents.
+    const isUnambiguous = [0.1, 0.5].every((depth) => {
+      const distances = layout.nodes.map(({ x, boxes: [{ y, height }] }) =>
+        distanceBetween(boxCenter(box), { x, y: y + depth * height }),
+      );
+      return distances.every(
+        (one, id) => id === commander || one > distances[commander] + size / 2,
+      );
+    });
     // The riders of the whole run's commander leave downwards.
     return isUnambiguous && (branch || box.y < camp.y + camp.height);
   }

@@ -62,11 +62,9 @@ const strip = fact(
       const own = pictures.stage.find(
         ({ data, style }) => data.node === miner && style.includes('.'),
       );
-      return run.nodes.length > 8 ||
-        run.nodes.some((node) => run.isByzantine(run.end, node)) ||
-        !own
-        ? 'g'
-        : colourOf(own);
+      if (run.nodes.length > 8 || run.faultyAtStart.length > 0) return 'g';
+      // A miner that has turned attacker has a red disc, but its earlier blocks keep their colour.
+      return own ? colourOf(own) : 'gdechfba'[miner];
     };
     const middle = (frames[0][0].y + frames[0][1].y) / 2;
     const drawn = cells.map(
