@@ -252,7 +252,8 @@ export function createLessonOpener(
 /** @typedef {ReturnType<typeof createLessonController>} LessonController */
 
 /**
- * Plays from the tick at which a step begins. A run that a chart hides goes to its end at once.
+ * Plays from the tick at which a step begins. If the step shows a chart in place of the run, jumps
+ * to the run's end instead.
  * @param {Store} store
  * @param {Step} step
  */

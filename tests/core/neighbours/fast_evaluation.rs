@@ -59,7 +59,8 @@ fn any_vote(seed: u64) -> String {
         return format!("alg=majority&{shared}{network}");
     }
     let graph = pick.one_of(&["random", "random", "ring", "grid", "complete", "star"]);
-    let (update, p) = (pick.one_of(choices("neighbours", "update")), pick.between(0, 100));
+    let update = pick.one_of(choices("neighbours", "update"));
+    let p = pick.between(0, 100);
     let settings = format!("graph={graph}&p={p}%&update={update}&{}", whom_to_ask(&mut pick));
     format!("alg=neighbours&{shared}{network}&{settings}")
 }

@@ -52,8 +52,8 @@ export function countFinishedRounds({ index: { votes }, report: { limit } }, tic
 }
 
 /**
- * Names a moment by its round and turn. Timed faults are given in milliseconds, so a vote that has
- * any keeps those.
+ * Names a moment by its round and turn. Returns null for a vote with timed faults, whose moments
+ * stay in milliseconds, as in its schedule.
  * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['timeText']>}
  */
 export function turnText(run, tick) {

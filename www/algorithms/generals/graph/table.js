@@ -59,7 +59,8 @@ const voteGrid = memoizeWeak((/** @type {Graph['run']} */ run) => {
 });
 
 /**
- * The columns of the traitors, once at least two loyal lieutenants have all their votes in them.
+ * For each traitor's column, whether all loyal lieutenants count the same vote in it. A column is
+ * omitted while a vote is missing, and all are omitted with fewer than two loyal lieutenants.
  * OM(m) works if it gives each traitor the same vote everywhere.
  * @param {import('../../../views/stage/scene.js').Scene} scene
  * @returns {{ column: number, isEqual: boolean }[]}

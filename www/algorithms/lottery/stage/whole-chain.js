@@ -130,7 +130,7 @@ const stripStyle = (tree, { miner, isByAttacker }, kind) =>
     : `${kind}.${minerHue(tree, tree.scene.layout.form === 'dots' ? 0 : miner)}`;
 
 /**
- * The ranges of consecutive heights that the tree shows, from a first height on.
+ * The ranges of consecutive heights that the tree shows. Heights below `first` are ignored.
  * @param {PlacedTree} tree
  * @param {number} first
  */

@@ -131,8 +131,8 @@ export const neighbourRenderer = {
 };
 
 /**
- * In a sampled vote, most votes are never counted, and would hide the few that are. So only those
- * travel that the user points at, or that a fault hits.
+ * In a sampled vote, most votes are never counted, and would hide the few that are. So a vote in
+ * flight is drawn only if it is selected, hovered or affected by a fault.
  * @type {NonNullable<Renderer['messageFilter']>}
  */
 function messageFilter(scene) {
