@@ -1,7 +1,7 @@
 // How long a frame takes in Chromium while two thousand messages are under way, and in a long lottery.
 
 import { measureFrames } from './support/playback.js';
-import { FRAME, quantile } from './support/rows.js';
+import { FRAME } from './support/rows.js';
 import { measurePage } from './support/sites.js';
 
 /** Two thousand and more messages at once. */
@@ -14,25 +14,9 @@ const RIDING = 1900;
 
 /** @typedef {import('@playwright/test').Page} Page */
 
-/** In the page, before its own scripts: notes when animation frames come, and with how many. */
-function watch() {
-  /** @type {{ frames: number[], riding: number[] }} */
-  const watched = { frames: [], riding: [] };
-  Object.assign(window, { watched });
-  const ask = window.requestAnimationFrame.bind(window);
-  let last = 0;
-  window.requestAnimationFrame = (callback) =>
-    ask((now) => {
-      callback(now);
-      const stage = document.querySelector('#stage');
-      const riding = (stage && Reflect.get(stage, 'drawn')?.length) ?? 0;
-      if (last > 0) {
-        watched.frames.push(now - last);
-        watched.riding.push(riding);
-      }
-      last = now;
-    });
-}
+/** @param {Page} page */
+const ridingCount = (page) =>
+  page.locator('#stage').evaluate((el) => Number(Reflect.get(el, 'drawn').length));
 
 /**
  * A moment at which most ride, and how slowly to play so that they still do at the end.
@@ -45,8 +29,8 @@ async function seekCrowd(page) {
   for (let share = 0.02; share < 0.98; share += 0.04) {
     await slider.click({ position: { x: width * share, y: 12 } });
     await page.waitForTimeout(60);
-    const riding = await page.locator('#stage').evaluate((el) => Reflect.get(el, 'drawn').length);
-    if (Number(riding) > best.riding) best = { share, riding: Number(riding) };
+    const riding = await ridingCount(page);
+    if (riding > best.riding) best = { share, riding };
   }
   await slider.click({ position: { x: width * best.share, y: 12 } });
   await page.getByRole('combobox', { name: 'Speed' }).selectOption('0.25');
@@ -57,31 +41,23 @@ async function seekCrowd(page) {
  * @param {Page} page
  * @param {string} site
  * @param {string} text
- * @returns {Promise<number[]>} how long the frames with a crowd took, in ms
  */
 async function play(page, site, text) {
-  await page.addInitScript(watch);
   await page.goto(`${site}#${text}`);
   await page.locator('[data-digest]').first().waitFor();
   const most = await seekCrowd(page);
   if (most < RIDING) throw new Error(`at most ${most} messages ride at once`);
   await page.waitForTimeout(500);
-  await page.evaluate(() => {
-    const { frames, riding } = /** @type {any} */ (window).watched;
-    frames.length = riding.length = 0;
-  });
-  await page.getByRole('button', { name: 'Play', exact: true }).click();
-  await page.waitForTimeout(WATCHED_MS);
-  const { frames, riding } = await page.evaluate(() => /** @type {any} */ (window).watched);
-  return frames.filter(
-    (/** @type {number} */ _, /** @type {number} */ i) => riding[i] >= RIDING && i > 2,
-  );
+  return measureFrames(page, WATCHED_MS, RIDING);
 }
 
 for (const [name, text] of Object.entries(RUNS)) {
   await measurePage(
-    [{ what: `A frame with ${name}, p95`, goal: FRAME }],
-    async (page, url) => [quantile(await play(page, url, text), 0.95)],
+    [
+      { what: `A frame with ${name}, p95`, goal: FRAME },
+      { what: `Processor time of a frame with ${name}` },
+    ],
+    (page, url) => play(page, url, text),
     5,
   );
 }

@@ -77,6 +77,8 @@
  * @property {(run: Run, tick: number) => string} [status] summarizes the state of the run in one
  *   sentence, such as how many nodes have decided. The sentence is shown above the stage once it
  *   has changed since the last Story entry
+ * @property {(run: Run, state: State) => string | null} [excerptText] names the part of the run
+ *   that the user has selected, if the stage shows only that part. It replaces the headline
  * @property {(run: Run, event: RunEvent) => EventWording} [eventWording] algorithm-specific wording
  *   for the description of an event
  * @property {(run: Run, event: number) => number | undefined} [roundOf] the round to which an event

@@ -3,7 +3,10 @@
 // Shostak and Pease 1982, section 3, step 2).
 
 import { range } from 'd3-array';
+import { t } from '../../i18n/index.js';
 import { memoizeLast } from '../../trace/memoize.js';
+import { nodePhrase } from '../../ui/names.js';
+import { buildScene } from '../../views/stage/scene.js';
 import { COMMANDER, hasTree, messagesTo, usesFlatMajority } from './orders.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -54,6 +57,18 @@ export function selectedBranch(scene) {
   const name =
     options.branch ?? (remarked && remarked !== followedNode && branchName([COMMANDER, remarked]));
   return name && hasBranches(scene) ? parseBranch(run, name) : null;
+}
+
+/**
+ * Names the branch that the user has selected.
+ * @param {Run} run
+ * @param {import('../../store/state.js').State} state
+ */
+export function branchText(run, state) {
+  const branch = state.stage.branch && selectedBranch(buildScene(run, state));
+  if (!branch) return null;
+  const node = nodePhrase(run.trace.header, branch.commander);
+  return t('stage-branch.headline', { node, m: branch.m });
 }
 
 /**

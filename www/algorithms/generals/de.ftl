@@ -268,6 +268,7 @@ stage-army =
     .r = zieht ab
 stage-branch = Fahnen: Befehle von { $node } im OM({ $m })
     .commander = Befehlshaber von OM({ $m })
+    .headline = Das Bild zeigt einen Ast: ein OM({ $m }) mit { $node } als Befehlshaber.
 stage-conflict = ungleiche Befehle
 stage-conflict-or-lie = eine Lüge oder ungleiche Befehle
     .short = Verrat

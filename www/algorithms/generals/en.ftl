@@ -267,6 +267,7 @@ stage-army =
     .r = retreats
 stage-branch = Flags: the orders of { $node } in its OM({ $m })
     .commander = commander of OM({ $m })
+    .headline = The picture shows one branch: an OM({ $m }) with { $node } as its commander.
 stage-conflict = two different orders
 stage-conflict-or-lie = a lie, or two different orders
     .short = treason

@@ -6,6 +6,7 @@ import { t } from '../../i18n/index.js';
 import { describeValues } from '../../views/stage/frame.js';
 import { resultWithoutRun } from './stage/result.js';
 import { campRenderer } from './stage/renderer.js';
+import { branchText } from './branch.js';
 import { changesWithFaulty, controls } from './controls.js';
 import { details } from './details.js';
 import { exam } from './exam.js';
@@ -51,6 +52,7 @@ export default {
   },
   story,
   status,
+  excerptText: branchText,
   roundOf,
   eventWording: event,
   details,

@@ -51,6 +51,8 @@ export function entryHeadline({ text, failure, earlierFailure, isRemark } = { te
 export function currentHeadline(state, run) {
   if (!run || state.phase !== 'ready') return { text: noRunText(state) };
   if (isReplaying(state)) return { text: t('narration-replay') };
+  const excerpt = run.ui.excerptText?.(run, state);
+  if (excerpt) return { text: excerpt };
   if (state.headline) return state.headline;
   const entry = shownEntry(state, run);
   // An edit would describe only one of several runs that are shown side by side.

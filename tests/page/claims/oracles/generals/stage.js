@@ -234,6 +234,14 @@ export const oracles = [
       m === depthOf(run) - (branch.length - 1) &&
       [undefined, branch.at(-1)].includes(node),
   ),
+  sentence(
+    'The picture shows one branch: an OM({number}) with {node} as its commander.',
+    ({ run, branch }, m, node) =>
+      m === depthOf(run) - (branch.length - 1) && node === branch.at(-1),
+  ),
+  fact('the headline is about the branch that is shown', ({ passages, branch }, _, expect) =>
+    expect(passages[0].text.includes('one branch'), branch !== undefined),
+  ),
   fact(
     'the note about a commander is nearest to its camp',
     ({ pictures, nodes, branch }, _, expect) => {
