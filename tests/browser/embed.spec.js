@@ -4,6 +4,7 @@
 import { readFileSync } from 'node:fs';
 import { expect, test } from './support/test.js';
 import { openShare } from './support/header.js';
+import { deck } from '../../www/build/decks.js';
 import { pack } from '../../www/platform/packed-text.js';
 import { goal, lessonText, question } from '../page/support/lesson-texts.js';
 import { ATTACK, STOPPED, tour, TOURED, WATCH } from './support/attacks.js';
@@ -226,19 +227,24 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
 }) => {
   const wrong = troubles(page);
   const next = () => page.keyboard.press('PageDown');
+  const slides = [
+    { content: '', fragment: 'v=2&alg=om&n=7&t=2' },
+    { content: '', fragment: `lesson-text=${pack(lessonText(question(), goal()))}.1` },
+    { content: 'The end' },
+  ].map((slide) => ({ title: 'A slide', source: '', ...slide }));
+  // The first frame is loaded at once, and plays by itself.
+  const body = deck({ title: 'A deck', file: '', slides })
+    .replace('data-src', 'src')
+    .replace('slide=hold&amp;', '');
+  await page.route('**/slides.html', (route) => route.fulfill({ body, contentType: 'text/html' }));
+  await page.setViewportSize({ width: 1920, height: 1080 });
   await page.goto('./docs/slides.html');
-  await page.locator('iframe[data-src*=lesson]').evaluate(
-    (frame, text) => {
-      frame.dataset.src = frame.dataset.src?.replace(/lesson=.*/, `lesson-text=${text}.1`);
-    },
-    pack(lessonText(question(), goal())),
-  );
   await page.locator('.reveal.ready').waitFor();
 
   await next();
   const run = page.frameLocator('iframe').first();
   await expect(time(run)).not.toHaveAttribute('aria-valuenow', '0');
-  // Slides are enlarged, so the picture has twice the pixels.
+  // Slides are enlarged, so the picture has about twice the pixels.
   const pixels = (/** @type {HTMLCanvasElement} */ { width, clientWidth }) =>
     Math.round(width / clientWidth);
   await expect.poll(() => run.locator('.stage-canvas').evaluate(pixels)).toBe(2);
@@ -263,7 +269,7 @@ test('on slides, a run plays while it is shown, and Page Down leads through a le
     await expect(lesson.locator('.outcome')).toContainText(outcome);
     await next();
   }
-  await expect(page.locator('section.present h2')).toHaveText('Oral messages, OM(m)');
+  await expect(page.locator('section.present p')).toHaveText('The end');
   expect(wrong).toEqual([]);
 });
 

@@ -186,7 +186,7 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   page,
 }) => {
   await page.goto('./docs/slides.html#/2');
-  const frame = page.frameLocator('iframe[data-src*=lesson]');
+  const frame = page.frameLocator('iframe[data-src*=three-generals]');
   await frame.locator('[data-lesson=asking]').waitFor();
   const opening = page.waitForEvent('popup');
   await page.evaluate("Reveal.getPlugin('notes').open()");
@@ -196,7 +196,7 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
   await expect(frame.locator('body')).not.toHaveAttribute('data-lesson', 'asking');
   await expect(page.locator('section.present iframe[data-src*=lesson]')).toBeVisible();
   await speaker.keyboard.press('PageUp');
-  await expect(page.locator('section.present iframe[src*="n=7"]')).toBeVisible();
+  await expect(page.locator('section.present h2')).toHaveText('The problem');
 });
 
 test('no focused control takes the keys of a presenter @firefox', async ({ page }) => {
@@ -263,17 +263,30 @@ test('Page Down leaves a lesson that starts after its slide', async ({ page }) =
 
 test('the arrows of the deck cover no button of a frame', async ({ page }) => {
   await page.goto('./docs/slides.html#/2');
-  const frame = page.frameLocator('iframe[data-src*=lesson]');
+  const frame = page.frameLocator('iframe[data-src*=three-generals]');
   await frame.locator('[data-action=lesson-next]').waitFor();
   const edgesOf = (/** @type {Element[]} */ all) =>
     all.map((el) => el.getBoundingClientRect().toJSON());
   const arrows = await page.locator('.controls .enabled').evaluateAll(edgesOf);
   expect(arrows).toHaveLength(2);
+  const { y = 0, width = 0 } = (await frame.owner().boundingBox()) ?? {};
+  const zoom = width / Number(await frame.owner().getAttribute('width'));
   for (const button of await frame.locator('button:visible').evaluateAll(edgesOf)) {
-    // The deck magnifies the frame twice.
     const covering = arrows
-      .filter(({ left, right }) => left < 2 * button.right && right > 2 * button.left)
-      .filter(({ top, bottom }) => top < 2 * button.bottom && bottom > 2 * button.top);
+      .filter(({ left, right }) => left < zoom * button.right && right > zoom * button.left)
+      .filter(
+        ({ top, bottom }) => top < y + zoom * button.bottom && bottom > y + zoom * button.top,
+      );
     expect(covering).toEqual([]);
+  }
+});
+
+test('the view of a link fills the full screen, and then gives the page back', async ({ page }) => {
+  await page.goto(`./#view=diagram&${GENERALS}`);
+  await page.locator('.graph').waitFor();
+  for (const visible of [false, true]) {
+    await page.keyboard.press('f');
+    await expect(page.locator('#stage')).toBeVisible({ visible });
+    await expect(page.locator('#header')).toBeVisible({ visible });
   }
 });

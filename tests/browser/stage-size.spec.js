@@ -118,3 +118,21 @@ test('at 1366 x 768, Details shows the decision and the root of the tree without
     await expect(root, run).toBeInViewport({ ratio: 1 });
   }
 });
+
+test('at 1366 x 768 the badges keep their names, also beside Undo', async ({ page }) => {
+  await page.setViewportSize({ width: 1366, height: 768 });
+  for (const lang of ['en', 'de'])
+    for (const run of [
+      'om&n=4&m=1&faulty=0,3&strategy=equivocate',
+      'neighbours&n=9&t=3',
+      'lottery&n=8&t=1&strategy=private&power=0.45&confirmations=2',
+    ]) {
+      await page.goto('about:blank');
+      await page.goto(`./?lang=${lang}#v=2&alg=${run}`);
+      await page.locator('[data-action=another-run]').click();
+      await expect(page).toHaveURL(/seed=2/);
+      await page.locator('.track').press('End');
+      await expect(page.locator('[data-verdict=open]')).toHaveCount(0);
+      await expect(page.locator('[data-verdict]').last(), run).toBeInViewport({ ratio: 1 });
+    }
+});

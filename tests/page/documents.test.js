@@ -5,6 +5,7 @@
 import assert from 'node:assert/strict';
 import { existsSync, readFileSync, readdirSync } from 'node:fs';
 import { test } from 'node:test';
+import { deck, readOutlines } from '../../www/build/decks.js';
 import { groupsOfGuides, guide, headingId } from '../../www/build/guides.js';
 import { parse, run } from './support/core.js';
 import { slowTest } from './support/slow-test.js';
@@ -135,11 +136,15 @@ test('each result of the two notebooks links to runs on the same site', () => {
   }
 });
 
-test('the example deck has a slide for each link in the outline of the generals', () => {
-  const outline = guide('teaching').split('id="a-lecture-on-the-generals"')[1].split('</table>')[0];
-  const links = outline.match(/(?<=index\.html#)[^"]*/g) ?? assert.fail();
-  const deck = read(new URL('docs/slides.html', ROOT)).replaceAll('slide=hold&amp;', '');
-  assert.deepEqual(deck.match(/(?<=controls=basic&amp;)[^"]*/g), links);
+test('the three decks have a frame for each link of their outlines', () => {
+  const outlines = guide('teaching').split('id="a-lecture-on').slice(1);
+  const links = outlines.map((html) => html.split('</table>')[0].match(/(?<=index\.html#)[^"]*/g));
+  const decks = readOutlines(guide('teaching')).map(deck);
+  assert.equal(decks.length, 3);
+  assert.deepEqual(
+    decks.map((html) => html.match(/(?<=slide=\w+&amp;)[^"]*/g)),
+    links,
+  );
 });
 
 test('the build driver and Cargo have every command that the documents name', () => {

@@ -68,10 +68,12 @@ for (const scenario of SCENARIOS) {
   });
 }
 
-test('three rounds take few presses, and each round is a stop', () => {
+test('each turn of the first round is a stop, and then each round', () => {
   const { store, stops } = present(SCENARIOS[0]);
   const ticks = stops(1).map(({ now }) => now);
-  assert.ok(ticks.length <= 7, `${ticks.length} presses`);
+  const turns = [...(store.run()?.trace.turns.tick ?? [])];
+  assert.deepEqual(ticks.slice(0, 9), turns.slice(0, 9));
+  assert.ok(ticks.length <= 9 + 6, `${ticks.length} presses`);
   const ends = store.run()?.trace.header.round_spans.map(({ to }) => to) ?? [];
   assert.deepEqual(
     ends.map((tick) => ticks.includes(tick)),
@@ -152,4 +154,11 @@ test('a comparison has the stops of both runs, in both directions', async () => 
       assert.deepEqual(ticks, expected, first);
     }
   }
+});
+
+test('the story of figure 3 explains the general who has heard the lie', () => {
+  const { story } = present(
+    'v=2&alg=om&n=4&t=1&strategy=honest&messengers=lockstep&schedule=alter-3-to-2-round-2-says-r',
+  );
+  assert.match(String(story.find(({ text }) => text.includes('counted'))?.text), /^General 2/);
 });

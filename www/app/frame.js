@@ -7,7 +7,7 @@ import { t } from '../i18n/index.js';
 import { supportedLanguage } from '../i18n/preference.js';
 import { isFramed, prefersReducedMotion } from '../platform/browser.js';
 import { truncate } from '../trace/fields.js';
-import { VIEW_NAMES } from '../views/index.js';
+import { VIEW_NAMES, VIEWS } from '../views/index.js';
 import { handleClickerKey } from './keyboard.js';
 import { THEMES } from './theme.js';
 
@@ -20,7 +20,7 @@ import { THEMES } from './theme.js';
 const FRAME_PARAMETERS = {
   controls: ['full', 'basic', 'none'],
   autoplay: ['off', 'on'],
-  slide: ['play', 'hold'],
+  slide: ['play', 'hold', 'step'],
 };
 /**
  * The allowed values of the URL parameters for embedding, plus those of the parameter `view`, which
@@ -116,7 +116,7 @@ const DIRECTION_BY_CLICKER_KEY = new Map([
  * Connects the page to a surrounding reveal.js deck, which posts a message when the slide starts
  * and stops. Page Down and Page Up (a presenter's clicker) step through the run, and change the
  * slide once there are no steps left. A deck can also send these key names as messages, as
- * docs/slides.html does for the speaker view.
+ * build/deck.html does for the speaker view.
  * @param {Store} store
  * @param {Commands} commands
  * @param {Lessons} lessons
@@ -180,6 +180,21 @@ function submitFormsByScript() {
 }
 
 /**
+ * Lets the diagram or chart that a link opens fill the screen in full screen, as it fills a frame.
+ * @param {Store} store
+ * @param {string} view
+ */
+function presentInFullScreen(store, view) {
+  if (!['diagram', 'many-runs'].includes(VIEWS[view]?.tab)) return;
+  const { dataset } = document.documentElement;
+  document.addEventListener('fullscreenchange', () => {
+    const isOpen = store.state().view === view && !store.state().lesson;
+    if (document.fullscreenElement && isOpen) Object.assign(dataset, { few: '', view });
+    else for (const key of ['few', 'view']) delete dataset[key];
+  });
+}
+
+/**
  * Applies the URL parameters for embedding: `controls`, `autoplay` and `slide`.
  * @param {Store} store
  * @param {Commands} commands
@@ -190,10 +205,10 @@ export function applyFrameParameters(store, commands, lessons, query) {
   showParameterNotices(store, query);
   const controls = query.get('controls');
   const hasFewControls = controls === 'basic' || controls === 'none';
-  if (hasFewControls) {
-    const view = query.get('view') ?? 'stage';
-    Object.assign(document.documentElement.dataset, { few: '', controls, view });
-  }
+  const { dataset } = document.documentElement;
+  const view = query.get('view') ?? 'stage';
+  if (hasFewControls) Object.assign(dataset, { few: '', controls, view });
+  else presentInFullScreen(store, view);
   if (query.get('autoplay') === 'on' && !prefersReducedMotion()) {
     const runColumn = /** @type {Element} */ (document.querySelector('.run-column'));
     playWhileVisible(
@@ -203,7 +218,9 @@ export function applyFrameParameters(store, commands, lessons, query) {
     );
   }
   if (!isFramed()) return;
-  const waitsForClicker = query.get('slide') === 'hold';
+  const slide = query.get('slide');
+  const waitsForClicker = slide === 'hold' || slide === 'step';
+  if (waitsForClicker) dataset.slide = slide;
   connectToSlideDeck(store, commands, lessons, waitsForClicker);
   if (hasFewControls && !waitsForClicker) returnFocusAfterClicks(store);
   submitFormsByScript();

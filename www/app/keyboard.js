@@ -3,7 +3,7 @@
 import { html } from 'lit';
 import { SPEEDS } from '../store/state.js';
 import { TABS } from '../views/index.js';
-import { nextStop, stepAction } from '../views/story/step.js';
+import { nextStop, stepAction, stopAction } from '../views/story/step.js';
 import { t } from '../i18n/index.js';
 
 /** @import { Action } from '../store/state.js' */
@@ -44,19 +44,15 @@ const FULL_CONTROLS_SHORTCUTS = ['tab', 'undo', 'redo', 'settings', 'share', 'he
 const PRESENTER_SHORTCUTS = ['forward', 'back', 'skip', 'blank', 'fullscreen'];
 
 /**
- * Plays to the next stop of the run, or jumps there if the run is already playing or the stop is
- * behind the playhead.
+ * Goes to the next or the previous stop of the run.
  * @param {Store} store
  * @param {1 | -1} direction
  * @returns {boolean} false at either end of the run
  */
 export function goToStop(store, direction) {
-  const { playing, now } = store.state();
   const stop = nextStop(store, direction);
   if (!stop) return false;
-  store.dispatch(
-    stop.now > now && !playing ? { type: 'play', on: true, stop } : { type: 'seek', ...stop },
-  );
+  store.dispatch(stopAction(store.state(), stop));
   return true;
 }
 
@@ -73,6 +69,9 @@ export function handleClickerKey(store, commands, lessons, direction) {
     if ('inDeck' in document.documentElement.dataset)
       window.parent.postMessage(JSON.stringify({ method: direction === 1 ? 'next' : 'prev' }), '*');
   }
+  // A chart of many runs has no playhead.
+  if (document.documentElement.dataset.view === 'many-runs' && !store.state().lesson)
+    return turnSlide();
   // A lesson bypasses the edit queue, because opening a step drops all input that waits there.
   if (!store.state().lesson) commands.afterRun(() => goToStop(store, direction) || turnSlide());
   else if (!lessons.advance(direction)) turnSlide();

@@ -5,6 +5,7 @@ import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import { micromark } from 'micromark';
 import { gfmTable, gfmTableHtml } from 'micromark-extension-gfm-table';
+import { deck, readOutlines } from './decks.js';
 
 const ROOT = new URL('../../', import.meta.url);
 /**
@@ -13,8 +14,8 @@ const ROOT = new URL('../../', import.meta.url);
  */
 const LINKED_PAGE = JSON.parse(readFileSync(new URL('package.json', ROOT), 'utf8')).homepage;
 /** The files that the guides link to. Their pictures are found in their HTML. */
-const LINKED_FILES = ['notebooks/agreement.ipynb', 'slides.html'];
-/** The files of reveal.js that the example slide deck needs. */
+const LINKED_FILES = ['notebooks/agreement.ipynb'];
+/** The files of reveal.js that the slide decks need. */
 const REVEAL = ['dist/reveal.js', 'dist/reveal.css', 'dist/plugin/notes.js', 'LICENSE'];
 
 /** @typedef {{ name: string, title: string, about: string }} Entry */
@@ -67,6 +68,7 @@ export const groupsOfGuides = () =>
 export const guide = (name) =>
   toHtml(read(`docs/${name}.md`))
     .replace(/(href="\w+)\.md(?=["#])/g, '$1.html')
+    .replaceAll(`href="${LINKED_PAGE}docs/`, 'href="')
     .replaceAll(`href="${LINKED_PAGE}`, 'href="../index.html')
     .replace(/<table>[^]*?<\/table>/g, '<div class="table">$&</div>')
     .replace(/<(h[123])>(.*?)<\/\1>/g, (_, tag, title) => {
@@ -147,6 +149,7 @@ export function writeGuides(site) {
   write('guides.css', ['tokens', 'guides'].map((name) => read(`www/style/${name}.css`)).join('\n'));
   write('icon.svg', read('www/icon.svg'));
   for (const path of LINKED_FILES) copy(path);
+  for (const outline of readOutlines(guide('teaching'))) write(outline.file, deck(outline));
   for (const path of REVEAL) {
     cpSync(
       new URL(`node_modules/reveal.js/${path}`, ROOT),

@@ -1,26 +1,60 @@
 // What Page Down and Page Up do in a lesson. A presenter's clicker sends these keys.
 
+import { isLockstep } from '../trace/lockstep.js';
+import { displayedStory } from '../views/story/displayed.js';
+import { stopAction } from '../views/story/step.js';
+
 /** @import { Store } from '../store/store.js' */
 /** @import { LessonController } from './controller.js' */
 
 /**
- * Handles Page Down or Page Up in a lesson. Page Down first reveals the step's answer or solution,
- * and then goes to the next step.
+ * The tick at which playback stops for each remark. In lockstep, a remark announces a round, so the
+ * round plays first. The last remark stays until the end of the run.
+ * @param {Store} store
+ */
+function remarkStops(store) {
+  const run = store.run();
+  const remarks = displayedStory(store.state(), run).filter(({ isRemark }) => isRemark);
+  const isRounds = run && isLockstep(run.trace.header);
+  return remarks.map(({ tick }, i) => {
+    if (!remarks[i + 1]) return store.state().ticks;
+    return isRounds ? remarks[i + 1].tick - 1 : tick;
+  });
+}
+
+/**
+ * Makes a run that has just begun to play stop at its first remark.
+ * @param {Store} store
+ */
+function stopAtFirstRemark(store) {
+  const state = store.state();
+  const now = remarkStops(store).find((tick) => tick >= state.now);
+  if (state.playing && now !== undefined)
+    store.dispatch(stopAction({ ...state, playing: false }, { now }));
+}
+
+/**
+ * Handles Page Down or Page Up in a lesson. Page Down reveals the step's answer or solution, leads
+ * through its remarks, and then goes to the next step.
  * @param {Store} store
  * @param {LessonController} control
  * @param {1 | -1} direction
- * @returns {boolean} false at either end of the lesson
+ * @param {boolean} [isSingleStep] true on a slide that shows only the current step
+ * @returns {boolean} false at either end of what is shown
  */
-export function handleClickerPress(store, { lesson, answer, showSolution, go }, direction) {
-  const { lesson: lessonState, ticks } = store.state();
-  const steps = lesson()?.steps ?? [];
-  if (!lessonState || !steps[lessonState.step]) return false;
-  const { step, phase } = lessonState;
-  if (direction === -1 || phase === 'done') {
-    if (!steps[step + direction]) return false;
-    go(step + direction);
-  } else if (phase === 'asking' && steps[step].question) answer(null);
-  else if (phase === 'playing') store.dispatch({ type: 'seek', now: ticks });
-  else if (phase !== 'checking') showSolution();
+export function handleClickerPress(store, control, direction, isSingleStep = false) {
+  const state = store.state();
+  const steps = control.lesson()?.steps ?? [];
+  if (!state.lesson || !steps[state.lesson.step]) return false;
+  const { step, phase } = state.lesson;
+  const nextRemark = remarkStops(store).find((tick) => tick > state.now);
+  const pause = () => stopAtFirstRemark(store);
+  if (direction === -1 || (phase === 'done' && nextRemark === undefined)) {
+    if (isSingleStep || !steps[step + direction]) return false;
+    control.go(step + direction).then(pause);
+  } else if (phase === 'asking' && steps[step].question) control.answer(null).then(pause);
+  else if (phase === 'playing' || phase === 'done')
+    store.dispatch(stopAction(state, { now: nextRemark ?? state.ticks }));
+  else if (phase !== 'checking') control.showSolution().then(pause);
   return true;
 }

@@ -35,7 +35,7 @@ import { requestErrorText } from '../i18n/core-texts.js';
 /** @import { Progress } from './progress.js' */
 
 /**
- * @typedef {{ commands: Commands, progress: Progress, prefersReducedMotion: () => boolean,
+ * @typedef {{ commands: Commands, progress: Progress, mayAutoplay: () => boolean,
  *   loadLesson: (name: string) => Promise<Lesson> }} Services
  */
 /** @typedef {ReturnType<typeof createLessonOpener>} Opener */
@@ -131,10 +131,7 @@ async function resumeStep(store, commands, step, { lesson, opened, now, playing 
  * @param {Store} store
  * @param {Services} services
  */
-export function createLessonOpener(
-  store,
-  { commands, loadLesson, progress, prefersReducedMotion },
-) {
+export function createLessonOpener(store, { commands, loadLesson, progress, mayAutoplay }) {
   /** @type {Lesson | null} the open lesson; null if its text has errors */
   let lesson = null;
   /** @type {Map<string, State>} the last state of each step, until the lessons are closed */
@@ -183,7 +180,7 @@ export function createLessonOpener(
     const lastState = lastStates.get(key);
     if (lastState && hasUserResponded(lastState))
       return resumeStep(store, commands, lesson.steps[index], lastState);
-    const shouldPlay = !(question ?? goal ?? trial) && !prefersReducedMotion();
+    const shouldPlay = !(question ?? goal ?? trial) && mayAutoplay();
     const isOpen = await openStepRun(store, commands, lesson.steps[index], scenario, shouldPlay);
     if (isOpen && goal?.against && hasLabelForEachLie(store, goal)) {
       store.dispatch({ type: 'lesson', change: { hasLieLabels: true } });
@@ -453,7 +450,7 @@ export function createLessonController(store, { commands, progress, opener, name
    * plays the next untried choice. Otherwise it applies the author's solution, or ends a task that
    * is deliberately unsolvable.
    */
-  function showSolution() {
+  async function showSolution() {
     const triedValues = state().attempts.map(({ value }) => value);
     const next = step().trial?.choices.find(({ value }) => !triedValues.includes(value));
     if (next) return attempt(next);

@@ -32,11 +32,12 @@ const TEXT_BYTES_MAX = 1024 * 1024;
  */
 export function startLessons(el, store, { commands, documents, firstRun }) {
   const progress = createProgress(documents);
+  const { slide } = document.documentElement.dataset;
   const opener = createLessonOpener(store, {
     commands,
     progress,
     loadLesson,
-    prefersReducedMotion,
+    mayAutoplay: () => !slide && !prefersReducedMotion(),
   });
   const control = createLessonController(store, {
     commands,
@@ -79,6 +80,6 @@ export function startLessons(el, store, { commands, documents, firstRun }) {
     },
     openFile: control.openFile,
     list: () => lessonList(progress, open),
-    advance: (/** @type {1 | -1} */ by) => handleClickerPress(store, control, by),
+    advance: (/** @type {1 | -1} */ by) => handleClickerPress(store, control, by, slide === 'step'),
   };
 }

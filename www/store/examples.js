@@ -3,7 +3,7 @@
 // the key `example-<name>`, and the order of those keys in the English file is the order of the
 // list.
 
-import { inEnglish, translationKeySuffixes, t } from '../i18n/index.js';
+import { hasTranslation, inEnglish, translationKeySuffixes, t } from '../i18n/index.js';
 import SCENARIOS from '../pkg/examples.json' with { type: 'json' };
 import { memoizeLast } from '../trace/memoize.js';
 import { isSameRunScenario, withParams } from '../trace/scenario.js';
@@ -16,6 +16,7 @@ import { isSameRunScenario, withParams } from '../trace/scenario.js';
  *   or `programs`; used to choose the algorithm's UI
  * @property {string} title
  * @property {string} description a sentence that says what to look for in the run
+ * @property {string} [ending] replaces the Story's last sentence, where that would miss the point
  * @property {string} text the scenario
  */
 
@@ -28,6 +29,7 @@ export const EXAMPLES = translationKeySuffixes('example-').flatMap((name) =>
     ...scenario,
     title: t(`example-${name}`),
     description: t(`example-${name}.text`),
+    ending: hasTranslation(`example-${name}.end`) ? t(`example-${name}.end`) : undefined,
     text: withParams(scenario.text, { title: inEnglish(`example-${name}`) }),
   })),
 );

@@ -20,6 +20,8 @@ import { resultWithoutRun } from './placeholder.js';
 
 /** A badge's font size, and its width apart from the text (icon, padding and gap), in px. */
 const BADGE_DIMENSIONS = { size: 13, frame: 40 };
+/** In less room, in px, the badges get no second row. */
+const TWO_ROWS_WIDTH_MIN = 320;
 
 /**
  * Explains a violation, with values written as on the stage. An algorithm can override the wording
@@ -160,6 +162,25 @@ function shownBadges(state, run) {
 }
 
 /**
+ * The number of rows into which badges wrap; Infinity if one is too wide for any row.
+ * @param {Badge[]} all
+ * @param {number} width in px
+ */
+function countRows(all, width) {
+  let rows = 1;
+  let used = 0;
+  for (const { label } of all) {
+    const needed = estimateTextWidth(label, BADGE_DIMENSIONS.size) + BADGE_DIMENSIONS.frame;
+    if (needed > width) return Infinity;
+    used += needed;
+    if (used <= width) continue;
+    rows += 1;
+    used = needed;
+  }
+  return rows;
+}
+
+/**
  * Renders the row of badges. If they do not fit, it shows one summary badge that opens the full
  * list.
  * @param {State} state
@@ -168,9 +189,7 @@ function shownBadges(state, run) {
  */
 export function verdicts(state, run, width = Infinity) {
   const all = shownBadges(state, run);
-  const labels = all.map(({ label }) => label).join('');
-  const isNarrow =
-    estimateTextWidth(labels, BADGE_DIMENSIONS.size) + all.length * BADGE_DIMENSIONS.frame > width;
+  const isNarrow = countRows(all, width) > (width < TWO_ROWS_WIDTH_MIN ? 1 : 2);
   const summary = isNarrow && summaryBadge(all);
   const changedNames = state.stage.changedResults?.properties ?? [];
   const button = summary

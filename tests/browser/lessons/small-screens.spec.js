@@ -67,7 +67,7 @@ for (const screen of PHONES) {
     await page.setViewportSize(screen);
     const sideMin = (2 / 3) * Math.min(screen.width, screen.height);
     const picture = page.locator(
-      '#stage :is(canvas:not(.legend), .inbox, .step-body:has(.replicated-logs, .block-card)):visible',
+      '#stage :is(canvas:not(.legend), .step-body:has(.inbox:not([data-strip]), .replicated-logs, .block-card, .runs-figure)):visible',
     );
     for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SAMPLE) {
       await page.goto('about:blank');
@@ -77,17 +77,20 @@ for (const screen of PHONES) {
       const [name, number] = step.split('.');
       const count = lessonOf(name).steps[+number - 1].show.worlds.length === 2 ? 2 : 1;
       await expect(picture, step).toHaveCount(count);
-      const choices = await page.locator('.pictures button').all();
+      // Inboxes below a picture take some of its room.
+      const hasInboxes = await page.locator('[data-strip], .world-inboxes').count();
+      const share = hasInboxes || count === 2 ? 0.5 : 1;
+      const choices = await page.locator('.pictures button:visible').all();
       for (const choice of choices.length > 0 ? choices : [null]) {
         await choice?.click();
         await expect(picture, step).toHaveCount(count);
         for (const one of await picture.all()) {
           await expect(one, step).toBeInViewport({ ratio: 0.99 });
           const { width = 0, height = 0 } = (await one.boundingBox()) ?? {};
-          expect(Math.min(width, height), step).toBeGreaterThanOrEqual(sideMin / count);
+          expect(Math.min(width, height), step).toBeGreaterThanOrEqual(share * sideMin);
         }
       }
-      const isAsking = (await page.locator('[data-lesson=asking]').count()) > 0;
+      const isAsking = (await page.locator('[data-lesson=asking], [data-chart]').count()) > 0;
       if (!isAsking) await expect(page.locator('.track'), step).toBeInViewport({ ratio: 1 });
     }
   });

@@ -96,8 +96,9 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
     ]) {
       await page.goto(`./${address}#lesson=${step}`);
       await page.locator(part).last().waitFor({ state: 'attached' });
-      // A narrow stage shows one picture at a time.
-      await page.locator('.pictures button').last().click();
+      // A narrow stage shows one world at a time, and a low one either the map or the tree.
+      if (step === 'three-generals.3' || (step === 'oral-messages.2' && height < 760))
+        await page.locator('.pictures button').last().click();
       await expect(page.locator(part).last()).toBeInViewport({ ratio: 0.99 });
     }
   }

@@ -134,7 +134,7 @@ test('only a step without a task plays by itself, and not if the reader wants le
         commands: /** @type {any} */ ({ openRun, closeRun() {}, queryOnce: async () => null }),
         progress: createProgress(createDocuments(null)),
         loadLesson: async () => parseLesson(text),
-        prefersReducedMotion: () => prefersReducedMotion,
+        mayAutoplay: () => !prefersReducedMotion,
       },
     ).open('lottery', step);
     return isPlaying;

@@ -37,7 +37,7 @@ async function openTab({ text = TEXT, core = CORE } = {}) {
   };
   const control = createLessonController(store, {
     ...services,
-    opener: createLessonOpener(store, { ...services, prefersReducedMotion: () => true }),
+    opener: createLessonOpener(store, { ...services, mayAutoplay: () => false }),
   });
   await control.openText(text, 0);
   const state = () => /** @type {LessonState} */ (store.state().lesson);

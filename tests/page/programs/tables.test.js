@@ -3,6 +3,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { currentHeadline } from '../../../www/views/story/headline.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { describeNode } from '../../../www/views/stage/frame.js';
 import { recordOf } from '../claims/record.js';
@@ -120,6 +121,11 @@ test('G3 tells each general a different number, and the loyal ones get (1, 2, un
     assert.deepEqual(vectorOf(run, node), vector);
     assert.deepEqual(readCards(run.scenario, run.end, PHONE)[node].vector, ['1', '2', '?', '4']);
   }
+  const store = storeAt(example('vectors'), 1);
+  assert.match(
+    currentHeadline(store.state(), store.run()).text,
+    /same vector: \(1, 2, unknown, 4\)/,
+  );
   const spoken = describeNode(sceneAt(load(run.scenario), { now: run.end }), 0);
   assert.match(spoken, /vector \[1,2,unknown,4\].*from \[\[1,2,5,4\],[^…]*\]\]/);
 });

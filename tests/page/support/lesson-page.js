@@ -34,7 +34,7 @@ export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {
     commands,
     progress,
     loadLesson: async (name) => load(name),
-    prefersReducedMotion: () => prefersReducedMotion,
+    mayAutoplay: () => !prefersReducedMotion,
   });
   const control = createLessonController(store, {
     commands,

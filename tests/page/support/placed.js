@@ -169,12 +169,13 @@ function partsOf(picture) {
     ellipse(_x, _y, rx) {
       radius ||= rx;
     },
-    group({ x = 0, y = 0, scale = 1, data }, body) {
+    group({ x = 0, y = 0, scale = 1, opacity = 1, data }, body) {
       const [before, flew, outer] = [now, flies, radius];
       flies ||= data?.message !== undefined;
       now = { x: now.x + x * now.scale, y: now.y + y * now.scale, scale: now.scale * scale };
       [radius, label] = [0, null];
-      if (data?.arrow) isArrow = true;
+      // An army may stand on a faded arrow.
+      if (data?.arrow) isArrow = opacity === 1;
       body(pen);
       if (data?.arrow) isArrow = false;
       if (data?.node !== undefined && scale === 1) {

@@ -5,7 +5,9 @@
 import { range } from 'd3-array';
 import { html, noChange, nothing } from 'lit';
 import { ORIGIN } from '../../draw/points.js';
+import { boxCenter } from '../../draw/text-layout.js';
 import { t, tFor } from '../../i18n/index.js';
+import { memoizeLast } from '../../trace/memoize.js';
 import { defaultNode } from '../../trace/run.js';
 import { nodePhrase } from '../../ui/names.js';
 import { dropDown, selectOptions } from '../../ui/setting-fields.js';
@@ -26,6 +28,7 @@ import { forecastTable } from './received-counts.js';
 import { inboxTable, resultLine } from './inbox.js';
 import { COMMANDER, hasRelays, hasTree, usesFlatMajority } from './orders.js';
 import { orderName } from './signatures.js';
+import { arrangeCamps } from './stage/layout.js';
 import { drawOrder, shownLevels, treePicture } from './report-tree.js';
 
 /** @import { ReportTree } from '../../pkg/types.js' */
@@ -37,12 +40,36 @@ const TREE_HEIGHT = 800;
 const FIGURE_TREE_SIZE = { width: 750, height: 960, isFigure: true };
 /** Next to the stage, this much height is reserved for the text around the tree, in px. */
 const TEXT_HEIGHT = 170;
+/** On a narrower stage, in px, the inbox has no room beside the map. style.css has the same limit. */
+const BESIDE_WIDTH_MIN = 560;
+/** The least height of a window, in px, in which each kind of inbox fits below the map. */
+const STRIP_WINDOW_HEIGHT_MIN = { table: 441, tree: 760 };
+/** The height of a tree below the map, in px. */
+const STRIP_TREE_HEIGHT = 160;
+/** A typical size of the map beside an inbox, in px. */
+const MAP_SIZE = { width: 600, height: 520 };
+
+/**
+ * Whether the inbox is a strip below the map.
+ * @param {HTMLElement} el
+ * @param {'table' | 'tree'} kind
+ */
+const isStrip = (el, kind) =>
+  Number(el.closest('.stage')?.clientWidth) < BESIDE_WIDTH_MIN * textScale() &&
+  window.innerHeight >= STRIP_WINDOW_HEIGHT_MIN[kind] * textScale();
+
+/** On which side of the map a camp is, and how far down, in percent. */
+const campPlace = memoizeLast((/** @type {number} */ n, /** @type {number} */ node) => {
+  const { x, y } = boxCenter(arrangeCamps(n, MAP_SIZE).nodes[node].boxes[0]);
+  return { side: x > MAP_SIZE.width / 2 + 1 ? 'right' : 'left', top: (100 * y) / MAP_SIZE.height };
+});
 
 /**
  * The height available for the tree, in px.
  * @param {HTMLElement} el
  */
 function availableTreeHeight(el) {
+  if (isStrip(el, 'tree')) return STRIP_TREE_HEIGHT;
   const stage = el.closest('.stage');
   return stage ? Math.max(110, stage.clientHeight / textScale() - TEXT_HEIGHT) : TREE_HEIGHT;
 }
@@ -189,9 +216,11 @@ export const mount = defineView((host, { commands }) => {
       const isDeep = hasTree(run);
       const tree = isDeep ? queryTree({ report_tree: { tick: state.now, node } }) : null;
       treeToDraw = tree && { scene, tree };
+      const { side, top } = campPlace(run.trace.header.n, node);
       // Only lessons show the line with the vote counts and the decision. The tab "Details" already
       // states both in its explanation.
-      return html`<div class="inbox" ?data-deep=${isDeep} @click=${onClick}
+      return html`<div class="inbox" ?data-deep=${isDeep} ?data-strip=${isStrip(el, isDeep ? 'tree' : 'table')}
+        data-side=${side} .style=${`--camp: ${top}%`} @click=${onClick}
         >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(scene, node, tree, availableTreeHeight(el))}
         ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
     },

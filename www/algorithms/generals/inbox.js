@@ -106,7 +106,9 @@ export function inboxTable(run, tick, node) {
       const isTraitor = run.index.faults.isByzantine(tick, from);
       return html`<tr data-message=${id < 0 ? nothing : id}>
       <th scope="row" class=${classMap({ lie: isTraitor })}
-        >${capitalize(nodePhrase(header, from))}${isTraitor ? traitor : nothing}</th>
+        ><span class="world-long">${capitalize(nodePhrase(header, from))}</span
+        ><span class="world-short" aria-hidden="true">${from === COMMANDER ? icons.crown : from}</span
+        >${isTraitor ? traitor : nothing}</th>
       <td>${content}</td></tr>`;
     },
   );

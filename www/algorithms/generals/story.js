@@ -1,5 +1,6 @@
 // The Story of a run of the generals, the status line, and the wording of event descriptions.
 
+import { sort } from 'd3-array';
 import { t, tFor } from '../../i18n/index.js';
 import { groupBy } from '../../trace/binary-search.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
@@ -124,7 +125,7 @@ function relayEntries(run) {
     ...(isSigned(run) ? signatureEntries(run) : []),
     ...firstEventEntries(run, earlyRejections(run)),
     ...[...lateArrivals(run.trace).values()].slice(0, 1).map((event) => eventEntry(run, event)),
-    ...decisionEntries(run, generalsDecisions(run), (event) =>
+    ...decisionEntries(run, deceivedFirst(run, generalsDecisions(run)), (event) =>
       (isSigned(run) ? choiceText : voteText)(run, event),
     ),
   ];
@@ -139,6 +140,21 @@ const generalsDecisions = (run) =>
   honestDecisions(run).filter(
     (event) => !hasRelays(run) || run.trace.events.node[event] !== COMMANDER,
   );
+
+/**
+ * The Story explains only the first decision for each order. Of generals who decide at the same
+ * time, that should be one who was told a lie.
+ * @param {Run} run
+ * @param {number[]} decisions events
+ */
+function deceivedFirst({ trace: { events, messages }, index }, decisions) {
+  const deceived = new Set(Array.from(index.lies, (id) => messages.to[id]));
+  return sort(
+    decisions,
+    (event) => events.time[event],
+    (event) => !deceived.has(events.node[event]),
+  );
+}
 
 /**
  * The story entry that says which order the commander sends to which lieutenants.

@@ -6,6 +6,7 @@ import { plot } from '@observablehq/plot';
 import { html } from 'lit';
 import { live } from 'lit/directives/live.js';
 import { PRINT_PALETTE } from '../../draw/palette.js';
+import { estimateTextWidth } from '../../draw/pen.js';
 import { svgElement } from '../../draw/svg.js';
 import { FONT_SIZE_MIN } from '../../draw/text-layout.js';
 
@@ -33,8 +34,10 @@ const CHART_DIMENSIONS = {
   marginLeft: 48,
 };
 const EXPORT_WIDTH = 560;
-/** Roughly how many characters fit along an axis. */
-const AXIS_CHARACTERS = 52;
+const AXIS_LENGTH =
+  CHART_DIMENSIONS.width - CHART_DIMENSIONS.marginLeft - CHART_DIMENSIONS.marginRight;
+/** The font size of the labels in a narrow chart, where the style sheet enlarges them. */
+const LABEL_SIZE_MAX = 1.125 * FONT_SIZE_MIN;
 
 /**
  * Renders the radio button through which the user selects one point, cell or bar of a chart.
@@ -87,7 +90,8 @@ export function discreteScale(labels, label, places = [...labels.keys()]) {
  * @param {number} count the number of steps on the axis
  * @returns {number}
  */
-export const labelWidth = (text, count) => (text.length * count) / AXIS_CHARACTERS;
+export const labelWidth = (text, count) =>
+  (estimateTextWidth(text, LABEL_SIZE_MAX) * count) / AXIS_LENGTH;
 
 /**
  * Returns the width that one value occupies on a chart's axis, where 1 is the width that it would
@@ -112,6 +116,8 @@ export function selectableChart(options, name, label, rows) {
   const chart = plot({ ...CHART_DIMENSIONS, ...options });
   // Remove Plot's inline style element, which the content security policy forbids.
   chart.querySelector('style')?.remove();
+  // A size in the style sheet would grow with the page, and then once more with the chart.
+  chart.setAttribute('font-size', String(FONT_SIZE_MIN));
   chart.setAttribute('aria-hidden', 'true');
   /** @type {(row: Choice[], y: number) => unknown} */
   const renderRow = (row, y) =>

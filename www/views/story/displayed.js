@@ -68,7 +68,9 @@ const composeStory = memoizeLast(
     if (report && run.trace.header.program) return counterexampleStory(run, report);
     if (worlds?.length) return withRemarks(worldsStory(worlds), remarks || [], worlds, lastTick);
     const [start, ...rest] = run.ui.story(run);
-    const text = followedText(run, followed) ?? findExample(scenario)?.description ?? start.text;
+    const example = findExample(scenario);
+    if (example?.ending) rest.push({ .../** @type {Entry} */ (rest.pop()), text: example.ending });
+    const text = followedText(run, followed) ?? example?.description ?? start.text;
     return withRemarks([{ ...start, text }, ...rest], remarks || [], [run], lastTick);
   },
 );

@@ -22,6 +22,8 @@ const EVENT_PRIORITY = ['decide', 'mine', 'reorganise', 'hold', 'toss', 'lose', 
  * round.
  */
 const ROUND_STOPS_MAX = 20;
+/** If up to this many nodes take turns, Page Down stops at each turn of the first round. */
+const TURN_STOPS_MAX = 12;
 
 /**
  * The action for a single step: it seeks to the adjacent story entry or tick with an event,
@@ -60,10 +62,21 @@ function roundStops({ trace, index, ui }) {
       ...range(1, roundCount).map((round) => roundEndTick(round) - 1),
       roundEndTick(roundCount),
     ];
-  return roundCount <= ROUND_STOPS_MAX && !ui.roundOf
-    ? range(1, roundCount + 1).map(roundEndTick)
-    : [];
+  const { n, ticks, turn_ticks: turnTicks } = trace.header;
+  const turns = turnTicks && n <= TURN_STOPS_MAX ? range(1, n + 1).map((i) => i * turnTicks) : [];
+  const hasRoundStops = roundCount <= ROUND_STOPS_MAX && !ui.roundOf;
+  const rounds = hasRoundStops ? range(1, roundCount + 1).map(roundEndTick) : [];
+  return [...turns.filter((tick) => tick < ticks), ...rounds];
 }
+
+/**
+ * Plays to a stop, or jumps there if the run is already playing or the stop is not ahead.
+ * @param {import('../../store/state.js').State} state
+ * @param {Stop} stop
+ * @returns {Action}
+ */
+export const stopAction = ({ now, playing }, stop) =>
+  stop.now > now && !playing ? { type: 'play', on: true, stop } : { type: 'seek', ...stop };
 
 /** @param {Run} run */
 const allStops = (run) => [

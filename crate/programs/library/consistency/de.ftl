@@ -12,6 +12,8 @@ about-consistency = Interaktive Konsistenz
 example-consistency-vectors = Der Austausch von Vektoren
     .text = G3 nennt jedem General eine andere Zahl, doch alle loyalen erhalten
         (1, 2, unknown, 4).
+    .end = Alle loyalen Generäle haben denselben Vektor: (1, 2, unknown, 4). Keine Zahl hat darin die
+        Mehrheit.
 example-consistency-holds = Jeder General beobachtet
     .text = Jeder General ist für Angriff (A) oder Rückzug (R). Einer lügt, doch alle loyalen planen
         den Angriff.

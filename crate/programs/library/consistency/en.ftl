@@ -10,5 +10,6 @@ about-consistency = Interactive consistency
 
 example-consistency-vectors = The exchange of vectors
     .text = G3 tells each general a different number, yet all loyal ones get (1, 2, unknown, 4).
+    .end = All loyal generals have the same vector: (1, 2, unknown, 4). No number has a majority in it.
 example-consistency-holds = Every general observes
     .text = Each general favours attack (A) or retreat (R). One lies, yet all loyal ones plan to attack.

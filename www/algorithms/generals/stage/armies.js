@@ -7,7 +7,7 @@ import { boxAround, boxCenter, placeLabel } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { COMMANDER, heldOrder } from '../orders.js';
-import { ALL_ARROWS_GENERALS_MAX, buildArrows, boxesAlong, tipBox } from './arrows.js';
+import { buildArrows, boxesAlong, tipBox } from './arrows.js';
 import { drawSoldiers } from './glyphs.js';
 
 /** @import { Box, Pen, Point } from '../../../draw/pen.js' */
@@ -18,8 +18,6 @@ import { drawSoldiers } from './glyphs.js';
 
 /** Armies are drawn only up to this many generals, because more would hide the city. */
 const DRAWN_ARMIES_MAX = 10;
-/** Many armies have room around the city only if the camps have at least this scale. */
-const ADVANCE_SCALE_MIN = 0.8;
 /** The font size of an army's label, in px. */
 const LABEL_SIZE = 13;
 /** The places at which an army may stand, relative to its camp, in px at scale 1. */
@@ -44,7 +42,9 @@ export function placeArmies(frame, obstacles) {
   if (!frame.hasAnswers || now < ticks || n > DRAWN_ARMIES_MAX || layout.figure === 'disc')
     return [];
   const scale = Math.max(0.5, layout.scale);
-  const arrows = buildArrows(frame).flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
+  const arrows = buildArrows(frame)
+    .filter(({ isFaint }) => !isFaint)
+    .flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
   for (const hasLabels of [true, false]) {
     const occupiedBoxes = [...obstacles, ...arrows];
     const armies = layout.nodes.flatMap((camp) => {
@@ -67,24 +67,24 @@ export function placeArmies(frame, obstacles) {
 
 /**
  * The places that are nearer to a camp than to any other, the best for its army first. Attackers
- * advance on the city, if the ring has room. The others stay at the outer side of the camp.
+ * always stand nearer to the city than their camp. The others stay at the outer side of the camp.
  * @param {Camp} camp
  * @param {string} value
  * @param {Ring} layout
  */
 function candidatePlaces(camp, value, { nodes, city, ring, scale }) {
-  // With four or five generals, the arrows fill the ring and leave no room for armies.
-  const hasRoom =
-    nodes.length <= 3 || (nodes.length > ALL_ARROWS_GENERALS_MAX && scale >= ADVANCE_SCALE_MIN);
   // An army normally stands above the vote counts of its camp. For the lowest camp that would be
   // inside the ring, so its army stands on the other side of the camp.
   const aside = camp.y > ring.y + 0.99 * ring.ry ? { x: -90, y: 40 } : { x: 80, y: -40 };
   const outside = { x: camp.x + aside.x * camp.side * scale, y: camp.y + aside.y * scale };
-  const goal =
-    value === 'a' && hasRoom ? pointAround(camp, angleBetween(camp, city), 100 * scale) : outside;
+  const goal = value === 'a' ? pointAround(camp, angleBetween(camp, city), 100 * scale) : outside;
   const places = ARMY_OFFSETS.map(({ x, y }) => ({ x: camp.x + x * scale, y: camp.y + y * scale }));
+  const isOnItsSide = (/** @type {Point} */ at) =>
+    value !== 'a' || distanceBetween(at, city) < distanceBetween(camp, city);
   return sort(
-    places.filter((at) => least(nodes, (other) => distanceBetween(other, at)) === camp),
+    places
+      .filter(isOnItsSide)
+      .filter((at) => least(nodes, (other) => distanceBetween(other, at)) === camp),
     (at) => distanceBetween(at, goal),
   );
 }

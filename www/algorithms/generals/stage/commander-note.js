@@ -24,7 +24,9 @@ const DISTANCES = [2, 14, 28];
 export function placeCommanderNote(frame, obstacles) {
   const { index, layout } = frame;
   const branch = selectedBranch(frame);
-  if (!branch && index.conflictingOrders.length === 0) return undefined;
+  // Until the orders have arrived, their riders need the room around the commander.
+  const hasArrived = (/** @type {number} */ id) => frame.trace.messages.arrived[id] <= frame.now;
+  if (!branch && !index.conflictingOrders.some(hasArrived)) return undefined;
   const texts = branch
     ? [t('stage-branch.commander', { m: branch.m }), `OM(${branch.m})`]
     : [t('stage-conflict')];

@@ -1,6 +1,7 @@
 // Places the besieged city and the generals' camps on the stage: the city in the middle, and the
 // camps on a ring around it with the commander at the top, as large as the space allows.
 
+import { least, range, sum } from 'd3-array';
 import { distanceBetween } from '../../../draw/points.js';
 import { boxAround, overlaps } from '../../../draw/text-layout.js';
 import { clamp } from '../../../trace/clamp.js';
@@ -51,6 +52,8 @@ const ORDER_SET_SIZE = { height: 16, words: 74, letters: 32 };
 const SCALE_MAX = 1.2;
 /** Up to this many generals, each rider of a camp starts at a place of its own. */
 const SEPARATE_STARTS_MAX = 10;
+/** How far a route may move towards the city to get past other camps, in px at scale 1. */
+const DETOURS = range(0, 49, 6);
 
 /**
  * The distance from the middle of a camp to the middle of its tally, in px.
@@ -117,6 +120,18 @@ function campAt({ x, y }, id, ring, scale, setForm) {
 }
 
 /**
+ * The area that riders must leave before their flags, which fly above them and to the right, are
+ * clear of a camp. It matters for the commander, because a run opens with its riders at the start.
+ * @param {Box} tents
+ * @param {number} riderScale
+ * @returns {Box}
+ */
+function withRoomForFlags({ x, y, width, height }, riderScale) {
+  const flag = 26 - 14 * riderScale;
+  return { x: x - flag, y, width: width + flag, height: height + 20 * riderScale };
+}
+
+/**
  * A route begins where a horse is clear of the camp and of the camp's other horses, and ends where
  * the head of an arrow is clear of the other camp.
  * @param {Camp[]} camps
@@ -134,6 +149,30 @@ function routesBetween(camps, city, scale, riderScale) {
     at: { x, y: y - CAMP_DIMENSIONS.middle * scale },
     covers: (/** @type {Point} */ at) => boxes.some((box) => overlaps(box, boxAround(at, margin))),
   });
+  /**
+   * How far a route moves to the right so that it does not run through a third camp, where it would
+   * seem to begin. Both directions move together, as far as the outer one must.
+   * @type {(from: Camp, to: Camp) => number}
+   */
+  function detour(from, to) {
+    const n = camps.length;
+    const steps = (to.id - from.id + n) % n;
+    if (n > SEPARATE_STARTS_MAX || 2 * steps === n || steps === 1) return 0;
+    if (2 * steps > n) return -detour(to, from);
+    const passed = range(1, steps).map((i) => camps[(from.id + i) % n].boxes[0]);
+    const [start, end, others] = [endAt(from, 0, []), endAt(to, 0, []), endAt(to, 8, passed)];
+    /** @param {number} shift */
+    function coveredLength(shift) {
+      const { at } = curvedRoute(
+        start,
+        end,
+        city,
+        scale * (routeOffset(from.id, to.id, n) - shift),
+      );
+      return sum(range(0, 1, 0.04), (fraction) => Number(others.covers(at(fraction))));
+    }
+    return -Number(least(DETOURS, coveredLength));
+  }
   /** @type {Ring['route']} */
   const route = cacheRoutes(camps, (from, to) => {
     // Shorter routes get their starting points first, because a route that has to avoid another
@@ -142,9 +181,11 @@ function routesBetween(camps, city, scale, riderScale) {
     const horses = (camps.length > SEPARATE_STARTS_MAX ? [] : camps)
       .filter((other) => other !== from && other.id > 0 && rank(other) < rank(to))
       .map((other) => boxAround(route(from.id, other.id).from, 26 * riderScale));
-    const start = endAt(from, 14 * riderScale, [...from.boxes, ...horses]);
+    const own = from.id === 0 ? [withRoomForFlags(from.boxes[0], riderScale)] : from.boxes;
+    const start = endAt(from, 14 * riderScale, [...own, ...horses]);
     const end = endAt(to, 6, to.boxes);
-    return curvedRoute(start, end, city, scale * routeOffset(from.id, to.id, camps.length));
+    const offset = routeOffset(from.id, to.id, camps.length) + detour(from, to);
+    return curvedRoute(start, end, city, scale * offset);
   });
   return route;
 }

@@ -50,8 +50,9 @@ export const world = {
 /**
  * @param {World} world
  * @param {number} node a lieutenant, or a group that acts as one
+ * @param {string} [shortTitle] the heading where there is little room
  */
-function worldInbox(world, node) {
+function worldInbox(world, node, shortTitle = roleName(node)) {
   const { run, tick, groupSize } = world;
   if (run.index.faults.isByzantine(tick, node * groupSize)) {
     return html`<div class="world-no-inbox"><span class="world-long">${t('worlds-no-rule')}</span></div>`;
@@ -62,7 +63,8 @@ function worldInbox(world, node) {
     ${valueChip(firstMessage(world, from, node)?.value, { isWord: true })}</li>`;
   const decision = valueAsOrder(run, run.index.decision(tick, node * groupSize));
   return html`<div class="world-inbox" role="group" aria-label=${t('inbox-of', { node: roleName(node) })}>
-    <b class="world-long" aria-hidden="true">${t('inbox-title')}</b>
+    <b aria-hidden="true"><span class="world-long">${t('inbox-title')}</span
+      ><span class="world-short">${shortTitle}</span></b>
     <ul>${row(0)}${row(3 - node)}</ul>
     <p><span class="world-long">${decision ? decisionText(decision) : '?'}</span>
       <span class="world-short" aria-hidden="true">${valueChip(decision)}</span></p>
@@ -127,6 +129,20 @@ function mustObeyText(worlds, i) {
 }
 
 /**
+ * Renders a lieutenant's equal inboxes in two adjacent worlds, for a stage that shows only one world.
+ * @param {World[]} worlds
+ * @param {number} i the index of the first of the two worlds
+ * @param {number} node
+ */
+function twinInboxes(worlds, i, node) {
+  const [one, other] = [i, i + 1].map((k) =>
+    worldInbox(worlds[k], node, t('worlds-number', { world: k + 1 })),
+  );
+  return html`<div class="twin-inboxes" aria-hidden="true">
+    <b>${t('inbox-of', { node: roleName(node) })}</b>${one}=${other}</div>`;
+}
+
+/**
  * Renders a note for each node that receives identical messages in two adjacent side-by-side runs
  * (worlds). In the triangle picture both lieutenants are compared; otherwise only the node
  * `follow`.
@@ -151,7 +167,8 @@ function sameInboxNotes(worlds, follow) {
       return html`<li ?data-column=${hasInboxes} .style=${columns}>
         <b>${t('worlds-same')}</b>
         <span class="world-long">${t(isSameRule ? 'worlds-same.why' : 'worlds-same.rule', names)}
-          ${hasInboxes && isSameRule ? mustObeyText(worlds, i) : nothing}</span></li>`;
+          ${hasInboxes && isSameRule ? mustObeyText(worlds, i) : nothing}</span>
+        ${hasInboxes && worlds.length > 2 ? twinInboxes(worlds, i, node) : nothing}</li>`;
     });
   });
   return html`<ul class="same-inboxes">${links}</ul>`;

@@ -1,0 +1,192 @@
+// Each step of the lessons on the three algorithms, and each link of the lecture outlines, has its
+// subject and its task in view, and no text is cut off or overprinted. TEST_LEVEL=long visits them all.
+// With SCREENSHOTS=folder, each screen is also saved there, for a person to look at.
+
+import { readOutlines } from '../../www/build/decks.js';
+import { guide } from '../../www/build/guides.js';
+import { lessonOf } from '../page/support/lessons.js';
+import { IS_LONG } from '../page/support/level.js';
+import { troubles } from './support/covered-texts.js';
+import { outOfView } from './support/out-of-view.js';
+import { PHONE } from './support/stage.js';
+import { expect, test } from './support/test.js';
+
+/** @import { Frame, Page } from '@playwright/test' */
+/** @import { Step } from '../../www/lessons/parse.js' */
+
+const LESSONS = [
+  'three-generals',
+  'oral-messages',
+  'signed-messages',
+  'neighbours',
+  'lottery',
+  'attacks',
+];
+/** An inbox, three worlds, a tree, two charts, the execution graph and the blocks. */
+const SAMPLE = /three-generals\.[13]|oral-messages\.2|attacks\.3|sample=3|view=(diagram|blocks)/;
+const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
+const SCREENS = {
+  phone: PHONE,
+  'German phone': { ...PHONE, locale: 'de' },
+  laptop: { viewport: { width: 1366, height: 768 } },
+  projector: PROJECTOR,
+};
+/** @type {Record<string, string>} */
+const SUBJECT_BY_VIEW = {
+  stage: '.stage-canvas',
+  diagram: '.graph',
+  blocks: '.block-card[aria-label="Block 1"]',
+  'many-runs': '.runs-figure',
+};
+/** These belong to the subject wherever they appear. */
+const PARTS = [
+  '.narration-text',
+  '#stage .inbox',
+  '.world > canvas',
+  '.world-inbox',
+  '.same-inboxes',
+  '.runs-legend',
+];
+const FIRST_CONTROL = '#lesson :is(.answer, .stepper, .number-answer, .winners button)';
+
+/**
+ * @param {Frame} frame
+ * @param {string} moment
+ * @param {string[]} required selectors of what must be in view
+ */
+async function audit(frame, moment, required) {
+  await frame.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
+  if (required.includes('.runs-figure'))
+    await frame.locator('.runs-figure circle').first().waitFor();
+  await frame.locator('[data-sweep=running]').waitFor({ state: 'detached' });
+  const findings = async () => [
+    ...(await frame.evaluate(outOfView, { required, optional: PARTS })),
+    ...(await frame.evaluate(troubles)),
+  ];
+  await expect.configure({ soft: true }).poll(findings, moment).toEqual([]);
+  const { SCREENSHOTS } = process.env;
+  const name = [...test.info().titlePath.slice(1), moment].join(' ').replace(/\W+/g, '-');
+  if (SCREENSHOTS) await frame.page().screenshot({ path: `${SCREENSHOTS}/${name}.png` });
+}
+
+/**
+ * @param {Step} step
+ * @param {boolean} isPhone a phone shows one of three worlds
+ */
+function subjectOf({ show: { worlds, parts, view, follow } }, isPhone) {
+  if (worlds.length === 3 && isPhone) return ['.world > canvas'];
+  if (worlds.length > 0) return worlds.map((_, i) => `[data-world="${i}"]`);
+  if (parts.includes('chart')) return ['.runs-figure'];
+  return [SUBJECT_BY_VIEW[view], ...(follow === null ? [] : ['#stage .inbox'])];
+}
+
+/** Runs in the page, so that no key is pressed after the step is done. */
+function pressUntilDone() {
+  const press = (/** @type {string} */ key) =>
+    document.body.dispatchEvent(new KeyboardEvent('keydown', { key, bubbles: true }));
+  // Any key also makes the page render its pending changes.
+  press('End');
+  const { lesson: phase } = document.body.dataset;
+  if (phase === 'asking' || phase === 'trying') press('PageDown');
+  return phase === 'done';
+}
+
+/**
+ * Audits a step before and after its answer.
+ * @param {Frame} frame
+ * @param {Step} step
+ */
+async function auditStep(frame, step, label = '') {
+  const isPhone = frame.page().viewportSize()?.width === PHONE.viewport.width;
+  const { question, goal, trial, show, heading } = step;
+  const subject = subjectOf(step, isPhone);
+  const hasTask = Boolean(question ?? goal ?? trial);
+  const hasControl = question || trial || goal?.settings.length || show.parts.includes('winners');
+  if (!isPhone) await expect(frame.locator('#lesson h2')).toHaveText(heading);
+  await audit(frame, `${label} 1 start`, [
+    // Another view could give the answer away.
+    ...(question && show.view !== 'stage' ? [SUBJECT_BY_VIEW.stage] : subject),
+    hasTask ? '.lesson-question' : '.lesson-text p',
+    ...(hasControl && !goal?.against ? [FIRST_CONTROL] : []),
+  ]);
+  await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
+  // One can scroll through an explanation on a phone, but not with a clicker.
+  const outcome = hasTask ? [isPhone ? '.outcome-head' : '.outcome'] : [];
+  await audit(frame, `${label} 2 end`, [...subject, ...outcome]);
+}
+
+/**
+ * Audits what a link opens: a step, a whole lesson, or a run at its start and its end.
+ * @param {Frame} frame
+ * @param {string} fragment
+ */
+async function auditLink(frame, fragment) {
+  const params = new URLSearchParams(fragment);
+  const [name, number] = params.get('lesson')?.split('.') ?? [];
+  if (number) return auditStep(frame, lessonOf(name).steps[Number(number) - 1]);
+  if (name) {
+    test.slow();
+    for (const [i, step] of lessonOf(name).steps.entries()) {
+      if (i > 0) await frame.page().keyboard.press('PageDown');
+      await auditStep(frame, step, `step ${i + 1}`);
+    }
+    return;
+  }
+  const view = params.get('view') ?? 'stage';
+  if (view !== 'stage') await expect.soft(frame.locator('#stage')).toBeHidden();
+  await audit(frame, '1 start', [SUBJECT_BY_VIEW[view]]);
+  if (view === 'many-runs') return;
+  const track = frame.locator('.track');
+  await track.press('End');
+  await expect(track).toHaveAttribute(
+    'aria-valuenow',
+    String(await track.getAttribute('aria-valuemax')),
+  );
+  await audit(frame, '2 end', [SUBJECT_BY_VIEW[view]]);
+}
+
+/**
+ * Opens a link and audits it, on a projector in full screen.
+ * @param {Page} page
+ * @param {string} fragment
+ */
+async function visit(page, fragment) {
+  await page.goto(`./#${fragment}`);
+  if (page.viewportSize()?.width === PROJECTOR.viewport.width) {
+    await page.locator('[data-digest]').waitFor({ state: 'attached' });
+    await page.keyboard.press('f');
+    await page.locator('html:fullscreen').waitFor();
+  }
+  await auditLink(page.mainFrame(), fragment);
+}
+
+const isVisited = (/** @type {string} */ address) => IS_LONG || SAMPLE.test(address);
+const steps = LESSONS.flatMap((name) => lessonOf(name).steps.map((_, i) => `${name}.${i + 1}`));
+
+for (const [screen, options] of Object.entries(SCREENS)) {
+  test.describe(`on a ${screen}`, () => {
+    test.use(options);
+    for (const step of steps.filter(isVisited))
+      test(step, ({ page }) => visit(page, `lesson=${step}`));
+  });
+}
+
+for (const { title, file, slides } of readOutlines(guide('teaching'))) {
+  test.describe(title, () => {
+    test.use(PROJECTOR);
+    slides.forEach((slide, i) => {
+      const fragment = slide.fragment?.replaceAll('&amp;', '&');
+      if (!fragment || !isVisited(fragment)) return;
+      // The tests above show each lesson in full screen.
+      if (!fragment.startsWith('lesson='))
+        test(`link ${i + 1} in full screen`, ({ page }) => visit(page, fragment));
+      test(`slide ${i + 1}`, async ({ page }) => {
+        await page.goto(`./docs/${file}#/${i + 1}`);
+        const iframe = page.locator('section.present iframe[src]');
+        await expect(iframe).toBeInViewport({ ratio: 0.999 });
+        const frame = await (await iframe.elementHandle())?.contentFrame();
+        await auditLink(/** @type {Frame} */ (frame), fragment);
+      });
+    });
+  });
+}

@@ -1,0 +1,44 @@
+// Finds the elements of a page that one would have to scroll to.
+
+/**
+ * Runs in the page.
+ * @param {{ required: string[], optional: string[] }} selectors the first match of a required one
+ *   must be shown. All shown matches of an optional one are checked
+ * @returns {string[]} what is missing, or not wholly in view
+ */
+export function outOfView({ required, optional }) {
+  const isShown = (/** @type {Element} */ el) => el.checkVisibility({ visibilityProperty: true });
+  const shown = (/** @type {string} */ selector) =>
+    [...document.querySelectorAll(selector)].filter(isShown);
+  /** @param {Element} el */
+  function hiddenPixels(el) {
+    const windows = [new DOMRect(0, 0, innerWidth, innerHeight)];
+    for (let up = el.parentElement; up && up !== document.body; up = up.parentElement)
+      if (getComputedStyle(up).overflow !== 'visible') windows.push(up.getBoundingClientRect());
+    // The buttons of a lesson stick to the bottom, and cover its text.
+    const footer = el.closest('.lesson')?.querySelector('.lesson-foot');
+    if (footer && !footer.contains(el))
+      windows.push(new DOMRect(0, 0, innerWidth, footer.getBoundingClientRect().top));
+    const { left, top, right, bottom } = el.getBoundingClientRect();
+    return Math.max(
+      ...windows.flatMap((box) => [
+        box.left - left,
+        box.top - top,
+        right - box.right,
+        bottom - box.bottom,
+      ]),
+    );
+  }
+  /** @type {(selector: string, el?: Element) => string[]} */
+  function check(selector, el) {
+    if (!el) return [`${selector} is not shown`];
+    if (el instanceof HTMLCanvasElement && Math.min(el.clientWidth, el.clientHeight) < 120)
+      return [`${selector} is too small`];
+    const pixels = Math.round(hiddenPixels(el));
+    return pixels > 2 ? [`${pixels} px of ${selector} are out of view`] : [];
+  }
+  return [
+    ...required.flatMap((selector) => check(selector, shown(selector)[0])),
+    ...optional.flatMap((selector) => shown(selector).flatMap((el) => check(selector, el))),
+  ];
+}

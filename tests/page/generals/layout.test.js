@@ -1,0 +1,61 @@
+// The map of the generals does not mislead: arrows pass other camps, attackers stand towards the
+// city, and the commander is visible among its riders.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { cross, range } from 'd3-array';
+import { placeArmies } from '../../../www/algorithms/generals/stage/armies.js';
+import { distanceBetween } from '../../../www/draw/points.js';
+import { boxAround, overlaps } from '../../../www/draw/text-layout.js';
+import { buildFrame, layOut } from '../../../www/views/stage/frame.js';
+import { buildScene } from '../../../www/views/stage/scene.js';
+import { storeAt } from '../support/store.js';
+
+/** @import { CampFrame } from '../../../www/algorithms/generals/stage/renderer.js' */
+
+const SIZES = [
+  { width: 874, height: 490 },
+  { width: 1120, height: 440 },
+  { width: 390, height: 450 },
+];
+
+for (const [n, size] of cross(range(3, 9), SIZES)) {
+  const scenario = `v=2&alg=om&n=${n}&m=1&messengers=lockstep`;
+  const where = `${scenario} at ${size.width} x ${size.height}`;
+  const store = storeAt(scenario, 1);
+  const scene = buildScene(store.run() ?? assert.fail(), store.state());
+  const frame = /** @type {CampFrame} */ (buildFrame(scene, layOut(scene, size)));
+  const { nodes, scale, riderScale, route, city, scenery } = frame.layout;
+  const tents = nodes.map(({ x, y }) =>
+    boxAround({ x, y: y - 20 * scale }, 44 * scale, 20 * scale),
+  );
+
+  test(`no arrow runs through a third camp: ${where}`, () => {
+    const crossings = cross(range(n), range(1, n)).filter(([from, to]) => {
+      if (from === to) return false;
+      const others = tents.filter((_, id) => id !== from && id !== to);
+      const points = range(0, 1, 0.01).map((fraction) =>
+        boxAround(route(from, to).at(fraction), 1),
+      );
+      return cross(others, points, overlaps).includes(true);
+    });
+    assert.deepEqual(crossings, []);
+  });
+
+  test(`attackers are nearer to the city than their camp: ${where}`, () => {
+    const armies = placeArmies(frame, scenery);
+    if (size === SIZES[0]) assert.equal(armies.length, n);
+    for (const { camp, x, y, width, height } of armies) {
+      const feet = { x: x + width / 2, y: y + height - 3 };
+      assert.ok(distanceBetween(feet, city) < distanceBetween(camp, city), `General ${camp.id}`);
+    }
+  });
+
+  test(`no flag of a rider starts on the commander's tents: ${where}`, () => {
+    const covering = range(1, n).filter((to) => {
+      const { x, y } = route(0, to).from;
+      return overlaps(tents[0], { x, y: y - 45 * riderScale, width: 24, height: 15 });
+    });
+    assert.deepEqual(covering, []);
+  });
+}
