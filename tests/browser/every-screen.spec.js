@@ -174,6 +174,17 @@ for (const [screen, options] of Object.entries(SCREENS)) {
 for (const { title, file, slides } of readOutlines(guide('teaching'))) {
   test.describe(title, () => {
     test.use(PROJECTOR);
+    test('Page Down alone leads through the deck', async ({ page }) => {
+      test.setTimeout(10 * test.info().timeout);
+      await page.setViewportSize({ width: 1120, height: 630 });
+      await page.goto(`./docs/${file}`);
+      await page.locator('.reveal.ready').waitFor();
+      const press = () =>
+        page.keyboard.press('PageDown').then(() => page.evaluate('Reveal.getIndices().h'));
+      await expect
+        .poll(press, { intervals: [200], timeout: 0 })
+        .toBeGreaterThanOrEqual(IS_LONG ? slides.length : 4);
+    });
     slides.forEach((slide, i) => {
       const fragment = slide.fragment?.replaceAll('&amp;', '&');
       if (!fragment || !isVisited(fragment)) return;

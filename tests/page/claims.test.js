@@ -164,6 +164,17 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     neighbours,
     'neighbours&n=64&graph=grid&values=2&rounds=3&update=sync&own_vote=on&rule=strict&schedule=crash-0-to-7-msg-2,isolate-0-at-3ms,crash-9-at-0ms,restart-9-at-36ms&loss=0.15&seed=2114',
   ],
+  [
+    'a node of a field that is cut off',
+    neighbours,
+    'neighbours&n=400&rounds=2&update=sync&schedule=isolate-210-at-0ms',
+  ],
+  [
+    'a late selfish miner',
+    lottery,
+    'lottery&n=4&blocks=20&strategy=selfish&schedule=corrupt-3-at-9s',
+  ],
+  ['orders that never leave', generals, 'om&n=4&faulty=0&strategy=split&schedule=crash-0-at-5ms'],
   ['reports through many generals', generals, 'om&n=6&m=4&t=1&messengers=each'],
   ['offline generals', generals, 'om&n=6&faulty=4&strategy=equivocate&churn=0.3&seed=8', 55_000],
   ['late orders', generals, 'om&n=3&m=1&schedule=crash-0-at-0ms,restart-0-at-50ms', 55_000],

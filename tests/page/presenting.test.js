@@ -71,7 +71,7 @@ for (const scenario of SCENARIOS) {
 test('each turn of the first round is a stop, and then each round', () => {
   const { store, stops } = present(SCENARIOS[0]);
   const ticks = stops(1).map(({ now }) => now);
-  const turns = [...(store.run()?.trace.turns.tick ?? [])];
+  const turns = [...(store.run()?.trace.turns.tick ?? [])].sort((a, b) => a - b);
   assert.deepEqual(ticks.slice(0, 9), turns.slice(0, 9));
   assert.ok(ticks.length <= 9 + 6, `${ticks.length} presses`);
   const ends = store.run()?.trace.header.round_spans.map(({ to }) => to) ?? [];
@@ -161,4 +161,17 @@ test('the story of figure 3 explains the general who has heard the lie', () => {
     'v=2&alg=om&n=4&t=1&strategy=honest&messengers=lockstep&schedule=alter-3-to-2-round-2-says-r',
   );
   assert.match(String(story.find(({ text }) => text.includes('counted'))?.text), /^General 2/);
+});
+
+test('the story leaves nothing out because of a later crash', () => {
+  const textOf = (/** @type {string} */ scenario) =>
+    String(present(scenario).story.map(({ text }) => text));
+  assert.match(
+    textOf('v=2&alg=om&n=4&faulty=0&strategy=split&schedule=crash-0-at-5ms'),
+    /to General 2 was lost/,
+  );
+  assert.match(
+    textOf('v=2&alg=lottery&n=4&blocks=40&t=1&strategy=selfish&power=0.4&schedule=crash-0-at-10s'),
+    /Miners 0, 1 and 2 gave up block 3b/,
+  );
 });

@@ -66,8 +66,10 @@ export function goToStop(store, direction) {
  */
 export function handleClickerKey(store, commands, lessons, direction) {
   function turnSlide() {
-    if ('inDeck' in document.documentElement.dataset)
-      window.parent.postMessage(JSON.stringify({ method: direction === 1 ? 'next' : 'prev' }), '*');
+    if (!('inDeck' in document.documentElement.dataset)) return;
+    // A hidden frame would keep the focus, and swallow the next keys.
+    window.parent.focus();
+    window.parent.postMessage(JSON.stringify({ method: direction === 1 ? 'next' : 'prev' }), '*');
   }
   // A chart of many runs has no playhead.
   if (document.documentElement.dataset.view === 'many-runs' && !store.state().lesson)

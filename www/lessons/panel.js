@@ -419,6 +419,9 @@ export const mount = defineView(({ el, store }, control) => {
         if (el.scrollHeight > el.clientHeight)
           el.querySelector('.lesson-runs')?.scrollIntoView({ block: 'nearest' });
       }
+      // The link that ends the run must be in view, or a paused run would seem to be stuck.
+      if (el.scrollHeight > el.clientHeight)
+        el.querySelector('.lesson-row')?.scrollIntoView({ block: 'nearest' });
       // Scroll to the outcome when the step is done, or after a typed line of code or a move,
       // whose feedback is below the program or the buttons.
       if (lesson?.phase !== 'done' && !el.querySelector('.missing-line, .winners')) return;

@@ -142,7 +142,9 @@ test('given answers are asked and explained', async ({ page }) => {
   const [outcome, next] = [page.locator('.outcome'), page.locator('[data-action=lesson-next]')];
   await page.getByRole('button', { name: 'Three are enough' }).click();
   await page.locator('[data-action=to-end]').click();
-  await expect(outcome).toHaveText(/Not correct\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./);
+  await expect(outcome).toHaveText(
+    /Your guess was wrong\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./,
+  );
   await expect(page.locator('[data-right]')).toContainText('Four are enough');
   await next.click();
 

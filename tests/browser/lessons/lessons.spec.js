@@ -44,7 +44,7 @@ test('on the first visit the reader guesses, and only then sees the run and its 
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await expect(lesson.getByText('enough for a tie')).toBeHidden();
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('Not correct');
+  await expect(outcomeOf(page)).toContainText('Your guess was wrong');
   await expect(lesson.locator('[data-answer=r]')).toContainText('the correct answer');
   await expect(outcomeOf(page)).toContainText('One lie is enough for a tie');
 });

@@ -162,3 +162,13 @@ test('the curve of selfish mining is in view while its question is open', async 
   await page.getByRole('button', { name: 'A third' }).click();
   await expect(page.locator('.outcome')).toContainText('Remember');
 });
+
+test('a phone shows each of the 26 votes of the simpler rule', async ({ page }) => {
+  await page.setViewportSize({ width: 390, height: 844 });
+  await page.goto('./#lesson=oral-messages.4');
+  await page.locator('.answer').first().click();
+  await expect(page.locator('[data-action=to-end]')).toBeInViewport();
+  await page.locator('[data-action=to-end]').click();
+  await expect(page.locator('.inbox [data-value=a]')).toHaveCount(10);
+  await expect(page.locator('.inbox [data-value=r]')).toHaveCount(16);
+});

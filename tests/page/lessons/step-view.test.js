@@ -51,8 +51,8 @@ test('each of the four rules for three generals fails in some world', () => {
   assert.deepEqual(broken, [
     ['validity', null, null],
     [null, null, 'validity'],
-    [null, 'agreement', null],
     ['validity', 'agreement', 'validity'],
+    [null, 'agreement', null],
   ]);
 });
 

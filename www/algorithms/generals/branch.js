@@ -82,13 +82,15 @@ export function branchInTree(scene, node) {
 }
 
 /**
- * The order that a general has received from the commander of a smaller run.
+ * The order on a general's flag: the one that it has received from the commander of a smaller run.
+ * At the end of the run there is none, because it would be taken for a decision.
  * @param {Scene} scene
  * @param {Branch} branch
  * @param {number} node
  * @returns {number | undefined} an index into `header.values`
  */
 export function orderInBranch(scene, { commander, messageIds }, node) {
+  if (scene.now >= scene.trace.header.ticks) return undefined;
   const { from, value } = scene.trace.messages;
   const isOrder = (/** @type {number} */ id) => from[id] === commander && messageIds.has(id);
   return value[messagesTo(scene, scene.now, node).find(isOrder) ?? -1];

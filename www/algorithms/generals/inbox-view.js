@@ -25,8 +25,8 @@ import { buildScene, sceneInputs } from '../../views/stage/scene.js';
 import { beginsWith, branchInTree, branchName, hasBranches, selectedBranch } from './branch.js';
 import { shortName } from './graph/rounds.js';
 import { forecastTable } from './received-counts.js';
-import { inboxTable, resultLine } from './inbox.js';
-import { COMMANDER, hasRelays, hasTree, usesFlatMajority } from './orders.js';
+import { inboxTable, resultLine, voteChips } from './inbox.js';
+import { COMMANDER, hasRelays, hasTree, messagesTo, usesFlatMajority } from './orders.js';
 import { orderName } from './signatures.js';
 import { arrangeCamps } from './stage/layout.js';
 import { drawOrder, shownLevels, treePicture } from './report-tree.js';
@@ -46,6 +46,8 @@ const BESIDE_WIDTH_MIN = 560;
 const STRIP_WINDOW_HEIGHT_MIN = { table: 441, tree: 760 };
 /** The height of a tree below the map, in px. */
 const STRIP_TREE_HEIGHT = 160;
+/** Up to this many votes of the flat rule can be listed in place of a tree. */
+const LISTED_VOTES_MAX = 30;
 /** A typical size of the map beside an inbox, in px. */
 const MAP_SIZE = { width: 600, height: 520 };
 
@@ -119,6 +121,10 @@ function branchList(scene, node, choose) {
  */
 function treeSection(scene, node, tree, height) {
   const hiddenLevels = tree ? hiddenLevelCount(scene, tree, height) : 0;
+  // With the flat rule, a tree without its leaves would hide most of the votes.
+  const isFlatList = hiddenLevels > 0 && usesFlatMajority(scene);
+  if (isFlatList && messagesTo(scene, Infinity, node).length <= LISTED_VOTES_MAX)
+    return voteChips(scene.run, scene.now, node);
   // The majority about each other general's order, as text for screen readers.
   const directLevel = tree?.levels[1];
   const votes = directLevel?.from.flatMap((from, i) =>
@@ -225,7 +231,7 @@ export const mount = defineView((host, { commands }) => {
         ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;
     },
     updated() {
-      if (!treeToDraw) return;
+      if (!treeToDraw || !el.querySelector('svg.tree')) return;
       const { width, scale } = measurePictureArea(query('.inbox-note'));
       paint(
         query('svg.tree'),

@@ -107,12 +107,25 @@ export function inboxTable(run, tick, node) {
       return html`<tr data-message=${id < 0 ? nothing : id}>
       <th scope="row" class=${classMap({ lie: isTraitor })}
         ><span class="world-long">${capitalize(nodePhrase(header, from))}</span
-        ><span class="world-short" aria-hidden="true">${from === COMMANDER ? icons.crown : from}</span
+        ><span class="world-short" aria-hidden="true" data-number=${from || nothing}
+          >${from === COMMANDER ? icons.crown : nothing}</span
         >${isTraitor ? traitor : nothing}</th>
       <td>${content}</td></tr>`;
     },
   );
   return html`<table><tbody>${rows}</tbody></table>`;
+}
+
+/**
+ * Renders a chip for each vote of the flat rule, which is empty until that vote has come.
+ * @param {Run} run
+ * @param {number} tick
+ * @param {number} node
+ */
+export function voteChips({ trace }, tick, node) {
+  const [counted, all] = [tick, Infinity].map((at) => votesOf(trace).list(at, node));
+  const chips = all.map((_, i) => valueChip(trace.header.values[counted[i]?.value ?? -1]));
+  return html`<p class="inbox-chips" aria-hidden="true">${chips}</p>`;
 }
 
 /**

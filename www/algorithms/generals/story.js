@@ -122,6 +122,7 @@ function relayEntries(run) {
       round: messages.round[falseRelays[i]],
     })),
     ...silenceEntries(run),
+    ...firstEventEntries(run, ordersLostInCrash(run)),
     ...(isSigned(run) ? signatureEntries(run) : []),
     ...firstEventEntries(run, earlyRejections(run)),
     ...[...lateArrivals(run.trace).values()].slice(0, 1).map((event) => eventEntry(run, event)),
@@ -188,6 +189,17 @@ function orderEntries(run) {
     },
   ];
 }
+
+/**
+ * The events in which an order is lost while the commander is down. The Story has reported it as
+ * given, although it may still have been waiting for a messenger.
+ * @param {Run} run
+ */
+const ordersLostInCrash = ({ trace, index }) =>
+  eventsByKind(trace)
+    .events('lose')
+    .filter((event) => trace.events.round[event] === 1)
+    .filter((event) => index.faults.isCrashed(trace.events.time[event], COMMANDER));
 
 /**
  * Describes a lieutenant's votes and the decision that follows from them.

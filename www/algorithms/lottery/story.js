@@ -108,7 +108,7 @@ function chainEntries(run, chain) {
       .map((one) => mined(one, one.isHeadStart ? 'story-block.given' : 'story-block.secret')),
     ...publicBlocks.slice(0, 1).map((one) => mined(one, 'story-block')),
     ...forkEntries(run, chain, publicBlocks),
-    ...switchEntries(run, ({ node }) => !run.trace.header.faulty.includes(node)),
+    ...switchEntries(run, ({ node }) => !run.trace.header.byzantine.includes(node)),
     ...switchEntries(run, (change) => isLostRace(run, change)),
     ...merchantEntries(run, chain),
     // A double spender may publish in the tick of the shipment, and in response to it.

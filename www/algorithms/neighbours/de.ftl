@@ -205,10 +205,10 @@ story-running =
        *[false] die ehrlichen Knoten
     }
 story-round =
-    In Runde { $round } { $changed ->
-        [one] hat 1 ehrlicher Knoten seinen Wert geändert.
-       *[other] haben { $changed } ehrliche Knoten ihren Wert geändert.
-    } Danach hielten { story-running } { $counts }.
+    Am Ende von Runde { $round } { $changed ->
+        [one] hatte 1 ehrlicher Knoten
+       *[other] hatten { $changed } ehrliche Knoten
+    } einen neuen Wert. Danach hielten { story-running } { $counts }.
 story-votes = In Runde { $round } halten { story-running } { $counts }{ story-votes.decided }
     .decided =
         { $decided ->

@@ -215,10 +215,10 @@ story-running =
        *[false] the honest nodes
     }
 story-round =
-    In round { $round }, { $changed ->
-        [one] 1 honest node changed its value.
-       *[other] { $changed } honest nodes changed their value.
-    } After it, { story-running } held { $counts }.
+    Round { $round } left { $changed ->
+        [one] 1 honest node
+       *[other] { $changed } honest nodes
+    } with a new value. After it, { story-running } held { $counts }.
 story-votes = In round { $round }, { story-running } hold { $counts }{ story-votes.decided }
     .decided =
         { $decided ->

@@ -202,11 +202,11 @@ export const mount = defineView(({ update, persistentState }, { commands, task }
   }
 
   return {
-    reads: ['scenario', usableSettings, 'ui'],
+    reads: ['scenario', 'preview', usableSettings, 'ui'],
     render(state) {
       const parsed = usableSettings(state);
       const offer = parsed && state.ui?.manyRuns(parsed);
-      if (!parsed || !offer) return noRunNote();
+      if (!parsed || !offer) return state.preview ? noRunNote() : nothing;
       if (tabState.algorithm !== parsed.algorithm)
         Object.assign(tabState, { algorithm: parsed.algorithm, choice: null });
       const requestedChoice = task

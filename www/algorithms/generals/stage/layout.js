@@ -202,6 +202,8 @@ function routeOffset(from, to, n) {
   const steps = (to - from + n) % n;
   const outwards = Math.sign(n - 2 * steps);
   const isAdjacent = steps === 1 || steps === n - 1;
+  // The commander's neighbours stand so close that its riders have room only further out.
+  if (from === 0 && isAdjacent && n > 6 && n <= SEPARATE_STARTS_MAX) return outwards * 34;
   const hasOncoming = from > 0 && outwards !== 0;
   return outwards * (isAdjacent && n < 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
 }

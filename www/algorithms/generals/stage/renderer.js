@@ -516,6 +516,7 @@ function legend(frame) {
     captions: [
       figure !== 'disc' && bricks,
       branch !== null &&
+        frame.now < header.ticks &&
         t('stage-branch', { m: branch.m, node: nodePhrase(header, branch.commander) }),
       showsOrderSets(frame) && header.n > 1 && t(setForm ? 'stage-set' : 'stage-set.shapes'),
       isSigned(frame) && buildArrows(frame).length > 0 && t('stage-signature.chain'),

@@ -3,6 +3,7 @@
 
 import { range } from 'd3-array';
 import { clamp } from '../../../trace/clamp.js';
+import { eventsByKind } from '../../../trace/events-by-kind.js';
 import { nonClientCount } from '../../../trace/client-commands.js';
 import { memoizeWeak } from '../../../trace/memoize.js';
 import { baseSpeed } from '../../../trace/playback-speed.js';
@@ -193,8 +194,10 @@ function layOutColumns({ run }, width, columnsMax = 8.5) {
  */
 export function wantedSummaries(scene, width, columnsMax) {
   const { secret, byHeight } = assignLanes(scene.run);
+  // A share of the whole chain can only be compared with a power that has never changed.
+  const isSteady = eventsByKind(scene.trace).events('corrupt', 'restore', 'crash').length === 0;
   const isWanted = {
-    bars: secret > 0 && !ledgerOf(scene),
+    bars: secret > 0 && isSteady && !ledgerOf(scene),
     strip: byHeight.size + 1 > layOutColumns(scene, width, columnsMax).capacity,
   };
   return /** @type {const} */ (['bars', 'strip'])

@@ -78,7 +78,7 @@ export function neighbourStatesText(run, now, node) {
 
 /**
  * Draws a node surrounded by its neighbours. On a grid, each neighbour is drawn in its real
- * direction.
+ * direction. One that is cut off has no arrow.
  * @param {Pen} pen
  * @param {FieldFrame} frame
  * @param {number} node
@@ -117,7 +117,8 @@ export function drawNeighbourPanel(pen, { run, trace: { header }, now, layout },
         ? angleBetween(nodes[node], nodes[from])
         : (2 * Math.PI * i) / neighbours.length;
     const at = pointAround(center, angle, NEIGHBOUR_DISTANCE * r);
-    drawArrow(pen, straightRoute(at, center, r - 3, center, 0), 'link-dark');
+    if (!run.index.faults.isCut(tick, from, node))
+      drawArrow(pen, straightRoute(at, center, r - 3, center, 0), 'link-dark');
     drawNode(squareState(run, tick, from), at);
     const beside = pointAround(at, angle + Math.PI / 2, r + 12);
     if (times > 1) pen.text(`×${times}`, beside.x, beside.y + 4, 'node-text');

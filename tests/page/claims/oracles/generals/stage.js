@@ -71,7 +71,9 @@ export const oracles = [
         const isOutside = Boolean(branch?.slice(0, -1).includes(node));
         expect(own[0].opacity < 1, isOutside || run.isDown(tick, node), `faded general ${node}`);
         const flag = branch
-          ? arrivalsAt(run, tick, node).find(({ path }) => String(path) === String(branch))?.value
+          ? arrivalsAt(run, tick, node).find(
+              ({ path }) => tick < run.end && String(path) === String(branch),
+            )?.value
           : flagOf(run, tick, node);
         expect(
           valueIn(take(own, /^(flag\.|flag-text|dot\.)/)),

@@ -119,8 +119,11 @@ export const oracles = [
         );
       }),
   ),
-  claim('Attackers’ power: {percent}', ({ run, lottery, tick }, said) =>
-    isShare(said, sum(lottery.powers.filter((_, node) => run.isByzantine(tick, node)))),
+  claim(
+    'Attackers’ power: {percent}',
+    ({ run, lottery, tick }, said) =>
+      run.upTo(tick, 'corrupt', 'restore', 'crash').length === 0 &&
+      isShare(said, sum(lottery.powers.filter((_, node) => run.isByzantine(tick, node)))),
   ),
   claim('Their part of the chain: {percent}', ({ lottery, tick }, said) =>
     publicEnds(lottery, tick).some(({ chain, height }) =>

@@ -164,6 +164,10 @@ const surroundings = fact('the panel has a node and its neighbours', (moment, ru
   const around = [...new Set(asked)];
   const looks = around.map((one) => lookOf(run, turn ? justBefore(turn) : moment.tick, one));
   expect(shown, [...looks, lookOf(run, moment.tick, node)], `node ${node}`);
+  const tick = turn ? justBefore(turn) : moment.tick;
+  const linked = around.filter((one) => !run.areSeparated(tick, one, node));
+  const lines = stage.filter((mark) => mark.style === 'link-dark' && isInPanel(mark));
+  expect(lines.length > 0, linked.length > 0, 'no arrow reaches a node that is cut off');
   const repeats = take(stage, /^node-text/, isInPanel).map(({ text }) => text);
   const times = around.map((one) => `×${countOf(one, asked)}`).filter((text) => text !== '×1');
   expect(repeats, times, 'the repeated draws');

@@ -106,7 +106,7 @@ const start = [
 
 const rounds = [
   sentence(
-    'In round {number}, {number} {honest|correct} node[s|] changed [its|their] value.',
+    'Round {number} left {number} {honest|correct} node[s|] with a new value.',
     (context, round, count, kind) => {
       const { run, tick } = context;
       const [from, to] = [endOf(run, round - 1), endOf(run, round)];
