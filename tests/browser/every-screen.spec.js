@@ -160,6 +160,8 @@ async function visit(page, fragment) {
   await auditLink(page.mainFrame(), fragment);
 }
 
+test.describe.configure({ mode: 'parallel' });
+
 const isVisited = (/** @type {string} */ address) => IS_LONG || SAMPLE.test(address);
 const steps = LESSONS.flatMap((name) => lessonOf(name).steps.map((_, i) => `${name}.${i + 1}`));
 

@@ -160,7 +160,8 @@ function routesBetween(camps, city, scale, riderScale) {
     if (n > SEPARATE_STARTS_MAX || 2 * steps === n || steps === 1) return 0;
     if (2 * steps > n) return -detour(to, from);
     const passed = range(1, steps).map((i) => camps[(from.id + i) % n].boxes[0]);
-    const [start, end, others] = [endAt(from, 0, []), endAt(to, 0, []), endAt(to, 8, passed)];
+    const [start, end] = [from, to].map((camp) => endAt(camp, 0, []));
+    const others = endAt(to, 8, passed);
     /** @param {number} shift */
     function coveredLength(shift) {
       const { at } = curvedRoute(
