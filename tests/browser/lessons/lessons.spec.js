@@ -284,8 +284,10 @@ test('the reader lets two proposers of Paxos outbid each other', async ({ page }
   await expect(page.locator('[data-timeout="0"]:disabled')).toContainText('run is over');
 });
 
-test('on a phone, a step turns to the inbox, or to the world that fails', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+test('with room for one picture, a step turns to the inbox, or to the world that fails', async ({
+  page,
+}) => {
+  await page.setViewportSize({ width: 740, height: 330 });
   await page.goto('./#lesson=oral-messages.1');
   await page.locator('[data-answer=held]').click();
   await expect(page.locator('.inbox')).toBeHidden();

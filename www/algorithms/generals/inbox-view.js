@@ -42,8 +42,10 @@ const FIGURE_TREE_SIZE = { width: 750, height: 960, isFigure: true };
 const TEXT_HEIGHT = 170;
 /** On a narrower stage, in px, the inbox has no room beside the map. style.css has the same limit. */
 const BESIDE_WIDTH_MIN = 560;
-/** The least height of a window, in px, in which each kind of inbox fits below the map. */
-const STRIP_WINDOW_HEIGHT_MIN = { table: 441, tree: 760 };
+/** The least height of a stage that has room for an inbox below the map, in px. */
+const STRIP_STAGE_HEIGHT_MIN = 305;
+/** For a tree, the stage must grow, which takes a window of this height, in px. */
+const STRIP_TREE_WINDOW_HEIGHT_MIN = 760;
 /** The height of a tree below the map, in px. */
 const STRIP_TREE_HEIGHT = 160;
 /** Up to this many votes of the flat rule can be listed in place of a tree. */
@@ -56,9 +58,13 @@ const MAP_SIZE = { width: 600, height: 520 };
  * @param {HTMLElement} el
  * @param {'table' | 'tree'} kind
  */
-const isStrip = (el, kind) =>
-  Number(el.closest('.stage')?.clientWidth) < BESIDE_WIDTH_MIN * textScale() &&
-  window.innerHeight >= STRIP_WINDOW_HEIGHT_MIN[kind] * textScale();
+function isStrip(el, kind) {
+  const stage = el.closest('.stage');
+  if (!stage || stage.clientWidth >= BESIDE_WIDTH_MIN * textScale()) return false;
+  return kind === 'tree'
+    ? window.innerHeight >= STRIP_TREE_WINDOW_HEIGHT_MIN * textScale()
+    : stage.clientHeight >= STRIP_STAGE_HEIGHT_MIN * textScale();
+}
 
 /** On which side of the map a camp is, and how far down, in percent. */
 const campPlace = memoizeLast((/** @type {number} */ n, /** @type {number} */ node) => {
