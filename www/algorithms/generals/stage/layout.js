@@ -168,7 +168,7 @@ function routesBetween(camps, city, scale, riderScale) {
         start,
         end,
         city,
-        scale * (routeOffset(from.id, to.id, n) - shift),
+        scale * (routeOffset(from.id, to.id, n, scale) - shift),
       );
       return sum(range(0, 1, 0.04), (fraction) => Number(others.covers(at(fraction))));
     }
@@ -185,7 +185,7 @@ function routesBetween(camps, city, scale, riderScale) {
     const own = from.id === 0 ? [withRoomForFlags(from.boxes[0], riderScale)] : from.boxes;
     const start = endAt(from, 14 * riderScale, [...own, ...horses]);
     const end = endAt(to, 6, to.boxes);
-    const offset = routeOffset(from.id, to.id, camps.length) + detour(from, to);
+    const offset = routeOffset(from.id, to.id, camps.length, scale) + detour(from, to);
     return curvedRoute(start, end, city, scale * offset);
   });
   return route;
@@ -198,13 +198,15 @@ function routesBetween(camps, city, scale, riderScale) {
  * @param {number} from
  * @param {number} to
  * @param {number} n
+ * @param {number} scale
  */
-function routeOffset(from, to, n) {
+function routeOffset(from, to, n, scale) {
   const steps = (to - from + n) % n;
   const outwards = Math.sign(n - 2 * steps);
   const isAdjacent = steps === 1 || steps === n - 1;
-  // The commander's neighbours stand so close that its riders have room only further out.
-  if (from === 0 && isAdjacent && n > 6 && n <= SEPARATE_STARTS_MAX) return outwards * 34;
+  // Among seven or eight, the commander's riders to its neighbours have room only further out. On a
+  // very small map, they would cover its name there.
+  if (from === 0 && isAdjacent && [7, 8].includes(n) && scale >= 0.55) return outwards * 34;
   const hasOncoming = from > 0 && outwards !== 0;
   return outwards * (isAdjacent && n < 8 ? 18 : 7) + (hasOncoming ? 10 : 0);
 }
