@@ -127,8 +127,8 @@ function branchList(scene, node, choose) {
  */
 function treeSection(scene, node, tree, height) {
   const hiddenLevels = tree ? hiddenLevelCount(scene, tree, height) : 0;
-  // With the flat rule, a tree without its leaves would hide most of the votes.
-  const isFlatList = hiddenLevels > 0 && usesFlatMajority(scene);
+  // A lesson on a small screen has no room for the leaves, which are most votes of the flat rule.
+  const isFlatList = scene.followedNode !== null && hiddenLevels > 0 && usesFlatMajority(scene);
   if (isFlatList && messagesTo(scene, Infinity, node).length <= LISTED_VOTES_MAX)
     return voteChips(scene.run, scene.now, node);
   // The majority about each other general's order, as text for screen readers.

@@ -152,7 +152,7 @@ field-shares = Anteil jedes Werts
 field-neighbours =
     { $count ->
         [0] Er hat keine Nachbarn.
-       *[other] Seine Nachbarn: { $parts }.
+       *[other] Nachbarn: { $parts }.
     }
     .asked = In Runde { $round } zog er { $parts }.
     .part =
