@@ -158,11 +158,13 @@ function compareWithReport(run, text) {
   });
   for (const { tick, failure } of story.slice(0, -1))
     assert.ok(!failure || violatedAt.includes(tick), text);
-  const { failure = '' } = entryHeadline(story.at(-1));
+  const { failure = '', text: headline } = entryHeadline(story.at(-1));
+  // A selfish miner's run ends on its share, and does not repeat an earlier violation.
+  const endsOnShare = header.settings.strategy === 'selfish' && /^Attackers mined/.test(headline);
   const told = header.properties.filter(({ name }) => tells(failure, name));
   assert.deepEqual(
     told.map(({ name }) => run.report.verdict[name]),
-    violations.length > 0 ? ['violated'] : [],
+    violations.length > 0 && !endsOnShare ? ['violated'] : [],
     text,
   );
   for (const { kind, tick } of run.index.faults.all)
