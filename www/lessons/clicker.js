@@ -8,8 +8,9 @@ import { stopAction } from '../views/story/step.js';
 /** @import { LessonController } from './controller.js' */
 
 /**
- * The tick at which playback stops for each remark. In lockstep, a remark announces a round, so the
- * round plays first. The last remark stays until the end of the run.
+ * The tick at which playback stops for each remark, normally where the remark begins. In lockstep,
+ * a remark describes the round that follows, so its stop is just before the next remark. The stop
+ * of the last remark is the end of the run.
  * @param {Store} store
  */
 function remarkStops(store) {

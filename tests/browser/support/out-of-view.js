@@ -2,8 +2,9 @@
 
 /**
  * Runs in the page.
- * @param {{ required: string[], optional: string[] }} selectors the first match of a required one
- *   must be shown. All shown matches of an optional one are checked
+ * @param {object} selectors
+ * @param {string[]} selectors.required each must match a visible element; the first is checked
+ * @param {string[]} selectors.optional all visible elements that match these are checked
  * @returns {string[]} what is missing, or not wholly in view
  */
 export function outOfView({ required, optional }) {
