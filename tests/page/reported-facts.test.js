@@ -97,3 +97,11 @@ test('a lesson pauses at the ticks of the entries in the solution of a task', as
   await page.control.open('paxos', step);
   assert.deepEqual(page.store.state().lesson?.solutionTicks, [0, 8000, 23_000]);
 });
+
+test('a lesson says so if the core cannot tell it where to pause', async () => {
+  const { commands, control, store } = lessonPage();
+  commands.queryOnce = () => Promise.reject(new Error('The worker has crashed.'));
+  const step = lessonOf('paxos').steps.findIndex(({ goal }) => goal);
+  await control.open('paxos', step);
+  assert.match(JSON.stringify(store.state().notices), /The worker has crashed/);
+});

@@ -189,10 +189,13 @@ export function createLessonOpener(store, { commands, loadLesson, progress, mayA
     if (!goal || show.parts.includes('winners')) return;
     // Playback pauses for the user wherever the author's solution has an entry in its schedule.
     const text = withSettings(scenario, parseParams(goal.solution));
-    const solved = await commands.queryOnce({ parse: { text, file: true } }).catch(() => null);
-    const solutionTicks = solved?.parsed?.schedule.map(({ tick }) => tick);
-    if (solutionTicks && store.state().lesson?.show === show)
-      store.dispatch({ type: 'lesson', change: { solutionTicks } });
+    const solved = await commands
+      .queryOnce({ parse: { text, file: true } })
+      .catch(requestErrorText);
+    if (store.state().lesson?.show !== show) return;
+    if (typeof solved === 'string') return store.dispatch(noticeAction('E_LESSON', solved));
+    const solutionTicks = solved.parsed?.schedule.map(({ tick }) => tick) ?? [];
+    store.dispatch({ type: 'lesson', change: { solutionTicks } });
   }
 
   /**

@@ -131,7 +131,7 @@ test('only a step without a task plays by itself, and not if the reader wants le
     await createLessonOpener(
       createStore(reduce, INITIAL_STATE, () => {}),
       {
-        commands: /** @type {any} */ ({ openRun, closeRun() {}, queryOnce: async () => null }),
+        commands: /** @type {any} */ ({ openRun, closeRun() {}, queryOnce: async () => ({}) }),
         progress: createProgress(createDocuments(null)),
         loadLesson: async () => parseLesson(text),
         mayAutoplay: () => !prefersReducedMotion,

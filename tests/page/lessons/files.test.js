@@ -32,7 +32,7 @@ async function openTab({ text = TEXT, core = CORE } = {}) {
   const store = createStore(reduce, INITIAL_STATE, () => {});
   /** @type {any} */
   const services = {
-    commands: { ...core, openRun: async () => true, closeRun() {}, queryOnce: async () => null },
+    commands: { ...core, openRun: async () => true, closeRun() {}, queryOnce: async () => ({}) },
     progress: createProgress(createDocuments(null)),
   };
   const control = createLessonController(store, {

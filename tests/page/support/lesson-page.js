@@ -75,5 +75,5 @@ export function lessonPage({ prefersReducedMotion = false, load = lessonOf } = {
     return (frames * FRAME_MS) / 1000;
   }
 
-  return { store, control, settle, act, watch, phase: () => store.state().lesson?.phase };
+  return { store, commands, control, settle, act, watch, phase: () => store.state().lesson?.phase };
 }
