@@ -4,7 +4,7 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawFrame, buildFrame, layOut } from '../../www/views/stage/frame.js';
-import { stageLegend } from '../../www/views/stage/legend.js';
+import { drawLegend, MARGIN, stageLegend } from '../../www/views/stage/legend.js';
 import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
@@ -51,3 +51,21 @@ for (const [name, { randomScenario }] of Object.entries({ generals, lottery })) 
     }
   });
 }
+
+test('the single row of a lesson on a phone explains the red arrows, whatever they mean', () => {
+  for (const faults of [
+    'faulty=3',
+    'faulty=0',
+    'faulty=0,3',
+    'schedule=alter-1-to-2-says-r',
+    'faulty=0&schedule=alter-1-to-2-says-r,alter-1-to-3-says-a',
+  ]) {
+    const scenario = `v=2&alg=om&n=4&m=1&strategy=split&messengers=lockstep&${faults}`;
+    const run = load(scenario);
+    const scene = sceneAt(run, { now: run.trace.header.ticks });
+    const entries = stageLegend(buildFrame(scene, layOut(scene, { width: 390, height: 300 })));
+    const row = { width: 390 - 2 * MARGIN, height: 20 };
+    const marks = marksOf((pen) => drawLegend(pen, entries, row));
+    assert.ok(marks.map(meaningOf).includes('lie'), scenario);
+  }
+});

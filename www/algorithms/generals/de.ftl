@@ -270,6 +270,7 @@ stage-branch = Fahnen: Befehle von { $node } im OM({ $m })
     .commander = Befehlshaber von OM({ $m })
     .headline = Das Bild zeigt einen Ast: ein OM({ $m }) mit { $node } als Befehlshaber.
 stage-conflict = ungleiche Befehle
+    .short = { stage-conflict-or-lie.short }
 stage-conflict-or-lie = eine Lüge oder ungleiche Befehle
     .short = Verrat
 stage-conflict-or-false = eine Lüge, ungleiche Befehle oder geändert

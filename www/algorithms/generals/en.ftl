@@ -269,6 +269,7 @@ stage-branch = Flags: the orders of { $node } in its OM({ $m })
     .commander = commander of OM({ $m })
     .headline = The picture shows one branch: an OM({ $m }) with { $node } as its commander.
 stage-conflict = two different orders
+    .short = { stage-conflict-or-lie.short }
 stage-conflict-or-lie = a lie, or two different orders
     .short = treason
 stage-conflict-or-false = a lie, two different orders, or changed
