@@ -91,15 +91,16 @@ export const settingControl = ({ values }, key, presentation) => ({
  * @param {ParsedScenario} parsed
  * @param {number} n
  * @param {number} count
+ * @param {{ keepsRoles?: boolean }} [options] with `keepsRoles`, a new node is correct. Otherwise
+ *   it may take over a faulty role, because `t` alone stands for the last nodes.
  * @returns {Changes}
  */
-export function changesForFaultyCount(parsed, n, count) {
+export function changesForFaultyCount(parsed, n, count, { keepsRoles = false } = {}) {
   const { faulty, given, values } = parsed;
   if (count === 0 && faulty.length === 0) return {};
-  // `t` alone stands for the last nodes, so a new general or miner would take over a faulty role.
-  const keepsRoles =
-    ['om', 'sm', 'lottery'].includes(parsed.algorithm) && n > parsed.n && count === faulty.length;
-  if (!(given.includes('faulty') || keepsRoles) || count === 0) return { t: count, faulty: null };
+  const addsCorrectNode = keepsRoles && n > parsed.n && count === faulty.length;
+  if (!(given.includes('faulty') || addsCorrectNode) || count === 0)
+    return { t: count, faulty: null };
   if (values.faulty === 'random') return { t: count };
   const descendingIds = range(n).reverse();
   const candidates = new Set([...faulty.filter((id) => id < n), ...descendingIds]);
@@ -124,21 +125,21 @@ export const visibleControls = (ui, parsed) =>
 /**
  * The steppers for the number of nodes and of faulty nodes. At least one node stays correct.
  * @param {ParsedScenario} parsed
- * @param {{ nodesMax: number, faultyMax?: number }} range the maximum numbers of nodes and of
- *   faulty nodes
+ * @param {{ nodesMax: number, faultyMax?: number, keepsRoles?: boolean }} options the maximum
+ *   numbers of nodes and of faulty nodes, and the option of `changesForFaultyCount`
  * @returns {Control[]}
  */
-export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1 }) => [
+export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1, keepsRoles }) => [
   {
     name: 'n',
     widget: 'stepper',
     label: t('control-nodes'),
     value: String(parsed.n),
     choices: integerStrings(NODES_MIN, nodesMax),
-    changesFor: (nodes) => ({
-      n: nodes,
-      ...changesForFaultyCount(parsed, +nodes, Math.min(parsed.faulty.length, +nodes - 1)),
-    }),
+    changesFor: (nodes) => {
+      const count = Math.min(parsed.faulty.length, +nodes - 1);
+      return { n: nodes, ...changesForFaultyCount(parsed, +nodes, count, { keepsRoles }) };
+    },
   },
   {
     name: 't',

@@ -58,7 +58,7 @@ function armyChanges(army) {
   // A link may have a greater depth than the controls offer, which only a small army can afford.
   const isAffordable = n <= parsed.n && parsed.cost.band === 'draw';
   const depth = Math.min(fittingDepth(army), isAffordable ? Infinity : DEPTH_MAX[parsed.algorithm]);
-  const faultySettings = changesForFaultyCount(parsed, n, traitors);
+  const faultySettings = changesForFaultyCount(parsed, n, traitors, { keepsRoles: true });
   return { n, ...faultySettings, m: depth === Math.min(traitors, n - 2) ? null : depth };
 }
 

@@ -96,7 +96,10 @@ function attackerControl(parsed) {
  * @returns {Control[]}
  */
 export function controls(parsed) {
-  const [miners] = sizeControls(parsed, { nodesMax: Number(MINER_COUNT_CHOICES.at(-1)) });
+  const [miners] = sizeControls(parsed, {
+    nodesMax: Number(MINER_COUNT_CHOICES.at(-1)),
+    keepsRoles: true,
+  });
   const hasAttacker = parsed.faulty.length > 0;
   /** @type {Control} */
   const power = {
