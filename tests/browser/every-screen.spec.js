@@ -77,6 +77,7 @@ function subjectOf({ show: { worlds, parts, view, follow } }, isPhone) {
   if (worlds.length === 3 && isPhone) return ['.world > canvas'];
   if (worlds.length > 0) return worlds.map((_, i) => `[data-world="${i}"]`);
   if (parts.includes('chart')) return ['.runs-figure'];
+  if (view === 'blocks') return ['.block-levels'];
   return [SUBJECT_BY_VIEW[view], ...(follow === null ? [] : ['#stage .inbox'])];
 }
 

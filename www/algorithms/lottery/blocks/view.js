@@ -41,8 +41,8 @@ function hashChip(hash) {
  */
 const field = (name, value, change, isInvalid = false) =>
   html`<label class="block-${name}"><span>${t(`hashes-field.${name}`)}</span><input class="field"
-    autocomplete="off" spellcheck="false" aria-invalid=${isInvalid} .value=${live(value)}
-    @input=${withInputValue(change)}></label>`;
+    aria-label=${t(`hashes-field.${name}`)} autocomplete="off" spellcheck="false"
+    aria-invalid=${isInvalid} .value=${live(value)} @input=${withInputValue(change)}></label>`;
 
 /**
  * The command that hashes a block's line, and the whole hash that it prints.
