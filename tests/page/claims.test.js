@@ -192,6 +192,16 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     'lottery&n=3&t=1&strategy=selfish&gamma=1&blocks=7&schedule=win-2-at-10ms,win-2-at-20ms,win-2-at-30ms,win-0-at-40ms',
     70_000,
   ],
+  [
+    'a chain that is published behind a wall',
+    lottery,
+    'lottery&n=4&blocks=20&t=1&strategy=selfish&power=0.6&schedule=isolate-3-at-2s,publish-3-at-40s',
+  ],
+  [
+    'a chain that is published as the run ends',
+    lottery,
+    'lottery&n=3&blocks=25&t=1&strategy=selfish&power=0.7&schedule=publish-2-at-96519.975ms',
+  ],
   ['more blocks than pixels', lottery, 'lottery&n=3&t=1&strategy=selfish&power=0.4&blocks=1000'],
   ['a run that begins with a pause', lottery, 'lottery&n=2&blocks=2'],
   [

@@ -100,7 +100,10 @@ blocks-share =
     Angreifer schürften { $count } von { $all } { $all ->
         [one] Block
        *[other] Blöcken
-    } der öffentlichen Kette
+    } der öffentlichen { $hasLonger ->
+        [true] Kette, doch ihre ist länger
+       *[false] Kette
+    }
 blocks-strip =
     Die ganze Kette: { $count } { $count ->
         [one] Block
@@ -377,6 +380,7 @@ story-payment =
 story-chains =
     .same = Alle { story-honest }en Miner haben dieselbe Kette, bis Block { $name }.
     .confirmed = Die { story-honest }en Miner sind sich bis auf die neuesten Blöcke einig.
+    .behind = Die { story-honest }en Miner sind auf demselben Zweig, doch manche liegen zurück.
     .different =
         { $same ->
             [one] Jeder { story-honest }e Miner hat eine andere Kette.

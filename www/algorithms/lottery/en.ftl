@@ -98,7 +98,10 @@ blocks-share =
     Attackers mined { $count } of { $all } { $all ->
         [one] block
        *[other] blocks
-    } in the public chain
+    } in the public { $hasLonger ->
+        [true] chain, but have a longer one
+       *[false] chain
+    }
 blocks-strip =
     The whole chain: { $count } { $count ->
         [one] block
@@ -380,6 +383,7 @@ story-payment =
 story-chains =
     .same = All { story-honest } miners have the same chain, up to block { $name }.
     .confirmed = The { story-honest } miners agree on all but the newest blocks.
+    .behind = The { story-honest } miners are on one branch, but some lag behind.
     .different =
         { $same ->
             [one] Each { story-honest } miner has a different chain.

@@ -20,8 +20,9 @@ import { chainOf, GENESIS_POSITION } from './chain.js';
  * @property {(tick: number, node: number) => boolean} isRelay whether another member of the miner's
  *   pool mines on its behalf
  * @property {(tick: number, position: number) => boolean} isSecret
- * @property {(tick: number, secretAt?: number) => number} publicTip the tip of the longest
- *   public chain; on a tie, the newest on which somebody builds
+ * @property {(tick: number, knownAt?: number) => number} publicTip the tip of the longest public
+ *   chain; on a tie, the newest on which somebody builds. An attacker's block counts only if an
+ *   honest miner has adopted it by `knownAt`, because a publication may reach nobody
  */
 
 const MILLION = 1e6;
@@ -47,9 +48,15 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
   /** @type {Miners['isMining']} */
   const isMining = (tick, node) => share(tick, node) > 0 && !faults.isCrashed(tick, node);
   /** @type {Miners['publicTip']} */
-  function publicTip(tick, secretAt = tick) {
+  function publicTip(tick, knownAt = tick) {
+    const honest = ids.filter(
+      (id) => !faults.isFaulty(knownAt, id) && !faults.isCrashed(knownAt, id),
+    );
+    const adopted = new Set(honest.map((id) => chain.head(knownAt, id)));
     const isPublic = (/** @type {Block} */ block) =>
-      block.tick <= tick && !isSecret(secretAt, block.position);
+      block.tick <= tick &&
+      !isSecret(knownAt, block.position) &&
+      (!block.isByAttacker || adopted.has(block.position));
     const newest = candidates.findLast(isPublic);
     if (!newest) return GENESIS_POSITION;
     const tied = byHeight.get(newest.height)?.filter(isPublic) ?? [];

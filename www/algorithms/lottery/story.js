@@ -304,16 +304,23 @@ function settlementEntries(run) {
 const hasShareText = (run) => run.trace.header.byzantine.length > 0 && !ledgerOf(run);
 
 /**
- * A text that says how many blocks of the public chain are the attackers'.
+ * A text that says how many blocks of the public chain are the attackers', and whether they have a
+ * longer chain that would replace some of it.
  * @param {Run} run
  * @param {Chain} chain
  * @param {number} tick
  * @returns {string | false} false while the public chain is empty
  */
 function attackersShareText(run, chain, tick) {
-  const blocks = chain.blocksUpTo(minersOf(run).publicTip(tick));
+  const { ids, isMining, publicTip, tip } = minersOf(run);
+  const head = publicTip(tick);
+  const blocks = chain.blocksUpTo(head);
+  const hasLonger = ids
+    .filter((id) => run.index.faults.isFaulty(tick, id) && isMining(tick, id))
+    .map((id) => tip(tick, id))
+    .some((own) => chain.heightOf(own) > blocks.length && !chain.isAncestorOrSelf(head, own));
   const count = blocks.filter((block) => block.isByAttacker).length;
-  return blocks.length > 0 && t('blocks-share', { count, all: blocks.length });
+  return blocks.length > 0 && t('blocks-share', { count, all: blocks.length, hasLonger });
 }
 
 /**
@@ -343,7 +350,11 @@ function chainsText(run) {
   const nodeCount = network.correct.length;
 
   const isAgreed = run.report.verdict.same_chain === 'held';
-  const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : 'different';
+  const [highest, ...lower] = sort(holders.keys(), (tip) => -chain.heightOf(tip));
+  const mismatch = lower.every((tip) => chain.isAncestorOrSelf(tip, highest))
+    ? 'behind'
+    : 'different';
+  const kind = same === nodeCount ? 'same' : isAgreed ? 'confirmed' : mismatch;
   const count = chain.blocks.filter(({ secretUntil }) => secretUntil === Infinity).length;
   const share = hasShareText(run) && attackersShareText(run, chain, ticks);
   const entries = ledger?.entries(ticks) ?? [];

@@ -173,6 +173,20 @@ function read(run) {
   /** @type {(tick: number, end: Block) => boolean} whether a chain has a block that is held back */
   const isSecret = (tick, { chain }) =>
     chain.some((one) => tick < one.sent && isOfAttacker(one) && !isMinedOpenly(one));
+  /**
+   * The blocks that may end a public chain. An attacker's block must end the chain of an honest
+   * miner that is running.
+   * @param {Block[]} candidates
+   * @param {number} tick
+   */
+  function publicAmong(candidates, tick) {
+    const heads = run.nodes
+      .filter((node) => !run.followsStrategy(tick, node) && !run.isCrashed(tick, node))
+      .map((node) => head(tick, node));
+    return candidates.filter(
+      (one) => (!isOfAttacker(one) || heads.includes(one)) && !isSecret(tick, one) && isValid(one),
+    );
+  }
   /** @type {(tick: number, node: number) => number} the share with which a miner mines */
   function share(tick, node) {
     const pool = poolAt(run, tick);
@@ -200,6 +214,7 @@ function read(run) {
     mined,
     isOfAttacker,
     isSecret,
+    publicAmong,
     shipment,
     /** The ids of the payments. The page numbers them from 1. */
     payments: run.all('produce').map(({ subject }) => subject),
@@ -209,9 +224,9 @@ function read(run) {
     pool: (tick) => poolAt(run, tick),
     /** @param {number} tick the miners that have power and have not crashed */
     mining: (tick) => run.nodes.filter((node) => !run.isCrashed(tick, node) && share(tick, node)),
-    /** The ends of the longest valid chains that are not secret. */
+    /** The ends of the longest public chains. */
     longest(/** @type {number} */ tick) {
-      const open = mined(tick).filter((one) => !isSecret(tick, one) && isValid(one));
+      const open = publicAmong(mined(tick), tick);
       const height = Math.max(...open.map((one) => one.height));
       return open.filter((one) => one.height === height);
     },

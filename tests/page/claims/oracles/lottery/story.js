@@ -8,7 +8,6 @@ import {
   isIn,
   isShare,
   isSwitch,
-  isValid,
   lotteryOf,
   publicEnds,
   placeOf,
@@ -161,9 +160,8 @@ const blocks = [
   claim('The public chain had {number} block[s|].', ({ lottery, tick, block }, count) => {
     const isPublishedNow = (/** @type {Block} */ one) => one.sent === tick && isIn(one, block);
     const others = lottery
-      .mined(tick)
-      .filter((end) => isValid(end) && !end.chain.slice(1).some(isPublishedNow))
-      .filter((end) => !lottery.isSecret(tick - 1, end));
+      .publicAmong(lottery.mined(tick), tick - 1)
+      .filter((end) => !end.chain.slice(1).some(isPublishedNow));
     return Math.max(...others.map(({ height }) => height)) === count;
   }),
   claim(`{nodes} ${SWITCH}`, ({ lottery, tick }, nodes, ...said) => {
@@ -296,6 +294,10 @@ const merchant = [
   ),
 ];
 
+/** @param {Block[]} heads */
+const hasFork = (heads) =>
+  heads.some((one) => heads.some((other) => !isIn(one, other) && !isIn(other, one)));
+
 const end = [
   claim(
     'There is no {honest|correct} miner.',
@@ -320,19 +322,28 @@ const end = [
     ({ run }, each, count, word, most = 1) => {
       const heads = finalChains(run, each ?? word) ?? [];
       return (
-        heads.length === (count ?? heads.length) &&
-        most < heads.length &&
-        largestGroup(heads) === most
+        heads.length === (count ?? heads.length) && hasFork(heads) && largestGroup(heads) === most
       );
     },
   ),
+  claim('The {honest|correct} miners are on one branch, but some lag behind.', ({ run }, word) => {
+    const heads = finalChains(run, word) ?? [];
+    return new Set(heads).size > 1 && !hasFork(heads);
+  }),
   claim(
-    'Attackers mined {number} of {number} block[s|] in the public chain[.|]',
-    ({ lottery, tick }, count, all) =>
-      publicEnds(lottery, tick).some(
-        ({ height, chain }) =>
-          height === all && chain.filter(lottery.isOfAttacker).length === count,
-      ),
+    'Attackers mined {number} of {number} block[s|] in the public chain{, but have a longer one|}.',
+    ({ run, lottery, tick }, count, all, longer) => {
+      const tips = lottery
+        .mining(tick)
+        .filter((node) => run.followsStrategy(tick, node))
+        .map((node) => lottery.tip(tick, node));
+      return publicEnds(lottery, tick).some(
+        (end) =>
+          end.height === all &&
+          end.chain.filter(lottery.isOfAttacker).length === count &&
+          Boolean(longer) === tips.some((tip) => tip.height > all && !isIn(end, tip)),
+      );
+    },
   ),
   claim(
     'In the end, {number} block[s|] stayed secret.',
