@@ -49,12 +49,13 @@ export function handleClickerPress(store, control, direction, isSingleStep = fal
   if (!state.lesson || !steps[state.lesson.step]) return false;
   const { step, phase } = state.lesson;
   const nextRemark = remarkStops(store).find((tick) => tick > state.now);
+  const isInAttempt = steps[step].trial && phase === 'trying' && state.now < state.ticks;
   const pause = () => stopAtFirstRemark(store);
   if (direction === -1 || (phase === 'done' && nextRemark === undefined)) {
     if (isSingleStep || !steps[step + direction]) return false;
     control.go(step + direction).then(pause);
   } else if (phase === 'asking' && steps[step].question) control.answer(null).then(pause);
-  else if (phase === 'playing' || phase === 'done')
+  else if (phase === 'playing' || phase === 'done' || isInAttempt)
     store.dispatch(stopAction(state, { now: nextRemark ?? state.ticks }));
   else if (phase !== 'checking') control.showSolution().then(pause);
   return true;

@@ -36,3 +36,15 @@ for (const address of [
     assert.deepEqual([store.state().lesson?.step, phase()], [index, 'done']);
   });
 }
+
+test('Page Down shows how a rule ends before it tries the next one', async () => {
+  const { store, control } = lessonPage();
+  await control.open('three-generals', 2);
+  await control.showSolution();
+  const rule = () => store.state().lesson?.guess;
+  const firstRule = rule();
+  handleClickerPress(store, control, 1);
+  assert.deepEqual([rule(), store.state().now], [firstRule, store.state().ticks]);
+  handleClickerPress(store, control, 1);
+  assert.notEqual(rule(), firstRule);
+});
