@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { currentHeadline } from '../../../www/views/story/headline.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
-import { describeNode } from '../../../www/views/stage/frame.js';
+import { buildFrame, describeNode, layOut } from '../../../www/views/stage/frame.js';
 import { recordOf } from '../claims/record.js';
 import { byLevel } from '../support/level.js';
 import { AT_REST, troublesOf } from '../support/placed.js';
@@ -167,4 +167,14 @@ test('any small list or table has cells, named after the nodes only if each has 
 test('long lists, long items, empty lists and tuples remain one line of text', () => {
   for (const data of ['[0] * 10', "['a long sentence', 1]", '[]', '(1, 2, 3)'])
     assert.match(cardWith(`{'x': ${data}}`).x[0], /^[[(]/, data);
+});
+
+test('where messages cross, the lies keep their labels', () => {
+  const run = load(example('vectors'));
+  for (const now of [3000, 4000, 5000, 6000, 7000]) {
+    const scene = sceneAt(run, { now });
+    const { messages } = buildFrame(scene, layOut(scene, { width: 1280, height: 560 }));
+    const labelled = messages.filter(({ carriesFalseValue, box }) => carriesFalseValue && box);
+    assert.equal(labelled.length, 3, `${example('vectors')}&at=${now}us`);
+  }
 });

@@ -173,7 +173,7 @@ const defaultContent = ({ trace }, id) => ({
 
 /**
  * Sets `box` on each message that has room to be drawn as a full picture, such as a flag. The other
- * messages are drawn as dots.
+ * messages are drawn as dots. Highlighted messages get their room first, and then false ones.
  * @param {Scene} scene
  * @param {Layout} layout
  * @param {Frame['renderer']} renderer
@@ -184,7 +184,11 @@ function assignBoxes(scene, layout, renderer, messages) {
   const fraction = isBox ? 1 : 0.8;
   const occupiedBoxes = layout.nodes.map((node) => boxAround(node, fraction * rx, fraction * ry));
   occupiedBoxes.push(...(renderer.reservedBoxes?.(scene, layout) ?? []));
-  const order = sort(messages, (message) => !message.isHighlighted);
+  const order = sort(
+    messages,
+    (message) => !message.isHighlighted,
+    (message) => !message.carriesFalseValue,
+  );
   for (const message of order) {
     moveToLane(scene, message, isBox);
     const box = renderer.messageBox(scene, layout, message);
