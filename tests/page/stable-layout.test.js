@@ -52,3 +52,15 @@ for (const [name, text] of sampleOf(scenarios(), { quick: 6 })) {
     }
   });
 }
+
+test('no strategy moves a node', () => {
+  for (const [algorithm, ...strategies] of [
+    ['om', 'split', 'silent', 'flip'],
+    ['neighbours', 'split', 'stubborn', 'silent'],
+    ['lottery&client=none', 'honest', 'selfish', 'withhold', 'silent'],
+  ]) {
+    const plain = `v=2&alg=${algorithm}&n=4`;
+    for (const text of strategies.map((strategy) => `${plain}&t=1&strategy=${strategy}`))
+      assert.deepEqual(positionsIn(load(text)), positionsIn(load(plain)), text);
+  }
+});

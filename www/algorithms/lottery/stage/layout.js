@@ -135,9 +135,8 @@ function wallFraction({ trace: { header, messages }, index }, id) {
 export function layOut(scene, size) {
   const { header } = scene.trace;
   const count = nonClientCount(header);
-  // This does not depend on the course of the run, so the dice stay in place when one is clicked.
-  const isSelfish = header.byzantine.length > 0 && header.settings.strategy === 'selfish';
-  const isCrowded = header.clients > 0 || isSelfish;
+  // This depends neither on attackers nor on the course of the run, so the dice stay in place.
+  const isCrowded = header.clients > 0;
   const preferredHeight = size.height * MINERS_HEIGHT_SHARE[isCrowded ? 'crowded' : 'usual'];
   const height = Math.max(preferredHeight, MINER_STRIP_HEIGHT_MIN);
   const miners = (count > ROW_MINERS_MAX ? layOutMinerDots : layOutMinerRow)(count, {
