@@ -11,6 +11,8 @@ use crate::tally::{self, Tally};
 use crate::{bindings, notices, python, setup, shell};
 
 const SOURCES: &str = "crate/python";
+/// Tests run in their own folder, where Python cannot take the sources for the installed package.
+const TESTS: &str = "crate/python/tests";
 /// The requirements file of the package and its tests.
 pub(crate) const REQUIREMENTS: &str = "crate/python/requirements.txt";
 const TOOLS_WITH_ZIG: &str = "crate/xtask/zig-requirements.txt";
@@ -68,7 +70,7 @@ pub(crate) fn wheel(audience: Audience, folder: &Path) -> Result<PathBuf> {
 fn maturin(audience: Audience) -> Result<Command> {
     let needs_zig = audience == Audience::Release && cfg!(target_os = "linux");
     let mut command = in_python(if needs_zig { TOOLS_WITH_ZIG } else { python::TOOLS })?;
-    command.args(["-m", "maturin", "build", "--release"]);
+    command.current_dir(shell::root().join(SOURCES)).args(["-m", "maturin", "build", "--release"]);
     if needs_zig {
         let python = command.get_program().to_owned();
         command.args(["--zig", "--compatibility", "manylinux_2_28"]);
@@ -122,16 +124,14 @@ pub(crate) fn installed(folder: &Path) -> Result<Command> {
     pip.args(["-m", "pip", "install", "--quiet", "--force-reinstall", "--no-deps", "--no-index"]);
     shell::complete(pip.arg("--find-links").arg(folder).arg("bivouac"))?;
     let mut python = in_python(requirements)?;
-    // Without `PYTHONSAFEPATH`, Python would import the sources next to a test instead of the
-    // installed package.
-    python.env("PYTHONSAFEPATH", "1").env("RELEASE", folder);
+    python.env("RELEASE", folder);
     Ok(python)
 }
 
-/// A command that starts Python in the package's folder, in an environment with the given
+/// A command that starts Python in the tests' folder, in an environment with the given
 /// `requirements`.
 fn in_python(requirements: &str) -> Result<Command> {
     let mut command = Command::new(python::environment(requirements)?);
-    command.current_dir(shell::root().join(SOURCES));
+    command.current_dir(shell::root().join(TESTS));
     Ok(command)
 }

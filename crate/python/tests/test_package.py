@@ -29,8 +29,8 @@ from bivouac._command import call, executable
 from IPython.core.interactiveshell import InteractiveShell
 from traitlets.config import Config
 
-README = Path(__file__).parent / "README.md"
-ELECTION = Path(__file__).parents[2] / "tests/data/program/ordinary/raft-election.py"
+README = Path(__file__).parents[1] / "README.md"
+ELECTION = Path(__file__).parents[3] / "tests/data/program/ordinary/raft-election.py"
 SPLIT = "v=2&alg=ben-or&n=6&strategy=split&rounds=40"
 
 

@@ -19,7 +19,7 @@ from bivouac._command import PAGE
 from PIL import Image, ImageChops, ImageSequence
 from playwright.sync_api import sync_playwright
 
-GUIDE = Path(__file__).parents[2] / "docs/figures.md"
+GUIDE = Path(__file__).parents[3] / "docs/figures.md"
 GENERALS = bivouac.run("om", n=7, t=2)
 SMALL = bivouac.run("om", n=4, t=1)
 

@@ -27,7 +27,7 @@ from distributed import Client
 from nbclient import NotebookClient
 from playwright.sync_api import expect, sync_playwright
 
-ROOT = Path(__file__).parents[2]
+ROOT = Path(__file__).parents[3]
 RELEASE = Path(os.environ["RELEASE"])
 JUPYTERLAB = "jupyterlab==4.7.0"
 NOTEBOOK = ROOT / "docs" / "notebooks" / "agreement.ipynb"
