@@ -176,8 +176,8 @@ fn a_single_raft_server_is_a_majority() {
 
 /// The election is wrong on purpose: a vote does not reset the timer, and an entry is decided when
 /// it arrives. With the default seed the leaders of two terms propose different values, so it gets
-/// another. `crate/python/test_package.py` compares its runs with Python itself, also that of the
-/// default seed.
+/// another. `crate/python/tests/test_package.py` compares its runs with Python itself, also that
+/// of the default seed.
 #[test]
 fn programs_in_ordinary_python_decide() {
     for file in

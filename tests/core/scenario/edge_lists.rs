@@ -121,7 +121,7 @@ fn an_error_gives_the_line_or_the_limit() {
     }
 }
 
-/// `crate/python/test_network_files.py` tries the formats that networkx and pandas write.
+/// `crate/python/tests/test_network_files.py` tries the formats that networkx and pandas write.
 #[test]
 fn other_formats_are_refused_by_name() {
     for (text, name) in [

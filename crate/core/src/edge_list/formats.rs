@@ -1,6 +1,6 @@
 //! Recognises graph formats that are not edge lists, so that they are refused by name instead of
 //! running as some other network. None of them is parsed: the error has a line of Python that
-//! converts the file, and `crate/python/test_network_files.py` runs these lines.
+//! converts the file, and `crate/python/tests/test_network_files.py` runs these lines.
 
 use super::EdgeListError;
 use super::table::{
