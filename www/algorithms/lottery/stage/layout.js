@@ -135,7 +135,7 @@ function wallFraction({ trace: { header, messages }, index }, id) {
 export function layOut(scene, size) {
   const { header } = scene.trace;
   const count = nonClientCount(header);
-  // This depends neither on attackers nor on the course of the run, so the dice stay in place.
+  // The miners' height ignores attackers and the course of the run, so the dice stay in place.
   const isCrowded = header.clients > 0;
   const preferredHeight = size.height * MINERS_HEIGHT_SHARE[isCrowded ? 'crowded' : 'usual'];
   const height = Math.max(preferredHeight, MINER_STRIP_HEIGHT_MIN);
