@@ -6,6 +6,7 @@ import { pack } from '../../www/platform/packed-text.js';
 import { run } from '../page/support/core.js';
 import { FOUR, FOUR_DIGEST } from './support/embeds.js';
 import { openAlgorithm } from './support/header.js';
+import { holdDownloads } from './support/slow-network.js';
 
 /** @import { Page, Route } from '@playwright/test' */
 
@@ -134,4 +135,19 @@ test('from generals to Many runs, to Raft and back, while the network fails in b
   await page.evaluate((text) => (location.hash = text), FOUR);
   await expect(shown(page)).toHaveAttribute('data-digest', FOUR_DIGEST);
   await expect(page.locator('#loading')).toBeHidden();
+});
+
+test('fonts that arrive during a click do not move the button away', async ({ page }) => {
+  const release = await holdDownloads(page, '**/*.woff2');
+  await page.goto('./#lesson=three-generals.1');
+  await shown(page).waitFor({ state: 'attached' });
+  const answer = page.locator('[data-answer=r]');
+  await answer.hover();
+  await page.mouse.down();
+  release();
+  await page.waitForFunction(() => document.fonts.size > 0);
+  expect(await page.locator('[data-fonts]').count()).toBe(0);
+  await page.mouse.up();
+  await expect(answer).toHaveAttribute('aria-pressed', 'true');
+  await page.locator('[data-fonts]').waitFor();
 });

@@ -1,6 +1,7 @@
 // The site works under any path and without other servers, and it says its version and what it
 // contains.
 
+import { holdDownloads } from './support/slow-network.js';
 import { expect, test } from './support/test.js';
 import { REFUSED, goldens } from '../page/support/scenarios.js';
 
@@ -34,17 +35,14 @@ test('the page requests nothing from other servers and has no errors @main @smok
 });
 
 test('the stage is drawn before the fonts arrive, and again with them', async ({ page }) => {
-  /** @type {import('@playwright/test').Route[]} */
-  const held = [];
-  await page.route('**/*.woff2', (route) => void held.push(route));
-  await page.goto('./#v=2&alg=om&n=4');
-  await expect.poll(() => held.length).toBe(3);
+  const release = await holdDownloads(page, '**/*.woff2');
+  await Promise.all([page.waitForRequest('**/*.woff2'), page.goto('./#v=2&alg=om&n=4')]);
   const nodes = () => page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes'));
   const pixels = () =>
     page.locator('.stage-canvas').evaluate((el) => Reflect.get(el, 'toDataURL').call(el));
   const before = { nodes: await nodes(), pixels: await pixels() };
   expect(before.nodes).toHaveLength(4);
-  for (const route of held) await route.continue();
+  release();
   await expect.poll(pixels).not.toBe(before.pixels);
   expect(await nodes()).toEqual(before.nodes);
 });

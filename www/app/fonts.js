@@ -4,6 +4,7 @@
 import inter from '@fontsource-variable/inter/files/inter-latin-wght-normal.woff2';
 import serifItalic from '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-italic.woff2';
 import serif from '@fontsource-variable/source-serif-4/files/source-serif-4-latin-wght-normal.woff2';
+import { sleep } from '../platform/browser.js';
 
 const FONT_FACES = [
   { family: 'Inter', style: 'normal', url: inter },
@@ -22,5 +23,7 @@ export async function loadFonts() {
   for (const result of await Promise.allSettled(loading)) {
     if (result.status === 'fulfilled') document.fonts.add(result.value);
   }
+  // Other fonts break lines differently. If that moved a pressed button, its click would be lost.
+  while (document.querySelector(':active')) await sleep(100);
   document.documentElement.dataset.fonts = '';
 }

@@ -14,6 +14,7 @@ import { nextActionTick, stepShowsPart } from '../store/lesson-state.js';
 import { lessonButtons } from '../ui/fault-menus.js';
 import { defineView, withSubmittedValue, withInputValue } from '../ui/view.js';
 import { splitAtMissingLine, isCorrectAnswer, MISSING_LINE, NUMBER_PATTERN } from './tasks.js';
+import { hasUserResponded } from './controller.js';
 import { createLieButtons } from './lies.js';
 import { answerButton, taskFeedback } from './templates.js';
 import { parseAmount, decodeValue } from '../trace/scenario.js';
@@ -386,7 +387,9 @@ export const mount = defineView(({ el, store }, control) => {
     const tools = [hasButtons ? actions : nothing, program];
     const failure = store.run()?.report.output?.error;
     const problem = lesson.problem || (failure ? errorText(failure.error) : '');
-    return html`<div class="lesson-inner">${lessonHeader(lesson, text.title, text.steps.length, control)}
+    const isLoading = ['starting', 'running'].includes(state.phase) && !hasUserResponded(state);
+    return html`<div class="lesson-inner" ?data-loading=${isLoading}>
+      ${lessonHeader(lesson, text.title, text.steps.length, control)}
       <h2 id="lesson-heading" tabindex="-1">${heading}</h2>
       <div class="lesson-text">${renderMarkdown(body)}</div>
       ${goal ? nothing : tools}

@@ -4,6 +4,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { lessonOf } from '../../page/support/lessons.js';
 import { IS_LONG } from '../../page/support/level.js';
+import { holdDownloads } from '../support/slow-network.js';
 import { expect, test } from '../support/test.js';
 
 const LESSONS = new URL('../../../www/lessons/content/en/', import.meta.url);
@@ -93,6 +94,40 @@ for (const screen of PHONES) {
       const isAsking = (await page.locator('[data-lesson=asking], [data-chart]').count()) > 0;
       if (!isAsking) await expect(page.locator('.track'), step).toBeInViewport({ ratio: 1 });
     }
+  });
+}
+
+/** Answers below a table, answers below a tree, and a stepper. */
+const TASK_SAMPLE = ['three-generals.1', 'oral-messages.2', 'three-generals.4'];
+
+for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : TASK_SAMPLE) {
+  test(`on a phone, the run of ${step} arrives without moving a control of the task`, async ({
+    page,
+  }) => {
+    await page.setViewportSize(PHONES[0]);
+    await holdDownloads(page, '**/*.woff2');
+    const release = await holdDownloads(page, '**/*.wasm');
+    await page.goto(`./#lesson=${step}`);
+    await page.locator('#lesson-heading').waitFor();
+    const moved = await page.evaluateHandle(() => {
+      const firstTops = new Map();
+      const labels = new Set();
+      function checkFrame() {
+        for (const el of document.querySelectorAll('.lesson-text ~ :not(footer) :enabled')) {
+          if (!el.checkVisibility({ visibilityProperty: true })) continue;
+          const { top } = el.getBoundingClientRect();
+          if (!firstTops.has(el)) firstTops.set(el, top);
+          if (top !== firstTops.get(el)) labels.add(el.ariaLabel ?? el.textContent);
+        }
+        requestAnimationFrame(checkFrame);
+      }
+      checkFrame();
+      return labels;
+    });
+    // The page asks for its fonts after it has drawn the run.
+    await Promise.all([page.waitForRequest('**/*.woff2'), release()]);
+    await page.evaluate(() => new Promise(requestAnimationFrame));
+    expect(await moved.evaluate((labels) => [...labels])).toEqual([]);
   });
 }
 
