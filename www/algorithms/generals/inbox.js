@@ -35,7 +35,7 @@ const LISTED_GENERALS_MAX = 13;
 export function valueChip(value, { isWord, remark } = {}) {
   if (!value) return html`<span class="order-chip"></span>`;
   return html`<b class="order-chip" data-value=${value} ?data-lie=${remark} ?data-word=${isWord}
-    ><span aria-hidden="true">${valueStyle(value).letter}</span
+    ><span class="order-letter" aria-hidden="true">${valueStyle(value).letter}</span
     ><span class="world-long">${orderName(value)}</span
     >${remark ? html`<span class="unseen">, ${remark}</span>` : nothing}</b>`;
 }
