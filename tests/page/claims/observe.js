@@ -163,7 +163,7 @@ const textIn = (markup) =>
   normalized(
     markup
       .replace(/<(select|svg|label)\b.*?<\/\1>|<section class="part faults.*?<\/section>/gs, '')
-      .replace(/<span [^>]*aria-hidden="true">.*?<\/span\s*>/gs, '')
+      .replace(/<span (class="order-letter" )?aria-hidden="true">.*?<\/span\s*>/gs, '')
       .replace(/<\/dt>/g, ': ')
       .replace(/<\/t[hd]>\s*(?=<t[hd])/g, ' | ')
       .replace(/<\/?(b|span|code|button)\b[^>]*>/g, '')
