@@ -104,7 +104,7 @@ for (const [device, verb] of /** @type {const} */ ([
 
     test('edges join two groups of neighbours', async ({ page }) => {
       await page.goto('./#lesson=neighbours.4');
-      await page.locator('[data-answer=violated]').press('Enter');
+      await page.locator('[data-answer=violated]:visible').press('Enter');
       await lessonSays(page, 'fixed point');
       if (verb) for (const peer of [0, 1]) await drag(page, verb, [3, peer]);
       else {
