@@ -14,7 +14,9 @@ mod table;
 pub use bivouac_protocol::run_result::RunResult;
 pub use columns::{Columns, DISTRIBUTION_SUFFIXES, SHARE_SUFFIXES, quote_csv_field, to_csv};
 pub use grid::{Cell, Grid, SeedBlock};
-pub use sample::{ERROR_PLACEHOLDER, RunSet, look_up_result, sample, sample_by};
+pub use sample::{
+    ERROR_PLACEHOLDER, RunSet, look_up_result, missing_result, result_with, sample, sample_by,
+};
 pub use sums::Sums;
 pub use table::{Row, Share, Summary, build_rows};
 
@@ -58,13 +60,15 @@ fn run_block_with(
         let has_duration = grid.has_duration(scenario.protocol.algorithm());
         let mut result = result(scenario)?;
         if let Some(ticks) = result.duration.take().filter(|_| has_duration) {
-            result
-                .measures
-                .insert(DURATION_MEASURE.name.into(), (ticks + MILLISECOND / 2) / MILLISECOND);
+            result.measures.insert(DURATION_MEASURE.name.into(), rounded_milliseconds(ticks));
         }
         Some(result)
     };
     scenarios.map(|scenario| scenario.and_then(measured)).collect()
+}
+
+const fn rounded_milliseconds(ticks: u64) -> u64 {
+    (ticks + MILLISECOND / 2) / MILLISECOND
 }
 
 #[cfg(test)]

@@ -4,6 +4,7 @@
 
 use crate::grid::Grid;
 use crate::table::Share;
+use crate::{DURATION_MEASURE, rounded_milliseconds};
 use bivouac_algorithms::lottery::formulas::{Formula, formula};
 use bivouac_protocol::Registry;
 use bivouac_protocol::Scenario;
@@ -97,35 +98,53 @@ pub fn sample(
     name: &str,
     runs: Range<u64>,
 ) -> Vec<(String, String)> {
-    sample_by(registry, text, runs, |result| {
+    sample_by(registry, text, name, runs, |result| {
         if name == "all" {
             return Some(verdict_text(worst_verdict(result), result));
         }
         if name == "rounds" && !result.terminated && result.error.is_none() {
             return Some(Verdict::Open.name().into());
         }
-        if name == "winner" && result.limit.is_some() && !result.measures.contains_key(name) {
-            return Some(Verdict::Open.name().into());
-        }
         let is_cut_off = result.verdict.get("no_double_spend") == Some(Verdict::Open);
         if name == "shipped_lost" && is_cut_off && result.measures.get(name) == Some(&0) {
             return Some(Verdict::Open.name().into());
         }
-        look_up_result(registry, result, name).or_else(|| Some(Verdict::Vacuous.name().into()))
+        look_up_result(registry, result, name).or_else(|| Some(missing_result(result, name).into()))
     })
 }
 
+/// What stands for the measure `name` in a run that lacks it: `open` for the `winner` of a vote
+/// that a limit ended, and otherwise `vacuous`.
+pub fn missing_result(result: &RunResult, name: &str) -> &'static str {
+    if name == "winner" && result.limit.is_some() { Verdict::Open } else { Verdict::Vacuous }.name()
+}
+
+/// Runs `scenario` in the fastest way that gives the result called `name`. Returns `None` if the
+/// run is too large.
+pub fn result_with(name: &str, scenario: Scenario) -> Option<RunResult> {
+    if name == DURATION_MEASURE.name {
+        RunResult::with_duration(scenario)
+    } else {
+        RunResult::of(scenario)
+    }
+}
+
 /// Executes the runs numbered `runs` of the scenario `text`, and returns each seed with what
-/// `value` extracts from the run. Runs that are invalid, too large or without a value are left out.
+/// `value` makes of the run's result `name`. Runs that are invalid, too large or without a value
+/// are left out.
 pub fn sample_by(
     registry: &'static Registry,
     text: &str,
+    name: &str,
     runs: Range<u64>,
     value: impl Fn(&RunResult) -> Option<String>,
 ) -> Vec<(String, String)> {
     let grid = single_cell_grid(registry, text);
     let run = |(index, scenario): (u64, Option<Scenario>)| {
-        Some((grid.seed(&grid.cells()[0], index).to_string(), value(&RunResult::of(scenario?)?)?))
+        Some((
+            grid.seed(&grid.cells()[0], index).to_string(),
+            value(&result_with(name, scenario?)?)?,
+        ))
     };
     runs.clone().zip(grid.scenarios(0, runs)).filter_map(run).collect()
 }
@@ -149,6 +168,9 @@ pub fn look_up_result(
     let text = match name {
         "rounds" => Some(result.rounds.to_string()),
         "messages" => Some(result.sent.to_string()),
+        _ if name == DURATION_MEASURE.name => {
+            result.duration.map(|ticks| rounded_milliseconds(ticks).to_string())
+        }
         _ => {
             let declared = registry.measures.iter().find(|it| it.name == name);
             let text = |&number: &u64| match declared.and_then(|it| it.letter(number)) {

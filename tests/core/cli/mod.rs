@@ -4,6 +4,7 @@ mod documented_commands;
 mod grade;
 mod input_files;
 mod overwriting;
+mod queries;
 mod reports;
 mod run_table;
 mod sweep;

@@ -157,10 +157,9 @@ export function summaryTexts(runs) {
   if (share) {
     const result = resultText(fact, marked ?? '');
     const count = inconclusiveRunCount(runs);
-    const meaning =
-      count > 0
-        ? t('runs-count.open', { result, count, isOmitted: omitsInconclusiveRuns(runs) })
-        : result;
+    // A lesson's query counts all of its runs.
+    const isOmitted = omitsInconclusiveRuns(runs) && share.of < values.length;
+    const meaning = count > 0 ? t('runs-count.open', { result, count, isOmitted }) : result;
     return [t('runs-count', { count: share.count, all: share.of }), meaning];
   }
   const count = values.length - nonNumericCount(runs);

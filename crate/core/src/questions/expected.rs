@@ -4,6 +4,7 @@
 use super::{ERROR_PLACEHOLDER, NO_ANSWER};
 use bivouac_protocol::Scenario;
 use bivouac_protocol::monitor::Verdict;
+use bivouac_protocol::report::WINNER;
 use bivouac_scenario::{Allowed, InputError};
 
 /// The expected answer of a question, which follows the word `is`.
@@ -38,6 +39,10 @@ impl Answers {
                 Self::Words(
                     values.iter().map(ToString::to_string).chain([NO_ANSWER.into()]).collect(),
                 )
+            }
+            _ if subject == WINNER.name => {
+                let letters = (0..scenario.values).filter_map(|value| WINNER.letter(value.into()));
+                Self::Words(letters.map(String::from).collect())
             }
             _ if scenario.properties().iter().any(|it| it.name == subject) => {
                 words(&Verdict::ALL.map(Verdict::name))

@@ -3,7 +3,7 @@
 
 use super::expected::Answers;
 use super::{ERROR_PLACEHOLDER, QUESTION_KEYWORDS, QuestionAnswer, RunSet, invalid_question};
-use crate::sweep::{Share, look_up_result, sample_by};
+use crate::sweep::{Share, look_up_result, missing_result, result_with, sample_by};
 use bivouac_protocol::Registry;
 use bivouac_protocol::run::too_many_messages_error;
 use bivouac_protocol::run_result::RunResult;
@@ -25,11 +25,13 @@ pub(super) fn single_run(
     if let Some(error) = too_many_messages_error(&scenario, Record::Totals) {
         return Err(vec![error]);
     }
-    let result = RunResult::of(scenario).expect("the run is not refused");
-    Ok(QuestionAnswer::new(
-        look_up_result(registry, &result, name).ok_or_else(|| unknown_fact(&result, name))?,
-        text,
-    ))
+    let algorithm = scenario.protocol.algorithm().name;
+    let is_declared =
+        registry.measures.iter().any(|it| it.name == name && it.algorithms.contains(&algorithm));
+    let result = result_with(name, scenario).expect("the run is not refused");
+    let answer = look_up_result(registry, &result, name)
+        .or_else(|| is_declared.then(|| missing_result(&result, name).into()));
+    Ok(QuestionAnswer::new(answer.ok_or_else(|| unknown_fact(&result, name))?, text))
 }
 
 /// The error that lists all that can be asked about this run.
@@ -55,7 +57,10 @@ pub(super) fn answer_percent(
     let (runs, condition) =
         question.split_once(" runs where ").ok_or_else(|| invalid_question(question))?;
     let (name, expected) = condition.split_once('=').ok_or_else(|| invalid_question(question))?;
-    let runs = sample_runs(registry, name, runs, text)?;
+    // A run that lacks the measure, such as a vote that ends in a tie, is still one of the runs.
+    let runs = sample_runs(registry, name, runs, text, |result| {
+        look_up_result(registry, result, name).or_else(|| Some(missing_result(result, name).into()))
+    })?;
     let expected =
         Answers::of(name, &Scenario::parse(registry, text)?).parse_exact_answer(expected)?;
     let count = runs.iter().filter(|(_, value)| *value == expected).count() as u64;
@@ -105,10 +110,8 @@ fn sample_numbers(
 ) -> Result<(RunSet, Vec<u64>), Vec<InputError>> {
     let runs = question.strip_suffix(" runs").and_then(|rest| rest.split_once(" in "));
     let (name, runs) = runs.ok_or_else(|| invalid_question(question))?;
-    let runs = RunSet {
-        statistic,
-        ..RunSet::new(registry, text, name, None, sample_runs(registry, name, runs, text)?)
-    };
+    let runs = sample_runs(registry, name, runs, text, |it| look_up_result(registry, it, name))?;
+    let runs = RunSet { statistic, ..RunSet::new(registry, text, name, None, runs) };
     let number =
         |value: &String| if value == ERROR_PLACEHOLDER { Some(0) } else { value.parse().ok() };
     let numbers: Option<_> = runs.values.iter().map(number).collect();
@@ -116,19 +119,20 @@ fn sample_numbers(
 }
 
 /// Runs the scenario `text` with `runs` different seeds, and returns each seed with the run's
-/// verdict or number called `name`. Runs without such a result are left out, and it is an error if
-/// none remains.
+/// `value` for the result `name`. Runs without a value are left out, and it is an error if none
+/// remains.
 fn sample_runs(
     registry: &'static Registry,
     name: &str,
     runs: &str,
     text: &str,
+    value: impl Fn(&RunResult) -> Option<String>,
 ) -> Result<Vec<(String, String)>, Vec<InputError>> {
     let runs = runs.parse().ok().filter(|runs| (1..=RUNS_MAX).contains(runs));
     let indices = 0..runs.ok_or_else(|| invalid_question(name))?;
     // Do one plain run first, so that an error in the scenario or an unknown `name` is reported.
     single_run(registry, name, text)?;
-    let runs = sample_by(registry, text, indices, |result| look_up_result(registry, result, name));
+    let runs = sample_by(registry, text, name, indices, value);
     if runs.is_empty() { Err(invalid_question(name)) } else { Ok(runs) }
 }
 
