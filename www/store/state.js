@@ -58,8 +58,7 @@ import { clamp } from '../trace/clamp.js';
  */
 /**
  * @typedef {{ code: string, key?: string | null, message: string, detail?: string,
- *   snippet?: string, offer?: import('./controls.js').Offer & { control: string } }} Notice
- *   `snippet` is code for the user to copy
+ *   offer?: import('./controls.js').Offer & { control: string } }} Notice
  */
 
 /**

@@ -45,7 +45,7 @@ export function bugReportText({ scenario, opened, description }, notice, agent) 
 }
 
 /**
- * Renders what helps with a notice: code to copy, or the buttons to accept an offer, to stop or
+ * Renders what helps with a notice: the buttons to accept an offer, to stop or
  * keep waiting for an unresponsive worker, or to copy a bug report.
  * @param {Notice} notice
  * @param {Store} store
@@ -56,7 +56,6 @@ function noticeActions(notice, store, { stopEngine, keepWaitingForEngine, change
     const { label, changes, control } = notice.offer;
     return linkButton('accept-offer', label, () => changeControl(() => changes, { name: control }));
   }
-  if (notice.snippet) return html`<pre>${notice.snippet}</pre>`;
   if (notice.code === 'QUIET') {
     return html`${linkButton('halt', t('notice-stop'), stopEngine)}
       ${linkButton('wait', t('notice-keep-waiting'), keepWaitingForEngine)}`;

@@ -1,22 +1,20 @@
 //! Turns an edge list, as SNAP, KONECT, networkx or a spreadsheet writes it, into the settings `n`,
 //! `edges` and `names`. `docs/scenarios.md` describes the format.
 //!
-//! A file is read as its author meant it, or refused. Where it has two valid readings, the notice
-//! says which one was chosen.
+//! `table` splits the file, `layout` finds the nodes in it, and `refusals` rejects what only looks
+//! like an edge list. To support another kind of file, prefer a clearer error to a further rule.
 
-mod columns;
-mod comments;
-mod formats;
-mod header;
+mod layout;
+mod refusals;
 mod table;
 
 use crate::scenario::params::NODES_MAX;
 use crate::scenario::{ParamType, ParamValue, labels};
 use crate::{NodeId, REGISTRY, TEXT_MAX, topology};
-use columns::Layout;
+use layout::Layout;
 use serde::Serialize;
 use std::collections::{BTreeMap, BTreeSet};
-use table::{Row, Table, has_comment_marker};
+use table::{Row, has_comment_marker, is_id};
 
 /// The maximum size of an edge list, in bytes.
 pub const FILE_MAX: usize = 10_000_000;
@@ -60,6 +58,8 @@ pub struct EdgeCounts {
     pub repeats: usize,
     /// The pairs whose rows had further columns.
     pub columns: usize,
+    /// The pairs that count as edges although a further column has a 0.
+    pub zeros: usize,
     /// The lines that were skipped as comments.
     pub comments: usize,
     /// The labels that had to be changed to serve as names.
@@ -89,11 +89,8 @@ pub struct Line {
 }
 
 impl Line {
-    /// The line that begins at the byte `offset` of `file`.
-    fn at_offset(file: &str, offset: usize) -> Self {
-        let (before, rest) = file.split_at(offset);
-        let got = quote(rest.lines().next().unwrap_or_default());
-        Self { line: before.matches('\n').count() + 1, got }
+    fn new(line: usize, text: &str) -> Self {
+        Self { line, got: quote(text) }
     }
 }
 
@@ -101,8 +98,7 @@ fn quote(text: &str) -> String {
     labels::sanitize(&text.trim().replace('\t', " "), QUOTED_MAX)
 }
 
-/// Why an edge list is rejected. `max` is the limit that was exceeded, and `python` is one line
-/// that converts the file `FILE` to the edge list `edges.csv`.
+/// Why an edge list is rejected. `max` is the limit that was exceeded.
 #[derive(Clone, Debug, PartialEq, Eq, Serialize)]
 #[serde(tag = "code", rename_all = "snake_case")]
 #[cfg_attr(feature = "types", derive(ts_rs::TS))]
@@ -117,8 +113,10 @@ pub enum EdgeListError {
     UnclearHeader(Line),
     UnclearColumns(Line),
     UnclearComment(Line),
-    ConvertibleFormat { format: &'static str, python: String },
-    OtherFormat { format: &'static str },
+    UnclearSeparator(Line),
+    Matrix(Line),
+    Bipartite(Line),
+    OtherFormat { line: usize, format: &'static str },
     TooManyLines { max: usize },
     TooManyBytes { max: usize },
     TooManyNodes { max: u64 },
@@ -134,62 +132,65 @@ impl EdgeList {
     /// limit.
     pub fn parse(bytes: &[u8]) -> Result<Self, EdgeListError> {
         let file = decode(bytes)?;
-        let table = Table::split(&file)?;
-        let (comment_rows, mut rows): (Vec<_>, Vec<_>) =
-            table.rows().partition(|row| row.has_comment_marker());
-        if rows.is_empty() {
-            return Err(EdgeListError::NoEdges);
+        let separator = table::find_separator(&file)?;
+        let mut buffer = Vec::new();
+        let mut rows = table::split(&file, separator, &mut buffer)?;
+        let marked: Vec<_> = rows.extract_if(.., |row| has_comment_marker(row.text)).collect();
+        let (&first, body) = rows.split_first().ok_or(EdgeListError::NoEdges)?;
+        let mut layout = Layout::with_header(first, body)?;
+        if !layout.is_named {
+            refusals::check_sections(&marked, &rows)?;
+            refusals::check_shape(&rows)?;
+            if !layout.is_header(first, body, separator)? {
+                layout = Layout::PLAIN;
+            }
         }
-        let named_layout = Layout::from_names(&rows);
-        let layout = if let Some(layout) = named_layout {
-            layout
-        } else if formats::is_coordinate_list(&file) {
-            Layout { header: Some(rows[0]), columns: [0, 1] }
-        } else {
-            formats::detect_matrix(&table, &rows).map_or(Ok(()), Err)?;
-            formats::detect_adjacency_list(&table, &rows).map_or(Ok(()), Err)?;
-            Layout::from_shape(&rows)?
-        };
         rows.drain(..usize::from(layout.header.is_some()));
         layout.check_widths(&rows)?;
-        let marked_edges =
-            comments::find_edges(layout, &comment_rows, &rows, table.delimiter.is_some())?;
+        let marked_edges = layout.marked_edges(&marked, &rows, separator)?;
         rows.extend(&marked_edges);
-        rows.sort_unstable_by_key(|row| row.index);
+        rows.sort_unstable_by_key(|row| row.number);
+        if !layout.is_named {
+            // The rows with a marker may have completed a matrix.
+            refusals::check_shape(&[layout.header.as_slice(), &rows].concat())?;
+            refusals::check_columns(&layout, &rows)?;
+        }
 
-        let mut list = Self::from_rows(&rows, layout)?;
-        let [source, target] = layout.edge_labels(rows[0])?.map(quote);
-        let header = layout.header.map(|row| quote(row.text())).unwrap_or_default();
+        let mut list = Self::from_rows(&rows, &layout)?;
+        let [source, target] = layout.labels(rows[0])?.map(|it| quote(&unescape(it)));
+        let header = layout.header.map(|row| quote(row.text)).unwrap_or_default();
         list.quotes = EdgeQuotes { header, source, target };
-        list.counts.columns = rows.iter().filter(|&&row| layout.has_further_fields(row)).count();
-        list.counts.comments = comment_rows.len() - marked_edges.len();
+        list.counts.columns =
+            rows.iter().filter_map(|&row| layout.further_columns(row).next()).count();
+        list.counts.zeros = rows.iter().filter(|&&row| layout.has_zero(row)).count();
+        list.counts.comments = marked.len() - marked_edges.len();
         let remarks = [
             ("header", layout.header.is_some()),
-            ("first_columns", named_layout.is_none() && layout.columns == [0, 1]),
+            ("first_columns", !layout.is_named && layout.columns == [0, 1]),
             ("first_edge", true),
             ("columns", list.counts.columns > 0),
+            ("zeros", list.counts.zeros > 0),
             ("comments", list.counts.comments > 0),
         ];
         list.notice.extend(remarks.iter().filter(|(_, applies)| *applies).map(|(code, _)| code));
         Ok(list)
     }
 
-    fn from_rows<'a>(rows: &[Row<'a>], layout: Layout<'a>) -> Result<Self, EdgeListError> {
+    fn from_rows<'a>(rows: &[Row<'a>], layout: &Layout<'a>) -> Result<Self, EdgeListError> {
         let mut labels = Vec::new();
         let mut indices = BTreeMap::new();
         let mut pairs = Vec::new();
         // pandas writes the id 2 as `2.0` in a column that once had a missing value.
-        let is_float_id =
-            |label: &str| label.strip_suffix(".0").is_some_and(|id| id.parse::<u64>().is_ok());
+        let is_float_id = |label: &str| label.strip_suffix(".0").is_some_and(is_id);
         let float_columns =
             layout.columns.map(|column| rows.iter().all(|row| is_float_id(row.field(column))));
         for &row in rows {
-            pairs.push(layout.edge_labels(row)?.map(|mut label| {
+            pairs.push(layout.labels(row)?.map(|mut label| {
                 if float_columns[0] != float_columns[1] && is_float_id(label) {
                     label = label.trim_end_matches(".0");
                 }
                 *indices.entry(label).or_insert_with(|| {
-                    labels.push(label.to_owned());
+                    labels.push(unescape(label));
                     labels.len() - 1
                 })
             }));
@@ -271,14 +272,18 @@ fn decode(bytes: &[u8]) -> Result<String, EdgeListError> {
     if file.len() > LINES_MAX && file.lines().count() > LINES_MAX {
         return Err(EdgeListError::TooManyLines { max: LINES_MAX });
     }
-    formats::detect_by_keywords(&file).map_or(Ok(()), Err)?;
-    let is_binary = |text: &str| text.contains('\0') || text.contains(char::REPLACEMENT_CHARACTER);
-    if is_binary(&file)
-        && let Some(index) = file.lines().position(|it| is_binary(it) && !has_comment_marker(it))
-    {
-        return Err(EdgeListError::NotText { line: index + 1 });
+    for (number, text) in (1..).zip(file.lines()) {
+        refusals::check_signature(number, text.trim())?;
+        if text.contains(['\0', char::REPLACEMENT_CHARACTER]) && !has_comment_marker(text) {
+            return Err(EdgeListError::NotText { line: number });
+        }
     }
     Ok(file)
+}
+
+/// CSV doubles a quote within a field.
+fn unescape(field: &str) -> String {
+    field.replace("\"\"", "\"")
 }
 
 /// The id for each label, and the label for each id. Numbers come first, in ascending order, and

@@ -79,6 +79,8 @@ core-edge-list =
     .first_edge = Die erste Kante verbindet „{ $source }“ und „{ $target }“.
     .comments = Als Kommentar übersprungene Zeilen: { $comments }.
     .columns = Zeilen, deren weitere Spalten entfernt wurden: { $columns }.
+    .zeros = Zeilen mit einer 0 in einer weiteren Spalte: { $zeros }. Sie zählen als Kanten. Lösche
+        sie, wenn 0 „keine Kante“ bedeutet.
     .no_edges = Es gibt keine Kanten zwischen verschiedenen Knoten.
     .not_text = Zeile { $line } ist kein Text in UTF-8. Speichere die Datei in dieser Kodierung, oder
         entpacke sie, wenn sie komprimiert ist.
@@ -89,27 +91,25 @@ core-edge-list =
     .uneven = Zeile { $line } lautet „{ $got }“. Ihre Spalten passen nicht zu denen der anderen
         Zeilen. Eine Kopfzeile muss jede Spalte benennen, und eine Bezeichnung, die das Trennzeichen
         enthält, braucht doppelte Anführungszeichen.
-    .open_quote = Zeile { $line } lautet „{ $got }“. Eines ihrer Anführungszeichen wird nicht
-        geschlossen.
+    .open_quote = Zeile { $line } lautet „{ $got }“. Ein Feld, das mit einem Anführungszeichen
+        beginnt, muss auch mit einem enden.
     .unclear_header = Zeile { $line } lautet „{ $got }“ und kann eine Kopfzeile oder eine Kante sein.
         Wenn sie eine Kopfzeile ist, lösche sie. Füge sonst eine erste Zeile ein, die die Spalten
         source und target nennt.
-    .unclear_columns = Zeile { $line } lautet „{ $got }“. Die ersten beiden Spalten sehen nicht nach
-        Kanten aus. Erlaubt: Zeilen wie a,b oder eine Kopfzeile, die jede Spalte benennt, zwei davon
+    .unclear_columns = Zeile { $line } lautet „{ $got }“. Es ist unklar, welche Spalten die Knoten
+        enthalten. Erlaubt: Zeilen wie a,b oder eine Kopfzeile, die jede Spalte benennt, zwei davon
         source und target.
     .unclear_comment = Zeile { $line } lautet „{ $got }“ und kann ein Kommentar oder eine Kante sein.
         Wenn sie ein Kommentar ist, lösche sie. Setze sonst ihre erste Bezeichnung in doppelte
         Anführungszeichen.
-    .convertible_format = Die Datei { $format ->
-        [matrix] sieht aus wie eine Matrix (wenn sie Kanten auflistet, ergänze eine Kopfzeile mit
-            source und target)
-        [adjacency_list] sieht aus wie eine Adjazenzliste (wenn sie Kanten auflistet, ergänze eine
-            Kopfzeile mit source und target)
-       *[other] hat das Format { $format }
-    }. Um sie in die Kantenliste edges.csv umzuwandeln, führe dies in Python aus, mit ihrem Namen
-        anstelle von FILE: { $python }
-    .other_format = Die Datei hat das Format { $format }. Erlaubt: eine Kantenliste mit zwei
-        Bezeichnungen in jeder Zeile.
+    .unclear_separator = Zeile { $line } lautet „{ $got }“ und hat mehrere mögliche Trennzeichen. Setze
+        ihre Bezeichnungen in doppelte Anführungszeichen.
+    .matrix = Zeile { $line } lautet „{ $got }“ und sieht aus wie der Anfang einer Matrix. Erlaubt: eine
+        Kante je Zeile. Wenn es Kanten sind, nenne ihre Spalten in der ersten Zeile source und target.
+    .bipartite = Zeile { $line } lautet „{ $got }“, also steht dieselbe Zahl in den beiden Spalten für
+        verschiedene Knoten. Gib jedem Knoten eine eigene Bezeichnung, und lösche diese Zeile.
+    .other_format = Zeile { $line } gehört zum Format { $format }. Erlaubt: eine Kante je Zeile, wie sie
+        write_edgelist von networkx schreibt.
     .too_many_lines = Die Datei hat zu viele Zeilen. Erlaubt: höchstens { $max }.
     .too_many_bytes = Die Datei ist zu groß. Erlaubt: höchstens { $max } Byte.
     .too_many_nodes = Es gibt zu viele Knoten. Erlaubt: höchstens { $max }.

@@ -73,6 +73,8 @@ core-edge-list =
     .first_edge = The first edge joins “{ $source }” and “{ $target }”.
     .comments = Lines skipped as comments: { $comments }.
     .columns = Lines whose further columns were dropped: { $columns }.
+    .zeros = Lines with a 0 in a further column: { $zeros }. They count as edges, so delete them if 0
+        means “no edge”.
     .no_edges = There are no edges between different nodes.
     .not_text = Line { $line } is not text in UTF-8. Save the file in that encoding, or unpack it
         if it is compressed.
@@ -82,22 +84,22 @@ core-edge-list =
         its labels in double quotes if both are nodes.
     .uneven = Line { $line } is “{ $got }”. Its columns do not match those of the other lines. A
         header must name every column, and a label that contains the separator needs double quotes.
-    .open_quote = Line { $line } is “{ $got }”. One of its double quotes is not closed.
+    .open_quote = Line { $line } is “{ $got }”. A field that begins with a double quote must end with
+        one.
     .unclear_header = Line { $line } is “{ $got }”, which could be a header or an edge. If it is a
         header, delete it. Otherwise, add a first line that names the columns source and target.
-    .unclear_columns = Line { $line } is “{ $got }”. The first two columns do not look like edges.
+    .unclear_columns = Line { $line } is “{ $got }”. It is unclear which columns have the nodes.
         Allowed: lines like a,b, or a header that names every column, two of them source and target.
     .unclear_comment = Line { $line } is “{ $got }”, which could be a comment or an edge. If it is a
         comment, delete it. Otherwise, put its first label in double quotes.
-    .convertible_format = The file { $format ->
-        [matrix] looks like a matrix (if it lists edges, add a header with source and target)
-        [adjacency_list] looks like an adjacency list (if it lists edges, add a header with source
-            and target)
-       *[other] has the format { $format }
-    }. To convert it to the edge list edges.csv, run this in Python, with its name in place of FILE:
-        { $python }
-    .other_format = The file has the format { $format }. Allowed: an edge list, with two labels in
-        each line.
+    .unclear_separator = Line { $line } is “{ $got }”, which has several possible separators. Put its
+        labels in double quotes.
+    .matrix = Line { $line } is “{ $got }”, which seems to begin a matrix. Allowed: one edge in each
+        line. If these are edges, name their columns source and target in the first line.
+    .bipartite = Line { $line } is “{ $got }”, so the same number means different nodes in the two
+        columns. Give each node a label of its own, and delete this line.
+    .other_format = Line { $line } belongs to the format { $format }. Allowed: one edge in each line, as
+        write_edgelist of networkx writes it.
     .too_many_lines = The file has too many lines. Allowed: at most { $max }.
     .too_many_bytes = The file is too large. Allowed: at most { $max } bytes.
     .too_many_nodes = There are too many nodes. Allowed: at most { $max }.

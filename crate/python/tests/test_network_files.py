@@ -1,7 +1,6 @@
 """Random graphs, written by every text writer of networkx and by pandas, as the CLI reads them.
 
-Each file must give the edges of its graph, or an error. If the error has a line of Python, that
-line must convert the file. A failure prints the file.
+Each file must give the edges of its graph, or an error. A failure prints the file.
 """
 
 import contextlib
@@ -172,34 +171,13 @@ class NetworkFiles(unittest.TestCase):
                 table.to_csv("FILE", header=header, sep=sep, index=index)
                 self.assert_read(graph, is_clear=False)
 
-    def assert_converts(self, said, graph):
-        exec(said.split("in place of FILE: ")[1], {})
-        edges, said = self.read("edges.csv")
-        self.assertTrue(
-            edges and networkx.is_isomorphic(networkx.Graph(map(tuple, edges)), graph), said
-        )
-
-    def test_other_formats_are_refused_and_the_suggested_line_converts_them(self):
-        for (graph, is_plain), write in itertools.product(random_graphs(), other_writers()):
+    def test_other_formats_are_refused(self):
+        for (graph, _), write in itertools.product(random_graphs(), other_writers()):
             write(networkx.relabel_nodes(graph, str), "FILE")
             with self.about_file():
                 edges, said = self.read()
                 # With the label `a;b` in every line, an adjacency list is a valid CSV file too.
                 if edges is not None:
                     self.assertIn(edges, [reading for _, reading in self.readings(";|")], said)
-                if is_plain and len(graph.edges) > len(graph):
-                    self.assertRegex(said, "The file (has the format|looks like)")
-                if is_plain and "in Python" in said:
-                    self.assert_converts(said, graph)
-
-    def test_the_suggested_line_converts_formats_that_networkx_does_not_write(self):
-        for text in [
-            "c A path\np edge 3 2\ne 1 2\ne 2 3\n",
-            "a: b, c\nb: a\nc: a\n",
-            "graph [ node [ id 1 ] node [ id 2 ] node [ id 3 ]\n"
-            "edge [ source 1 target 2 ] edge [ source 2 target 3 ] ]",
-            "LEDA.GRAPH\nstring\nint\n-2\n3\n|{a}|\n|{b}|\n|{c}|\n2\n1 2 0 |{1}|\n2 3 0 |{1}|\n",
-        ]:
-            Path("FILE").write_text(text)
-            with self.about_file():
-                self.assert_converts(self.read()[1], networkx.path_graph(3))
+                else:
+                    self.assertRegex(said, r"Line \d+ ")

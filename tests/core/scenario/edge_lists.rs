@@ -48,14 +48,11 @@ fn each_format_gives_the_same_path() {
         ("who,whom,calls\nx,y,3\ny,z,4", "x,y,z", "size named header columns"),
         ("id,source,target\n1,x,y\n2,y,z", "x,y,z", "size named header columns"),
         (",source,target\n0,x,y\n1,y,z", "x,y,z", "size named header columns"),
-        ("day,FromId,kind,ToId\n5,0,a,1\n5,1,a,2", "", "size header columns"),
-        ("p1,p2,from,to\nx,y,1990,1995\ny,z,1990,1999", "x,y,z", "size named header columns"),
         (
             "\"V1\" \"V2\"\n\"1\" \"x\" \"y\"\n\"2\" \"y\" \"z\"",
             "x,y,z",
             "size named header columns",
         ),
-        ("3 4\n0 1\n1 0\n1 2\n2 1", "", "size repeats header"),
         ("Source;Target\nx;y\n;\ny;z", "x,y,z", "size named header"),
         ("0;1;0,5\n1;2;0,5", "", "size columns"),
         ("x y 0,5\ny z 0,5", "x,y,z", "size named columns"),
@@ -66,17 +63,10 @@ fn each_format_gives_the_same_path() {
         ("source,target\n#x,y\ny,z", "%23x,y,z", "size named header"),
         ("x #y\n#y z", "x,%23y,z", "size named"),
         ("#who whom\n0 1\n#0 2\n1 2", "", "size comments"),
-        ("x -> y\ny -> z", "x,y,z", "size named"),
         ("#my network\nx y\ny z", "x,y,z", "size named comments"),
-        ("Name,Friend\nx,y\ny,z", "x,y,z", "size named header"),
         ("from,to\nDE,NA\nNA,ZA", "DE,NA,ZA", "size named header"),
         ("u,v\n0,1.0\n1,2.0", "", "size header"),
-        (
-            "%%MatrixMarket matrix coordinate\n3 3 2\n2 1\n3 2",
-            "1,2,3",
-            "size named header comments",
-        ),
-        ("0 1 2\n1 2 0", "", "size columns"),
+        ("0 1 2\n1 2 0", "", "size columns zeros"),
     ] {
         let list = parse(text).expect(text);
         assert_eq!(list.settings, format!("n=3&edges=0-1,1-2&names={names}"), "{text}");
@@ -101,6 +91,7 @@ fn an_error_gives_the_line_or_the_limit() {
         ("from,to\nDoe, J,x", EdgeListError::Uneven(line(2, "Doe, J,x"))),
         ("a,b,\"c\nb,c,d", EdgeListError::OpenQuote(line(1, "a,b,\"c"))),
         ("hero,comic\nx,p\ny,p\ny,q", EdgeListError::UnclearHeader(line(1, "hero,comic"))),
+        ("Name,Friend\nx,y\ny,z", EdgeListError::UnclearHeader(line(1, "Name,Friend"))),
         ("4 3\n0 1\n1 2\n2 3", EdgeListError::UnclearHeader(line(1, "4 3"))),
         ("0,x,y\n1,y,z", EdgeListError::UnclearColumns(line(1, "0,x,y"))),
         ("x-y 4\nx-z 5", EdgeListError::UnclearColumns(line(1, "x-y 4"))),
@@ -123,24 +114,58 @@ fn an_error_gives_the_line_or_the_limit() {
 
 /// `crate/python/tests/test_network_files.py` tries the formats that networkx and pandas write.
 #[test]
-fn other_formats_are_refused_by_name() {
-    for (text, name) in [
-        ("*Vertices 2\n1 \"x\"\n2 \"y\"\n*Edges 1\n1 2", "Pajek"),
-        ("Creator \"x\"\ngraph\n[\nnode\n[\nid 1\n]\n]", "GML"),
+fn other_formats_are_refused() {
+    for (text, code) in [
+        ("id1,id2,id3\n0,1,1\n1,0,1\n1,1,0", "matrix"),
         ("0 1 1\n1 0 1\n1 1 0", "matrix"),
         (";a;b\na;;x\nb;x;", "matrix"),
-        ("a b c d\nb c", "adjacency_list"),
-        ("0 1 2 3\n1 2", "adjacency_list"),
-        ("a,b,c,d\nb,c,,", "adjacency_list"),
-        ("0: 1 2\n1: 0 2\n2: 0 1", "adjacency_list"),
-        ("4 4\n2 3 4\n1 3\n1 2\n1", "METIS"),
-        ("DL n=2\nformat = edgelist1\ndata:\n1 2", "UCINET DL"),
-        ("# a\nb 1\nc 2\n# b\nc 3", "LGL"),
-        ("1 a\n2 b\n#\n1 2", "TGF"),
-        ("| from | to |\n|--|--|\n| a | b |", "Markdown"),
+        ("% bip unweighted\n1 1\n1 2\n2 1", "bipartite"),
+        ("*Vertices 2\n1 \"x\"\n2 \"y\"\n*Edges 1\n1 2", "other_format"),
+        ("%%MatrixMarket matrix coordinate\n3 3 2\n2 1\n3 2", "other_format"),
+        ("Creator \"x\"\ngraph\n[\nnode\n[\nid 1\n]\n]", "no_pair"),
+        ("a b c d\nb c", "uneven"),
+        ("0 1 2 3\n1 2", "uneven"),
+        ("a,b,c,d\nb,c,,", "unclear_columns"),
+        ("0: 1 2\n1: 0 2\n2: 0 1", "unclear_columns"),
+        ("x -> y\ny -> z", "unclear_columns"),
+        ("3 4\n0 1\n1 0\n1 2\n2 1", "unclear_header"),
+        ("4 4\n2 3 4\n1 3\n1 2\n1", "unclear_header"),
+        ("DL n=2\nformat = edgelist1\ndata:\n1 2", "no_pair"),
+        ("# a\nb 1\nc 2\n# b\nc 3", "other_format"),
+        ("1 a\n2 b\n#\n1 2", "other_format"),
+        ("| from | to |\n|--|--|\n| a | b |", "other_format"),
+        ("a,b;c\nb,c;d", "unclear_separator"),
     ] {
         let error = serde_json::json!(parse(text).expect_err(text));
-        assert_eq!(error["format"], name, "{text}: {error}");
+        assert_eq!(error["code"], code, "{text}: {error}");
+    }
+}
+
+#[test]
+fn only_exact_names_choose_columns() {
+    for names in ["from_date,to_date", "source_year,target_year", "src_port,dst_port", "t1,t2"] {
+        let text = format!("employee,manager,{names}\nx,y,1990,1995\ny,z,1995,1999");
+        assert_eq!(parse(&text).expect(&text).settings, "n=3&edges=0-1,1-2&names=x,y,z", "{text}");
+    }
+    for text in [
+        "p1,p2,from,to\nx,y,1990,1995\ny,z,1990,1999",
+        "day,FromId,kind,ToId\n5,0,a,1\n5,1,a,2",
+        "calls,from_id,to_id\n1,0,1\n1,1,2",
+    ] {
+        assert!(matches!(parse(text), Err(EdgeListError::UnclearColumns(_))), "{text}");
+    }
+}
+
+#[test]
+fn the_notice_warns_of_edges_with_a_zero_but_not_of_an_index() {
+    for (text, warns) in [
+        ("ego,alter,tie\n1,2,1\n1,3,0\n2,3,0", true),
+        ("x y 0.0\ny z 0.5", true),
+        ("weight,source,target\n0,x,y", true),
+        (",source,target\n0,0,1", false),
+        ("Source,Target,Type,Id,Weight\n0,1,Directed,0,1", false),
+    ] {
+        assert_eq!(parse(text).expect(text).notice.contains(&"zeros"), warns, "{text}");
     }
 }
 

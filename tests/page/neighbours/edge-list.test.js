@@ -17,7 +17,7 @@ async function open(settings, content) {
   const before = page.store.run();
   await openFile(new File([content], 'net.txt'), page.store, page);
   const { scenario, notices } = page.store.state();
-  const notice = [notices[0].message, notices[0].snippet].join('').replace(/[\u2068\u2069]/g, '');
+  const notice = notices[0].message.replace(/[\u2068\u2069]/g, '');
   return { given: parseParams(scenario), notice, isSameRun: page.store.run() === before };
 }
 
@@ -56,7 +56,7 @@ slowTest('a file that cannot be used leaves the run alone', async () => {
     [new Uint8Array([31, 139, 8, 0]), /not text/],
     [new Uint8Array([65, 32, 228]), /Line 1 is not text/],
     [new Uint8Array(100_000_000), /too large.*10,000,000/],
-    ['*Vertices 2\n*Edges\n1 2', /format Pajek.*nx\.read_pajek\('FILE'/],
+    ['*Vertices 2\n*Edges\n1 2', /Line 1 .* format Pajek\. Allowed/],
     ['\n1 2\n3', /Line 3 is “3”/],
     [`${star}\n0 x`, /too many nodes.*10000/],
     [star, /messages/],
@@ -70,6 +70,12 @@ slowTest('a file that cannot be used leaves the run alone', async () => {
 test('the notice quotes the skipped header and the first edge', async () => {
   const { notice } = await open('alg=neighbours&n=2', 'id,source,target\n1,x,y');
   assert.match(notice, /“id,source,target” was skipped.* joins “x” and “y”/);
+});
+
+test('the notice warns that lines with a 0 count as edges', async () => {
+  const { given, notice } = await open('alg=neighbours&n=2', 'ego,alter,tie\n1,2,1\n1,3,0\n2,3,0');
+  assert.equal(given.edges, '0-1,0-2,1-2');
+  assert.match(notice, /with a 0 in a further column: 2\. They count as edges/);
 });
 
 test('addresses as labels do not make a file a scenario', async () => {

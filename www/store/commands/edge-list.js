@@ -18,19 +18,13 @@ import { currentStepScenario } from '../history.js';
  * @param {import('./open-run.js').OpenRun} open
  */
 export async function openEdgeList(list, store, client, open) {
-  /** @type {(reason: string, snippet?: string) => void} */
-  function refuse(reason, snippet) {
+  /** @param {string} reason */
+  function refuse(reason) {
     const message = t('file-edges.refused', { reason });
-    store.dispatch({ type: 'notice', notice: { code: 'E_FILE', message, snippet } });
+    store.dispatch({ type: 'notice', notice: { code: 'E_FILE', message } });
   }
-  if ('Err' in list) {
-    // The line of Python is shown as code below the sentence, instead of at its end.
-    const reason = t(`core-edge-list.${list.Err.code}`, {
-      ...toTranslationArguments(list.Err),
-      python: '',
-    });
-    return refuse(reason, 'python' in list.Err ? list.Err.python : undefined);
-  }
+  if ('Err' in list)
+    return refuse(t(`core-edge-list.${list.Err.code}`, toTranslationArguments(list.Err)));
   const { settings, counts, quotes, notice } = list.Ok;
 
   const withoutGraph = withoutParams(currentStepScenario(store.state()), [
