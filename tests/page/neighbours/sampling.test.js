@@ -106,5 +106,8 @@ test('on a grid, the runs that alternate for ever are counted separately', async
       `${bars.A} of ${bars.A + bars.B} runs`,
       `A is the most common value at the end; unfinished and not counted: ${bars['∞']}`,
     ]);
+    // A lesson's query gives the share of all runs.
+    const ofAll = { ...runs, share: runs.share && { ...runs.share, of: 1000 } };
+    assert.match(summaryTexts(ofAll)[1], /still open/);
   }
 });

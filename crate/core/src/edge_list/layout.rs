@@ -41,13 +41,13 @@ impl<'a> Layout<'a> {
         let start =
             names.iter().take_while(|it| it.is_empty() || it.starts_with("unnamed: ")).count();
         let find = |name| names.iter().position(|it| it == name);
-        let named = NODE_COLUMNS.iter().find_map(|[one, other]| Some([find(one)?, find(other)?]));
-        let mut columns = named.unwrap_or([start, start + 1]);
+        let found = NODE_COLUMNS.iter().find_map(|[one, other]| Some([find(one)?, find(other)?]));
+        let mut columns = found.unwrap_or([start, start + 1]);
         columns.sort_unstable();
         if columns[0] >= start + 2 && names[columns[0]] == "from" {
             return Err(EdgeListError::UnclearColumns(header.line()));
         }
-        Ok(Self { header: Some(header), names, columns, is_named: named.is_some() })
+        Ok(Self { header: Some(header), names, columns, is_named: found.is_some() })
     }
 
     pub(super) fn name(&self, column: usize) -> &str {
