@@ -2,7 +2,7 @@
 //! `gossip`, and Ben-Or reuses the vote counting of `neighbours`. `tests/core/architecture.rs`
 //! allows no other import between these modules.
 //!
-//! This example shows that three generals cannot tolerate one traitor:
+//! This example shows that with OM(1), three generals cannot tolerate one traitor:
 //!
 //! ```
 //! use bivouac_algorithms::generals::{GeneralsExtension, OralMessages};

@@ -60,7 +60,7 @@ test('a goal is reached with the keyboard, and the next visit continues after it
   await page.keyboard.press('Enter');
   await expect(lesson.locator('output')).toHaveText('4');
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('Four generals tolerate one traitor');
+  await expect(outcomeOf(page)).toContainText('four generals tolerate one traitor');
   await lesson.locator('[data-step=n-less]').click();
   await expect(outcomeOf(page)).toContainText('Not yet. Keep trying.');
 

@@ -61,7 +61,7 @@ const voteGrid = memoizeWeak((/** @type {Graph['run']} */ run) => {
 /**
  * For each traitor's column, whether all loyal lieutenants count the same vote in it. A column is
  * omitted while a vote is missing, and all are omitted with fewer than two loyal lieutenants.
- * OM(m) works if it gives each traitor the same vote everywhere.
+ * Under a lying commander, OM(m) works by giving all loyal generals the same votes.
  * @param {import('../../../views/stage/scene.js').Scene} scene
  * @returns {{ column: number, isEqual: boolean }[]}
  */
