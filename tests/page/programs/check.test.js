@@ -3,6 +3,7 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
+import { cross } from 'd3-array';
 import { modelText } from '../../../www/programs/checker/view.js';
 import { counterexampleStepText, violationText } from '../../../www/i18n/core-texts.js';
 import { setLanguage } from '../../../www/i18n/index.js';
@@ -15,7 +16,7 @@ import {
 } from '../../../www/programs/checker/fault-model.js';
 import { EXAMPLES } from '../../../www/store/examples.js';
 import { isSameRunScenario, withParams } from '../../../www/trace/scenario.js';
-import { buttonText, result } from '../../../www/programs/checker/view.js';
+import { buttonText, result, searchStatus } from '../../../www/programs/checker/view.js';
 import { displayedStory } from '../../../www/views/story/displayed.js';
 import { runCheck } from '../../../www/programs/checker/job.js';
 import { pageWithPrograms } from '../support/commands.js';
@@ -225,6 +226,24 @@ test('a check that finds nothing names its runs, and says that this is no proof'
   context.after(() => setLanguage('en'));
   await setLanguage('de');
   assert.match(markupOf(result(check)), /Läufe: 50\. Das ist kein Beweis\./);
+});
+
+// Lamport, Shostak and Pease (1982): theorem 1 needs n > 3m, and both theorems need m >= t.
+test('a search without a finding has a tick only if there are enough generals and rounds', async () => {
+  const workers = {
+    request: async (/** @type {any} */ request) =>
+      request.check_series ? withoutFinding(request.check_series.series) : call(request),
+  };
+  for (const alg of ['om', 'sm'])
+    for (const [n, [m, t]] of cross([4, 6, 7], cross([1, 2], [1, 2]))) {
+      const scenario = `v=2&alg=${alg}&n=${n}&m=${m}&t=${t}`;
+      const page = await visit(scenario, workers);
+      await page.check();
+      const markup = markupOf(searchStatus(page.state()));
+      const lack = alg === 'om' && n <= 3 * m ? 'generals' : m < t ? 'rounds' : undefined;
+      assert.equal(markup.match(/theorem needs more (\w+)/)?.[1], lack, scenario);
+      assert.equal(markup.includes('check-held'), !lack, scenario);
+    }
 });
 
 test('after a check without a result, Check goes on with further runs', async () => {

@@ -8,8 +8,14 @@ import { showsCounterexample } from '../../store/counterexample.js';
 import { joinSentences } from '../../ui/events.js';
 import * as icons from '../../ui/icons.js';
 
-/** @import { CheckReport, ModelReport } from '../../pkg/types.js' */
+/** @import { CheckReport, Condition, ModelReport } from '../../pkg/types.js' */
 /** @import { Check, State } from '../../store/state.js' */
+
+/**
+ * The translation key for each bound of the generals' theorems.
+ * @type {Record<string, string>}
+ */
+const BOUNDS = { 'n>=3m+1': 'check-bound.generals', 'm>=traitors': 'check-bound.rounds' };
 
 /**
  * Renders the progress bar of a check. It is not a live region, because it changes too often to
@@ -73,8 +79,10 @@ function headline({ result, heading, runs, unjudged }) {
  * @param {Check} check
  * @param {boolean} [offersFaults] true if a button offers to add faulty nodes, so that the result
  *   need not explain how
+ * @param {Condition[]} [conditions] those of the algorithm's theorem. With too few generals or
+ *   rounds, a search without a finding gets no tick, which would look like a guarantee
  */
-export function result({ report, message }, offersFaults = false) {
+export function result({ report, message }, offersFaults = false, conditions = []) {
   if (!report) return message;
   const { violation, model, early_end, unjudged } = report;
   const warnings = joinSentences(
@@ -83,7 +91,10 @@ export function result({ report, message }, offersFaults = false) {
   );
   const isGood = !violation && unjudged < report.runs;
   const notes = joinSentences(early_end && t(`core-check.${early_end}`), modelText(model));
-  return html`<details><summary>${resultLine(isGood, headline(report))}
+  const bound = conditions.find(({ name, holds }) => !holds && name in BOUNDS);
+  const line =
+    isGood && bound ? html`<b>${t(BOUNDS[bound.name])}</b>` : resultLine(isGood, headline(report));
+  return html`<details><summary>${line}
     <span class="small">${warnings}</span>
     <span class="link small">${t('check-searched')}</span></summary>
     <p class="small">${notes}</p></details>`;
@@ -108,7 +119,9 @@ export function searchStatus(state) {
     keepsExperiment(state) && report?.violation
       ? showsCounterexample(state)
       : isCheckResultCurrent(state);
-  return !isBusy && isCurrent ? result(state.check, keepsExperiment(state)) : nothing;
+  return !isBusy && isCurrent
+    ? result(state.check, keepsExperiment(state), state.preview?.parsed?.conditions)
+    : nothing;
 }
 
 /**
