@@ -93,8 +93,8 @@ pub struct Header {
     pub properties: Vec<PropertyInfo>,
     /// Each change of a verdict, by time.
     pub verdicts: Vec<VerdictEvent>,
-    /// The assumptions of the algorithm that the run does not meet, such as "no message is lost".
-    /// Empty unless a property is violated.
+    /// The assumptions of the algorithm that the run had broken by its last violation, such as "no
+    /// message is lost". Without a violation, generals list those of the whole run, and others none.
     #[cfg_attr(feature = "types", ts(type = "Assumption[]"))]
     pub broken_assumptions: Vec<Extension>,
     /// The name of each value, indexed by its number: a letter, or a Python literal.
@@ -248,7 +248,10 @@ fn build_header(run: &Run, tables: BTreeMap<&'static str, Table>) -> Header {
     let trace = run.trace();
     let regions = scenario.network.regions.as_ref();
     let judgement = run.judgement();
-    let broken = judgement.violations().last().map(|_| broken_assumptions(scenario, trace));
+    let last_violation = judgement.violations().map(|violation| violation.tick).max();
+    let broken = last_violation
+        .or((scenario.family() == Family::Generals).then_some(trace.last_tick()))
+        .map(|tick| broken_assumptions(scenario, trace, tick));
     let ProtocolHeader { rounds, turn_ticks, extension } =
         scenario.protocol.header(scenario, trace);
     Header {

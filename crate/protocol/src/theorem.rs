@@ -1,12 +1,12 @@
 //! Whether an algorithm's theorem applies. Its conditions, such as `n >= 3m + 1`, can be checked
-//! before a run. Its assumptions, such as "no message is lost", are checked after a run that
-//! violated a property. They explain why there was no guarantee, but need not be the cause of the
+//! before a run. Its assumptions, such as "no message is lost", are checked after the run, up to
+//! its last violation. They explain why there was no guarantee, but need not be the cause of the
 //! violation.
 
 use crate::Scenario;
 use bivouac_scenario::Extension;
-use bivouac_sim::NodeId;
-use bivouac_sim::trace::{EventKind, Trace};
+use bivouac_sim::trace::{EventKind, NONE, Trace};
+use bivouac_sim::{NodeId, Tick};
 use serde::Serialize;
 
 /// The premises of the theorem that guarantees an algorithm's properties.
@@ -14,7 +14,7 @@ use serde::Serialize;
 pub struct Theorem {
     /// Evaluates each condition for a scenario.
     pub conditions: fn(&Scenario) -> Vec<Condition>,
-    /// Lists every assumption that a finished run did not meet.
+    /// Lists every assumption that a run had broken by [`RunFaults::tick`].
     pub broken_assumptions: fn(&Scenario, &Trace, &RunFaults) -> Vec<Extension>,
 }
 
@@ -48,10 +48,10 @@ pub fn conditions(scenario: &Scenario, made_faulty: &[NodeId]) -> Vec<Condition>
     (theorem.conditions)(&scenario.with_faulty(made_faulty))
 }
 
-/// The assumptions of the algorithm's theorem that the run of `trace` did not meet.
-pub(crate) fn broken_assumptions(scenario: &Scenario, trace: &Trace) -> Vec<Extension> {
+/// The assumptions of the algorithm's theorem that the run of `trace` had broken by `tick`.
+pub(crate) fn broken_assumptions(scenario: &Scenario, trace: &Trace, tick: Tick) -> Vec<Extension> {
     let Some(theorem) = scenario.protocol.theorem() else { return Vec::new() };
-    (theorem.broken_assumptions)(scenario, trace, &RunFaults::new(scenario, trace))
+    (theorem.broken_assumptions)(scenario, trace, &RunFaults::new(scenario, trace, tick))
 }
 
 /// An assumption that several algorithms make. A variant is reported if a run breaks it, and its
@@ -80,12 +80,15 @@ pub enum Assumption {
     Authentic,
 }
 
-/// A summary of the faults that occurred in a finished run, for checking assumptions.
+/// A summary of the faults that occurred in a run up to some tick, for checking assumptions.
 #[derive(Debug)]
 pub struct RunFaults {
-    /// For each node, whether it was Byzantine at any time.
+    /// The last tick that counts. A later fault cannot explain a violation at this tick.
+    pub tick: Tick,
+    is_lockstep: bool,
+    /// For each node, whether it has been Byzantine at any time.
     pub byzantine: Vec<bool>,
-    /// For each node, whether it is crashed at the end of the run.
+    /// For each node, whether it is crashed at `tick`.
     pub crashed: Vec<bool>,
     /// The assumptions about the network that this run has broken, such as "no message is lost", in
     /// the order in which they were first broken.
@@ -93,9 +96,11 @@ pub struct RunFaults {
 }
 
 impl RunFaults {
-    fn new(scenario: &Scenario, trace: &Trace) -> Self {
+    fn new(scenario: &Scenario, trace: &Trace, tick: Tick) -> Self {
         let is_split = scenario.connected_components().is_some_and(|groups| groups.len() > 1);
         let mut faults = Self {
+            tick,
+            is_lockstep: scenario.network.round_ticks().is_some(),
             byzantine: (0..scenario.node_and_client_count())
                 .map(|node| !scenario.is_honest(node))
                 .collect(),
@@ -105,10 +110,28 @@ impl RunFaults {
         // A node may miss its own message, which leaves no event.
         faults.network.extend((scenario.network.miss > 0).then_some(Assumption::NoLoss));
         let events = trace.events();
-        for (&kind, &node) in events.kind.iter().zip(&events.node) {
-            faults.add(scenario, EventKind(kind), node as usize);
+        for (event, (&kind, &node)) in events.kind.iter().zip(&events.node).enumerate() {
+            if faults.includes(trace, event) {
+                faults.add(scenario, EventKind(kind), node as usize);
+            }
         }
         faults
+    }
+
+    /// Whether an event counts by `tick`. In lockstep, a message is already missed when its round
+    /// ends, although the trace records only afterwards that it was late, lost or cut off.
+    fn includes(&self, trace: &Trace, event: usize) -> bool {
+        let message = trace.events().message[event];
+        if self.is_lockstep && message != NONE {
+            trace.messages().queued.at(message as usize) <= self.tick
+        } else {
+            trace.events().time.at(event) <= self.tick
+        }
+    }
+
+    /// The index of each event of these `kinds` that counts by `tick`.
+    pub fn events_of(&self, trace: &Trace, kinds: &[EventKind]) -> impl Iterator<Item = usize> {
+        trace.events_of(kinds).map(|(_, event)| event).filter(|&event| self.includes(trace, event))
     }
 
     fn add(&mut self, scenario: &Scenario, kind: EventKind, node: usize) {

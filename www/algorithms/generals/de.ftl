@@ -372,6 +372,11 @@ story-generals = Entscheiden die loyalen Generäle am Ende gleich?
            *[other] haben
         } sich entschieden.
     .quiet = Diese Runde hat keine Nachrichten.
+    .bound =
+        Hier ging nichts schief, aber die Garantie des Theorems verlangt mehr { $name ->
+            [few_traitors] Runden
+           *[other] Generäle
+        }.
     .nobody = Kein Leutnant ist loyal und in Betrieb geblieben.
     .agreed =
         { $commander ->
@@ -467,7 +472,7 @@ sm-story-assumption =
         SM({ $m }) verträgt { $m ->
             [0] keinen Verräter
            *[other] { $m } Verräter
-        }, aber dieser Lauf hat { $traitors }.
+        }, aber dieser Lauf kommt auf { $traitors }.
 
 ## The names of settings and of their values
 
@@ -478,7 +483,7 @@ param-order = Befehl
 
 about-om = { core-algorithms.om }
     .summary = Der [commander:Befehlshaber] gibt einen Befehl. Die anderen Generäle sagen einander,
-        was sie gehört haben. So kann kein Verräter allein bestimmen, was die anderen glauben.
+        was sie gehört haben. Sind genug loyal, überstimmen sie die Lügen.
     .guarantee-1 = [agreement:Übereinstimmung]: Alle loyalen Generäle entscheiden gleich.
     .guarantee-2 = [validity:Gültigkeit]: Die loyalen Generäle gehorchen einem loyalen Befehlshaber.
     .guarantee-3 = [termination:Terminierung]: Jeder loyale General entscheidet sich. Das dauert m +

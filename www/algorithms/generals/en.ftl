@@ -380,6 +380,11 @@ story-generals = Watch whether the loyal generals decide the same.
            *[other] have
         } decided.
     .quiet = This round has no messages.
+    .bound =
+        Nothing failed in this run, but the theorem’s guarantee needs more { $name ->
+            [few_traitors] rounds
+           *[other] generals
+        }.
     .nobody = No lieutenant stayed loyal and running.
     .agreed =
         { $commander ->
@@ -468,7 +473,7 @@ sm-story-assumption =
             [0] no traitor
             [one] 1 traitor
            *[other] { $m } traitors
-        }, but this run has { $traitors }.
+        }, but this run reaches { $traitors }.
 
 ## The names of settings and of their values
 
@@ -479,7 +484,7 @@ param-order = Order
 
 about-om = { core-algorithms.om }
     .summary = The [commander] gives an order. The other generals tell each other what they heard.
-        So no traitor alone can decide what the others believe.
+        If enough are loyal, they outvote the lies.
     .guarantee-1 = [agreement:Agreement]: All loyal generals decide the same.
     .guarantee-2 = [validity:Validity]: The loyal generals obey a loyal commander.
     .guarantee-3 = [termination:Termination]: Every loyal general decides. This takes m +

@@ -20,6 +20,7 @@ import {
   silenceEntries,
 } from '../../views/story/decisions.js';
 import {
+  assumptionsText,
   eventEntry,
   firstEventEntries,
   participantsText,
@@ -42,12 +43,26 @@ import { tallyArguments } from './votes.js';
 
 /** A report through more generals than this is too long to be quoted in a headline. */
 const QUOTED_RELAYS_MAX = 2;
+/** The assumptions about the number of generals and of rounds. */
+const BOUNDS = ['generals_for_traitors', 'generals_for_depth', 'few_traitors'];
 
 export const story = defineStory((run) => ({
   startText: joinSentences(tFor(run.trace.header, 'story-generals'), participantsText(run)),
   entries: hasRelays(run) ? relayEntries(run) : decisionEntries(run, honestDecisions(run)),
-  endText: endText(run),
+  endText: withBoundWarning(run, endText(run)),
 }));
+
+/**
+ * Green verdicts look like a guarantee, so a run without a violation begins its ending with a warning
+ * if the theorem needs more generals or rounds.
+ * @param {Run} run
+ * @param {string} ending
+ */
+function withBoundWarning({ trace: { header }, report }, ending) {
+  const bound = header.broken_assumptions.find(({ name }) => BOUNDS.includes(name));
+  if (!bound || report.violations.length > 0) return ending;
+  return joinSentences(t('story-generals.bound', bound), ending, assumptionsText(header));
+}
 
 /** The rounds of which at least one message is sent. */
 const roundsWithMessages = memoizeWeak(

@@ -58,7 +58,7 @@ story-assumption =
         OM({ $m }) verträgt { $m ->
             [0] keinen Verräter
            *[other] { $m } Verräter
-        }, aber dieser Lauf hat { $traitors }.
+        }, aber dieser Lauf kommt auf { $traitors }.
     .generals_for_traitors =
         { $traitors ->
             [one] 1 Verräter erfordert
@@ -66,7 +66,7 @@ story-assumption =
         } mindestens { $needed } Generäle.
     .generals_for_depth = OM({ $m }) braucht mindestens { $needed } Generäle.
     .crash = Ein ausgefallener General zählt als Verräter.
-    .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber dieser Lauf hat { $faulty }.
+    .few_faulty = Höchstens f = { $f } Knoten dürfen fehlerhaft sein, aber dieser Lauf kommt auf { $faulty }.
     .enough_nodes = f = { $f } braucht mindestens { $needed } Knoten.
     .derived_thresholds = Die Schwellen müssen aus n und f folgen, statt feste Zahlen zu sein.
     .no_liars = Diese Variante verträgt nur Abstürze.

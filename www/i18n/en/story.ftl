@@ -65,7 +65,7 @@ story-assumption =
             [0] no traitor
             [one] 1 traitor
            *[other] { $m } traitors
-        }, but this run has { $traitors }.
+        }, but this run reaches { $traitors }.
     .generals_for_traitors =
         { $traitors ->
             [one] 1 traitor needs
@@ -73,7 +73,7 @@ story-assumption =
         } at least { $needed } generals.
     .generals_for_depth = OM({ $m }) needs at least { $needed } generals.
     .crash = A crashed general counts as a traitor.
-    .few_faulty = At most f = { $f } nodes may be faulty, but this run has { $faulty }.
+    .few_faulty = At most f = { $f } nodes may be faulty, but this run reaches { $faulty }.
     .enough_nodes = f = { $f } needs at least { $needed } nodes.
     .derived_thresholds = The thresholds must follow from n and f, not be fixed numbers.
     .no_liars = This variant tolerates only crashes.

@@ -186,7 +186,7 @@ function lastEntry(run, { endText, failure, notes, isEndTextMain }, violations) 
   const text = joinSentences(
     endText,
     finalViolation?.text,
-    assumptionsText(header),
+    report.violations.length > 0 && assumptionsText(header),
     report.limit && !isLimitReported && limitText(report.limit),
     report.output?.timeouts &&
       t('core-hint.timeouts', { timeouts: report.output.timeouts.join(', ') }),
@@ -202,11 +202,11 @@ function lastEntry(run, { endText, failure, notes, isEndTextMain }, violations) 
 }
 
 /**
- * Lists the algorithm's assumptions that the run breaks, without claiming that they caused a
- * violation.
+ * Lists the algorithm's assumptions that the run had broken by its last violation, or else by its end,
+ * without claiming that they caused anything.
  * @param {Header} header
  */
-function assumptionsText(header) {
+export function assumptionsText(header) {
   const brokenAssumptions = header.broken_assumptions;
   return joinSentences(
     brokenAssumptions.length > 0 && t('story-assumption', { count: brokenAssumptions.length }),

@@ -200,8 +200,8 @@ fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) ->
     let enough_nodes = theorem_conditions(scenario)[0];
     let count = faults.count();
     let has_liars = if scenario.strategy == Strategy::Crash {
-        let mut forged = trace.events_of(&[EventKind::ALTER, EventKind::INJECT]);
-        forged.any(|(_, event)| faults.byzantine[trace.events().node[event] as usize])
+        let mut forged = faults.events_of(trace, &[EventKind::ALTER, EventKind::INJECT]);
+        forged.any(|event| faults.byzantine[trace.events().node[event] as usize])
     } else {
         faults.byzantine.contains(&true)
     };

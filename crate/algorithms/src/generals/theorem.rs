@@ -55,7 +55,7 @@ fn depth_condition(scenario: &Scenario, m: u32) -> Condition {
     Condition::at_least("m>=traitors", m.into(), scenario.faulty.len() as u64)
 }
 
-/// The assumptions that a finished run has broken. Crashed generals count as traitors.
+/// The assumptions that a run has broken. Crashed generals count as traitors.
 fn broken_oral_assumptions(
     scenario: &Scenario,
     trace: &Trace,
@@ -74,7 +74,7 @@ fn broken_oral_assumptions(
         (enough_generals, scenario.n >= needed),
         check_few_traitors(m, faults),
         (GeneralsAssumption::RecursiveRule, rule == Rule::Recursive),
-        check_timely(scenario, m, trace),
+        check_timely(scenario, m, trace, faults),
         check_in_round(trace, faults),
     ])
 }
@@ -87,7 +87,7 @@ fn broken_signed_assumptions(
     let &SmConfig { m, .. } = scenario.config();
     faults.list_broken_assumptions(&[
         check_few_traitors(m, faults),
-        check_timely(scenario, m, trace),
+        check_timely(scenario, m, trace, faults),
         check_in_round(trace, faults),
     ])
 }
@@ -106,15 +106,20 @@ fn check_few_traitors(m: u32, faults: &RunFaults) -> CheckedAssumption {
 
 /// In lockstep, the time limit can fall between two rounds. It then cuts off no message, but
 /// prevents all later ones.
-fn check_timely(scenario: &Scenario, m: u32, trace: &Trace) -> CheckedAssumption {
+fn check_timely(
+    scenario: &Scenario,
+    m: u32,
+    trace: &Trace,
+    faults: &RunFaults,
+) -> CheckedAssumption {
     let last_departure = scenario.network.round_ticks().map(|ticks| ticks * u64::from(m));
     let all_depart = last_departure.zip(scenario.until).is_none_or(|(last, until)| last < until);
-    (GeneralsAssumption::Timely, all_depart && trace.events_of(&[EventKind::CUT]).next().is_none())
+    let all_arrive = faults.events_of(trace, &[EventKind::CUT]).next().is_none();
+    (GeneralsAssumption::Timely, all_depart && all_arrive)
 }
 
 fn check_in_round(trace: &Trace, faults: &RunFaults) -> CheckedAssumption {
-    let mut late = trace.events_of(&[EventKind::LATE]);
-    let is_from_traitor =
-        |(_, event): (_, usize)| faults.byzantine[trace.events().peer[event] as usize];
+    let mut late = faults.events_of(trace, &[EventKind::LATE]);
+    let is_from_traitor = |event: usize| faults.byzantine[trace.events().peer[event] as usize];
     (GeneralsAssumption::InRound, late.all(is_from_traitor))
 }

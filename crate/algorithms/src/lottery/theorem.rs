@@ -57,8 +57,14 @@ fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) ->
             !has_attacker || honest_majority(lottery, miners, is_attacker).holds,
         ),
         (LotteryAssumption::RareForks, block_gap(scenario, lottery).holds),
-        (LotteryAssumption::TimelyBlocks, longest_spread(trace, &correct) <= lottery.block_time),
-        (LotteryAssumption::RandomWinners, trace.events_of(&[EventKind::WIN]).next().is_none()),
+        (
+            LotteryAssumption::TimelyBlocks,
+            longest_spread(trace, faults, &correct) <= lottery.block_time,
+        ),
+        (
+            LotteryAssumption::RandomWinners,
+            faults.events_of(trace, &[EventKind::WIN]).next().is_none(),
+        ),
     ];
     let broken = assumptions.into_iter().filter(|(_, holds)| !holds);
     broken.map(|(assumption, _)| Extension::new(assumption)).collect()
@@ -66,13 +72,13 @@ fn broken_assumptions(scenario: &Scenario, trace: &Trace, faults: &RunFaults) ->
 
 /// The longest time for which some of `miners` knew of a block and others did not. A miner that
 /// receives a block also learns of its ancestors, because it can then request them.
-fn longest_spread(trace: &Trace, miners: &BTreeSet<NodeId>) -> Tick {
+fn longest_spread(trace: &Trace, faults: &RunFaults, miners: &BTreeSet<NodeId>) -> Tick {
     let parents = collect_map(
         ledger::blocks_in_trace(trace).into_iter().map(|(_, block)| (block.id, block.parent)),
     );
     let events = trace.events();
     let mut learned = BTreeMap::<BlockId, BTreeMap<NodeId, Tick>>::new();
-    for (_, event) in trace.events_of(&[ledger::MINE, EventKind::ARRIVE]) {
+    for event in faults.events_of(trace, &[ledger::MINE, EventKind::ARRIVE]) {
         let node = events.node[event];
         let mut block = events.subject_id[event];
         while miners.contains(&node)
@@ -84,8 +90,7 @@ fn longest_spread(trace: &Trace, miners: &BTreeSet<NodeId>) -> Tick {
         }
     }
     let spread = |ticks: &BTreeMap<NodeId, Tick>| {
-        let last =
-            if ticks.len() < miners.len() { trace.last_tick() } else { *ticks.values().max()? };
+        let last = if ticks.len() < miners.len() { faults.tick } else { *ticks.values().max()? };
         Some(last - ticks.values().min()?)
     };
     learned.values().filter_map(spread).max().unwrap_or(0)

@@ -3,7 +3,7 @@
 
 import { decisionAt } from '../neighbours/vote.js';
 import { areIds, fact, sentence } from '../oracle.js';
-import { assumptionOracles } from '../shared/story.js';
+import { assumptionOracles, untilViolation } from '../shared/story.js';
 import { correctSoFar, fitsVerdict, propertiesIn } from '../shared/verdicts.js';
 
 /** @import { RunRecord } from '../../record.js' */
@@ -127,8 +127,9 @@ const assumptions = [
     ({ run }, f, needed) => f === Number(run.settings.f) && needed === nodesNeeded(run),
   ),
   sentence(
-    'At most f = {number} nodes may be faulty, but this run has {number}.',
-    ({ run }, f, count) => f === Number(run.settings.f) && count === run.faulty.length,
+    'At most f = {number} nodes may be faulty, but this run reaches {number}.',
+    ({ run }, f, count) =>
+      f === Number(run.settings.f) && count === untilViolation(run).faulty.length,
   ),
   ...assumptionOracles(['ben-or'], {
     'This variant tolerates only crashes.': (run) =>
@@ -140,7 +141,10 @@ const assumptions = [
     const { text } = story[story.length - 1];
     const isViolated = run.report.violations.length > 0;
     expect(/needs at least/.test(text), isViolated && run.nodes.length < nodesNeeded(run));
-    expect(/may be faulty/.test(text), isViolated && run.faulty.length > Number(run.settings.f));
+    expect(
+      /may be faulty/.test(text),
+      isViolated && untilViolation(run).faulty.length > Number(run.settings.f),
+    );
   }),
   fact('within its assumptions, Ben-Or fails only for lack of rounds', ({ story }, run, expect) => {
     if (story[story.length - 1].text.includes('assumption')) return;

@@ -2,7 +2,7 @@
 
 import { areCounts, areNodes, fact, isTime, labels, sentence } from '../oracle.js';
 import { happened, isSent, ofNode, ofPair, valueSent } from '../shared/events.js';
-import { assumptionOracles, isLieReported } from '../shared/story.js';
+import { assumptionOracles, isLieReported, untilViolation } from '../shared/story.js';
 import { isLockstep, roundLength } from './lockstep.js';
 import {
   COMMANDER,
@@ -86,7 +86,7 @@ function isQuoted(quotation, { path, value }) {
 }
 
 /** @param {RunRecord} run */
-const traitorsOf = (run) => run.faulty.length;
+const traitorsOf = (run) => untilViolation(run).faulty.length;
 /** @param {RunRecord} run */
 const hasTooFewGenerals = (run) =>
   run.algorithm === 'om' && run.nodes.length <= 3 * Math.max(traitorsOf(run), depthOf(run));
@@ -287,7 +287,7 @@ const assumptions = [
     ({ run }, m, needed) => m === depthOf(run) && needed === 3 * m + 1 && run.nodes.length < needed,
   ),
   sentence(
-    '{OM|SM}({number}) tolerates [no|{number}] traitor[s|], but this run has {number}.',
+    '{OM|SM}({number}) tolerates [no|{number}] traitor[s|], but this run reaches {number}.',
     ({ run }, ...[name, m, tolerated = 0, traitors]) =>
       name.toLowerCase() === run.algorithm &&
       m === depthOf(run) &&
@@ -308,13 +308,20 @@ const assumptions = [
   ),
   sentence(
     'A crashed general counts as a traitor.',
-    ({ run }) => traitorsOf(run) > run.everChosen.length,
+    ({ run }) => traitorsOf(run) > untilViolation(run).everChosen.length,
+  ),
+  sentence(
+    'Nothing failed in this run, but the theorem’s guarantee needs more {generals|rounds}.',
+    ({ run }, what) =>
+      run.report.violations.length === 0 &&
+      (what === 'generals' ? hasTooFewGenerals(run) : traitorsOf(run) > depthOf(run)),
   ),
   fact(
-    'a violation says if there are too many traitors or too few generals',
+    'the ending says if there are too many traitors or too few generals',
     ({ story }, run, expect) => {
-      if (run.report.violations.length === 0) return;
       const { text } = story[story.length - 1];
+      const isBeyond = hasTooFewGenerals(run) || traitorsOf(run) > depthOf(run);
+      expect(text.startsWith('Nothing failed'), isBeyond && run.report.violations.length === 0);
       expect(/at least \d+ generals/.test(text), hasTooFewGenerals(run), 'too few generals');
       expect(/tolerates/.test(text), traitorsOf(run) > depthOf(run), 'too many traitors');
     },

@@ -1,5 +1,5 @@
 // The assumptions of a lottery about computing power, forks and the spread of blocks. A run with a
-// violation states one if and only if it does not meet it.
+// violation states one if and only if it had broken it by then.
 
 import { ticksIn } from '../../record.js';
 import { assumptionOracles } from '../shared/story.js';

@@ -71,18 +71,48 @@ const NETWORK_ASSUMPTIONS = {
 };
 
 /**
- * A run with a violation states these assumptions if and only if it does not meet them.
+ * The events and the faulty nodes of a run up to its last violation, for which nothing later may be
+ * blamed. In lockstep, a message that was sent by then has missed its round, whenever its fate is recorded.
+ * @param {RunRecord} run
+ * @returns {RunRecord}
+ */
+export function untilViolation(run) {
+  /** @type {{ ms: number }[]} */
+  const violations = run.report.violations;
+  if (violations.length === 0) return run;
+  const end = Math.max(...violations.map(({ ms }) => ticksIn(ms)));
+  /** @param {Event} event */
+  const startOf = ({ tick, message }) =>
+    run.settings.messengers === 'lockstep' && message !== null
+      ? run.messages[message].events[0].tick
+      : tick;
+  /** @param {string[]} kinds */
+  const all = (...kinds) => run.all(...kinds).filter((event) => startOf(event) <= end);
+  const everChosen = run.everChosen.filter(
+    (node) => run.faultyAtStart.includes(node) || all('corrupt').some((one) => one.node === node),
+  );
+  const faulty = run.nodes.filter((node) => everChosen.includes(node) || run.isCrashed(end, node));
+  const correct = run.nodes.filter((node) => !faulty.includes(node));
+  return { ...run, end, all, everChosen, faulty, correct };
+}
+
+/**
+ * A run with a violation states these assumptions if and only if it had broken them by then.
  * @param {string[]} algorithms that have a theorem
  * @param {Assumptions} assumptions
  */
 export const assumptionOracles = (algorithms, assumptions) => [
   ...Object.entries(assumptions).map(([text, isUnmet]) =>
-    sentence(text, ({ run }) => algorithms.includes(run.algorithm) && isUnmet(run)),
+    sentence(text, ({ run }) => algorithms.includes(run.algorithm) && isUnmet(untilViolation(run))),
   ),
   fact(`a violation lists the unmet assumptions of ${algorithms}`, ({ story }, run, expect) => {
     if (!algorithms.includes(run.algorithm) || run.report.violations.length === 0) return;
     for (const [text, isUnmet] of Object.entries(assumptions))
-      expect(story[story.length - 1].text.includes(text), Boolean(isUnmet(run)), text);
+      expect(
+        story[story.length - 1].text.includes(text),
+        Boolean(isUnmet(untilViolation(run))),
+        text,
+      );
   }),
 ];
 
