@@ -6,7 +6,8 @@ import { cross, deviation } from 'd3-array';
 import { controls } from '../../www/algorithms/lottery/controls.js';
 import { loadUi } from '../../www/app/algorithms.js';
 import { hasTranslation } from '../../www/i18n/index.js';
-import { parseParams } from '../../www/trace/scenario.js';
+import { parseParams, withParams } from '../../www/trace/scenario.js';
+import { optionLabel } from '../../www/ui/setting-fields.js';
 import { resultScale, cellSymbol } from '../../www/views/many-runs/chart.js';
 import {
   resolveChoice,
@@ -254,6 +255,22 @@ test('the placement of liars stays, and is named', async () => {
   assert.equal((await planWith('&t=5&faulty=random')).placement, 'random');
   assert.equal((await planWith('')).placement, 'random');
   assert.equal(parseParams((await planWith('&faulty=1,2', 'n')).sweep.text).faulty, '1,2');
+});
+
+test('a chart has the liars that the control would add, and names their strategy', async () => {
+  const votes = ['neighbours&n=12', 'neighbours&n=12&graph=complete', 'majority&n=12'];
+  const liars = ['', '&strategy=flip', '&t=1', '&t=1&faulty=random&strategy=silent'];
+  for (const text of cross(votes, liars, (vote, keys) => `v=2&alg=${vote}${keys}`)) {
+    const plan = await planFor(text);
+    const control = (await loadUi(plan.parsed))
+      .controls(plan.parsed)
+      .find(({ name }) => name === 't');
+    const onStage = parse(withParams(text, control?.changesFor('3') ?? {})).parsed;
+    const inChart = parse(withParams(plan.sweep.text, { t: 3 })).parsed;
+    const { strategy } = onStage.values;
+    assert.deepEqual([inChart.values.strategy, inChart.faulty], [strategy, onStage.faulty], text);
+    assert.ok(settingsText(plan).includes(optionLabel(plan, 'strategy', strategy)), text);
+  }
 });
 
 test('a race that was cut off is open, and a slow network is beyond no bound', async () => {

@@ -138,6 +138,13 @@ export function changesWithFaulty({ algorithm, faulty, given }, count) {
 }
 
 /**
+ * The strategy and placement of the liars that the control or a chart adds to a vote without any.
+ * They stand at random, because the last nodes of a grid are on its border, where they do less harm.
+ * @param {ParsedScenario} parsed
+ */
+export const firstLiars = (parsed) => ({ ...changesWithFaulty(parsed, 1), faulty: 'random' });
+
+/**
  * @param {ParsedScenario} parsed
  * @returns {Control[]}
  */
@@ -166,12 +173,10 @@ function controlsAmongNeighbours(parsed) {
       ...liars,
       isMain: faulty.length > 0,
       label: t('control-liars'),
-      // Place the first liars at random. The last nodes of a grid are all on its border, where they
-      // do less harm.
       changesFor: (/** @type {string} */ count) => ({
         ...liars.changesFor(count),
         ...changesWithFaulty(parsed, +count),
-        ...(count !== '0' && faulty.length === 0 && { t: count, faulty: 'random' }),
+        ...(count !== '0' && faulty.length === 0 && { t: count, ...firstLiars(parsed) }),
       }),
     },
     faulty.length > 0 && { ...strategyControl(parsed), isMain: true },

@@ -7,6 +7,7 @@ import { t } from '../../i18n/index.js';
 import { settingAxis, lossAxis } from '../../store/controls.js';
 import { parseAmount, splitList } from '../../trace/scenario.js';
 import { VALUE_LETTERS } from '../../trace/votes.js';
+import { firstLiars } from './controls.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */
@@ -71,7 +72,8 @@ function shareAxis({ values, shares }) {
  * @param {ParsedScenario} parsed
  * @returns {ManyRuns}
  */
-export function manyRuns({ algorithm, n, given, values, faulty }) {
+export function manyRuns(parsed) {
+  const { algorithm, n, given, values, faulty } = parsed;
   const isObserved = values.stop === 'agreed';
   const stable = Math.max(Number(values.stable), LASTING_ROUNDS);
   const explicitRounds = given.includes('rounds') ? Number(values.rounds) : 0;
@@ -87,10 +89,9 @@ export function manyRuns({ algorithm, n, given, values, faulty }) {
   const axes = [
     settingAxis('t', faultyCounts(n), {
       label: t(algorithm === 'neighbours' ? 'runs-setting-liars' : 'runs-setting-t'),
-      // Place the liars at random, as the control above the stage does.
       requiredChanges: {
         ...withFaults,
-        ...(algorithm === 'neighbours' && faulty.length === 0 && { faulty: 'random' }),
+        ...(algorithm === 'neighbours' && faulty.length === 0 && firstLiars(parsed)),
       },
     }),
     settingAxis('n', isField ? FIELD_SIZES : SWEEP_NODE_COUNTS),
