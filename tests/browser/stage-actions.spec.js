@@ -136,15 +136,16 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/Attack/, /Attack/, /Retreat/]);
     });
 
-    test('in two actions a node of the grid always says B', async ({ page }) => {
+    test('in two actions a node of the grid tells its neighbours different values', async ({
+      page,
+    }) => {
       const reader = await firstScene(page, 'neighbours');
       await reader.choose(0);
       await reader.press(
         page.getByRole('button', { name: 'Make it a liar from the start', exact: true }),
       );
-      // Both its neighbours have odd ids.
       await addressHas(page, 'faulty=0&strategy=split');
-      await expect(page.locator('[data-lie=all]').first()).toHaveText('To all B');
+      await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/1\s+B/, /4\s+A/]);
     });
 
     test('three drags add three edges, and no node moves, also after a reload', async ({
@@ -154,9 +155,9 @@ for (const [name, readerOf] of Object.entries(READERS)) {
       const nodes = () => page.locator('#stage').evaluate((el) => Reflect.get(el, 'nodes'));
       const before = await nodes();
       for (const [from, to] of [
-        [0, 4],
-        [1, 5],
-        [2, 4],
+        [0, 5],
+        [1, 6],
+        [2, 5],
       ]) {
         await reader.connect(from, to);
         await expect(page).toHaveURL(new RegExp(`,${from}-${to}&`));
