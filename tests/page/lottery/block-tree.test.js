@@ -110,6 +110,14 @@ test('the share of a selfish miner is the one that the core measures', () => {
   assert.ok(own > 0 && text.includes(`part of the chain: ${Math.round((100 * own) / height)}`));
 });
 
+test('the bar of a selfish majority shows the share that publishing gives', () => {
+  const scenario = 'v=2&alg=lottery&n=3&t=1&strategy=selfish&power=0.55&blocks=40';
+  const { text } = draw(sceneAt(load(scenario), { now: 50_000_000 }));
+  const published = load(`${scenario}&schedule=publish-2-at-50s&until=50050ms`);
+  const { faulty_blocks: own, height } = published.report.measures;
+  assert.ok(text.includes(`with secret chain: ${Math.round((100 * own) / height)}`), scenario);
+});
+
 test('the last headline is about a selfish miner’s share, also after a confirmed block was lost', () => {
   const run = load('v=2&alg=lottery&n=3&faulty=2&strategy=selfish&blocks=100&power=0.4');
   const { text, failure } = entryHeadline(run.ui.story(run).at(-1));

@@ -17,11 +17,19 @@ const DOUBLE_SPEND = 'v=2&alg=lottery&n=8&t=1&strategy=private&confirmations=2';
 const CASES = {
   'a switch names the winning block and its miner': [
     'n=4&t=1&strategy=selfish&power=0.4&blocks=8',
-    /gave up block 3b for block 3a of miner 3\. With block 4 of miner 3, that branch was longer/,
+    /4 blocks instead of 3\. The branch from block 3a of miner 3 to block 4 of miner 3 replaced block 3b/,
   ],
   'a selfish miner loses a tie': [
     'n=4&t=1&strategy=selfish&power=0.4&blocks=8',
-    /had 6 blocks\. Miner 3 gave up block 6a for block 6b of miner 1\. With block 7 of miner 0/,
+    /had 6 blocks\. Miner 3 changed [^.]*\. The branch from block 6b of miner 1 to block 7 of miner 0 replaced block 6a/,
+  ],
+  'a switch compares the lengths before it names a block': [
+    'n=8&t=1&strategy=private&power=0.4&confirmations=2&blocks=6',
+    /changed to a longer chain: \d blocks instead of 2\. The branch from block 1a/,
+  ],
+  'a selfish majority ends with nearly all blocks': [
+    'n=3&t=1&strategy=selfish&power=0.55',
+    /Attackers mined 1\d\d of 1\d\d blocks in their longer chain/,
   ],
   'the only receiver of a payment has crashed': [
     'n=4&client=honest&blocks=8&schedule=crash-3-at-0ms',

@@ -100,9 +100,9 @@ blocks-share =
     Angreifer schürften { $count } von { $all } { $all ->
         [one] Block
        *[other] Blöcken
-    } der öffentlichen { $hasLonger ->
-        [true] Kette, doch ihre ist länger
-       *[false] Kette
+    } { $hasLonger ->
+        [true] ihrer längeren Kette, die gewinnt, sobald alle sie kennen
+       *[false] der öffentlichen Kette
     }
 blocks-strip =
     Die ganze Kette: { $count } { $count ->
@@ -116,6 +116,7 @@ blocks-stale = Verwaiste Blöcke: { $count }
 blocks-bars =
     .power = Leistung der Angreifer: { $percent }
     .chain = Ihr Teil der Kette: { $percent }
+    .secret = mit geheimer Kette: { $percent }
 blocks-race =
     .equal = Geheime Kette: so lang wie die öffentliche
     .ahead = Geheime Kette: Vorsprung { $count }
@@ -273,7 +274,7 @@ reason-chain =
     { $miner }.
     .empty = Seine Kette ist leer: Er hat keinen Block bekommen, den er anfügen könnte.
     .secret = Seine Kette ist noch geheim und endet mit Block { $name }.
-    .switch = Bei { $time } gab er { story-switch.change } auf. { story-switch.length }
+    .switch = Bei { $time } wechselte er { story-switch.change }
     .relay = Er leitet Blöcke nur weiter. Seine Rechenleistung gehört seinem Pool.
     .own-branch = Aber er schürft einen eigenen Zweig, auf Block { $name }.
     .picked = Er schürft noch auf Block { $name }, den er beim letzten Gewinn oder zu Beginn des Wartens wählte.
@@ -329,19 +330,20 @@ story-publication =
     }
 story-switch =
     { CAPITALIZE($nodes) } { $count ->
-        [one] gab
-       *[other] gaben
-    } { story-switch.change } auf. { story-switch.length }
+        [one] wechselte
+       *[other] wechselten
+    } { story-switch.change }
     .change =
-        { $depth ->
-            [one] Block { $name } für
-           *[other] { $depth } Blöcke zugunsten von
-        } Block { $winner } von { $miner }
-    .length =
-        { $isLonger ->
-            [true] Mit Block { $tip } von { $tipMiner } war dieser Zweig länger.
-           *[false] Dieser Zweig war gleich lang.
-        }
+        zu einer { $isLonger ->
+            [true] längeren Kette: { $height } Blöcke statt { $oldHeight }
+           *[false] gleich langen Kette
+        }. Der Zweig ab Block { $winner } von { $miner } { $isLonger ->
+            [true] bis Block { $tip } von { $tipMiner } ersetzte
+           *[false] ersetzte
+        } { $depth ->
+            [one] Block { $name }
+           *[other] { $depth } Blöcke
+        }.
 story-payment =
     { $payment ->
         [only] die Zahlung

@@ -98,9 +98,9 @@ blocks-share =
     Attackers mined { $count } of { $all } { $all ->
         [one] block
        *[other] blocks
-    } in the public { $hasLonger ->
-        [true] chain, but have a longer one
-       *[false] chain
+    } in { $hasLonger ->
+        [true] their longer chain, which wins once the others get it
+       *[false] the public chain
     }
 blocks-strip =
     The whole chain: { $count } { $count ->
@@ -114,6 +114,7 @@ blocks-stale = Stale blocks: { $count }
 blocks-bars =
     .power = Attackers’ power: { $percent }
     .chain = Their part of the chain: { $percent }
+    .secret = with secret chain: { $percent }
 blocks-race =
     .equal = Secret chain: as long as the public one
     .ahead = Secret chain: leads by { $count }
@@ -278,7 +279,7 @@ reason-chain =
     { $miner } mined.
     .empty = Its chain is empty: it has not got a block that it could add.
     .secret = Its chain is still secret, and ends with block { $name }.
-    .switch = At { $time } it { story-switch.change }. { story-switch.length }
+    .switch = At { $time } it { story-switch.change }
     .relay = It only passes blocks on. Its power belongs to its pool.
     .own-branch = But it mines a branch of its own, on block { $name }.
     .picked = It still mines on block { $name }, which it chose when it last won or began to wait.
@@ -334,17 +335,18 @@ story-publication =
         [one] 1 block.
        *[other] { $height } blocks.
     }
-story-switch = { CAPITALIZE($nodes) } { story-switch.change }. { story-switch.length }
+story-switch = { CAPITALIZE($nodes) } { story-switch.change }
     .change =
-        gave up { $depth ->
-            [one] block { $name } for
-           *[other] { $depth } blocks in favour of
-        } block { $winner } of { $miner }
-    .length =
-        { $isLonger ->
-            [true] With block { $tip } of { $tipMiner }, that branch was longer.
-           *[false] That branch was equally long.
-        }
+        changed to { $isLonger ->
+            [true] a longer chain: { $height } blocks instead of { $oldHeight }
+           *[false] an equally long chain
+        }. The branch from block { $winner } of { $miner } { $isLonger ->
+            [true] to block { $tip } of { $tipMiner } replaced
+           *[false] replaced
+        } { $depth ->
+            [one] block { $name }
+           *[other] { $depth } blocks
+        }.
 story-payment =
     { $payment ->
         [only] the payment

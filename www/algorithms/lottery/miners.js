@@ -23,13 +23,15 @@ import { chainOf, GENESIS_POSITION } from './chain.js';
  * @property {(tick: number, knownAt?: number) => number} publicTip the tip of the longest public
  *   chain; on a tie, the newest on which somebody builds. An attacker's block counts only if an
  *   honest miner has adopted it by `knownAt`, because a publication may reach nobody
+ * @property {(tick: number, head: number) => number | undefined} selfishLead the tip of a selfish
+ *   miner's chain, if that is longer than the chain that ends in `head`
  */
 
 const MILLION = 1e6;
 
 /** @type {(run: Run) => Miners} builds the queries about a run's miners; cached per run */
 export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
-  const { n, clients } = trace.header;
+  const { n, clients, settings } = trace.header;
   const { powers, tips } = trace;
   const chain = chainOf({ trace });
   const { positionOf, tipRow } = chain;
@@ -72,5 +74,13 @@ export const minersOf = memoizeWeak(({ trace, index: { faults } }) => {
     isRelay: (tick, node) => powers.relay[powerRow(tick, node)] === 1,
     isSecret,
     publicTip,
+    selfishLead: (tick, head) =>
+      ids
+        .filter(
+          (id) =>
+            settings.strategy === 'selfish' && faults.isFaulty(tick, id) && isMining(tick, id),
+        )
+        .map((id) => tip(tick, id))
+        .find((own) => chain.heightOf(own) > chain.heightOf(head)),
   };
 });

@@ -32,6 +32,7 @@ addStyles({
   'strip-frame-text': { fill: 'ink', anchor: 'end' },
   'strip-title': { fill: 'ink', weight: 700 },
   'strip-note': { fill: 'ink' },
+  'bar-secret': { fill: 'paper', stroke: 'violated', dash: [5, 4] },
   'partition-wall': { fill: 'ink-2', stroke: 'paper', width: 1.2 },
   confirmation: { fill: 'surface', stroke: 'held', width: 1.5 },
 });

@@ -183,6 +183,8 @@ export function switchArguments(run, { old, head, depth }) {
   return {
     depth,
     name: nameOf(old),
+    oldHeight: heightOf(old),
+    height: heightOf(head),
     isLonger: heightOf(head) > heightOf(old),
     winner: nameOf(winner.position),
     miner: name(winner.miner),
@@ -304,21 +306,20 @@ function settlementEntries(run) {
 const hasShareText = (run) => run.trace.header.byzantine.length > 0 && !ledgerOf(run);
 
 /**
- * A text that says how many blocks of the public chain are the attackers', and whether they have a
- * longer chain that would replace some of it.
+ * A text that says how many blocks of the public chain are the attackers'. If a selfish miner's chain
+ * is going to replace some of it, that chain counts instead: a majority stays ahead and never has to
+ * publish everything, so the public chain would suggest that it has lost.
  * @param {Run} run
  * @param {Chain} chain
  * @param {number} tick
  * @returns {string | false} false while the public chain is empty
  */
 function attackersShareText(run, chain, tick) {
-  const { ids, isMining, publicTip, tip } = minersOf(run);
+  const { publicTip, selfishLead } = minersOf(run);
   const head = publicTip(tick);
-  const blocks = chain.blocksUpTo(head);
-  const hasLonger = ids
-    .filter((id) => run.index.faults.isFaulty(tick, id) && isMining(tick, id))
-    .map((id) => tip(tick, id))
-    .some((own) => chain.heightOf(own) > blocks.length && !chain.isAncestorOrSelf(head, own));
+  const lead = selfishLead(tick, head) ?? head;
+  const hasLonger = !chain.isAncestorOrSelf(head, lead);
+  const blocks = chain.blocksUpTo(hasLonger ? lead : head);
   const count = blocks.filter((block) => block.isByAttacker).length;
   return blocks.length > 0 && t('blocks-share', { count, all: blocks.length, hasLonger });
 }

@@ -57,15 +57,24 @@ export const lotteryRenderer = {
 };
 
 /**
- * Draws the links between the miners, unless each miner is linked to every other.
+ * The links between the miners, and whether they are too many to draw. A complete graph needs none.
+ * @param {LotteryFrame} frame
+ */
+function minerLinks({ run, trace, layout }) {
+  const { length } = minersOf(run).ids;
+  const all = trace.header.edges.filter((ends) => ends.every((end) => end < length));
+  const links = 2 * all.length === length * (length - 1) ? [] : all;
+  return { links, areHidden: links.length > (layout.nodesOnly ? 0 : LINKS_MAX) };
+}
+
+/**
  * @param {Pen} pen
  * @param {LotteryFrame} frame
  */
-function drawLinks(pen, { run, trace: { header }, index, now, layout }) {
-  const { ids } = minersOf(run);
-  const links = header.edges.filter((ends) => ends.every((end) => end < ids.length));
-  const isComplete = 2 * links.length === ids.length * (ids.length - 1);
-  if (isComplete || links.length > LINKS_MAX) return;
+function drawLinks(pen, frame) {
+  const { index, now, layout } = frame;
+  const { links, areHidden } = minerLinks(frame);
+  if (areHidden) return;
   for (const [one, other] of links)
     if (!index.faults.isCut(now, one, other)) addPath(pen, layout.route(one, other));
   pen.paint('link');
@@ -123,9 +132,14 @@ function legend(frame) {
       }),
     hasStale && symbol('stale', block('block-stale')),
   ];
+  const { links, areHidden } = minerLinks(frame);
   return {
     entries,
-    captions: [t('blocks-legend'), nodesOnly && t('blocks-legend.hidden')],
+    captions: [
+      t('blocks-legend'),
+      nodesOnly && t('blocks-legend.hidden'),
+      form && areHidden && t('stage-hidden.links', { links: links.length }),
+    ],
     isComplete: true,
   };
 }

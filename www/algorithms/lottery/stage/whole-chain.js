@@ -1,7 +1,7 @@
 // Two summaries below the block tree. A strip shows every block once the tree has to leave some out,
 // and two bars compare the attackers' share of the power with their share of the chain.
 
-import { sort, sum } from 'd3-array';
+import { mean, sort, sum } from 'd3-array';
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
 import { FONT_SIZE_MIN } from '../../../draw/text-layout.js';
@@ -169,9 +169,17 @@ function staleText({ scene }, blocks) {
   return t('blocks-stale.whose', { honest: stale.length - attackers, attackers });
 }
 
+/** @param {Block[]} blocks */
+const attackersPart = (blocks) => mean(blocks, ({ isByAttacker }) => +isByAttacker) ?? 0;
+
+/** @type {(name: string, part: number) => string} */
+const barLabel = (name, part) =>
+  t(`blocks-bars.${name}`, { percent: formatPercent(Math.round(100 * part) / 100) });
+
 /**
  * Draws the attackers' shares of the power and of the public chain, with a line through both at the
- * share of the power.
+ * share of the power. While a selfish miner's secret chain is longer, the second bar extends to the
+ * share that publishing would give.
  * @param {Pen} pen
  * @param {PlacedTree} tree
  * @param {Block[]} publicChain
@@ -179,21 +187,18 @@ function staleText({ scene }, blocks) {
  */
 function drawBars(pen, tree, publicChain, box) {
   const { run, index, now } = tree.scene;
-  const { ids, share } = minersOf(run);
+  const { ids, share, selfishLead } = minersOf(run);
   const power = sum(ids, (id) => (index.faults.isByzantine(now, id) ? share(now, id) : 0));
-  const chain = sum(publicChain, ({ isByAttacker }) => +isByAttacker) / publicChain.length;
+  const chain = attackersPart(publicChain);
   const bars = Object.entries(publicChain.length > 0 ? { power, chain } : { power });
   const labelWidth = (/** @type {string} */ name) =>
-    estimateTextWidth(t(`blocks-bars.${name}`, { percent: formatPercent(1) }), FONT_SIZE_MIN, 700);
+    estimateTextWidth(barLabel(name, 1), FONT_SIZE_MIN, 700);
   const x = box.x + Math.max(labelWidth('power'), labelWidth('chain')) + 2 * GAP;
   const width = box.x + box.width - x;
   const height = (box.height - 3 * GAP) / 2;
   bars.forEach(([name, part], i) => {
     const y = box.y + GAP + i * (height + GAP);
-    const label = t(`blocks-bars.${name}`, {
-      percent: formatPercent(Math.round(100 * part) / 100),
-    });
-    pen.text(label, x - 2 * GAP, y + height / 2 + 4, 'axis-end-strong');
+    pen.text(barLabel(name, part), x - 2 * GAP, y + height / 2 + 4, 'axis-end-strong');
     pen.rect(x, y, width, height).paint(`faded.${minerHue(tree, 0)}`);
     pen.rect(x, y, part * width, height).paint('strip-attacker');
   });
@@ -201,4 +206,15 @@ function drawBars(pen, tree, publicChain, box) {
     .move(x + power * width, box.y)
     .line(x + power * width, box.y + box.height)
     .paint('ink-line');
+
+  const lead = selfishLead(now, tree.publicHead);
+  if (lead === undefined || !tree.isSecret(lead) || publicChain.length === 0) return;
+  const secret = attackersPart(tree.chain.blocksUpTo(lead));
+  const y = box.y + height + 2 * GAP;
+  const left = x + chain * width;
+  const gain = (secret - chain) * width;
+  pen.rect(left, y, gain, height).paint('bar-secret');
+  const label = barLabel('secret', secret);
+  if (estimateTextWidth(label, FONT_SIZE_MIN, 700) < gain)
+    pen.text(label, left + gain / 2, y + height / 2 + 4, 'count-strong');
 }

@@ -301,24 +301,48 @@ export function publicEnds({ longest, mining, tip }, tick) {
   return followed.length > 0 ? followed : ends;
 }
 
-/** How the Story and Details describe a change to another branch. */
+/**
+ * The end of a selfish miner's chain, if that is longer than the public chain.
+ * @type {(run: RunRecord, tick: number) => Block | undefined}
+ */
+export function selfishLead(run, tick) {
+  const { pool, mining, tip, longest } = lotteryOf(run);
+  const [miner] = pool(tick);
+  if (run.settings.strategy !== 'selfish' || !mining(tick).includes(miner)) return undefined;
+  return tip(tick, miner).height > longest(tick)[0].height ? tip(tick, miner) : undefined;
+}
+
+/** How the Story and Details describe a change to another branch. A headline has only the lengths. */
 export const SWITCH =
-  'gave up [block {block} for|{number} blocks in favour of] block {block} of {node}.' +
-  '[ With block {block} of {node}, that branch was longer.| That branch was {equally} long.|]';
+  'changed to [a longer chain: {number} blocks instead of {number}|an equally long chain].' +
+  '[ The branch from block {block} of {node}[ to block {block} of {node}|]' +
+  ' replaced [block {block}|{number} blocks].|]';
 
 /**
  * Whether the values of `SWITCH` describe the change from one chain to another.
  * @type {(old: Block, next: Block, said: any[]) => boolean}
  */
 export function isSwitch(old, next, said) {
-  const [lost = old, count = 1, winner, miner, tip, tipMiner, equally] = said;
+  const [
+    length,
+    oldLength,
+    first,
+    miner,
+    tip = next,
+    tipMiner = next.miner,
+    lost = old,
+    count = 1,
+  ] = said;
   const { height } = forkOf(old, next);
-  return (
+  const areLengths = length
+    ? length === next.height && oldLength === old.height && length > oldLength
+    : next.height === old.height;
+  const areBranches =
+    first === next.chain[height + 1] &&
+    miner === first?.miner &&
+    tip === next &&
+    tipMiner === next.miner &&
     lost === old &&
-    count === old.height - height &&
-    winner === next.chain[height + 1] &&
-    miner === winner.miner &&
-    (!tip || (tip === next && tipMiner === next.miner && next.height > old.height)) &&
-    (!equally || next.height === old.height)
-  );
+    count === old.height - height;
+  return areLengths && (!first || areBranches);
 }

@@ -156,7 +156,25 @@ const messages = [
   }),
 ];
 
+/** @param {import('../../record.js').RunRecord} run */
+const linksAmongMiners = ({ edges, nodes }) =>
+  (edges ?? []).filter((ends) => ends.every((end) => nodes.includes(end)));
+
 const legend = [
+  claim(
+    'not drawn: {number} connection[s|]',
+    ({ run }, count) => count === linksAmongMiners(run).length,
+  ),
+  fact('the links of an incomplete graph are either drawn or mentioned', (moment, run, expect) => {
+    const links = linksAmongMiners(run);
+    const n = run.nodes.length;
+    const areAllCut = links.every(([one, other]) => run.areSeparated(moment.tick, one, other));
+    if (areAllCut || links.length === (n * (n - 1)) / 2) return;
+    expect(
+      moment.passages.some(({ text }) => text.startsWith('not drawn')),
+      !moment.pictures.stage.some(({ style }) => style === 'link'),
+    );
+  }),
   ...labels(
     'newest winner',
     'more power, more dice',

@@ -8,9 +8,11 @@ import {
   isIn,
   isShare,
   isSwitch,
+  isValid,
   lotteryOf,
   publicEnds,
   placeOf,
+  selfishLead,
   sum,
   SWITCH,
 } from './lottery.js';
@@ -180,7 +182,7 @@ const blocks = [
       ({ tick, node, old }) => old.miner === node && run.followsStrategy(tick, node),
     );
     if (!lost || run.settings.strategy !== 'selfish' || run.isCrashed(lost.tick, lost.node)) return;
-    const words = `Miner ${lost.node} gave up`;
+    const words = `Miner ${lost.node} changed to`;
     const isReported = story.some(({ tick, text }) => tick === lost.tick && text.startsWith(words));
     expect(isReported, true, words);
   }),
@@ -331,19 +333,19 @@ const end = [
     return new Set(heads).size > 1 && !hasFork(heads);
   }),
   claim(
-    'Attackers mined {number} of {number} block[s|] in the public chain{, but have a longer one|}.',
-    ({ run, lottery, tick }, count, all, longer) => {
-      const tips = lottery
-        .mining(tick)
-        .filter((node) => run.followsStrategy(tick, node))
-        .map((node) => lottery.tip(tick, node));
-      return publicEnds(lottery, tick).some(
-        (end) =>
-          end.height === all &&
-          end.chain.filter(lottery.isOfAttacker).length === count &&
-          Boolean(longer) === tips.some((tip) => tip.height > all && !isIn(end, tip)),
-      );
-    },
+    'Attackers mined {number} of {number} block[s|] in {the public chain|their longer chain, which wins once the others get it}.',
+    ({ run, lottery, tick }, count, all, which) =>
+      publicEnds(lottery, tick).some((end) => {
+        // A public chain that is about to be replaced says nothing about the attack's success.
+        const lead = selfishLead(run, tick);
+        const winner = lead && !isIn(end, lead) ? lead : end;
+        return (
+          (which === 'the public chain') === (winner === end) &&
+          isValid(winner) &&
+          winner.height === all &&
+          winner.chain.filter(lottery.isOfAttacker).length === count
+        );
+      }),
   ),
   claim(
     'In the end, {number} block[s|] stayed secret.',

@@ -2,7 +2,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { colourOf, cornersOf, fact, labels, take } from '../oracle.js';
-import { claim, isIn, isShare, lotteryOf, publicEnds, sum } from './lottery.js';
+import { claim, isIn, isShare, lotteryOf, publicEnds, selfishLead, sum } from './lottery.js';
 import { drawnBlocks, kindsOf } from './tree.js';
 
 /** @import { Mark } from '../../observe.js' */
@@ -94,13 +94,41 @@ const bars = fact('a bar is as long as its label says', ({ pictures }, _, expect
     .forEach(([left, right], i) => {
       const said = Number(texts[i].match(/\d+/)) / 100;
       expect(isShare(said, (right.x - left.x) / (wholes[i][1].x - wholes[i][0].x)), true, texts[i]);
-      if (i === 0) expect(marks.at(-1)?.x, right.x, 'the line');
+      if (i === 0) expect(marks.find(({ style }) => style === 'ink-line')?.x, right.x, 'the line');
     });
 });
+
+const secretBar = fact(
+  'while a selfish miner’s secret chain is longer, the bar extends to its part of that chain',
+  ({ pictures, tick }, run, expect) => {
+    const marks = pictures.stage.filter(({ data }) => data.summary === 'bars');
+    const boxes = (/** @type {RegExp} */ style) =>
+      marks.filter((mark) => style.test(mark.style)).map(cornersOf);
+    const [, whole] = boxes(/^faded/);
+    if (!whole) return;
+    const { isSecret, isOfAttacker } = lotteryOf(run);
+    const lead = selfishLead(run, tick);
+    const [extension] = boxes(/^bar-secret/);
+    expect(Boolean(extension), Boolean(lead && isSecret(tick, lead)), 'whether it extends');
+    if (!lead || !extension) return;
+    const part = lead.chain.filter(isOfAttacker).length / lead.height;
+    for (const { text = '' } of take(marks, /^count-strong/)) {
+      const said = Number(text.match(/^with secret chain: (\d+) ?%$/)?.[1]) / 100;
+      expect(isShare(said, part), true, text);
+    }
+    expect(extension[0].x, boxes(/^strip-attacker/)[1][1].x, 'the start');
+    expect(
+      isShare((extension[1].x - whole[0].x) / (whole[1].x - whole[0].x), part),
+      true,
+      'the end',
+    );
+  },
+);
 
 export const oracles = [
   strip,
   bars,
+  secretBar,
   claim(
     'The whole chain: {number} block[s|]',
     ({ lottery, tick }, count) => lottery.longest(tick)[0].height === count,
