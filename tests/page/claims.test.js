@@ -158,6 +158,9 @@ for (const [name, { oracles }, scenario, ...ticks] of /** @type {const} */ ([
     'neighbours&n=260&graph=regular&degree=3&t=9&rounds=2&update=random',
   ],
   ['too many nodes for a layout', neighbours, 'neighbours&n=2002&graph=regular&degree=3&rounds=1'],
+  ['a node that has no turn for long', neighbours, 'neighbours&n=9&update=random&seed=2'],
+  ['a complete graph', neighbours, 'neighbours&n=12&graph=complete'],
+  ['too many links to draw', lottery, 'lottery&n=20&graph=regular&degree=8&blocks=2'],
   ['a vote on many values', neighbours, 'neighbours&n=64&values=8&update=sync&rounds=3'],
   [
     'a field in which a node gets its first value late',

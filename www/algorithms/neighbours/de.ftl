@@ -22,6 +22,7 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
     .without-counts = Der Wert jedes Knotens nach jeder Runde.
     .click = Klicke auf ein Feld, um dorthin zu springen.
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
+    .skipped = Ein schmales Feld heißt, dass der Knoten nicht am Zug war.
     .some = Es ist nur Platz für { $count } der { $n } Knoten.
 exam-chance = Das ist keine faire Aufgabe: Die Knoten werfen Münzen oder losen Nachbarn oder Züge aus, und das kann niemand ausrechnen.
 exam-vote =
@@ -162,6 +163,7 @@ field-neighbours =
            *[other] { $count } × { $letter }
         }
 field-caption =
+    .complete = alle sind Nachbarn
     .grid = jeder hört die neben sich
     .ring = der Ring wendet am Ende jeder Zeile
     .other = Nachbarn stehen nicht nebeneinander
@@ -170,6 +172,7 @@ neighbours-edge =
     .inside = einig
     .border = uneinig
 neighbours-turn = Runde { $round }, Zug { $turn }
+neighbours-skipped = schmal: kein Zug
 neighbours-sample = wurde gefragt
 field-brush = Ziehen malt
 

@@ -16,6 +16,7 @@ import {
   currentRound,
   drawTable,
   labelWidth,
+  marksSkippedNodes,
   nodeInTable,
   NOTE_LINE_HEIGHT,
   roundInTable,
@@ -101,6 +102,7 @@ export function noteText(run, width) {
   return joinSentences(
     t(hasCounts ? 'votes-diagram.note' : 'votes-diagram.without-counts'),
     run.index.lies.length > 0 && t('votes-diagram.liars'),
+    marksSkippedNodes(run) && t('votes-diagram.skipped'),
     nodes.length < n && t('votes-diagram.some', { count: nodes.length, n }),
   );
 }

@@ -22,6 +22,7 @@ votes-diagram = The value of each node after each round
     .without-counts = The value of each node after each round.
     .click = Click a cell to go there.
     .liars = A cell without a colour shows what a liar last said, not its value.
+    .skipped = A narrow cell means that the node had no turn.
     .some = There is room for only { $count } of the { $n } nodes.
 exam-chance = This is no fair question: the nodes toss coins, or draw neighbours or turns, which nobody can work out.
 exam-vote =
@@ -169,6 +170,7 @@ field-neighbours =
            *[other] { $count } × { $letter }
         }
 field-caption =
+    .complete = all are neighbours
     .grid = each hears those beside it
     .ring = the ring turns at the end of each row
     .other = neighbours do not stand beside each other
@@ -177,6 +179,7 @@ neighbours-edge =
     .inside = agree
     .border = disagree
 neighbours-turn = round { $round }, turn { $turn }
+neighbours-skipped = narrow: no turn
 neighbours-sample = was asked
 field-brush = Drag to paint
 

@@ -60,6 +60,16 @@ const HIGH_ROWS_HEIGHT_MIN = 480;
 const NARROW_CELL_MAX = 14;
 /** The minimum cell width, in px, for showing a letter. */
 const LETTER_WIDTH_MIN = 10;
+/** The cell of a node without a turn has half the usual width, but at most this many px. */
+const SKIPPED_WIDTH_MAX = 14;
+
+/**
+ * Whether the table marks the rounds in which chance gave a node no turn. A trace without messages
+ * cannot tell, because it omits the turns that change nothing.
+ * @param {Pick<Scene, 'trace'>} run
+ */
+export const marksSkippedNodes = ({ trace: { header } }) =>
+  header.settings.update === 'random' && header.has_messages;
 
 /**
  * Lays out the table on the stage: under the network, or beside it if the stage is flat.
@@ -232,6 +242,7 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
     sentValue: isLiar ? lastSentValue(run, tick, node) : null,
     hasDecided: decided !== null,
     isTossed: votes.coinToss(round, node) !== null,
+    isSkipped: marksSkippedNodes(run) && (lastTurn(run, tick, node)?.round ?? 0) < round,
     isCrashed,
     isHonest: !isLiar && !isCrashed,
   };
@@ -239,23 +250,27 @@ function stateAfter({ run, index: { votes, faults, decision } }, node, round, ti
 
 /**
  * Draws the cells. A value from a coin toss is a circle, and a decision has a frame. A faulty node
- * gets only an outline, around a cross if it crashed or around the value that it last sent.
+ * gets only an outline, around a cross if it crashed or around the value that it last sent. An
+ * honest node that had no turn gets a narrow cell, which only carries its value on.
  * @param {Pen} pen
  * @param {Scene} scene
  * @param {Cell[]} cells
  */
 function drawCells(pen, scene, cells) {
-  for (const { value, sentValue, hasDecided, isTossed, isCrashed, isHonest, box } of cells) {
+  for (const cell of cells) {
+    const { value, sentValue, hasDecided, isTossed, isSkipped, isCrashed, isHonest, box } = cell;
     const name = isHonest ? valueName(scene.trace.header, value) : sentValue;
     const { x, y } = boxCenter(box);
     const r = Math.min(box.width, box.height) / 2;
+    const isNarrow = isHonest && isSkipped && !hasDecided;
+    const width = isNarrow ? Math.min(box.width / 2, SKIPPED_WIDTH_MAX) : box.width;
     if (isHonest && isTossed && !hasDecided) pen.ellipse(x, y, r);
-    else addRect(pen, box);
+    else pen.rect(box.x + (box.width - width) / 2, box.y, width, box.height);
     pen.paint(!isHonest ? 'cell-faulty' : `cell.${name ?? 'u'}`);
     if (isHonest && hasDecided)
       addRect(pen, box).paint('decision', { width: Math.min(2.4, box.width / 6) });
     if (isCrashed) pen.group({ x, y }, () => drawCross(pen, r / 2, 'crashed', { width: r / 5 }));
-    else if (name && box.width >= LETTER_WIDTH_MIN)
+    else if (name && width >= LETTER_WIDTH_MIN)
       pen.text(valueStyle(name).letter, x, y + 4, isHonest ? 'cell-text' : 'cell-text-faulty');
   }
 }

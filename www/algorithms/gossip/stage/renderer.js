@@ -93,8 +93,7 @@ function drawVersions(pen, { trace }, id) {
 
 /** @param {DotFrame} frame */
 function legend(frame) {
-  const { trace, layout } = frame;
-
+  const { trace } = frame;
   const hasClients = trace.header.clients > 0;
   const { events } = eventsByKind(trace);
   const isLost = events('lose').length + events('refuse').length + events('miss').length > 0;
@@ -115,6 +114,6 @@ function legend(frame) {
         legendEntry(t('stage-request'), (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint')),
       failure && legendEntry(t(failure), mark, { width: 10, isFault: true }),
     ],
-    captions: [isComplete && !layout.nodesOnly && t('stage-complete')],
+    captions: [isComplete && t('stage-complete')],
   };
 }

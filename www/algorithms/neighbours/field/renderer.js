@@ -48,7 +48,7 @@ export const fieldRenderer = {
     const liar = legendEntry(t('neighbours-stage-byzantine'), (pen) =>
       pen.rect(-6, -6, 12, 12).paint(hasLetters(frame) ? 'disc-faulty' : 'field-liar'),
     );
-    const graph = ['grid', 'ring'].includes(settings.graph) ? settings.graph : 'other';
+    const graph = ['grid', 'ring', 'complete'].includes(settings.graph) ? settings.graph : 'other';
     return {
       entries: [hasByzantine(frame) && liar],
       captions: [t('stage-squares', { count: n }), t(`field-caption.${graph}`)],

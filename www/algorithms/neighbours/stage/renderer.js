@@ -22,7 +22,7 @@ import { drawLinks, linkPath } from '../../../views/stage/links.js';
 import { drawDots } from '../../../views/stage/messages.js';
 import { bentRoute, cacheRoutes } from '../../../views/stage/route.js';
 import { highlightStyle, isByzantine } from '../../../views/stage/scene.js';
-import { drawTable, layOutTable, nodeInTable } from '../table.js';
+import { drawTable, layOutTable, marksSkippedNodes, nodeInTable } from '../table.js';
 import { edgeTargets, inputTargets } from '../targets.js';
 import { drawVote } from './glyphs.js';
 import { drawPatches, edgeStyles, regionEntries } from './regions.js';
@@ -54,10 +54,12 @@ export const discRenderer = {
     if (frame.trace.header.settings.sample) drawTurn(pen, frame, chooseFocus(frame));
   },
   legend(frame) {
-    const { entries, captions } = dotsRenderer.legend(frame);
+    const { algorithm, complete, settings } = frame.trace.header;
+    const { entries } = dotsRenderer.legend(frame);
+    // The edges of a complete graph are not drawn, because they would hide the votes.
+    const captions = [algorithm === 'neighbours' && complete && t('field-caption.complete')];
     const asked =
-      Boolean(frame.trace.header.settings.sample) &&
-      legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
+      Boolean(settings.sample) && legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
     return { entries: [...entries, ...regionEntries(frame), asked], captions };
   },
   targets: inputTargets,
@@ -114,7 +116,13 @@ export const neighbourRenderer = {
     const mixed = legendEntry(t('votes-said'), (pen) =>
       drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8),
     );
-    return { entries: [...entries, frame.index.lies.length > 0 && mixed], captions };
+    const skipped =
+      frame.layout.table !== null &&
+      marksSkippedNodes(frame) &&
+      legendEntry(t('neighbours-skipped'), (pen) => pen.rect(-4, -7, 8, 14).paint('cell.u'), {
+        width: 8,
+      });
+    return { entries: [...entries, skipped, frame.index.lies.length > 0 && mixed], captions };
   },
   targets(frame) {
     const { table, size } = frame.layout;

@@ -54,7 +54,8 @@ const covers = ({ points }, { x, y }) =>
 
 /** @type {(run: RunRecord, moment: Moment) => boolean} */
 const doNeighboursTouch = ({ edges }, { nodes }) =>
-  (edges ?? []).filter(([one, other]) => {
+  !!edges &&
+  edges.filter(([one, other]) => {
     const distance = Math.hypot(nodes[one].x - nodes[other].x, nodes[one].y - nodes[other].y);
     return distance > 1.01 * Math.abs(nodes[1].x - nodes[0].x);
   }).length <= 1;

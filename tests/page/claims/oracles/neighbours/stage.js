@@ -10,6 +10,7 @@ import {
   lastDraw,
   lastSaid,
   lastTurn,
+  neighboursOf,
   runningAt,
   valueAt,
   valuesAt,
@@ -158,7 +159,22 @@ const tally = fact('the bar counts the values of the honest nodes', (moment, run
     expect(text, `${data.tally.toUpperCase()} ×${data.count}`);
 });
 
+const completeGraph = fact(
+  'a complete graph has a caption instead of edges',
+  (moment, run, expect) => {
+    if (run.algorithm !== 'neighbours' || run.edges) return;
+    expect(
+      moment.passages.some(({ text }) => text === 'all are neighbours'),
+      true,
+    );
+  },
+);
+
 export const oracles = [
+  completeGraph,
+  sentence('all are neighbours', ({ run }) =>
+    run.nodes.every((node) => neighboursOf(run, node).length === run.nodes.length - 1),
+  ),
   discs,
   edges,
   arrows,

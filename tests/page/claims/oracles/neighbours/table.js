@@ -6,6 +6,7 @@ import {
   decisionAt,
   endOf,
   isFinished,
+  isWithoutMessages,
   lastSaid,
   lastTurn,
   leadersOf,
@@ -13,6 +14,7 @@ import {
   lookOf,
   roundAt,
   runningAt,
+  turnsOf,
   valuesAt,
 } from './vote.js';
 
@@ -45,7 +47,7 @@ function rowsIn(marks) {
       cells.set(node, [...(cells.get(node) ?? []), mark]);
     }
     const round = Number(label.text?.match(/\d+/) ?? 0);
-    return { round, label, cells, counts: take(marks, /^share-text/, isInRow) };
+    return { round, label, cells, step, counts: take(marks, /^share-text/, isInRow) };
   });
 }
 
@@ -68,6 +70,38 @@ function checkCell(marks, { run, tick, node }, expect, where) {
   const text = find(/^cell-text/)?.text;
   if (text) expect(text, letter, `the letter of ${where}`);
 }
+
+/** @param {RunRecord} run */
+const hasRandomTurns = (run) => run.settings.update === 'random' && !isWithoutMessages(run);
+
+const turns = fact('a cell is narrow if chance gave its node no turn', (moment, run, expect) => {
+  const roundsWithTurn = (hasRandomTurns(run) ? run.nodes : []).map((node) =>
+    turnsOf(run, node).map(({ tick }) => Math.max(1, roundAt(run, tick))),
+  );
+  for (const [view, key] of Object.entries({ stage: 'legend', diagram: 'caption' })) {
+    const isExplained = moment.passages.some((one) => one.view === key && /no turn/.test(one.text));
+    const rows = rowsIn(moment.pictures[view] ?? []);
+    // A wide table has only every k-th node.
+    const stride = Math.min(...rows.flatMap(({ cells }) => [...cells.keys()].filter(Boolean)));
+    for (const { round, cells, step } of rows) {
+      for (const [node, [{ style, points }]] of cells) {
+        // A single column has no other to compare its width with.
+        if (!style.startsWith('cell.') || step === Infinity) continue;
+        const isSkipped =
+          hasRandomTurns(run) &&
+          round > 0 &&
+          !roundsWithTurn[node].includes(round) &&
+          !decisionAt(run, endOf(run, round), node);
+        expect(
+          points[1].x - points[0].x < (stride * step) / 2,
+          isSkipped,
+          `${view}, round ${round}, node ${node}`,
+        );
+        if (isSkipped) expect(isExplained, true, `the ${key}`);
+      }
+    }
+  }
+});
 
 const cells = fact('a cell of the table has the state after its round', (moment, run, expect) => {
   for (const view of ['stage', 'diagram']) {
@@ -153,6 +187,10 @@ export const oracles = [
     if (run.messages.some(({ isLie, departed }) => isLie && departed < Infinity))
       expect(/liar/.test(caption), true);
   }),
+  sentence('[narrow: no turn|A narrow cell means that the node had no turn.]', ({ run }) =>
+    hasRandomTurns(run),
+  ),
+  turns,
   cells,
   bands,
   fact('the table is headed “Agreement” only once the nodes agree', (moment, run, expect) => {
