@@ -145,7 +145,8 @@ for (const [name, readerOf] of Object.entries(READERS)) {
         page.getByRole('button', { name: 'Make it a liar from the start', exact: true }),
       );
       await addressHas(page, 'faulty=0&strategy=split');
-      await expect(page.locator('[data-lie^="0-to"]')).toHaveText([/1\s+B/, /4\s+A/]);
+      await expect(page.locator('[data-lie^="0-to-1"]').first()).toHaveText('Node 1 B');
+      await expect(page.locator('[data-lie^="0-to-4"]').first()).toHaveText('Node 4 A');
     });
 
     test('three drags add three edges, and no node moves, also after a reload', async ({
