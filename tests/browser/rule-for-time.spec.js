@@ -148,14 +148,17 @@ for (const [name, { text, node, tick }] of Object.entries(RUNS)) {
     await selectNode();
     const crash = page.locator('[data-fault=crash]');
     await expect(page.getByRole('button', { name: 'Make it' })).toHaveText([/from the start$/]);
-    await expect(crash).toHaveText('Crash from the start');
+    await expect(crash).toHaveText(name === 'lottery' ? /now$/ : 'Crash from the start');
     if (name === 'om') {
       // The generals show the new end without a replay.
       await crash.click();
       await page.locator('[data-entry=crash-4-at-0ms]').waitFor();
       expect(await page.locator('.tool-play').getAttribute('aria-label')).not.toBe('Pause');
     } else {
-      expect(await startAfter(page, () => crash.click()), 'a fault at the end').toBe(0);
+      // A lottery continues, 1 ms after its end.
+      const start =
+        name === 'lottery' ? Number(await track.getAttribute('aria-valuemax')) + 1000 : 0;
+      expect(await startAfter(page, () => crash.click()), 'a fault at the end').toBe(start);
       await page.locator('.tool-end').click();
     }
     await expect(track).toHaveAttribute(

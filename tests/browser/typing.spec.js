@@ -116,3 +116,28 @@ test('the search text of the events stays while another run is computed', async 
   await expect(wanted).toHaveValue('general 3');
   await expect(wanted).toBeFocused();
 });
+
+test('Ctrl+Z in a control takes back the typing first, and then the last change @firefox', async ({
+  page,
+}) => {
+  await open(page, 'v=2&alg=lottery&n=4');
+  await page.locator('#control-attacker').selectOption('private');
+  const field = page.locator('#control-confirmations');
+  await field.press('3');
+  await field.press('Control+z');
+  await expect(field).toHaveValue('6');
+  await field.press('Control+z');
+  await expect(page.locator('#control-attacker')).toHaveValue('none');
+});
+
+test('the controls follow the run after a field has vanished while it was typed in', async ({
+  page,
+}) => {
+  await open(page, 'v=2&alg=lottery&n=4&t=1&strategy=private');
+  await page.locator('#control-confirmations').press('1');
+  for (const n of ['5', '6']) {
+    await page.evaluate((hash) => (location.hash = hash), `v=2&alg=lottery&n=${n}`);
+    await expect(page.locator('#control-n')).toHaveValue(n);
+  }
+  expect(await page.pageErrors()).toEqual([]);
+});

@@ -38,12 +38,13 @@ const SCENARIOS = [
 ];
 
 for (const scenario of sampleOf(SCENARIOS, { quick: 3 })) {
-  test(`at the end a fault applies from the start, and its cure at once: ${scenario}`, () => {
+  test(`at the end a fault applies from the start or continues a lottery, and its cure at once: ${scenario}`, () => {
     const end = momentOf(scenario);
     const split = addFault(end, { kind: 'isolate', nodes: [0, 1] });
-    assert.equal(split.edit.tick, 0);
+    const start = end.parsed.algorithm === 'lottery' ? end.now + 1000 : 0;
+    assert.equal(split.edit.tick, start);
     const apart = momentOf(split.text);
-    assert.ok(apart.run.index.faults.isCut(0, 1, 2));
+    assert.ok(apart.run.index.faults.isCut(start, 1, 2));
     const healed = momentOf(addFault(apart, { kind: 'heal' }).text).run.index.faults;
     assert.deepEqual([apart.now - 1, apart.now].map(healed.isPartitioned), [true, false]);
 
@@ -51,7 +52,7 @@ for (const scenario of sampleOf(SCENARIOS, { quick: 3 })) {
     const restarted = momentOf(addFault(crashed, { kind: 'restart', node: 1 }).text);
     const { faults } = restarted.run.index;
     assert.deepEqual(
-      [0, crashed.now].map((tick) => faults.isCrashed(tick, 1)),
+      [start, crashed.now].map((tick) => faults.isCrashed(tick, 1)),
       [true, false],
     );
 

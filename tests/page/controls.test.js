@@ -109,7 +109,7 @@ for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })
     const page = await pageWith(text, { client });
     const pick = picker(7919 * (index + 1));
     for (let step = 0; step < byLevel(2, 4, 100); step++) {
-      const before = page.store.state().scenario;
+      const { scenario: before, phase: phaseBefore } = page.store.state();
       const control = pick(page.controls());
       const position = pick(control.choices);
       await page.move(control.name, position);
@@ -120,7 +120,9 @@ for (const [index, { name, text }] of sampleOf(EXAMPLES.entries(), { quick: 9 })
         continue;
       }
       const errors = notices.filter(({ code }) => !['SIDE_EFFECT', 'GROUPS'].includes(code));
-      assert.deepEqual([phase, errors], ['ready', []], what);
+      // A run that was too large already may stay so. The page then offers smaller ones.
+      assert.ok(phase === 'ready' || (phase === 'refused' && phaseBefore === 'refused'), what);
+      assert.deepEqual(errors, [], what);
       assert.equal(page.store.run()?.report.output?.error ?? null, null, what);
       assert.equal(page.controls().find((one) => one.name === control.name)?.value, position, what);
       const most = page.parsed().algorithm === 'neighbours' ? 8 : 7;
@@ -154,7 +156,8 @@ test('one control sets whom a node asks, and names a rule only if the settings a
       await page.move('asked', position);
       const { sample = 'all', own_vote: own, rule, tie } = page.parsed().values;
       assert.match(`${sample} ${own} ${rule} ${tie}`, expected);
-      for (const { message } of page.store.state().notices) assert.match(message, /^“In a tie” is/);
+      for (const { message } of page.store.state().notices)
+        assert.match(message, /a tie”|“Votes needed”/);
     }
   }
 });
@@ -181,8 +184,9 @@ for (const algorithm of ['om', 'majority', 'neighbours', 'ben-or', 'lottery'])
       assert.ok(control?.choices.includes(strategy), strategy);
       await page.move(name, strategy);
       const { phase, notices, scenario } = page.store.state();
+      const others = notices.filter(({ message }) => !message.includes('“Most rounds”'));
       assert.deepEqual(
-        [page.parsed().values.strategy, phase, notices],
+        [page.parsed().values.strategy, phase, others],
         [strategy, 'ready', []],
         scenario,
       );
@@ -290,12 +294,19 @@ test('an attacker comes with its power, and a double spender with confirmations'
   assert.equal(page.store.state().scenario, 'v=2&alg=lottery&n=3');
 });
 
-test('a random graph is connected after every other run', async () => {
-  const page = await pageWith('v=2&alg=neighbours&n=4&graph=random&p=0.1');
-  for (let step = 0; step < 10; step++) {
-    await page.anotherRun();
-    assert.deepEqual(page.store.state().notices, [], page.store.state().scenario);
-  }
+test('a random graph that falls apart is reported, and keeps its seed and its density', async () => {
+  const page = await pageWith('v=2&alg=neighbours&n=30&graph=random&p=0.05');
+  await page.move('tie', 'own');
+  await page.anotherRun();
+  const { p, seed } = page.parsed().values;
+  const codes = page.store.state().notices.map(({ code }) => code);
+  assert.deepEqual([p, seed, codes], ['0.05', '2', ['GROUPS']]);
+});
+
+test('an attacker keeps the length of the run, unless that is too short for the attack', async () => {
+  assert.match(await after('alg=lottery&n=3&blocks=30', ['attacker', 'selfish']), /blocks=30/);
+  assert.match(await after('alg=lottery&n=3&blocks=6', ['attacker', 'silent']), /blocks=6/);
+  assert.doesNotMatch(await after('alg=lottery&n=3&blocks=6', ['attacker', 'private']), /blocks/);
 });
 
 test('a value of a link that is no position is shown as it is, and stays', async () => {
@@ -364,10 +375,14 @@ test('a change names what it removes, and is silent otherwise', async () => {
   }
   const made = 'alg=neighbours&n=3&values=3&inputs=a,b,c&edges=0-1,0-2';
   assert.deepEqual(await told(made, 'n', '4'), []);
-  assert.deepEqual(await told(made, 'graph', 'ring'), ['This change removed the edges']);
+  assert.deepEqual(await told(made, 'graph', 'ring'), [
+    'This change removed the setting “List of connections”',
+  ]);
   assert.deepEqual(await told(made, 'values', '2'), [
-    'This change removed the values at the start',
+    'This change removed the setting “Values at the start”',
   ]);
   const crashes = 'alg=floodset&n=5&schedule=crash-1-at-1ms,crash-4-at-1ms';
-  assert.deepEqual(await told(crashes, 'n', '4'), ['This change removed one fault']);
+  assert.deepEqual(await told(crashes, 'n', '4'), [
+    'This change removed one entry of the fault schedule',
+  ]);
 });

@@ -2,8 +2,10 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { toggleEdges } from '../../www/algorithms/neighbours/actions.js';
 import { boxCenter, overlaps } from '../../www/draw/text-layout.js';
-import { selectAction } from '../../www/store/state.js';
+import { splitOff, toggleCrashed, toggleRole } from '../../www/store/fault-schedule.js';
+import { isReplaying, selectAction } from '../../www/store/state.js';
 import { drawFrame } from '../../www/views/stage/frame.js';
 import { hitTest, targetAt } from '../../www/views/stage/targets.js';
 import { marksOf } from './claims/observe.js';
@@ -16,6 +18,8 @@ import { lessonPage } from './support/lesson-page.js';
 import { byLevel } from './support/level.js';
 import { troublesOf } from './support/placed.js';
 import { chooser, FIRST_SEED } from './support/random.js';
+
+/** @import { Edit } from '../../www/store/fault-schedule.js' */
 
 const MINERS = 'lottery&n=4&blocks=6&delay=250ms';
 const SEEDS = Array.from({ length: byLevel(2, 20, 200) }, (_, i) => FIRST_SEED + i);
@@ -92,16 +96,16 @@ test('the new end is shown at once, and what has changed is highlighted for a mo
   const wait = () => new Promise((resolve) => timers.push(resolve));
   const page = await open('om&n=4&m=1&faulty=0,3&strategy=honest', { parts: { wait } });
   await page.click('lie-0-1-round-1');
-  assert.deepEqual(page.state().stage.changedResults, { nodes: [], properties: [] });
+  assert.deepEqual(page.state().changedResults, { nodes: [], properties: [] });
   // General 1 now hears retreat from both traitors.
   await page.click('lie-3-1-round-2');
-  const { now, ticks, playing, stage } = page.state();
+  const { now, ticks, playing, changedResults } = page.state();
   assert.deepEqual(
-    [now, playing, stage.changedResults],
+    [now, playing, changedResults],
     [ticks, false, { nodes: [1], properties: ['agreement'] }],
   );
   await Promise.all(timers.map((expire) => expire()));
-  assert.equal(page.state().stage.changedResults, undefined);
+  assert.equal(page.state().changedResults, null);
 });
 
 test('no click on dice, a gap or a wall is lost, at any moment', async () => {
@@ -281,4 +285,70 @@ test('a traitor that is made loyal loses the lies that a search gave it', async 
   const page = await open('sm&n=4&m=1&faulty=0,3&schedule=alter-3-to-2-msg-1-says-r');
   await page.click('mask-3');
   assert.equal(page.state().scenario, 'v=2&alg=sm&n=4&m=1&faulty=0');
+});
+
+/** @type {Record<string, (page: Awaited<ReturnType<typeof open>>) => Promise<unknown>>} */
+const ACTIONS = {
+  role: (page) => page.editRun((moment) => toggleRole(moment, 1)),
+  crash: (page) => page.editRun((moment) => toggleCrashed(moment, 1)),
+  split(page) {
+    page.dispatch({ type: 'pick', node: 1 });
+    return page.editRun((moment) => splitOff(moment, [1]));
+  },
+};
+
+test('during the quick replay, an action and its undoing mean what they mean at the end', async () => {
+  for (const keys of ['om&n=4&t=1', 'neighbours&n=9', MINERS])
+    for (const [name, act] of Object.entries(ACTIONS)) {
+      const results = [];
+      for (const share of [0.1, 1]) {
+        const page = await open(keys);
+        await page.changeControl(() => ({ seed: 2 }), { name: 'seed' });
+        assert.ok(isReplaying(page.state()), keys);
+        page.dispatch({ type: 'tick', now: share * page.state().ticks });
+        await act(page);
+        const { scenario, now } = page.state();
+        await page.undo();
+        results.push({ scenario, now, afterUndo: page.state().now });
+      }
+      assert.deepEqual(results[0], results[1], `${name} in ${keys}`);
+    }
+});
+
+test('at the end of a lottery, a split or a crash keeps all blocks and continues the run', async () => {
+  for (const keys of ['', '&t=1&strategy=selfish', '&t=1&strategy=private', '&until=3s'])
+    for (const act of [ACTIONS.split, ACTIONS.crash]) {
+      const page = await open(MINERS + keys);
+      const blocks = () =>
+        recordOf(page.state().scenario)
+          .all('mine')
+          .map(({ node, tick }) => [node, tick]);
+      const [before, end] = [blocks(), page.state().ticks];
+      await act(page);
+      const { scenario, now, ticks } = page.state();
+      assert.ok(end <= now && now < ticks, scenario);
+      assert.deepEqual(blocks().slice(0, before.length), before, scenario);
+    }
+});
+
+test('in a lesson, Undo takes back the moves of this step and nothing else', async () => {
+  const { store, control, commands, watch } = lessonPage();
+  await control.open('neighbours', 0);
+  await control.go(3);
+  await control.answer('held');
+  await watch();
+  const scenarios = [store.state().scenario];
+  for (const node of [0, 1]) {
+    await commands.editRun(/** @type {Edit} */ ((moment) => toggleEdges(moment, [3, node])));
+    scenarios.push(store.state().scenario);
+  }
+  const visited = [];
+  for (const command of ['undo', 'undo', 'undo', 'redo']) {
+    await commands[command]();
+    visited.push([store.state().lesson?.step, scenarios.indexOf(store.state().scenario)]);
+  }
+  assert.deepEqual(
+    visited,
+    [1, 0, 0, 1].map((moves) => [3, moves]),
+  );
 });

@@ -2,13 +2,7 @@
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import {
-  nextHistoryStep,
-  previousHistoryStep,
-  currentStep,
-  withStep,
-  NO_HISTORY,
-} from '../../www/store/history.js';
+import { reachableStep, currentStep, withStep, NO_HISTORY } from '../../www/store/history.js';
 import { isSameRunScenario, withParams } from '../../www/trace/scenario.js';
 import { pageWith } from './support/commands.js';
 
@@ -17,14 +11,18 @@ import { pageWith } from './support/commands.js';
 /** @type {FaultEdit} */
 const CRASH = { kind: 'crash', node: 1, tick: 5 };
 
+/** @type {(history: typeof NO_HISTORY, direction: 1 | -1) => string | undefined} */
+const textAt = (history, direction) =>
+  reachableStep({ history, lesson: null, opened: null }, direction)?.text;
+
 test('a new step takes the place of those that were undone', () => {
   const all = ['a', 'b', 'c'].reduce((history, text) => withStep(history, { text }), NO_HISTORY);
   const first = { ...all, currentIndex: 0 };
-  assert.deepEqual([previousHistoryStep(first), nextHistoryStep(first)?.text], [null, 'b']);
+  assert.deepEqual([textAt(first, -1), textAt(first, 1)], [undefined, 'b']);
   const next = withStep(first, { text: 'd' });
   assert.deepEqual(
-    [previousHistoryStep(next)?.text, currentStep(next)?.text, nextHistoryStep(next)],
-    ['a', 'd', null],
+    [textAt(next, -1), currentStep(next)?.text, textAt(next, 1)],
+    ['a', 'd', undefined],
   );
 });
 

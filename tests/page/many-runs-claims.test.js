@@ -5,7 +5,7 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { t } from '../../www/i18n/index.js';
 import { paramKeysWithRole, withParams } from '../../www/trace/scenario.js';
-import { settingLabel } from '../../www/ui/setting-fields.js';
+import { settingLabel } from '../../www/store/setting-labels.js';
 import { axisScale } from '../../www/views/many-runs/chart.js';
 import { planSweep, cellPositions } from '../../www/views/many-runs/plan.js';
 import { statisticValue, settingsText } from '../../www/views/many-runs/texts.js';

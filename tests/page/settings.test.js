@@ -8,7 +8,7 @@ import { toggleFaulty } from '../../www/store/fault-schedule.js';
 import { parseParams } from '../../www/trace/scenario.js';
 import { costCard, messageCountText, refusalText } from '../../www/ui/cost.js';
 import { baseAlgorithm } from '../../www/trace/scenario.js';
-import { settingLabel } from '../../www/ui/setting-fields.js';
+import { settingLabel } from '../../www/store/setting-labels.js';
 import { strategiesOf } from './claims/strategies.js';
 import { describe, parse } from './support/core.js';
 import { load } from './support/store.js';

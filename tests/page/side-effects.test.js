@@ -1,19 +1,26 @@
 // Only what the user touches changes. A random walk uses the controls, the gestures and the search
-// of the three algorithms, and reads the controls before and after each step, as a user would.
+// of the three algorithms, and compares the controls and all keys before and after each step.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
+import { offer } from '../../www/algorithms/generals/controls.js';
 import { offersOtherFaulty } from '../../www/programs/checker/view.js';
 import { nextSeedChanges } from '../../www/store/controls.js';
 import { EXAMPLES } from '../../www/store/examples.js';
+import { settingLabel } from '../../www/store/setting-labels.js';
 import { selectAction } from '../../www/store/state.js';
+import { parseParams } from '../../www/trace/scenario.js';
 import { targetAt } from '../../www/views/stage/targets.js';
+import { randomScenario as randomGenerals } from './claims/oracles/generals/index.js';
+import { randomScenario as randomLottery } from './claims/oracles/lottery/index.js';
+import { randomScenario as randomVote } from './claims/oracles/neighbours/index.js';
 import { pageWithPrograms } from './support/commands.js';
 import { call } from './support/core.js';
 import { stageOf } from './support/gestures.js';
 import { byLevel } from './support/level.js';
 import { chooser, FIRST_SEED } from './support/random.js';
 
+/** @import { ParsedScenario } from '../../www/pkg/types.js' */
 /** @import { Pick } from './support/random.js' */
 /** @typedef {Awaited<ReturnType<typeof open>>} Page */
 
@@ -34,7 +41,19 @@ async function open(scenario, runs) {
     const control = controls().find((one) => one.name === name) ?? assert.fail(name);
     return page.changeControl(() => control.changesFor(choice), control);
   }
-  return { ...page, ...page.store, stage: stageOf(page), parsed, controls, move };
+  const offerLabel = () => page.store.state().notices[0]?.offerLabel;
+  const acceptOffer = () =>
+    page.changeControl((latest) => offer(latest)?.changes ?? null, { name: 'offer' });
+  return {
+    ...page,
+    ...page.store,
+    stage: stageOf(page),
+    parsed,
+    controls,
+    move,
+    offerLabel,
+    acceptOffer,
+  };
 }
 
 /**
@@ -54,7 +73,10 @@ const STEPS = {
   async click({ stage }, pick) {
     const name = pick(...stage.names());
     if (name) await stage.click(name);
-    if (name?.startsWith('mask')) return name === 'mask-0' ? ['t', 'commander'] : ['t'];
+    // A traitor's chosen lies belong to its role, and to its labels.
+    if (name?.startsWith('mask'))
+      return ['t', 'schedule', ...(name === 'mask-0' ? ['commander'] : [])];
+    if (name?.startsWith('lie')) return ['schedule'];
     return name === 'flag' ? ['commander'] : [];
   },
   async drag({ stage, editRun }, pick) {
@@ -78,52 +100,117 @@ const STEPS = {
   },
 };
 
-for (const [example, extraStep] of Object.entries({
-  'four-generals': 'search',
-  'small-grid': 'drag',
-  'four-miners': 'search',
-}))
+/** The keys of a scenario that a user expects to change with a control, besides its own name. */
+const KEYS_OF_CONTROL = /** @type {Record<string, string[]>} */ ({
+  n: ['t', 'faulty', 'positions'],
+  t: ['faulty', 'strategy'],
+  commander: ['order', 't', 'faulty'],
+  rule: ['m'],
+  asked: ['sample', 'own_vote'],
+  graph: ['positions'],
+  attacker: ['strategy', 't', 'faulty'],
+  delay: ['network'],
+});
+/** These follow the number of nodes and the gestures, but must not vanish unannounced. */
+const LISTS = ['inputs', 'edges', 'power', 'schedule'];
+
+/**
+ * Checks that the notices name each control and each key that has changed without being touched.
+ * @param {Page} page
+ * @param {ParsedScenario} before
+ * @param {string[]} touched
+ * @param {string} what
+ */
+function assertAnnounced(page, before, touched, what) {
+  const notices = page
+    .state()
+    .notices.map(({ message }) => message)
+    .join(' ');
+  const oldControls = page.state().ui?.controls(before) ?? [];
+  const explained = [...touched];
+  for (const { name, label, value, formatValue = String } of page.controls()) {
+    const oldValue = oldControls.find((control) => control.name === name)?.value ?? value;
+    if (touched.includes(name) || value === oldValue) continue;
+    assert.ok(notices.includes(label) && notices.includes(formatValue(value)), `${label}: ${what}`);
+    explained.push(name);
+  }
+  const after = page.parsed();
+  const expectedKeys = explained.flatMap((name) => [name, ...(KEYS_OF_CONTROL[name] ?? [])]);
+  // The same faulty nodes and the same order can be written in several ways.
+  if (String(before.faulty) === String(after.faulty)) expectedKeys.push('t', 'faulty');
+  if (before.order === after.order) expectedKeys.push('order');
+  if (after.faulty.length === 0 && !before.values.power?.includes(',')) expectedKeys.push('power');
+  for (const key of Object.keys(parseParams(`${before.scenario}&${after.scenario}`))) {
+    const isKept = LISTS.includes(key)
+      ? after.values[key]
+      : before.values[key] === after.values[key];
+    if (isKept || key === 'title' || expectedKeys.includes(key)) continue;
+    const label = settingLabel(before, key).toLowerCase();
+    assert.ok(notices.toLowerCase().includes(label), `${key}: ${what}`);
+  }
+}
+
+const ALGORITHMS = [
+  { example: 'four-generals', extraStep: 'search', randomScenario: randomGenerals },
+  { example: 'small-grid', extraStep: 'drag', randomScenario: randomVote },
+  { example: 'four-miners', extraStep: 'search', randomScenario: randomLottery },
+];
+
+for (const { example, extraStep, randomScenario } of ALGORITHMS) {
+  /**
+   * @param {string} start
+   * @param {number} steps
+   * @param {Pick} pick
+   * @param {string[]} kinds
+   */
+  async function walk(start, steps, pick, ...kinds) {
+    const page = await open(start, 8);
+    for (let step = 0; step < steps; step++) {
+      page.dispatch({ type: 'seek', now: pick(0, page.state().ticks / 2, Infinity, Infinity) });
+      page.dispatch(selectAction('node', pick(0, page.parsed().n >> 1, page.parsed().n - 1)));
+      const [before, { now }] = [page.parsed(), page.state()];
+      const kind = pick('control', 'control', 'control', 'click', 'click', 'anotherRun', ...kinds);
+      const touched = await STEPS[kind](page, pick);
+      const what = `${kind} ${touched} at ${now} in ${before.scenario} gives ${page.state().scenario}`;
+      assert.equal(page.state().phase, 'ready', what);
+      assertAnnounced(page, before, touched, what);
+    }
+  }
+
   test(`no step of a random walk from ${example} changes a second setting unannounced`, async () => {
-    for (let walk = 0; walk < byLevel(1, 6, 60); walk++) {
-      const pick = chooser(FIRST_SEED + walk);
-      const page = await open(String(EXAMPLES.find(({ name }) => name === example)?.text), 8);
-      const settings = () => [
-        ...page.controls().map(({ name, label, value, formatValue = String }) => ({
-          name,
-          label,
-          value,
-          text: formatValue(value),
-        })),
-        { name: 'seed', label: 'seed', value: page.parsed().seed, text: page.parsed().seed },
-      ];
-      for (let step = 0; step < 20; step++) {
-        page.dispatch({ type: 'seek', now: pick(0, page.state().ticks / 2, Infinity, Infinity) });
-        page.dispatch(selectAction('node', pick(0, 1, page.parsed().n - 1)));
-        const before = new Map(settings().map(({ name, value }) => [name, value]));
-        const { scenario, now } = page.state();
-        const kind = pick(
-          'control',
-          'control',
-          'control',
-          'click',
-          'click',
-          'anotherRun',
-          extraStep,
-        );
-        const touched = await STEPS[kind](page, pick);
-        const what = `${kind} ${touched} at ${now} in ${scenario} gives ${page.state().scenario}`;
-        assert.equal(page.state().phase, 'ready', what);
-        const notices = page
-          .state()
-          .notices.map(({ message }) => message)
-          .join(' ');
-        for (const { name, label, value, text } of settings()) {
-          if (touched.includes(name) || value === (before.get(name) ?? value)) continue;
-          assert.ok(notices.includes(label) && notices.includes(text), `${label}: ${what}`);
-        }
-      }
+    const start = String(EXAMPLES.find(({ name }) => name === example)?.text);
+    for (let i = 0; i < byLevel(1, 3, 60); i++)
+      await walk(start, 20, chooser(FIRST_SEED + i), extraStep);
+  });
+
+  test(`nor does a step from a random scenario of the algorithm of ${example}`, async () => {
+    for (let i = 0; i < byLevel(3, 20, 300); i++) {
+      const pick = chooser(FIRST_SEED + i);
+      await walk(randomScenario(pick), 3, pick, 'drag');
     }
   });
+}
+
+test('a change leaves alone what was useless before it, and names what it has made useless', async () => {
+  for (const [keys, name, choice, kept, notice] of [
+    ['neighbours&n=9&p=0.2&colour=red', 'tie', 'own', 'p=0.2&colour=red', ''],
+    ['neighbours&n=9&rule=two_thirds', 'asked', 'three-majority', '', 'Votes needed'],
+    [
+      'lottery&n=3&t=1&strategy=selfish&gamma=0.5&blocks=9',
+      'attacker',
+      'none',
+      'blocks=9',
+      'Miners who follow the attacker',
+    ],
+  ]) {
+    const page = await open(`v=2&alg=${keys}`, 0);
+    await page.move(name, choice);
+    const { scenario, notices } = page.state();
+    const message = notices.find(({ code }) => code === 'SIDE_EFFECT')?.message ?? '';
+    assert.ok(scenario.includes(kept), scenario);
+    assert.equal(/“(.*?)”/.exec(message)?.[1] ?? '', notice, keys);
+  }
+});
 
 test('a search keeps the traitors, and the next change applies to the run that it found', async () => {
   const page = await open('v=2&alg=om&n=7&faulty=0,5,6', 100);
@@ -152,13 +239,52 @@ test('more traitors than m bring an offer of the matching OM(m), which keeps the
   const page = await open(`v=2&alg=om&n=7&t=1&schedule=${lie}`, 0);
   page.dispatch(selectAction('node', 2));
   await page.stage.click('mask-2');
-  const { label, changes, control } = page.state().notices[0].offer ?? assert.fail();
-  assert.deepEqual([page.parsed().m, label], [1, 'Use OM(2)']);
-  await page.changeControl(() => changes, { name: control });
+  assert.deepEqual([page.parsed().m, page.offerLabel()], [1, 'Use OM(2) with 7 generals']);
+  await page.acceptOffer();
   assert.deepEqual(
     [page.parsed().m, page.parsed().values.schedule, page.state().notices],
     [2, lie, []],
   );
+});
+
+test('an offer leads to a run that the theorem covers, or there is none', async () => {
+  // Theorem 1 of Lamport, Shostak and Pease needs 3t + 1 generals. Theorem 2 holds for any number.
+  for (const [keys, traitors, expected] of /** @type {const} */ ([
+    ['om&n=3&m=0', '1', 'OM(1) with 4'],
+    ['om&n=4&faulty=0', '2', 'OM(2) with 7'],
+    ['om&n=9&t=1', '2', 'OM(2) with 9'],
+    ['om&n=5&t=1&faulty=random', '3', 'OM(3) with 10'],
+    ['sm&n=4&faulty=0', '2', 'SM(2) with 4'],
+    ['om&n=7&t=1', '5', null],
+    ['om&n=30&t=1', '2', null],
+    ...[
+      'rule=flat',
+      'loss=0.1',
+      'churn=0.1',
+      'until=15ms',
+      'network=p2psimpy',
+      'schedule=crash-1-at-1ms',
+      'schedule=drop-1-to-2-msg-1',
+    ].map((key) => [`om&n=7&t=1&${key}`, '2', null]),
+  ])) {
+    const page = await open(`v=2&alg=${keys}&strategy=split`, 0);
+    await page.move('t', String(traitors));
+    assert.equal(page.offerLabel() ?? null, expected && `Use ${expected} generals`, String(keys));
+    if (!expected) continue;
+    const before = page.parsed();
+    await page.acceptOffer();
+    const { algorithm, m, n, faulty, scenario } = page.parsed();
+    assert.deepEqual(
+      [
+        `${algorithm.toUpperCase()}(${m}) with ${n}`,
+        faulty,
+        page.run()?.report.violations,
+        page.state().notices,
+      ],
+      [expected, before.faulty, [], []],
+      scenario,
+    );
+  }
 });
 
 test('a new general or miner is honest, and a traitor that replaces a removed one is announced', async () => {

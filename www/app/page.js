@@ -113,7 +113,9 @@ async function loadPrograms(dependencies, documents) {
 export function createPage({ engine, initialState, href, chooseLanguage }) {
   const { client, fullCore, smallCore } = engine;
   const scheduler = createScheduler(requestAnimationFrame);
-  const store = createStore(reduce, { ...INITIAL_STATE, ...initialState }, scheduler.paint);
+  // A finger must be able to scroll over the stage, so it paints only once a brush is chosen.
+  const brush = matchMedia('(any-pointer: coarse)').matches ? null : INITIAL_STATE.brush;
+  const store = createStore(reduce, { ...INITIAL_STATE, brush, ...initialState }, scheduler.paint);
   // On a busy machine, several input events can arrive within one frame. Render pending changes
   // before each one, so that it hits up-to-date buttons and handlers.
   for (const type of ['keydown', 'pointerdown'])

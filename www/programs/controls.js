@@ -37,3 +37,12 @@ export const controls = (parsed) => [
   lossControl(parsed),
   delayControl(parsed),
 ];
+
+/**
+ * In an election no two nodes may have the same input, so added nodes cannot repeat earlier ones.
+ * @type {NonNullable<import('../store/algorithm-ui.js').AlgorithmUi['changesWithSize']>}
+ */
+export const changesWithSize = ({ n, values }, newSize) =>
+  values.problem === 'election' && values.inputs !== 'shuffled' && newSize > n
+    ? { inputs: null }
+    : {};

@@ -11,7 +11,7 @@ import { cardFormat } from './cards/content.js';
 import { CARDS_MAX } from './cards/layout.js';
 import { isReplicatedLog } from './cards/logs.js';
 import { cardsRenderer, describeCard } from './cards/renderer.js';
-import { controls } from './controls.js';
+import { changesWithSize, controls } from './controls.js';
 import * as logTable from './log-table.js';
 import { manyRuns } from './many-runs.js';
 import { spacetime } from './spacetime.js';
@@ -29,6 +29,7 @@ export default {
   ],
   manyRuns,
   controls,
+  changesWithSize,
   renderer: ({ trace }) => (trace.header.n <= CARDS_MAX ? cardsRenderer : dotsRenderer),
   describeNode: (scene, node) =>
     isClient(scene.trace.header, node)

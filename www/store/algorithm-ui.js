@@ -7,6 +7,7 @@
 /** @import { Size } from '../draw/pen.js' */
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { Run } from '../trace/run.js' */
+/** @import { Changes } from '../trace/scenario.js' */
 /** @import { EventWording, RunEvent } from '../ui/events.js' */
 /** @import { Menu } from '../ui/fault-menus.js' */
 /** @import { Picture } from '../ui/picture.js' */
@@ -61,9 +62,16 @@
  *   buttons, such as the one that crashes the node
  * @property {(menu: Menu, node: number) => unknown} [nodeMoveButtons] renders the buttons that a
  *   running node has in place of "Time out"; false if it has none
- * @property {(parsed: ParsedScenario, count: number) => import('../trace/scenario.js').Changes}
+ * @property {(parsed: ParsedScenario, count: number) => Changes}
  *   [changesWithFaulty] the settings that must follow when the user changes the number of faulty
  *   nodes on the stage
+ * @property {(parsed: ParsedScenario, n: number) => Changes} [changesWithSize] the settings that
+ *   must follow when a control changes the number of nodes
+ * @property {(parsed: ParsedScenario) => { reason: string, label: string, changes: Changes } | null}
+ *   [offer] settings that would tolerate the faulty nodes. The page offers them when the number of
+ *   faulty nodes has changed
+ * @property {string[]} [continuingKinds] the kinds of schedule entry with which the user builds a
+ *   run move by move. At the end of a run, they continue it instead of applying from the start
  * @property {boolean} [skipsReplay] true if a change at the end of a run shows the new end at once
  * @property {(run: Run, edit: import('./fault-schedule.js').FaultEdit) => number | null}
  *   [pauseAfter] the tick at which playback pauses after an edit; null to play on
@@ -131,7 +139,7 @@
  * @property {string[]} measures the measurements of a run that can be charted: `name` charts the
  *   mean, and `name=1` the fraction of runs in which the measurement is 1
  * @property {Axis[]} axes
- * @property {import('../trace/scenario.js').Changes} [fixedSettings] scenario settings that apply
+ * @property {Changes} [fixedSettings] scenario settings that apply
  *   to all runs of the sweep
  * @property {number} runsPerPoint the number of runs for each data point
  * @property {number | false} [initialRuns] replaces `runsPerPoint` in the initial chart
@@ -156,7 +164,7 @@
  * @property {(value: number) => Record<string, number>} [tiedSettings] returns the values of other
  *   settings that change along with this one, such as n = 3m + 1. Such an axis cannot be combined
  *   with a second axis
- * @property {import('../trace/scenario.js').Changes} [requiredChanges] changes that the sweep makes
+ * @property {Changes} [requiredChanges] changes that the sweep makes
  *   to the scenario when it uses this axis, because the axis would otherwise have no effect
  */
 

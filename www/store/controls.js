@@ -15,6 +15,8 @@ import { MS, SECOND } from '../trace/time.js';
  * @typedef {object} Control
  * @property {string} name
  * @property {string} [key] the scenario key that the control shows, if it differs from `name`
+ * @property {string[]} [otherKeys] the scenario keys besides `name` that the control's value stands
+ *   for. If the control changes any further key, a notice says so
  * @property {'stepper' | 'select' | 'slider'} widget
  * @property {string} label
  * @property {boolean} [isMain] true if the control matters most in this run. A phone shows two
@@ -26,12 +28,8 @@ import { MS, SECOND } from '../trace/time.js';
  *   the plain number
  * @property {(choice: string) => Changes} changesFor the changes to the scenario for a choice,
  *   including adjustments of settings that would conflict with it
- * @property {string[]} [editKinds] the kinds of edit on the stage that set the same thing
- * @property {Offer | false} [offer] is shown when the number of faulty nodes has changed
- */
-/**
- * @typedef {{ reason: string, label: string, changes: Changes }} Offer a choice that would fit the
- *   other settings better, but that the page does not make by itself
+ * @property {string[]} [editKinds] the kinds of edit on the stage that set the same thing, and
+ *   `offer` if the algorithm's offer does
  */
 
 /** The kinds of edit that make a node faulty or honest. */
@@ -143,6 +141,7 @@ export const sizeControls = (parsed, { nodesMax, faultyMax = nodesMax - 1, keeps
   },
   {
     name: 't',
+    otherKeys: ['faulty'],
     editKinds: ROLE_EDITS,
     widget: 'stepper',
     label: t('control-faulty'),
@@ -174,6 +173,7 @@ export const lossControl = (parsed) =>
  */
 export const delayControl = ({ values }) => ({
   name: 'delay',
+  otherKeys: ['network'],
   widget: 'slider',
   label: t('control-delay'),
   value: values.latency || values.network !== 'ideal' ? BY_REGION : values.delay,

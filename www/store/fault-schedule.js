@@ -1,7 +1,7 @@
 // Edits the faults of a run: its fault schedule, and which nodes are faulty from the start.
 //
 // Adding a fault keeps everything that happened before the playhead, and drops later faults. If the
-// playhead is at the end of the run, the fault applies from the start instead, and all other faults
+// playhead is at the end of the run, most faults apply from the start instead, and all other faults
 // are kept. A change to the setup, such as an input or a lie, always applies from the start.
 //
 // This is the only module of the page that writes schedule entries. The core parses and validates
@@ -10,8 +10,8 @@
 import { sort } from 'd3-array';
 import { recordedOutcome } from '../trace/decode.js';
 import { programMessageKind } from '../trace/fields.js';
-import { splitList, withParams } from '../trace/scenario.js';
-import { tickOf, formatScenarioTime } from '../trace/time.js';
+import { withParams } from '../trace/scenario.js';
+import { MS, tickOf, formatScenarioTime } from '../trace/time.js';
 import { literalOf, sentValue, scheduleValueCode } from '../trace/votes.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
@@ -130,24 +130,19 @@ const survivingEntries = ({ run, now }) =>
     ),
   );
 
-/** The kinds of entry that choose a lottery's winner or publish a secret chain. */
-export const MINER_ACTIONS = ['win', 'publish'];
-
 /**
  * A fault that the user adds at the end of a run normally applies from the start. These kinds
  * instead apply at the end, and make the run continue.
  */
-const RUN_EXTENDING_KINDS = ['heal', 'restart', 'request', ...MINER_ACTIONS];
+const RUN_EXTENDING_KINDS = ['heal', 'restart', 'request'];
 
 /**
- * Whether a fault that is added at the end of a run makes it continue. A split does so once the
- * user has chosen a winner, because they then build the run move by move.
+ * Whether a fault that is added at the end of a run makes it continue.
  * @param {Run} run
  * @param {FaultTiming} fault
  */
-const extendsRun = ({ index }, { kind }) =>
-  RUN_EXTENDING_KINDS.includes(kind) ||
-  (kind === 'isolate' && index.faults.all.some((fault) => fault.kind === 'win'));
+const extendsRun = ({ ui }, { kind }) =>
+  RUN_EXTENDING_KINDS.includes(kind) || ui.continuingKinds?.includes(kind);
 
 /**
  * Whether the playhead is at the end of the run.
@@ -180,7 +175,9 @@ export function addFault(moment, fault) {
   const { from, to } = run.trace.messages;
   const senderAndReceiver =
     'message' in fault ? { node: from[fault.message], peer: to[fault.message] } : {};
-  const tick = effectiveTick(moment, fault);
+  // A move at the end takes effect 1 ms later, so that consecutive moves get different ticks.
+  const isNextMove = isAtEnd(moment) && run.ui.continuingKinds?.includes(fault.kind);
+  const tick = isNextMove ? now + MS : effectiveTick(moment, fault);
   // A split that applies from the start would be undone by a later healing, so that is dropped.
   const undoesFault = (/** @type {string} */ entry) =>
     fault.kind === 'isolate' && tick < now && entry.startsWith('heal-');
@@ -188,12 +185,11 @@ export function addFault(moment, fault) {
     (entry) => !undoesFault(entry),
   );
   const schedule = [...keptEntries, formatEntry({ ...moment, now: tick }, fault)];
-  // If the run ended at its time limit, double the limit so that the run can continue. A
-  // lottery that is idle long before its limit keeps it, because more time would add random wins.
+  // If the run ended at its time limit, double the limit so that the run can continue. A run that
+  // is built move by move keeps a distant limit, because more time would add random events.
   const { limit } = run.report;
   const isAtLimit = isAtEnd(moment) && extendsRun(run, fault) && limit?.code === 'until';
-  const needsLongerLimit =
-    isAtLimit && (![...MINER_ACTIONS, 'isolate'].includes(fault.kind) || 2 * now > tickOf(limit));
+  const needsLongerLimit = isAtLimit && (!isNextMove || 2 * tick > tickOf(limit));
   return {
     text: withParams(scenario, {
       schedule,
@@ -295,10 +291,7 @@ export function toggleFaulty({ run, scenario, parsed, now }, node) {
   const others = parsed.faulty.filter((id) => id !== node);
   const faulty = wasFaulty ? others : sort([...others, node]);
   const schedule = parsed.schedule.filter((entry) => entry.changes_side !== node);
-  const { m, f, power } = parsed.values;
-  // If `power` is a single number, it is the combined mining power of the faulty nodes, so remove
-  // it when no faulty node is left.
-  const isPowerUnused = faulty.length === 0 && splitList(power).length === 1;
+  const { m, f } = parsed.values;
   return {
     text: withParams(scenario, {
       m,
@@ -308,7 +301,6 @@ export function toggleFaulty({ run, scenario, parsed, now }, node) {
       schedule: entryTexts(schedule),
       ...changesRemovingLies({ ...parsed, schedule }, node),
       ...run.ui.changesWithFaulty?.(parsed, faulty.length),
-      ...(isPowerUnused && { power: null }),
     }),
     edit: { kind: wasFaulty ? 'restore' : 'corrupt', node, tick: 0 },
   };

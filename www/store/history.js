@@ -37,18 +37,17 @@ export const currentStep = ({ steps, currentIndex }) => steps[currentIndex] ?? n
 export const currentStepScenario = ({ history }) => currentStep(history)?.text ?? '';
 
 /**
- * The step that Undo would return to, or null.
- * @param {History} history
+ * The step that Undo (-1) or Redo (1) would go to, or null. In a lesson they pass only the user's own
+ * moves on the stage, so they never lead to the run of another step.
+ * @param {Pick<import('./state.js').State, 'history' | 'lesson' | 'opened'>} state
+ * @param {1 | -1} direction
  * @returns {Step | null}
  */
-export const previousHistoryStep = ({ steps, currentIndex }) => steps[currentIndex - 1] ?? null;
-
-/**
- * The step that Redo would go to, or null.
- * @param {History} history
- * @returns {Step | null}
- */
-export const nextHistoryStep = ({ steps, currentIndex }) => steps[currentIndex + 1] ?? null;
+export function reachableStep({ history: { steps, currentIndex }, lesson, opened }, direction) {
+  const index = currentIndex + direction;
+  const isOwnMove = opened?.from === 'faults' && steps[Math.max(index, currentIndex)]?.edit;
+  return lesson && !isOwnMove ? null : (steps[index] ?? null);
+}
 
 /**
  * Returns the step of the undo history whose run the button "Compare" shows next to the current
@@ -58,7 +57,7 @@ export const nextHistoryStep = ({ steps, currentIndex }) => steps[currentIndex +
  *   it ran another algorithm
  */
 export function comparableStep(history) {
-  const before = previousHistoryStep(history);
+  const before = history.steps[history.currentIndex - 1] ?? null;
   const after = currentStep(history);
   const [algorithmBefore, algorithmAfter] = [before, after].map((step) =>
     baseAlgorithm(parseParams(step?.text ?? '').alg),

@@ -3,7 +3,13 @@
 
 import { currentStep, withPlayhead, withStep } from './history.js';
 import { SOURCES } from './scenario-sources.js';
-import { clampTick, isReplaying, RUN_STATE_DEFAULTS, isSameTarget } from './state.js';
+import {
+  clampTick,
+  editTick,
+  historyWithPlayhead,
+  RUN_STATE_DEFAULTS,
+  isSameTarget,
+} from './state.js';
 import {
   withLessonChange,
   allowsNodeActions,
@@ -38,18 +44,8 @@ function carriedOverSelection({ opened, selection, picked, preview }, next) {
  */
 function carriedOverStage({ stage, preview, opened }) {
   if (!preview) return stage;
-  const { layout, brush, branch } = stage;
-  return { layout, brush, ...(branch && opened && SOURCES[opened.from].isEdit && { branch }) };
-}
-
-/**
- * The options of the stage after the selection has changed. Selecting nothing also leaves a branch.
- * @param {State} state
- * @param {State['selection']} target
- */
-function stageAfterSelecting({ stage }, target) {
-  if (stage.branch && !target) return { ...stage, branch: undefined };
-  return stage.clickedEdge ? { ...stage, clickedEdge: undefined } : stage;
+  const { layout, branch } = stage;
+  return { layout, ...(branch && opened && SOURCES[opened.from].isEdit && { branch }) };
 }
 
 /**
@@ -66,7 +62,7 @@ const selectionOpensDetails = ({ lesson, view, preview }) =>
  */
 function hasSeenEnd(state) {
   if (state.isOpening) return state.opened?.isReplay || state.opened?.at === Infinity;
-  return !state.lesson && (state.now >= state.ticks || isReplaying(state));
+  return !state.lesson && editTick(state) >= state.ticks;
 }
 
 /**
@@ -86,10 +82,10 @@ function showsEndAtOnce(state, { from, skipsReplay = state.ui?.skipsReplay }) {
  */
 const REDUCERS = {
   open: (state, request) => {
-    const { text, from, play = false, edit = null, step, compare } = request;
+    const { text, from, play = false, edit = null, step, compare, baseHistory } = request;
     const isLessonEditable = allowsNodeActions(state) || state.lesson?.hasLieLabels;
     const staysInLesson = from === 'lesson' || (from === 'faults' && isLessonEditable);
-    const history = state.isOpening ? state.history : withPlayhead(state.history, state.now);
+    const history = historyWithPlayhead(state);
     const keptComparison = SOURCES[from].isEdit && compare !== null ? state.comparison : null;
     const start = showsEndAtOnce(state, request)
       ? { at: Infinity, play: false }
@@ -97,7 +93,7 @@ const REDUCERS = {
     const isReplay = Boolean(SOURCES[from].fastForwards && start.at === 0 && hasSeenEnd(state));
     return {
       lesson: staysInLesson ? state.lesson : null,
-      opened: { text, from, edit, isReplay, ...start },
+      opened: { text, from, edit, isReplay, baseHistory, ...start },
       comparison: compare ? { scenario: compare, runs: [] } : keptComparison,
       isOpening: true,
       playing: false,
@@ -107,7 +103,7 @@ const REDUCERS = {
   record: ({ history, opened }, { scenario: text, at }) => {
     if (!text || !opened) return {};
     const step = { text, edit: opened.edit, isUserAuthored: SOURCES[opened.from].isUserAuthored };
-    return { history: withPlayhead(withStep(history, step), at) };
+    return { history: withPlayhead(withStep(opened.baseHistory ?? history, step), at) };
   },
   parsed: (state, { preview, ui = null, comparison = null, scenario, notices }) => ({
     ...RUN_STATE_DEFAULTS,
@@ -141,7 +137,7 @@ const REDUCERS = {
       stop: pause === null ? replayStop : { now: pause },
     };
   },
-  highlight: ({ stage }, { changedResults }) => ({ stage: { ...stage, changedResults } }),
+  highlight: (_, { changedResults = null }) => ({ changedResults }),
   failed: (state, { notice }) => ({
     phase: 'failed',
     progress: null,
@@ -171,19 +167,23 @@ const REDUCERS = {
   select: (state, { target, isOnStage }) => ({
     selection: isSameTarget(state.selection, target) ? state.selection : target,
     picked: target && state.picked,
-    stage: stageAfterSelecting(state, target),
+    editPreview: null,
+    // Selecting nothing also leaves a branch.
+    stage: state.stage.branch && !target ? { ...state.stage, branch: undefined } : state.stage,
     view: target && isOnStage && selectionOpensDetails(state) ? 'details' : state.view,
   }),
-  pick: ({ picked }, { node }) => {
+  pick: (state, { node }) => {
     if (node === null) return { picked: null };
-    const [first = node, ...others] = picked ?? [];
+    const [first = node, ...others] = state.picked ?? [];
     const toggledNodes = others.includes(node)
       ? others.filter((id) => id !== node)
       : [...others, node];
-    return { picked: [...new Set([first, ...toggledNodes])], playing: false };
+    return { picked: [...new Set([first, ...toggledNodes])], now: editTick(state), playing: false };
   },
   hover: (state, { target }) => (isSameTarget(state.hover, target) ? {} : { hover: target }),
   stage: (_, { options }) => ({ stage: options }),
+  brush: (_, { brush }) => ({ brush }),
+  previewEdit: (_, { editPreview }) => ({ editPreview }),
   view: (_, { view }) => ({ view }),
   theme: (_, { theme }) => ({ theme }),
   dialog: (_, { dialog }) => ({ dialog, playing: false }),

@@ -2,7 +2,8 @@
 // change are compared, so no control, gesture or search has to report its own side effects.
 
 import { t, tFor } from '../i18n/index.js';
-import { parseParams, splitList } from '../trace/scenario.js';
+import { parseParams } from '../trace/scenario.js';
+import { optionLabel, settingLabel } from './setting-labels.js';
 
 /** @import { ParsedScenario } from '../pkg/types.js' */
 /** @import { AlgorithmUi } from './algorithm-ui.js' */
@@ -17,69 +18,96 @@ import { parseParams, splitList } from '../trace/scenario.js';
 
 /** The settings that are lists with one item per node. */
 export const PER_NODE_KEYS = ['inputs', 'power', 'regions'];
-/** The settings that are hand-made lists, apart from the fault schedule. */
+/** The hand-made lists. They follow the number of nodes, so only their removal is reported. */
 const LIST_KEYS = [...PER_NODE_KEYS, 'edges', 'shares', 'names', 'latency'];
+/** These keys only label or place things, except for the schedule, whose entries are counted. */
+const UNCOMPARED_KEYS = ['title', 'd', 'at', 'positions', 'schedule'];
 
 /**
- * A sentence that names the lists that a change has removed, and counts the removed faults.
- * @param {Change} change
- * @returns {string | false} false if nothing was removed
- */
-function removalText({ before, after }) {
-  const [oldParams, newParams] = [before.scenario, after.scenario].map(parseParams);
-  // Skip a setting that is a single number rather than a list, such as `power` when it gives only
-  // the attacker's share.
-  const removedKeys = LIST_KEYS.filter(
-    (key) => oldParams[key] && isNaN(+oldParams[key]) && !newParams[key],
-  );
-  const newEntries = splitList(newParams.schedule);
-  const count = splitList(oldParams.schedule).filter((entry) => !newEntries.includes(entry)).length;
-  if (count > 0) removedKeys.push('schedule');
-  const what = removedKeys.map((key) => t(`control-removed.${key}`, { count })).join(', ');
-  return what !== '' && t('control-removed', { what });
-}
-
-/**
- * A sentence for each visible setting that has changed although the user has not touched it.
+ * The keys that at least one of the two scenarios sets, and whose value has changed. The keys of
+ * controls are left out, because `controlTexts` reports them in the words of the control.
  * @param {AlgorithmUi} ui
  * @param {Change} change
  */
-function followerTexts(ui, { before, after, touched }) {
+function changedKeys(ui, { before, after, touched }) {
+  const [oldParams, newParams] = [before.scenario, after.scenario].map(parseParams);
+  const [oldControlKeys, newControlKeys] = [before, after].map((parsed) =>
+    ui.controls(parsed).flatMap(({ name, otherKeys = [] }) => [name, ...otherKeys]),
+  );
+  const controlKeys = oldControlKeys.filter((key) => newControlKeys.includes(key));
+  const skippedKeys = [...UNCOMPARED_KEYS, ...LIST_KEYS, ...controlKeys, ...touched];
+  // `power` can also be one number, which belongs to the attacker.
+  const isRemovedList = (/** @type {string} */ key) =>
+    LIST_KEYS.includes(key) && isNaN(+oldParams[key]) && !newParams[key];
+  const keys = Object.keys({ ...oldParams, ...newParams })
+    .filter((key) => before.values[key] !== after.values[key])
+    .filter((key) => isRemovedList(key) || !skippedKeys.includes(key));
+  return {
+    removedKeys: keys.filter((key) => !newParams[key]),
+    setKeys: keys.filter((key) => newParams[key]),
+  };
+}
+
+/**
+ * A sentence for each control that has changed although the user has not touched it.
+ * @param {AlgorithmUi} ui
+ * @param {Change} change
+ */
+function controlTexts(ui, { before, after, touched }) {
   const oldValues = new Map(ui.controls(before).map(({ name, value }) => [name, value]));
-  const controls = ui
+  return ui
     .controls(after)
     .filter(({ name, value }) => value !== (oldValues.get(name) ?? value))
     .filter(
       ({ name, editKinds = [] }) => ![name, ...editKinds].some((one) => touched.includes(one)),
-    );
-  // Another seed or network is expected to move the faulty nodes.
-  const areSwapped =
-    (before.n === after.n || after.family === 'generals') &&
-    !touched.includes('seed') &&
-    before.faulty.length === after.faulty.length &&
-    String(before.faulty) !== String(after.faulty);
-  return [
-    ...controls.map(({ label, value, formatValue = String }) =>
+    )
+    .map(({ label, value, formatValue = String }) =>
       t('control-followed', { label, value: formatValue(value) }),
-    ),
-    areSwapped && tFor(after, 'control-swapped'),
-    before.seed !== after.seed &&
-      !touched.includes('seed') &&
-      t('control-followed.seed', { seed: after.seed }),
-  ];
+    );
 }
 
 /**
- * The one notice about all side effects of a change, with the offer of a control if there is one.
+ * Whether as many nodes are faulty as before, but other ones. That is expected of another seed, and
+ * of a larger network in which the last nodes are faulty.
+ * @param {Change} change
+ */
+const areRolesSwapped = ({ before, after, touched }) =>
+  after.n <= before.n &&
+  !touched.includes('seed') &&
+  before.faulty.length === after.faulty.length &&
+  String(before.faulty) !== String(after.faulty);
+
+/** @param {Change} change */
+const countRemovedEntries = ({ before, after }) =>
+  before.schedule.filter(({ text }) => after.schedule.every((entry) => entry.text !== text)).length;
+
+/**
+ * The one notice about all side effects of a change, with the algorithm's offer if it has one.
  * @param {AlgorithmUi} ui
  * @param {Change} change
- * @param {string | false} [removal] says what the change has removed
+ * @param {number} [count] how many entries the schedule has lost without the user asking for it
  * @returns {Notice | null} null if there is nothing to say
  */
-export function sideEffectNotice(ui, change, removal = removalText(change)) {
+export function sideEffectNotice(ui, change, count = countRemovedEntries(change)) {
   const { before, after } = change;
-  const controls = before.faulty.length === after.faulty.length ? [] : ui.controls(after);
-  const [offer] = controls.flatMap(({ name, offer }) => (offer ? { ...offer, control: name } : []));
-  const message = [removal, ...followerTexts(ui, change), offer?.reason].filter(Boolean).join(' ');
-  return message ? { code: 'SIDE_EFFECT', message, offer } : null;
+  const { removedKeys, setKeys } = changedKeys(ui, change);
+  const removed = removedKeys.map((key) =>
+    t('control-removed.setting', { label: settingLabel(before, key) }),
+  );
+  if (count > 0) removed.push(t('control-removed.schedule', { count }));
+  const offer = before.faulty.length === after.faulty.length ? null : ui.offer?.(after);
+  const sentences = [
+    removed.length > 0 && t('control-removed', { what: removed.join(', ') }),
+    ...controlTexts(ui, change),
+    ...setKeys.map((key) =>
+      t('control-followed', {
+        label: settingLabel(after, key),
+        value: optionLabel(after, key, after.values[key]),
+      }),
+    ),
+    areRolesSwapped(change) && tFor(after, 'control-swapped'),
+    offer?.reason,
+  ];
+  const message = sentences.filter(Boolean).join(' ');
+  return message ? { code: 'SIDE_EFFECT', message, offerLabel: offer?.label } : null;
 }

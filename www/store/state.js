@@ -4,7 +4,7 @@
 // The state holds only what a link contains and what several views read. Everything else is local
 // to one view.
 
-import { NO_HISTORY } from './history.js';
+import { NO_HISTORY, withPlayhead } from './history.js';
 import { decodeValue } from '../trace/scenario.js';
 import { clamp } from '../trace/clamp.js';
 
@@ -39,26 +39,25 @@ import { clamp } from '../trace/clamp.js';
  *   null} DialogName the open dialog. `term-<name>` is the glossary, opened at that term
  */
 /**
- * The options that the user chose in the toolbar of the stage, and what it marks temporarily.
+ * How the user has chosen to look at the run. A link saves these options.
  * @typedef {object} StageOptions
  * @property {string} [layout] `nodes` or `spacetime`, if the user has switched the stage from its
- *   default picture; saved in the URL
- * @property {string} [follow] the id of the payment whose spread the stage shows; saved in the URL
- * @property {string} [around] the name of the block that is selected in the view "Blocks"; saved in
- *   the URL
- * @property {string} [branch] the selected branch of a general's tree, such as `0-6`; saved in the
- *   URL
- * @property {number} [brush] the code of the value that a drag paints; 0 by default
+ *   default picture
+ * @property {string} [follow] the id of the payment whose spread the stage shows
+ * @property {string} [around] the name of the block that is selected in the view "Blocks"
+ * @property {string} [branch] the selected branch of a general's tree, such as `0-6`
+ */
+/**
+ * An edit that the stage shows before it is made.
+ * @typedef {object} EditPreview
  * @property {{ nodes: number[], value: string }} [stroke] the nodes over which the user is dragging
  *   the brush, and the initial value that they will get
  * @property {import('../draw/arrow.js').Path} [edge] the edge that the user is drawing
  * @property {number[]} [clickedEdge] the ends of the edge that the toolbar offers to remove
- * @property {import('./changed-results.js').ChangedResults} [changedResults] is set for a moment
- *   after a change has shown its new end without a replay
  */
 /**
  * @typedef {{ code: string, key?: string | null, message: string, detail?: string,
- *   offer?: import('./controls.js').Offer & { control: string } }} Notice
+ *   offerLabel?: string }} Notice `offerLabel` names the button that accepts `AlgorithmUi.offer`
  */
 
 /**
@@ -72,6 +71,7 @@ import { clamp } from '../trace/clamp.js';
  * @property {boolean} isReplay true if the user edited a finished run, so the new run is
  *   fast-forwarded to its end
  * @property {FaultEdit | null} edit the fault edit that produced the scenario
+ * @property {History} [baseHistory] see `OpenRequest`
  */
 /**
  * @typedef {object} OpenRequest
@@ -80,6 +80,8 @@ import { clamp } from '../trace/clamp.js';
  * @property {boolean} [skipsReplay] whether a change at the end of a run shows the new end at once;
  *   by default, the algorithm's UI decides
  * @property {number} [step] for undo and redo, the index of the step in the undo history to go to
+ * @property {History} [baseHistory] the undo history to add the scenario to, in place of the
+ *   current one
  * @property {string | null} [compare] the scenario to show beside this one; null ends a comparison
  * @property {boolean} [prefersReducedMotion] true if the user has asked the operating system for
  *   less animation
@@ -148,6 +150,10 @@ import { clamp } from '../trace/clamp.js';
  * @property {number[] | null} picked the nodes that the user is picking for an action, such as a
  *   partition. The first is the node on which the action was started
  * @property {StageOptions} stage
+ * @property {number | null} brush the code of the value that a drag paints; null if it paints nothing
+ * @property {EditPreview | null} editPreview
+ * @property {import('./changed-results.js').ChangedResults | null} changedResults is set for a moment
+ *   after a change has shown its new end without a replay
  * @property {string} view the name of the view that is open in the side panel, such as `story`
  * @property {Theme} theme
  * @property {DialogName} dialog
@@ -175,7 +181,7 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'progress', progress: State['progress'] }
  *   | { type: 'ready', ticks: number, at: number, n: number, messages?: number,
  *       moment?: string | null, comparison?: State['comparison'], pause?: number | null }
- *   | { type: 'highlight', changedResults?: StageOptions['changedResults'] }
+ *   | { type: 'highlight', changedResults?: State['changedResults'] }
  *   | { type: 'failed', notice: Notice }
  *   | { type: 'descriptionLoaded', description: Description }
  *   | { type: 'programsLoaded', programs: State['programs'] }
@@ -186,7 +192,8 @@ import { clamp } from '../trace/clamp.js';
  *   | { type: 'select', target: Target | null, isOnStage?: boolean }
  *   | { type: 'pick', node: number | null }
  *   | { type: 'hover', target: Target | null }
- *   | { type: 'stage', options: StageOptions }
+ *   | { type: 'stage', options: StageOptions } | { type: 'brush', brush: State['brush'] }
+ *   | { type: 'previewEdit', editPreview: State['editPreview'] }
  *   | { type: 'view', view: string } | { type: 'theme', theme: Theme }
  *   | { type: 'dialog', dialog: DialogName }
  *   | { type: 'check', change: Partial<Check> }
@@ -224,6 +231,8 @@ export const RUN_STATE_DEFAULTS = Object.freeze({
   selection: null,
   hover: null,
   picked: null,
+  editPreview: null,
+  changedResults: null,
   progress: null,
 });
 
@@ -239,6 +248,7 @@ export const INITIAL_STATE = Object.freeze({
   ui: null,
   speed: 1,
   stage: {},
+  brush: 0,
   view: 'story',
   theme: 'auto',
   dialog: null,
@@ -280,6 +290,20 @@ export const longestRun = (store) =>
  * @param {State} state
  */
 export const isReplaying = ({ playing, stop }) => playing && stop?.isFastForward === true;
+
+/**
+ * The tick that an edit refers to. During a quick replay that is the end, because the playhead only
+ * passes the other ticks on its way there.
+ * @param {State} state
+ */
+export const editTick = (state) => (isReplaying(state) ? state.ticks : state.now);
+
+/**
+ * The undo history, in which the current step has the tick that Undo should return to.
+ * @param {State} state
+ */
+export const historyWithPlayhead = (state) =>
+  state.isOpening ? state.history : withPlayhead(state.history, editTick(state));
 
 /**
  * The Python source of the current scenario; empty if it has no program.

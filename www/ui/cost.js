@@ -4,7 +4,7 @@
 import { html } from 'lit';
 import { errorText } from '../i18n/core-texts.js';
 import { isScenarioError } from '../store/state.js';
-import { settingLabel } from './setting-fields.js';
+import { settingLabel } from '../store/setting-labels.js';
 import * as icons from './icons.js';
 import { formatNumber, t } from '../i18n/index.js';
 import { MS } from '../trace/time.js';

@@ -90,9 +90,13 @@ export function defineView(create) {
     );
     /** @type {{ state: State, inputs: unknown[] } | null} */
     let lastRender = null;
+    let isRendering = false;
 
     function update() {
       if (signal.aborted) return;
+      // Removing a focused field fires its `change` event at once, whose handler may ask for an
+      // update. Lit cannot render into an element while it is rendering there.
+      if (isRendering) return queueMicrotask(update);
       const state = store.state();
       const previous = lastRender?.state ?? null;
       lastRender = { state, inputs: readInputs(view, state) };
@@ -101,7 +105,12 @@ export function defineView(create) {
       if (el.querySelector('font') && !hasFocusOrScroll(el)) render(null, el);
       const focusedElement = document.activeElement;
       const groups = [focusedElement?.closest(GROUP_SELECTOR), el.closest(GROUP_SELECTOR)];
-      render(view.render(state, store.run()), el);
+      isRendering = true;
+      try {
+        render(view.render(state, store.run()), el);
+      } finally {
+        isRendering = false;
+      }
       // If rendering removed the focused element, move the focus to the group of controls that
       // contained it, or else to the group around the view. If the view is now empty, such as a
       // closed lesson, focus the sentence above the stage.
@@ -376,22 +385,3 @@ export const withSubmittedValue = (name, use) => (event) => {
   event.preventDefault();
   use(String(new FormData(/** @type {HTMLFormElement} */ (event.target)).get(name)));
 };
-
-/**
- * Lets Escape cancel the drag that is just beginning; the key then does nothing else. Call this on
- * `pointerdown`.
- * @param {() => void} cancel
- */
-export function cancelOnEscape(cancel) {
-  const drag = new AbortController();
-  const options = { signal: drag.signal, capture: true };
-  /** @param {KeyboardEvent} event */
-  function onKey(event) {
-    if (event.key !== 'Escape') return;
-    event.stopPropagation();
-    cancel();
-  }
-  window.addEventListener('keydown', onKey, options);
-  for (const type of ['pointerup', 'pointercancel', 'contextmenu'])
-    window.addEventListener(type, () => drag.abort(), options);
-}

@@ -9,7 +9,7 @@ import { truncate } from '../trace/fields.js';
 import { memoizeLast } from '../trace/memoize.js';
 import { decodeValue, paramKeysWithRole } from '../trace/scenario.js';
 import { faultText } from '../ui/fault-menus.js';
-import { settingLabel, optionLabel } from '../ui/setting-fields.js';
+import { settingLabel, optionLabel } from '../store/setting-labels.js';
 import { nodesPhrase, nodePhrase, timeText } from '../ui/names.js';
 import { valueMarkup, plainText } from '../ui/values.js';
 import { firstSentence } from './story/headline.js';

@@ -16,7 +16,8 @@ import { button } from '../ui/buttons.js';
 import { selectOptions } from '../ui/setting-fields.js';
 import * as icons from '../ui/icons.js';
 import { menu } from '../ui/menu.js';
-import { cancelOnEscape, defineView, withInputValue } from '../ui/view.js';
+import { watchDrag } from '../ui/drag.js';
+import { defineView, withInputValue } from '../ui/view.js';
 
 /** @import { Commands } from '../store/commands/index.js' */
 /** @import { Control } from '../store/controls.js' */
@@ -27,7 +28,10 @@ import { cancelOnEscape, defineView, withInputValue } from '../ui/view.js';
  * @typedef {(control: Control) => string | undefined} Choice a function that picks a control's new
  *   value from the values that the control offers, given its current value
  */
-/** @typedef {(control: Control, move: (choice: Choice, notice?: string) => void) => unknown} Form */
+/**
+ * @typedef {(control: Control, move: (choice: Choice, notice?: string) => void,
+ *   store: import('../store/store.js').Store) => unknown} Form
+ */
 
 /** @type {Record<'less' | 'more', Choice>} */
 const STEPPER_BUTTONS = {
@@ -63,9 +67,12 @@ function stepper(control, move) {
       move(() => used, t('control-clamped', { label, got, used, min, max }));
     else if (used !== value) move(() => used);
   };
+  // While the user is typing, Ctrl+Z takes back the typing and not the last change of the run.
+  const onKey = (/** @type {KeyboardEvent & { target: HTMLInputElement }} */ event) =>
+    event.target.value !== value && event.stopPropagation();
   return html`<span class="field counter" title=${t('control-range', { min, max })}>${step('less')}
     <input id="control-${name}" type="number" min=${min} max=${max} .value=${value}
-      data-digits=${value.length} title=${t('control-range', { min, max })} @change=${onTyped}>
+      data-digits=${value.length} title=${t('control-range', { min, max })} @change=${onTyped} @keydown=${onKey}>
     ${step('more')}</span>`;
 }
 
@@ -82,16 +89,19 @@ function select({ name, value, choices, formatValue = String }, move) {
  * two of them, the knob is at the lower one.
  * @type {Form}
  */
-function slider({ name, value, choices, formatValue = String }, move) {
+function slider({ name, value, choices, formatValue = String }, move, store) {
   const index = choices.findLastIndex((position) => parseAmount(position) <= parseAmount(value));
   const choose = withInputValue((position) => move(() => choices[Number(position)]));
   /** @param {{ target: HTMLInputElement }} event */
   const beginDrag = ({ target }) =>
-    cancelOnEscape(() => {
-      // Changing the type discards the knob, which ends the browser's own drag.
-      target.type = 'text';
-      target.type = 'range';
-      move(() => value);
+    watchDrag(store, {
+      source: 'controls',
+      stop() {
+        // Changing the type discards the knob, which ends the browser's own drag.
+        target.type = 'text';
+        target.type = 'range';
+      },
+      revert: () => move(() => value),
     });
   return html`<span class="slider"><input id="control-${name}" type="range"
       max=${choices.length - 1} .value=${live(String(Math.max(index, 0)))}
@@ -147,6 +157,9 @@ export const mount = defineView(({ store, update }, { commands }) => {
   /** @type {string[]} */
   let phoneControls = [];
   let activeControl = '';
+  /** Identifies one use of a slider, which lasts until the next press or until its value is final. */
+  let drag = Symbol();
+  const renewDrag = () => (drag = Symbol());
 
   function toggleExpanded() {
     isExpanded = !isExpanded;
@@ -176,15 +189,20 @@ export const mount = defineView(({ store, update }, { commands }) => {
     const { ui, preview } = store.state();
     activeControl = shownControl.name;
     pendingValues.set(shownControl.name, choice(shownControl) ?? shownControl.value);
-    await change((parsed) => {
-      const isSameAlgorithm =
-        baseAlgorithm(parsed.algorithm) === baseAlgorithm(preview?.parsed?.algorithm);
-      const controls = isSameAlgorithm ? ui?.controls(parsed) : [];
-      const control = controls?.find(({ name }) => name === shownControl.name);
-      if (!control) store.dispatch(outdatedEditAction());
-      const position = control && choice(control);
-      return control && position ? control.changesFor(position) : null;
-    }, shownControl);
+    await change(
+      (parsed) => {
+        const isSameAlgorithm =
+          baseAlgorithm(parsed.algorithm) === baseAlgorithm(preview?.parsed?.algorithm);
+        const controls = isSameAlgorithm ? ui?.controls(parsed) : [];
+        const control = controls?.find(({ name }) => name === shownControl.name);
+        if (!control) store.dispatch(outdatedEditAction());
+        const position = control && choice(control);
+        return control && position && position !== control.value
+          ? control.changesFor(position)
+          : null;
+      },
+      { name: shownControl.name, ...(shownControl.widget === 'slider' && { drag }) },
+    );
     if (notice) store.dispatch(noticeAction('REPAIRED', notice));
   }
 
@@ -194,7 +212,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     const shownControl = { ...control, value: pendingValues.get(name) ?? control.value };
     return html`<div class="control" data-control=${name} data-column=${phoneControls.indexOf(name) + 1}>
       <label for="control-${name}">${label}</label>
-      ${WIDGETS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice))}</div>`;
+      ${WIDGETS[widget](shownControl, (choice, notice) => move(shownControl, choice, notice), store)}</div>`;
   }
 
   /** @param {string} seed */
@@ -215,7 +233,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
       phoneControls = phoneControlNames(controls, phoneControls, activeControl);
       return html`<button class="ghost more-controls" aria-expanded=${isExpanded} @click=${toggleExpanded}
           >${t('control-more')}${icons.chevron}</button>
-        <div class="control-row" aria-busy=${pendingCount > 0}>
+        <div class="control-row" aria-busy=${pendingCount > 0} @pointerdown=${renewDrag} @change=${renewDrag}>
           ${repeat(controls, ({ name }) => name, labelledControl)}${parsed && anotherRunButton(parsed.seed)}</div>
         <div class="control-links">${examplesMenu(state, commands)}
           ${button('settings', t('settings-title'), openSettings, 'ghost')}</div>`;

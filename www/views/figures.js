@@ -62,7 +62,7 @@ function withoutAnswers(scene) {
 function figureScene(run, state) {
   const selection = state.selection?.kind === 'node' ? state.selection : null;
   const stillState = { ...state, selection, hover: null, picked: null, playing: false };
-  return { ...buildScene(run, stillState), storyNode: null, changedNodes: [] };
+  return { ...buildScene(run, stillState), storyNode: null, editPreview: null, changedNodes: [] };
 }
 
 /**

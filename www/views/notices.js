@@ -52,9 +52,11 @@ export function bugReportText({ scenario, opened, description }, notice, agent) 
  * @param {Commands} commands
  */
 function noticeActions(notice, store, { stopEngine, keepWaitingForEngine, changeControl }) {
-  if (notice.offer) {
-    const { label, changes, control } = notice.offer;
-    return linkButton('accept-offer', label, () => changeControl(() => changes, { name: control }));
+  if (notice.offerLabel) {
+    const { ui } = store.state();
+    const accept = () =>
+      changeControl((parsed) => ui?.offer?.(parsed)?.changes ?? null, { name: 'offer' });
+    return linkButton('accept-offer', notice.offerLabel, accept);
   }
   if (notice.code === 'QUIET') {
     return html`${linkButton('halt', t('notice-stop'), stopEngine)}

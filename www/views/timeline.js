@@ -4,7 +4,8 @@
 import { html, svg } from 'lit';
 import { selectOptions } from '../ui/setting-fields.js';
 import { iconButton } from '../ui/buttons.js';
-import { cancelOnEscape, defineView, withInputValue } from '../ui/view.js';
+import { watchDrag } from '../ui/drag.js';
+import { defineView, withInputValue } from '../ui/view.js';
 import * as icons from '../ui/icons.js';
 import { roundText } from '../ui/names.js';
 import { SPEEDS } from '../store/state.js';
@@ -60,9 +61,9 @@ function beginDrag(store, move, event) {
   const track = /** @type {Element} */ (event.currentTarget);
   const { now } = store.state();
   track.setPointerCapture(event.pointerId);
-  cancelOnEscape(() => {
-    track.releasePointerCapture(event.pointerId);
-    move(() => ({ type: 'seek', now }));
+  watchDrag(store, {
+    stop: () => track.releasePointerCapture(event.pointerId),
+    revert: () => move(() => ({ type: 'seek', now })),
   });
   seekTo(store, move, event);
 }

@@ -3,12 +3,7 @@
 
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
-import {
-  comparableStep,
-  currentStep,
-  nextHistoryStep,
-  previousHistoryStep,
-} from '../store/history.js';
+import { comparableStep, currentStep, reachableStep } from '../store/history.js';
 import { iconButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
@@ -18,13 +13,16 @@ import { defineView } from '../ui/view.js';
 
 /** @type {Mount<{ commands: Commands }>} */
 export const mount = defineView((_, { commands }) => ({
-  reads: ['history', 'comparison'],
-  render({ history, comparison }) {
+  reads: ['history', 'comparison', 'lesson', 'opened'],
+  render(state) {
+    const { history, comparison, lesson } = state;
+    const previous = reachableStep(state, -1);
+    const next = reachableStep(state, 1);
     const compare = html`<button data-action="compare" aria-pressed=${comparison !== null}
       @click=${commands.toggleComparison}>${t('comparison-toggle')}</button>`;
     // Show the undo and redo buttons only once the user has edited a scenario. Opening a scenario
     // can be undone too, but only with the keyboard shortcut.
-    const hasChanges = currentStep(history)?.isUserAuthored || nextHistoryStep(history);
+    const hasChanges = (previous && currentStep(history)?.isUserAuthored) || next;
     /** @type {(action: 'undo' | 'redo', step: unknown, keys: string) => unknown} */
     const historyButton = (action, step, keys) =>
       iconButton(action, icons[action], t(`history-${action}`), commands[action], {
@@ -32,9 +30,10 @@ export const mount = defineView((_, { commands }) => ({
         keys,
       });
     const historyButtons = [
-      historyButton('undo', previousHistoryStep(history), 'Control+Z'),
-      historyButton('redo', nextHistoryStep(history), 'Control+Shift+Z'),
+      historyButton('undo', previous, 'Control+Z'),
+      historyButton('redo', next, 'Control+Shift+Z'),
     ];
-    return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? historyButtons : nothing}`;
+    const canCompare = !lesson && (comparison || comparableStep(history));
+    return html`${canCompare ? compare : nothing}${hasChanges ? historyButtons : nothing}`;
   },
 }));

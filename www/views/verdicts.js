@@ -191,7 +191,7 @@ export function verdicts(state, run, width = Infinity) {
   const all = shownBadges(state, run);
   const isNarrow = countRows(all, width) > (width < TWO_ROWS_WIDTH_MIN ? 1 : 2);
   const summary = isNarrow && summaryBadge(all);
-  const changedNames = state.stage.changedResults?.properties ?? [];
+  const changedNames = state.changedResults?.properties ?? [];
   const button = summary
     ? html`<button class="verdict-item verdict-${summary.verdict}" popovertarget="verdict-list"
         ?data-changed=${changedNames.length > 0}>${icons.verdict[summary.verdict]}<span>${summary.label}</span></button>`
@@ -214,7 +214,7 @@ export const mount = defineView(({ el, store }) => ({
   // layout.
   reads: [
     'preview',
-    'stage',
+    'changedResults',
     store.run,
     (state) => JSON.stringify(shownBadges(state, store.run())),
   ],

@@ -33,17 +33,42 @@ export async function positionOf(page, place) {
 export async function drag(page, verb, places) {
   const { x = 0, y = 0 } = (await stageOf(page).boundingBox()) ?? {};
   const positions = await Promise.all(places.map((place) => positionOf(page, place)));
-  const points = positions.map((at) => ({ x: x + at.x, y: y + at.y }));
-  if (verb === 'click') {
-    await page.mouse.move(points[0].x, points[0].y);
-    await page.mouse.down();
-    for (const point of points) await page.mouse.move(point.x, point.y);
-    return page.mouse.up();
+  await dragOver(
+    page,
+    verb,
+    positions.map((at) => ({ x: x + at.x, y: y + at.y })),
+  );
+}
+
+/**
+ * Drags the mouse or a finger over some points of the window.
+ * @param {Page} page
+ * @param {'click' | 'tap'} verb
+ * @param {Point[]} points
+ * @param {() => Promise<unknown>} [interrupt] is called before the move to the last point
+ */
+export async function dragOver(page, verb, [first, ...points], interrupt) {
+  const { mouse } = page;
+  const session = verb === 'tap' ? await page.context().newCDPSession(page) : null;
+  /** @type {(type: 'touchStart' | 'touchMove' | 'touchEnd', ...points: Point[]) => unknown} */
+  const touch = (type, ...touchPoints) =>
+    session?.send('Input.dispatchTouchEvent', { type, touchPoints });
+  await (session
+    ? touch('touchStart', first)
+    : mouse.move(first.x, first.y).then(() => mouse.down()));
+  for (const point of points) {
+    if (point === points.at(-1)) await interrupt?.();
+    await (session ? touch('touchMove', point) : mouse.move(point.x, point.y));
   }
-  const session = await page.context().newCDPSession(page);
-  for (const [i, point] of points.entries()) {
-    const type = i === 0 ? 'touchStart' : 'touchMove';
-    await session.send('Input.dispatchTouchEvent', { type, touchPoints: [point] });
-  }
-  await session.send('Input.dispatchTouchEvent', { type: 'touchEnd', touchPoints: [] });
+  await (session ? touch('touchEnd') : mouse.up());
+}
+
+/**
+ * Points along the middle line of an element, in the window's px.
+ * @param {import('@playwright/test').Locator} element
+ * @param {number[]} shares of its width
+ */
+export async function pointsAlong(element, shares) {
+  const { x = 0, y = 0, width = 0, height = 0 } = (await element.boundingBox()) ?? {};
+  return shares.map((share) => ({ x: x + share * width, y: y + height / 2 }));
 }

@@ -27,7 +27,7 @@ test('a win at the end extends a run that has reached its blocks or its time lim
   for (const limit of ['blocks=3', 'until=5s']) {
     const before = endOf(`v=2&alg=lottery&n=3&${limit}`);
     const { run, now } = endOf(addFault(before, { kind: 'win', node: 1 }).text);
-    assert.equal(run.index.faults.all[0].tick, before.now);
+    assert.equal(run.index.faults.all[0].tick, before.now + 1000);
     assert.ok(now > before.now);
   }
 });

@@ -10,7 +10,7 @@ import {
   settingControl,
   integerStrings,
 } from '../../store/controls.js';
-import { CORE_LIMITS } from '../../trace/scenario.js';
+import { CORE_LIMITS, parseParams } from '../../trace/scenario.js';
 import { strategyDropDown } from '../../ui/setting-fields.js';
 import { COMMANDER } from './orders.js';
 
@@ -28,6 +28,7 @@ const DEPTH_MAX = { om: 4, sm: CORE_LIMITS.signed_depth };
 /** At least this many generals stay loyal, so that agreement means something. */
 const LOYAL_MIN = 2;
 const MESSENGERS_MAX = 12;
+const UNRELIABLE_NETWORK_KEYS = ['loss', 'churn', 'until', 'network', 'latency'];
 
 /** @typedef {{ n: number, traitors: number, m: number, parsed: ParsedScenario }} Army */
 
@@ -92,6 +93,7 @@ function withTraitorCommander(army) {
 const armyControls = (army) => [
   {
     name: 'n',
+    editKinds: ['offer'],
     widget: 'stepper',
     label: t('control-generals'),
     value: String(army.n),
@@ -101,6 +103,7 @@ const armyControls = (army) => [
   },
   {
     name: 't',
+    otherKeys: ['faulty'],
     editKinds: ROLE_EDITS,
     widget: 'stepper',
     label: t('control-traitors'),
@@ -125,6 +128,7 @@ const treasonControls = (army, { order, faulty }) => [
   },
   {
     name: 'commander',
+    otherKeys: ['order'],
     editKinds: [...ROLE_EDITS, 'order'],
     widget: 'select',
     label: t('control-commander'),
@@ -151,9 +155,11 @@ const treasonControls = (army, { order, faulty }) => [
  * @param {ParsedScenario} parsed
  * @returns {Control}
  */
-const ruleControl = ({ n, m, traitors }, { algorithm, values }) => ({
+const ruleControl = ({ n, m }, { algorithm, values }) => ({
   name: 'rule',
   key: values.rule === 'flat' ? 'rule' : 'm',
+  otherKeys: ['m'],
+  editKinds: ['offer'],
   widget: 'select',
   label: t('control-rule'),
   value: values.rule === 'flat' ? 'flat' : String(m),
@@ -162,14 +168,35 @@ const ruleControl = ({ n, m, traitors }, { algorithm, values }) => ({
     rule === 'flat' ? t('control-rule.flat') : `${algorithm.toUpperCase()}(${rule})`,
   changesFor: (rule) =>
     rule === 'flat' ? { rule } : { rule: null, m: rule, ...(n < +rule + 2 && { n: +rule + 2 }) },
-  offer: values.rule !== 'flat' &&
-    m < traitors &&
-    traitors <= Math.min(n - 2, DEPTH_MAX[algorithm]) && {
-      reason: t('control-rule.exceeded', { name: algorithm.toUpperCase(), m }),
-      label: t('control-rule.offer', { name: algorithm.toUpperCase(), m: traitors }),
-      changes: { m: traitors },
-    },
 });
+
+/**
+ * Whether only the traitors can make a message late, lost or false, as both theorems assume.
+ * @param {ParsedScenario} parsed
+ */
+const hasReliableMessages = ({ scenario, schedule, faulty }) =>
+  UNRELIABLE_NETWORK_KEYS.every((key) => !(key in parseParams(scenario))) &&
+  schedule.every(({ lie }) => lie && faulty.includes(lie.from));
+
+/**
+ * If there are more traitors than m, offers the smallest change with which Theorem 1 or 2 of
+ * Lamport, Shostak and Pease (1982) applies: m = t, and for oral messages n ≥ 3t + 1.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['offer']>}
+ */
+export function offer(parsed) {
+  const { algorithm, m = Infinity, faulty, values } = parsed;
+  const traitors = faulty.length;
+  const n = Math.max(parsed.n, algorithm === 'om' ? 3 * traitors + 1 : 0);
+  const isWithinLimits = n <= GENERALS_MAX && traitors <= n - LOYAL_MIN;
+  if (m >= traitors || !isWithinLimits || values.rule === 'flat' || !hasReliableMessages(parsed))
+    return null;
+  const name = algorithm.toUpperCase();
+  return {
+    reason: t('control-rule.exceeded', { name, m }),
+    label: t('control-rule.offer', { name, m: traitors, n }),
+    changes: { m: traitors, ...(n > parsed.n && { n, t: null, faulty }) },
+  };
+}
 
 /**
  * Switches between OM(m) and SM(m). The army and its chosen lies stay. The depth m is lowered only

@@ -31,7 +31,7 @@ control-rule = Regel
             [one] höchstens einen Verräter
            *[other] höchstens { $m } Verräter
         } gedacht.
-    .offer = { $name }({ $m }) verwenden
+    .offer = { $name }({ $m }) mit { $n } Generälen verwenden
 generals-control-swapped = Ein anderer General hat die Seite gewechselt, damit die Zahl der Verräter bleibt.
 generals-check-others =
     { $count ->

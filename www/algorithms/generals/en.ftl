@@ -31,7 +31,7 @@ control-rule = Rule
             [one] at most one traitor
            *[other] at most { $m } traitors
         }.
-    .offer = Use { $name }({ $m })
+    .offer = Use { $name }({ $m }) with { $n } generals
 generals-control-swapped = Another general has changed sides, so that the number of traitors stays.
 generals-check-others =
     { $count ->

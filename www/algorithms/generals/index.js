@@ -7,7 +7,7 @@ import { describeValues } from '../../views/stage/frame.js';
 import { resultWithoutRun } from './stage/result.js';
 import { campRenderer } from './stage/renderer.js';
 import { branchText } from './branch.js';
-import { changesWithFaulty, controls } from './controls.js';
+import { changesWithFaulty, controls, offer } from './controls.js';
 import { details } from './details.js';
 import { exam } from './exam.js';
 import * as graph from './graph/view.js';
@@ -35,6 +35,7 @@ export default {
   manyRuns,
   controls,
   changesWithFaulty,
+  offer,
   skipsReplay: true,
   searchKeeps: ['m', 'messengers'],
   renderer: () => campRenderer,

@@ -13,6 +13,7 @@ import {
 } from '../../store/controls.js';
 import { splitList } from '../../trace/scenario.js';
 import { strategyDropDown } from '../../ui/setting-fields.js';
+import { RACING_STRATEGIES } from './moves.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -23,6 +24,8 @@ const POWER_PERCENT_CHOICES = [5, 10, 15, 20, 25, 30, 35, 40, 45, 50, 51, 55, 60
   String(percent / 100),
 );
 const USUAL_POWER = '0.4';
+/** A shorter run ends before an attack can pay off, so choosing one restores the default length. */
+const ATTACK_BLOCKS_MIN = 20;
 const BLOCK_TIMES = ['100ms', '250ms', '500ms', '1s', '2s', '5s', '10s'];
 
 /**
@@ -43,6 +46,13 @@ export function attackerPower({ n, faulty, values }) {
  * @param {ParsedScenario['values']} values
  */
 const listsPowers = ({ power }) => splitList(power).length > 1;
+
+/**
+ * A `power` of one number is the attackers' share, so it is removed with the last of them.
+ * @type {NonNullable<import('../../store/algorithm-ui.js').AlgorithmUi['changesWithFaulty']>}
+ */
+export const changesWithFaulty = ({ values }, count) =>
+  count === 0 && !listsPowers(values) ? { power: null } : {};
 
 /**
  * Returns the value of the setting `power` that gives the attackers together `share` of the mining
@@ -68,20 +78,18 @@ function rescalePowers({ faulty, values }, share) {
 function attackerControl(parsed) {
   const { faulty, values } = parsed;
   const choice = strategyDropDown(parsed);
+  const isTooShort = +values.blocks < ATTACK_BLOCKS_MIN;
   return {
     ...choice,
     name: 'attacker',
+    otherKeys: ['strategy', 't', 'faulty'],
     editKinds: ROLE_EDITS,
     isMain: faulty.length > 0 && values.strategy !== 'private',
     value: faulty.length > 0 ? values.strategy : 'none',
     choices: ['none', ...choice.choices],
-    // Reset the settings whose defaults depend on the strategy, such as the merchant and the number
-    // of blocks.
     changesFor: (strategy) => ({
-      client: null,
-      blocks: null,
-      until: null,
       leader: null,
+      ...(isTooShort && RACING_STRATEGIES.includes(strategy) && { blocks: null, until: null }),
       ...(strategy === 'none'
         ? { strategy: null, t: null, faulty: null, power: null }
         : { strategy, ...(faulty.length === 0 && { t: 1, faulty: null, power: USUAL_POWER }) }),

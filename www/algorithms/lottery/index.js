@@ -6,10 +6,10 @@ import { lazyView } from '../../views/index.js';
 import { gossipQueries } from '../gossip/queries.js';
 import { paymentTable } from '../gossip/table/view.js';
 import * as toolbar from '../gossip/toolbar.js';
-import { controls } from './controls.js';
+import { changesWithFaulty, controls } from './controls.js';
 import { blockName, details, event, merchantLabel } from './details.js';
 import { manyRuns } from './many-runs.js';
-import { minerMoveButtons, pauseAfter, winnerButtons } from './moves.js';
+import { MINER_ACTIONS, minerMoveButtons, pauseAfter, winnerButtons } from './moves.js';
 import { describeMiner } from './stage/miners.js';
 import { lotteryRenderer } from './stage/renderer.js';
 import { speedAt, status, story } from './story.js';
@@ -43,9 +43,11 @@ export default {
   ],
   manyRuns,
   controls,
+  changesWithFaulty,
   renderer: () => lotteryRenderer,
   describeNode: (scene, node) => [merchantLabel(scene.run, node), describeMiner(scene, node)],
   nodeMoveButtons: minerMoveButtons,
+  continuingKinds: [...MINER_ACTIONS, 'isolate', 'cut', 'crash'],
   pauseAfter,
   searchKeeps: ['power', 'strategy'],
   story,

@@ -4,8 +4,8 @@
 import { bisectLeft } from 'd3-array';
 import { formatPercent, t } from '../../i18n/index.js';
 import { settingAxis } from '../../store/controls.js';
-import { MINER_ACTIONS } from '../../store/fault-schedule.js';
 import { attackerPower } from './controls.js';
+import { MINER_ACTIONS } from './moves.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Axis, ManyRuns } from '../../store/algorithm-ui.js' */

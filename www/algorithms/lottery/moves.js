@@ -2,9 +2,8 @@
 
 import { html, nothing } from 'lit';
 import { capitalize, t } from '../../i18n/index.js';
-import { addFault, isAtEnd, removeFault } from '../../store/fault-schedule.js';
+import { addFault, removeFault } from '../../store/fault-schedule.js';
 import { recordedOutcome } from '../../trace/decode.js';
-import { MS } from '../../trace/time.js';
 import { actionButton, faultSection } from '../../ui/fault-menus.js';
 import { chainOf } from './chain.js';
 import { ledgerOf } from './ledger.js';
@@ -15,6 +14,11 @@ import { firstDeliveries } from './stage/blocks-in-transit.js';
 /** @import { Edit, RunAtPlayhead } from '../../store/fault-schedule.js' */
 /** @import { Menu } from '../../ui/fault-menus.js' */
 
+/** The kinds of schedule entry that choose a winner or publish a secret chain. */
+export const MINER_ACTIONS = ['win', 'publish'];
+/** The strategies that race against the honest miners with a secret chain. */
+export const RACING_STRATEGIES = ['private', 'selfish'];
+
 /**
  * The double spender or selfish miner that has a secret chain at the playhead, if any.
  * @param {Pick<RunAtPlayhead, 'run' | 'now'>} moment
@@ -22,29 +26,22 @@ import { firstDeliveries } from './stage/blocks-in-transit.js';
 export function secretChainOwner({ run, now }) {
   const { ids, tip, isSecret, isRelay } = minersOf(run);
   const { isFaulty, isCrashed } = run.index.faults;
-  if (!['private', 'selfish'].includes(run.trace.header.settings.strategy)) return undefined;
+  if (!RACING_STRATEGIES.includes(run.trace.header.settings.strategy)) return undefined;
   return ids.find(
     (id) =>
       isFaulty(now, id) && !isCrashed(now, id) && !isRelay(now, id) && isSecret(now, tip(now, id)),
   );
 }
 
-/**
- * Adds a win or a publication to the schedule. At the end of a run it takes effect 1 ms later, so
- * that consecutive moves get different ticks.
- * @param {RunAtPlayhead} moment
- * @param {'win' | 'publish'} kind
- * @param {number} [node]
- */
-function addMove(moment, kind, node) {
-  const now = moment.now + (isAtEnd(moment) ? MS : 0);
-  return node === undefined ? null : addFault({ ...moment, now }, { kind, node });
+/** @type {(node: number) => Edit} the edit that lets a miner win a block */
+export const win = (node) => (moment) => addFault(moment, { kind: 'win', node });
+
+/** @type {Edit} publishes the secret chain */
+export function publish(moment) {
+  const node = secretChainOwner(moment);
+  return node === undefined ? null : addFault(moment, { kind: 'publish', node });
 }
 
-/** @type {(node: number) => Edit} the edit that lets a miner win a block */
-export const win = (node) => (moment) => addMove(moment, 'win', node);
-/** @type {Edit} publishes the secret chain */
-export const publish = (moment) => addMove(moment, 'publish', secretChainOwner(moment));
 /** @type {Edit} */
 const undo = (moment) => removeFault(moment, moment.run.report.schedule?.at(-1)?.text ?? '');
 

@@ -54,7 +54,7 @@ const TOGGLE_EDGES_ACTION = { name: 'edges', edit: toggleEdges };
  * Renders a button for each value of a run.
  * @param {import('../../trace/run.js').Run} run
  * @param {string} label
- * @param {number} selectedValue the code of the selected value
+ * @param {number} selectedValue the code of the selected value, or -1
  * @param {(value: number) => void} choose
  */
 export function valueChoice({ trace }, label, selectedValue, choose) {

@@ -2,7 +2,8 @@
 
 import { t } from '../../i18n/index.js';
 import { sizeControls, integerStrings } from '../../store/controls.js';
-import { choiceControl, settingLabel, strategyDropDown } from '../../ui/setting-fields.js';
+import { settingLabel } from '../../store/setting-labels.js';
+import { choiceControl, strategyDropDown } from '../../ui/setting-fields.js';
 
 /** @import { ParsedScenario } from '../../pkg/types.js' */
 /** @import { Control } from '../../store/controls.js' */
@@ -103,6 +104,7 @@ function samplingControl({ values }) {
     );
   return {
     name: 'asked',
+    otherKeys: ['sample', 'own_vote'],
     widget: 'select',
     label: t('control-asked'),
     isMain: 'sample' in values,
@@ -171,6 +173,7 @@ function controlsAmongNeighbours(parsed) {
     choiceControl(parsed, 'update', ['in_place', 'sync', 'random']),
     {
       ...liars,
+      otherKeys: ['faulty', 'strategy'],
       isMain: faulty.length > 0,
       label: t('control-liars'),
       changesFor: (/** @type {string} */ count) => ({

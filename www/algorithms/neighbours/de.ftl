@@ -174,7 +174,7 @@ neighbours-edge =
 neighbours-turn = Runde { $round }, Zug { $turn }
 neighbours-skipped = schmal: kein Zug
 neighbours-sample = wurde gefragt
-field-brush = Ziehen malt
+field-brush = Malen mit
 
 story-enough =
     { $rule ->

@@ -181,7 +181,7 @@ neighbours-edge =
 neighbours-turn = round { $round }, turn { $turn }
 neighbours-skipped = narrow: no turn
 neighbours-sample = was asked
-field-brush = Drag to paint
+field-brush = Paint with
 
 ## The story and events
 

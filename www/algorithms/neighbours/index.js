@@ -17,6 +17,7 @@ import { hasRoundTable, isDrawnAsNetwork, isDrawnAsField } from './stage-choice.
 import { manyRuns } from './many-runs.js';
 import { discRenderer, neighbourRenderer } from './stage/renderer.js';
 import { explainValue } from './reason.js';
+import { changesWithSize } from './resize.js';
 import { speedAt } from './speed.js';
 import { event, status, story } from './story.js';
 import { turnText } from './turns.js';
@@ -62,6 +63,7 @@ export default {
   controls,
   guaranteesNothing: true,
   changesWithFaulty,
+  changesWithSize,
   renderer(scene) {
     if (isDrawnAsField(scene)) return isDrawnAsNetwork(scene) ? networkRenderer : fieldRenderer;
     return hasRoundTable(scene) ? neighbourRenderer : discRenderer;

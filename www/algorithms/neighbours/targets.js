@@ -39,12 +39,12 @@ export function nodesUnder({ nodes, r, square }, from, to) {
 /**
  * Starts a drag that paints over the displayed values. The result becomes the initial state of a
  * new run.
- * @param {FieldFrame} frame
+ * @param {FieldFrame['layout']} layout
+ * @param {string} value
  * @param {Point} start
  * @returns {Drag}
  */
-function startPainting({ layout, trace, options }, start) {
-  const value = valueNames(trace.header)[options.brush ?? 0] ?? 'a';
+function startPainting(layout, value, start) {
   const painted = new Set(/** @type {number[]} */ ([]));
   let last = start;
   return (to) => {
@@ -103,15 +103,21 @@ export function inputTargets({ trace, selection, layout: { nodes, outline } }) {
 }
 
 /**
- * The field as a surface to paint on.
+ * The field as a surface to paint on, if the user has chosen a value to paint with.
  * @param {FieldFrame} frame
- * @returns {StageTarget}
+ * @returns {StageTarget[]}
  */
-export const brushTarget = (frame) => ({
-  gesture: 'network',
-  box: frame.layout.square,
-  drag: (start) => startPainting(frame, start),
-});
+export function brushTargets({ trace, layout, brush }) {
+  const value = brush !== null && valueNames(trace.header)[brush];
+  if (!value) return [];
+  return [
+    {
+      gesture: 'network',
+      box: layout.square,
+      drag: (start) => startPainting(layout, value, start),
+    },
+  ];
+}
 
 /**
  * The nodes from which an edge can be dragged, and the edges.
@@ -121,7 +127,7 @@ export const brushTarget = (frame) => ({
 export function edgeTargets({ trace: { header }, layout }) {
   if (header.algorithm !== 'neighbours') return [];
   /** @param {Point} at */
-  function optionsAt(at) {
+  function previewAt(at) {
     const clickedEdge = nearestInRange(
       header.edges,
       (ends) => distanceToPath(linkPath(layout, ends), [at]) / HIT_DISTANCE,
@@ -134,5 +140,5 @@ export function edgeTargets({ trace: { header }, layout }) {
     box: boxAround(center, layout.outline.rx + HIT_DISTANCE),
     drag: () => startConnecting(layout, id),
   }));
-  return [...ends, { gesture: 'network', box: { ...ORIGIN, ...layout.size }, optionsAt }];
+  return [...ends, { gesture: 'network', box: { ...ORIGIN, ...layout.size }, previewAt }];
 }

@@ -33,18 +33,18 @@ function removeButton(run, commands, ends) {
 
 /** @type {import('../../store/algorithm-ui.js').View} */
 export const mount = defineView(({ store }, { commands }) => ({
-  reads: ['lesson', 'comparison', 'stage', store.run],
+  reads: ['lesson', 'comparison', 'brush', 'editPreview', store.run],
   render(state, run) {
-    const { lesson, comparison, stage } = state;
+    const { lesson, comparison, brush, editPreview } = state;
     const isEditable = lesson ? allowsNodeActions(state) : !comparison;
     if (run?.trace.header.algorithm !== 'neighbours' || !isEditable) return nothing;
-    if (stage.clickedEdge) return removeButton(run, commands, stage.clickedEdge);
+    if (editPreview?.clickedEdge) return removeButton(run, commands, editPreview.clickedEdge);
     const hint = t(hasRoundTable(run) ? 'neighbours-drag' : 'neighbours-no-drag', {
       max: COLUMNS_MAX,
     });
     if (!isDrawnAsField(run)) return html`<p class="stage-tools drag-hint">${hint}</p>`;
-    const choose = (/** @type {number} */ brush) =>
-      store.dispatch({ type: 'stage', options: { ...stage, brush } });
-    return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), stage.brush ?? 0, choose)}</div>`;
+    const choose = (/** @type {number} */ value) =>
+      store.dispatch({ type: 'brush', brush: value === brush ? null : value });
+    return html`<div class="stage-tools brush">${valueChoice(run, t('field-brush'), brush ?? -1, choose)}</div>`;
   },
 }));

@@ -19,7 +19,8 @@ import {
   withParams,
 } from '../../trace/scenario.js';
 import { costCard } from '../../ui/cost.js';
-import { settingLabel, optionLabel, selectOptions } from '../../ui/setting-fields.js';
+import { settingLabel, optionLabel } from '../../store/setting-labels.js';
+import { selectOptions } from '../../ui/setting-fields.js';
 import { withKeyAsCode } from '../../ui/values.js';
 import { withInputValue } from '../../ui/view.js';
 

@@ -11,11 +11,6 @@ fault-label =
     .literal = Wert in Python
 fault-in-transit = Nachrichten unterwegs
     .more = und { $count } weitere
-fault-dropped =
-    Mit dieser Änderung { $count ->
-        [one] entfällt ein späterer Eintrag
-       *[other] entfallen { $count } spätere Einträge
-    } des Fehlerplans. Du kannst sie rückgängig machen.
 fault-timeouts = Einen Timer jetzt ablaufen lassen
 fault-title = Diesen Lauf ändern
 fault-remove = Rückgängig

@@ -11,20 +11,13 @@ control-step =
 control-range = Von { $min } bis { $max }. Mehr geht unter „Alle Einstellungen“.
 control-clamped = { $label }: { $got } geht hier nicht, also gilt { $used }. { control-range }
 control-removed = Diese Änderung hat { $what } entfernt. Du kannst sie rückgängig machen.
-    .inputs = die Werte am Anfang
-    .power = die Leistung der einzelnen Miner
-    .regions = die Regionen
-    .edges = die Kanten
-    .shares = die Anteile der Werte
-    .names = die Namen
-    .latency = die Verzögerungen zwischen den Regionen
+    .setting = die Einstellung „{ $label }“
     .schedule =
         { $count ->
-            [one] einen Fehler
-           *[other] { $count } Fehler
-        }
+            [one] einen Eintrag
+           *[other] { $count } Einträge
+        } des Fehlerplans
 control-followed = „{ $label }“ ist jetzt: { $value }.
-    .seed = Der Seed ist jetzt { $seed }.
 control-swapped = Jetzt sind andere Knoten fehlerhaft.
 control-seed = Seed { $seed }
 control-another-run = Anderer Lauf

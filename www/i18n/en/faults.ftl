@@ -13,11 +13,6 @@ fault-label =
     .literal = Value in Python
 fault-in-transit = Messages on their way
     .more = and { $count } more
-fault-dropped =
-    { $count ->
-        [one] One later entry of the schedule is
-       *[other] { $count } later entries of the schedule are
-    } gone with this change. You can undo it.
 fault-timeouts = Let a timer expire now
 fault-title = Change this run
 fault-remove = Undo

@@ -11,20 +11,13 @@ control-step =
 control-range = From { $min } to { $max }. All settings allows more.
 control-clamped = { $label }: { $got } is out of range, so it is { $used }. { control-range }
 control-removed = This change removed { $what }. You can undo it.
-    .inputs = the values at the start
-    .power = the power of each miner
-    .regions = the regions
-    .edges = the edges
-    .shares = the shares of the values
-    .names = the names
-    .latency = the delays between regions
+    .setting = the setting “{ $label }”
     .schedule =
         { $count ->
-            [one] one fault
-           *[other] { $count } faults
-        }
+            [one] one entry
+           *[other] { $count } entries
+        } of the fault schedule
 control-followed = “{ $label }” is now: { $value }.
-    .seed = The seed is now { $seed }.
 control-swapped = Other nodes are faulty now.
 control-seed = Seed { $seed }
 control-another-run = Another run

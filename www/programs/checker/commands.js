@@ -127,12 +127,11 @@ export function createCheckerCommands(
       check: { report },
     } = state();
     const before = preview?.parsed;
-    const { parsed: after } = await pool.request({ parse: { text: found, file: true } });
+    const text = withoutParams(found, SEARCH_KEYS);
+    const { parsed: after } = await pool.request({ parse: { text, file: true } });
     if (!ui || !before || !after || !report || state().opened !== opened) return false;
     // The search draws the commander's order from the seed, so another seed would change it.
-    const scenario = withParams(withoutParams(found, SEARCH_KEYS), {
-      order: after.order === 'r' ? 'retreat' : null,
-    });
+    const scenario = withParams(text, { order: after.order === 'r' ? 'retreat' : null });
     set({ report: { ...report, scenario } });
     const notice = sideEffectNotice(ui, { before, after, touched: ['seed'] });
     return openRun(scenario, { ...OPEN_OPTIONS, notice });

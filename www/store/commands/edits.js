@@ -1,11 +1,16 @@
 // The commands for editing the run on the stage, for undo and redo, and for comparing the runs
 // before and after a change. They all wait for earlier edits (see edit-queue.js).
 
-import { comparableStep, currentStepScenario, withoutStaleDigestAndTitle } from '../history.js';
+import {
+  comparableStep,
+  currentStepScenario,
+  reachableStep,
+  withoutStaleDigestAndTitle,
+} from '../history.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { t } from '../../i18n/index.js';
 import { sideEffectNotice } from '../side-effects.js';
-import { isScenarioError, noticeAction } from '../state.js';
+import { editTick, isScenarioError, noticeAction } from '../state.js';
 
 /** @import { Edit, RunAtPlayhead } from '../fault-schedule.js' */
 /** @import { Store } from '../store.js' */
@@ -18,7 +23,8 @@ import { isScenarioError, noticeAction } from '../state.js';
  * @returns {RunAtPlayhead | null} null if there is no run
  */
 export function currentRunAtPlayhead(store) {
-  const { scenario, preview, now } = store.state();
+  const { scenario, preview } = store.state();
+  const now = editTick(store.state());
   const run = store.run();
   return run && preview?.parsed ? { run, scenario, parsed: preview.parsed, now } : null;
 }
@@ -39,9 +45,12 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
   /** @param {1 | -1} direction */
   const moveInHistory = (direction) =>
     afterEdits((open) => {
-      const { steps, currentIndex } = store.state().history;
-      const step = currentIndex + direction;
-      return steps[step] && open(steps[step].text, { from: 'history', step, confirmed: true });
+      const state = store.state();
+      const text = reachableStep(state, direction)?.text;
+      const step = state.history.currentIndex + direction;
+      // In a lesson, taking a move back is a move too: the run plays, and the task is judged again.
+      const from = state.lesson ? 'faults' : 'history';
+      return text && open(text, { from, step, confirmed: true });
     });
 
   /**
@@ -64,10 +73,9 @@ export function createEditCommands(store, client, { afterEdits, afterRun }) {
       const preview = await client.parse(scenario, true).catch(() => null);
       const error = preview?.errors.find(isScenarioError);
       if (error) return store.dispatch(noticeAction(error.code, errorText(error)));
-      const removal = droppedCount > 0 && t('fault-dropped', { count: droppedCount });
       const before = moment.parsed;
       const change = { before, after: preview?.parsed ?? before, touched: [edit.kind] };
-      const notice = lesson ? null : sideEffectNotice(moment.run.ui, change, removal);
+      const notice = lesson ? null : sideEffectNotice(moment.run.ui, change, droppedCount);
       await open(scenario, { from: 'faults', edit, notice, confirmed: true });
     });
   }

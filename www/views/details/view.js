@@ -6,7 +6,7 @@ import { html, nothing } from 'lit';
 import { guard } from 'lit/directives/guard.js';
 import { errorText } from '../../i18n/core-texts.js';
 import { capitalize, t, tFor } from '../../i18n/index.js';
-import { selectAction } from '../../store/state.js';
+import { editTick, selectAction } from '../../store/state.js';
 import { recordedOutcome } from '../../trace/decode.js';
 import { finalOutcome } from '../../trace/messages.js';
 import { isClient } from '../../trace/client-commands.js';
@@ -327,7 +327,7 @@ export const mount = defineView(({ store, update }, { commands }) => {
     },
   };
   return {
-    reads: ['now', 'phase', 'selection', 'preview', 'stage'],
+    reads: ['now', editTick, 'phase', 'selection', 'preview', 'stage'],
     render: (state) =>
       html`<article class="card">${card(state, store, commands, algorithmElement, sectionChoice)}</article>`,
     dispose: algorithmView(algorithmElement, store, { commands }),

@@ -10,7 +10,7 @@ import {
   roundKeepingExtremes,
   t,
 } from '../../i18n/index.js';
-import { settingLabel, optionLabel } from '../../ui/setting-fields.js';
+import { settingLabel, optionLabel } from '../../store/setting-labels.js';
 import { joinSentences } from '../../ui/events.js';
 
 /** @import { RunSet } from '../../pkg/types.js' */

@@ -15,7 +15,7 @@ import {
   toggleRole,
 } from '../../store/fault-schedule.js';
 import { allowsNodeActions, stepShowsPart } from '../../store/lesson-state.js';
-import { selectAction } from '../../store/state.js';
+import { editTick, selectAction } from '../../store/state.js';
 import { isClient } from '../../trace/client-commands.js';
 import { sentValue } from '../../trace/votes.js';
 import { button, iconButton } from '../../ui/buttons.js';
@@ -192,16 +192,16 @@ export const mount = defineView(({ el, store }, { commands }) => {
   }
 
   return {
-    reads: ['selection', 'picked', 'now', 'lesson', 'preview', store.run],
+    reads: ['selection', 'picked', editTick, 'lesson', 'preview', store.run],
     render(state) {
-      const { selection, picked, lesson, now } = state;
+      const { selection, picked, lesson } = state;
       const mayAct = !lesson || (allowsNodeActions(state) && stepShowsPart(state, 'actions'));
       const menu = mayAct && createMenuContext(store, commands);
       if (!menu) return nothing;
       const row = picked
         ? pickingRow(store, menu, pendingAction, picked)
         : selection && selectionRow({ ...menu, pickButton }, selection, lesson !== null);
-      const canHeal = !picked && menu.run.index.faults.isPartitioned(now);
+      const canHeal = !picked && menu.run.index.faults.isPartitioned(menu.now);
       return html`${row && html`<div class="action-row">${row}</div>`}
         ${canHeal ? actionButton(menu, { kind: 'heal' }, () => menu.editRun(healPartitions)) : nothing}
         ${

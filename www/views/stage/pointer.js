@@ -2,13 +2,15 @@
 
 import { distanceBetween } from '../../draw/points.js';
 import { SOURCES } from '../../store/scenario-sources.js';
-import { cancelOnEscape, pointerPosition, trackHover } from '../../ui/view.js';
+import { editTick } from '../../store/state.js';
+import { watchDrag } from '../../ui/drag.js';
+import { pointerPosition, trackHover } from '../../ui/view.js';
 import { hitTest, targetAt } from './targets.js';
 
 /** @import { Point } from '../../draw/pen.js' */
 /** @import { Commands } from '../../store/commands/index.js' */
 /** @import { Edit } from '../../store/fault-schedule.js' */
-/** @import { StageOptions, State } from '../../store/state.js' */
+/** @import { State } from '../../store/state.js' */
 /** @import { Store } from '../../store/store.js' */
 /** @import { Host } from '../../ui/view.js' */
 /** @import { Frame } from './scene.js' */
@@ -50,8 +52,8 @@ export async function clickStage({ store, editRun, currentFrame }, at) {
     if (!frame || edit) return edit;
     const selection = hitTest(frame, at.x, at.y);
     chooseOnStage(store, selection);
-    const options = !selection && targetAt(frame, at, 'optionsAt')?.optionsAt?.(at);
-    if (options) store.dispatch({ type: 'stage', options: { ...store.state().stage, ...options } });
+    const editPreview = !selection && targetAt(frame, at, 'previewAt')?.previewAt?.(at);
+    if (editPreview) store.dispatch({ type: 'previewEdit', editPreview });
     return null;
   }
   const { phase, opened, isOpening } = store.state();
@@ -89,14 +91,11 @@ export function trackGestures(host, stage) {
    */
   let press = {};
 
-  /** @param {StageOptions} [preview] */
-  function showPreview(preview) {
-    const { layout, brush } = store.state().stage;
-    store.dispatch({ type: 'stage', options: { layout, brush, ...preview } });
-  }
+  /** @param {State['editPreview']} editPreview */
+  const showPreview = (editPreview) => store.dispatch({ type: 'previewEdit', editPreview });
 
   function cancel() {
-    if (press.drag) showPreview();
+    if (press.drag) showPreview(null);
     press = { hasMoved: true };
   }
 
@@ -106,8 +105,9 @@ export function trackGestures(host, stage) {
       if (event.button !== 0 || !event.isPrimary) return cancel();
       const frame = currentFrame();
       press = { start, drag: frame && targetAt(frame, start, 'drag')?.drag?.(start) };
-      if (press.drag) event.target.setPointerCapture(event.pointerId);
-      cancelOnEscape(cancel);
+      if (!press.drag) return;
+      event.target.setPointerCapture(event.pointerId);
+      watchDrag(store, { stop: cancel, source: 'faults' });
     },
     pointermove(event, at) {
       if (!press.start || event.buttons !== 1) return;
@@ -115,14 +115,16 @@ export function trackGestures(host, stage) {
       if (!press.hasMoved || !press.drag) return;
       const { preview, edit } = press.drag(at);
       press.edit = edit;
-      store.dispatch({ type: 'play', on: false });
+      store.dispatch({ type: 'seek', now: editTick(store.state()) });
       showPreview(preview);
     },
-    pointerup() {
-      // The preview of an edit stays visible until the new run replaces it.
-      if (press.edit) editRun(press.edit);
-      else if (press.drag) showPreview();
-      press = { hasMoved: press.hasMoved };
+    async pointerup() {
+      const { drag, edit, hasMoved } = press;
+      const { editPreview } = store.state();
+      press = { hasMoved };
+      // The preview stays visible until the new run replaces it, or the edit is refused.
+      if (edit) await editRun(edit);
+      if (drag && editPreview === store.state().editPreview) showPreview(null);
     },
     // The browser cancels the pointer when it begins to scroll.
     pointercancel: cancel,

@@ -118,6 +118,8 @@ export function buildScene(run, state) {
     names: customNames(run.trace.header),
     isPaused: !state.playing,
     options: state.stage,
+    brush: state.brush,
+    editPreview: state.editPreview,
     isSpacetime: showsSpacetime(run, state),
     followedNode: followedNode(state, run),
     /** The node that the current story entry is about. */
@@ -132,7 +134,7 @@ export function buildScene(run, state) {
     hasAnswers: true,
     /** Only the stage itself allows any, so figures and side-by-side runs have no controls. */
     gestures: /** @type {GestureKind[]} */ ([]),
-    changedNodes: state.stage.changedResults?.nodes ?? [],
+    changedNodes: state.changedResults?.nodes ?? [],
     hasIds: stepShowsPart(state, 'ids'),
   };
 }
@@ -150,6 +152,9 @@ export const sceneInputs = (store) => [
   'picked',
   'playing',
   'stage',
+  'brush',
+  'editPreview',
+  'changedResults',
   'lesson',
   store.run,
   (state) => shownEntry(state, store.run())?.node,

@@ -10,7 +10,7 @@ import { memoizeWeak } from '../../trace/memoize.js';
 
 /** @import { Box, Pen, Point } from '../../draw/pen.js' */
 /** @import { Edit } from '../../store/fault-schedule.js' */
-/** @import { StageOptions, State } from '../../store/state.js' */
+/** @import { EditPreview, State } from '../../store/state.js' */
 /** @import { Frame } from './scene.js' */
 
 /**
@@ -30,13 +30,13 @@ import { memoizeWeak } from '../../trace/memoize.js';
  * @property {string} [legend] explains the outline in the legend, if the usual words would mislead
  * @property {(pen: Pen) => void} [draw] draws a control that figures do not have, around the origin
  * @property {(start: Point) => Drag} [drag] begins a drag
- * @property {(at: Point) => StageOptions | null} [optionsAt] the options to set after a click that
+ * @property {(at: Point) => EditPreview | null} [previewAt] the edit to offer after a click that
  *   has hit nothing else
  */
 /**
- * Is called for each move of the pointer. Returns the options with which the renderer draws the
- * unfinished change, and the edit that a release at this point makes.
- * @typedef {(to: Point) => { preview: StageOptions, edit: Edit | null }} Drag
+ * Is called for each move of the pointer. Returns the unfinished change for the renderer to
+ * draw, and the edit that a release at this point makes.
+ * @typedef {(to: Point) => { preview: EditPreview, edit: Edit | null }} Drag
  */
 
 /** The least width and height of the area in which a gesture begins, in px (WCAG 2.2, 2.5.8). */
@@ -87,7 +87,7 @@ function boxDistance(box, at, sizeMin = 0) {
  * The target at a point, among those that have the member `ability`.
  * @param {Frame} frame
  * @param {Point} at
- * @param {'selectionAt' | 'edit' | 'drag' | 'optionsAt'} ability
+ * @param {'selectionAt' | 'edit' | 'drag' | 'previewAt'} ability
  */
 export const targetAt = (frame, at, ability) =>
   nearestInRange(

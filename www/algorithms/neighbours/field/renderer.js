@@ -9,7 +9,7 @@ import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
 import { legendEntry, MARGIN, NARROW_STAGE_WIDTH } from '../../../views/stage/legend.js';
 import { hasByzantine } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
-import { brushTarget, inputTargets } from '../targets.js';
+import { brushTargets, inputTargets } from '../targets.js';
 import { drawNeighbourPanel, squareState } from './neighbour-panel.js';
 import { drawShares } from './shares.js';
 
@@ -33,7 +33,7 @@ export const fieldRenderer = {
   ...dotsRenderer,
   layOut,
   obstacles: () => [],
-  targets: (frame) => [brushTarget(frame), ...inputTargets(frame)],
+  targets: (frame) => [...brushTargets(frame), ...inputTargets(frame)],
   drawNodes(pen, frame) {
     if (hasLetters(frame)) dotsRenderer.drawNodes(pen, frame);
     else drawNodeSquares(pen, frame);
@@ -182,7 +182,8 @@ function drawNodeSquares(pen, { run, now, layout: { nodes, r, columns } }) {
  * @param {Pen} pen
  * @param {FieldFrame} frame
  */
-export function drawBrushPreview(pen, { options: { stroke }, layout: { nodes, r } }) {
+export function drawBrushPreview(pen, { editPreview, layout: { nodes, r } }) {
+  const stroke = editPreview?.stroke;
   if (!stroke) return;
   for (const id of stroke.nodes) addRect(pen, boxAround(nodes[id], r));
   pen.paint(`cell.${stroke.value}`);

@@ -72,8 +72,8 @@ export const neighbourRenderer = {
   obstacles: (frame) => nodeBoxes(frame.layout).concat(layOutExplanation(frame).bubble?.box ?? []),
   reservedBoxes: (_, layout) => nodeBoxes(layout),
   drawLinks(pen, frame) {
-    const { clickedEdge } = frame.options;
-    const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : frame.options.edge;
+    const { clickedEdge, edge: draggedEdge } = frame.editPreview ?? {};
+    const edge = clickedEdge ? linkPath(frame.layout, clickedEdge) : draggedEdge;
     // Only false votes get a line of their own. More lines would hide the edges and arrows.
     drawLinks(
       pen,
