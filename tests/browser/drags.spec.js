@@ -1,7 +1,7 @@
 // A drag is one change, or none if Escape or another scenario ends it. The pointer moves on after
 // that, which must change nothing.
 
-import { dragOver, PHONE, pointsAlong, positionOf, stageOf } from './support/stage.js';
+import { drag, dragOver, PHONE, pointsAlong, positionOf, stageOf } from './support/stage.js';
 import { expect, test } from './support/test.js';
 import { run } from '../page/support/core.js';
 
@@ -116,6 +116,18 @@ for (const [name, scenario] of Object.entries({
 
 test.describe('on a phone', () => {
   test.use({ ...PHONE, viewport: { width: 390, height: 664 } });
+
+  test('an edge that is dragged in a lesson can be undone', async ({ page }) => {
+    await page.goto('./#lesson=neighbours.2');
+    const digest = () => page.locator('[data-digest]').getAttribute('data-digest');
+    const before = await digest();
+    await positionOf(page, 0);
+    await drag(page, 'tap', [0, 4]);
+    await expect.poll(digest).not.toBe(before);
+    await page.locator('[data-action=undo]').tap();
+    await expect.poll(digest).toBe(before);
+    await expect(page.locator('#lesson-heading')).toBeVisible();
+  });
 
   for (const taps of [0, 2])
     test(`a swipe over the field scrolls, after ${taps} taps on a brush`, async ({ page }) => {

@@ -4,6 +4,7 @@
 import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import { comparableStep, currentStep, reachableStep } from '../store/history.js';
+import { stepShowsPart } from '../store/lesson-state.js';
 import { iconButton } from '../ui/buttons.js';
 import * as icons from '../ui/icons.js';
 import { defineView } from '../ui/view.js';
@@ -22,7 +23,7 @@ export const mount = defineView((_, { commands }) => ({
       @click=${commands.toggleComparison}>${t('comparison-toggle')}</button>`;
     // Show the undo and redo buttons only once the user has edited a scenario. Opening a scenario
     // can be undone too, but only with the keyboard shortcut.
-    const hasChanges = (previous && currentStep(history)?.isUserAuthored) || next;
+    const hasChanges = currentStep(history)?.isUserAuthored || next;
     /** @type {(action: 'undo' | 'redo', step: unknown, keys: string) => unknown} */
     const historyButton = (action, step, keys) =>
       iconButton(action, icons[action], t(`history-${action}`), commands[action], {
@@ -33,7 +34,8 @@ export const mount = defineView((_, { commands }) => ({
       historyButton('undo', previous, 'Control+Z'),
       historyButton('redo', next, 'Control+Shift+Z'),
     ];
-    const canCompare = !lesson && (comparison || comparableStep(history));
-    return html`${canCompare ? compare : nothing}${hasChanges ? historyButtons : nothing}`;
+    // Lies and chosen winners in a lesson have their own ways back, and a phone has room for one button.
+    if (lesson) return previous && stepShowsPart(state, 'actions') ? historyButtons[0] : nothing;
+    return html`${comparison || comparableStep(history) ? compare : nothing}${hasChanges ? historyButtons : nothing}`;
   },
 }));
