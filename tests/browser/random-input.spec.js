@@ -220,8 +220,11 @@ async function walk(user, isHurried) {
   const lines = [];
   let count = 0;
   const log = (/** @type {string} */ move) => lines.push(`${(count += 1)}. ${move}`);
+  page.on('pageerror', (error) => lines.push(String(error.stack)));
   await page.emulateMedia({ reducedMotion: isHurried ? 'no-preference' : 'reduce' });
   await page.goto(`./${pick(...links)}`);
+  // Otherwise Chromium takes a swipe to the right for the button Back, and leaves the page.
+  await page.evaluate(() => (document.documentElement.style.overscrollBehaviorX = 'none'));
   try {
     while (count < MOVES_PER_WALK) {
       lines.push((await check(page)).address);
@@ -233,7 +236,7 @@ async function walk(user, isHurried) {
     await page.goto(address);
     expect((await check(page)).digest, `after reloading ${address}`).toBe(digest);
   } catch (cause) {
-    throw new Error([...lines, ...(await page.pageErrors())].join('\n'), { cause });
+    throw new Error(lines.join('\n'), { cause });
   }
 }
 

@@ -141,3 +141,16 @@ test('the controls follow the run after a field has vanished while it was typed 
   }
   expect(await page.pageErrors()).toEqual([]);
 });
+
+for (const key of ['Enter', 'Tab'])
+  test(`${key} applies a number that the field had before another run was opened`, async ({
+    page,
+  }) => {
+    await open(page, 'v=2&alg=om&n=4');
+    const field = page.locator('#control-n');
+    await field.press('1');
+    await page.evaluate(() => (location.hash = 'v=2&alg=om&n=5'));
+    await expect(field).toHaveValue('5');
+    for (const typed of ['Control+a', '4', key]) await field.press(typed);
+    await expect(page).toHaveURL(/n=4/);
+  });

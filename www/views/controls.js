@@ -60,6 +60,7 @@ function stepper(control, move) {
     >${direction === 'less' ? icons.minus : icons.plus}</button>`;
   const onTyped = (/** @type {Event} */ event) => {
     const field = /** @type {HTMLInputElement} */ (event.target);
+    if (field.value === value) return;
     const got = Math.round(field.valueAsNumber);
     const used = field.value === '' ? value : String(clamp(got, min, max));
     field.value = used;
@@ -67,12 +68,18 @@ function stepper(control, move) {
       move(() => used, t('control-clamped', { label, got, used, min, max }));
     else if (used !== value) move(() => used);
   };
-  // While the user is typing, Ctrl+Z takes back the typing and not the last change of the run.
-  const onKey = (/** @type {KeyboardEvent & { target: HTMLInputElement }} */ event) =>
-    event.target.value !== value && event.stopPropagation();
+  /** @param {KeyboardEvent & { target: HTMLInputElement }} event */
+  function onKey(event) {
+    // While the user is typing, Ctrl+Z takes back the typing and not the last change of the run.
+    if (event.target.value !== value) event.stopPropagation();
+    if (event.key === 'Enter') onTyped(event);
+  }
+  // `change` alone is not enough. A browser omits it if the text is the same as when the typing
+  // began, although the run may have another value by now.
   return html`<span class="field counter" title=${t('control-range', { min, max })}>${step('less')}
     <input id="control-${name}" type="number" min=${min} max=${max} .value=${value}
-      data-digits=${value.length} title=${t('control-range', { min, max })} @change=${onTyped} @keydown=${onKey}>
+      data-digits=${value.length} title=${t('control-range', { min, max })}
+      @change=${onTyped} @blur=${onTyped} @keydown=${onKey}>
     ${step('more')}</span>`;
 }
 
