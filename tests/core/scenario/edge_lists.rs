@@ -44,6 +44,7 @@ fn each_format_gives_the_same_path() {
         ("node_1,node_2\n0,1\n1,2", "", "size header"),
         ("node_1,node_2\nx,y\ny,z", "x,y,z", "size named header"),
         ("node_1,node_2\nnode_2,node_3", "node_1,node_2,node_3", "size named"),
+        ("Name,Friend\nx,y\ny,z", "x,y,z", "size named header"),
         ("who whom\n0 1\n1 2", "", "size header"),
         ("who,whom,calls\nx,y,3\ny,z,4", "x,y,z", "size named header columns"),
         ("id,source,target\n1,x,y\n2,y,z", "x,y,z", "size named header columns"),
@@ -91,7 +92,7 @@ fn an_error_gives_the_line_or_the_limit() {
         ("from,to\nDoe, J,x", EdgeListError::Uneven(line(2, "Doe, J,x"))),
         ("a,b,\"c\nb,c,d", EdgeListError::OpenQuote(line(1, "a,b,\"c"))),
         ("hero,comic\nx,p\ny,p\ny,q", EdgeListError::UnclearHeader(line(1, "hero,comic"))),
-        ("Name,Friend\nx,y\ny,z", EdgeListError::UnclearHeader(line(1, "Name,Friend"))),
+        ("hero,comic\nx,y\ny,z\nz,x", EdgeListError::UnclearHeader(line(1, "hero,comic"))),
         ("4 3\n0 1\n1 2\n2 3", EdgeListError::UnclearHeader(line(1, "4 3"))),
         ("0,x,y\n1,y,z", EdgeListError::UnclearColumns(line(1, "0,x,y"))),
         ("x-y 4\nx-z 5", EdgeListError::UnclearColumns(line(1, "x-y 4"))),
@@ -138,6 +139,16 @@ fn other_formats_are_refused() {
     ] {
         let error = serde_json::json!(parse(text).expect_err(text));
         assert_eq!(error["code"], code, "{text}: {error}");
+    }
+}
+
+#[test]
+fn an_isolated_first_edge_and_a_weighted_star_are_edges() {
+    for (text, settings) in [
+        ("a,b\nc,d\nd,e\nf,g", "n=7&edges=0-1,2-3,3-4,5-6&names=a,b,c,d,e,f,g"),
+        ("u,v,w\n0,1,2\n0,2,2\n0,3,2\n0,4,2", "n=5&edges=0-1,0-2,0-3,0-4&names="),
+    ] {
+        assert_eq!(parse(text).expect(text).settings, settings);
     }
 }
 

@@ -2,6 +2,7 @@
 //! Without them, the nodes are in the first two columns after an index.
 
 use super::EdgeListError;
+use super::refusals::PATTERN_ROWS_MIN;
 use super::table::{
     COMMENT_MARKERS, MISSING_VALUES, Row, SPACES, distinct_fields, is_dictionary, is_edge_data,
     is_id, is_number, is_unique, parse_number,
@@ -11,6 +12,9 @@ use std::collections::BTreeSet;
 
 /// The names that choose the columns of the nodes, in order of precedence.
 const NODE_COLUMNS: [[&str; 2]; 3] = [["source", "target"], ["src", "dst"], ["from", "to"]];
+/// Usual names of a first column of nodes. They tell a header from an edge, but choose no column.
+const NODE_NAMES: [&str; 10] =
+    ["source", "src", "origin", "sender", "parent", "name", "node", "person", "user", "student"];
 
 /// Where the edges of a table are.
 pub(super) struct Layout<'a> {
@@ -57,7 +61,8 @@ impl<'a> Layout<'a> {
     /// Whether `column` and the next have names such as `node_1,node_2` or `FromId,ToId`.
     pub(super) fn has_paired_names(&self, column: usize) -> bool {
         let name = self.name(column);
-        let mut parts = NODE_COLUMNS.iter().chain(&[["1", "2"], ["_a", "_b"]]);
+        let mut parts =
+            NODE_COLUMNS.iter().chain(&[["1", "2"], ["_a", "_b"], ["sender", "receiver"]]);
         !is_number(name)
             && parts.any(|[one, other]| {
                 name.contains(one) && name.replacen(one, other, 1) == self.name(column + 1)
@@ -92,12 +97,19 @@ impl<'a> Layout<'a> {
         let is_above_numbers = (0..first.fields.len()).any(|column| {
             !first.field(column).is_empty() && body.iter().all(|row| is_number(row.field(column)))
         });
+        // A CSV file with further columns usually has a header, so there an edge is not assumed.
+        let is_plain = first.fields.len() == 2 || separator == SPACES;
         match (has_node, is_above_numbers) {
             (false, true) => Ok(true),
             (true, false) => Ok(false),
-            (false, false) if self.has_paired_names(0) => Ok(true),
-            // CSV usually has a header, so it does not get the benefit of the doubt.
-            (false, false) if separator.is_whitespace() && has_isolated_edge(body) => Ok(false),
+            (false, false) if self.has_paired_names(0) || NODE_NAMES.contains(&self.name(0)) => {
+                Ok(true)
+            }
+            (false, false)
+                if is_plain && (body.len() < PATTERN_ROWS_MIN || has_isolated_edge(body)) =>
+            {
+                Ok(false)
+            }
             _ => Err(EdgeListError::UnclearHeader(first.line())),
         }
     }

@@ -24,8 +24,10 @@ const SIGNATURES: &[(&str, &str)] = &[
 ];
 /// Names of columns that describe an edge, and so cannot have its nodes.
 const ATTRIBUTE_NAMES: [&str; 7] = ["weight", "time", "timestamp", "date", "year", "type", "label"];
+/// Names of a column that may have weights. pandas calls a third column without a name `2`.
+const WEIGHT_NAMES: [&str; 4] = ["", "weight", "w", "2"];
 /// Fewer rows than this have a pattern, such as a column without repeats, too often by chance.
-const PATTERN_ROWS_MIN: usize = 3;
+pub(super) const PATTERN_ROWS_MIN: usize = 3;
 /// An edge without a header rarely has more fields than two nodes, a weight and a time.
 const USUAL_WIDTH_MAX: usize = 4;
 
@@ -115,7 +117,7 @@ pub(super) fn check_columns(layout: &Layout, body: &[Row]) -> Result<(), EdgeLis
         return Ok(());
     } else {
         let has_keys = body.len() >= PATTERN_ROWS_MIN && is_unique(body, source);
-        let has_third = !matches!(layout.name(target + 1), "" | "weight");
+        let has_third = !WEIGHT_NAMES.contains(&layout.name(target + 1));
         // As `time,i,j`, `pair,friend1,friend2`, `id,u,v` and `name,age`.
         layout.columns.iter().any(|&column| ATTRIBUTE_NAMES.contains(&layout.name(column)))
             || layout.has_paired_names(target)
@@ -168,7 +170,7 @@ fn has_punctuation(row: &Row) -> bool {
 /// Whether a label occurs in two columns, as `y` does in `x knows y` and `y likes z`.
 fn has_label_in_two_columns(layout: &Layout, body: &[Row]) -> bool {
     let mut columns = BTreeMap::new();
-    let is_weight = |at, field| matches!(layout.name(at), "" | "weight") && is_edge_data(field);
+    let is_weight = |at, field| WEIGHT_NAMES.contains(&layout.name(at)) && is_edge_data(field);
     body.iter()
         .flat_map(|row| row.fields.iter().enumerate().skip(layout.columns[0]))
         .filter(|&(at, field)| !field.is_empty() && !is_weight(at, field))
