@@ -7,7 +7,7 @@ import { controls } from '../../www/algorithms/lottery/controls.js';
 import { loadUi } from '../../www/app/algorithms.js';
 import { hasTranslation } from '../../www/i18n/index.js';
 import { parseParams, withParams } from '../../www/trace/scenario.js';
-import { optionLabel } from '../../www/ui/setting-fields.js';
+import { optionLabel } from '../../www/store/setting-labels.js';
 import { resultScale, cellSymbol } from '../../www/views/many-runs/chart.js';
 import {
   resolveChoice,

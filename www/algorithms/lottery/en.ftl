@@ -315,6 +315,8 @@ story-lottery = Chance decides who mines the next block, and the longest chain c
         }
     .pool =
         { story-lottery.power } It is a pool of { $nodes }, in which { $node } mines for all.
+    .luck = Even if all assumptions hold, a minority can win such a race by luck.
+    .threat = An attacker has a longer chain, which would replace public blocks if it were published.
     .never = This kind of attacker never publishes a block.
 story-status =
     The longest public chain has { $height ->

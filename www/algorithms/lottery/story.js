@@ -31,6 +31,7 @@ export const story = defineStory((run) => ({
   startText: minersText(run),
   entries: [...paymentEntries(run), ...chainEntries(run, chainOf(run))],
   endText: chainsText(run),
+  notes: luckText(run),
   // A selfish miner aims at a share of the chain, and replaces confirmed blocks only on the way.
   isEndTextMain: run.trace.header.settings.strategy === 'selfish' && hasShareText(run),
 }));
@@ -325,6 +326,40 @@ function attackersShareText(run, chain, tick) {
 }
 
 /**
+ * Green verdicts hide that an attacker who never publishes could replace the public chain.
+ * @param {Run} run
+ * @param {Chain} chain
+ */
+function threatText(run, chain) {
+  const { ticks } = run.trace.header;
+  const { ids, isMining, publicTip, tip } = minersOf(run);
+  const head = publicTip(ticks);
+  const hasLonger = ids
+    .filter((id) => run.index.faults.isFaulty(ticks, id) && isMining(ticks, id))
+    .map((id) => tip(ticks, id))
+    .some(
+      (own) => chain.heightOf(own) > chain.heightOf(head) && !chain.isAncestorOrSelf(head, own),
+    );
+  return hasLonger && neverPublishesText(run) && t('story-lottery.threat');
+}
+
+/**
+ * A list of unmet assumptions suggests that a minority's double spend needs one, but it does not
+ * (Nakamoto 2008, section 11).
+ * @param {Run} run
+ */
+function luckText({ trace: { header }, report }) {
+  const broken = header.broken_assumptions.map(({ name }) => name);
+  const hasWon =
+    header.settings.strategy === 'private' &&
+    header.byzantine.length > 0 &&
+    report.verdict.no_double_spend === 'violated';
+  return hasWon && broken.length > 0 && !broken.includes('honest_majority')
+    ? t('story-lottery.luck')
+    : '';
+}
+
+/**
  * The story's final text. The newest blocks may still be in transit, so the core's verdict decides
  * whether the chains count as the same.
  * @param {Run} run
@@ -364,6 +399,7 @@ function chainsText(run) {
   const unpaidCount = shipped.filter((entry) => entry.isReversed).length;
   const wasUnpaid = ledger?.sales.some(({ isPaid }) => !isPaid);
   return joinSentences(
+    share && threatText(run, chain),
     share && `${share}.`,
     shipped.length > 0 &&
       t('story-payment.end', { unpaid: unpaidCount, shipped: shipped.length, wasUnpaid }),

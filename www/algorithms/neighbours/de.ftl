@@ -233,6 +233,7 @@ story-deadlock = Nach { story-rounds } stecken die Knoten fest und werden sich n
         gleichzeitig abstimmen, tauschen Nachbarn ihre Werte für immer.
     .apart = Keine Kante verbindet Knoten mit verschiedenen Werten, also kann sich kein Wert ändern.
     .keeps = Die Stimme eines Nachbarn schlägt nie die eigene, also kann sich kein Wert ändern.
+story-ring = Mit zwei Nachbarn und dieser Regel für Gleichstand kopiert ein Knoten nur den ersten.
 story-relapse =
     Die Einigkeit würde nicht halten: Irgendwann übernähme ein ehrlicher Knoten { $value } von { $node }.
 story-observer =

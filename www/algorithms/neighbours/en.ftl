@@ -243,6 +243,7 @@ story-deadlock = After { story-rounds }, the nodes are stuck, and will never agr
         same time, neighbours swap their values for ever.
     .apart = No edge connects nodes with different values, so no value can change.
     .keeps = One neighbour’s vote never beats a node’s own, so no value can change.
+story-ring = With two neighbours and this tie rule, a node just copies the first one.
 story-relapse =
     The agreement would not last: sooner or later, an honest node would take { $value } from { $node }.
 story-observer =

@@ -1,6 +1,7 @@
 // Sentences for the end of a vote's Story: what further rounds would bring, and the choices of the
 // model on which the result depends.
 
+import { mode } from 'd3-array';
 import { t } from '../../i18n/index.js';
 import { eventsByKind } from '../../trace/events-by-kind.js';
 import { listNeighbours } from '../../trace/run.js';
@@ -53,21 +54,51 @@ export function deadlockText(run) {
 }
 
 /**
- * For a vote that has ended in agreement: names a stubborn liar that is certain to undo it.
+ * For a vote that has ended in agreement: names a liar that is certain to undo it, because it always
+ * tells a neighbour the same other value.
  * @param {Run} run
  */
 export function undoneAgreementText({ trace: { header }, index: { votes, faults } }) {
-  if (header.settings.strategy !== 'stubborn' || predictReaction(header) !== 'follows') return '';
+  const { strategy } = header.settings;
+  if (!['stubborn', 'split'].includes(strategy) || predictReaction(header) !== 'follows') return '';
   const agreed = votes.heldValue(header.ticks, votes.correctNodes[0]);
-  const liar = header.faulty.find(
-    (node) =>
-      header.inputs[node] !== agreed && !listNeighbours(header, node).every(faults.isEverFaulty),
+  for (const liar of header.faulty) {
+    const lie = listNeighbours(header, liar)
+      .filter((node) => !faults.isEverFaulty(node))
+      .map((node) => (strategy === 'split' ? node % 2 : header.inputs[liar]))
+      .find((value) => value !== agreed);
+    if (lie !== undefined)
+      return t('story-relapse', { node: nodePhrase(header, liar), value: valueText(header, lie) });
+  }
+  return '';
+}
+
+/**
+ * For a sampled vote that has ended in agreement: says so if a rarer value has won. Its verdicts do
+ * not, because there every starting value is valid.
+ * @param {Run} run
+ */
+export function rarerWinnerText({ trace: { header }, index: { votes } }) {
+  if (!header.settings.sample || header.faulty.length > 0) return '';
+  const winner = Number(votes.heldValue(header.ticks, 0));
+  const leader = mode(header.inputs);
+  const count = (/** @type {number} */ value) =>
+    header.inputs.filter((one) => one === value).length;
+  const names = { one: valueText(header, winner), other: valueText(header, leader) };
+  return (
+    count(winner) < count(leader) && t('votes-violation.not_most_common', { ...names, faulty: 0 })
   );
-  if (liar === undefined) return '';
-  return t('story-relapse', {
-    node: nodePhrase(header, liar),
-    value: valueText(header, header.inputs[liar]),
-  });
+}
+
+/**
+ * On a ring, two different votes are always a tie. So agreement there can be the work of the tie
+ * rule, and not of majorities.
+ * @param {Run} run
+ */
+export function ringText({ trace: { header } }) {
+  const { graph, edges, sample, own_vote, rule, tie } = header.settings;
+  const hasTwoVotes = graph === 'ring' && !edges && header.n > 2 && !sample && own_vote === 'off';
+  return hasTwoVotes && rule === 'plurality' && tie === 'first' && t('story-ring');
 }
 
 /**

@@ -15,7 +15,14 @@ import {
 } from '../../views/story/decisions.js';
 import { firstEventEntries, defineStory } from '../../views/story/entries.js';
 import { neutralLabel, reasonText } from '../../views/verdicts.js';
-import { deadlockText, lastVoteText, observerText, undoneAgreementText } from './story-ending.js';
+import {
+  deadlockText,
+  lastVoteText,
+  observerText,
+  rarerWinnerText,
+  ringText,
+  undoneAgreementText,
+} from './story-ending.js';
 import { countFinishedRounds } from './turns.js';
 
 /** @import { Run } from '../../trace/run.js' */
@@ -63,7 +70,8 @@ export const story = defineStory((run) => {
       ...decisionEntries(run, honestDecisions(run)),
     ],
     endText: joinSentences(
-      agreement && joinSentences(undoneAgreementText(run), agreement),
+      agreement &&
+        joinSentences(undoneAgreementText(run), rarerWinnerText(run), agreement, ringText(run)),
       ...run.report.violations.map((one) => neutralLabel(header, one) && reasonText(header, one)),
     ),
     failure: deadlock && t('story-deadlock', { rounds: Number(settings.rounds) }),

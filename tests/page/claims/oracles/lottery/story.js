@@ -348,6 +348,25 @@ const end = [
       }),
   ),
   claim(
+    'An attacker has a longer chain, which would replace public blocks if it were published.',
+    ({ run, lottery, tick }) =>
+      lottery
+        .mining(tick)
+        .filter((node) => run.followsStrategy(tick, node))
+        .map((node) => lottery.tip(tick, node))
+        .some((tip) =>
+          publicEnds(lottery, tick).some((end) => tip.height > end.height && !isIn(end, tip)),
+        ),
+  ),
+  // The README's double spend shows that a minority can. "Such a race" needs one in this run.
+  claim(
+    'Even if all assumptions hold, a minority can win such a race by luck.',
+    ({ run }) =>
+      run.settings.strategy === 'private' &&
+      run.everChosen.length > 0 &&
+      run.report.verdict.no_double_spend === 'violated',
+  ),
+  claim(
     'In the end, {number} block[s|] stayed secret.',
     ({ lottery, tick }, count) =>
       lottery.blocks.filter((block) => lottery.isSecret(tick, block)).length === count,

@@ -122,16 +122,22 @@ export const oracles = [
   sentence(
     'The agreement would not last: sooner or later, an honest node would take {value} from {node}.',
     ({ run }, value, liar) => {
-      const keepsSaying =
-        run.settings.strategy === 'stubborn' &&
-        run.isByzantine(run.end, liar) &&
-        run.inputs[liar] === value;
+      const alwaysHeard = (/** @type {number} */ node) =>
+        ({ stubborn: run.inputs[liar], split: 'ab'[node % 2] })[run.settings.strategy];
       // In each round, a neighbour has the same positive chance to draw only the liar.
       const mayTake = neighboursOf(run, liar)
-        .filter((node) => run.correct.includes(node))
+        .filter((node) => run.correct.includes(node) && alwaysHeard(node) === value)
         .map((node) => String(valueAt(run, run.end, node)))
         .some((own) => own !== value && resultsOf(run, own, value).includes(value));
-      return haveAgreed(run) && isUndisturbed(run) && keepsSaying && mayTake;
+      return haveAgreed(run) && isUndisturbed(run) && run.isByzantine(run.end, liar) && mayTake;
+    },
+  ),
+  sentence(
+    'With two neighbours and this tie rule, a node just copies the first one.',
+    ({ run }) => {
+      const { sample, rule, tie } = run.settings;
+      const hasTwo = run.nodes.every((node) => neighboursOf(run, node).length === 2);
+      return hasTwo && !sample && !countsOwnVote(run) && rule === 'plurality' && tie === 'first';
     },
   ),
   sentence(

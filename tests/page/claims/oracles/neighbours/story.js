@@ -242,7 +242,7 @@ const ending = [
   fact('the Story says if an invalid value has won', ({ story, tick }, run, expect) => {
     const [winner, ...others] = new Set(valuesAt(run, run.end, run.correct));
     const inputs = run.correct.map((node) => run.inputs[node]);
-    const parsed = run.settings.sample ? inputs : leadersOf(inputs);
+    const parsed = run.settings.sample && run.faulty.length > 0 ? inputs : leadersOf(inputs);
     if (tick < run.end || run.report.limit || !winner || others.length > 0) return;
     const isTold = /won, although|more common|none of them started/.test(
       story[story.length - 1].text,
