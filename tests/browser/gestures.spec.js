@@ -77,7 +77,7 @@ for (const [device, verb] of /** @type {const} */ ([
         for (const lie of ['0-to-1-round-1', '3-to-1-round-2'])
           await page.locator(`[data-lie="${lie}"]`).press('Enter');
       });
-      await lessonSays(page, 'Two traitors are too many');
+      await lessonSays(page, 'two traitors are too many');
     });
 
     test('four miners are split two against two, and healed', async ({ page }) => {
