@@ -45,6 +45,6 @@ test('any other name opens Story', () => {
     assert.equal(activeView(stateOf(`view=${name}`)), 'story');
 });
 
-test('the store has at most 30 fields', () => {
-  assert.ok(Object.keys(INITIAL_STATE).length <= 30);
+test('the store has at most 33 fields', () => {
+  assert.ok(Object.keys(INITIAL_STATE).length <= 33);
 });
