@@ -172,8 +172,10 @@ for (const { example, extraStep, randomScenario } of ALGORITHMS) {
       const kind = pick('control', 'control', 'control', 'click', 'click', 'anotherRun', ...kinds);
       const touched = await STEPS[kind](page, pick);
       const what = `${kind} ${touched} at ${now} in ${before.scenario} gives ${page.state().scenario}`;
-      assert.equal(page.state().phase, 'ready', what);
       assertAnnounced(page, before, touched, what);
+      // A run that is too large is refused, not made smaller, and has no stage to go on with.
+      if (page.parsed().cost.band === 'refuse') return;
+      assert.equal(page.state().phase, 'ready', what);
     }
   }
 

@@ -31,10 +31,11 @@ const UNCOMPARED_KEYS = ['title', 'd', 'at', 'positions', 'schedule'];
  */
 function changedKeys(ui, { before, after, touched }) {
   const [oldParams, newParams] = [before.scenario, after.scenario].map(parseParams);
-  const [oldControlKeys, newControlKeys] = [before, after].map((parsed) =>
-    ui.controls(parsed).flatMap(({ name, otherKeys = [] }) => [name, ...otherKeys]),
-  );
-  const controlKeys = oldControlKeys.filter((key) => newControlKeys.includes(key));
+  const oldNames = ui.controls(before).map(({ name }) => name);
+  const controlKeys = ui
+    .controls(after)
+    .filter(({ name }) => oldNames.includes(name))
+    .flatMap(({ name, otherKeys = [] }) => [name, ...otherKeys]);
   const skippedKeys = [...UNCOMPARED_KEYS, ...LIST_KEYS, ...controlKeys, ...touched];
   // `power` can also be one number, which belongs to the attacker.
   const isRemovedList = (/** @type {string} */ key) =>

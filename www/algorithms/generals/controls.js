@@ -158,7 +158,7 @@ const treasonControls = (army, { order, faulty }) => [
 const ruleControl = ({ n, m }, { algorithm, values }) => ({
   name: 'rule',
   key: values.rule === 'flat' ? 'rule' : 'm',
-  otherKeys: ['m'],
+  otherKeys: values.rule === 'flat' ? [] : ['m'],
   editKinds: ['offer'],
   widget: 'select',
   label: t('control-rule'),
