@@ -60,7 +60,7 @@ const percent = (fact, scenario, runs) =>
 const succeeds = (scenario) => run(scenario).report.violations.length === 0;
 
 /**
- * Some different ids from `first` to below `n`.
+ * Draws `count` distinct node ids, each at least `first` and less than `n`.
  * @type {(pick: Pick, count: number, n: number, first?: number) => number[]}
  */
 function someOf(pick, count, n, first = 0) {

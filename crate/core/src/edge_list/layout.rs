@@ -19,7 +19,7 @@ const NODE_NAMES: [&str; 10] =
 /// Where the edges of a table are.
 pub(super) struct Layout<'a> {
     pub(super) header: Option<Row<'a>>,
-    /// The name of each column in lower case, if there is a header. That of an index is empty.
+    /// The name of each column in lower case, if there is a header. An index has an empty name.
     pub(super) names: Vec<String>,
     /// The columns of the two nodes, from 0 and in ascending order.
     pub(super) columns: [usize; 2],

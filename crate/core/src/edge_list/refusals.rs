@@ -26,7 +26,7 @@ const SIGNATURES: &[(&str, &str)] = &[
 const ATTRIBUTE_NAMES: [&str; 7] = ["weight", "time", "timestamp", "date", "year", "type", "label"];
 /// Names of a column that may have weights. pandas calls a third column without a name `2`.
 const WEIGHT_NAMES: [&str; 4] = ["", "weight", "w", "2"];
-/// Fewer rows than this have a pattern, such as a column without repeats, too often by chance.
+/// A pattern, such as a column without repeats, needs this many rows. In fewer, it may be chance.
 pub(super) const PATTERN_ROWS_MIN: usize = 3;
 /// An edge without a header rarely has more fields than two nodes, a weight and a time.
 const USUAL_WIDTH_MAX: usize = 4;
@@ -47,7 +47,8 @@ pub(super) fn check_signature(number: usize, text: &str) -> Result<(), EdgeListE
 /// Refuses a table without named columns that is a matrix, begins with its size, or has a row with
 /// one field. `rows` is not empty.
 pub(super) fn check_shape(rows: &[Row]) -> Result<(), EdgeListError> {
-    let (first, body) = (rows[0], &rows[1..]);
+    let first = rows[0];
+    let body = &rows[1..];
     let last_names = first.fields.iter().rev().take(body.len()).rev().copied();
     let is_labelled_matrix = body.len() > 1
         && !(first.fields.len() > body.len() && is_number(first.field(0)))
