@@ -309,7 +309,7 @@ story-lottery = Der Zufall entscheidet, wer den nächsten Block schürft, und di
     .pool =
         { story-lottery.power } Er ist ein Pool ({ $nodes }), in dem { $node } für alle schürft.
     .luck = Auch wenn alle Annahmen gelten, kann eine Minderheit ein solches Rennen mit Glück gewinnen.
-    .threat = Ein Angreifer hat eine längere Kette. Veröffentlicht würde sie öffentliche Blöcke ersetzen.
+    .threat = Gäbe ein Angreifer seine längere Kette bekannt, würde sie öffentliche Blöcke ersetzen.
     .never = Ein solcher Angreifer veröffentlicht nie einen Block.
 story-status =
     Die längste öffentliche Kette hat { $height ->
