@@ -128,7 +128,7 @@ const treasonControls = (army, { order, faulty }) => [
   },
   {
     name: 'commander',
-    otherKeys: ['order'],
+    otherKeys: faulty.includes(COMMANDER) ? [] : ['order'],
     editKinds: [...ROLE_EDITS, 'order'],
     widget: 'select',
     label: t('control-commander'),

@@ -127,11 +127,13 @@ export function createCheckerCommands(
       check: { report },
     } = state();
     const before = preview?.parsed;
-    const text = withoutParams(found, SEARCH_KEYS);
-    const { parsed: after } = await pool.request({ parse: { text, file: true } });
-    if (!ui || !before || !after || !report || state().opened !== opened) return false;
+    const parse = async (/** @type {string} */ text) =>
+      (await pool.request({ parse: { text, file: true } })).parsed;
     // The search draws the commander's order from the seed, so another seed would change it.
-    const scenario = withParams(text, { order: after.order === 'r' ? 'retreat' : null });
+    const order = (await parse(found))?.order === 'r' ? 'retreat' : null;
+    const scenario = withParams(withoutParams(found, SEARCH_KEYS), { order });
+    const after = await parse(scenario);
+    if (!ui || !before || !after || !report || state().opened !== opened) return false;
     set({ report: { ...report, scenario } });
     const notice = sideEffectNotice(ui, { before, after, touched: ['seed'] });
     return openRun(scenario, { ...OPEN_OPTIONS, notice });
