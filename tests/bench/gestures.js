@@ -25,7 +25,7 @@ function timeNextClick() {
  * @param {string} url
  */
 async function visit(page, url) {
-  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto(`${url}#v=2&alg=om&n=7&faulty=0,6&at=1000s`);
   await stageOf(page).click({ position: await positionOf(page, 2) });
   const position = await positionOf(page, 'lie-0-2-round-1');

@@ -57,7 +57,7 @@ test('a file can be dropped anywhere and opens, unless it is too large', async (
 for (const [width, height, target] of [
   [1024, 768, 32],
   [720, 600, 32],
-  [390, 844, 32],
+  [390, 664, 32],
   [320, 640, 32],
 ]) {
   test(`the header fits ${width} px, also in German`, async ({ page }) => {
@@ -120,7 +120,7 @@ test('in forced colours all information is there', async ({ page }) => {
 });
 
 test.describe('on a touch screen', () => {
-  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 844 } });
+  test.use({ hasTouch: true, isMobile: true, viewport: { width: 390, height: 664 } });
 
   test('every control is at least 44 pixels large', async ({ page }) => {
     await open(page, `./?touch#${FOUR}`);

@@ -44,7 +44,7 @@ test('its link reopens both runs at the same moment, also on a phone and in a fr
   const frame = await page.locator('#embed-code').inputValue();
 
   const other = await context.newPage();
-  await other.setViewportSize({ width: 390, height: 844 });
+  await other.setViewportSize({ width: 390, height: 664 });
   await other.goto(link);
   expect(await shownIn(other)).toEqual(shown);
   await expectBothInSight(other);

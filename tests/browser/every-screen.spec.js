@@ -1,10 +1,10 @@
 // Each step of the lessons on the three algorithms, and each link of the lecture outlines, has its
-// subject and its task in view, and no text is cut off or overprinted. TEST_LEVEL=long visits them all.
-// With SCREENSHOTS=folder, each screen is also saved there, for a person to look at.
+// subject, its task and all answers in view, and no text is cut off or overprinted.
+// TEST_LEVEL=long visits them all. With SCREENSHOTS=folder, each screen is also saved there.
 
 import { readOutlines } from '../../www/build/decks.js';
 import { guide } from '../../www/build/guides.js';
-import { lessonOf } from '../page/support/lessons.js';
+import { lessonOf, MAIN_LESSONS } from '../page/support/lessons.js';
 import { IS_LONG } from '../page/support/level.js';
 import { troubles } from './support/covered-texts.js';
 import { outOfView } from './support/out-of-view.js';
@@ -14,21 +14,15 @@ import { expect, test } from './support/test.js';
 /** @import { Frame, Page } from '@playwright/test' */
 /** @import { Step } from '../../www/lessons/parse.js' */
 
-const LESSONS = [
-  'three-generals',
-  'oral-messages',
-  'signed-messages',
-  'neighbours',
-  'lottery',
-  'attacks',
-];
 /** An inbox, three worlds, a tree, two charts, the execution graph and the blocks. */
 const SAMPLE = /three-generals\.[13]|oral-messages\.2|attacks\.3|sample=3|view=(diagram|blocks)/;
 const PROJECTOR = { viewport: { width: 1920, height: 1080 } };
+const LAPTOP = { viewport: { width: 1280, height: 600 } };
 const SCREENS = {
   phone: PHONE,
   'German phone': { ...PHONE, locale: 'de' },
-  laptop: { viewport: { width: 1366, height: 768 } },
+  laptop: LAPTOP,
+  ...(IS_LONG && { 'German laptop': { ...LAPTOP, locale: 'de' } }),
   projector: PROJECTOR,
 };
 /** @type {Record<string, string>} */
@@ -47,7 +41,8 @@ const PARTS = [
   '.same-inboxes',
   '.runs-legend',
 ];
-const FIRST_CONTROL = '#lesson :is(.answer, .stepper, .number-answer, .winners button)';
+const CONTROLS = '#lesson :is(.answers, .stepper, .number-answer, .winners .buttons)';
+const STAGE_HEIGHT_MIN = 260;
 
 /**
  * @param {Frame} frame
@@ -103,13 +98,16 @@ async function auditStep(frame, step, label = '') {
   const subject = subjectOf(step, isPhone);
   const hasTask = Boolean(question ?? goal ?? trial);
   const hasControl = question || trial || goal?.settings.length || show.parts.includes('winners');
-  if (!isPhone) await expect(frame.locator('#lesson h2')).toHaveText(heading);
+  const isEnglish = await frame.evaluate(() => navigator.language !== 'de');
+  if (isEnglish) await expect(frame.locator('#lesson h2')).toHaveText(heading);
   await audit(frame, `${label} 1 start`, [
     // Another view could give the answer away.
     ...(question && show.view !== 'stage' ? [SUBJECT_BY_VIEW.stage] : subject),
     hasTask ? '.lesson-question' : '.lesson-text p',
-    ...(hasControl && !goal?.against ? [FIRST_CONTROL] : []),
+    ...(hasControl && !goal?.against ? [CONTROLS] : []),
   ]);
+  const stageHeight = await frame.locator('#stage').evaluate((el) => el.clientHeight);
+  expect.soft(stageHeight, label).toBeGreaterThanOrEqual(STAGE_HEIGHT_MIN);
   await frame.waitForFunction(pressUntilDone, null, { polling: 300 });
   // One can scroll through an explanation on a phone, but not with a clicker.
   const outcome = hasTask ? [isPhone ? '.outcome-head' : '.outcome'] : [];
@@ -164,7 +162,9 @@ async function visit(page, fragment) {
 test.describe.configure({ mode: 'parallel' });
 
 const isVisited = (/** @type {string} */ address) => IS_LONG || SAMPLE.test(address);
-const steps = LESSONS.flatMap((name) => lessonOf(name).steps.map((_, i) => `${name}.${i + 1}`));
+const steps = MAIN_LESSONS.flatMap((name) =>
+  lessonOf(name).steps.map((_, i) => `${name}.${i + 1}`),
+);
 
 for (const [screen, options] of Object.entries(SCREENS)) {
   test.describe(`on a ${screen}`, () => {

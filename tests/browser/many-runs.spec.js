@@ -77,7 +77,7 @@ test('the sweep can be stopped, started again, and changed', async ({ page }) =>
 });
 
 test('at 320 px the chart has room, and its cells can be touched', async ({ page }) => {
-  await page.setViewportSize({ width: 320, height: 844 });
+  await page.setViewportSize({ width: 320, height: 664 });
   await page.goto(`./${GENERALS}`);
   await isIn(page, 'done');
   expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBeLessThanOrEqual(320);

@@ -13,7 +13,7 @@ import { UNSENT } from '../page/support/pictures.js';
 const SCREENS = [
   [1440, 900],
   [1024, 768],
-  [390, 844],
+  [390, 664],
   [390, 664],
   [720, 600],
   [740, 330],

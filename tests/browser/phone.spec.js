@@ -21,8 +21,8 @@ const SCREENS = [
   { width: 320, height: 568 },
   { width: 360, height: 740 },
   { width: 375, height: 667 },
-  { width: 390, height: 844 },
-  { width: 500, height: 844 },
+  { width: 390, height: 664 },
+  { width: 500, height: 664 },
   { width: 720, height: 480 },
 ];
 

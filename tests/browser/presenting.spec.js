@@ -135,13 +135,13 @@ test('an enlarged execution graph fills its room, and a click finds its square',
 });
 
 test('text and pictures follow the font size of the browser', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.setViewportSize({ width: 1280, height: 600 });
   const browser = await page.context().newCDPSession(page);
   await browser.send('Page.setFontSizes', { fontSizes: { standard: 24 } });
   await page.goto(`./#view=spacetime&${GENERALS}`);
   await page.locator('[data-until]').waitFor();
   await expect.poll(async () => (await sizesIn(page)).smallest.size).toBeGreaterThan(17.9);
-  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(1366);
+  expect(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(1280);
 });
 
 for (const viewport of [
@@ -200,7 +200,7 @@ test('Page Down in the speaker view leads through a frame, and then turns the sl
 });
 
 test('no focused control takes the keys of a presenter @firefox', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 600 });
+  await page.setViewportSize({ width: 1280, height: 600 });
   const track = page.locator('.track');
   for (const run of [GENERALS, RUNS[1], RUNS[3]]) {
     await page.goto('about:blank');

@@ -16,7 +16,7 @@ import { load } from '../page/support/store.js';
 const SCREENS = [
   { width: 1440, height: 900 },
   { width: 1024, height: 768 },
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
   { width: 740, height: 330 },
 ];
 /** The first four are one of each family. */

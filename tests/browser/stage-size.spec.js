@@ -7,9 +7,9 @@ import { expect, test } from './support/test.js';
 const WINDOWS = {
   full: [
     [1440, 900, 0.65],
-    [1366, 768, 0.65],
+    [1280, 600, 0.65],
     [1024, 768, 0.65],
-    [390, 844, 0.55],
+    [390, 664, 0.55],
     [740, 330, 0.75],
   ],
   basic: [
@@ -58,8 +58,8 @@ for (const [controls, windows] of Object.entries(WINDOWS)) {
   });
 }
 
-test('at 1366 x 768 no menu of Neighbours is cut off', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
+test('at 1280 x 600 no menu of Neighbours is cut off', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto('./#v=2&alg=neighbours&n=25&t=5&values=4&graph=random');
   await page.locator('[data-fonts] [data-digest]').waitFor();
   await expect(page.locator('[data-action=another-run]')).toBeInViewport({ ratio: 1 });
@@ -74,7 +74,7 @@ test('at 1366 x 768 no menu of Neighbours is cut off', async ({ page }) => {
 });
 
 test.describe('on a phone', () => {
-  test.use({ viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true });
+  test.use({ viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true });
 
   for (const lang of ['en', 'de']) {
     test(`no control or action needs scrolling, and the tabs are in sight: ${lang}`, async ({
@@ -104,10 +104,10 @@ test.describe('on a phone', () => {
   }
 });
 
-test('at 1366 x 768, Details shows the decision and the root of the tree without scrolling', async ({
+test('at 1280 x 600, Details shows the decision and the root of the tree without scrolling', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.setViewportSize({ width: 1280, height: 600 });
   for (const run of ['n=7&t=2', 'n=10&t=3']) {
     await page.goto('about:blank');
     await page.goto(`./?view=details#v=2&alg=om&${run}&at=100s`);
@@ -119,8 +119,8 @@ test('at 1366 x 768, Details shows the decision and the root of the tree without
   }
 });
 
-test('at 1366 x 768 the badges keep their names, also beside Undo', async ({ page }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
+test('at 1280 x 600 the badges keep their names, also beside Undo', async ({ page }) => {
+  await page.setViewportSize({ width: 1280, height: 600 });
   for (const lang of ['en', 'de'])
     for (const run of [
       'om&n=4&m=1&faulty=0,3&strategy=equivocate',

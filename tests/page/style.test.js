@@ -1,4 +1,5 @@
-// The style sheets use logical properties: they say start and end, not left and right.
+// The style sheets share a few breakpoints, and use logical properties: they say start and end,
+// not left and right.
 
 import assert from 'node:assert/strict';
 import { readdirSync, readFileSync } from 'node:fs';
@@ -11,13 +12,15 @@ const PHYSICAL = [
   /(?:^|[\s;{])(?:float|text-align)\s*:\s*(?:left|right)/,
 ];
 
+const sheets = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((name) =>
+  name.endsWith('.css'),
+);
+const read = (/** @type {string} */ name) => readFileSync(new URL(name, FOLDER), 'utf8');
+
 test('every style sheet uses logical properties', () => {
-  const sheets = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((name) =>
-    name.endsWith('.css'),
-  );
   assert.ok(sheets.length > 8, 'the style sheets are somewhere else');
   const found = sheets.flatMap((name) =>
-    readFileSync(new URL(name, FOLDER), 'utf8')
+    read(name)
       // Media queries have no logical properties.
       .replace(/@(?:media|container)[^{]*/g, '')
       .split('\n')
@@ -25,4 +28,11 @@ test('every style sheet uses logical properties', () => {
       .map((line) => `${name}: ${line.trim()}`),
   );
   assert.deepEqual(found, []);
+});
+
+test('the size queries use exactly the breakpoints that layout.css explains', () => {
+  const explained = read('style/layout.css').match(/(?<=^ +)\d+(?= px )/gm);
+  const queries = sheets.flatMap((name) => read(name).match(/@(?:media|container)[^{]*/g) ?? []);
+  const used = queries.flatMap((query) => query.match(/[\d.]+(?=px|rem)/g) ?? []);
+  assert.deepEqual(new Set(used), new Set(explained));
 });

@@ -90,7 +90,7 @@ function algorithmNav(current, { openRun }) {
     aria-current=${isShown(algorithm)} @click=${() => isShown(algorithm) || openRun(text)}
     >${MAIN_ALGORITHMS.includes(algorithm) ? t(`header-algorithm.${algorithm}`) : algorithmTitle(algorithm)}</button>`;
   const others = OPENING_EXAMPLES.filter((example) => !isMain(example));
-  const label = html`${isWindowAtLeast(700) ? t(isWindowAtLeast(941) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
+  const label = html`${isWindowAtLeast(700) ? t(isWindowAtLeast(940) ? 'header-others' : 'header-others.short') : nothing}${icons.chevron}`;
   const groups = [...groupBy(others, algorithmGroup)].map(
     ([name, examples]) =>
       html`<h2 class="kicker">${t(`header-group.${name}`)}</h2>${examples.map(algorithmButton)}`,
@@ -154,7 +154,7 @@ function headerTools(state, store, { commands, chooseLanguage, href }) {
       width: 700,
       button: button('own-program', t('header-open.ownProgram'), writeProgram, 'ghost'),
     },
-    { width: 500, button: dialogButton('share', isWindowAtLeast(500) ? 'primary' : 'ghost') },
+    { width: 560, button: dialogButton('share', isWindowAtLeast(560) ? 'primary' : 'ghost') },
   ];
   const buttonsFor = (/** @type {boolean} */ inRow) =>
     buttons.map((item) => (isWindowAtLeast(item.width) === inRow ? item.button : nothing));

@@ -5,7 +5,7 @@ import { html, nothing } from 'lit';
 import { t } from '../i18n/index.js';
 import * as icons from '../ui/icons.js';
 import { defineView, switchView } from '../ui/view.js';
-import { activeView, algorithmDiagram, TABS, VIEWS, viewTitle } from '../views/index.js';
+import { activeView, algorithmDiagram, TABS, titleKey, VIEWS, viewTitle } from '../views/index.js';
 
 /** @import { Store } from '../store/store.js' */
 /** @import { View } from '../store/algorithm-ui.js' */
@@ -46,7 +46,7 @@ function tabList(store, active) {
     ${TABS.map(
       (tab) => html`<button role="tab" id="tab-${tab}" aria-controls="tab-panel"
         aria-selected=${tab === active} tabindex=${tab === active ? 0 : -1}
-        @click=${() => openTab(tab)}>${t(`tab-${tab}`)}</button>`,
+        @click=${() => openTab(tab)}>${t(`tab-${titleKey(store.state(), tab)}`)}</button>`,
     )}</div>`;
 }
 

@@ -1,6 +1,5 @@
 ## What the page says around a lesson. The lessons themselves are in content/.
 
-lesson-intro = Jede Lektion hat wenige kurze Schritte. Du siehst zu, rätst und probierst aus.
 lesson-course =
     .generals = Die byzantinischen Generäle
     .votes = Mehrheiten
@@ -10,16 +9,13 @@ lesson-course =
 lesson-step = Schritt { $step } von { $steps }
 lesson-finished = Abgeschlossen
 lesson-close = Lektion schließen
-lesson-choose = Wähle eine Antwort. Dann läuft die Animation.
-lesson-number = Gib eine Zahl ein. Dann läuft die Animation.
+lesson-number = Eine Zahl
     .hint = Eine Zahl wie 1200 oder 0,25, ohne Einheit
     .send = Antworten
-    .right = Die Antwort ist { $number }.
-lesson-your-guess = deine Antwort
+lesson-your-guess = Dein Tipp
 lesson-watch = Sieh zu, was geschieht.
 lesson-to-end = Zum Ende springen
 lesson-right = Richtig
-lesson-wrong = Deine Antwort war falsch
 lesson-less = Eins weniger
 lesson-more = Eins mehr
 lesson-reached = Ziel erreicht
@@ -42,7 +38,7 @@ lesson-skip = Überspringen
 lesson-next-lesson = Nächste Lektion
 lesson-own-lesson = Eine eigene Lektion
 lesson-cannot-open = Diese Lektion hat Fehler. Behebe sie und öffne sie noch einmal.
-lesson-answer-is = Die Antwort
+lesson-answer-is = Die richtige Antwort
 
 lesson-lies-list = Deine Nachrichten als Liste
 lesson-lies-count = Deine Lügen: { $lies }.
@@ -52,10 +48,13 @@ lesson-lies-count = Deine Lügen: { $lies }.
 lesson-beside = Neben der Animation
 lesson-picture = Bild
     .stage = Lauf
-lesson-right-answer = die richtige Antwort
 lesson-trial = Du hast alle ausprobiert
-    .fails = versagt
-    .works = funktioniert
+    .result =
+        { $count ->
+            [0] funktioniert in jeder Welt
+            [one] versagt in Welt { $worlds }
+           *[other] versagt in den Welten { $worlds }
+        }
 
 lesson-problem-value = „{ $got }“ ist bei { $name } nicht möglich. Erlaubt: { $allowed }.
 lesson-problem-remark = Diese Anmerkung hat { $got } Zeichen. Erlaubt: 1 bis { $most }.

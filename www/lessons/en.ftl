@@ -1,6 +1,5 @@
 ## What the page says around a lesson. The lessons themselves are in content/.
 
-lesson-intro = Each lesson has a few short steps. You watch, guess and try.
 lesson-course =
     .generals = The Byzantine generals
     .votes = Majorities
@@ -10,16 +9,13 @@ lesson-course =
 lesson-step = Step { $step } of { $steps }
 lesson-finished = Finished
 lesson-close = Close the lesson
-lesson-choose = Choose an answer. Then the run plays.
-lesson-number = Enter a number. Then the run plays.
+lesson-number = A number
     .hint = A number such as 1200 or 0.25, without a unit
     .send = Answer
-    .right = The answer is { $number }.
-lesson-your-guess = your guess
+lesson-your-guess = Your guess
 lesson-watch = Watch what happens.
 lesson-to-end = Go to the end
 lesson-right = Correct
-lesson-wrong = Your guess was wrong
 lesson-less = One less
 lesson-more = One more
 lesson-reached = Goal reached
@@ -42,7 +38,7 @@ lesson-skip = Skip
 lesson-next-lesson = Next lesson
 lesson-own-lesson = A lesson of your own
 lesson-cannot-open = This lesson has mistakes. Correct them, and open it again.
-lesson-answer-is = The answer
+lesson-answer-is = The right answer
 
 lesson-lies-list = Your messages as a list
 lesson-lies-count = Your lies: { $lies }.
@@ -52,10 +48,13 @@ lesson-lies-count = Your lies: { $lies }.
 lesson-beside = Beside the animation
 lesson-picture = Picture
     .stage = Run
-lesson-right-answer = the correct answer
 lesson-trial = You have tried them all
-    .fails = fails
-    .works = works
+    .result =
+        { $count ->
+            [0] works in every world
+            [one] fails in world { $worlds }
+           *[other] fails in worlds { $worlds }
+        }
 
 lesson-problem-value = { $name } cannot have “{ $got }”. Allowed: { $allowed }.
 lesson-problem-remark = This remark has { $got } characters. Allowed: 1 to { $most }.

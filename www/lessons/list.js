@@ -87,9 +87,8 @@ export async function lessonList(progress, open) {
         <span class="quiet small">${summary}</span>
         ${state ? html`<span class="quiet small">${state}</span>` : null}</span></button></li>`;
   };
-  return html`<p class="quiet">${t('lesson-intro')}</p>
-    ${Object.entries(COURSES).map(
-      ([course, names]) => html`<h3>${t(`lesson-course.${course}`)}</h3>
-        <ol class="lesson-list">${names.map(card)}</ol>`,
-    )}`;
+  return Object.entries(COURSES).map(
+    ([course, names]) => html`<h3>${t(`lesson-course.${course}`)}</h3>
+      <ol class="lesson-list">${names.map(card)}</ol>`,
+  );
 }

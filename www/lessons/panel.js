@@ -96,14 +96,9 @@ function lessonHeader({ step }, title, steps, control) {
 function guessButton({ value, label }, { guess, phase, answer }, control) {
   const isChosen = value === guess;
   const isRight = phase === 'done' && value === answer;
-  const note = isChosen ? t('lesson-your-guess') : isRight && t('lesson-right-answer');
-  const hint = note
-    ? html`<small>${isRight ? icons.verdict.held : nothing}${note}</small>`
-    : nothing;
+  const note = isRight ? t('lesson-right') : isChosen ? t('lesson-your-guess') : '';
   const state = { value, isChosen, isRight, disabled: phase !== 'asking' && !isChosen };
-  return answerButton(html`<span>${renderMarkdown(label)}</span>${hint}`, state, () =>
-    control.answer(value),
-  );
+  return answerButton(label, { ...state, note }, () => control.answer(value));
 }
 
 /**
@@ -116,7 +111,8 @@ function numberField({ name, step, guess, phase }, control) {
     `${name} ${step}`,
     html`<form class="number-answer" @submit=${submit}>
     <input class="field" name="number" required pattern=${NUMBER_PATTERN} autocomplete="off"
-      aria-labelledby="lesson-question" title=${t('lesson-number.hint')} .value=${guess ?? ''}
+      aria-labelledby="lesson-question" placeholder=${t('lesson-number')}
+      title=${t('lesson-number.hint')} .value=${guess ?? ''}
       ?readonly=${phase !== 'asking'} @input=${withInputValue(control.typeGuess)}>
     <button class="primary" data-action="answer-number" ?disabled=${phase !== 'asking'}
       >${t('lesson-number.send')}</button></form>`,
@@ -132,11 +128,11 @@ function correctNumberText({ tolerance }, answer) {
   const [number, margin] = [Number(answer), tolerance].map((value) =>
     formatNumber(value, { maximumFractionDigits: 15, useGrouping: false }),
   );
-  return t('lesson-number.right', { number: tolerance > 0 ? `${number} ± ${margin}` : number });
+  return tolerance > 0 ? `${number} ± ${margin}` : number;
 }
 
 /**
- * Renders whether the guess was right, and the explanation, after the run has shown the answer.
+ * Renders the correct answer and the explanation, after the run has shown the answer.
  * @param {Question} question
  * @param {LessonState} lesson
  */
@@ -146,11 +142,13 @@ function answerFeedback(question, { guess, answer }) {
     ...(chosenAnswer?.explanation ?? []),
     ...question.explanation,
   ]);
-  const label = html`<p><b>${question.answers.length > 0 ? renderMarkdown(chosenAnswer?.label ?? []) : correctNumberText(question, answer)}</b></p>`;
-  if (guess === null) return taskFeedback(true, t('lesson-answer-is'), [label, explanation]);
-  const isRight = isCorrectAnswer(question, guess, answer);
-  const body = chosenAnswer ? explanation : [label, explanation];
-  return taskFeedback(isRight, t(isRight ? 'lesson-right' : 'lesson-wrong'), body);
+  const correctChoice = question.answers.find(({ value }) => value === answer);
+  const label = correctChoice
+    ? renderMarkdown(correctChoice.label)
+    : correctNumberText(question, answer);
+  const isRight = guess !== null && isCorrectAnswer(question, guess, answer);
+  const heading = html`${t(isRight ? 'lesson-right' : 'lesson-answer-is')}: ${label}`;
+  return taskFeedback(isRight, heading, explanation);
 }
 
 const waitingNote = () => html`<p class="quiet" data-waiting>${t('lesson-waiting')}</p>`;
@@ -179,7 +177,6 @@ function watchPart(store) {
 function questionPart(question, lesson, control, store) {
   const { phase } = lesson;
   const hasChoices = question.answers.length > 0;
-  const hint = hasChoices ? t('lesson-choose') : t('lesson-number');
   return html`<div class="lesson-question" id="lesson-question">${renderMarkdown(question.text)}</div>
     ${
       hasChoices
@@ -188,7 +185,6 @@ function questionPart(question, lesson, control, store) {
           )}</ul>`
         : numberField(lesson, control)
     }
-    ${phase === 'asking' && !stepShowsPart({ lesson }, 'chart') ? html`<p class="quiet small">${hint}</p>` : nothing}
     ${phase === 'playing' ? watchPart(store) : nothing}
     <div role="status">${phase === 'done' ? answerFeedback(question, lesson) : lesson.problem}</div>`;
 }
@@ -226,10 +222,8 @@ function stepper({ key, range, label }, current, control) {
  */
 const choices = ({ key, choices: all }, current, control) =>
   html`<ul class="answers">${all.map(({ value, label }) =>
-    answerButton(
-      html`<span>${renderMarkdown(label)}</span>`,
-      { value: `${key}=${value}`, isChosen: value === current },
-      () => control.change({ [key]: value }),
+    answerButton(label, { value: `${key}=${value}`, isChosen: value === current }, () =>
+      control.change({ [key]: value }),
     ),
   )}</ul>`;
 
@@ -246,7 +240,7 @@ function goalStatus({ successText, tries }, { phase, problem, answer, attempts }
   const advice = tries
     ? t('lesson-tries', { count: tries - attempts.length })
     : t('lesson-not-yet');
-  return html`<p class="outcome" data-wrong>${problem || advice}</p>`;
+  return html`<p class="outcome">${problem || advice}</p>`;
 }
 
 /**
@@ -276,8 +270,8 @@ function goalPart(goal, store, lesson, control, tools) {
 }
 
 /**
- * Renders a lesson task in which the user tries several choices on side-by-side runs: a row for
- * each choice, with its button and its result in each run. The latest result appears only when its
+ * Renders a lesson task in which the user tries several choices on side-by-side runs: a button for
+ * each choice, which names the runs in which it fails. The latest result appears only when its
  * runs have played to the end.
  * @param {Trial} trial
  * @param {Store} store
@@ -285,30 +279,25 @@ function goalPart(goal, store, lesson, control, tools) {
  * @param {LessonController} control
  */
 function trialPart({ text, choices: all, successText }, store, lesson, control) {
-  const { attempts, guess, phase, show } = lesson;
+  const { attempts, guess, phase } = lesson;
   const isPlaying = attempts.at(-1)?.value === guess && !hasEnded(store.state());
-  const row = (/** @type {Choice} */ choice) => {
+  const choiceButton = (/** @type {Choice} */ choice) => {
     const { value, label } = choice;
     const isKnown = value !== guess || hasEnded(store.state());
     const fails = isKnown
       ? attempts.find((attempt) => attempt.value === value)?.failedByRun
       : undefined;
-    const results = show.worlds.map((_, world) => {
-      if (!fails) return html`<td></td>`;
-      return fails[world]
-        ? html`<td><b class="trial-fails">${t('lesson-trial.fails')}</b></td>`
-        : html`<td>${icons.verdict.held}<span class="unseen">${t('lesson-trial.works')}</span></td>`;
-    });
-
-    return html`<tr><th scope="row"><button class="answer"
-      data-answer=${value} aria-pressed=${value === guess}
-      @click=${() => control.attempt(choice)}>${renderMarkdown(label)}</button></th>${results}</tr>`;
+    const worlds = fails?.flatMap((hasFailed, i) => (hasFailed ? i + 1 : []));
+    const note =
+      worlds &&
+      html`<span class=${worlds.length > 0 ? 'lie' : ''}
+      >${t('lesson-trial.result', { count: worlds.length, worlds: worlds.join(', ') })}</span>`;
+    return answerButton(label, { value, isChosen: value === guess, note }, () =>
+      control.attempt(choice),
+    );
   };
   return html`<div class="lesson-question" id="lesson-question">${renderMarkdown(text)}</div>
-    <table class="trial" aria-labelledby="lesson-question">
-      <thead><tr><td></td>${show.worlds.map(
-        (_, i) => html`<th scope="col">${t('worlds-number', { world: i + 1 })}</th>`,
-      )}</tr></thead><tbody>${all.map(row)}</tbody></table>
+    <ul class="answers trial" aria-labelledby="lesson-question">${all.map(choiceButton)}</ul>
     ${isPlaying ? watchPart(store) : nothing}
     <div role="status">${
       phase === 'done'
@@ -371,13 +360,17 @@ export const mount = defineView(({ el, store }, control) => {
   const lies = createLieButtons(store, control);
   const actions = document.createElement('div');
   const unmountActions = lessonButtons(actions, store, control.commands);
+  const footerObserver = new IntersectionObserver(
+    (entries) => el.toggleAttribute('data-more', Number(entries.at(-1)?.intersectionRatio) < 0.6),
+    { root: el, threshold: 0.6 },
+  );
   const template = (/** @type {State} */ state) => {
     const { lesson } = state;
     const text = control.lesson();
     if (lesson && lesson.problems.length > 0) {
       return html`<div class="lesson-inner">${lessonHeader(lesson, t('lesson-own-lesson'), 0, control)}
         <p class="lesson-text" role="alert">${t('lesson-cannot-open')}</p>
-        ${problemList(lesson.problems)}</div>`;
+        ${problemList(lesson.problems)}<footer></footer></div>`;
     }
     if (!lesson || !text) return nothing;
     const step = text.steps[lesson.step];
@@ -404,6 +397,9 @@ export const mount = defineView(({ el, store }, control) => {
     render: template,
     dispose: unmountActions,
     updated: ({ lesson }, before) => {
+      const footer = el.querySelector('footer');
+      footerObserver.disconnect();
+      if (footer) footerObserver.observe(footer);
       const step = lesson ? `${lesson.name} ${lesson.step}` : '';
       // When the step changes, move the focus to the new heading, but not when the lesson first
       // opens.

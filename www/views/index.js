@@ -94,9 +94,17 @@ export const VIEW_NAMES = ['stage', ...Object.keys(VIEWS)];
 export const activeView = ({ view }) => (Object.hasOwn(VIEWS, view) ? view : 'story');
 
 /**
+ * The name under which a tab or view is translated. A built-in algorithm has no code to show.
+ * @param {Pick<State, 'preview'>} state
+ * @param {string} name
+ */
+export const titleKey = (state, name) =>
+  name === 'code' && !programSource(state) ? 'algorithm' : name;
+
+/**
  * The translated title of a view.
  * @param {Pick<State, 'preview'>} state
  * @param {string} name
  */
-export const viewTitle = ({ preview }, name) =>
-  tFor(preview?.parsed ?? { family: '' }, `view-${name}`);
+export const viewTitle = (state, name) =>
+  tFor(state.preview?.parsed ?? { family: '' }, `view-${titleKey(state, name)}`);

@@ -83,7 +83,7 @@ test('an offline node is marked, and the end has its sentence', async ({ page })
 });
 
 test('on a phone nothing of a network is wider than the screen', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto(`./#${CRASHES}&at=2s`);
   await expect(page.locator('[data-digest]').first()).toBeVisible();
   const beside = await page.evaluate(

@@ -172,7 +172,7 @@ test('one click lets an algorithm decide a contested payment, and there is a way
 });
 
 test('the table scrolls in itself alone, and axe finds nothing', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await open(page, 'v=2&alg=gossip&n=7&client=conflicting&payments=3', 'diagram');
   await seek(page, 0.9);
   const wide = () =>

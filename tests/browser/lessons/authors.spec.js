@@ -143,7 +143,7 @@ test('given answers are asked and explained', async ({ page }) => {
   await page.getByRole('button', { name: 'Three are enough' }).click();
   await page.locator('[data-action=to-end]').click();
   await expect(outcome).toHaveText(
-    /Your guess was wrong\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./,
+    /The right answer: Four are enough\s*Not against a traitor\.\s*3 × 1 \+ 1 is 4\./,
   );
   await expect(page.locator('[data-right]')).toContainText('Four are enough');
   await next.click();
@@ -155,5 +155,5 @@ test('given answers are asked and explained', async ({ page }) => {
     await number.press('Enter');
   }
   await page.locator('[data-action=to-end]').click();
-  await expect(outcome).toHaveText(/Correct\s*The answer is 0\.3 ± 0\.1\.\s*One of three\./);
+  await expect(outcome).toHaveText(/Correct: 0\.3 ± 0\.1\s*One of three\./);
 });

@@ -44,8 +44,8 @@ test('on the first visit the reader guesses, and only then sees the run and its 
   await expect.poll(() => playhead(page)).toBeGreaterThan(0);
   await expect(lesson.getByText('enough for a tie')).toBeHidden();
   await toEnd(page);
-  await expect(outcomeOf(page)).toContainText('Your guess was wrong');
-  await expect(lesson.locator('[data-answer=r]')).toContainText('the correct answer');
+  await expect(outcomeOf(page)).toContainText('The right answer: It retreats');
+  await expect(lesson.locator('[data-answer=r]')).toContainText('Correct');
   await expect(outcomeOf(page)).toContainText('One lie is enough for a tie');
 });
 
@@ -146,7 +146,7 @@ test('when a lesson closes, its run stays on the page, and the lesson does not r
 
 for (const [width, height] of [
   [320, 640],
-  [390, 844],
+  [360, 560],
 ]) {
   test(`at ${width} px the question and the run are both visible`, async ({ page }) => {
     await page.setViewportSize({ width, height });
@@ -163,7 +163,7 @@ for (const [width, height] of [
 }
 
 test('on a phone, the next step begins with its heading in sight', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./?first');
   await lessonOf(page).getByRole('button', { name: 'It retreats' }).click();
   await toEnd(page);
@@ -195,7 +195,7 @@ for (const [step, steps, text] of /** @type {const} */ ([
 }
 
 test('on a small screen, the run of a goal can be played and paused', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#lesson=three-generals.4');
   await page.locator('[data-digest]').first().waitFor({ state: 'attached' });
   const button = (/** @type {string} */ name) => page.getByRole('button', { name, exact: true });

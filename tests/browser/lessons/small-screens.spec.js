@@ -9,7 +9,7 @@ import { expect, test } from '../support/test.js';
 
 const LESSONS = new URL('../../../www/lessons/content/en/', import.meta.url);
 const PHONES = [
-  { width: 390, height: 844 },
+  { width: 390, height: 664 },
   { width: 740, height: 330 },
 ];
 /** A run with an inbox, two worlds, three worlds, a run with a toolbar, and blocks. */
@@ -33,7 +33,7 @@ function stepsOf(file) {
 
 for (const [width, height] of [
   [1024, 768],
-  [390, 844],
+  [390, 664],
 ]) {
   test(`at ${width} x ${height} the first screen has the question and its answers`, async ({
     page,
@@ -96,6 +96,66 @@ for (const screen of PHONES) {
     }
   });
 }
+
+/** A question, a goal, a trial, a long text and a program. */
+const SCROLL_SAMPLE = [
+  'three-generals.1',
+  'attacks.1',
+  'three-generals.3',
+  'paxos.1',
+  'own-rule.2',
+];
+
+for (const screen of [PHONES[0], { width: 360, height: 560 }]) {
+  test(`at ${screen.width} x ${screen.height} a step shows that there is more, and all of it can be reached`, async ({
+    page,
+  }) => {
+    test.slow(IS_LONG, 'it opens every step of every lesson');
+    await page.setViewportSize(screen);
+    const lesson = page.locator('#lesson');
+    const hasArrow = () =>
+      lesson.evaluate((el) => getComputedStyle(el, '::after').content !== 'none');
+    const isCut = () =>
+      lesson.locator('footer').evaluate((el) => el.getBoundingClientRect().top >= innerHeight);
+    for (const step of IS_LONG ? readdirSync(LESSONS).flatMap(stepsOf) : SCROLL_SAMPLE) {
+      await page.goto('about:blank');
+      await page.goto(`./?lang=de#lesson=${step}`);
+      await page.locator('[data-fonts] [data-digest]').waitFor({ state: 'attached' });
+      await expect.poll(async () => !(await isCut()) || hasArrow(), step).toBe(true);
+      const unreachable = () =>
+        lesson.locator(':is(button, input, summary):visible').evaluateAll((all) =>
+          all.flatMap((el) => {
+            el.scrollIntoView({ block: 'center' });
+            const { x, y, width, height } = el.getBoundingClientRect();
+            return el.contains(document.elementFromPoint(x + width / 2, y + height / 2))
+              ? []
+              : el.outerHTML;
+          }),
+        );
+      await expect.poll(unreachable, step).toEqual([]);
+      await expect.poll(hasArrow, step).toBe(false);
+    }
+  });
+}
+
+test('on a phone, Next follows the three rules of OM(m), and does not cover them', async ({
+  page,
+}) => {
+  await page.setViewportSize(PHONES[0]);
+  await page.goto('./#lesson=oral-messages.2');
+  await page.locator('.answer').first().click();
+  await page.locator('[data-action=to-end]').click();
+  const outcome = page.locator('.outcome');
+  await expect(outcome.locator('li')).toHaveCount(3);
+  const gap = await outcome.evaluate(
+    (el) =>
+      Number(document.querySelector('.lesson-foot')?.getBoundingClientRect().top) -
+      el.getBoundingClientRect().bottom,
+  );
+  expect(gap).toBeGreaterThanOrEqual(0);
+  // The guess was wrong, but the lesson has asked for it.
+  await expect(outcome.locator('.icon')).toHaveCount(0);
+});
 
 /** Answers below a table, answers below a tree, and a stepper. */
 const TASK_SAMPLE = ['three-generals.1', 'oral-messages.2', 'three-generals.4'];

@@ -86,7 +86,7 @@ test('a step shows its view in place of the animation, and hides the program', a
 test('in a frame and on a phone, the worlds and the inbox need no scrolling', async ({ page }) => {
   for (const [address, width, height] of /** @type {const} */ ([
     ['embed.html?controls=basic', 720, 600],
-    ['?lang=de', 390, 844],
+    ['?lang=de', 390, 664],
   ])) {
     await page.setViewportSize({ width, height });
     for (const [step, part] of [
@@ -96,8 +96,8 @@ test('in a frame and on a phone, the worlds and the inbox need no scrolling', as
     ]) {
       await page.goto(`./${address}#lesson=${step}`);
       await page.locator(part).last().waitFor({ state: 'attached' });
-      // A narrow stage shows one world at a time, and a low one either the map or the tree.
-      if (step === 'three-generals.3' || (step === 'oral-messages.2' && height < 760))
+      // A narrow stage shows one world at a time, and either the map or the tree.
+      if (step === 'three-generals.3' || step === 'oral-messages.2')
         await page.locator('.pictures button').last().click();
       await expect(page.locator(part).last()).toBeInViewport({ ratio: 0.99 });
     }
@@ -164,7 +164,7 @@ test('the curve of selfish mining is in view while its question is open', async 
 });
 
 test('a phone shows each of the 26 votes of the simpler rule', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#lesson=oral-messages.4');
   await page.locator('.answer').first().click();
   await expect(page.locator('[data-action=to-end]')).toBeInViewport();

@@ -17,7 +17,7 @@ async function play(page, ...names) {
 
 test.beforeEach(async ({ page }) => {
   await page.emulateMedia({ reducedMotion: 'reduce' });
-  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.setViewportSize({ width: 1280, height: 600 });
 });
 
 test('a miner and its secret chain offer moves, which links keep and undo removes @main', async ({
@@ -54,7 +54,7 @@ test('a publication without a secret chain gets a notice', async ({ page }) => {
 });
 
 test('on a phone, a student publishes too early, undoes that, and wins', async ({ page }) => {
-  await page.setViewportSize({ width: 390, height: 844 });
+  await page.setViewportSize({ width: 390, height: 664 });
   await page.goto('./#lesson=attacks');
   const outcome = page.locator('#lesson .outcome');
   await play(page, 'Miner 2', 'Miner 0', 'Publish');

@@ -91,7 +91,7 @@ test('a long chain shows its progress, and can be stopped and continued', async 
 test('a click on the stage selects a block, which the link and the figure keep', async ({
   page,
 }) => {
-  await page.setViewportSize({ width: 1366, height: 768 });
+  await page.setViewportSize({ width: 1280, height: 600 });
   await page.goto(`./#view=blocks&${FORKS}`);
   await cards(page).first().waitFor();
   const choice = page.getByLabel('Around block');

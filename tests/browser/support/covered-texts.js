@@ -50,10 +50,6 @@ export function troubles() {
           /auto|scroll/.test(style.overflow) ||
           style.clipPath !== 'none';
       }
-      // A lesson's text scrolls behind its opaque buttons.
-      const footer = parent.closest('.lesson')?.querySelector('.lesson-foot');
-      if (footer && !footer.contains(parent))
-        box = shared(box, new DOMRect(0, 0, innerWidth, footer.getBoundingClientRect().top));
       // On a small screen, More controls hides all rows of controls but the first.
       mayBeCut ||= area(box) === 0 && parent.closest('.controls') !== null;
       const text = node.data.trim().slice(0, 40);

@@ -16,10 +16,6 @@ export function outOfView({ required, optional }) {
     const windows = [new DOMRect(0, 0, innerWidth, innerHeight)];
     for (let up = el.parentElement; up && up !== document.body; up = up.parentElement)
       if (getComputedStyle(up).overflow !== 'visible') windows.push(up.getBoundingClientRect());
-    // The buttons of a lesson stick to the bottom, and cover its text.
-    const footer = el.closest('.lesson')?.querySelector('.lesson-foot');
-    if (footer && !footer.contains(el))
-      windows.push(new DOMRect(0, 0, innerWidth, footer.getBoundingClientRect().top));
     const { left, top, right, bottom } = el.getBoundingClientRect();
     return Math.max(
       ...windows.flatMap((box) => [

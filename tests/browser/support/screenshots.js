@@ -12,7 +12,7 @@ import { openShare } from './header.js';
 import { eachView, openView } from './panel.js';
 
 const OUT = new URL('../../../target/looks/', import.meta.url);
-const SCREENS = { desktop: [1440, 900], tablet: [1024, 768], phone: [390, 844] };
+const SCREENS = { desktop: [1440, 900], tablet: [1024, 768], phone: [390, 664] };
 const SCHEMES = /** @type {const} */ (['light', 'dark']);
 /** One run of each kind, and those with the most to draw. */
 const RUNS = [

@@ -3,7 +3,7 @@
 /** @import { Page } from '@playwright/test' */
 /** @import { Point } from '../../../www/draw/pen.js' */
 
-export const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true, isMobile: true };
+export const PHONE = { viewport: { width: 390, height: 664 }, hasTouch: true, isMobile: true };
 
 /** @param {Page} page */
 export const stageOf = (page) => page.locator('.stage-canvas');

@@ -12,7 +12,7 @@ import { range, sum } from 'd3-array';
 import { votesOf } from '../../../www/algorithms/generals/votes.js';
 import { strategiesOf } from '../claims/strategies.js';
 import { ask, run, sample } from '../support/core.js';
-import { lessonText } from '../support/lessons.js';
+import { lessonText, MAIN_LESSONS } from '../support/lessons.js';
 import { byLevel } from '../support/level.js';
 import { chooser } from '../support/random.js';
 import { load } from '../support/store.js';
@@ -33,14 +33,6 @@ import { load } from '../support/store.js';
  * @property {string} [source]
  */
 
-const LESSONS = [
-  'three-generals',
-  'oral-messages',
-  'signed-messages',
-  'neighbours',
-  'lottery',
-  'attacks',
-];
 const TRIES = byLevel(40, 60, 300);
 const FEW_TRIES = byLevel(2, 4, 12);
 const LAMPORT = 'Lamport, Shostak and Pease (1982)';
@@ -620,7 +612,7 @@ function slideSentences() {
 }
 
 test('each general statement is quoted here, and each quotation is still in use', () => {
-  const lines = LESSONS.flatMap((name) => lessonText(name).split('\n'));
+  const lines = MAIN_LESSONS.flatMap((name) => lessonText(name).split('\n'));
   const quoted = [...ENTRIES.flatMap(({ says }) => says), ...DEFINITIONS, ...TOPICS];
   const required = [...lines.flatMap(stressedSentences), ...slideSentences()];
   const all = [...lines.flatMap(sentencesOf), ...required];

@@ -20,3 +20,13 @@ export const lessonText = (name, language = 'en') =>
 
 /** @param {string} name */
 export const lessonOf = (name, language = 'en') => parseLesson(lessonText(name, language));
+
+/** The lessons on the generals, the neighbours and the lottery. */
+export const MAIN_LESSONS = [
+  'three-generals',
+  'oral-messages',
+  'signed-messages',
+  'neighbours',
+  'lottery',
+  'attacks',
+];

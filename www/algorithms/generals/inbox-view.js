@@ -44,26 +44,19 @@ const TEXT_HEIGHT = 170;
 const BESIDE_WIDTH_MIN = 560;
 /** The least height of a stage that has room for an inbox below the map, in px. */
 const STRIP_STAGE_HEIGHT_MIN = 305;
-/** For a tree, the stage must grow, which takes a window of this height, in px. */
-const STRIP_TREE_WINDOW_HEIGHT_MIN = 760;
-/** The height of a tree below the map, in px. */
-const STRIP_TREE_HEIGHT = 160;
 /** Up to this many votes of the flat rule can be listed in place of a tree. */
 const LISTED_VOTES_MAX = 30;
 /** A typical size of the map beside an inbox, in px. */
 const MAP_SIZE = { width: 600, height: 520 };
 
 /**
- * Whether the inbox is a strip below the map.
+ * Whether an inbox without a tree is a strip below the map.
  * @param {HTMLElement} el
- * @param {'table' | 'tree'} kind
  */
-function isStrip(el, kind) {
+function isStrip(el) {
   const stage = el.closest('.stage');
   if (!stage || stage.clientWidth >= BESIDE_WIDTH_MIN * textScale()) return false;
-  return kind === 'tree'
-    ? window.innerHeight >= STRIP_TREE_WINDOW_HEIGHT_MIN * textScale()
-    : stage.clientHeight >= STRIP_STAGE_HEIGHT_MIN * textScale();
+  return stage.clientHeight >= STRIP_STAGE_HEIGHT_MIN * textScale();
 }
 
 /** On which side of the map a camp is, and how far down, in percent. */
@@ -77,7 +70,6 @@ const campPlace = memoizeLast((/** @type {number} */ n, /** @type {number} */ no
  * @param {HTMLElement} el
  */
 function availableTreeHeight(el) {
-  if (isStrip(el, 'tree')) return STRIP_TREE_HEIGHT;
   const stage = el.closest('.stage');
   return stage ? Math.max(110, stage.clientHeight / textScale() - TEXT_HEIGHT) : TREE_HEIGHT;
 }
@@ -231,7 +223,7 @@ export const mount = defineView((host, { commands }) => {
       const { side, top } = campPlace(run.trace.header.n, node);
       // Only lessons show the line with the vote counts and the decision. The tab "Details" already
       // states both in its explanation.
-      return html`<div class="inbox" ?data-deep=${isDeep} ?data-strip=${isStrip(el, isDeep ? 'tree' : 'table')}
+      return html`<div class="inbox" ?data-deep=${isDeep} ?data-strip=${!isDeep && isStrip(el)}
         data-side=${side} .style=${`--camp: ${top}%`} @click=${onClick}
         >${hasBranches(scene) ? branchList(scene, node, chooseBranch) : nothing}${inboxContent(scene, node, tree, availableTreeHeight(el))}
         ${state.lesson ? resultLine(run, state.now, node) : nothing}</div>`;

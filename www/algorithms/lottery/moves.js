@@ -93,7 +93,7 @@ export function winnerButtons(menu) {
     ?.entries(now)
     .some((entry) => entry.isDiverted);
   const advice = isTooEarly
-    ? html`<p class="outcome" data-wrong>${t('winners.diverted')}</p>`
+    ? html`<p class="outcome">${t('winners.diverted')}</p>`
     : html`<p class="quiet small">${t('winners.hint')}</p>`;
   const body = html`<div class="buttons">${miners}</div>
     <div class="buttons">

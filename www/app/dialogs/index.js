@@ -61,8 +61,8 @@ export function mount(el, store, services) {
     lessons: {
       title: t('lesson-title'),
       body: () => html`<div class="dialog-parts" @click=${closeAfterChoice}>
-        <p>${guideLink('tutorial', t('lesson-tutorial'))}</p>
         ${until(services.lessons.list(), nothing)}
+        <p>${guideLink('tutorial', t('lesson-tutorial'))}</p>
         ${until(
           commands.programs().then(({ assignmentList }) => assignmentList(scrollToPanel)),
           nothing,

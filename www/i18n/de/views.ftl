@@ -6,6 +6,8 @@ tab-story = Verlauf
 tab-details = Details
 tab-diagram = Diagramm
 tab-code = Code
+# The same tab for a built-in algorithm, which has a description and no code.
+tab-algorithm = Algorithmus
 tab-many-runs = Viele Läufe
 
 ## The title of each view in views/index.js.
@@ -14,7 +16,8 @@ view-stage = Animation
 view-story = { tab-story }
 view-details = Details
 view-diagram = { tab-diagram }
-view-code = Code
+view-code = { tab-code }
+view-algorithm = { tab-algorithm }
 view-spacetime = Raum-Zeit
 view-many-runs = Viele Läufe
 view-blocks = Blöcke

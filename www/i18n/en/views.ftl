@@ -6,6 +6,8 @@ tab-story = Story
 tab-details = Details
 tab-diagram = Diagram
 tab-code = Code
+# The same tab for a built-in algorithm, which has a description and no code.
+tab-algorithm = Algorithm
 tab-many-runs = Many runs
 
 ## The title of each view in views/index.js.
@@ -14,7 +16,8 @@ view-stage = Animation
 view-story = { tab-story }
 view-details = Details
 view-diagram = { tab-diagram }
-view-code = Code
+view-code = { tab-code }
+view-algorithm = { tab-algorithm }
 view-spacetime = Space-time
 view-many-runs = Many runs
 view-blocks = Blocks
