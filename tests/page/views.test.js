@@ -48,3 +48,10 @@ test('any other name opens Story', () => {
 test('the store has at most 33 fields', () => {
   assert.ok(Object.keys(INITIAL_STATE).length <= 33);
 });
+
+test('only a program has a view that is called Code', () => {
+  const titles = ['om', 'neighbours', 'lottery', 'raft'].map((algorithm) =>
+    viewTitle(storeAt(`v=2&alg=${algorithm}&n=4`).state(), 'code'),
+  );
+  assert.deepEqual(titles, ['Algorithm', 'Algorithm', 'Algorithm', 'Code']);
+});

@@ -1,6 +1,6 @@
 # Check, and “Find a run that fails”. The sentences of a result are in crate/core/translations.
 
-check-find = Einen Lauf finden, der scheitert
+check-find = Fehlschlag suchen
 check-others = Andere fehlerhafte Knoten versuchen
 check-folded = Weitere Schritte, die dazu geführt haben
 check-model-n = Knoten (n)
