@@ -13,21 +13,19 @@ test('the reader tries all four rules by keyboard, and each fails in some world'
   await expect(page.locator('.world')).toHaveCount(3);
   await expect(page.locator('.same-inboxes li')).toHaveCount(0);
   const failures = {
-    'Always retreat': ['fails', 'works', 'works'],
-    'Always attack': ['works', 'works', 'fails'],
-    'Believe the other general': ['fails', 'fails', 'fails'],
-    'Obey the commander': ['works', 'fails', 'works'],
+    'Always retreat': 'fails in world 1',
+    'Always attack': 'fails in world 3',
+    'Believe the other general': 'fails in worlds 1, 2, 3',
+    'Obey the commander': 'fails in world 2',
   };
   for (const [name, results] of Object.entries(failures)) {
     await expect(page.getByText('You have tried them all')).toBeHidden();
     await page.getByRole('button', { name }).press('Enter');
     // On a slow machine the run may have played to its end already, and then the button is gone.
-    const cells = page.getByRole('row', { name }).getByRole('cell');
-    await expect(
-      page.locator('[data-action=to-end]').or(cells.getByText('fails')).first(),
-    ).toBeVisible();
+    const note = page.getByRole('button', { name }).locator('small');
+    await expect(page.locator('[data-action=to-end]').or(note).first()).toBeVisible();
     await page.locator('#timeline [role=slider]').press('End');
-    await expect(cells).toHaveText(results);
+    await expect(note).toHaveText(results);
   }
   await expect(page.getByText('You have tried them all')).toBeVisible();
   await expect(page.locator('.world[data-broken]')).toContainText('The commander lies');
