@@ -270,3 +270,16 @@ test('every choice of the fault model is explained', () => {
     choices.map((id) => id.replace('model', 'meaning')),
   );
 });
+
+for (const [tag, catalog] of catalogs)
+  test(`no translation or lesson in ${tag} assumes a mouse or a finger`, () => {
+    const folder = `lessons/content/${tag}/`;
+    const texts = [
+      ...Array.from(catalog.values(), ({ text }) => text),
+      ...readdirSync(new URL(folder, WWW)).flatMap((file) => read(folder + file).split('\n')),
+    ];
+    assert.deepEqual(
+      texts.filter((text) => /[ck]lick|\b(hover|mouse|maus|tap\b|antipp|tippe auf)/i.test(text)),
+      [],
+    );
+  });

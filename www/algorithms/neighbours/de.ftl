@@ -20,7 +20,7 @@ votes-diagram = Der Wert jedes Knotens nach jeder Runde
         Der Wert jedes Knotens nach jeder Runde, und wie viele ehrliche Knoten die häufigsten Werte
         haben.
     .without-counts = Der Wert jedes Knotens nach jeder Runde.
-    .click = Klicke auf ein Feld, um dorthin zu springen.
+    .click = Wähle ein Feld, um dorthin zu springen.
     .liars = Ein Feld ohne Farbe zeigt, was ein Lügner zuletzt gesagt hat, nicht seinen Wert.
     .skipped = Ein schmales Feld heißt, dass der Knoten nicht am Zug war.
     .some = Es ist nur Platz für { $count } der { $n } Knoten.

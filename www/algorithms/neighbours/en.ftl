@@ -20,7 +20,7 @@ votes-diagram = The value of each node after each round
         The value of each node after each round, and how many honest nodes hold the most common
         values.
     .without-counts = The value of each node after each round.
-    .click = Click a cell to go there.
+    .click = Choose a cell to go there.
     .liars = A cell without a colour shows what a liar last said, not its value.
     .skipped = A narrow cell means that the node had no turn.
     .some = There is room for only { $count } of the { $n } nodes.

@@ -114,7 +114,7 @@ export const GENERALS = {
       two.record.correct.map((general) => rowOf(two, general)[5]).join('') === 'arraa',
     'After the third round, all count the same vote for General 6.': ({ now }) =>
       now.record.correct.every((general) => rowOf(now, general) === 'rraaaa'),
-    'Each OM(1) has 5 + 5 × 4 messages. Click another branch of the tree to see its run.': ({
+    'Each OM(1) has 5 + 5 × 4 messages. Choose another branch of the tree to see its run.': ({
       now,
     }) =>
       now.sent({}).length === 156 &&

@@ -333,7 +333,7 @@ const controls = [
   claim('Publish', ({ run, lottery: { isSecret, tip }, tick }) =>
     run.nodes.some((node) => run.isByzantine(tick, node) && isSecret(tick, tip(tick, node))),
   ),
-  claim('click dice to win a block', ({ lottery, tick }) => lottery.mining(tick).length > 0),
+  claim('press dice to win a block', ({ lottery, tick }) => lottery.mining(tick).length > 0),
 ];
 
 export const oracles = [...blocks, ...payments, race, ...controls];

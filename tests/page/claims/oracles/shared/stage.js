@@ -133,7 +133,7 @@ export const oracles = [
   sentence('offline[,|]', ({ run, tick, node }) =>
     node === undefined ? run.all('offline').length > 0 : run.isDown(tick, node),
   ),
-  ...labels('click to change'),
+  ...labels('press to change'),
   sentence('too late', (context) => isLabelled(context, ({ isLate }) => isLate)),
   sentence('{\\w+(?: › \\d+)+}{:|}', (context, text, hasMore) => {
     const stops = String(stopsIn(text, context.run));
