@@ -126,7 +126,7 @@ test('thousands of nodes are a field of squares, and the picture says so', () =>
 test('tens of thousands of votes are only counted', () => {
   const scene = sceneOf('v=2&alg=majority&n=160&t=9&values=3&strategy=equivocate');
   const { text } = draw({ ...scene, now: 5000 });
-  assert.match(text, /25,440 messages on the way, too many to draw/);
+  assert.match(text, /not drawn: 25,440 messages/);
   assert.doesNotMatch(text, /NaN|undefined/);
   assert.ok(text.split('<path').length < 2000, String(text.length));
 });

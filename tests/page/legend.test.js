@@ -1,10 +1,10 @@
 // The legend of the stage has no entry for what a run never shows. The test draws the moments of
-// random runs until it has found the style of each symbol.
+// random runs until it has found the style of each symbol. On the screen, its last entries give way.
 
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { drawFrame, buildFrame, layOut } from '../../www/views/stage/frame.js';
-import { drawLegend, MARGIN, stageLegend } from '../../www/views/stage/legend.js';
+import { drawLegend, MARGIN, stageLegend, withLegend } from '../../www/views/stage/legend.js';
 import { marksOf } from './claims/observe.js';
 import * as generals from './claims/oracles/generals/index.js';
 import * as lottery from './claims/oracles/lottery/index.js';
@@ -67,5 +67,40 @@ test('the single row of a lesson on a phone explains the red arrows, whatever th
     const row = { width: 390 - 2 * MARGIN, height: 20 };
     const marks = marksOf((pen) => drawLegend(pen, entries, row));
     assert.ok(marks.map(meaningOf).includes('lie'), scenario);
+  }
+});
+
+/** The room for the legend. A toolbar, such as the hint on dragging, takes part of its row. */
+const ROOM = {
+  laptop: { width: 780, height: 44 },
+  phone: { width: 370, height: 94 },
+  besideToolbar: { width: 200, height: 94 },
+};
+
+/** @param {Parameters<typeof marksOf>[0]} draw */
+const textsOf = (draw) => marksOf(draw).flatMap(({ text }) => text || []);
+
+test('a legend has one line on a laptop and two on a phone, and a figure has all of it', () => {
+  // Three of the long entries fit in a line on the laptop, and one on the phone.
+  const texts = [...Array.from('12345', (digit) => digit.repeat(30)), 'last'];
+  const entries = texts.map((text) => ({ text }));
+  const shownIn = (/** @type {typeof ROOM.phone} */ room) =>
+    textsOf((pen) => drawLegend(pen, entries, room));
+  assert.deepEqual(shownIn(ROOM.laptop), texts.slice(0, 3));
+  assert.deepEqual(shownIn(ROOM.phone), texts.slice(0, 2));
+  assert.deepEqual(textsOf(withLegend({ size: ROOM.phone, draw() {} }, entries).draw), texts);
+});
+
+test('a full legend still says what is not drawn, and explains the red marks', () => {
+  for (const [settings, expected] of Object.entries({
+    'neighbours&n=9&t=2&sample=1&schedule=crash-1-at-0ms': /crashed.*a lie/,
+    'neighbours&n=9&t=2&graph=complete&schedule=crash-1-at-0ms': /all are neighbours/,
+    'neighbours&n=100&t=2&graph=random&update=sync&rounds=1': /connections: select a node/,
+  })) {
+    const scenario = `v=2&alg=${settings}`;
+    const scene = sceneAt(load(scenario), { now: 1 });
+    const entries = stageLegend(buildFrame(scene, layOut(scene, { width: 390, height: 300 })));
+    for (const room of Object.values(ROOM))
+      assert.match(textsOf((pen) => drawLegend(pen, entries, room)).join(' '), expected, scenario);
   }
 });

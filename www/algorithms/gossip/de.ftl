@@ -169,7 +169,6 @@ details-type-request = Eine Anfrage nach Zahlungen
 details-type-response = Eine Antwort mit Zahlungen
 stage-client = Client
 stage-undelivered = verloren, ignoriert oder verpasst
-    .short = verloren, verpasst
 stage-payment = Zahlung { $letter }
     .forged = gefälschte Zahlung
     .signature = Signatur für { $letter }

@@ -176,7 +176,6 @@ details-type-response = An answer with payments
 
 stage-client = client
 stage-undelivered = lost, ignored or missed
-    .short = lost, missed
 stage-payment = payment { $letter }
     .forged = forged payment
     .signature = signature for { $letter }

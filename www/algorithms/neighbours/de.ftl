@@ -133,6 +133,7 @@ neighbours-tie =
     .lowest = Gleichstand: Der erste Buchstabe gewinnt.
 neighbours-too-few = Es gibt keinen Wert mit { story-enough }.
 votes-said = was ein Lügner zuletzt sagte; ≠: nicht allen dasselbe
+    .short = zuletzt gesagt (≠: gemischt)
 neighbours-node = Knoten
 neighbours-start = Anfang
 neighbours-round = Runde { $round }

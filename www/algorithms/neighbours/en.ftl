@@ -135,6 +135,7 @@ neighbours-tie =
     .lowest = A tie: the first letter wins.
 neighbours-too-few = No value has { story-enough }.
 votes-said = what a liar last said; ≠ if not the same to all
+    .short = last said (≠: mixed)
 neighbours-node = node
 neighbours-start = start
 neighbours-round = round { $round }

@@ -17,7 +17,7 @@ stage-node =
            *[other] in einer Partition: { $nodes }
         }
 
-## Names in the picture and entries of the legend. A narrow stage takes .short.
+## Names in the picture and entries of the legend. The screen takes .short, and a figure the full text.
 
 stage-lost = verloren
 stage-late = zu spät
@@ -30,7 +30,7 @@ stage-decided = entschieden
 stage-lie = eine Lüge: nicht das, was der Knoten sagen müsste
     .short = eine Lüge
 stage-false = eine Lüge oder unterwegs geändert
-    .short = falsch
+    .short = Lüge oder geändert
 stage-missing = eine fehlende Nachricht
     .short = fehlt
 stage-cut = Verbindung getrennt
@@ -66,7 +66,6 @@ stage-links =
     }
 stage-many =
     .dots = { stage-messages } unterwegs, jede ist ein Punkt
-    .counted = { stage-messages } unterwegs, zu viele zum Zeichnen
 stage-many-links = { stage-links }: Wähle einen Knoten aus, um seine zu sehen
 stage-squares = { $count } Knoten, jeder ist ein Quadrat
 stage-hidden =

@@ -13,7 +13,7 @@ stage-node =
            *[other] in a partition: { $nodes }
         }
 
-## Names in the picture and entries of the legend. A narrow stage takes .short.
+## Names in the picture and entries of the legend. The screen takes .short, and a figure the full text.
 
 stage-lost = lost
 stage-late = too late
@@ -26,7 +26,7 @@ stage-decided = decided
 stage-lie = a lie: not what the node should say
     .short = a lie
 stage-false = a lie, or changed on its way
-    .short = false
+    .short = a lie, or changed
 stage-missing = a missing message
     .short = missing
 stage-cut = connection cut
@@ -62,7 +62,6 @@ stage-links =
     }
 stage-many =
     .dots = { stage-messages } on the way, one dot each
-    .counted = { stage-messages } on the way, too many to draw
 stage-many-links = { stage-links }: select a node to see its own
 stage-squares = { $count } nodes, one square each
 stage-hidden =

@@ -94,33 +94,31 @@ function legend(frame) {
   const square = (/** @type {string} */ style) => (/** @type {Pen} */ pen) =>
     addRoundedRect(pen, boxAround(ORIGIN, 6), 3).paint(style);
   const entries = [
-    kinds.length > 0 && legendEntry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
+    hasLosses(trace) &&
+      symbol(faults.includes('byzantine') ? 'stage-lost-or-withheld' : 'stage-lost', drawLoss, {
+        isFault: true,
+      }),
+    faults.includes('byzantine') && symbol('stage-byzantine', maskSymbol),
     hasLog && symbol('stage-log.committed', square('plate.a')),
     hasLog && symbol('stage-log.uncommitted', square('plate-outline.a')),
-    hasLog &&
-      epochName !== undefined &&
-      legendEntry(
-        t('stage-log.entry', { epoch: epochName }),
-        (pen) => pen.text('2 x', 0, 4, 'value-text.b'),
-        { optional: true },
-      ),
+    trace.signatures.length > 0 &&
+      symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
+    kinds.length > 0 && legendEntry(kinds.slice(0, 2).join(', '), (pen) => drawEnvelope(pen, 'u')),
     trace.header.program?.wake &&
       legendEntry(
         longTimer
           ? t('stage-timer.named', { name: truncate(longTimer, KIND_LENGTH_MAX) })
           : t('stage-timer'),
         (pen) => drawTimer(pen, 6.5, 0.7),
-        { width: 14, optional: true },
+        { width: 14 },
       ),
-    hasLosses(trace) &&
-      symbol(faults.includes('byzantine') ? 'stage-lost-or-withheld' : 'stage-lost', drawLoss, {
-        isFault: true,
-      }),
-    faults.includes('byzantine') && symbol('stage-byzantine', maskSymbol),
     faults.some((fault, id) => fault === 'crash' && !isCrashed(frame, id)) &&
-      symbol('stage-may-crash', square('may-crash'), { optional: true }),
-    trace.signatures.length > 0 &&
-      symbol('stage-signatures', (pen) => pen.text('0·2', -9, 4, 'signature'), { width: 20 }),
+      symbol('stage-may-crash', square('may-crash')),
+    hasLog &&
+      epochName !== undefined &&
+      legendEntry(t('stage-log.entry', { epoch: epochName }), (pen) =>
+        pen.text('2 x', 0, 4, 'value-text.b'),
+      ),
   ];
   return { entries, captions: [] };
 }

@@ -192,17 +192,17 @@ function legend(frame) {
   const lostKey = eventsByKind(trace).events('reject').length > 0 ? 'spacetime-rejected' : lateKey;
   const history = commandHistory(run);
   const entries = [
-    history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
     history.some(({ violatedAt }) => violatedAt <= frame.now) &&
       symbol('spacetime-violating', bar('violated'), 26),
-    hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
-    hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
     hasLosses(run) && symbol(lostKey, (pen) => drawCross(pen, 4, 'undelivered')),
     run.index.faults.hasCrash && symbol('stage-crashed', (pen) => drawCross(pen, 6, 'crashed')),
     run.index.falseMessages.length > 0 &&
       symbol(falseMessageKey(run.index), lineSymbol('ride-lie.u'), 26),
     run.index.hasWithheld && symbol('stage-missing', lineSymbol('silence'), 26),
     hasByzantine(frame) && symbol(mostSpecificKey(trace.header, 'stage-byzantine'), maskSymbol),
+    history.length > 0 && symbol('spacetime-command', bar('answered'), 26),
+    hasTallies && symbol('spacetime-tally', tally(Math.max(1, (quorum ?? 3) - 1), false), 22),
+    hasTallies && quorum !== null && symbol('spacetime-quorum', tally(quorum, true), 22),
     hasSeveralEpochs(run) &&
       epochName !== undefined &&
       legendEntry(t('spacetime-epoch', { epoch: epochName }), epochSymbol, { short: epochName }),
@@ -211,7 +211,8 @@ function legend(frame) {
   const isDrawn = visibleMessages(stageScene(frame), window) !== null;
   return {
     entries,
-    captions: [!isDrawn && noArrowsText(stageScene(frame), window)],
+    captions: [],
+    omission: !isDrawn && noArrowsText(stageScene(frame), window),
     isComplete: true,
   };
 }

@@ -1,5 +1,6 @@
 // Legends for pictures. The stage's legend explains only symbols that occur in the run. It also has
-// captions for anything that is too numerous to draw individually.
+// captions for anything that is too numerous to draw individually. Entries are listed by priority:
+// on the screen the last ones give way, and a figure has them all.
 
 import { sort, sum } from 'd3-array';
 import { drawCross, drawMask, addSlash } from '../../draw/glyphs.js';
@@ -25,15 +26,13 @@ import { drawOutline, targetsOf } from './targets.js';
  * @typedef {object} Entry
  * @property {string} text
  * @property {(pen: Pen) => void} [draw] draws the symbol around the origin; a caption has none
- * @property {string} [short] replaces the text where space is short
+ * @property {string} [short] replaces the text on the screen
  * @property {number} [width] the width of the symbol, in px
  * @property {boolean} [isFault] the text is red
- * @property {boolean} [optional] if space is short, this entry is dropped before any text is
- *   shortened
  */
 
-/** A stage counts as narrow below this width, in px. */
-export const NARROW_STAGE_WIDTH = 640;
+/** On the screen, a legend has one row, or two if it is narrower than this many px. */
+const SINGLE_ROW_WIDTH_MIN = 420;
 /** The height of the legend in px, enough for two rows. */
 export const LEGEND_HEIGHT = 40;
 export const MARGIN = 18;
@@ -52,7 +51,7 @@ export const legendEntry = (text, draw, options) => ({ text, draw, ...options })
 
 /**
  * Creates a legend entry whose text is the UI text with the key `id`. If that key has an attribute
- * `.short`, the legend uses it where space is short.
+ * `.short`, the legend uses it on the screen.
  * @param {Run['trace']['header']} header
  * @param {string} id
  * @param {Entry['draw']} draw
@@ -88,16 +87,14 @@ const rowWidth = (entries) =>
   GAP;
 
 /**
- * All legend entries for a frame of the stage.
+ * All legend entries for a frame of the stage, by priority. What is not drawn comes first, because
+ * the picture would mislead without it.
  * @param {Frame} frame
  * @returns {Entry[]}
  */
 export function stageLegend(frame) {
-  const rendererLegend = frame.renderer.legend(frame);
-  const captions = [
-    ...rendererLegend.captions,
-    ...(rendererLegend.isComplete ? [] : overflowCaptions(frame)),
-  ];
+  const { entries, captions, omission, isComplete } = frame.renderer.legend(frame);
+  const caption = (/** @type {string | false | undefined} */ text) => text && { text };
   const partition =
     markedGroups(frame).length > 0 &&
     legendEntry(t('stage-group'), (pen) => drawGroupMark(pen, 1), {
@@ -107,27 +104,40 @@ export function stageLegend(frame) {
   const outlineText = controls.find(({ legend }) => legend)?.legend ?? t('stage-target');
   const outline = (/** @type {Pen} */ pen) => drawOutline(pen, boxAround(ORIGIN, 9, 7));
   return [
+    caption(!isComplete && omissionText(frame)),
+    caption(omission),
     controls.length > 0 && legendEntry(outlineText, outline),
+    ...faultEntries(frame, !isComplete),
     partition,
-    ...rendererLegend.entries,
-    ...faultEntries(frame, !rendererLegend.isComplete),
-    ...captions.map((text) => text && { text }),
+    ...entries,
+    ...captions.map(caption),
+    caption(!isComplete && simplificationText(frame)),
   ].flatMap((item) => item || []);
 }
 
 /**
- * Draws a legend, shortening or dropping entries that do not fit.
+ * Draws a legend on the screen, with as many of its first entries as fit.
  * @param {Pen} pen
  * @param {Entry[]} entries
  * @param {Size} size
  */
 export function drawLegend(pen, entries, { width, height }) {
-  const maxRows = Math.floor(height / ROW_HEIGHT);
-  const requiredEntries = entries.filter(({ optional }) => !optional);
-  const rows =
-    wrapIntoRows(entries, maxRows, width) ??
-    wrapIntoRows(requiredEntries, maxRows, width) ??
-    shortenToRows(requiredEntries, maxRows, width);
+  const rowsMax = width < SINGLE_ROW_WIDTH_MIN && height >= 2 * ROW_HEIGHT ? 2 : 1;
+  const shortEntries = entries.map((item) => ({ ...item, text: item.short ?? item.text }));
+  for (let count = entries.length; count > 0; count--) {
+    // Captions are drawn last, so that their changing numbers do not move the symbols.
+    const shown = sort(shortEntries.slice(0, count), ({ draw }) => !draw);
+    const rows = wrapIntoRows(shown, width);
+    if (rows.length <= rowsMax || count === 1) return drawRows(pen, rows.slice(0, rowsMax), height);
+  }
+}
+
+/**
+ * @param {Pen} pen
+ * @param {Entry[][]} rows
+ * @param {number} height the rows are centred in this height
+ */
+function drawRows(pen, rows, height) {
   rows.forEach((row, i) => {
     const y = height / 2 + ROW_HEIGHT * (i - (rows.length - 1) / 2);
     row.forEach((item, position) => {
@@ -141,7 +151,7 @@ export function drawLegend(pen, entries, { width, height }) {
 }
 
 /**
- * A picture with its whole legend below it, for a figure. Long texts are wrapped.
+ * A picture with its whole legend below it, for a figure.
  * @param {Picture} picture
  * @param {(Entry | false | undefined)[]} entries
  * @returns {Picture}
@@ -150,76 +160,61 @@ export function withLegend(picture, entries) {
   const { size } = picture;
   const width = size.width - 2 * MARGIN;
   const definedEntries = entries.flatMap((item) => item || []);
-  const lines = definedEntries.flatMap((item) =>
-    wrapText(item.text, width - symbolIndent(item), FONT_SIZE_MIN).map((text, i) =>
-      i === 0 ? { ...item, text } : { text },
-    ),
-  );
-  const height = ROW_HEIGHT * (wrapIntoRows(lines, Infinity, width) ?? lines).length;
+  const rows = wrapIntoRows(definedEntries, width);
+  const height = ROW_HEIGHT * rows.length;
   return {
     ...picture,
     size: { width: size.width, height: size.height + height + GAP },
     draw(pen) {
       picture.draw(pen);
-      pen.group({ x: MARGIN, y: size.height + GAP / 2 }, () =>
-        drawLegend(pen, lines, { width, height }),
-      );
+      pen.group({ x: MARGIN, y: size.height + GAP / 2 }, () => drawRows(pen, rows, height));
     },
   };
 }
 
 /**
- * Wraps the entries into rows. Returns null if they do not fit.
+ * Wraps the entries into rows. A text that is wider than a row continues in the next.
  * @param {Entry[]} entries
- * @param {number} maxRows the maximum number of rows
  * @param {number} width
  */
-function wrapIntoRows(entries, maxRows, width) {
+function wrapIntoRows(entries, width) {
+  const lines = entries.flatMap((item) =>
+    wrapText(item.text, width - symbolIndent(item), FONT_SIZE_MIN).map((text, i) =>
+      i === 0 ? { ...item, text } : { text },
+    ),
+  );
   /** @type {Entry[][]} */
   const rows = [[]];
-  for (const item of entries) {
+  for (const item of lines) {
     if (rowWidth([...rows[rows.length - 1], item]) > width) rows.push([]);
     rows[rows.length - 1].push(item);
   }
-  return rows.length <= maxRows && rows.every((row) => rowWidth(row) <= width) ? rows : null;
+  return rows;
 }
 
 /**
- * Switches to the short texts, and drops the widest entries until the rest fit. The first entry is
- * always kept.
- * @param {Entry[]} entries
- * @param {number} maxRows the maximum number of rows
- * @param {number} width
- * @returns {Entry[][]}
+ * The caption for links and messages that are too numerous to draw.
+ * @param {Frame} frame
  */
-function shortenToRows(entries, maxRows, width) {
-  const shortEntries = entries.map((item) => ({ ...item, text: item.short ?? item.text }));
-  const widestFirst = sort(shortEntries.slice(1), (item) => -rowWidth([item]));
-  for (const item of widestFirst)
-    if (!wrapIntoRows(shortEntries, maxRows, width))
-      shortEntries.splice(shortEntries.indexOf(item), 1);
-  return wrapIntoRows(shortEntries, maxRows, width) ?? [];
+function omissionText({ form, inFlight, trace }) {
+  const links = trace.header.edges.length;
+  const hidesLinks = links > (form === 'hidden' ? 0 : DRAWN_LINKS_MAX);
+  const args = { links, count: inFlight.length };
+  if (['hidden', 'counted'].includes(form) && inFlight.length > 0)
+    return t(hidesLinks ? 'stage-hidden.both' : 'stage-hidden.messages', args);
+  return hidesLinks && t(form === 'hidden' ? 'stage-hidden.links' : 'stage-many-links', args);
 }
 
-/** @param {Frame} frame */
-function overflowCaptions(frame) {
-  const { form, inFlight } = frame;
-  const { header } = frame.trace;
-  const links = header.edges.length;
-  const count = inFlight.length;
-  if (form !== 'hidden') {
-    // If a renderer draws only some messages, its dots are not all that are on their way.
-    const isFiltered = form === 'dots' && frame.renderer.messageFilter?.(frame);
-    return [
-      links > DRAWN_LINKS_MAX && t('stage-many-links', { links }),
-      form !== 'figures' && !isFiltered && t(`stage-many.${form}`, { count }),
-    ];
-  }
-  const hidden = links === 0 ? 'messages' : count === 0 ? 'links' : 'both';
-  return [
-    t('stage-squares', { count: nonClientCount(header) }),
-    links + count > 0 && t(`stage-hidden.${hidden}`, { links, count }),
-  ];
+/**
+ * The caption for nodes that are drawn as squares, or messages that are drawn as dots.
+ * @param {Frame} frame
+ */
+function simplificationText(frame) {
+  const { form, inFlight, trace, renderer } = frame;
+  if (form === 'hidden') return t('stage-squares', { count: nonClientCount(trace.header) });
+  // If a renderer draws only some messages, its dots are not all that are on their way.
+  const hasAllDots = form === 'dots' && !renderer.messageFilter?.(frame);
+  return hasAllDots && t('stage-many.dots', { count: inFlight.length });
 }
 
 /**

@@ -101,8 +101,8 @@ function legend(frame) {
   const isComplete = trace.header.complete && !frame.index.faults.isPartitioned(frame.now);
   const mark = (/** @type {Pen} */ pen) => drawCross(pen, 4, 'undelivered');
   return {
-    // The most important entries come first.
     entries: [
+      failure && legendEntry(t(failure), mark, { width: 10, isFault: true }),
       ...dotsRenderer.legend(frame).entries,
       storedForgeries(trace).length > 0 &&
         legendEntry(t('stage-forged'), (pen) => drawDisc(pen, 9, 't')),
@@ -112,8 +112,8 @@ function legend(frame) {
       hasClients && legendEntry(t('stage-client'), (pen) => pen.rect(-7, -7, 14, 14).paint('mark')),
       hasControlMessages(trace) &&
         legendEntry(t('stage-request'), (pen) => pen.ellipse(0, 0, 2.6).paint('dot-faint')),
-      failure && legendEntry(t(failure), mark, { width: 10, isFault: true }),
     ],
-    captions: [isComplete && t('stage-complete')],
+    captions: [],
+    omission: isComplete && t('stage-complete'),
   };
 }

@@ -6,7 +6,7 @@ import { boxAround } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { gridWidth } from '../../../views/stage/dots/arrangements.js';
 import { dotsRenderer } from '../../../views/stage/dots/renderer.js';
-import { legendEntry, MARGIN, NARROW_STAGE_WIDTH } from '../../../views/stage/legend.js';
+import { legendEntry, MARGIN } from '../../../views/stage/legend.js';
 import { hasByzantine } from '../../../views/stage/scene.js';
 import { straightRoute } from '../../../views/stage/route.js';
 import { brushTargets, inputTargets } from '../targets.js';
@@ -18,6 +18,8 @@ import { drawShares } from './shares.js';
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} FieldFrame */
 
+/** A stage counts as narrow below this width, in px. */
+const NARROW_STAGE_WIDTH = 640;
 /** The range of a panel's size, and the gap between the parts of the stage, in px. */
 const PANEL_DIMENSIONS = { least: 96, most: 300, gap: 14 };
 /** The minimum size of a square, in px, for drawing it individually with its letter. */

@@ -29,6 +29,7 @@ import { drawPatches, edgeStyles, regionEntries } from './regions.js';
 
 /** @import { Pen, Size } from '../../../draw/pen.js' */
 /** @import { Turn } from '../turns.js' */
+/** @import { Entry } from '../../../views/stage/legend.js' */
 /** @import { Frame, Scene, Renderer } from '../../../views/stage/scene.js' */
 
 /** @typedef {Frame<ReturnType<typeof layOut>>} NeighbourFrame */
@@ -53,15 +54,7 @@ export const discRenderer = {
     drawLinks(pen, frame, edgeStyles(frame));
     if (frame.trace.header.settings.sample) drawTurn(pen, frame, chooseFocus(frame));
   },
-  legend(frame) {
-    const { algorithm, complete, settings } = frame.trace.header;
-    const { entries } = dotsRenderer.legend(frame);
-    // The edges of a complete graph are not drawn, because they would hide the votes.
-    const captions = [algorithm === 'neighbours' && complete && t('field-caption.complete')];
-    const asked =
-      Boolean(settings.sample) && legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
-    return { entries: [...entries, ...regionEntries(frame), asked], captions };
-  },
+  legend,
   targets: inputTargets,
 };
 
@@ -112,9 +105,10 @@ export const neighbourRenderer = {
     if (bubble) drawBubble(pen, frame, bubble);
   },
   legend(frame) {
-    const { entries, captions } = discRenderer.legend(frame);
-    const mixed = legendEntry(t('votes-said'), (pen) =>
-      drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8),
+    const mixed = legendEntry(
+      t('votes-said'),
+      (pen) => drawVote(pen, MIXED_VALUES_SYMBOL, 0, 0, 8),
+      { short: t('votes-said.short') },
     );
     const skipped =
       frame.layout.table !== null &&
@@ -122,7 +116,7 @@ export const neighbourRenderer = {
       legendEntry(t('neighbours-skipped'), (pen) => pen.rect(-4, -7, 8, 14).paint('cell.u'), {
         width: 8,
       });
-    return { entries: [...entries, skipped, frame.index.lies.length > 0 && mixed], captions };
+    return legend(frame, [frame.index.lies.length > 0 && mixed, skipped]);
   },
   targets(frame) {
     const { table, size } = frame.layout;
@@ -137,6 +131,24 @@ export const neighbourRenderer = {
     return [columns, ...inputTargets(frame), ...edgeTargets(frame)];
   },
 };
+
+/**
+ * @param {Parameters<typeof dotsRenderer.legend>[0]} frame
+ * @param {(Entry | false)[]} [details] entries for the marks that only a small vote has
+ */
+function legend(frame, details = []) {
+  const { algorithm, complete, settings } = frame.trace.header;
+  const { entries } = dotsRenderer.legend(frame);
+  // The edges of a complete graph are not drawn, because they would hide the votes.
+  const omission = algorithm === 'neighbours' && complete && t('field-caption.complete');
+  const asked =
+    Boolean(settings.sample) && legendEntry(t('neighbours-sample'), lineSymbol('link-asked', 5));
+  return {
+    entries: [...entries, asked, ...details, ...regionEntries(frame)],
+    captions: [],
+    omission,
+  };
+}
 
 /**
  * In a sampled vote, most votes are never counted, and would hide the few that are. So a vote in

@@ -161,8 +161,8 @@ export const oracles = [
   sentence('missing', ({ run, tick }) => run.upTo(tick, 'withhold').length > 0),
 
   sentence(
-    '{number} message[s|] on the way, [one dot each|too many to draw]',
-    ({ run, tick }, count) => run.inFlight(tick).length === count,
+    '[{number} message[s|] on the way, one dot each|not drawn: {number} messages]',
+    ({ run, tick }, dots, hidden) => run.inFlight(tick).length === (dots ?? hidden),
   ),
   sentence('a lie[: not what the node should say|]', ({ run }) => {
     const untrue = run.messages.filter((one) => isFalse(one) && one.departed < Infinity);
