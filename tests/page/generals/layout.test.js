@@ -17,6 +17,8 @@ const SIZES = [
   { width: 874, height: 490 },
   { width: 1120, height: 440 },
   { width: 390, height: 450 },
+  { width: 820, height: 325 },
+  { width: 390, height: 325 },
 ];
 
 for (const [n, size] of cross(range(3, 9), SIZES)) {
@@ -42,9 +44,10 @@ for (const [n, size] of cross(range(3, 9), SIZES)) {
     assert.deepEqual(crossings, []);
   });
 
-  test(`attackers are nearer to the city than their camp: ${where}`, () => {
+  test(`attackers are nearer to the city than their camp, up to four generals: ${where}`, () => {
     const armies = placeArmies(frame, scenery);
-    if (size === SIZES[0]) assert.equal(armies.length, n);
+    if (n >= 5) assert.deepEqual(armies, []);
+    else if (size === SIZES[0]) assert.equal(armies.length, n);
     for (const { camp, x, y, width, height } of armies) {
       const feet = { x: x + width / 2, y: y + height - 3 };
       assert.ok(distanceBetween(feet, city) < distanceBetween(camp, city), `General ${camp.id}`);

@@ -95,12 +95,13 @@ export function drawFrame(pen, frame) {
 }
 
 /**
+ * Draws a disc behind a node.
  * @param {Pen} pen
  * @param {Frame} frame
  * @param {number} node
  * @param {string} style
  */
-function drawHalo(pen, { layout: { nodes, centers = nodes, outline } }, node, style) {
+export function drawHalo(pen, { layout: { nodes, centers = nodes, outline } }, node, style) {
   const { x, y } = centers[node];
   pen.ellipse(x, y, 1.15 * outline.ry + 6).paint(style);
 }

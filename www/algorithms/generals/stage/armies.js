@@ -16,8 +16,8 @@ import { drawSoldiers } from './glyphs.js';
 
 /** @typedef {Box & { camp: Camp, value: string, label: string, scale: number }} Army */
 
-/** Armies are drawn only up to this many generals, because more would hide the city. */
-const DRAWN_ARMIES_MAX = 10;
+/** Armies are drawn only up to this many generals, because more would crowd the picture. */
+const DRAWN_ARMIES_MAX = 4;
 /** The font size of an army's label, in px. */
 const LABEL_SIZE = 13;
 /** The places at which an army may stand, relative to its camp, in px at scale 1. */
@@ -30,8 +30,8 @@ const ARMY_OFFSETS = cross(range(-154, 155, 14), range(-112, 127, 14), (x, y) =>
 const cachedPlaces = memoizeWeak(() => ({}));
 
 /**
- * Places the armies once the run has ended. If there is too little room, all of them go without
- * labels, or else none is drawn: the flags show the same decisions.
+ * Places the armies once the run has ended. If one has no room with its label, none is drawn:
+ * the flags show the same decisions.
  * @param {CampFrame} frame
  * @param {Box[]} obstacles what an army must not cover, apart from the arrows
  * @returns {Army[]}
@@ -45,24 +45,21 @@ export function placeArmies(frame, obstacles) {
   const arrows = buildArrows(frame)
     .filter(({ isFaint }) => !isFaint)
     .flatMap((arrow) => [tipBox(arrow), ...boxesAlong(arrow.route)]);
-  for (const hasLabels of [true, false]) {
-    const occupiedBoxes = [...obstacles, ...arrows];
-    const armies = layout.nodes.flatMap((camp) => {
-      const order =
-        camp.id === COMMANDER ? heldOrder(frame.run, now, camp.id) : index.decision(now, camp.id);
-      if (order === null || faulty.includes(camp.id)) return [];
-      const value = values[order];
-      const label = hasLabels ? t(`stage-army.${value}`) : '';
-      const rx = Math.max(27 * scale, estimateTextWidth(label, LABEL_SIZE, 700) / 2) + 2;
-      const ry = 17 * scale + 3 + (hasLabels ? LABEL_SIZE / 2 : 0);
-      const places = (cachedPlaces(camp)[value] ??= candidatePlaces(camp, value, layout));
-      const boxes = places.map(({ x, y }) => boxAround({ x, y: y - ry + 3 }, rx, ry));
-      const box = placeLabel(boxes, occupiedBoxes, layout.size);
-      return box && { ...box, camp, value, label, scale };
-    });
-    if (armies.every((one) => one !== undefined)) return armies;
-  }
-  return [];
+  const occupiedBoxes = [...obstacles, ...arrows];
+  const armies = layout.nodes.flatMap((camp) => {
+    const order =
+      camp.id === COMMANDER ? heldOrder(frame.run, now, camp.id) : index.decision(now, camp.id);
+    if (order === null || faulty.includes(camp.id)) return [];
+    const value = values[order];
+    const label = t(`stage-army.${value}`);
+    const rx = Math.max(27 * scale, estimateTextWidth(label, LABEL_SIZE, 700) / 2) + 2;
+    const ry = 17 * scale + 3 + LABEL_SIZE / 2;
+    const places = (cachedPlaces(camp)[value] ??= candidatePlaces(camp, value, layout));
+    const boxes = places.map(({ x, y }) => boxAround({ x, y: y - ry + 3 }, rx, ry));
+    const box = placeLabel(boxes, occupiedBoxes, layout.size);
+    return box && { ...box, camp, value, label, scale };
+  });
+  return armies.every((one) => one !== undefined) ? armies : [];
 }
 
 /**
@@ -72,11 +69,8 @@ export function placeArmies(frame, obstacles) {
  * @param {string} value
  * @param {Ring} layout
  */
-function candidatePlaces(camp, value, { nodes, city, ring, scale }) {
-  // An army normally stands above the vote counts of its camp. For the lowest camp that would be
-  // inside the ring, so its army stands on the other side of the camp.
-  const aside = camp.y > ring.y + 0.99 * ring.ry ? { x: -90, y: 40 } : { x: 80, y: -40 };
-  const outside = { x: camp.x + aside.x * camp.side * scale, y: camp.y + aside.y * scale };
+function candidatePlaces(camp, value, { nodes, city, scale }) {
+  const outside = { x: camp.x + (camp.x < city.x ? -80 : 80) * scale, y: camp.y - 40 * scale };
   const goal = value === 'a' ? pointAround(camp, angleBetween(camp, city), 100 * scale) : outside;
   const places = ARMY_OFFSETS.map(({ x, y }) => ({ x: camp.x + x * scale, y: camp.y + y * scale }));
   const isOnItsSide = (/** @type {Point} */ at) =>
@@ -100,6 +94,6 @@ export function drawArmy(pen, { camp, value, label, scale, ...box }, { city }) {
   const flip = value === 'a' ? x > city.x : x < city.x;
   pen.group({ data: { army: camp.id } }, () => {
     pen.group({ x, y: box.y + box.height - 3, scale, flip }, () => drawSoldiers(pen, value));
-    if (label) pen.text(label, x, box.y + LABEL_SIZE, `army-text.${value}`);
+    pen.text(label, x, box.y + LABEL_SIZE, `army-text.${value}`);
   });
 }

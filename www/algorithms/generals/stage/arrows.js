@@ -7,7 +7,7 @@ import { range, sort } from 'd3-array';
 import { drawArrow } from '../../../draw/arrow.js';
 import { addRoundedRect } from '../../../draw/glyphs.js';
 import { estimateTextWidth } from '../../../draw/pen.js';
-import { ORIGIN } from '../../../draw/points.js';
+import { ORIGIN, pointAround } from '../../../draw/points.js';
 import { boxAround, boxCenter, placeLabel, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { t } from '../../../i18n/index.js';
 import { groupBy } from '../../../trace/binary-search.js';
@@ -272,7 +272,15 @@ const tagCandidates = (frame, id, route, { size, mayHaveWords }) =>
     const tag = messageTag(frame, id, isSpelledOut);
     const { width, height } = tagRoom(frame, id, isSpelledOut, size);
     const points = LABEL_POSITIONS.map((share) => route.at(share));
-    return points.map((at) => ({ ...boxAround(at, width / 2, height / 2), id, tag, at, size }));
+    // A tag that only touches its arrow on the right leaves room for the opposite arrow's tag.
+    const beside = points.map((at) => pointAround(at, at.angle + Math.PI / 2, 0.7 * size));
+    return [...points, ...beside].map((at) => ({
+      ...boxAround(at, width / 2, height / 2),
+      id,
+      tag,
+      at,
+      size,
+    }));
   });
 
 /**

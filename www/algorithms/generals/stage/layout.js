@@ -15,8 +15,7 @@ import { parameterizeByArcLength, cacheRoutes, curvedRoute } from '../../../view
  * @property {number} id
  * @property {number} x the centre of the camp's base
  * @property {number} y
- * @property {number} side the side of the camp on which its vote counts are drawn: 1 for right, -1
- *   for left
+ * @property {Point} tally the foot of its vote counts
  * @property {Box[]} boxes the room that it takes, with its flag, name and vote counts
  */
 /**
@@ -48,7 +47,7 @@ export const CAMP_DIMENSIONS = Object.freeze({
 const TALLY_HALF_WIDTH = 24;
 const CITY_DIMENSIONS = { half: 92, heightAbove: 92, heightBelow: 28 };
 /** The height of a written set V, and half its width in each form, in px. */
-const ORDER_SET_SIZE = { height: 16, words: 74, letters: 32 };
+const ORDER_SET_SIZE = { height: 16, words: 82, letters: 32 };
 const SCALE_MAX = 1.2;
 /** Up to this many generals, each rider of a camp starts at a place of its own. */
 const SEPARATE_STARTS_MAX = 10;
@@ -79,9 +78,11 @@ export function arrangeCamps(n, { width, height }, hasSets = false) {
   const { ring, scale } = fitRing(n, width, hasSets ? height - ORDER_SET_SIZE.height : height);
   const campBases = spreadOnRing(n, ring);
   const gap = n > 1 ? distanceBetween(campBases[1], campBases[0]) : Infinity;
-  const hasRoom = hasSets && gap > CAMP_DIMENSIONS.heightAbove * scale + setBaseline(scale);
-  const setForm = hasRoom && (gap > 3 * ORDER_SET_SIZE.words && scale > 0.7 ? 'words' : 'letters');
-  const nodes = campBases.map((at, id) => campAt(at, id, ring, scale, setForm));
+  const campHeight = CAMP_DIMENSIONS.heightAbove * scale + setBaseline(scale);
+  const hasRoom = hasSets && gap > Math.hypot(campHeight, 2 * ORDER_SET_SIZE.letters);
+  const hasWords = Math.min(gap / 3, ring.x - ring.rx) > ORDER_SET_SIZE.words && scale > 0.7;
+  const setForm = hasRoom && (hasWords ? 'words' : 'letters');
+  const nodes = campBases.map((at, id) => campAt(at, id, n, { ring, scale, setForm }));
   const citySize = cityScale(ring, scale);
   const city = {
     x: ring.x,
@@ -97,18 +98,18 @@ export function arrangeCamps(n, { width, height }, hasSets = false) {
 /**
  * @param {Point} foot
  * @param {number} id
- * @param {Ellipse} ring
- * @param {number} scale
- * @param {Ring['setForm']} setForm
+ * @param {number} n
+ * @param {Pick<Ring, 'ring' | 'scale' | 'setForm'>} layout
  * @returns {Camp}
  */
-function campAt({ x, y }, id, ring, scale, setForm) {
+function campAt({ x, y }, id, n, { ring, scale, setForm }) {
   const side = x < ring.x - ring.rx * 0.02 ? -1 : 1;
   const tents = boxAround({ x, y: y - 36 * scale }, CAMP_DIMENSIONS.half * scale, 48 * scale);
   const name = boxAround({ x, y: y + 18 * scale + 6 }, Math.min(36, 70 * scale), 11);
-  const tallyAt = { x: x + side * tallyOffset(scale), y: y - 5 - 20 * scale };
-  const tally = boxAround(
-    tallyAt,
+  const offset = n === 4 ? tallyAmongFour(id, scale) : { x: side * tallyOffset(scale), y: 0 };
+  const tally = { x: x + offset.x, y: y + offset.y };
+  const counts = boxAround(
+    { x: tally.x, y: tally.y - 5 - 20 * scale },
     tallyOffset(scale) - CAMP_DIMENSIONS.half * scale,
     12 + 20 * scale,
   );
@@ -116,8 +117,16 @@ function campAt({ x, y }, id, ring, scale, setForm) {
     ? [boxAround({ x, y: y + setBaseline(scale) - 4 }, ORDER_SET_SIZE[setForm], 8)]
     : [];
   // The commander counts no votes, and its name is above its flag.
-  return { id, x, y, side, boxes: id === 0 ? [tents] : [tents, name, tally, ...set] };
+  return { id, x, y, tally, boxes: id === 0 ? [tents] : [tents, name, counts, ...set] };
 }
+
+/**
+ * The foot of a tally among four generals, relative to its camp. Tallies beside the tents would
+ * leave arrows that are too short for their labels, so they move to the free corners of the stage.
+ * @type {(id: number, scale: number) => Point}
+ */
+const tallyAmongFour = (id, scale) =>
+  id === 2 ? { x: 54 * scale + 36, y: 22 } : { x: 0, y: 40 * scale + 48 };
 
 /**
  * The area that riders must leave before their flags, which fly above them and to the right, are
@@ -220,23 +229,26 @@ function routeOffset(from, to, n, scale) {
  * @returns {{ring: Ellipse, scale: number}}
  */
 function fitRing(n, width, height) {
-  const limit = clamp(Math.min(width / 600, height / 500), 0.06, SCALE_MAX);
+  // More than three camps are smaller, to leave room for the many arrows between them.
+  const share = n > 3 ? 0.88 : 1;
+  const limit = clamp(share * Math.min(width / 630, height / 440), 0.06, SCALE_MAX);
   let scale = limit;
   for (let i = 0; i < 8; i++) {
-    const spacing = circumference(ringFor(scale, width, height)) / n;
+    const spacing = circumference(ringFor(n, scale, width, height)) / n;
     scale = Math.min(limit, spacing / CAMP_DIMENSIONS.width);
   }
-  return { ring: ringFor(scale, width, height), scale };
+  return { ring: ringFor(n, scale, width, height), scale };
 }
 
 /**
+ * @param {number} n
  * @param {number} scale
  * @param {number} width
  * @param {number} height
  * @returns {Ellipse}
  */
-function ringFor(scale, width, height) {
-  const across = tallyOffset(scale) + TALLY_HALF_WIDTH + 4;
+function ringFor(n, scale, width, height) {
+  const across = tallyOffset(scale) + (n === 4 ? 0 : TALLY_HALF_WIDTH + 4);
   const heightAbove = Math.max(CAMP_DIMENSIONS.heightAbove * scale, 20) + 19;
   const heightBelow = Math.max(CAMP_DIMENSIONS.heightBelow * scale, 24) + 6;
   const rx = Math.max(20, width / 2 - across);
@@ -244,7 +256,7 @@ function ringFor(scale, width, height) {
   return {
     x: width / 2,
     y: heightAbove + ry,
-    rx: Math.min(rx, ry * 2),
+    rx: Math.min(rx, ry * 2.7),
     ry: Math.min(ry, rx * 1.7),
   };
 }

@@ -15,6 +15,7 @@ import { shortenToFit, FONT_SIZE_MIN } from '../../../draw/text-layout.js';
 import { displayOrder, valueStyle } from '../../../draw/values.js';
 import { t, tFor } from '../../../i18n/index.js';
 import { nodePhrase, roundText } from '../../../ui/names.js';
+import { drawHalo } from '../../../views/stage/frame.js';
 import { legendEntry, lineSymbol, maskSymbol } from '../../../views/stage/legend.js';
 import { transitProgress } from '../../../views/stage/messages.js';
 import { isLockstep } from '../../../trace/lockstep.js';
@@ -211,6 +212,11 @@ function drawNodes(pen, frame) {
   const { layout } = frame;
   const arrows = buildArrows(frame);
   const { tags, receipts, armies, note } = placeAnnotations(frame);
+  for (const { id } of layout.nodes) {
+    // A solid ring would look like a traitor's, so a selected general gets the disc of a followed one.
+    const highlight = id !== frame.followedNode && highlightStyle(frame, 'node', id);
+    if (highlight) drawHalo(pen, frame, id, highlight === 'selected' ? 'followed' : highlight);
+  }
   drawEmptyRiders(pen, frame);
   for (const arrow of arrows)
     pen.group({ opacity: arrow.isFaint ? FADED : 1, data: arrow.data }, () =>
@@ -240,8 +246,8 @@ const placeAnnotations = memoizeWeak((/** @type {CampFrame} */ frame) => {
   const { scale, size, scenery } = frame.layout;
   const tags = placeArrowTags(frame);
   const receipts = hasRelays(frame) ? [] : layOutReceipts(buildArrows(frame), scale, size.width);
-  const occupiedBoxes = [...scenery, ...tags, ...receipts];
-  const note = placeCommanderNote(frame, [...occupiedBoxes, roundLabel(frame).box]);
+  const occupiedBoxes = [...scenery, ...tags, ...receipts, roundLabel(frame).box];
+  const note = placeCommanderNote(frame, occupiedBoxes);
   if (note) occupiedBoxes.push(note);
   const armies = selectedBranch(frame) ? [] : placeArmies(frame, occupiedBoxes);
   return { tags, receipts, armies, note, occupiedBoxes: [...occupiedBoxes, ...armies] };
@@ -303,11 +309,9 @@ function drawCamp(pen, frame, { id, x, y }) {
   const hasFlag = !isTraitor && (frame.hasAnswers || id === COMMANDER);
   const order = branch ? orderInBranch(frame, branch, id) : heldOrder(frame.run, frame.now, id);
   const value = (hasFlag && header.values[order ?? -1]) || null;
-  const highlight = highlightStyle(frame, 'node', id);
   const opacity = Math.min(nodeOpacity(frame, id), opacityInBranch(frame, id));
   const isCommander = id === (branch?.commander ?? COMMANDER);
   pen.group({ x, y, scale, opacity, data: { node: id } }, () => {
-    if (highlight) pen.ellipse(0, -26, 62).paint(highlight, { width: 2.4 / scale });
     // A mask that can be clicked is drawn by its target, which has a minimum size.
     const hasMask = isTraitor && !hasRoleTargets(frame);
     drawCampGlyph(pen, frame.layout, { isCommander, value, isTraitor, hasMask });

@@ -3,7 +3,7 @@
 import { drawValueSymbol } from '../../../draw/glyphs.js';
 import { forgeriesAt, ordersAt, orderSetText } from '../signatures.js';
 import { textSize } from './arrows.js';
-import { setBaseline, tallyOffset } from './layout.js';
+import { setBaseline } from './layout.js';
 
 /** @import { Pen } from '../../../draw/pen.js' */
 /** @import { Scene } from '../../../views/stage/scene.js' */
@@ -32,14 +32,14 @@ export function drawSeal(pen, isBroken = false) {
  * @param {Ring} layout
  * @param {Camp} camp
  */
-export function drawOrderSet(pen, { trace, now }, { scale, setForm }, { id, x, y, side }) {
+export function drawOrderSet(pen, { trace, now }, { scale, setForm }, { id, x, y, tally }) {
   const orders = ordersAt(trace, now, id);
-  const aside = x + side * tallyOffset(scale);
   if (setForm) {
     const style = orders.length === 1 ? `army-text.${orders[0]}` : 'count-strong';
     const size = textSize(scale);
     pen.text(orderSetText(orders, setForm === 'words'), x, y + setBaseline(scale), style, { size });
-  } else orders.forEach((value, i) => drawValueSymbol(pen, value, aside + 8 * i - 4, y, 3.5));
+  } else
+    orders.forEach((value, i) => drawValueSymbol(pen, value, tally.x + 8 * i - 4, tally.y, 3.5));
   if (forgeriesAt(trace, now, id).length > 0)
-    pen.group({ x: aside, y: y - 18, scale: 0.5 + scale }, () => drawSeal(pen, true));
+    pen.group({ x: tally.x, y: tally.y - 14, scale: 0.5 + scale }, () => drawSeal(pen, true));
 }

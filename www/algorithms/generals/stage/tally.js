@@ -40,7 +40,7 @@ export const votesPerBrick = ({ trace }) => roundUpToNiceNumber(votesOf(trace).m
  * @param {Ring} layout
  * @param {Camp} camp
  */
-export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
+export function drawTally(pen, scene, { scale, gap }, { id, tally: { x: middle, y } }) {
   const { values } = scene.trace.header;
   const { tally, most } = votesOf(scene.trace);
   const counts = tally(scene.now, id);
@@ -48,7 +48,6 @@ export function drawTally(pen, scene, { scale, gap }, { id, x, y, side }) {
   const hasDecided = scene.index.decision(scene.now, id) !== null;
   const order = displayOrder(values);
   const step = (BRICK.width + 4) * scale;
-  const middle = x + side * tallyOffset(scale);
   const foot = y - 15;
   order.forEach((value, i) => {
     if (counts[value] === 0) return;

@@ -54,7 +54,7 @@ export const hasRoleTargets = (frame) =>
   hasRoomForMasks(frame.layout);
 
 /**
- * A traitor's mask, or the faint one of a loyal general.
+ * A traitor's mask, or a faint one with a plus for a loyal general.
  * @param {CampFrame} frame
  * @param {Camp} camp
  * @returns {StageTarget}
@@ -69,7 +69,13 @@ function maskTarget(frame, camp) {
     box,
     hint: t(`generals-fault-make.${isTraitor ? 'honest' : 'faulty'}`),
     edit: (moment) => toggleRole(moment, id),
-    draw: (pen) => pen.group({ scale: box.width / 32, opacity: isTraitor ? 1 : 0.4 }, drawMask),
+    draw(pen) {
+      pen.group({ scale: box.width / 32, opacity: isTraitor ? 1 : 0.4 }, drawMask);
+      if (isTraitor) return;
+      const x = -box.width / 2 - 2;
+      pen.ellipse(x, 0, 7).paint('role');
+      pen.text('+', x, 4, 'hint');
+    },
   };
 }
 

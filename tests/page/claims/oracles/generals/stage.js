@@ -95,6 +95,12 @@ export const oracles = [
           run.isByzantine(tick, node) ? 'solid' : isSelected ? 'faint' : undefined,
           `general ${node}`,
         );
+        const plus = take(
+          pictures.stage,
+          /^(role|hint)$/,
+          ({ data }) => data.target === `mask-${node}`,
+        );
+        expect(plus.length > 0, isSelected && !run.isByzantine(tick, node), `the plus of ${node}`);
       }
     },
   ),
@@ -252,7 +258,9 @@ export const oracles = [
           pictures.stage.findLast(({ data, style }) => data.node === node && style === 'pole') ??
           nodes[node],
       );
-      for (const mark of pictures.stage.filter(({ style }) => style === 'role'))
+      for (const mark of pictures.stage.filter(
+        ({ style, data }) => style === 'role' && !data.target,
+      ))
         expect(nearest(tents, mark), branch?.at(-1));
     },
   ),

@@ -1,0 +1,62 @@
+// What the stage of the generals marks: each message of a traitor among four, and the selected
+// general.
+
+import assert from 'node:assert/strict';
+import { test } from 'node:test';
+import { cross, range } from 'd3-array';
+import { setLanguage } from '../../../www/i18n/index.js';
+import { buildFrame, drawFrame, layOut } from '../../../www/views/stage/frame.js';
+import { marksOf } from '../claims/observe.js';
+import { sampleOf } from '../support/level.js';
+import { sceneAt } from '../support/stage.js';
+import { load } from '../support/store.js';
+
+/** The stage without its legend in windows of 1280 x 600 and 390 x 664 px, down to a lesson's. */
+const SIZES = cross([820, 390], [220, 260, 290, 325, 365], (width, height) => ({ width, height }));
+/** All strategies that send something. */
+const STRATEGIES = [
+  'retreat',
+  'attack',
+  'flip',
+  'alternate',
+  'alternate_even',
+  'split',
+  'equivocate',
+  'random',
+  'honest',
+];
+const TRAITORS = range(1, 15).map((bits) => range(4).filter((node) => bits & (1 << node)));
+
+for (const language of ['de', 'en'])
+  test(`among four generals, each message of a traitor has its label in ${language}`, async () => {
+    await setLanguage(language);
+    const runs = cross(TRAITORS, sampleOf(STRATEGIES, { quick: 2 }), (traitors, strategy) => {
+      const scenario = `v=2&alg=om&n=4&m=1&faulty=${traitors}&strategy=${strategy}&messengers=lockstep`;
+      return { scenario, traitors, run: load(scenario) };
+    });
+    for (const [size, { scenario, traitors, run }] of cross(SIZES, runs)) {
+      const scene = sceneAt(run, { now: run.trace.header.ticks });
+      const frame = buildFrame(scene, layOut(scene, size));
+      const labels = frame.renderer.targets?.(frame).map(({ name }) => name) ?? [];
+      const unlabelled = cross(traitors, [1, 2, 3]).filter(
+        ([from, to]) =>
+          from !== to && !labels.some((name) => name?.startsWith(`lie-${from}-${to}`)),
+      );
+      assert.deepEqual(unlabelled, [], `${scenario} at ${size.width} x ${size.height}`);
+    }
+  });
+
+test('a selected general has a disc instead of a ring, and a plus at its mask if it is loyal', () => {
+  const run = load('v=2&alg=om&n=4&faulty=3');
+  for (const id of range(4)) {
+    const scene = sceneAt(run, { selection: { kind: 'node', id } });
+    const frame = buildFrame({ ...scene, gestures: ['roles'] }, layOut(scene, SIZES[3]));
+    const marks = marksOf((pen) => drawFrame(pen, frame));
+    const highlights = marks
+      .map(({ style }) => style)
+      .filter((style) => ['selected', 'followed'].includes(style));
+    assert.deepEqual(highlights, ['followed'], `general ${id}`);
+    const pluses = marks.filter(({ text }) => text === '+').map(({ data }) => data.target);
+    assert.deepEqual(pluses, id === 3 ? [] : [`mask-${id}`]);
+  }
+});
